@@ -1,100 +1,68 @@
-using System.Globalization;
-using Npgsql;
+using System.Diagnostics;
 
 namespace Growr.Chaos.Tests.Cluster;
 
 /// <summary>
-/// Members are killed, frozen and stopped while every organization works. Whatever was answered is there once, and work
-/// goes on within seconds.
+/// A cluster of real processes goes through a schedule of faults while organizations lend money. Afterwards what the
+/// clients and followers saw is compared with the journal and the books. docs/testing.md lists the variables.
 /// </summary>
+[Collection(nameof(ClusterChaosTests))]
+[CollectionDefinition(nameof(ClusterChaosTests), DisableParallelization = true)]
 public sealed class ClusterChaosTests(ITestOutputHelper output)
 {
-    private const int Organizations = 6;
-    private static readonly TimeSpan Pace = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan Calm = TimeSpan.FromSeconds(2);
-
-    // Far beyond what is promised: how long it takes is printed, and the machine may be busy.
-    private static readonly TimeSpan SilenceMax = TimeSpan.FromSeconds(60);
-
     [Fact]
-    public async Task Nothing_that_was_answered_is_lost_or_done_twice_whichever_member_ends()
+    public async Task Nothing_is_lost_doubled_or_forked_whatever_fails()
     {
-        await using var cluster = await ClusterUnderTest.StartAsync(members: 3, Organizations);
-        using var stop = new CancellationTokenSource();
-        var working = cluster.Offices.Select(office => office.WorkAsync(Pace, stop.Token)).ToList();
-        foreach (var (fault, member) in Schedule())
+        var schedule = Schedule.Read(Environment.GetEnvironmentVariable);
+        var logs = Directory.CreateTempSubdirectory("growr-chaos-logs-").FullName;
+        var report = new Report(output, new LogFile(logs, "report"));
+        report.Print($"Seed {schedule.Seed}, {schedule.Members} members. Logs stay in {logs} if this fails.");
+        try
         {
-            var node = cluster.Nodes[member];
-            await Task.Delay(Calm);
-            foreach (var office in cluster.Offices)
-                office.BeginMeasuring();
-            await (fault switch
-            {
-                Fault.Kill => node.KillAsync(),
-                Fault.Freeze => node.FreezeAsync(),
-                _ => node.StopAsync(),
-            });
-            await ServedAsync(cluster, working);
-            output.WriteLine(
-                string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"interop: cluster, {fault} of {node.Name}: longest silence of an organization {cluster.Offices.Max(office => office.Silence).TotalSeconds:0.0} s"
-                )
-            );
-            if (fault == Fault.Freeze)
-                await node.ThawAsync();
-            await node.StartAsync();
+            var findings = await RunAsync(schedule, logs, report);
+            Assert.True(findings is [], string.Join('\n', findings.Take(30)));
         }
-        await stop.CancelAsync();
-        await Task.WhenAll(working);
-        await CheckAsync(cluster);
+        catch
+        {
+            report.Print($"Failed. See {logs}, or run it again with {schedule.Again(Math.Max(1, report.Begun))}");
+            throw;
+        }
+        Directory.Delete(logs, recursive: true);
     }
 
-    private static IEnumerable<(Fault Fault, int Member)> Schedule() =>
-        [(Fault.Kill, 0), (Fault.Stop, 1), (Fault.Kill, 2), (Fault.Freeze, 0), (Fault.Kill, 1)];
-
-    /// <summary>Waits until every organization was answered again after a fault.</summary>
-    private static async Task ServedAsync(ClusterUnderTest cluster, IReadOnlyList<Task> working)
+    private static async Task<List<Finding>> RunAsync(Schedule schedule, string logs, Report report)
     {
-        using var late = new CancellationTokenSource(SilenceMax);
-        var before = cluster.Offices.ToDictionary(office => office, office => office.Made.Count);
-        while (before.Any(office => office.Key.Made.Count < office.Value + 3))
+        await using var room = new MachineRoom(schedule.Members);
+        await room.ReadyAsync();
+        await using var inbox = new SmsInbox();
+        await using var cluster = new ClusterUnderTest(room, logs, schedule.Kinds.Contains(FaultKind.Clock));
+        await Task.WhenAll(inbox.StartAsync(room.Machines), cluster.CreateAsync());
+        await using var balancer = new LoadBalancer(room.Hub, cluster.Members, new LogFile(logs, "answers"));
+        var load = new Workload(balancer, new Recorder(report.Print), inbox, organizations: schedule.Members + 1);
+        await load.OpenAsync(cluster.Members[0].SetupCode).WaitAsync(Wait.Patience);
+        await EventTrap.InstallAsync(cluster.Database);
+        var runner = new FaultRunner(cluster, load, await OldBackup.TakeAsync(cluster.Database, load), report);
+        await using var followers = new Followers(cluster, load, new LogFile(logs, "followers"));
+        await followers.StartAsync();
+        await Task.WhenAll(load.Offices.Select(office => office.LendAsync())).WaitAsync(Wait.Patience);
+
+        load.Start();
+        await load.ServedAsync();
+        var running = Stopwatch.StartNew();
+        try
         {
-            foreach (var ended in working.Where(work => work.IsCompleted))
-                await ended; // it was answered what no client expects
-            await Task.Delay(20, late.Token);
+            foreach (var (kind, seed) in schedule.Faults().TakeWhile(_ => running.Elapsed < schedule.Duration))
+                await runner.RunAsync(kind, new Random(seed));
         }
-    }
-
-    private static async Task CheckAsync(ClusterUnderTest cluster)
-    {
-        await using var connection = new NpgsqlConnection(cluster.Database);
-        await connection.OpenAsync();
-        foreach (var office in cluster.Offices)
+        finally
         {
-            foreach (var node in cluster.Nodes)
-            {
-                var listed = await office.ListAsync(node);
-                Assert.DoesNotContain(office.Made, made => !listed[made.Key].SequenceEqual([made.Value]));
-                Assert.Equal(office.Made.Count, listed.Count);
-            }
-            await using var stored = new NpgsqlCommand(
-                "SELECT COUNT(*), COUNT(DISTINCT persistence_id) FROM journal WHERE persistence_id LIKE $1 AND sequence_number = 1",
-                connection
-            )
-            {
-                Parameters = { new() { Value = $"{office.Id}/projects/%" } },
-            };
-            await using var row = await stored.ExecuteReaderAsync();
-            await row.ReadAsync();
-            Assert.Equal((office.Made.Count, office.Made.Count), ((int)row.GetInt64(0), (int)row.GetInt64(1)));
+            report.PrintSilences();
         }
-    }
+        await load.FinishAsync();
 
-    private enum Fault
-    {
-        Kill,
-        Freeze,
-        Stop,
+        var evidence = await EvidenceReader.ReadAsync(cluster.Database, load, followers);
+        List<Finding> findings = [.. Checker.Check(evidence), .. load.Recorder.Findings];
+        report.PrintVerdict(schedule, evidence, findings);
+        return findings;
     }
 }

@@ -1,0 +1,135 @@
+namespace Growr.Chaos.Tests.Cluster;
+
+/// <summary>Compares what was promised with what is stored. It uses no code of the node.</summary>
+internal static class Checker
+{
+    public static IEnumerable<Finding> Check(Evidence evidence) =>
+    [
+        .. Journal(evidence), .. Books(evidence), .. Heads(evidence), .. Accounts(evidence),
+        .. evidence.Balances.SelectMany(balances => Money(evidence, balances)),
+    ];
+
+    private static IEnumerable<Finding> Journal(Evidence evidence)
+    {
+        var manifests = Traces.Values.Select(trace => trace.Event).ToHashSet();
+        var byClients = evidence.Events.ToLookup(stored => manifests.Contains(stored.Manifest));
+        var steps = byClients[false].Select(stored => (stored.Entity, stored.Manifest, stored.Command)).ToList();
+        return
+        [
+            .. Compare(
+                "event",
+                evidence.Commands.Select(command => (command.Tenant, Traces[command.Field].Event, command.StoredId)),
+                byClients[true].Select(stored => (stored.Tenant, stored.Manifest, stored.Command))),
+            .. Compare("step", steps.Distinct(), steps),
+            .. evidence.Events.GroupBy(stored => stored.Entity, stored => (int)stored.Number).SelectMany(numbers =>
+                Compare($"{numbers.Key}, event number", Enumerable.Range(1, numbers.Max()), numbers)),
+        ];
+    }
+
+    private static IEnumerable<Finding> Books(Evidence evidence) =>
+        Compare(
+            "row",
+            evidence.Commands.SelectMany(command =>
+                Traces[command.Field].Rows.Select(row => (command.Tenant, $"{row} {command.Key}"))),
+            evidence.Books.SelectMany(book => Facts(book).Select(fact => (book.Tenant, fact))));
+
+    /// <summary>A row that is written again for another reason, with other content, repeats no fact.</summary>
+    private static IEnumerable<string> Facts(Book book)
+    {
+        var previous = new Dictionary<string, (string? Fact, string Content)>();
+        foreach (var row in book.Rows)
+        {
+            var (fact, content) = (FactOf(book, row), row.Value.GetRawText());
+            var before = previous.GetValueOrDefault(row.Key);
+            if (fact is not null && (fact != before.Fact || content == before.Content))
+                yield return fact;
+            previous[row.Key] = (fact, content);
+        }
+    }
+
+    private static string? FactOf(Book book, Row row) => (book.IsPublic, row.Key.Split('/')) switch
+    {
+        (false, ["p", var project]) when row.Value.Text("description") == "0" => $"CREATED {project}",
+        (false, ["p", _]) => $"DESCRIBED {row.Value.Text("description")}",
+        (true, ["p", var project]) when row.Value.Text("description") == "0" => $"OFFERED {project}",
+        (true, ["p", _]) => $"PUBLISHED {row.Value.Text("description")}",
+        (false, ["f", ..]) when row.Value.Text("status") == "CONFIRMED" => $"FUNDED {row.Value.Text("key")}",
+        (false, ["le", var loan, _]) => $"{row.Value.Text("type")} {row.Value.Find("data.paymentKey") ?? loan}",
+        (false, ["pay", _, var payment]) => $"{row.Value.Text("status")} {payment}",
+        _ => null,
+    };
+
+    private static IEnumerable<Finding> Heads(Evidence evidence)
+    {
+        var hashes = evidence.Books.ToDictionary(book => book.Key, book => book.TreeHashes);
+        return evidence.Heads
+            .Where(head => head.Fork != 0 || hashes[head.Book].ElementAtOrDefault(head.Length - 1) != head.TreeHash)
+            .Select(head => new Finding(Harm.Forked, $"{head} is not a prefix of the final book"));
+    }
+
+    // A gateway drops a message with a key that it knows. With another key, or another code, it is a second one.
+    private static IEnumerable<Finding> Accounts(Evidence evidence) =>
+    [
+        .. Compare("user", evidence.SessionsGiven.Select(session => session.User), evidence.Users),
+        .. Compare("open", evidence.SessionsGiven, evidence.Sessions),
+        .. Compare("letter to", evidence.LettersDue, evidence.Letters.Distinct().Select(letter => letter.To)),
+    ];
+
+    private static IEnumerable<Finding> Money(Evidence evidence, Balances api)
+    {
+        var (funded, lent, repaid) = (Moved("fund"), Moved("confirmDisbursement"), Moved("confirmRepayment"));
+        var loans = evidence.Books.Where(book => book.Tenant == api.Tenant && !book.IsPublic)
+            .SelectMany(book => book.Rows).Where(row => row.Key is ['l', '/', ..]).GroupBy(row => row.Key);
+        (string What, decimal Expected, decimal Found)[] sums =
+        [
+            Events("funding.received", funded),
+            Events("funding.funds-disbursed", lent),
+            Events("loans.disbursed", lent),
+            Events("funding.collection-registered", repaid),
+            Events("loans.repayment-registered", repaid),
+            ("available funds", funded - lent + repaid, api.Available),
+            ("agents' cash", repaid, api.Collected),
+            ("the loan book", lent - repaid, loans.Sum(loan => loan.Last().Value.Number("outstandingPrincipal"))),
+        ];
+        return sums.Where(sum => sum.Expected != sum.Found).Select(sum =>
+            new Finding(Harm.Unbalanced, $"{sum.What} of {api.Tenant}: {sum.Found} instead of {sum.Expected}"));
+
+        decimal Moved(string field) =>
+            evidence.Commands.Where(one => one.Field == field && one.Tenant == api.Tenant).Sum(one => one.Amount);
+
+        (string, decimal, decimal) Events(string manifest, decimal expected) => (manifest, expected,
+            evidence.Events.Where(one => one.Manifest == manifest && one.Tenant == api.Tenant).Sum(one => one.Amount));
+    }
+
+    /// <summary>Whatever is found less often than expected is lost; more often, doubled.</summary>
+    private static IEnumerable<Finding> Compare<T>(string what, IEnumerable<T> expected, IEnumerable<T> found)
+    {
+        var (due, there) = (expected.ToLookup(one => one), found.ToLookup(one => one));
+        return
+            from key in due.Concat(there).Select(same => same.Key).Distinct()
+            let times = (Due: due[key].Count(), There: there[key].Count())
+            where times.Due != times.There
+            select new Finding(
+                times.There < times.Due ? Harm.Lost : Harm.Doubled,
+                $"{what} {key}: {times.There} instead of {times.Due}");
+    }
+
+    /// <summary>What each mutation leaves in the journal and in the books.</summary>
+    private static readonly Dictionary<string, (string Event, string[] Rows)> Traces = new()
+    {
+        ["createProject"] = ("projects.created", ["CREATED"]),
+        ["addProjectFunding"] = ("projects.funding-added", []),
+        ["activateProject"] = ("projects.activated", ["OFFERED"]),
+        ["updateProject"] = ("projects.updated", ["DESCRIBED", "PUBLISHED"]),
+        ["fund"] = ("funding.announced", ["FUNDED"]),
+        ["issueVC"] = ("issuers.credential-issued", []),
+        ["createPresentationRequest"] = ("sessions.presentation-opened", []),
+        ["applyForLoan"] = ("loans.application-received", ["APPLIED"]),
+        ["approveLoan"] = ("loans.approval-begun", ["APPROVED"]),
+        ["signLoan"] = ("loans.signed", ["SIGNED"]),
+        ["addDisbursement"] = ("payments.added", ["PENDING"]),
+        ["requestPaymentCode"] = ("payments.added", ["PENDING"]),
+        ["confirmDisbursement"] = ("payments.confirmation-begun", ["CONFIRMED", "DISBURSED"]),
+        ["confirmRepayment"] = ("payments.confirmation-begun", ["CONFIRMED", "REPAYMENT"]),
+    };
+}

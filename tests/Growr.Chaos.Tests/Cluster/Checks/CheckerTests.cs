@@ -1,0 +1,97 @@
+using System.Text.Json;
+
+namespace Growr.Chaos.Tests.Cluster;
+
+/// <summary>Each test spoils one thing in the evidence of a sound run.</summary>
+public sealed class CheckerTests
+{
+    private static readonly Acknowledged Funding = new("ahero", "amina", 1, "fund", "f1", 6_000);
+
+    private readonly Evidence _run = new()
+    {
+        Commands = [Funding],
+        Events =
+        [
+            new("ahero/funding/goats", 1, "funding.announced", Funding.StoredId),
+            new("ahero/funding/goats", 2, "funding.received", "f1:settled", 6_000),
+        ],
+        Books =
+        [
+            new("book", "ahero", IsPublic: false, ["aa", "bb"],
+                [new("f/goats/1", JsonElement.Parse("""{"key": "f1", "status": "CONFIRMED"}"""))]),
+        ],
+        Heads = [new("ours", "book", 1, "aa"), new("JavaScript", "book", 2, "bb")],
+        Balances = [new("ahero", 6_000, 0)],
+        SessionsGiven = [new("amina", 2, 1)],
+        Sessions = [new("amina", 2, 1)],
+        Users = ["amina"],
+        LettersDue = ["+254711"],
+        Letters = [new("key", "+254711", "code 1")],
+    };
+
+    private List<Row> Rows => _run.Books[0].Rows;
+
+    [Fact]
+    public void A_sound_run_has_no_findings() => Assert.Empty(Checker.Check(_run));
+
+    [Fact]
+    public void A_command_without_its_event_is_lost() =>
+        Finds(() => _run.Commands.Add(Funding with { Id = 2, Field = "issueVC" }), Harm.Lost);
+
+    [Fact]
+    public void A_gap_between_events_is_a_loss() =>
+        Finds(() => _run.Events[1] = _run.Events[1] with { Number = 3 }, Harm.Lost);
+
+    [Fact]
+    public void A_command_without_its_row_is_lost() => Finds(Rows.Clear, Harm.Lost);
+
+    [Fact]
+    public void A_command_that_made_two_entities_is_doubled() =>
+        Finds(() => _run.Events.Add(_run.Events[0] with { Entity = "ahero/funding/hens" }), Harm.Doubled);
+
+    [Fact]
+    public void A_step_taken_twice_is_doubled_and_invents_money() =>
+        Finds(() => _run.Events.Add(_run.Events[1] with { Number = 3 }), Harm.Doubled, Harm.Unbalanced);
+
+    [Theory]
+    [InlineData("f/goats/1")]
+    [InlineData("f/goats/2")]
+    public void A_row_written_twice_is_doubled(string key) =>
+        Finds(() => Rows.Add(Rows[0] with { Key = key }), Harm.Doubled);
+
+    [Fact]
+    public void A_row_in_the_book_of_another_organization_does_not_count() =>
+        Finds(() => _run.Books[0] = _run.Books[0] with { Tenant = "busia" }, Harm.Lost, Harm.Doubled);
+
+    [Theory]
+    [InlineData(2, "cc", 0)]
+    [InlineData(3, "bb", 0)]
+    [InlineData(2, "bb", 1)]
+    public void A_head_that_is_not_a_prefix_of_the_book_is_a_fork(int length, string hash, int fork) =>
+        Finds(() => _run.Heads.Add(new Head("ours", "book", length, hash, fork)), Harm.Forked);
+
+    [Fact]
+    public void A_balance_that_is_one_cent_off_is_found() =>
+        Finds(() => _run.Balances[0] = new Balances("ahero", 6_000.01m, 0), Harm.Unbalanced);
+
+    [Fact]
+    public void A_second_session_is_doubled() => Finds(() => _run.Sessions.Add(new("amina", 1, 1)), Harm.Doubled);
+
+    [Fact]
+    public void A_second_account_is_doubled() => Finds(() => _run.Users.Add("amina-2"), Harm.Doubled);
+
+    [Theory]
+    [InlineData("key", "code 2")]
+    [InlineData("other key", "code 1")]
+    public void A_letter_with_another_code_or_key_is_doubled(string key, string text) =>
+        Finds(() => _run.Letters.Add(new Letter(key, "+254711", text)), Harm.Doubled);
+
+    [Fact]
+    public void A_letter_that_never_came_is_lost() => Finds(_run.Letters.Clear, Harm.Lost);
+
+    private void Finds(Action spoil, params Harm[] harms)
+    {
+        spoil();
+        Assert.Equal(harms, Checker.Check(_run).Select(finding => finding.Harm));
+    }
+}

@@ -1,0 +1,75 @@
+using Growr.Actors.Common;
+
+namespace Growr.Chaos.Tests.Cluster;
+
+/// <summary>Members on machines of their own, with mutual TLS and one PostgreSQL.</summary>
+internal sealed class ClusterUnderTest : IAsyncDisposable
+{
+    public ClusterUnderTest(MachineRoom room, string logs, bool movesClocks)
+    {
+        (Room, Database) = (room, new Postgres(room, logs));
+        Members = [.. room.Machines.Zip(Names, (machine, name) => new Member(
+            name,
+            machine,
+            OptionsOf(name),
+            movesClocks ? new MovableClock($"{room.Folder}/{name}.clock") : null,
+            new LogFile(logs, name)))];
+    }
+
+    public MachineRoom Room { get; }
+
+    public Postgres Database { get; }
+
+    public IReadOnlyList<Member> Members { get; }
+
+    public string KeyFile => $"{Room.Folder}/shared.key";
+
+    /// <summary>How often the supervisors started a member that had ended by itself.</summary>
+    public int Restarts => Members.Sum(member => member.OwnEnds.Count);
+
+    public async Task CreateAsync()
+    {
+        await Task.WhenAll(
+            Database.CreateAsync(),
+            Shell.ScriptAsync("""umask 077; head -c 32 /dev/urandom >"$1" """, KeyFile),
+            Shell.RunAsync([Shell.Growr, "cluster", "certificates", .. Names, "--out", $"{Room.Folder}/tls"]));
+        await StartAsync();
+    }
+
+    /// <summary>Starts all members that are down, at the same moment.</summary>
+    public Task StartAsync()
+    {
+        foreach (var member in Members)
+            member.Start();
+        return Task.WhenAll(Members.Select(member => member.StartedAsync()));
+    }
+
+    public Task KillAllAsync() => Task.WhenAll(Members.Select(member => member.EndAsync()));
+
+    /// <summary>Runs <c>growr cluster</c>.</summary>
+    public Task<string> CommandAsync(params string[] arguments) =>
+        Shell.RunAsync([Shell.Growr, "cluster", .. arguments, "--database", Database.Local]);
+
+    public async Task<Member> HomeOfAsync(string organization)
+    {
+        var slot = EntityExtractor.ShardOf(new TenantId(organization));
+        var name = await Database.ValueAsync<string>($"SELECT member FROM growr_home WHERE slot = {slot}");
+        return Members.Single(member => member.Name == name);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await KillAllAsync();
+        await Database.DisposeAsync();
+    }
+
+    private string[] OptionsOf(string name) =>
+    [
+        "--database", Database.ForMembers, "--key-file", KeyFile, "--share-full-books", "--sms", SmsInbox.Url,
+        "--http-proxy", Room.Hub.Address, "--http-rate", "0",
+        "--cluster-certificate", $"{Room.Folder}/tls/{name}.pem", "--cluster-key", $"{Room.Folder}/tls/{name}.key",
+        "--cluster-authority", $"{Room.Folder}/tls/members-ca.pem",
+    ];
+
+    private static readonly string[] Names = ["kisumu", "busia", "siaya", "homa-bay", "kakamega"];
+}

@@ -1,0 +1,31 @@
+using System.Net.Sockets;
+using Growr.Interop.Tests.Nat;
+
+namespace Growr.Chaos.Tests.Cluster;
+
+/// <summary>A network namespace with an address, and a small disk in memory.</summary>
+internal sealed record Machine(string Namespace, string Address, string Disk)
+{
+    /// <summary>What a command line begins with to run on this machine.</summary>
+    public string[] Enter => ["nsenter", $"--net={NetworkNamespace.Folder}/{Namespace}"];
+
+    /// <summary>A socket stays in the namespace of the thread that made it, which ends afterwards.</summary>
+    public Task<Socket> SocketAsync() =>
+        Task.Factory.StartNew(
+            () =>
+            {
+                NetworkNamespace.Enter(Namespace);
+                return new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+            },
+            CancellationToken.None,
+            TaskCreationOptions.LongRunning | TaskCreationOptions.RunContinuationsAsynchronously,
+            TaskScheduler.Default);
+
+    /// <summary>Drops whatever arrives from some machines. The senders are not informed.</summary>
+    public Task DropFromAsync(IEnumerable<Machine> others) =>
+        NftAsync($"add rule ip cut in ip saddr {{ {string.Join(',', others.Select(other => other.Address))} }} drop");
+
+    public Task ReconnectAsync() => NftAsync("flush chain ip cut in");
+
+    private Task<string> NftAsync(string command) => Shell.RunAsync([.. Enter, "nft", command]);
+}

@@ -1,0 +1,124 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using System.Text.Json;
+
+namespace Growr.Chaos.Tests.Cluster;
+
+/// <summary><c>growr run --cluster</c> under a supervisor, which starts it again when it ends by itself.</summary>
+internal sealed class Member(string name, Machine machine, string[] options, MovableClock? clock, LogFile log)
+{
+    private readonly Lock _turn = new();
+    private Process? _process;
+    private Task _supervising = Task.CompletedTask;
+    private bool _isWanted;
+    private volatile string? _greeting;
+
+    public string Name { get; set; } = name;
+
+    public Machine Machine => machine;
+
+    public MovableClock? Clock => clock;
+
+    public string Data => Path.Combine(machine.Disk, "data");
+
+    public Uri Http { get; } = new($"http://{machine.Address}:8080");
+
+    public string Peer => $"{machine.Address}:49737";
+
+    /// <summary>Whether the process runs and has reported its start.</summary>
+    public bool HasStarted => _greeting is not null;
+
+    public string SetupCode => JsonElement.Parse(_greeting!).Text("setupCode");
+
+    /// <summary>What the newest process wrote to standard error.</summary>
+    public ConcurrentQueue<string> Errors { get; } = [];
+
+    /// <summary>The last line of each process that ended by itself.</summary>
+    public ConcurrentQueue<string> OwnEnds { get; } = [];
+
+    public void Start()
+    {
+        if (!_supervising.IsCompleted)
+            return;
+        _isWanted = true;
+        _supervising = SuperviseAsync();
+    }
+
+    public async Task StartedAsync()
+    {
+        var endsMax = OwnEnds.Count + 10;
+        await Wait.UntilAsync($"{Name} has started", () => HasStarted || OwnEnds.Count >= endsMax);
+        Assert.True(OwnEnds.Count < endsMax, $"{Name} does not start: {OwnEnds.LastOrDefault()}");
+    }
+
+    /// <summary>Ends it by a signal. It stays down until <see cref="Start"/>.</summary>
+    public async Task EndAsync(string signal = "KILL")
+    {
+        lock (_turn)
+            _isWanted = false;
+        await SignalAsync(signal);
+        await Wait.UntilAsync($"{Name} ends after SIG{signal}", () => _supervising.IsCompleted);
+        await _supervising;
+    }
+
+    public Task SignalAsync(string signal)
+    {
+        log.Write($"-- SIG{signal}");
+        lock (_turn)
+            return _process is null
+                ? Task.CompletedTask
+                : Shell.ScriptAsync($"kill -{signal} {_process.Id} || [ ! -d /proc/{_process.Id} ]");
+    }
+
+    private async Task SuperviseAsync()
+    {
+        while (Launch() is { } process)
+            using (process)
+            {
+                await process.WaitForExitAsync();
+                log.Write($"-- ended with {process.ExitCode}");
+                if (clock is not null)
+                    MovableClock.CleanUpAfter(process.Id);
+                lock (_turn)
+                {
+                    (_process, _greeting) = (null, null);
+                    if (_isWanted)
+                        OwnEnds.Enqueue($"exit code {process.ExitCode}, {Errors.LastOrDefault()}");
+                }
+            }
+    }
+
+    private Process? Launch()
+    {
+        lock (_turn)
+        {
+            if (!_isWanted)
+                return null;
+            log.Write($"-- starting as {Name}");
+            Errors.Clear();
+            _process = Shell.Start([
+                .. machine.Enter, "env", .. clock?.Variables ?? [], Shell.Growr, "run", "--json", "--member", Name,
+                "--data", Data, "--cluster", $"{machine.Address}:4053", "--http", Http.Authority, "--listen", Peer,
+                .. options]);
+            _process.OutputDataReceived += (_, line) => Greet(line.Data);
+            _process.ErrorDataReceived += (_, line) => Note(line.Data);
+            _process.BeginOutputReadLine();
+            _process.BeginErrorReadLine();
+            return _process;
+        }
+    }
+
+    private void Greet(string? line)
+    {
+        if (line is ['{', ..])
+            (_greeting, line) = (line, "-- started");
+        log.Write(line);
+    }
+
+    private void Note(string? line)
+    {
+        log.Write(line);
+        if (line is not null)
+            Errors.Enqueue(line);
+    }
+}

@@ -1,0 +1,79 @@
+using System.Text.Json;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Chaos.Tests.Cluster;
+
+/// <summary>Somebody with a session, who renews it when its home has changed.</summary>
+internal sealed class Person(LoadBalancer balancer, Recorder recorder)
+{
+    private readonly SemaphoreSlim _renewing = new(1);
+    private string? _refreshToken;
+
+    public string Id { get; private set; } = "";
+
+    public string? Token { get; private set; }
+
+    /// <summary>How many refresh tokens the session has handed out.</summary>
+    public int Tokens { get; private set; }
+
+    /// <summary>A request that renews the session as it is now.</summary>
+    public string Renewal() =>
+        Mutation("refreshToken", recorder.Next(), $"refreshToken: \"{_refreshToken}\"", SignedIn);
+
+    public static string Mutation(string field, int command, string arguments, string selection) =>
+        $$"""mutation { {{field}}(commandId: "{{command}}" {{arguments}}) { {{selection}} } }""";
+
+    public async Task RegisterAsync(string field, string arguments)
+    {
+        Take(await ChangeAsync(field, arguments, SignedIn));
+        recorder.People.Enqueue(this);
+    }
+
+    public async Task AddSecondFactorAsync()
+    {
+        var secret = Totp.Secret((await ChangeAsync("beginSecondFactor", "", "secret")).Text("secret"));
+        var code = Totp.Code(secret, Totp.StepAt(TimeProvider.System.GetUtcNow()));
+        var confirmed = await ChangeAsync("confirmSecondFactor", $"code: \"{code}\"", $"signedIn {{ {SignedIn} }}");
+        Tokens = 0;
+        Take(confirmed.GetProperty("signedIn"));
+    }
+
+    public Task<JsonElement> ChangeAsync(string field, string arguments, string selection) =>
+        AskAsync(Mutation(field, recorder.Next(), arguments, selection));
+
+    /// <exception cref="InvalidDataException">The request was refused for good.</exception>
+    public async Task<JsonElement> AskAsync(string document)
+    {
+        while (true)
+        {
+            var token = Token;
+            var answer = await balancer.AskAsync(document, token);
+            if (answer.Status != 401 || token is null)
+                return answer.Value;
+            await RenewAsync(token);
+        }
+    }
+
+    private async Task RenewAsync(string refused)
+    {
+        await _renewing.WaitAsync();
+        try
+        {
+            if (Token == refused)
+                Take((await balancer.AskAsync(Renewal(), token: null)).Value);
+        }
+        finally
+        {
+            _renewing.Release();
+        }
+    }
+
+    private void Take(JsonElement session)
+    {
+        (Id, Token) = (session.Text("user.id"), session.Text("accessToken"));
+        _refreshToken = session.Text("refreshToken");
+        Tokens++;
+    }
+
+    private const string SignedIn = "accessToken refreshToken user { id }";
+}

@@ -1,0 +1,80 @@
+namespace Growr.Chaos.Tests.Cluster;
+
+/// <summary>Organizations that work all the time. They ask only for what must succeed.</summary>
+internal sealed class Workload(LoadBalancer balancer, Recorder recorder, SmsInbox inbox, int organizations)
+{
+    private List<Task> _working = [];
+    private volatile bool _isFinishing;
+
+    public LoadBalancer Balancer => balancer;
+
+    public Recorder Recorder => recorder;
+
+    public SmsInbox Inbox => inbox;
+
+    public IReadOnlyList<Pulse> Pulses { get; } =
+        [.. Enumerable.Range(0, organizations).Select(_ => new Pulse(new Office(balancer, recorder, inbox)))];
+
+    public IEnumerable<Office> Offices => Pulses.Select(pulse => pulse.Office);
+
+    public async Task OpenAsync(string setupCode)
+    {
+        var @operator = new Person(balancer, recorder);
+        await @operator.RegisterAsync(
+            "registerOperator",
+            $"""setupCode: "{setupCode}", name: "Olive", email: "olive@node.example", {Office.Password}""");
+        await @operator.AddSecondFactorAsync();
+        await Task.WhenAll(Offices.Select(office => office.OpenAsync(@operator)));
+    }
+
+    public void Start()
+    {
+        balancer.AgainAfter = TimeSpan.FromSeconds(1);
+        // Different paces, so that a fault finds each organization at another step.
+        foreach (var (index, office) in Offices.Index())
+            office.Pace = TimeSpan.FromMilliseconds(400 + (200 * index));
+        _working =
+        [
+            .. Pulses.Select(pulse => RepeatAsync(pulse.BeatAsync)),
+            .. Offices.Select(office => RepeatAsync(office.LendAsync)),
+        ];
+    }
+
+    /// <summary>Waits until every organization has an answer to a command that was sent after this call.</summary>
+    public async Task ServedAsync()
+    {
+        foreach (var (pulse, sent) in Pulses.Select(pulse => (pulse, pulse.Sent)).ToList())
+            await Wait.UntilAsync(
+                $"{pulse.Office.Id} is served",
+                () => pulse.Acknowledged > sent || _working.Any(work => work.IsFaulted));
+        await Task.WhenAll(_working.Where(work => work.IsFaulted));
+    }
+
+    public TimeSpan TakeSilence() => Pulses.Max(pulse => pulse.TakeSilence());
+
+    /// <summary>Finishes what was begun, so that the outcome of every command is known.</summary>
+    public async Task FinishAsync()
+    {
+        _isFinishing = true;
+        foreach (var office in Offices)
+            office.Pace = TimeSpan.Zero;
+        await Wait.UntilAsync("all loans that were begun are finished", () => _working.All(work => work.IsCompleted));
+        await Task.WhenAll(_working);
+    }
+
+    private async Task RepeatAsync(Func<Task> work)
+    {
+        for (var inARow = 0; !_isFinishing;)
+            try
+            {
+                await work();
+                inARow = 0;
+            }
+            catch (InvalidDataException refusal) when (++inARow < RefusalsMax)
+            {
+                recorder.Add(new Finding(Harm.Refused, refusal.Message));
+            }
+    }
+
+    private const int RefusalsMax = 20;
+}

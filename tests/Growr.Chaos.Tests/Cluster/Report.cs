@@ -1,0 +1,58 @@
+namespace Growr.Chaos.Tests.Cluster;
+
+/// <summary>What a run prints: a line for each fault when it is over, and the figures at the end.</summary>
+internal sealed class Report(ITestOutputHelper output, LogFile log)
+{
+    private readonly List<Fault> _faults = [];
+
+    public sealed record Fault(
+        FaultKind Kind, string Home, TimeSpan Silence, TimeSpan SilenceInRecovery, int Restarts, TimeSpan Took);
+
+    public int Begun { get; private set; }
+
+    public void Print(string text)
+    {
+        foreach (var line in text.Split('\n', StringSplitOptions.RemoveEmptyEntries))
+        {
+            log.Write(line);
+            output.WriteLine($"chaos: {line}");
+        }
+    }
+
+    public void Begin(FaultKind kind) => log.Write($"fault {++Begun} begins: {kind}");
+
+    public void Add(Fault fault)
+    {
+        _faults.Add(fault);
+        Print($"{_faults.Count,4} {fault.Kind,-15} {fault.Home,-11} silence {Time(fault.Silence)}, in recovery "
+            + $"{Time(fault.SilenceInRecovery)}, {fault.Restarts} ended by themselves, took {Time(fault.Took)}");
+    }
+
+    public void PrintSilences()
+    {
+        Print($"Clients: {LoadBalancer.Policy}.\nSilence: {Pulse.Definition}.");
+        Print("kind            faults  median   worst  worst in recovery  members that ended by themselves");
+        foreach (var kind in _faults.GroupBy(fault => fault.Kind).OrderBy(kind => kind.Key))
+        {
+            var times = kind.Select(fault => fault.Silence).Order().ToList();
+            var median = (times[times.Count / 2] + times[(times.Count - 1) / 2]) / 2;
+            Print($"{kind.Key,-15} {times.Count,6} {Time(median),7} {Time(times[^1]),7} "
+                + $"{Time(kind.Max(fault => fault.SilenceInRecovery)),18}  {kind.Sum(fault => fault.Restarts)}");
+        }
+    }
+
+    public void PrintVerdict(Schedule schedule, Evidence evidence, IReadOnlyList<Finding> findings)
+    {
+        var letters = evidence.Letters.Distinct().Count();
+        var heads = evidence.Heads.CountBy(head => head.Witness).Select(seen => $"{seen.Key} {seen.Value}");
+        var harms = Enum.GetValues<Harm>().Select(harm => $"{harm} {findings.Count(found => found.Harm == harm)}");
+        Print($"Checked: {evidence.Commands.Count} commands, {evidence.Events.Count} events, "
+            + $"{evidence.Commands.Count(command => command.Amount > 0)} payments, {evidence.Sessions.Count} sessions, "
+            + $"{letters} letters (and {evidence.Letters.Count - letters} repeats under the same Idempotency-Key)");
+        Print($"Signed heads: {string.Join(", ", heads)}");
+        Print($"Seed {schedule.Seed}, {schedule.Members} members, {_faults.Count} faults: "
+            + string.Join(", ", harms).ToLowerInvariant());
+    }
+
+    private static string Time(TimeSpan time) => $"{time.TotalSeconds,4:0.0} s";
+}
