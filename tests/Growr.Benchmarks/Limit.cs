@@ -25,6 +25,18 @@ internal sealed record Limit(string Name, double Max)
         new("start-500-organizations", 10),
         new("idle-500-organizations", 1),
         new("change-16-clients", double.MaxValue) { Min = 3 },
+        new("three-members-cpu", 15),
+        new("take-over-command", 5),
+        new("member-idle-memory", 400),
+        new("member-idle-statements", 20),
+        new("member-first-p99", 150),
+        new("single-idle-memory", 400),
+        new("single-idle-statements", 20),
+        new("single-first-p99", 150),
+        new("released-start", 1),
+        new("released-memory", 1),
+        new("released-memory-worked", 1),
+        new("released-cpu", 1),
     ];
 
     public string Compared(Measurement measurement, bool isJson) => isJson

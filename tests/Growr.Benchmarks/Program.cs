@@ -3,6 +3,7 @@ using System.Runtime.InteropServices;
 using Growr.Benchmarks;
 using Growr.Benchmarks.Workloads;
 using Growr.Benchmarks.Workloads.Applying;
+using Growr.Benchmarks.Workloads.Clustering;
 using Growr.Benchmarks.Workloads.Sizes;
 
 // How fast is Growr beside the JavaScript original, on this machine, in the same minutes? The answer of another day or another
@@ -10,6 +11,7 @@ using Growr.Benchmarks.Workloads.Sizes;
 const string usage = """
     Growr.Benchmarks side-by-side [--json] [WORKLOAD ...]    each workload on both stacks, in turns, three rounds
     Growr.Benchmarks limits [--json]                         memory and growth of cost, ours alone, against their limits
+    Growr.Benchmarks cluster [--small] [--keep DIR] [GROUP ...]    what a cluster costs, against its limits
     Growr.Benchmarks run GROUP [TIMES]                       our side of one group, one JSON object a line, costs on the error stream
     Growr.Benchmarks run-theirs GROUP                        the other side of a group, where this program asks both
     Growr.Benchmarks lend [DATABASE]                         a node that lends, until the end of the standard input
@@ -42,6 +44,8 @@ switch (args)
     case ["guests", var port, var host, var count]:
         SwarmWorkloads.BeGuests(int.Parse(port, CultureInfo.InvariantCulture), host, int.Parse(count, CultureInfo.InvariantCulture));
         return 0;
+    case ["cluster", .. var rest]:
+        return await ClusterFigures.RunAsync(rest, stop.Token);
     case ["limits"] or ["limits", "--json"]:
         return await Limits.RunAsync(args.Length == 2, stop.Token);
     case ["side-by-side", .. var rest]:

@@ -31,6 +31,10 @@ internal sealed class Cooperative(GrowrNode node, TenantId tenant)
             Currency = Kes,
         };
 
+    /// <summary>Opens one funded project, without loans.</summary>
+    public Task OpenAsync() =>
+        OpenProjectAsync(new Stage(node, new DemoClock(TimeProvider.System.GetUtcNow()), tenant), "First project");
+
     public async Task LendAsync(int loans)
     {
         var clock = new DemoClock(TimeProvider.System.GetUtcNow());

@@ -1,0 +1,66 @@
+using System.Diagnostics;
+using System.Net;
+using System.Net.Http.Json;
+using System.Text.Json;
+using Growr.Actors.Common;
+
+namespace Growr.Benchmarks.Workloads.Clustering;
+
+/// <summary>One person, who asks the members in turn, renews a lost session and repeats what may be repeated.</summary>
+internal sealed class Client(IReadOnlyList<NodeProcess> nodes, CancellationToken stop, string? refreshToken = null)
+{
+    private static readonly HttpClient Http = new();
+
+    private string? _access;
+    private string? _refresh = refreshToken;
+    private int _sent;
+
+    public IReadOnlyList<NodeProcess> Nodes { get; set; } = nodes;
+
+    public TenantId Tenant => new(_refresh!.Split('~')[0]);
+
+    /// <summary>Sends a mutation, whose variable <c>$id</c> is a new command ID.</summary>
+    public Task<JsonElement> ChangeAsync(string field) =>
+        AskAsync($"mutation($id: ID!) {{ {field} }}", new { id = Ids.NewRandom() });
+
+    public void Use(JsonElement signedIn) => (_access, _refresh) =
+        (signedIn.GetProperty("accessToken").GetString(), signedIn.GetProperty("refreshToken").GetString());
+
+    public async Task RenewAsync()
+    {
+        _access = null;
+        Use(await AskAsync(Renew, new { id = Ids.NewRandom(), token = _refresh }));
+    }
+
+    /// <returns>The value of the document's only field.</returns>
+    public async Task<JsonElement> AskAsync(string query, object? variables = null)
+    {
+        for (var began = Stopwatch.GetTimestamp(); ; await Task.Delay(BetweenTries, stop))
+        {
+            using var request = new HttpRequestMessage(HttpMethod.Post, Nodes[_sent++ % Nodes.Count].Endpoint);
+            request.Headers.Authorization = _access is null ? null : new("Bearer", _access);
+            request.Content = JsonContent.Create(new { query, variables });
+            using var answer = await Http.SendAsync(request, stop);
+            var text = await answer.Content.ReadAsStringAsync(stop);
+            if (answer.IsSuccessStatusCode && JsonElement.Parse(text) is var all && !all.TryGetProperty("errors", out _))
+                return all.GetProperty("data").EnumerateObject().Single().Value;
+            var isSignedOut = answer.StatusCode == HttpStatusCode.Unauthorized && _access is not null;
+            if (Stopwatch.GetElapsedTime(began) > Patience || !(isSignedOut || MayRepeat(answer.StatusCode, text)))
+                throw new InvalidOperationException($"{query}: {answer.StatusCode} {text}");
+            if (isSignedOut)
+                await RenewAsync();
+        }
+    }
+
+    private static bool MayRepeat(HttpStatusCode status, string text) =>
+        status is HttpStatusCode.ServiceUnavailable or HttpStatusCode.GatewayTimeout or HttpStatusCode.TooManyRequests
+        || text.Contains("\"retryable\":true", StringComparison.Ordinal);
+
+    private const string Renew = """
+        mutation($id: ID!, $token: String!) {
+          refreshToken(commandId: $id, refreshToken: $token) { accessToken refreshToken } }
+        """;
+
+    private static readonly TimeSpan BetweenTries = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(3);
+}

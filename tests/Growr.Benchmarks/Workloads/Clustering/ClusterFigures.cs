@@ -1,0 +1,49 @@
+namespace Growr.Benchmarks.Workloads.Clustering;
+
+/// <summary>What does a cluster cost? Measured from outside, with real processes and a PostgreSQL.</summary>
+internal static class ClusterFigures
+{
+    /// <returns>The exit code. A limit that is missed is printed, and is not a failure.</returns>
+    public static async Task<int> RunAsync(string[] arguments, CancellationToken stop)
+    {
+        var names = arguments.ToList();
+        var isSmall = names.Remove("--small");
+        string? kept = null;
+        if (names.IndexOf("--keep") is >= 0 and var at && at + 1 < names.Count)
+        {
+            kept = Path.GetFullPath(names[at + 1]);
+            names.RemoveRange(at, 2);
+        }
+        if (names.Except(Groups.Keys).FirstOrDefault() is { } unknown)
+        {
+            await Console.Error.WriteLineAsync(
+                $"There is no group {unknown}. Choose from: {string.Join(' ', Groups.Keys)}");
+            return 2;
+        }
+        Console.WriteLine(Limit.Head);
+        try
+        {
+            foreach (var name in names is [] ? [.. Groups.Keys] : names)
+            {
+                await using var site = new Site { IsSmall = isSmall, Kept = kept, Stop = stop };
+                foreach (var row in await Groups[name](site))
+                    Console.WriteLine(Limit.All.Single(limit => limit.Name == row.Name).Compared(row, isJson: false));
+            }
+            return 0;
+        }
+        catch (OperationCanceledException) when (stop.IsCancellationRequested)
+        {
+            await Console.Error.WriteLineAsync("Stopped.");
+            return 1;
+        }
+    }
+
+    private static readonly OrderedDictionary<string, Func<Site, Task<Measurement[]>>> Groups = new()
+    {
+        ["members"] = CommandCost.OfThreeMembersAsync,
+        ["take-over"] = TakeOver.MeasureAsync,
+        ["member-idle"] = site => IdleOrganizations.MeasureAsync(site, isMember: true),
+        ["single-idle"] = site => IdleOrganizations.MeasureAsync(site, isMember: false),
+        ["released"] = CommandCost.BesideReleasedAsync,
+    };
+}

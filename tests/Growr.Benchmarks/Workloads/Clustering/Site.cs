@@ -1,0 +1,90 @@
+using System.Data;
+using Growr.Actors.Common;
+using Growr.Actors.Feeds;
+using Growr.Host.Tests.Support;
+using Npgsql;
+
+namespace Growr.Benchmarks.Workloads.Clustering;
+
+/// <summary>The folders, processes and PostgreSQL of one measurement. All of them end with it.</summary>
+internal sealed class Site : IAsyncDisposable
+{
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("growr-cluster-");
+    private readonly PostgresServer _server = new() { IsDurable = true };
+    private readonly List<NodeProcess> _processes = [];
+    private string? _statistics;
+
+    /// <summary>For trying the measurement itself: its figures mean nothing.</summary>
+    public required bool IsSmall { get; init; }
+
+    /// <summary>Where filled data is kept between runs; null to fill it each time.</summary>
+    public required string? Kept { get; init; }
+
+    public required CancellationToken Stop { get; init; }
+
+    /// <summary>Prints a figure from which a row is computed.</summary>
+    public static void Note(string text) => Console.WriteLine($"  {text}");
+
+    public static List<T> Rows<T>(string database, string query, Func<IDataRecord, T> read)
+    {
+        using var connection = new NpgsqlConnection($"{database};Pooling=false");
+        connection.Open();
+        return connection.Rows(query, row => read(row));
+    }
+
+    public string NewFolder() => _folder.CreateSubdirectory(Ids.NewRandom()).FullName;
+
+    /// <summary>An empty database, and a folder with a key.</summary>
+    public async Task<NodeData> NewDataAsync()
+    {
+        if (_statistics is null)
+        {
+            _statistics = await _server.NewDatabaseAsync();
+            Rows(_statistics, "ALTER SYSTEM SET shared_preload_libraries = pg_stat_statements", _ => 0);
+            await _server.StopAsync();
+            await _server.ContinueAsync();
+            NpgsqlConnection.ClearAllPools();
+            Rows(_statistics, "CREATE EXTENSION pg_stat_statements", _ => 0);
+        }
+        var data = new NodeData(NewFolder(), await _server.NewDatabaseAsync());
+        KeyStore.Open(data.Folder, mayCreate: true).Dispose();
+        return data;
+    }
+
+    /// <summary>Starts a node without a cluster, or with these options; by default of the present program.</summary>
+    public async Task<NodeProcess> StartAsync(string folder, string[] options, string? program = null)
+    {
+        var node = new NodeProcess(program ?? Path.Combine(AppContext.BaseDirectory, "growr"), folder, options);
+        _processes.Add(node);
+        await node.ReadyAsync(Stop);
+        return node;
+    }
+
+    /// <summary>Starts a cluster. Its first member has the folder of the data; the others begin empty.</summary>
+    public Task<NodeProcess[]> StartMembersAsync(NodeData data, int count) =>
+        Task.WhenAll(Enumerable.Range(0, count).Select(number => StartAsync(
+            number == 0 ? data.Folder : NewFolder(),
+            ["--database", data.Database, "--key-file", data.KeyFile, "--member", NodeData.Member(number),
+                "--cluster", $"127.0.0.1:{FreePort.Find()}"])));
+
+    /// <summary>The statements that PostgreSQL ran for nodes during some work, the most frequent first.</summary>
+    public async Task<List<(long Calls, string Text)>> StatementsAsync(Func<Task> work)
+    {
+        Rows(_statistics!, "SELECT pg_stat_statements_reset()", _ => 0);
+        await work();
+        return Rows(
+            _statistics!,
+            """
+            SELECT calls, left(regexp_replace(query, '\s+', ' ', 'g'), 100) FROM pg_stat_statements
+            WHERE dbid <> (SELECT oid FROM pg_database WHERE datname = current_database()) ORDER BY calls DESC
+            """,
+            row => (row.GetInt64(0), row.GetString(1)));
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        _processes.ForEach(process => process.Dispose());
+        await _server.DisposeAsync();
+        _folder.Delete(recursive: true);
+    }
+}
