@@ -92,12 +92,18 @@ public sealed class KeyStore : IDisposable
 
     public void Dispose()
     {
-        foreach (var writer in _byName.Values) writer.KeyPair.Dispose();
+        foreach (var writer in _byName.Values) writer.Wipe();
         foreach (var encryption in _encryptions.Values) encryption.Dispose();
         _derivation.Dispose();
     }
 
-    private FeedWriter Derive(string name) => new(_derivation.DeriveKeyPair(Corestore.RootNamespace, name)) { Name = name };
+    private FeedWriter Derive(string name)
+    {
+        using var first = Pair();
+        return new FeedWriter(first.PublicKey, Pair) { Name = name };
+
+        KeyPair Pair() => _derivation.DeriveKeyPair(Corestore.RootNamespace, name);
+    }
 
     private BlockEncryption DeriveEncryption(string name)
     {
