@@ -55,5 +55,14 @@ public static class BookCores
                 throw new IOException(failed.Message);
     }
 
+    /// <summary>Removes the books of an organization from this disk. Those that are gone already stay so.</summary>
+    /// <exception cref="IOException">The disk refuses.</exception>
+    public static async Task DeleteAsync(IActorRef feeds, TenantId tenant)
+    {
+        foreach (var delete in AllBooks.Kinds.Select(kind => new FeedCommands.DeleteOwn(NameOf(tenant, kind))))
+            if (await feeds.Ask<object>(delete, Deadline) is FeedReplies.WriteFailed failed)
+                throw new IOException(failed.Message);
+    }
+
     private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(30);
 }

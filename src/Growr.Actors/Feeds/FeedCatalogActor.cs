@@ -19,6 +19,7 @@ public sealed class FeedCatalogActor : ReceiveActor
     private readonly FeedPatrol _patrol;
     private readonly Dictionary<CoreKey, (IActorRef Actor, GuardedCore Core)> _feeds = [];
     private readonly HashSet<CoreKey> _hiddenUntilRebuilt = [];
+    private readonly List<(FeedCommands.DeleteOwn Command, IActorRef Asker)> _deleting = [];
     private readonly ILoggingAdapter _log = Context.GetLogger();
 
     public FeedCatalogActor(ICoreStorage storage, KeyStore keys, SharedCores shared, FeedQuarantine quarantine, FeedPatrol patrol)
@@ -27,6 +28,7 @@ public sealed class FeedCatalogActor : ReceiveActor
         Receive<FeedCommands.OpenOwn>(open =>
             Open(_keys.Writer(open.Name).CoreKey, open.IsShared, isOwn: true, open.IsEncrypted ? _keys.Encryption(open.Name) : null));
         Receive<FeedCommands.OpenReplica>(open => Open(open.CoreKey, open.IsShared, isOwn: false));
+        Receive<FeedCommands.DeleteOwn>(Delete);
         Receive<FeedCommands.Withdraw>(withdraw => _shared.Withdraw(withdraw.CoreKey));
         Receive<FeedCommands.ForCore>(PassOn);
         Receive<FeedEvents.FeedInConflict>(frozen => _shared.Withdraw(frozen.CoreKey));
@@ -99,6 +101,25 @@ public sealed class FeedCatalogActor : ReceiveActor
         return feed.Core;
     }
 
+    private void Delete(FeedCommands.DeleteOwn delete)
+    {
+        var key = _keys.Writer(delete.Name).CoreKey;
+        if (_feeds.TryGetValue(key, out var feed))
+        {
+            // Its last commit must be over first.
+            Context.Stop(feed.Actor);
+            _deleting.Add((delete, Sender));
+            return;
+        }
+        try
+        {
+            ((IDeletesCores)_storage).Delete(key);
+            _quarantine.Remove(key);
+            Sender.Tell(new FeedReplies.Deleted(key));
+        }
+        catch (IOException cause) { Sender.Tell(new FeedReplies.WriteFailed(key, cause.Message)); }
+    }
+
     private void PassOn(FeedCommands.ForCore message)
     {
         if (_feeds.TryGetValue(message.CoreKey, out var feed)) feed.Actor.Forward(message);
@@ -125,5 +146,7 @@ public sealed class FeedCatalogActor : ReceiveActor
         var key = _feeds.First(feed => feed.Value.Actor.Equals(actor)).Key;
         _feeds.Remove(key);
         _shared.Withdraw(key);
+        foreach (var (command, asker) in _deleting) Self.Tell(command, asker);
+        _deleting.Clear();
     }
 }

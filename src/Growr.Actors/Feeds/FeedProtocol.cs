@@ -18,6 +18,9 @@ public static class FeedCommands
     /// <summary>Opens a core by key, as a copy of somebody else's when it is not ours. Answer: Opened or OpenRefused.</summary>
     public sealed record OpenReplica(CoreKey CoreKey, bool IsShared);
 
+    /// <summary>Closes the core of a name and removes it from the disk. Answer: Deleted or WriteFailed.</summary>
+    public sealed record DeleteOwn(string Name);
+
     /// <summary>About one open core; answered with <see cref="FeedReplies.NotOpen"/> when it is not.</summary>
     public abstract record ForCore(CoreKey CoreKey);
 
@@ -102,6 +105,8 @@ public static class FeedReplies
     public sealed record OpenRefused(CoreKey CoreKey, string Message, bool IsOutOfService = false);
 
     public sealed record NotOpen(CoreKey CoreKey);
+
+    public sealed record Deleted(CoreKey CoreKey);
 
     /// <summary>
     /// Nothing was done: the core's stored bytes failed verification. <paramref name="Message"/> says what was found and how to

@@ -20,7 +20,7 @@ public sealed class MemberCoreStorage(
     BookCommits commits,
     Func<string, TenantId?> ownerOf,
     params IReadOnlyList<string> sharedNames
-) : ICoreStorage
+) : ICoreStorage, IDeletesCores
 {
     private readonly ConcurrentDictionary<CoreKey, FencedCore> _open = new();
     private readonly ConcurrentDictionary<CoreKey, OwnBook> _books = new();
@@ -54,6 +54,13 @@ public sealed class MemberCoreStorage(
     /// </summary>
     public string? WhyNotWritten(TenantId tenant) =>
         _old.FirstOrDefault(book => book.Value.Tenant == tenant).Value.Why;
+
+    void IDeletesCores.Delete(CoreKey key)
+    {
+        ((IDeletesCores)local).Delete(key);
+        _open.TryRemove(key, out _);
+        _old.TryRemove(key, out _);
+    }
 
     public void Dispose()
     {

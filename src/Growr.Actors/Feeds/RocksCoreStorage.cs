@@ -9,7 +9,7 @@ namespace Growr.Actors.Feeds;
 /// All cores of a node in one RocksDB database. The feed actors write through it, replication reads it from any thread.
 /// Everything committed survives a restart and loss of power; one process at a time may have the folder open.
 /// </summary>
-public sealed class RocksCoreStorage : ICoreStorage
+public sealed class RocksCoreStorage : ICoreStorage, IDeletesCores
 {
     private readonly RocksDatabase _database;
     private readonly Lock _catalogGate = new();
@@ -108,6 +108,27 @@ public sealed class RocksCoreStorage : ICoreStorage
         using var target = RocksDatabase.Open(folder);
         storage._database.CopyTo(target, RocksKeys.OfCore(0));
         foreach (var (key, number) in storage._numbers) storage.WritePledge(key, number, target);
+    }
+
+    /// <summary>Whether the disk has refused the last write.</summary>
+    public bool IsRefusing => _database.IsRefusing;
+
+    void IDeletesCores.Delete(CoreKey key)
+    {
+        lock (_catalogGate)
+        {
+            if (!_numbers.TryGetValue(key, out var number)) return;
+            var (start, end) = (RocksKeys.OfCore(number), RocksKeys.OfCore(number + 1));
+            _database.EnsureWritable(NewCoreBytes);
+            using var batch = new RocksBatch();
+            batch.Delete(RocksKeys.CatalogEntry(key));
+            batch.DeleteRange(start, end);
+            _database.Write(batch);
+            _open.TryRemove(key, out _);
+            _keys.TryRemove(DiscoveryKey.Of(key), out _);
+            _numbers.TryRemove(key, out _);
+            _database.Purge(start, end);
+        }
     }
 
     public void Dispose() => _database.Dispose();

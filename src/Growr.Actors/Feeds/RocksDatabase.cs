@@ -169,6 +169,17 @@ internal sealed class RocksDatabase : IDisposable
         finally { _handle.ExitWriteLock(); }
     }
 
+    /// <summary>Whether the disk has refused the last write.</summary>
+    public bool IsRefusing => _isRefusing;
+
+    /// <summary>Rewrites the files that hold a range of keys, so that deleted rows are gone from them.</summary>
+    public void Purge(byte[] start, byte[] end)
+    {
+        _handle.EnterReadLock();
+        try { Native.CompactRange(start, end); }
+        finally { _handle.ExitReadLock(); }
+    }
+
     public void Dispose()
     {
         _handle.EnterWriteLock();
