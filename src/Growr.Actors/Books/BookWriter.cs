@@ -61,8 +61,13 @@ public sealed class BookWriter
     /// <summary>Shows the book an event. What the book committed already is not written again.</summary>
     public void Add(JournalEntry entry)
     {
+        if (entry.Offset <= _committedOffset)
+        {
+            _book.Replay(entry);
+            return;
+        }
         var rows = _book.Project(entry).ToList();
-        if (entry.Offset <= _committedOffset || rows.Count == 0) return;
+        if (rows.Count == 0) return;
         Write(rows);
         _pendingOffset = entry.Offset;
     }

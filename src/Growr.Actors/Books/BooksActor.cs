@@ -14,7 +14,8 @@ namespace Growr.Actors.Books;
 /// is remembered.
 /// </summary>
 /// <remarks>
-/// LIMIT: every entity's state is held in memory and the whole journal of the tenant is read at start.
+/// LIMIT: every entity's state is held in memory while the tenant works. Its whole journal is read at start, and
+/// again after it was idle.
 /// </remarks>
 public sealed class BooksActor : ReceiveActor, IWithTimers
 {
@@ -30,7 +31,10 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     private readonly Dictionary<EntityId, long> _promised = [];
     private readonly List<Waiting> _waiting = [];
     private readonly ILoggingAdapter _log = Context.GetLogger();
-    private JournalFold _fold = null!;
+    private JournalFold? _fold;
+    private long _events;
+    private bool _hasReadAll;
+    private bool _isUsed;
     private long _offset;
     private int _failedTries;
     private bool _isDraining;
@@ -42,9 +46,13 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         JournalReader journal, PublicationPause? pause)
     {
         (_tenant, _handles, _newFold, _feeds, _journal, _pause) = (tenant, books, fold, feeds, journal, pause);
-        Open();
 
-        Receive<JournalWatch.Grew>(_ => DrainSoon());
+        Receive<JournalWatch.Grew>(_ =>
+        {
+            _isUsed = true;
+            DrainSoon();
+        });
+        Receive<Idle>(_ => RestIfIdle());
         Receive<Poll>(_ => Drain());
         Receive<Soon>(_ =>
         {
@@ -59,6 +67,8 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         Receive<BooksQueries.AwaitEntry>(query => Await(new Waiting(
             Sender, [new(query.EntityId, query.Version)], new BooksReplies.CaughtUp(query.EntityId, query.Version))));
         Receive<BooksQueries.AwaitPromised>(_ => Await(new Waiting(Sender, [.. _promised], new BooksReplies.Kept())));
+        Receive<BooksQueries.AwaitEarlier>(_ =>
+            Await(new Waiting(Sender, [.. _promised], new BooksReplies.Kept()) { NeedsEarlier = true }));
     }
 
     public ITimerScheduler Timers { get; set; } = null!;
@@ -82,9 +92,30 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     /// <summary>Begins with what the cores hold, and with the journal's first event.</summary>
     private void Open()
     {
-        (_fold, _offset) = (_newFold(), 0);
-        _books.Clear();
+        (_fold, _offset, _events) = (_newFold(), 0, 0);
         foreach (var handle in _handles) UnlessOutOfService(() => _books.Add((handle, new BookWriter(handle.Kind, handle.Core, handle.Encryption))));
+    }
+
+    /// <summary>Forgets the states; the next drain reads the journal from its start.</summary>
+    private void Close()
+    {
+        _fold = null;
+        _books.Clear();
+    }
+
+    /// <summary>An idle tenant takes no memory. The longer its journal takes to read, the longer it is kept.</summary>
+    private void RestLater()
+    {
+        if (Timers.IsTimerActive(nameof(Idle))) return;
+        if (!_isUsed && _events <= EventsPerReadMax) RestIfIdle();
+        else Timers.StartSingleTimer(nameof(Idle), new Idle(), IdleMin + IdlePerEvent * Math.Min(_events, 100_000));
+    }
+
+    private void RestIfIdle()
+    {
+        if (_isUsed) RestLater();
+        else if (!_isDraining && !_isSoon && _waiting.Count == 0) Close();
+        _isUsed = false;
     }
 
     /// <summary>A moment later more events are there, and one read and one append take them all.</summary>
@@ -100,6 +131,7 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     {
         _isWoken = true;
         if (_isDraining) return;
+        if (_fold is null) Open();
         (_isDraining, _isWoken) = (true, false);
         _ = DrainOnceAsync(_offset).PipeTo(Self);
     }
@@ -113,10 +145,12 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
             return;
         }
         (_offset, _failedTries) = (drained.Offset, 0);
+        _hasReadAll |= !drained.HasMore;
         AnswerWaiting();
         if (drained.HasMore) Drain();
         // The journal shows an event a moment after it is stored; whoever waits for one should not wait for the slow look.
         else if (_isWoken || _waiting.Count > 0) DrainSoon();
+        else RestLater();
     }
 
     /// <summary>Reads the next events, has every book take them, and appends. Runs alone: nothing else touches the writers.</summary>
@@ -129,9 +163,10 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         // Public books are written up to what was restored, without anything that has to wait.
         var free = _pause is null ? events : [.. events.TakeWhile(stored => !_pause.Holds(stored.Offset))];
         if (free.Count > 0 && free.Count < events.Count) (events, hasMore) = (free, true);
+        _events += events.Count;
         foreach (var stored in events)
         {
-            if (_fold.Next(stored.Entity, stored.Seq, stored.Event, stored.Offset) is not { } entry) continue;
+            if (_fold!.Next(stored.Entity, stored.Seq, stored.Event, stored.Offset) is not { } entry) continue;
             _books.RemoveAll(book => !UnlessOutOfService(() => book.Writer.Add(entry)));
         }
         var due = _books.Where(book => book.Writer.HasPendingBlocks && !IsHeld(book));
@@ -147,7 +182,7 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     private void TryLater(Exception cause)
     {
         _isDraining = false;
-        Open();
+        Close();
         TryAgain(cause);
     }
 
@@ -202,11 +237,16 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
 
     private bool IsFailing => _failedTries > 0;
 
-    private bool IsReached(Waiting waiting) => waiting.Entries.All(IsReached);
+    private bool IsReached(Waiting waiting) => (_hasReadAll || !waiting.NeedsEarlier) && waiting.Entries.All(IsReached);
 
-    private bool IsReached(KeyValuePair<EntityId, long> entry) => _fold.SeqOf(entry.Key) >= entry.Value;
+    private bool IsReached(KeyValuePair<EntityId, long> entry) => (_fold?.SeqOf(entry.Key) ?? 0) >= entry.Value;
 
-    private sealed record Waiting(IActorRef Asker, IReadOnlyList<KeyValuePair<EntityId, long>> Entries, object Answer);
+    private sealed record Waiting(IActorRef Asker, IReadOnlyList<KeyValuePair<EntityId, long>> Entries, object Answer)
+    {
+        public bool NeedsEarlier { get; init; }
+    }
+
+    private sealed record Idle;
 
     private sealed record Poll;
 
@@ -219,6 +259,8 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
 
     private static readonly TimeSpan BackoffMin = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan BackoffMax = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan IdleMin = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan IdlePerEvent = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Moment = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan AppendDeadline = TimeSpan.FromSeconds(30);
 }

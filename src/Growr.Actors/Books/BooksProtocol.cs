@@ -22,6 +22,11 @@ public static class BooksQueries
 
     /// <summary>Answers <see cref="BooksReplies.Kept"/> once the books hold everything that was promised before.</summary>
     public sealed record AwaitPromised;
+
+    /// <summary>
+    /// Answers <see cref="BooksReplies.Kept"/> once the books also hold what was stored before their writer started.
+    /// </summary>
+    public sealed record AwaitEarlier;
 }
 
 /// <summary>What a tenant's books answer.</summary>

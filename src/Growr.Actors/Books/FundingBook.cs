@@ -16,6 +16,9 @@ public sealed class FundingBook : IBook
         _ => [],
     };
 
+    // Its rows depend on the entry alone.
+    public void Replay(JournalEntry entry) { }
+
     /// <summary>The record of product definition 4.8.</summary>
     private static JsonObject Record(ProjectKey project, TouchedRow touched)
     {

@@ -10,6 +10,11 @@ public interface IBook
 {
     /// <summary>Rows to write because of one event. The rows of one event become visible together.</summary>
     IEnumerable<BookRow> Project(JournalEntry entry);
+
+    /// <summary>
+    /// Sees an event whose rows are written already. The book remembers the same as after <see cref="Project"/>.
+    /// </summary>
+    void Replay(JournalEntry entry) => _ = Project(entry).ToList();
 }
 
 /// <summary>One of the books every tenant has.</summary>

@@ -13,8 +13,20 @@ public sealed class LoanBook : IBook
     {
         if (entry.Event is not ILoanEvent { LoanKey: var key } @event) return [];
         if (@event is LoanEvents.ApplicationDeclined declined) return [Declined(key, declined, entry)];
-        return ChangesRecord(@event) && View(entry) is { } loan ? [Record(loan), .. Happened(@event, entry), .. _index.Move(loan.Key.Value, Rows.Value(loan.Status), loan.ProjectKey.Value)] : [];
+        return ChangesRecord(@event) && View(entry) is { } loan
+            ? [Record(loan), .. Happened(@event, entry), .. Index(loan)]
+            : [];
     }
+
+    public void Replay(JournalEntry entry)
+    {
+        if (entry.Event is ILoanEvent @event and not LoanEvents.ApplicationDeclined
+            && ChangesRecord(@event) && View(entry) is { } loan)
+            Index(loan);
+    }
+
+    private List<BookRow> Index(LoanView loan) =>
+        [.. _index.Move(loan.Key.Value, Rows.Value(loan.Status), loan.ProjectKey.Value)];
 
     /// <summary>False for steps that may still come to nothing, and for what others have heard of the loan.</summary>
     internal static bool ChangesRecord(ILoanEvent @event) => @event is not (

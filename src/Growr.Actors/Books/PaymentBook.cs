@@ -12,9 +12,19 @@ public sealed class PaymentBook : IBook
     public IEnumerable<BookRow> Project(JournalEntry entry)
     {
         if (entry.Event is not IPaymentEvent @event || !ChangesRecord(@event) || View(entry) is not { } payment) return [];
-        var waiting = payment.Status == PaymentStatus.Pending ? Rows.Value(payment.Status) : null;
         return [new BookRow(BookKeys.Payment(payment.Facts.LoanKey, payment.Key), Record(payment, entry)),
-            .. _index.Move(payment.Key.Value, waiting, payment.Facts.ProjectKey.Value)];
+            .. Index(payment)];
+    }
+
+    public void Replay(JournalEntry entry)
+    {
+        if (entry.Event is IPaymentEvent @event && ChangesRecord(@event) && View(entry) is { } payment) Index(payment);
+    }
+
+    private List<BookRow> Index(PaymentView payment)
+    {
+        var waiting = payment.Status == PaymentStatus.Pending ? Rows.Value(payment.Status) : null;
+        return [.. _index.Move(payment.Key.Value, waiting, payment.Facts.ProjectKey.Value)];
     }
 
     /// <summary>Keys of the payments that wait for their code or proof, from a payment book.</summary>

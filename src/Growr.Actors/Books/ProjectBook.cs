@@ -13,6 +13,9 @@ public sealed class ProjectBook : IBook
         yield return new BookRow(BookKeys.Project(key), Record(entry));
     }
 
+    // Its rows depend on the entry alone.
+    public void Replay(JournalEntry entry) { }
+
     /// <summary>The record of product definition 4.5.</summary>
     internal static JsonObject Record(JournalEntry entry)
     {

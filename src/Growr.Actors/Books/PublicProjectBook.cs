@@ -10,6 +10,8 @@ public sealed class PublicProjectBook : IBook
 
     public IEnumerable<BookRow> Project(JournalEntry entry) => StatusRows.Of(entry).Concat(ProjectsOf(entry));
 
+    public void Replay(JournalEntry entry) => _public.Learn(entry);
+
     private IEnumerable<BookRow> ProjectsOf(JournalEntry entry)
     {
         if (entry.Event is not IProjectEvent { ProjectKey: var key } || !ProjectBook.ChangesRecord(entry.Event)) yield break;

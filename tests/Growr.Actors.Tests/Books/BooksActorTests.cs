@@ -207,6 +207,33 @@ public sealed class BooksActorTests : IDisposable
     }
 
     [Fact]
+    public async Task The_books_of_an_idle_tenant_keep_no_state_and_go_on_when_it_works_again()
+    {
+        await using var node = await StartAsync();
+        await node.Ask<Replies.Done>(Add("c1", 2));
+        var folds = 0;
+        var (books, handle) = await WriterAsync(node, () => Interlocked.Increment(ref folds));
+        await books.Ask<BooksReplies.Kept>(new BooksQueries.AwaitEarlier(), Answers.Within);
+        // Asked while it still read, it looks once more before it rests.
+        using var late = new CancellationTokenSource(Answers.Within);
+        for (; Volatile.Read(ref folds) < 2; await Task.Delay(50, late.Token))
+            await books.Ask<BooksReplies.CaughtUp>(new BooksQueries.AwaitEntry(A, 2), Answers.Within);
+        await node.Ask<Replies.Done>(Add("c2", 1));
+        await books.Ask<BooksReplies.CaughtUp>(new BooksQueries.AwaitEntry(A, 3), Answers.Within);
+        Assert.Equal(["e/a/0001", "e/a/0002", "e/a/0003"], handle.Read().Rows("e/").Select(row => row.Key));
+    }
+
+    [Fact]
+    public async Task A_new_writer_can_be_waited_for_until_it_has_written_all_that_its_predecessor_left()
+    {
+        await using var node = await StartAsync();
+        for (var i = 0; i < 400; i++) await node.Ask<Replies.Done>(Add($"c{i}", 3));
+        var (books, handle) = await WriterAsync(node, () => { });
+        await books.Ask<BooksReplies.Kept>(new BooksQueries.AwaitEarlier(), Answers.Within);
+        Assert.Equal(1200, (int?)handle.Read().Row("c/a")?["count"]);
+    }
+
+    [Fact]
     public void Blocks_are_made_for_the_head_they_were_planned_on()
     {
         using var cores = new MemoryCoreStorage();
@@ -228,6 +255,21 @@ public sealed class BooksActorTests : IDisposable
     private Task<TestNode> StartAsync() => TestNode.StartAsync(_folder, WireTypes.Of(CommonWire.Types, TallyWire.Types), akka => akka
         .WithEntities(new EntityActors().Add<Tally, ITallyCommand, ITallyEvent>("tallies", TimeProvider.System))
         .AddHocon(FeedDispatcher.Hocon, HoconAddMode.Append));
+
+    private async Task<(IActorRef Books, BookHandle Handle)> WriterAsync(TestNode node, Action folding)
+    {
+        var quarantine = new FeedQuarantine(_folder.File("quarantine"));
+        var feeds = node.System.ActorOf(FeedCatalogActor.Props(_cores, _keys, _shared, quarantine));
+        var handle = (await BookCores.OpenAsync(feeds, Tenant, [TallyBook.FullKind])).Handles[0];
+        var journal = new JournalReader(node.System, node.Journal);
+        return (node.System.ActorOf(BooksActor.Supervised(Tenant, [handle], Fold, feeds, journal)), handle);
+
+        JournalFold Fold()
+        {
+            folding();
+            return TallyBook.Fold();
+        }
+    }
 
     /// <summary>The book once it has caught up, in its own actor over its own feeds; ended again before this returns.</summary>
     private async Task<BookHandle> BookAfterAsync(TestNode node, ICoreStorage cores, long version, bool isPublic)
