@@ -55,20 +55,29 @@ public static class ClusterHosting
             HoconAddMode.Prepend);
 
     /// <summary>One shard region for all entities.</summary>
-    public static AkkaConfigurationBuilder WithEntities(this AkkaConfigurationBuilder builder, EntityActors actors) =>
-        builder.WithShardRegion<EntityActors>(EntityRouter.RegionName, (system, _, _) =>
+    /// <param name="builder">Of the actor system.</param>
+    /// <param name="actors">Which actor plays an entity.</param>
+    /// <param name="isReady">Whether a member of a cluster takes requests.</param>
+    public static AkkaConfigurationBuilder WithEntities(
+        this AkkaConfigurationBuilder builder, EntityActors actors, Func<Address, bool>? isReady = null) => builder
+        .AddHocon(Sharding, HoconAddMode.Prepend)
+        .WithActors(async (system, _) =>
         {
             var router = new EntityRouter(system);
-            return id => actors.Of(EntityId.Parse(id), router);
-        }, new EntityExtractor(), Sharding);
+            await ClusterSharding.Get(system).StartAsync(
+                EntityRouter.RegionName, id => actors.Of(EntityId.Parse(id), router),
+                ClusterShardingSettings.Create(system), new EntityExtractor(),
+                new ReadyMembersFirst(isReady ?? (_ => true)), PoisonPill.Instance);
+        });
 
     // Entities passivate themselves: they know when a process step is still open.
-    private static ShardOptions Sharding => new()
-    {
-        StateStoreMode = StateStoreMode.DData,
-        RememberEntities = false,
-        ShouldPassivateIdleEntities = false,
-    };
+    private const string Sharding = """
+        akka.cluster.sharding {
+          state-store-mode = ddata
+          remember-entities = off
+          passivate-idle-entity-after = off
+        }
+        """;
 
     // Distributed data cannot be durable here, and a cluster of one need not wait for others. A small or busy machine may take long to start
     // the region, which is waited for: 20 seconds, the default, were too few with fifty busy threads beside.
@@ -126,9 +135,7 @@ public static class ClusterHosting
           unreachable-nodes-reaper-interval = 200ms
           singleton.hand-over-retry-interval = 200ms
           sharding {
-            state-store-mode = ddata
-            remember-entities = off
-            retry-interval = 500ms
+            retry-interval = 200ms
             coordinator-failure-backoff = 1s
             waiting-for-state-timeout = 1s
             updating-state-timeout = 2s

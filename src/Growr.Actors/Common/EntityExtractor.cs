@@ -15,8 +15,15 @@ public sealed class EntityExtractor() : HashCodeMessageExtractor(ShardsMax)
     public override string? EntityId(object message) => (message as IEntityMessage)?.EntityId.ToString();
 
     public override string ShardId(string entityId, object? messageHint = null) =>
-        $"{ShardOf(new TenantId(entityId[..entityId.IndexOf('/', StringComparison.Ordinal)]))}";
+        entityId.StartsWith(Homes, StringComparison.Ordinal)
+            ? entityId[Homes.Length..]
+            : $"{ShardOf(new TenantId(entityId[..entityId.IndexOf('/', StringComparison.Ordinal)]))}";
+
+    /// <summary>The entity that keeps the organizations of a shard open on a member of a cluster.</summary>
+    public static EntityId HomeOf(int shard) => Common.EntityId.Parse($"{Homes}{shard}");
 
     /// <summary>The shard of an organization, from 0.</summary>
     public static int ShardOf(TenantId tenant) => (int)((uint)MurmurHash.StringHash(tenant.Value) % ShardsMax);
+
+    private const string Homes = $"node/{EntityKinds.Homes}/";
 }

@@ -19,6 +19,6 @@ public static class EntityKinds
     public const string Holders = "holders";
     public const string Trust = "trust";
 
-    /// <summary>Keeps an organization open on its home; only in a cluster.</summary>
+    /// <summary>Keeps the organizations of a slot open on their home; only in a cluster.</summary>
     public const string Homes = "homes";
 }

@@ -6,12 +6,12 @@ namespace Growr.Actors.Common;
 /// <summary>Routes to the shard region in which all entities live.</summary>
 public sealed class EntityRouter(ActorSystem system) : IEntityRouter
 {
-    internal const string RegionName = "entities";
+    public const string RegionName = "entities";
 
     private readonly ClusterSharding _sharding = ClusterSharding.Get(system);
 
     // Looked up when it is needed: entities get a router while the region is being made.
-    private IActorRef Region => _sharding.ShardRegion(RegionName);
+    public IActorRef Region => _sharding.ShardRegion(RegionName);
 
     public void Tell(IEntityMessage message) => Region.Tell(message, ActorRefs.NoSender);
 

@@ -18,6 +18,13 @@ namespace Growr.Actors.Common;
 public sealed class HomeFence(string member, Func<bool> mayTake)
 {
     private readonly ConcurrentDictionary<int, long> _epochs = [];
+    private readonly Lock[] _taking = [.. Enumerable.Range(0, EntityExtractor.ShardsMax).Select(_ => new Lock())];
+
+    /// <summary>Hears of a slot that another member has taken: what is in memory of it here may be old.</summary>
+    public Action<int> WhenLost { get; set; } = _ => { };
+
+    /// <summary>Set while the database may be an old copy, because it was away. Nothing is stored meanwhile.</summary>
+    public bool IsInDoubt { get; set; }
 
     /// <summary>Why nothing may be stored for an organization although it lives here; null for one that is in order.</summary>
     public Func<TenantId, string?> WhyNotStored { get; set; } = _ => null;
@@ -68,8 +75,13 @@ public sealed class HomeFence(string member, Func<bool> mayTake)
         var wanted = slots.Distinct().Order().ToArray();
         // A slot may have been elsewhere since, without a word.
         foreach (var slot in Lost(connection, wanted))
-            Take(connection, slot);
+            lock (_taking[slot])
+                if (!Holds(slot))
+                    Take(connection, slot);
     }
+
+    /// <summary>Finds out which of its slots this member has lost.</summary>
+    public void Check(DbConnection connection) => Lost(connection, [.. _epochs.Keys]);
 
     /// <summary>
     /// Call it first in each transaction that stores something: until its end nobody takes these slots over.
@@ -78,6 +90,8 @@ public sealed class HomeFence(string member, Func<bool> mayTake)
     public void Enter(DbConnection connection, IEnumerable<int> slots)
     {
         var entered = slots.Distinct().Order().ToArray();
+        if (IsInDoubt)
+            throw new FencedException("The database was away, and has not been checked yet.");
         // Statements of their own, because the look must see what was stored while the lock was waited for.
         foreach (var slot in entered)
             connection.Run($"SELECT pg_advisory_xact_lock_shared({LockSpace}, {slot})");
@@ -90,29 +104,24 @@ public sealed class HomeFence(string member, Func<bool> mayTake)
     {
         if (slots.Length == 0)
             return [];
+        // Before the look: an epoch that another thread takes meanwhile is newer than what the look sees.
+        var own = slots.Select(slot => KeyValuePair.Create(slot, _epochs.GetValueOrDefault(slot))).ToList();
         var known = connection
             .Rows(
                 $"SELECT slot, epoch FROM growr_home WHERE slot IN ({string.Join(',', slots)})",
                 row => (row.GetInt32(0), row.GetInt64(1))
             )
             .ToDictionary();
-        var lost = slots
-            .Where(slot =>
-                !(
-                    _epochs.TryGetValue(slot, out var own)
-                    && known.TryGetValue(slot, out var epoch)
-                    && own == epoch
-                )
-            )
-            .ToArray();
+        var lost = own.FindAll(slot => !known.Contains(slot));
         foreach (var slot in lost)
-            _epochs.TryRemove(slot, out _);
-        return lost;
+            if (_epochs.TryRemove(slot))
+                WhenLost(slot.Key);
+        return [.. lost.Select(slot => slot.Key)];
     }
 
     private void Take(DbConnection connection, int slot)
     {
-        if (!mayTake())
+        if (IsInDoubt || !mayTake())
             throw new FencedException(
                 $"{member} does not reach the majority of the cluster, and leaves slot {slot} to the others."
             );

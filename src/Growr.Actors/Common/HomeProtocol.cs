@@ -4,8 +4,8 @@ namespace Growr.Actors.Common;
 public static class HomeQueries
 {
     /// <summary>
-    /// Asks where an organization lives. Answered with <see cref="HomeReplies.Place"/> once its home has opened
-    /// everything, or with <see cref="Replies.Absent"/> when there is no such organization.
+    /// Asks where the organizations of a slot live (<see cref="EntityExtractor.HomeOf"/>). Answered with
+    /// <see cref="HomeReplies.Place"/> once the member has taken the slot.
     /// </summary>
     public sealed record Find(EntityId EntityId) : IEntityQuery;
 }

@@ -30,6 +30,8 @@ public sealed class SqlJournal(JournalDatabase database) : JournalOptions(isDefa
         // Tags as a column: the default tag table costs a look-up per event (10 k events took 13.6 s, this way 1.5 s).
         sb.AppendLine($"connection-string = {Quoted(database.ConnectionString)}").AppendLine($"provider-name = \"{database.Provider}\"")
             .AppendLine("tag-write-mode = Csv").AppendLine($"class = \"{typeof(JournalWriter).FullName}, {typeof(JournalWriter).Assembly.GetName().Name}\"");
+        // An open breaker would refuse all organizations long after the database is back, or because one is fenced.
+        sb.AppendLine($"circuit-breaker.max-failures = {int.MaxValue}");
         if (database.Holder is { } holder) sb.AppendLine($"{HolderKey} = {Quoted(holder)}");
         return base.Build(sb);
     }

@@ -58,9 +58,11 @@ internal sealed class OpenSteps(JournalDatabase database)
         long readTo
     )
     {
+        var known = connection.Rows("SELECT persistence_id FROM open_steps", row => row.GetString(0)).ToHashSet();
+        var changed = newest.Where(one => one.IsOpen || known.Contains(one.Entity));
         using var transaction = connection.BeginTransaction();
-        // Another member of a cluster may have read further meanwhile.
-        foreach (var (ordering, entity, isOpen) in newest.Append((readTo, ReadTo, true)))
+        // Another member of a cluster may have read further meanwhile. The first row makes members take turns.
+        foreach (var (ordering, entity, isOpen) in changed.Prepend((readTo, ReadTo, true)))
             connection.Run(
                 isOpen
                     ? """

@@ -39,7 +39,7 @@ internal sealed class ClusterMember(MemberSettings settings, string database, Ti
             if (_cluster is not { IsTerminated: false } cluster)
                 return false;
             var state = cluster.State;
-            var members = state.Members.Where(member => member.Status != MemberStatus.Down).ToList();
+            var members = state.Members.Where(one => one.Status is MemberStatus.Up or MemberStatus.Leaving).ToList();
             // The detector is asked as well, because a member that was frozen has heard nothing yet.
             var reached = members.Count(member =>
                 !state.Unreachable.Contains(member) && cluster.FailureDetector.IsAvailable(member.Address)
@@ -47,6 +47,9 @@ internal sealed class ClusterMember(MemberSettings settings, string database, Ti
             return cluster.SelfMember.Status is MemberStatus.Up or MemberStatus.Leaving && reached * 2 > members.Count;
         }
     }
+
+    /// <summary>Has this process end, for a reason that its operator is told.</summary>
+    public void End(Exception reason) => _ended.TrySetException(reason);
 
     /// <summary>Joins the other members. When it returns, entities of this member are found by all.</summary>
     /// <param name="system">Made with <see cref="ClusterHosting.WithCluster"/>.</param>

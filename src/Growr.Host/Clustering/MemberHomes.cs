@@ -1,35 +1,52 @@
 using System.Collections.Concurrent;
 using Akka.Actor;
+using Akka.Event;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
+using Growr.Actors.Tenancy;
+using Growr.Host.Cli;
 using Growr.Host.Node;
 
 namespace Growr.Host.Clustering;
 
 /// <summary>
-/// Which organizations live on this member of a cluster, and on which members the others do. What an organization needs
-/// on its home is opened when it comes here, and closed when it goes.
+/// Which organizations live on this member of a cluster, and on which members the others do. They come and go by slots.
+/// Operators and investors belong to the tenant <c>node</c>, which has a home like any organization.
 /// </summary>
 internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
 {
     private readonly MemberSettings _member;
     private readonly JournalDatabase _journal;
+    private readonly MemberDisk _disk;
     private readonly ClusterMember _cluster;
-    private readonly TaskCompletionSource<GrowrNode> _node = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly ClusterMetrics _metrics = new();
+    private readonly HomeMap _map = new();
+    private readonly ConcurrentDictionary<int, SlotHome> _here = [];
+    private readonly Signal _arrival = new();
+    private readonly Signal _interruption = new();
     private readonly TaskCompletionSource<Uri> _door = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly ConcurrentDictionary<TenantId, bool> _here = [];
+    private readonly CancellationTokenSource _stopping = new();
+    private readonly List<Task> _running = [];
+    private GrowrNode _node = null!;
+    private IActorRef _finder = ActorRefs.Nobody;
+    private IActorRef _region = ActorRefs.Nobody;
+    private ActorSystem _system = null!;
 
-    private GrowrNode? _running;
-    private TaskCompletionSource _arrival = new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-    // By slot, because all organizations of a slot live on one member.
-    private readonly ConcurrentDictionary<int, Uri> _elsewhere = [];
-
-    public MemberHomes(MemberSettings member, JournalDatabase journal)
+    public MemberHomes(MemberSettings member, JournalDatabase journal, MemberDisk disk)
     {
-        (_member, _journal, _cluster) = (member, journal, new ClusterMember(member, journal.ConnectionString));
-        Fence = new HomeFence(member.Name, () => _cluster.ReachesMajority);
-        // PostgreSQL refuses one of two that make the same table at the same moment.
+        (_member, _journal, _disk) = (member, journal, disk);
+        _cluster = new ClusterMember(member, journal.ConnectionString);
+        Fence = new HomeFence(member.Name, () => _cluster.ReachesMajority) { WhenLost = Drop };
+        Lease = new MemberLease(journal.ConnectionString, Fence, () => _cluster.ReachesMajority, TimeProvider.System)
+        {
+            WhenBack = _interruption.Raise,
+        };
+        MakeTables(journal);
+    }
+
+    /// <summary>One member at a time: PostgreSQL refuses one of two that make the same table at once.</summary>
+    public static void MakeTables(JournalDatabase journal)
+    {
         new SharedDatabase(journal.ConnectionString).Change(
             SharedTurn.Tables,
             connection =>
@@ -43,106 +60,210 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
 
     public HomeFence Fence { get; }
 
-    /// <summary>
-    /// Ends when the next organization has come here, with days to close and steps to go on with. Take it before the
-    /// look at those that are here, so that none is missed.
-    /// </summary>
-    public Task NextArrival => _arrival.Task;
+    public MemberLease Lease { get; }
 
-    public static EntityId IdOf(TenantId tenant) => EntityId.Of(tenant, EntityKinds.Homes, "home");
+    public int SlotsHere => _here.Count;
 
-    /// <summary>Whether an organization lives here, and everything it needs is open.</summary>
-    public bool IsHome(TenantId tenant) => _here.ContainsKey(tenant);
+    /// <summary>Ends when the next organization has been opened here, with days to close.</summary>
+    public Task NextArrival => _arrival.Next;
+
+    /// <summary>Ends when steps may have been cut short: a slot has come here, or the database was away.</summary>
+    public Task NextInterruption => _interruption.Next;
 
     /// <inheritdoc cref="ClusterMember.Ended"/>
     public Task Ended => _cluster.Ended;
 
-    /// <summary>Joins the other members. When it returns, any entity can be asked.</summary>
-    public Task JoinAsync(ActorSystem system, CancellationToken stop) => _cluster.JoinAsync(system, stop);
+    /// <summary>Whether the entities of a tenant live here.</summary>
+    public bool HasSlotOf(TenantId tenant) => _here.ContainsKey(EntityExtractor.ShardOf(tenant));
 
-    /// <summary>The node has opened its books: organizations can come.</summary>
-    public void Begin(GrowrNode node)
+    /// <summary>Whether a tenant lives here, and everything it needs is open.</summary>
+    public bool IsHome(TenantId tenant) =>
+        _here.TryGetValue(EntityExtractor.ShardOf(tenant), out var home)
+        && (tenant == MembershipRules.Node || home.IsOpen(tenant));
+
+    /// <summary>Whether a member takes requests.</summary>
+    public bool IsReady(Address member) => _map.Ready.ContainsKey(member);
+
+    /// <inheritdoc cref="HomeMap.Slot.Moved"/>
+    public Task NextMove(TenantId tenant) => _map.Slots[EntityExtractor.ShardOf(tenant)].Moved.Next;
+
+    /// <summary>Joins the other members. When it returns, any entity can be asked.</summary>
+    public async Task JoinAsync(ActorSystem system, CancellationToken stop)
     {
-        _running = node;
-        _node.TrySetResult(node);
-        node.Actors.ActorOf(Props.Create(() => new HomeWakerActor(node)), "homes");
+        (_system, _region) = (system, new EntityRouter(system).Region);
+        await _cluster.JoinAsync(system, stop);
+        Run(Lease.KeepAsync);
+        if (_disk.Damage is { } damage)
+            system.Log.Error("The books on this disk were damaged, and are fetched from the database: {0}", damage);
     }
 
-    public ValueTask DisposeAsync() => _cluster.DisposeAsync();
+    /// <summary>The node has opened its books, and compared them with the database.</summary>
+    public void Begin(GrowrNode node)
+    {
+        _node = node;
+        _metrics.Observe(node, this, _cluster);
+        var stopped = node.Organizations.Where(one => Fence.WhyNotStored(one.Id) is not null).ToList();
+        _disk.Compared(isAhead: stopped.Count > 0);
+        foreach (var organization in stopped)
+            _system.Log.Error(
+                "{0} is stopped. {1} The missing backup has at least {2} events, as growr backup verify counts them.",
+                organization.Label,
+                Fence.WhyNotStored(organization.Id),
+                node.BooksOf(organization.Id).WrittenTo
+            );
+    }
 
-    /// <summary>From now on this member takes requests that others pass on.</summary>
-    public void TakeRequestsAt(Uri door) => _door.TrySetResult(door);
+    /// <summary>From now on this member takes requests that others pass on, and organizations come here.</summary>
+    public void TakeRequestsAt(Uri door)
+    {
+        var finder = Props.Create<HomeFinderActor>(_map, _region, (Action)RegionEnded);
+        _finder = _system.ActorOf(finder, HomeFinderActor.Name);
+        _door.SetResult(door);
+        Run(stop => EachSecondAsync(LookAfterAsync, stop));
+        Run(stop => EachSecondAsync(OpenWaitingAsync, stop));
+    }
 
     public async ValueTask<Uri?> FindAsync(TenantId tenant)
     {
-        if (IsHome(tenant))
-            return null;
+        await Lease.RequireAsync(AnswerTime);
         var slot = EntityExtractor.ShardOf(tenant);
-        if (_elsewhere.TryGetValue(slot, out var known))
-            return known;
-        if (await AskAsync(tenant) is not HomeReplies.Place place || place.Member == _member.Name)
-            return null;
-        return _elsewhere[slot] = new Uri(place.Door);
-    }
-
-    /// <summary>Asks again and again: what was on its way to a member that died is lost without a word.</summary>
-    private async Task<object> AskAsync(TenantId tenant)
-    {
-        var router = new EntityRouter((await _node.Task).Actors);
-        for (var tries = 1; ; tries++)
-            try
+        while (true)
+        {
+            var found = _map.Slots[slot].Found.Next;
+            if (_here.TryGetValue(slot, out var home))
             {
-                return await router.Ask(new HomeQueries.Find(IdOf(tenant)), AnswerTime);
+                await OpenAsync(home, tenant);
+                return null;
             }
-            catch (AskTimeoutException) when (tries < TriesMax) { }
+            if (_map.Slots[slot].Door is { } door && door != await _door.Task)
+                return door;
+            _finder.Tell(new HomeFinderActor.Want(slot));
+            if (await Task.WhenAny(found, Task.Delay(AnswerTime)) != found)
+                throw new AskTimeoutException($"The home of {tenant} does not answer.");
+        }
     }
 
-    public void Forget(TenantId tenant) => _elsewhere.TryRemove(EntityExtractor.ShardOf(tenant), out _);
+    public ValueTask RequireCurrentAsync() => Lease.RequireAsync(AnswerTime);
 
-    /// <summary>Makes ready what does not belong to an actor. From then on everything the former home stored is read.</summary>
-    /// <returns>Where the organization lives from now on; null when there is no such organization.</returns>
-    /// <exception cref="FencedException">This member is cut off from the others.</exception>
-    internal async Task<HomeReplies.Place?> PrepareAsync(TenantId tenant)
+    public void Forget(TenantId tenant) => _map.Slots[EntityExtractor.ShardOf(tenant)].Door = null;
+
+    /// <summary>Ends when this member can pass on or answer any request, whatever happens on other members.</summary>
+    /// <exception cref="AskTimeoutException">It cannot.</exception>
+    public async Task AnswerAsync()
     {
-        var node = await _node.Task;
-        if (!node.Has(tenant))
-            await node.RefreshAsync();
-        if (node.Organizations.FirstOrDefault(known => known.Id == tenant) is not { } organization)
-            return null;
+        await Lease.RequireAsync(TimeSpan.Zero);
+        await _region.Ask<ActorIdentity>(new Identify(null), AnswerTime);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _stopping.CancelAsync();
+        await Task.WhenAll(_running);
+        await _cluster.DisposeAsync();
+        _metrics.Dispose();
+    }
+
+    /// <summary>Takes a slot over. From then on everything that its former home stored is read.</summary>
+    /// <exception cref="FencedException">This member is cut off from the others.</exception>
+    internal async Task<HomeReplies.Place> TakeAsync(int slot)
+    {
         var door = await _door.Task;
-        await Task.Run(() => Take(EntityExtractor.ShardOf(tenant)));
-        await node.OpenBooksAsync(tenant);
-        await node.CatchUpBooksAsync(tenant);
-        // Days that passed while nobody was the home are closed before anything new is dated.
-        var today = node.Dates.DayAt(organization);
-        if (!organization.IsSandbox && await node.Dates.OfAsync(tenant) is { } on && on < today)
-            node.Dates.FallBehind(tenant);
+        await Task.Run(() =>
+        {
+            using var connection = _journal.OpenForWriting();
+            Fence.Take(connection, [slot]);
+        });
         return new HomeReplies.Place(_member.Name, door.ToString());
     }
 
-    /// <summary>The organization lives here as long as the actor that calls this.</summary>
-    internal void Open(TenantId tenant, IActorRefFactory home)
+    internal void Open(int slot)
     {
-        _running!.WriteBooks(tenant, home);
-        _here[tenant] = true;
-        Forget(tenant);
-        Interlocked
-            .Exchange(ref _arrival, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously))
-            .SetResult();
+        _here[slot] = new SlotHome(_node, _arrival.Raise);
+        _metrics.Takeovers.Add(1);
+        _interruption.Raise();
     }
 
-    internal void Close(TenantId tenant)
+    /// <returns>Whether it was open.</returns>
+    internal bool Close(int slot)
     {
-        if (_here.TryRemove(tenant, out _))
-            _running!.BooksOf(tenant).OnlyRead();
+        _here.TryRemove(slot, out var home);
+        home?.Close();
+        return home is not null;
     }
 
-    private void Take(int slot)
+    /// <summary>Ends all entities of a slot that another member has taken: they may lack what it has stored.</summary>
+    private void Drop(int slot)
     {
-        using var connection = _journal.OpenForWriting();
-        Fence.Take(connection, [slot]);
+        _system.ActorSelection($"/system/sharding/{EntityRouter.RegionName}/{slot}/*").Tell(PoisonPill.Instance);
+        if (Close(slot))
+            _metrics.Fences.Add(1);
     }
 
-    private const int TriesMax = 15;
-    private static readonly TimeSpan AnswerTime = TimeSpan.FromSeconds(1);
+    private async ValueTask OpenAsync(SlotHome home, TenantId tenant)
+    {
+        if (IsHome(tenant))
+            return;
+        if (!_node.Has(tenant))
+            await _node.RefreshAsync();
+        if (_node.Has(tenant))
+            await home.OpenAsync(tenant);
+    }
+
+    /// <summary>Sees to it that every organization has a home, and none on a disk that fails.</summary>
+    private Task LookAfterAsync()
+    {
+        var tenants = _node.Organizations.Select(one => one.Id).Append(MembershipRules.Node);
+        foreach (var slot in tenants.Select(EntityExtractor.ShardOf).Distinct())
+            if (_map.Slots[slot].Door is null)
+                _finder.Tell(new HomeFinderActor.Want(slot));
+        return _map.Ready.Count > 1 && _disk.Fault is { } fault ? Task.FromException(fault) : Task.CompletedTask;
+    }
+
+    /// <summary>Opens the organizations that live here and that no client has asked for, one at a time.</summary>
+    private async Task OpenWaitingAsync()
+    {
+        foreach (var tenant in _node.Organizations.Select(one => one.Id).Where(one => !IsHome(one) && _node.Has(one)))
+            try
+            {
+                if (!Lease.IsValid || !_here.TryGetValue(EntityExtractor.ShardOf(tenant), out var home))
+                    continue;
+                await home.OpenAsync(tenant);
+                if (_node.Has(tenant))
+                    await _node.BooksOf(tenant).CaughtUpAsync();
+            }
+            catch (AskTimeoutException late)
+            {
+                _system.Log.Warning("{0} is not open yet, and is tried again: {1}", tenant, late.Message);
+            }
+    }
+
+    // Akka.Cluster.Sharding 1.5.73 can lose its region for good while a cluster forms.
+    private void RegionEnded()
+    {
+        if (CoordinatedShutdown.Get(_system).ShutdownReason is null)
+            _cluster.End(new UserError("This member has lost its place in the cluster, so it stops. Start it again."));
+    }
+
+    /// <summary>Runs work without which the member must not go on: its failure ends the process.</summary>
+    private void Run(Func<CancellationToken, Task> work) =>
+        _running.Add(Task.Run(async () =>
+        {
+            try
+            {
+                await work(_stopping.Token);
+            }
+            catch (Exception fault)
+            {
+                if (!_stopping.IsCancellationRequested)
+                    _cluster.End(fault);
+            }
+        }));
+
+    private static async Task EachSecondAsync(Func<Task> work, CancellationToken stop)
+    {
+        for (; ; await Task.Delay(TimeSpan.FromSeconds(1), stop))
+            await work().WaitAsync(stop);
+    }
+
+    private static readonly TimeSpan AnswerTime = TimeSpan.FromSeconds(5);
 }

@@ -9,6 +9,7 @@ namespace Growr.Host.Node;
 public sealed class BusinessDates(EntityGateway entities, TimeProvider clock)
 {
     private readonly ConcurrentDictionary<TenantId, TaskCompletionSource> _behind = [];
+    private readonly ConcurrentDictionary<TenantId, DateOnly> _reached = [];
 
     /// <summary>The business date by which something new is dated. Waits while days that passed before the node was there are closed.</summary>
     /// <exception cref="AskTimeoutException">They still are; ask again.</exception>
@@ -21,6 +22,17 @@ public sealed class BusinessDates(EntityGateway entities, TimeProvider clock)
 
     /// <summary>An organization's business date; null before its first one was set.</summary>
     public async Task<DateOnly?> OfAsync(TenantId tenant) => (await FindAsync(tenant))?.On;
+
+    /// <summary>
+    /// Whether an organization has a day to close, or has no date yet. A date never goes back, so an idle organization
+    /// is asked once a day.
+    /// </summary>
+    internal async Task<bool> IsDueAsync(Organization organization)
+    {
+        var today = DayAt(organization);
+        if (_reached.GetValueOrDefault(organization.Id) >= today) return false;
+        return (_reached[organization.Id] = await OfAsync(organization.Id) ?? default) < today;
+    }
 
     /// <summary>The date, and where a sandbox's is on its way to.</summary>
     internal Task<BusinessDayView?> FindAsync(TenantId tenant) =>

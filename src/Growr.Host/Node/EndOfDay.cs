@@ -39,7 +39,7 @@ public sealed class EndOfDay(GrowrNode node, TenantId tenant)
     public async Task CloseAsync(DateOnly first, DateOnly last, CancellationToken stop)
     {
         var (books, calendar, version) = (node.BooksOf(tenant), BusinessDay.IdOf(tenant), 0L);
-        await books.CaughtUpAsync();
+        await books.WholeAsync();
         var open = Open(books);
         for (var on = first; on <= last; on = on.AddDays(1))
         {
@@ -58,6 +58,7 @@ public sealed class EndOfDay(GrowrNode node, TenantId tenant)
     /// <summary>Asks again who is late.</summary>
     public async Task RetryAsync(CancellationToken stop)
     {
+        if (_late.IsEmpty) return;
         var late = _late.Keys.ToList();
         _late.Clear();
         await EndAsync(late, _closed, stop);

@@ -121,7 +121,9 @@ internal sealed class EndOfDayScheduler : IAsyncDisposable
         try
         {
             var today = _node.Dates.DayAt(organization);
-            if (await _node.Dates.OfAsync(organization.Id) is not { } on) await _node.Dates.OpenAsync(organization, new CommandId("first-day"), ActorId.System);
+            if (!await _node.Dates.IsDueAsync(organization)) await days.RetryAsync(_stopping.Token);
+            else if (await _node.Dates.OfAsync(organization.Id) is not { } on)
+                await _node.Dates.OpenAsync(organization, new CommandId("first-day"), ActorId.System);
             else if (on < today)
             {
                 var (late, last) = (days.Late.Keys.ToList(), DateOnly.FromDayNumber(Math.Min(today.DayNumber - 1, on.DayNumber + InTurnMax - 1)));
@@ -135,7 +137,6 @@ internal sealed class EndOfDayScheduler : IAsyncDisposable
                 await TellLateAsync(organization, [.. days.Late.ExceptBy(late, one => one.Key)]);
                 return true;
             }
-            else await days.RetryAsync(_stopping.Token);
         }
         // Whatever it is, the other organizations have their days, too.
         catch (Exception fault) { await TellFaultAsync(organization, fault); }

@@ -84,7 +84,9 @@ public sealed class GrowrNode : IAsyncDisposable
         Readiness = new Readiness(
         [
             new NodePart("the database", () => Task.FromResult(folder.Journal.NewestOffset())),
-            new NodePart("the loans and payments", AskEntityAsync),
+            Homes is { } homes
+                ? new NodePart("the cluster", homes.AnswerAsync)
+                : new NodePart("the loans and payments", AskEntityAsync),
             new NodePart("the books", () => _books.Values.FirstOrDefault(books => books.IsWritten)?.AnswerAsync() ?? Task.CompletedTask),
         ]);
     }
@@ -198,7 +200,7 @@ public sealed class GrowrNode : IAsyncDisposable
     private ActorSystem System => _host.Services.GetRequiredService<ActorSystem>();
 
     private IEntityRouter Router => Settings.SendsAgain ? new PatientRouter(new EntityRouter(System))
-        : Homes is { } homes ? new NewestDataRouter(new EntityRouter(System), homes.Fence.WhyNotStored)
+        : Homes is { } homes ? new MemberRouter(new EntityRouter(System), homes)
         : new EntityRouter(System);
 
     /// <summary>Opens the folder, starts the actors and the listener, and opens the books of every organization.</summary>
@@ -222,7 +224,9 @@ public sealed class GrowrNode : IAsyncDisposable
                 await homes.JoinAsync(system, node.Stopping);
                 system.ActorOf(BookFollowerActor.Props((MemberCoreStorage)folder.Cores, feeds), "book-follower");
             }
-            await ProofForms.BringAsync(folder.Path, newest, system, node.Entities);
+            // In a cluster the member that brought the data has done it.
+            var isNewMember = homes is not null && folder.Cores.Keys.Count == 0;
+            await ProofForms.BringAsync(folder.Path, isNewMember ? 0 : newest, system, node.Entities);
             await Parallel.ForEachAsync(node.Organizations, new ParallelOptions { MaxDegreeOfParallelism = OpenedAtATime }, async (organization, _) =>
             {
                 node._books[organization.Id] = await node.OpenBooksAsync(organization);
@@ -240,7 +244,8 @@ public sealed class GrowrNode : IAsyncDisposable
             if (node.IsRestored) node._publishing = node.PublishAgainAsync();
             node._resuming = homes is null
                 ? ProcessResumer.RunAsync(system, folder.Journal, node.Stopping)
-                : ProcessResumer.RunAsync(system, folder.Journal, node.Stopping, homes.IsHome, () => homes.NextArrival);
+                : ProcessResumer.RunAsync(system, folder.Journal, node.Stopping, homes.HasSlotOf,
+                    () => homes.NextInterruption);
             homes?.Begin(node);
             return node;
         }
@@ -283,8 +288,24 @@ public sealed class GrowrNode : IAsyncDisposable
     /// <summary>Makes the books of an organization what they are in the cluster.</summary>
     internal Task CatchUpBooksAsync(TenantId tenant) => BookCores.CatchUpAsync(_feeds, _books[tenant].Handles);
 
-    /// <summary>The books of an organization are written here, for as long as the actor that calls this lives.</summary>
-    internal void WriteBooks(TenantId tenant, IActorRefFactory home) => _books[tenant].Write(home, _feeds, _journal);
+    /// <summary>The books of an organization that has come to this member are written here from now on.</summary>
+    internal TenantBooks WriteBooks(TenantId tenant)
+    {
+        _books[tenant].IsTakenOver = true;
+        return _books[tenant].Write(System, _feeds, _journal, _folder.Pause);
+    }
+
+    /// <summary>Removes the books of a deleted organization from this process and its disk; can be repeated.</summary>
+    /// <exception cref="IOException">The disk refuses.</exception>
+    internal Task DropBooksAsync(TenantId tenant)
+    {
+        if (_books.TryRemove(tenant, out var books))
+        {
+            books.OnlyRead();
+            _swarm?.StopAnnouncing(books);
+        }
+        return BookCores.DeleteAsync(_feeds, tenant);
+    }
 
     /// <summary>Learns which organizations other members have made or changed, and opens the books of new ones.</summary>
     internal async Task RefreshAsync()

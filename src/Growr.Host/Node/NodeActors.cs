@@ -49,11 +49,11 @@ internal static class NodeActors
                 Props.Create(() => new IdentitySessionActor(settings.Clock, folder.UnlockedKeys))
             );
         if (homes is not null)
-            entities.Add(EntityKinds.Homes, (id, _) => Props.Create(() => new TenantHomeActor(id, homes)));
+            entities.Add(EntityKinds.Homes, (id, _) => Props.Create(() => new SlotHomeActor(id, homes)));
         app.Services.AddAkka(ClusterHosting.SystemName, akka =>
             (settings.Member is { } member ? akka.WithCluster(member, AllWireTypes, TlsOf(settings)) : akka.WithClusterOfOne(port: 0, AllWireTypes))
                 .WithGrowrJournal(folder.Journal, homes?.Fence)
-                .WithEntities(entities)
+                .WithEntities(entities, homes is null ? null : homes.IsReady)
                 .AddHocon(FeedDispatcher.Hocon, HoconAddMode.Append)
                 .AddHocon(Quiet, HoconAddMode.Prepend)
         );

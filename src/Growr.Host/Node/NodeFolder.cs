@@ -56,9 +56,11 @@ public sealed class NodeFolder : IDisposable
         if (!Directory.Exists(File(CoresName)) && Directory.Exists(File(RebuiltName)))
             throw new UserError($"A rebuild was interrupted. To finish it, rename {File(RebuiltName)} to {CoresName}.");
         RequireOneJournal(Path, database);
-        Cores = RocksCoreStorage.Open(File(CoresName));
-        Keys = member is null ? KeyStore.Open(Path, mayCreate: Cores.Keys.Count == 0) : KeyStore.OpenFile(member.KeyFile);
         Quarantine = new FeedQuarantine(File(QuarantineName));
+        var disk = member is null ? null : new MemberDisk(Path, Quarantine);
+        Cores = disk?.Cores ?? RocksCoreStorage.Open(File(CoresName));
+        if (disk is null) MemberDisk.Unmark(Path);
+        Keys = member is null ? KeyStore.Open(Path, mayCreate: Cores.Keys.Count == 0) : KeyStore.OpenFile(member.KeyFile);
         if (System.IO.File.Exists(File(RestoredName)))
             Pause = new PublicationPause(
                 long.Parse(System.IO.File.ReadAllText(File(RestoredName)), CultureInfo.InvariantCulture));
@@ -76,7 +78,7 @@ public sealed class NodeFolder : IDisposable
             else
             {
                 // Here every organization is fenced by itself.
-                Homes = new MemberHomes(member, Journal);
+                Homes = new MemberHomes(member, Journal, disk!);
                 var cores = BookCores.OfMember(Cores, Keys, new BookCommits(Journal, Homes.Fence));
                 (Cores, Homes.Fence.WhyNotStored) = (cores, cores.WhyNotWritten);
             }

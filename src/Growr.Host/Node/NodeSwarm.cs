@@ -41,6 +41,12 @@ internal sealed class NodeSwarm
             _swarm.Tell(new SwarmCommands.Announce(book.Key), _announcer);
     }
 
+    public void StopAnnouncing(TenantBooks books)
+    {
+        foreach (var book in books.Handles.Where(handle => handle.IsShared && Discovery is not null))
+            _swarm.Tell(new SwarmCommands.StopAnnouncing(book.Key), _announcer);
+    }
+
     private static async Task<IPEndPoint> ListenAsync(IActorRef swarm) =>
         await swarm.Ask<object>(new SwarmCommands.GetEndpoint(), Deadline) switch
         {

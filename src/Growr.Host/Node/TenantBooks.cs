@@ -2,6 +2,8 @@ using Akka.Actor;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
+using Growr.Host.Clustering;
+using Growr.Hypercore.Crypto;
 
 namespace Growr.Host.Node;
 
@@ -12,6 +14,7 @@ public sealed class TenantBooks
 
     // Nobody while another member of a cluster writes them.
     private volatile IActorRef _writer = ActorRefs.Nobody;
+    private readonly Signal _writerEnded = new();
 
     private TenantBooks(TenantId tenant, OpenedBooks opened) => (_tenant, Handles, OutOfService) = (tenant, opened.Handles, opened.OutOfService);
 
@@ -19,6 +22,13 @@ public sealed class TenantBooks
     public long WrittenTo { get; private init; }
 
     public IReadOnlyList<BookHandle> Handles { get; }
+
+    /// <summary>Whether another member has written them before, and made promises that are not known here.</summary>
+    internal bool IsTakenOver { get; set; }
+
+    /// <summary>The key of a book; null where there is none, or it is out of service.</summary>
+    public CoreKey? KeyOf(string name, bool isPublic) =>
+        Handles.FirstOrDefault(handle => handle.Kind.Name == name && handle.Kind.IsPublic == isPublic)?.Key;
 
     /// <summary>Books that are neither read nor written until somebody mends them.</summary>
     public IReadOnlyList<BookOutOfService> OutOfService { get; }
@@ -33,18 +43,25 @@ public sealed class TenantBooks
         return new TenantBooks(tenant, opened) { WrittenTo = writtenTo };
     }
 
-    /// <summary>From now on they follow the organization's journal, until whoever runs their writer ends.</summary>
+    /// <summary>From now on they follow the organization's journal, until <see cref="OnlyRead"/>.</summary>
     public TenantBooks Write(IActorRefFactory place, IActorRef feeds, JournalReader journal, PublicationPause? pause = null)
     {
-        _writer = place.ActorOf(BooksActor.Supervised(_tenant, Handles, AllBooks.Fold, feeds, journal, pause), $"books-{_tenant}");
+        // In a cluster the previous writer may still be ending.
+        var name = IsTakenOver ? null : $"books-{_tenant}";
+        _writer = place.ActorOf(BooksActor.Supervised(_tenant, Handles, AllBooks.Fold, feeds, journal, pause), name);
         return this;
     }
 
     /// <summary>Whether they are written here.</summary>
     internal bool IsWritten => !_writer.IsNobody();
 
-    /// <summary>Their writer is gone; another member writes them.</summary>
-    internal void OnlyRead() => _writer = ActorRefs.Nobody;
+    /// <summary>Ends their writer. Those who wait for it are told to ask again.</summary>
+    internal void OnlyRead()
+    {
+        _writer.Tell(PoisonPill.Instance);
+        _writer = ActorRefs.Nobody;
+        _writerEnded.Raise();
+    }
 
     /// <summary>Reads a book by its name, the full one or the public one.</summary>
     /// <exception cref="CoreOutOfServiceException">The book is out of service.</exception>
@@ -67,16 +84,30 @@ public sealed class TenantBooks
 
     /// <summary>Waits until the books show everything that was promised.</summary>
     /// <exception cref="AskTimeoutException">They cannot yet; ask again.</exception>
-    public async Task CaughtUpAsync()
+    public Task CaughtUpAsync() => IsTakenOver ? WholeAsync() : AwaitAsync(new BooksQueries.AwaitPromised());
+
+    /// <summary>Waits until they also show everything that was stored before their writer started.</summary>
+    /// <inheritdoc cref="CaughtUpAsync"/>
+    internal Task WholeAsync() => AwaitAsync(new BooksQueries.AwaitEarlier());
+
+    private async Task AwaitAsync(object query)
     {
         if (!IsWritten) return;     // nothing was promised here
-        if (await _writer.Ask<object>(new BooksQueries.AwaitPromised(), Deadline) is BooksReplies.Failing)
+        if (await AskAsync(query, Deadline) is BooksReplies.Failing)
             throw new AskTimeoutException("The books cannot be brought up to date at the moment.");
+    }
+
+    private async Task<object> AskAsync(object query, TimeSpan deadline)
+    {
+        var (ended, writer) = (_writerEnded.Next, _writer);
+        if (writer.IsNobody()) return new BooksReplies.Failing();
+        var answer = writer.Ask<object>(query, deadline);
+        return await Task.WhenAny(answer, ended) == answer ? await answer : new BooksReplies.Failing();
     }
 
     /// <summary>Ends when whoever writes the books has answered, however much there is left to write.</summary>
     /// <exception cref="AskTimeoutException">There is no answer.</exception>
-    internal Task AnswerAsync() => _writer.Ask<BooksReplies.Books>(new BooksQueries.GetBooks(), Deadline);
+    internal Task AnswerAsync() => AskAsync(new BooksQueries.GetBooks(), Deadline);
 
     /// <summary>Waits until the books show what a command's answer promised. It is stored, so nobody waits for long: where they are late, the next <see cref="CaughtUpAsync"/> waits for it.</summary>
     public async Task ShowAsync(EntityId entity, long version)
@@ -84,7 +115,7 @@ public sealed class TenantBooks
         if (!IsWritten) return;
         try
         {
-            if (await _writer.Ask<object>(new BooksQueries.AwaitEntry(entity, version), ShowTime) is BooksReplies.CaughtUp) return;
+            if (await AskAsync(new BooksQueries.AwaitEntry(entity, version), ShowTime) is BooksReplies.CaughtUp) return;
         }
         catch (AskTimeoutException) { }     // they are late
         Promise(entity, version);

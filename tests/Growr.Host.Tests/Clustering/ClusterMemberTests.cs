@@ -37,11 +37,11 @@ public sealed class ClusterMemberTests(PostgresServer server)
             Enumerable
                 .Range(1, 8)
                 .Select(number =>
-                    Task.Run(async () =>
+                    Task.Run(() =>
                     {
                         using var claim = DatabaseClaim.Take(database, "key", isMember: true);
                         var journal = JournalDatabase.PostgreSql(database);
-                        await using var homes = new MemberHomes(TestMember.Settings($"node-{number}"), journal);
+                        MemberHomes.MakeTables(journal);
                     })
                 )
         );

@@ -96,6 +96,17 @@ public sealed class HomeFenceTests(PostgresServer server)
         Assert.Equal(0, await StoredAsync(next));
     }
 
+    [Fact]
+    public async Task Threads_of_one_member_that_take_a_slot_together_do_not_fence_each_other()
+    {
+        var (database, kisumu) = (await NewDatabaseAsync() + ";Pooling=false", Member("kisumu"));
+        var connections = await Task.WhenAll(Enumerable.Range(0, 4).Select(_ => ConnectAsync(database)));
+        await Task.WhenAll(connections.Select(one => Task.Run(() => kisumu.Take(one, Enumerable.Range(0, 64)))));
+        Assert.Equal([1L], connections[0].Rows("SELECT DISTINCT epoch FROM growr_home", row => row.GetInt64(0)));
+        foreach (var connection in connections)
+            await connection.DisposeAsync();
+    }
+
     private HomeFence Member(string name) => new(name, () => _isConnected);
 
     private async Task<string> NewDatabaseAsync()

@@ -1,7 +1,9 @@
 using Growr.Actors.Books;
 using Growr.Actors.Common;
+using Growr.Actors.Feeds;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Host.Cli;
 using Growr.Host.Node;
 using Growr.Host.Tests.Support;
 
@@ -12,6 +14,7 @@ public sealed class MemberNodeTests(PostgresServer server) : IAsyncDisposable
 {
     private static readonly Currency Kes = Currency.Parse("KES");
     private static readonly ActorId Admin = new("admin");
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
     private readonly TestFolder _folder = new();
     private readonly List<GrowrNode> _nodes = [];
@@ -22,7 +25,7 @@ public sealed class MemberNodeTests(PostgresServer server) : IAsyncDisposable
     {
         var (one, other) = (await StartAsync("kisumu"), await StartAsync("busia"));
         var organizations = await AddOrganizationsAsync(6);
-        foreach (var tenant in organizations)
+        foreach (var tenant in organizations.Append(MembershipRules.Node))
         {
             Uri?[] places = [await one.Homes!.FindAsync(tenant), await other.Homes!.FindAsync(tenant)];
             Assert.Single(places, place => place is null);
@@ -49,6 +52,56 @@ public sealed class MemberNodeTests(PostgresServer server) : IAsyncDisposable
         }
     }
 
+    [Fact]
+    public async Task A_member_that_takes_no_requests_yet_gets_no_organization()
+    {
+        var ready = await StartAsync("kisumu");
+        await StartAsync("busia", isReady: false);
+        foreach (var tenant in await AddOrganizationsAsync(12))
+            Assert.Null(await ready.Homes!.FindAsync(tenant));
+    }
+
+    [Fact]
+    public async Task A_home_whose_slot_was_elsewhere_for_a_moment_forgets_what_it_had_in_memory()
+    {
+        var node = await StartAsync("kisumu");
+        var tenant = (await AddOrganizationsAsync(1))[0];
+        await HomeAsync(node, tenant);
+        await CreateProjectAsync(node, tenant);
+        Assert.Null(await node.Projects.Find(tenant, new ProjectKey("goats")));
+        var moved = node.Homes!.NextMove(tenant);
+        await using (var other = JournalDatabase.PostgreSql(_database).OpenForWriting())
+        {
+            other.Run(
+                """
+                INSERT INTO journal (created, deleted, persistence_id, sequence_number, message, manifest, identifier)
+                SELECT created, deleted, replace(persistence_id, 'seeds', 'goats'), sequence_number, message, manifest,
+                    identifier
+                FROM journal WHERE persistence_id LIKE '%/seeds'
+                """
+            );
+            new HomeFence("busia", () => true).Take(other, [EntityExtractor.ShardOf(tenant)]);
+        }
+        await moved.WaitAsync(Patience);
+        Assert.NotNull(await node.Projects.Find(tenant, new ProjectKey("goats")));
+    }
+
+    [Fact]
+    public async Task A_member_with_a_damaged_book_leaves_and_fetches_its_books_again_at_its_next_start()
+    {
+        var (one, other) = (await StartAsync("kisumu"), await StartAsync("busia"));
+        var tenant = (await AddOrganizationsAsync(1))[0];
+        await CreateProjectAsync(one, tenant);
+        var quarantine = new FeedQuarantine(Path.Combine(one.Settings.DataFolder, NodeFolder.QuarantineName));
+        quarantine.Add(one.BooksOf(tenant).Handles[0].Key, "Block 1 is damaged.");
+        var told = await Assert.ThrowsAsync<UserError>(() => one.MembershipEnded.WaitAsync(Patience));
+        Assert.Contains("is damaged", told.Message, StringComparison.Ordinal);
+        await EndAsync(one);
+        await HomeAsync(other, tenant);
+        await other.BooksOf(tenant).CaughtUpAsync();
+        Assert.Single((await StartAsync("kisumu")).BooksOf(tenant).Read("projects").Rows(BookKeys.AllProjects));
+    }
+
     public async ValueTask DisposeAsync()
     {
         foreach (var node in _nodes.ToList())
@@ -56,14 +109,14 @@ public sealed class MemberNodeTests(PostgresServer server) : IAsyncDisposable
         _folder.Dispose();
     }
 
-    private async Task<GrowrNode> StartAsync(string name)
+    private async Task<GrowrNode> StartAsync(string name, bool isReady = true)
     {
         if (_nodes.Count == 0)
             _database = await server.NewDatabaseAsync();
         var key = Path.Combine(_folder.Path, "shared.key");
         if (!File.Exists(key))
         {
-            using (Growr.Actors.Feeds.KeyStore.Open(_folder.Path, mayCreate: true)) { }
+            using (KeyStore.Open(_folder.Path, mayCreate: true)) { }
             File.Move(Path.Combine(_folder.Path, "primary.key"), key);
         }
         var node = await GrowrNode.StartAsync(
@@ -75,7 +128,8 @@ public sealed class MemberNodeTests(PostgresServer server) : IAsyncDisposable
             }
         );
         _nodes.Add(node);
-        node.Homes!.TakeRequestsAt(new Uri($"http://{name}"));
+        if (isReady)
+            node.Homes!.TakeRequestsAt(new Uri($"http://{name}"));
         return node;
     }
 

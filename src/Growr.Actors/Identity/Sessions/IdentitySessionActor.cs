@@ -1,5 +1,6 @@
 using Akka.Actor;
 using Akka.Cluster.Sharding;
+using Growr.Actors.Common;
 using Growr.Actors.Identity.Custody;
 using Growr.Actors.Tenancy;
 
@@ -14,6 +15,7 @@ public sealed class IdentitySessionActor : ReceiveActor
     private readonly UnlockedKeys _keys;
     private IdentitySession _session = IdentitySession.None;
     private IDisposable? _unlocked;
+    private EntityId _id;
 
     public IdentitySessionActor(TimeProvider clock, UnlockedKeys keys)
     {
@@ -22,6 +24,7 @@ public sealed class IdentitySessionActor : ReceiveActor
         Receive<ISessionMessage>(message =>
         {
             var before = _session;
+            _id = message.EntityId;
             (_session, var answer) = before.On(message, clock.GetUtcNow());
             HoldKeys(clock.GetUtcNow());
             if (before is IdentitySession.Live && _session is IdentitySession.Over) Context.System.EventStream.Publish(new SessionEnded(message.EntityId));
@@ -34,7 +37,12 @@ public sealed class IdentitySessionActor : ReceiveActor
         Receive<Stop>(_ => Context.Stop(Self));
     }
 
-    protected override void PostStop() => _unlocked?.Dispose();
+    protected override void PostStop()
+    {
+        _unlocked?.Dispose();
+        // Its organization may have moved to another member: its subscriptions here would hear nothing more.
+        if (_session is IdentitySession.Live) Context.System.EventStream.Publish(new SessionEnded(_id));
+    }
 
     private void HoldKeys(DateTimeOffset now)
     {

@@ -48,8 +48,8 @@ internal sealed class HomeForwarder : IDisposable
             ConnectTimeout = TimeSpan.FromSeconds(2),
             // A frozen member still takes bytes: only a question to the program itself shows it.
             KeepAlivePingPolicy = HttpKeepAlivePingPolicy.WithActiveRequests,
-            KeepAlivePingDelay = TimeSpan.FromSeconds(3),
-            KeepAlivePingTimeout = TimeSpan.FromSeconds(5),
+            KeepAlivePingDelay = TimeSpan.FromSeconds(1),
+            KeepAlivePingTimeout = TimeSpan.FromSeconds(4),
             Expect100ContinueTimeout = AnswerWithin,
         };
         if (tls is not null)
@@ -63,7 +63,11 @@ internal sealed class HomeForwarder : IDisposable
     public async Task<bool> TryAsync(HttpContext http)
     {
         if (RequestTenant.Of(http.Request) is not { } tenant)
+        {
+            if (http.Request.Path != "/health")
+                await _member.Homes.RequireCurrentAsync();
             return false;
+        }
         var began = Stopwatch.GetTimestamp();
         for (var pause = PauseMin; ; pause = pause < PauseMax ? pause * 2 : pause)
         {
@@ -165,7 +169,7 @@ internal sealed class HomeForwarder : IDisposable
     }
 
     private static readonly TimeSpan PauseMin = TimeSpan.FromMilliseconds(50);
-    private static readonly TimeSpan PauseMax = TimeSpan.FromMilliseconds(800);
+    private static readonly TimeSpan PauseMax = TimeSpan.FromMilliseconds(400);
 
     // Homes have limits of their own; the longest are those of large files.
     private static readonly TimeSpan AnswerWithin = TimeSpan.FromMinutes(10);

@@ -147,6 +147,15 @@ public sealed class AwayHomeTests(AwayHomeTests.Member member) : IClassFixture<A
     }
 
     [Fact]
+    public async Task A_member_that_is_cut_off_does_not_answer_the_public_either()
+    {
+        _homes.IsCurrent = false;
+        await using var api = await StartAsync(new Uri($"http://127.0.0.1:{FreePort.Find()}"));
+        using var answer = await Http.PostAsJsonAsync(api.Endpoint, new { query = "{ __typename }" });
+        await AssertTimeoutAsync(answer);
+    }
+
+    [Fact]
     public async Task What_a_home_may_have_done_is_not_sent_again()
     {
         var bodies = new ConcurrentQueue<string>();

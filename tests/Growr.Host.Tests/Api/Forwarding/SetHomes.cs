@@ -29,6 +29,12 @@ internal sealed class SetHomes : ITenantHomes
         return IsKnown ? ValueTask.FromResult(Home) : ValueTask.FromException<Uri?>(new AskTimeoutException("Moving."));
     }
 
+    /// <summary>Whether this member reaches the majority and the database.</summary>
+    public bool IsCurrent { get; set; } = true;
+
+    public ValueTask RequireCurrentAsync() =>
+        IsCurrent ? ValueTask.CompletedTask : ValueTask.FromException(new AskTimeoutException("Cut off."));
+
     public void Forget(TenantId tenant)
     {
         Interlocked.Increment(ref _forgotten);

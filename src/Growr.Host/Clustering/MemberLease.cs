@@ -1,0 +1,112 @@
+using System.Diagnostics;
+using Akka.Actor;
+using Growr.Actors.Common;
+using Growr.Host.Cli;
+using Npgsql;
+
+namespace Growr.Host.Clustering;
+
+/// <summary>
+/// Whether a member may answer from what it has in memory. It may while it reaches the majority, and the database has
+/// confirmed its slots and its clock within the last three seconds. The others need longer than that to replace a member
+/// that is frozen or cut off, so it has stopped answering by then.
+/// </summary>
+/// <param name="database">Connection string of the cluster's PostgreSQL.</param>
+/// <param name="fence">Has the slots.</param>
+/// <param name="reachesMajority">Asked each time.</param>
+/// <param name="clock">Of this machine.</param>
+internal sealed class MemberLease(string database, HomeFence fence, Func<bool> reachesMajority, TimeProvider clock)
+{
+    private volatile Confirmation? _last;
+    private long _newestEvent;
+
+    /// <summary>Called when the database answers again after it was away.</summary>
+    public Action WhenBack { get; init; } = () => { };
+
+    // By both clocks: one of them stands still while a machine sleeps, and the other one can be set.
+    public bool IsValid =>
+        _last is { } last
+        && Stopwatch.GetElapsedTime(last.Timestamp) < ValidFor
+        && (clock.GetUtcNow() - last.At).Duration() < ValidFor
+        && reachesMajority();
+
+    /// <summary>Waits until it is valid.</summary>
+    /// <exception cref="AskTimeoutException">It still is not.</exception>
+    public async ValueTask RequireAsync(TimeSpan within)
+    {
+        for (var began = Stopwatch.GetTimestamp(); !IsValid; await Task.Delay(AgainAfter))
+            if (Stopwatch.GetElapsedTime(began) > within)
+                throw new AskTimeoutException("This member does not reach the database or the other members.");
+    }
+
+    /// <summary>Renews it until stopped.</summary>
+    /// <exception cref="UserError">The member must end: its clock is wrong, or the database went back.</exception>
+    public async Task KeepAsync(CancellationToken stop)
+    {
+        while (!stop.IsCancellationRequested)
+            try
+            {
+                await using var connection = new NpgsqlConnection($"{database};{Limits}");
+                await connection.OpenAsync(stop);
+                // Nothing notifies this connection: waiting ends early only when it is cut.
+                for (; ; await connection.WaitAsync(BetweenRenewals, stop))
+                    Renew(connection);
+            }
+            catch (OperationCanceledException) when (stop.IsCancellationRequested)
+            {
+                return;
+            }
+            catch (Exception away) when (away is NpgsqlException or TimeoutException)
+            {
+                (_last, fence.IsInDoubt) = (null, true);
+                await Task.Delay(AgainAfter, CancellationToken.None);
+            }
+    }
+
+    private void Renew(NpgsqlConnection connection)
+    {
+        var asked = new Confirmation(Stopwatch.GetTimestamp(), clock.GetUtcNow());
+        var (now, numbered) = connection.Rows(Look, row => (new DateTimeOffset(row.GetDateTime(0)), row.GetInt64(1)))[0];
+        try
+        {
+            // This process may have stood still for any time between question and answer.
+            if (now < asked.At || now > clock.GetUtcNow())
+                JoiningRules.RequireClock(now < asked.At ? asked.At : clock.GetUtcNow(), now);
+            if (numbered < _newestEvent)
+                throw WentBack(numbered);
+        }
+        catch (UserError)
+        {
+            (_last, fence.IsInDoubt) = (null, true);
+            throw;
+        }
+        // A crash of the server can take back numbers that no stored event has.
+        if (numbered > _newestEvent)
+            _newestEvent = connection.Rows("SELECT COALESCE(MAX(ordering), 0) FROM journal", row => row.GetInt64(0))[0];
+        fence.Check(connection);
+        var wasAway = fence.IsInDoubt;
+        (fence.IsInDoubt, _last) = (false, asked);
+        if (wasAway)
+            WhenBack();
+    }
+
+    private UserError WentBack(long newest) =>
+        new(
+            $"The database is an old copy: it had event {_newestEvent} a moment ago, and now ends with {newest}. This "
+                + "member stops. Restore the newest backup, or start it again to go on with the organizations that "
+                + "have lost nothing."
+        );
+
+    private sealed record Confirmation(long Timestamp, DateTimeOffset At);
+
+    // The last number given, because the newest events may have been deleted with their organization.
+    private const string Look = """
+        SELECT clock_timestamp(),
+            COALESCE(pg_sequence_last_value(pg_get_serial_sequence(to_regclass('journal')::text, 'ordering')), 0)
+        """;
+
+    private const string Limits = "Pooling=false;Timeout=5;Command Timeout=5;Max Auto Prepare=8";
+    private static readonly TimeSpan ValidFor = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan BetweenRenewals = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan AgainAfter = TimeSpan.FromMilliseconds(100);
+}
