@@ -61,10 +61,7 @@ internal sealed class ForgottenSecrets(AccountsStore store, UserAccounts users, 
     {
         var (step, why) = contact.IsPhone ? (UserStep.ResetPin, SessionEnd.PinReset) : (UserStep.ResetPassword, SessionEnd.PasswordReset);
         var proven = await users.ProveCodeAsync(contact, [.. Enum.GetValues<UserType>().Where(type => UserLifecycle.UsesPhone(type) == contact.IsPhone)], step, code, secret, attempt.From);
-        if (proven is Answer<UserRow>.Refused wrong)
-            return await users.DoneByAsync(contact, attempt, wrong.Refusal) is Answer<User>.Granted { Value: var done }
-                ? new Answer<(User, IReadOnlyList<EntityId>)>.Granted((done, await store.DoAsync(db => Logins.EndedAsync(db, done.Id.Value, why))))
-                : wrong.Refusal;
+        if (proven is Answer<UserRow>.Refused wrong) return await UnlessRepeatedAsync(wrong.Refusal);
         var invited = ((Answer<UserRow>.Granted)proven).Value;
         var secretHash = await users.HashAsync(invited.Id, secret);
         var chosen = await store.DoAsync<Answer<(User, IReadOnlyList<EntityId>)>>(async db =>
@@ -74,10 +71,19 @@ internal sealed class ForgottenSecrets(AccountsStore store, UserAccounts users, 
             if (contact.IsPhone) row.PinResetAt = clock.GetUtcNow();
             return new Answer<(User, IReadOnlyList<EntityId>)>.Granted((users.Shown(row), await Logins.EndAllAsync(db, row.Id, why, clock.GetUtcNow())));
         });
-        if (chosen is not Answer<(User, IReadOnlyList<EntityId>)>.Granted) return chosen;
+        if (chosen is Answer<(User, IReadOnlyList<EntityId>)>.Refused late)
+            return await UnlessRepeatedAsync(late.Refusal);
         await doors.ForgiveAsync(users.Door("login", contact));
         await doors.ForgiveAsync(users.ProofDoor(new ActorId(invited.Id)));
         return chosen;
+
+        // A copy of this request may have used the code: earlier, or while the secret was hashed.
+        async Task<Answer<(User, IReadOnlyList<EntityId>)>> UnlessRepeatedAsync(Refusal refusal)
+        {
+            if (await users.DoneByAsync(contact, attempt, refusal) is not Answer<User>.Granted { Value: var done })
+                return refusal;
+            return (done, await store.DoAsync(db => Logins.EndedAsync(db, done.Id.Value, why)));
+        }
     }
 }
 

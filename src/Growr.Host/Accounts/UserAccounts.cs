@@ -31,12 +31,14 @@ internal sealed class UserAccounts(AccountsStore store, AccountKeys keys, Secret
         var invited = ((Answer<UserRow>.Granted)proven).Value;
         if (isSuspended(new TenantId(invited.TenantId))) return Suspension.Refusal;
         var secretHash = await HashAsync(invited.Id, secret);
-        return await store.DoAsync<Answer<User>>(async db => await UseCodeAsync(db, invited, UserStep.Register, secretHash, attempt) switch
+        var used = await store.DoAsync<Answer<User>>(async db => await UseCodeAsync(db, invited, UserStep.Register, secretHash, attempt) switch
         {
             Answer<UserRow>.Refused no => no.Refusal,
             Answer<UserRow>.Granted { Value: var row } => Registered(row, profile),
             _ => throw new System.Diagnostics.UnreachableException(),
         });
+        // A copy of this request may have used the code while the secret was hashed.
+        return used is Answer<User>.Refused late ? await DoneByAsync(contact, attempt, late.Refusal) : used;
     }
 
     public Task<User?> FindAsync(ActorId id) => store.DoAsync(async db => await _byId(db, id.Value) is { } row ? Shown(row) : null);
