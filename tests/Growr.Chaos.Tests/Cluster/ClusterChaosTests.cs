@@ -35,7 +35,7 @@ public sealed class ClusterChaosTests(ITestOutputHelper output)
         await using var room = new MachineRoom(schedule.Members);
         await room.ReadyAsync();
         await using var inbox = new SmsInbox();
-        await using var cluster = new ClusterUnderTest(room, logs, schedule.Kinds.Contains(FaultKind.Clock));
+        await using var cluster = new ClusterUnderTest(room, logs, schedule.MovesClocks);
         await Task.WhenAll(inbox.StartAsync(room.Machines), cluster.CreateAsync());
         await using var balancer = new LoadBalancer(room.Hub, cluster.Members, new LogFile(logs, "answers"));
         var load = new Workload(balancer, new Recorder(report.Print), inbox, organizations: schedule.Members + 1);

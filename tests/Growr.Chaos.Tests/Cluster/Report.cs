@@ -12,7 +12,7 @@ internal sealed class Report(ITestOutputHelper output, LogFile log)
 
     public void Print(string text)
     {
-        foreach (var line in text.Split('\n', StringSplitOptions.RemoveEmptyEntries))
+        foreach (var line in text.Split('\n').Where(line => !string.IsNullOrWhiteSpace(line)))
         {
             log.Write(line);
             output.WriteLine($"chaos: {line}");

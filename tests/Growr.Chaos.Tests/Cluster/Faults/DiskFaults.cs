@@ -22,21 +22,13 @@ internal static class DiskFaults
 
     public static async Task DamageFilesAsync(this Scene scene)
     {
-        var (victim, cores) = (scene.Victim, new DirectoryInfo(Path.Combine(scene.Victim.Data, "cores")));
+        var cores = new DirectoryInfo(Path.Combine(scene.Victim.Data, "cores"));
         await scene.EndAsync();
         var files = cores.GetFiles().Where(file => file is { Extension: ".sst" or ".log", Length: > 0 }).ToList();
         var damaged = files.OrderBy(file => file.Name, StringComparer.Ordinal).ToList()[scene.Random.Next(files.Count)];
         using (var file = File.OpenHandle(damaged.FullName, access: FileAccess.Write))
             for (var place = 0; place < 4; place++)
                 RandomAccess.Write(file, "these bytes are damaged"u8, scene.Random.NextInt64(damaged.Length));
-        var ends = victim.OwnEnds.Count;
-        victim.Start();
-        await Wait.UntilAsync($"{victim.Name} starts or ends", () => victim.HasStarted || victim.OwnEnds.Count > ends);
-        if (victim.HasStarted)
-            return;
-        scene.Print($"  with {damaged.Name} damaged, its operator has to empty cores: {victim.OwnEnds.Last()}");
-        await victim.EndAsync();
-        cores.Delete(recursive: true);
     }
 
     /// <summary>The member goes on from a copy of its folder that was taken while it wrote.</summary>

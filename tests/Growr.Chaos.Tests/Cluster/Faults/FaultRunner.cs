@@ -54,6 +54,7 @@ internal sealed class FaultRunner(ClusterUnderTest cluster, Workload load, OldBa
         FaultKind.DamagedFiles => scene.DamageFilesAsync(),
         FaultKind.OldFolder => scene.ForgetWritesAsync(),
         FaultKind.Clock => scene.MoveClockAsync(),
+        FaultKind.WrongClock => scene.BreakClockAsync(),
         FaultKind.Replace => scene.ReplaceAsync(),
         FaultKind.RollingRestart => scene.RollAsync(),
         FaultKind.OldBackup => backup.RestoreAsync(scene),

@@ -79,6 +79,14 @@ internal static class ProcessFaults
         await scene.Cluster.Database.SignalAsync("CONT");
     }
 
+    public static async Task BreakClockAsync(this Scene scene)
+    {
+        var (victim, ends) = (scene.Victim, scene.Victim.OwnEnds.Count);
+        victim.Clock!.Move(scene.Random.Next(2) == 0 ? 90 : -90);
+        await Wait.UntilAsync($"{victim.Name} ends, as its clock is wrong", () => victim.OwnEnds.Count > ends);
+        victim.Clock.Move(0);
+    }
+
     /// <summary>The clock jumps and jumps back, by less than the minute that members may be apart.</summary>
     public static async Task MoveClockAsync(this Scene scene)
     {

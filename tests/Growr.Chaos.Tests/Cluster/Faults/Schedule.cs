@@ -6,13 +6,15 @@ namespace Growr.Chaos.Tests.Cluster;
 internal enum FaultKind
 {
     Kill, KillInPayout, Stop, Pause, Freeze, FreezeInWrite, Cut, OneWayCut, OneLinkCut, Unplug, Flap,
-    DatabaseRestart, DatabaseCrash, DatabaseFreeze, FullDisk, DamagedFiles, OldFolder, Clock, Replace,
+    DatabaseRestart, DatabaseCrash, DatabaseFreeze, FullDisk, DamagedFiles, OldFolder, Clock, WrongClock, Replace,
     RollingRestart, OldBackup,
 }
 
 /// <summary>Which faults a run has. The seed decides their order, whose home they hit, and their sizes.</summary>
 internal sealed record Schedule(int Seed, int Members, int Count, TimeSpan Duration, IReadOnlyList<FaultKind> Kinds)
 {
+    public bool MovesClocks => Kinds.Any(kind => kind is FaultKind.Clock or FaultKind.WrongClock);
+
     public static Schedule Read(Func<string, string?> variables)
     {
         var kinds = variables("GROWR_CHAOS_KINDS") switch
@@ -63,6 +65,6 @@ internal sealed record Schedule(int Seed, int Members, int Count, TimeSpan Durat
     [
         .. Enum.GetValues<FaultKind>().Except([
             FaultKind.Stop, FaultKind.Pause, FaultKind.Freeze, FaultKind.OneLinkCut, FaultKind.Unplug,
-            FaultKind.DatabaseRestart]),
+            FaultKind.DatabaseRestart, FaultKind.WrongClock]),
     ];
 }
