@@ -104,6 +104,8 @@ public static class ClusterHosting
         akka.actor.creation-timeout = 120s
         akka.scheduler.tick-duration = 50ms
         akka.remote.dot-netty.tcp.maximum-frame-size = 4194304b
+        # By default all messages are dropped for 5 s after a connection broke, and a healthy member is replaced.
+        akka.remote.retry-gate-closed-for = 500ms
         akka.actor.serializers {
           json = "{{TypeName(typeof(Rejected.Json))}}"
           daemon-create = "{{TypeName(typeof(Rejected.Deployment))}}"
@@ -136,6 +138,9 @@ public static class ClusterHosting
           singleton.hand-over-retry-interval = 200ms
           sharding {
             retry-interval = 200ms
+            # A slot is silent while it is handed over: by default for a minute, if one message is lost.
+            handoff-timeout = 4s
+            shard-start-timeout = 2s
             coordinator-failure-backoff = 1s
             waiting-for-state-timeout = 1s
             updating-state-timeout = 2s
