@@ -41,7 +41,7 @@ public static class ClusterHosting
             )
             .WithClustering(new ClusterOptions())
             .WithWireTypes(types)
-            .AddHocon(Members, HoconAddMode.Prepend)
+            .AddHocon(tls is null ? Members : $"{Members}\n{TlsTransport.Hocon}", HoconAddMode.Prepend)
             .AddHocon($"akka.cluster.app-version = \"{member.Release}\"", HoconAddMode.Prepend)
             .AddStartup((system, _) => system.ActorOf(Props.Create<UndeliveredCommands>(), "undelivered"));
 

@@ -48,6 +48,27 @@ public sealed class MemberTrustTests(PostgresServer server) : IDisposable
     }
 
     [Fact]
+    public async Task A_member_goes_on_when_another_one_dies_in_the_middle_of_a_handshake()
+    {
+        var (database, tls) = (await server.NewDatabaseAsync(), await MakeAsync("ours", "kisumu"));
+        await using var kisumu = await StartAsync(database, "kisumu", tls);
+        await kisumu.JoinAsync();
+        using var log = Errors(kisumu);
+        using var dying = new TcpListener(IPAddress.Loopback, 0);
+        dying.Start();
+        var address = kisumu.Cluster.SelfAddress.WithPort(((IPEndPoint)dying.LocalEndpoint).Port);
+        kisumu.System.ActorSelection($"{address}/user/{MemberWatch.Name}").Tell(new Identify(null));
+        using (var connection = await dying.AcceptSocketAsync())
+            await connection.ReceiveAsync(new byte[1]);
+        Says(log, "TLS handshake failed");
+
+        await using var busia = await StartAsync(database, "busia", tls);
+        Assert.Null(CoordinatedShutdown.Get(kisumu.System).ShutdownReason);
+        await busia.JoinAsync();
+        await kisumu.SeesAsync(2);
+    }
+
+    [Fact]
     public async Task Nobody_can_name_a_type_or_start_an_actor_in_another_member()
     {
         var database = await server.NewDatabaseAsync();
