@@ -15,8 +15,10 @@ internal sealed class OldBackup(Dictionary<Office, string> renewals)
 
     public async Task RestoreAsync(Scene scene)
     {
+        // Members add rows without blocks to book_commit, which warn the others. Those repeat the last head.
         const string written = """
-            SELECT (SELECT count(*) FROM journal) || ' events, ' || (SELECT count(*) FROM book_commit) || ' commits'
+            SELECT (SELECT count(*) FROM journal) || ' events, ' || count(DISTINCT (core, tree_hash, signature))
+                || ' signed heads, ' || sum(cardinality(blocks)) || ' blocks' FROM book_commit
             """;
         var (cluster, load) = (scene.Cluster, scene.Load);
         load.Balancer.IsPaused = true;

@@ -5,7 +5,8 @@ namespace Growr.Chaos.Tests.Cluster;
 /// <summary>Runs other programs, without the settings of growr that this process was given.</summary>
 internal static class Shell
 {
-    public static readonly string Growr = Path.Combine(AppContext.BaseDirectory, "growr");
+    public static readonly string Growr = Path.GetFullPath(
+        Environment.GetEnvironmentVariable("GROWR_CHAOS_PROGRAM") ?? Path.Combine(AppContext.BaseDirectory, "growr"));
 
     public static Process Start(params string[] line)
     {
