@@ -21,7 +21,12 @@ internal sealed record GraphQLRequest(string Query, string? OperationName, Input
     public static async Task<GraphQLRequest> ReadAsync(HttpRequest request)
     {
         using var body = new MemoryStream();
-        await request.Body.CopyToAsync(body, request.HttpContext.RequestAborted);
+        try { await request.Body.CopyToAsync(body, request.HttpContext.RequestAborted); }
+        catch (IOException cut) when (cut is not BadHttpRequestException)
+        {
+            // Over HTTP/2 a client that gives up is noticed here first. That is no fault of the node.
+            throw new BadHttpRequestException(cut.Message, cut);
+        }
         if (!StrictJson.TryParse(body.GetBuffer().AsSpan(0, (int)body.Length), BodyBytesMax, out var json) || json.ValueKind != JsonValueKind.Object)
             throw Bad("The body is not a JSON object. Send one such as {\"query\": \"{ me { id } }\"}.");
         if (Given(json, "operationName") is { ValueKind: not JsonValueKind.String }) throw Bad("\"operationName\" must be a string.");
