@@ -2,7 +2,7 @@
 // usage: node witness.mjs COMMAND KEY_FILE TENANT,... HOST:PORT,... [LENGTHS]
 //   keys     prints the keys of all books
 //   follow   prints each signed head, and { conflict } for whatever contradicts one, until it is killed
-//   read     copies all books from each peer, up to LENGTHS (JSON, by key); prints all heads, and the first peer's books
+//   read     copies all books from each peer, up to LENGTHS (JSON, by key); prints all heads, and one peer's books
 import fs from 'node:fs'
 import net from 'node:net'
 import os from 'node:os'
@@ -77,6 +77,7 @@ const read = async (books, peer, isFirst) => {
     const late = setTimeout(() => {
       throw new Error(`${peer} serves ${core.contiguousLength} of ${end} blocks of ${books[index].name}`)
     }, 120_000)
+    core.on('download', () => late.refresh())
     await core.download({ start: 0, end }).done()
     clearTimeout(late)
     await printHead(core)

@@ -27,7 +27,8 @@ public sealed class ClusterChaosTests(ITestOutputHelper output)
             report.Print($"Failed. See {logs}, or run it again with {schedule.Again(Math.Max(1, report.Begun))}");
             throw;
         }
-        Directory.Delete(logs, recursive: true);
+        if (Environment.GetEnvironmentVariable("GROWR_CHAOS_KEEP_LOGS") != "1")
+            Directory.Delete(logs, recursive: true);
     }
 
     private static async Task<List<Finding>> RunAsync(Schedule schedule, string logs, Report report)

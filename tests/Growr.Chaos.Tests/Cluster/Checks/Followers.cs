@@ -18,7 +18,7 @@ internal sealed class Followers(ClusterUnderTest cluster, Workload load, LogFile
 
     public async Task StartAsync()
     {
-        var books = JsonSerializer.Deserialize<string[]>(await Shell.RunAsync(JavaScript("keys")))!;
+        var books = Parse<string[]>(await Shell.RunAsync(JavaScript("keys")));
         Follow("JavaScript", JavaScript("follow"));
         Follow("ours", [
             .. Inside, Path.Combine(AppContext.BaseDirectory, "Growr.Chaos.Tests"), OurFollower.Command,
@@ -40,7 +40,7 @@ internal sealed class Followers(ClusterUnderTest cluster, Workload load, LogFile
                 await Wait.UntilAsync($"the follower \"{witness}\" has {length} blocks of {book}", () =>
                     load.Recorder.Findings.Any(finding => finding.Harm == Harm.Forked)
                     || Heads.Any(head => head.Witness == witness && head.Book == book && head.Length >= length));
-        return [.. lines[true].Select(line => JsonSerializer.Deserialize<Book>(line, JsonSerializerOptions.Web)!)];
+        return [.. lines[true].Select(Parse<Book>)];
     }
 
     public async ValueTask DisposeAsync()
@@ -79,6 +79,8 @@ internal sealed class Followers(ClusterUnderTest cluster, Workload load, LogFile
         if (JsonElement.Parse(line).Find("conflict") is { } conflict)
             load.Recorder.Add(new Finding(Harm.Forked, $"{witness}: {conflict}"));
         else
-            _heads[JsonSerializer.Deserialize<Head>(line, JsonSerializerOptions.Web)! with { Witness = witness }] = true;
+            _heads[Parse<Head>(line) with { Witness = witness }] = true;
     }
+
+    private static T Parse<T>(string json) => JsonSerializer.Deserialize<T>(json, JsonSerializerOptions.Web)!;
 }

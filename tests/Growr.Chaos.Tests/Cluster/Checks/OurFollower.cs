@@ -20,7 +20,8 @@ internal sealed class OurFollower : ReceiveActor
         Receive<SwarmEvents.CoreDownloaded>(news =>
         {
             if (books.GetValueOrDefault(news.CoreKey)?.Head is { LengthBlocks: > 0 } head)
-                Print(new Head("", news.CoreKey.ToHex(), (int)head.LengthBlocks, head.TreeHash.ToHex(), (int)head.Fork));
+                Print(new Head(
+                    "ours", news.CoreKey.ToHex(), (int)head.LengthBlocks, head.TreeHash.ToHex(), (int)head.Fork));
         });
         // Pauses between tries would grow, and the first heads after a fault are the ones that matter.
         Receive<SwarmEvents.RedialPlanned>(planned => planned.Delay > TimeSpan.FromSeconds(2), planned =>

@@ -53,15 +53,11 @@ internal sealed record Scene(ClusterUnderTest Cluster, Workload Load, Random Ran
     /// <summary>Starts whoever is down, and waits until all members and organizations work.</summary>
     public async Task RecoverAsync()
     {
-        int restarts;
-        do
+        await Wait.UntilAsync("all members are ready at the same time", async () =>
         {
-            restarts = Cluster.Restarts;
             await Cluster.StartAsync();
-            foreach (var member in Cluster.Members)
-                await Wait.UntilAsync($"{member.Name} is ready", () => Load.Balancer.IsReadyAsync(member));
             await Load.ServedAsync();
-        }
-        while (Cluster.Restarts > restarts && Cluster.Members.Any(member => !member.HasStarted));
+            return !(await Task.WhenAll(Cluster.Members.Select(Load.Balancer.IsReadyAsync))).Contains(false);
+        });
     }
 }

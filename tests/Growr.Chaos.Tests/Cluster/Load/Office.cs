@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace Growr.Chaos.Tests.Cluster;
 
-/// <summary>An organization with an admin, an agent and a project. It lends to one new borrower after another.</summary>
+/// <summary>An organization with an admin, an agent and a project: lends to one new borrower after another.</summary>
 internal sealed class Office(LoadBalancer balancer, Recorder recorder, SmsInbox inbox)
 {
     public const string Password = "password: \"nine goats under the tree\"";
