@@ -165,6 +165,9 @@ internal sealed class ClusterMember(MemberSettings settings, string database, Ti
                         + "again; if this happens often, look at the network and how busy this machine is."
                 )
             );
+        // Without its actors the process would stay alive, and never be ready again.
+        else if (shutdown.ShutdownReason is { } reason and not CoordinatedShutdown.ClrExitReason)
+            End(new UserError($"{settings.Name} has left the cluster ({reason.GetType().Name}). Start it again."));
     }
 
     private MemberRow Row(Cluster cluster) =>
