@@ -39,7 +39,7 @@ public static class ClusterHosting
                 (remote.HostName, remote.Port, remote.EnableSsl, remote.Ssl) =
                     (member.Address.Host, member.Address.Port, tls is not null, tls!)
             )
-            .WithClustering(new ClusterOptions())
+            .WithClustering(new ClusterOptions { Roles = [.. member.Roles] })
             .WithWireTypes(types)
             .AddHocon(Members, HoconAddMode.Prepend)
             .AddHocon($"akka.cluster.app-version = \"{member.Release}\"", HoconAddMode.Prepend)
@@ -106,6 +106,7 @@ public static class ClusterHosting
           downing-provider-class = "Akka.Cluster.SBR.SplitBrainResolverProvider, Akka.Cluster"
           split-brain-resolver {
             active-strategy = keep-majority
+            keep-majority.role = {{MemberRoles.Tenants}}
             stable-after = 2s
             # "on" means 6 seconds here: a link that comes and goes would end every member.
             down-all-when-unstable = 30s
@@ -126,6 +127,8 @@ public static class ClusterHosting
           unreachable-nodes-reaper-interval = 200ms
           singleton.hand-over-retry-interval = 200ms
           sharding {
+            # Other members get a proxy of the region.
+            role = {{MemberRoles.Tenants}}
             state-store-mode = ddata
             remember-entities = off
             retry-interval = 500ms
@@ -144,6 +147,8 @@ public static class ClusterHosting
           distributed-data {
             durable.keys = []
             gossip-interval = 200ms
+            # Entries of members are small, and deltas of sets have lost elements in several releases of Akka.
+            delta-crdt.enabled = off
             notify-subscribers-interval = 50ms
           }
         }

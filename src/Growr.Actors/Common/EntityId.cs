@@ -30,7 +30,7 @@ public readonly record struct EntityId(TenantId Tenant, string Kind, string Key)
 
 /// <summary>Entity ids are plain strings in JSON.</summary>
 [SuppressMessage("Maintainability", "CA1812", Justification = "Made by the serializer.")]
-internal sealed class EntityIdConverter : JsonConverter<EntityId>
+public sealed class EntityIdConverter : JsonConverter<EntityId>
 {
     public override EntityId Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
         EntityId.TryParse(reader.GetString(), out var id)

@@ -24,6 +24,9 @@ public sealed record MemberSettings
     /// <summary>The oldest release whose members read what this one writes, and the other way round.</summary>
     public Version OldestBeside { get; init; } = new(0, 1, 0);
 
+    /// <summary>What it does; see <see cref="MemberRoles"/>.</summary>
+    public IReadOnlyList<string> Roles { get; init; } = MemberRoles.All;
+
     /// <summary>Members to look for besides those that the database knows.</summary>
     public IReadOnlyList<DnsEndPoint> Seeds { get; init; } = [];
 

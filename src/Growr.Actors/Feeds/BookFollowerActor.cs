@@ -14,6 +14,7 @@ public sealed class BookFollowerActor : ReceiveActor, IWithTimers
     private readonly IActorRef _feeds;
     private readonly HashSet<CoreKey> _due = [];
     private readonly ILoggingAdapter _log = Context.GetLogger();
+    private Task _catchingUp = Task.CompletedTask;
     private bool _isAway;
 
     public BookFollowerActor(MemberCoreStorage cores, IActorRef feeds)
@@ -25,6 +26,12 @@ public sealed class BookFollowerActor : ReceiveActor, IWithTimers
                 Timers.StartSingleTimer(Moment, Look.Instance, MomentTime);
         });
         Receive<Look>(_ => LookForNews());
+        Receive<CatchUpNow>(now =>
+        {
+            LookForNews();
+            var (asker, hasLooked) = (Sender, !_isAway);
+            _ = _catchingUp.PipeTo(asker, success: () => hasLooked);
+        });
         Receive<FeedReplies.WriteFailed>(failed => _due.Add(failed.CoreKey));
         ReceiveAny(_ => { }); // the other answers of feeds
     }
@@ -52,8 +59,8 @@ public sealed class BookFollowerActor : ReceiveActor, IWithTimers
             _isAway = true;
             return;
         }
-        foreach (var core in _due)
-            _feeds.Tell(new FeedCommands.CatchUp(core));
+        var asked = _due.Select(core => _feeds.Ask(new FeedCommands.CatchUp(core), CatchUpTime).PipeTo(Self));
+        _catchingUp = Task.WhenAll([_catchingUp, .. asked]);
         _due.Clear();
     }
 
@@ -65,12 +72,16 @@ public sealed class BookFollowerActor : ReceiveActor, IWithTimers
         public static readonly ThereIsNews Instance = new();
     }
 
+    /// <summary>Answered with true when the feeds have caught up, and with false while the database is away.</summary>
+    public sealed record CatchUpNow;
+
     private sealed record Look
     {
         public static readonly Look Instance = new();
     }
 
     private const string Moment = "moment";
+    private static readonly TimeSpan CatchUpTime = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan MomentTime = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan BetweenLooks = TimeSpan.FromSeconds(3);
 }

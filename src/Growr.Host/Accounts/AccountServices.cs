@@ -37,7 +37,8 @@ internal sealed class AccountServices : IAsyncDisposable
         ContactChanges = new ContactChanges(store, Keys, Users, Doors, _outbox, new OneTimeCodes(new TenantKeys(node.Keys), "contact"), commands, clock);
         SecondFactors = new SecondFactors(store, Keys, Users, Doors, commands, clock);
         var phones = new PhoneCodes(store, Users, Doors, _outbox, new OneTimeCodes(new TenantKeys(node.Keys), "sign-in"), clock);
-        Logins = new Logins(store, Keys, Users, SecondFactors, phones, _hasher, Doors, Sessions, node.IsSuspended, clock);
+        Logins = new Logins(store, Keys, Users, SecondFactors, phones, _hasher, Doors, Sessions,
+            node.Gossip is { } gossip ? gossip.IsSuspendedNow : node.IsSuspended, clock);
         _retention = new Retention(store, Members, clock, log);
         Social = new SocialLogins(store, Keys, Users, SecondFactors, Logins, Doors, commands, node.Settings.Social, node.IsSuspended, clock);
     }
@@ -91,7 +92,7 @@ internal sealed class AccountServices : IAsyncDisposable
         var store = await AccountsStore.OpenAsync(node.Settings.DataFolder, node.Settings.Database, node.DatabaseHolder, fence);
         var services = new AccountServices(store, node, log);
         await services._outbox.StartAsync();
-        services._retention.Start();
+        services._retention.Start(() => node.Gossip?.IsOldest != false);
         return services;
     }
 

@@ -14,7 +14,8 @@ internal sealed class Retention(AccountsStore store, Members members, TimeProvid
     private readonly CancellationTokenSource _stopping = new();
     private Task _running = Task.CompletedTask;
 
-    public void Start() => _running = Task.Run(RunAsync);
+    /// <param name="isInCharge">Whether this is the member of a cluster that does it; the others wait.</param>
+    public void Start(Func<bool> isInCharge) => _running = Task.Run(() => RunAsync(isInCharge));
 
     public async ValueTask DisposeAsync()
     {
@@ -33,13 +34,14 @@ internal sealed class Retention(AccountsStore store, Members members, TimeProvid
             await members.RemoveAsync(new ActorId(id), isInvitationOnly: true, new CommandId($"never-came:{id}"), ended);
     }
 
-    private async Task RunAsync()
+    private async Task RunAsync(Func<bool> isInCharge)
     {
         using var days = new PeriodicTimer(TimeSpan.FromDays(1), clock);
         try
         {
             do
             {
+                while (!isInCharge()) await Task.Delay(TimeSpan.FromSeconds(1), clock, _stopping.Token);
                 try { await CleanAsync(); }
                 // Mostly the database is away; tomorrow is another day.
                 catch (Exception fault)

@@ -8,6 +8,9 @@ namespace Growr.Host.Api;
 /// <summary>Finds out who asks: the live session of the bearer token, or of a browser's cookie, or nobody in particular when there is neither.</summary>
 internal sealed class CallerReader(SessionGateway sessions, Func<TenantId, bool> isSuspended, RequestLimit users, string publicUrl)
 {
+    /// <summary>In a cluster: investors and operators read organizations that live on other members.</summary>
+    public Clustering.MemberGossip? Gossip { get; init; }
+
     /// <exception cref="HttpProblem">401: a token was shown that opens nothing. 403: a cookie came from another site's page. 429: too many requests of this user.</exception>
     public async Task<Caller> ReadAsync(HttpContext http)
     {
@@ -18,6 +21,7 @@ internal sealed class CallerReader(SessionGateway sessions, Func<TenantId, bool>
         if (SessionToken.TryParse(shown, out var token) && await sessions.UseAsync(token) is { } grant)
         {
             users.Take(http, grant.User.Value);
+            if (Gossip is not null && grant.Tenant == Actors.Tenancy.MembershipRules.Node) await Gossip.CatchUpAsync();
             return Caller.Of(grant, token.Session.Key) with { IsSuspended = isSuspended(grant.Tenant), From = from };
         }
         if (isBearer) http.Response.Headers.WWWAuthenticate = "Bearer error=\"invalid_token\"";

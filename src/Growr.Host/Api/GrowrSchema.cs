@@ -63,6 +63,7 @@ internal sealed class GrowrSchema : Schema
         ReceiptFields.Add(query, types, desk);
         PerformanceFields.Add(query, types, desk);
         LiveFields.Add(query, live, types, news, desk);
+        ClusterFields.Add(query, live, types, node);
         FederationFields.Add(this, query, types, desk);
         (Query, Mutation, Subscription) = (query.Root, mutation.Root, live.Root);
         // Of the specification since October 2021; tools ask for all three.

@@ -18,11 +18,17 @@ internal sealed class HttpFront(GraphQLEndpoint graphQL, BrowserDoor browsers, O
 {
     public const string GraphQLPath = "/graphql";
 
+    /// <summary>False for a member without the role gateway.</summary>
+    public bool TakesClients { get; init; } = true;
+
     /// <summary>Answers a client, or has it answered by the home of the organization it asks for.</summary>
     public Task HandleAsync(HttpContext http) => AnswerAsync(http, Ids.NewRandom(), async () =>
     {
         // Before requests are counted: a flood must not look like a node that has to be restarted.
         if (health is not null && await health.TryHandleAsync(http)) return true;
+        if (!TakesClients && http.Request.Path != "/health")
+            throw new HttpProblem(StatusCodes.Status421MisdirectedRequest, Codes.NotFound,
+                "This member does not serve clients. Send the request to a member with the role gateway.");
         addresses.Take(http);
         if (page is not null && await page.TryServeAsync(http)) return true;
         return homes is not null && await PassOnAsync(http, homes);

@@ -39,7 +39,8 @@ internal sealed class ClusterMember(MemberSettings settings, string database, Ti
             if (_cluster is not { IsTerminated: false } cluster)
                 return false;
             var state = cluster.State;
-            var members = state.Members.Where(member => member.Status != MemberStatus.Down).ToList();
+            var members = state.Members
+                .Where(member => member.Status != MemberStatus.Down && member.HasRole(MemberRoles.Tenants)).ToList();
             // The detector is asked as well, because a member that was frozen has heard nothing yet.
             var reached = members.Count(member =>
                 !state.Unreachable.Contains(member) && cluster.FailureDetector.IsAvailable(member.Address)

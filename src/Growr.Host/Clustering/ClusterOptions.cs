@@ -42,9 +42,11 @@ internal sealed class ClusterOptions
         HelpName = "NAME",
     };
 
+    private readonly Option<string?> _roles = RolesOption.Make();
+
     public void AddTo(Command command)
     {
-        foreach (var option in (Option[])[_cluster, _member, _keyFile, _http, _seeds, _seedDns])
+        foreach (var option in (Option[])[_cluster, _member, _keyFile, _http, _seeds, _seedDns, _roles])
             command.Options.Add(option);
     }
 
@@ -54,7 +56,7 @@ internal sealed class ClusterOptions
     {
         if (arguments.GetValue(_cluster) is not { } cluster)
         {
-            var needless = ((Option[])[_member, _keyFile, _http, _seeds, _seedDns]).FirstOrDefault(option =>
+            var needless = ((Option[])[_member, _keyFile, _http, _seeds, _seedDns, _roles]).FirstOrDefault(option =>
                 arguments.GetResult(option) is { Implicit: false }
             );
             return needless is null
@@ -87,6 +89,7 @@ internal sealed class ClusterOptions
             Door = arguments.GetValue(_http) is { } door ? Place(door) : new DnsEndPoint(address.Host, 0),
             Seeds = [.. (arguments.GetValue(_seeds) ?? []).Select(Place)],
             SeedDns = arguments.GetValue(_seedDns),
+            Roles = RolesOption.Parse(arguments.GetValue(_roles)),
         };
     }
 

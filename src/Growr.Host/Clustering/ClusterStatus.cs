@@ -65,11 +65,12 @@ internal sealed record ClusterStatus(IReadOnlyList<ClusterStatus.Member> Members
             print.Json(this);
         print.Table(
             "Members",
-            ["name", "address", "release", "state", "since", ">homes", "does not reach"],
+            ["name", "address", "roles", "release", "state", "since", ">homes", "does not reach"],
             Members.Select(member => (string[])
                 [
                     member.Name,
                     member.Address,
+                    string.Join(',', member.Roles),
                     member.Release,
                     member.IsRunning ? "running" : "not running",
                     Time(member.IsRunning ? member.Since : member.Seen),
@@ -78,6 +79,11 @@ internal sealed record ClusterStatus(IReadOnlyList<ClusterStatus.Member> Members
                 ]
             )
         );
+        var running = Members.Where(member => member.IsRunning).SelectMany(member => member.Roles).ToList();
+        if (running.Count > 0 && !running.Contains(MemberRoles.Tenants))
+            print.Say(RolesOption.NoHomes);
+        if (running.Count > 0 && !running.Contains(MemberRoles.Gateway))
+            print.Say("No running member has the role gateway, so no client is served. Start one with that role.");
     }
 
     private static string Time(DateTimeOffset at) => at.ToString("yyyy-MM-dd HH:mm 'UTC'", CultureInfo.InvariantCulture);

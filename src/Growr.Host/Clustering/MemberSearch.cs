@@ -27,13 +27,18 @@ internal sealed class MemberSearch(ActorSystem system, MemberSettings settings)
             // An address without a running member is looked at, too: the database forgets who runs when it is restarted.
             var known = running.Select(AddressOf).ToHashSet();
             var answering = await AnsweringAsync([.. listed.Select(AddressOf), .. named], known);
-            var trusted = answering.Intersect([.. known, .. named]).ToList();
+            var trusted = answering.Intersect(known).ToList();
             if (trusted.Count > 0)
                 return trusted;
             var passed = Stopwatch.GetElapsedTime(began);
             // Whoever answers and never takes its name belongs to the cluster that this database was copied from.
             if (running.Count == 0 && (answering.Count == 0 || passed > NameTakenWithin))
-                return [];
+                return answering.Intersect(named).FirstOrDefault() is { } foreign
+                    ? throw new Cli.UserError(
+                        $"The member at {foreign.Host}:{foreign.Port} uses another database. Give all members the "
+                            + "same --database, or correct --seed and --seed-dns."
+                    )
+                    : [];
             if (passed > ReachedWithin)
                 throw JoiningRules.Silent(running);
         }

@@ -7,8 +7,11 @@ namespace Growr.Host.Node;
 /// <summary>Tells what becomes of a node's announcements: a line each, and how to find the books once all are known.</summary>
 internal static class AnnouncementReport
 {
-    /// <summary>Tells until stopped; at once over for a node that announces nothing.</summary>
-    public static async Task TellAsync(GrowrNode node, Output print, CancellationToken stop)
+    /// <summary>Tells until stopped, or until the node must end; at once over for a node that announces nothing.</summary>
+    public static async Task TellAsync(GrowrNode node, Output print, CancellationToken stop) =>
+        await await Task.WhenAny(TellAllAsync(node, print, stop), node.DatabaseLost, node.MembershipEnded);
+
+    private static async Task TellAllAsync(GrowrNode node, Output print, CancellationToken stop)
     {
         if (node.Discovery is null) return;
         var books = (

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
 using System.Net;
 using System.Threading.Channels;
 using Akka.Actor;
@@ -13,7 +12,6 @@ using Growr.Actors.Identity.Elsewhere;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Identity.Sessions;
-using Growr.Actors.Identity.Trust;
 using Growr.Actors.Investing;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
@@ -75,8 +73,9 @@ public sealed class GrowrNode : IAsyncDisposable
         Intents = new IntentGateway(Router, Deadline);
         Payments = new PaymentGateway(Router, new TenantKeys(folder.Keys), Deadline);
         Sessions = new SessionGateway(Router, Deadline);
-        StatusLists = new StatusListKeeper(Router, StatusPlaces, StatusBook, settings.Clock, Deadline);
-        Verifiers.UseOwnLists(StatusLists);
+        Issuers = new NodeIssuers(this, folder.Journal);
+        StatusLists = new StatusListKeeper(Router, Issuers.StatusPlaces, StatusBook, settings.Clock, Deadline);
+        Verifiers.UseOwnLists(StatusLists, Homes is null ? null : Issuers);
         Issuing = new IssuingGateway(Router, Verifiers, new TenantKeys(folder.Keys), StatusLists, Deadline);
         Wallets = new WalletGateway(Router, folder.UnlockedKeys, settings.Clock, Deadline, user => FormerNames.Of(folder.Keys, user));
         Holders = new HolderGateway(Router, new TenantKeys(folder.Keys), Deadline);
@@ -102,6 +101,15 @@ public sealed class GrowrNode : IAsyncDisposable
 
     /// <summary>Under which names the organizations issue.</summary>
     internal IssuerIdentities Identities { get; }
+
+    /// <summary>Keys, status lists and trust of the organizations.</summary>
+    internal NodeIssuers Issuers { get; }
+
+    /// <summary>What members learn from each other; null without a cluster.</summary>
+    internal MemberGossip? Gossip { get; private set; }
+
+    /// <summary><see cref="Endpoint"/>; null for a member that serves no peers.</summary>
+    internal string? PeerAddress => _swarm?.Endpoint.ToString();
 
     /// <summary>Asks places that people name.</summary>
     internal OutsideWeb Web { get; }
@@ -222,25 +230,26 @@ public sealed class GrowrNode : IAsyncDisposable
                 await homes.JoinAsync(system, node.Stopping);
                 system.ActorOf(BookFollowerActor.Props((MemberCoreStorage)folder.Cores, feeds), "book-follower");
             }
-            await ProofForms.BringAsync(folder.Path, newest, system, node.Entities);
+            await node.Issuers.LearnNewAsync();
+            if (settings.Has(MemberRoles.Tenants)) await ProofForms.BringAsync(folder.Path, newest, system, node.Entities);
             await Parallel.ForEachAsync(node.Organizations, new ParallelOptions { MaxDegreeOfParallelism = OpenedAtATime }, async (organization, _) =>
             {
                 node._books[organization.Id] = await node.OpenBooksAsync(organization);
-                await node.LearnAsync(organization.Id);
             });
             if (homes is null) folder.RequireNewestJournal(newest, node._books.Values.Select(books => books.WrittenTo).DefaultIfEmpty().Max());
-            node._swarm = await NodeSwarm.StartAsync(system, new SwarmSettings
+            node._swarm = !settings.Has(MemberRoles.Swarm) ? null : await NodeSwarm.StartAsync(system, new SwarmSettings
             {
                 Identity = folder.Keys.Writer(settings.Member is { } one ? $"identity/{one.Name}" : "identity").KeyPair,
                 Published = shared,
                 ListenOn = settings.Listen,
                 Discovery = settings.Discovery,
             }, feeds);
-            foreach (var books in node._books.Values) node._swarm.Announce(books);
+            foreach (var books in node._books.Values) node._swarm?.Announce(books);
             if (node.IsRestored) node._publishing = node.PublishAgainAsync();
             node._resuming = homes is null
                 ? ProcessResumer.RunAsync(system, folder.Journal, node.Stopping)
                 : ProcessResumer.RunAsync(system, folder.Journal, node.Stopping, homes.IsHome, () => homes.NextArrival);
+            if (homes is not null) node.Gossip = new MemberGossip(node, folder, newest);
             homes?.Begin(node);
             return node;
         }
@@ -304,23 +313,6 @@ public sealed class GrowrNode : IAsyncDisposable
     /// <summary>Changes what an organization is; what follows from it is the caller's.</summary>
     internal Accounts.Answer<Organization> ChangeOrganization(TenantId tenant, OrganizationChange change) => _folder.Organizations.Change(tenant, change, Settings.Clock.GetUtcNow());
 
-    /// <summary>Whom an organization trusts; when it returns, that is how it verifies.</summary>
-    internal async Task<TrustView> TrustAsync(TenantId tenant)
-    {
-        var view = await Entities.Query<TrustView>(new TrustQueries.GetTrustedIssuers(TrustList.IdOf(tenant))) ?? new TrustView([]);
-        Verifiers.UseTrustList(tenant, view);
-        return view;
-    }
-
-    /// <summary>Gives an organization another key to issue with; when it returns, its document and its lists say so.</summary>
-    internal async Task<CommandReply> RotateIssuerKeyAsync(TenantId tenant, CommandId command, ActorId by)
-    {
-        var reply = await Entities.Send(new IssuerCommands.RotateKey(IssuingGateway.IdOf(tenant), command, by));
-        // Without an answer there may be another key. Were it not learned, all that is signed with the retired one would be worth nothing after the next start.
-        if (reply is not Replies.Refused { Refusal.Code: not Codes.Timeout }) await UntilAnswered.DoAsync(() => LearnAsync(tenant), Stopping);
-        return reply;
-    }
-
     /// <summary>Ends what is running: no new work, what was begun is stored, the folder is free again.</summary>
     public async ValueTask DisposeAsync()
     {
@@ -352,19 +344,7 @@ public sealed class GrowrNode : IAsyncDisposable
     }
 
     /// <summary>What the node keeps in memory of an organization's identity.</summary>
-    private async Task LearnAsync(TenantId tenant)
-    {
-        Identities.Use(tenant, await Entities.Query<IssuerKeys>(new IssuerQueries.GetKeys(IssuingGateway.IdOf(tenant))) ?? new IssuerKeys([]));
-        await StatusLists.RefreshAsync(tenant);
-        await TrustAsync(tenant);
-    }
-
-    /// <summary>Where an organization's status list is served: signed with its key for what it issued as a did:key, and under its did:web for what it issues as that.</summary>
-    private ImmutableArray<StatusPlace> StatusPlaces(TenantId tenant)
-    {
-        var byKey = new StatusPlace($"{Settings.PublicUrl}/status-lists/{tenant}/1", Identities.KeyOf(tenant));
-        return Identities.WebNameOf(tenant) is null ? [byKey] : [byKey, new StatusPlace($"{Settings.PublicUrl}/status-lists/{tenant}/2", Identities.IssuerOf(tenant, Settings.Clock.GetUtcNow()))];
-    }
+    internal Task LearnAsync(TenantId tenant) => Issuers.LearnAsync(tenant);
 
     /// <summary>The public book in which the same stands.</summary>
     private string? StatusBook(TenantId tenant) =>

@@ -31,10 +31,11 @@ internal sealed class IssuerIdentities(KeyStore keys, string publicUrl)
     /// <summary>The organization's did:web; null where nobody else reaches the node.</summary>
     public string? WebNameOf(TenantId tenant) => WebName("orgs", tenant.Value);
 
-    /// <summary>Takes over which keys an organization has had.</summary>
+    /// <summary>Takes over which keys an organization has had, unless more are known.</summary>
     public void Use(TenantId tenant, IssuerKeys known)
     {
-        _retiredAt[tenant] = known.RetiredAt;
+        _retiredAt.AddOrUpdate(tenant, known.RetiredAt,
+            (_, before) => before.Length > known.RetiredAt.Length ? before : known.RetiredAt);
         _organizations[KeyOf(tenant).Did()] = tenant;
         if (WebNameOf(tenant) is { } did) _organizations[did] = tenant;
     }

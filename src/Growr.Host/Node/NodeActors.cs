@@ -74,6 +74,7 @@ internal static class NodeActors
     private static WireTypes AllWireTypes =>
         WireTypes.Of(
             CommonWire.Types,
+            MemberWire.Types,
             ProjectWire.Types,
             LoanWire.Types,
             FundingWire.Types,

@@ -51,6 +51,9 @@ public sealed record NodeSettings
     /// <summary>What the process is in a cluster; null for a node of one process.</summary>
     public MemberSettings? Member { get; init; }
 
+    /// <summary>Whether this process has one of <see cref="MemberRoles"/>; without a cluster it has all.</summary>
+    internal bool Has(string role) => Member?.Roles.Contains(role) != false;
+
     /// <summary>How members of a cluster know each other; null where all are on this machine.</summary>
     public MemberTlsFiles? MemberTls { get; init; }
 

@@ -27,6 +27,7 @@ public sealed class NodeVerifiers : IVerifierSource, IStatusListSource, IIssuerS
     private readonly ConcurrentDictionary<string, string> _statusLists = new();
     private readonly ConcurrentDictionary<(string Uri, string Issuer), BookReader> _statusBooks = new();
     private StatusListKeeper? _own;
+    private NodeIssuers? _shared;
 
     private readonly Func<TenantId, bool> _isSandbox;
 
@@ -55,7 +56,9 @@ public sealed class NodeVerifiers : IVerifierSource, IStatusListSource, IIssuerS
         [.. list.Issuers.Select(one => new TrustedIssuer(one.Did, one.Categories, one.Level, one.Since ?? DateTimeOffset.MinValue, one.Until, one.Projects))];
 
     /// <summary>Where the lists of this node's own organizations are.</summary>
-    internal void UseOwnLists(StatusListKeeper own) => _own = own;
+    /// <param name="own">Keeps them.</param>
+    /// <param name="shared">Reads what other members of a cluster changed; null without a cluster.</param>
+    internal void UseOwnLists(StatusListKeeper own, NodeIssuers? shared) => (_own, _shared) = (own, shared);
 
     public Verifier Of(TenantId tenant) => new(new VerificationEnvironment(this, RegistryOf(tenant), this), SignerOf(tenant));
 
@@ -78,7 +81,10 @@ public sealed class NodeVerifiers : IVerifierSource, IStatusListSource, IIssuerS
 
     /// <inheritdoc/>
     public Task LearnStatusAsync(ImmutableArray<ReliedOnCredential> shown) => Task.WhenAll(shown.Where(one => _identities.OrganizationOf(one.Issuer) is null && !_statusLists.ContainsKey(one.Status.Uri))
-        .Select(one => _foreign.LearnListAsync(one.Status.Uri, one.Issuer)));
+        .Select(one => _foreign.LearnListAsync(one.Status.Uri, one.Issuer))
+        // Money is about to leave, and news of a revocation may be on its way.
+        .Append(_shared?.LearnAsync([.. shown.Select(one => IssuerHere(one.Issuer)).OfType<TenantId>()])
+            ?? Task.CompletedTask));
 
     /// <inheritdoc/>
     public TenantId? IssuerHere(string did) => _identities.OrganizationOf(did);

@@ -37,6 +37,9 @@ internal sealed class OrganizationRows : OrganizationList
             Write(connection, organizations[i], i + 1);
     }
 
+    /// <summary>Called after this member may have changed an organization.</summary>
+    public Action? Stored { get; set; }
+
     public override IReadOnlyList<Organization> Read() => _known.List;
 
     /// <summary>Learns what other members have changed.</summary>
@@ -62,6 +65,7 @@ internal sealed class OrganizationRows : OrganizationList
                     return new Known(With(known.List, next), known.Version + 1);
                 }
             );
+        Stored?.Invoke();
     }
 
     private static Known Newest(DbConnection connection, Known known)

@@ -85,6 +85,7 @@ public static class RunCommand
 
     private static async Task<int> RunAsync(NodeSettings settings, IPEndPoint? metricsAt, Output print, CancellationToken stop)
     {
+        if (settings.Member is { } member) await new StartCheck(settings.Database!, TimeProvider.System, print.Progress).RequireAsync(member, stop);
         await using var metrics = metricsAt is null ? null : await MetricsServer.StartAsync(metricsAt);     // before what is measured
         await using var node = await GrowrNode.StartAsync(settings);
         await using var days = EndOfDayScheduler.Start(node, Console.Error, stop);
@@ -118,13 +119,13 @@ public static class RunCommand
             })).ToList();
         if (print.IsJson) print.Json(new
         {
-            tcp = node.Endpoint.ToString(), http = api?.Endpoint, metrics = metrics?.Endpoint, setupCode = api?.SetupCode, books, fullBooks = full.Count == 0 ? null : full, outOfService = outOfService.Count == 0 ? null : outOfService, swarm = SwarmView.Of(node),
+            tcp = node.PeerAddress, http = api?.Endpoint, metrics = metrics?.Endpoint, setupCode = api?.SetupCode, books, fullBooks = full.Count == 0 ? null : full, outOfService = outOfService.Count == 0 ? null : outOfService, swarm = SwarmView.Of(node),
         });
         foreach (var book in outOfService) print.Progress($"The {(book.@public ? "public" : "full")} book {book.name} of {book.organization} is out of service. {book.message}");
         if (node.IsRestored)
             print.Progress("This node was restored. For an hour nothing new is added to its public books, so that "
                 + "peers can show newer entries that the backup lacks.");
-        print.Say($"Node on {node.Endpoint}, data in {node.Settings.DataFolder}, until Ctrl-C.");
+        print.Say($"Node {(node.PeerAddress is { } peers ? $"on {peers}" : "without peers")}, data in {node.Settings.DataFolder}, until Ctrl-C.");
         if (api is not null) print.Say($"API at {api.Endpoint}.{(api.SetupCode is { } code ? $" Setup code for the first operator: {code}" : "")}");
         if (metrics is not null) print.Say($"Metrics at {metrics.Endpoint}.");
         if (books.Count == 0) print.Say("There are no books yet. The first organization starts them.");

@@ -23,7 +23,7 @@ public sealed class SchemaTests
         schema.Initialize();
         var whole = schema.Query.Fields.Where(field => field.ResolvedType is NonNullGraphType { ResolvedType: ListGraphType } or ListGraphType).Select(field => field.Name).Order(StringComparer.Ordinal);
         // Each has a limit of its own: what was asked for, 120 instalments a plan, 500 issuers, 64 credentials, what waits for one person, a user's organization, one person's sessions, 50 layouts, nine kinds.
-        Assert.Equal(["_entities", "getSchedule", "getTrustedIssuers", "listVC", "myCodes", "myOrganizations", "sessions", "statementLayouts", "vcOffers"], whole);
+        Assert.Equal(["_entities", "clusterMembers", "getSchedule", "getTrustedIssuers", "listVC", "myCodes", "myOrganizations", "sessions", "statementLayouts", "vcOffers"], whole);
     }
 
     /// <summary>By which <see cref="ForeignIdTests"/> knows what to try.</summary>

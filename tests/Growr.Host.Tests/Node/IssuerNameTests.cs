@@ -35,7 +35,7 @@ public sealed class IssuerNameTests
         await using (var node = await GrowrNode.StartAsync(new NodeSettings { DataFolder = folder.Path, PublicUrl = "https://node.example.org" }))
         {
             issued.Add(await IssueAsync(node, holder, "second"));
-            Assert.IsNotType<Replies.Refused>(await node.RotateIssuerKeyAsync(Coop, new CommandId("rotate"), new ActorId("admin")));
+            Assert.IsNotType<Replies.Refused>(await node.Issuers.RotateKeyAsync(Coop, new CommandId("rotate"), new ActorId("admin")));
             issued.Add(await IssueAsync(node, holder, "third"));
             Assert.Equal(issued[1], await IssueAsync(node, holder, "second"));
         }

@@ -28,7 +28,13 @@ public sealed class StatusListKeeper(IEntityRouter router, Func<TenantId, Immuta
     public async Task RefreshAsync(TenantId tenant)
     {
         var entries = await _gateway.Query<StatusEntries>(new IssuerQueries.GetStatusEntries(IssuingGateway.IdOf(tenant))) ?? new StatusEntries([], 0);
-        var list = entries.Entries.IsEmpty ? Empty : ListOf(entries);
+        Use(tenant, entries);
+    }
+
+    /// <summary>Takes over entries that were read elsewhere, unless newer ones are known.</summary>
+    public void Use(TenantId tenant, StatusEntries entries)
+    {
+        var list = new Lazy<StatusList>(() => entries.Entries.IsEmpty ? Empty : ListOf(entries));
         foreach (var place in placesOf(tenant))
         {
             var next = Signed(tenant, place, list, entries.Changes);
@@ -37,7 +43,7 @@ public sealed class StatusListKeeper(IEntityRouter router, Func<TenantId, Immuta
     }
 
     /// <summary>How credentials of an organization stand, wherever they say that its list is; null before its first <see cref="RefreshAsync"/>.</summary>
-    public StatusList? ListOf(TenantId tenant) => _kept.TryGetValue(UriOf(tenant), out var kept) ? kept.List : null;
+    public StatusList? ListOf(TenantId tenant) => _kept.TryGetValue(UriOf(tenant), out var kept) ? kept.List.Value : null;
 
     /// <summary>Whose list is at an address; null when there is none.</summary>
     public TenantId? OwnerOf(string uri) => _kept.TryGetValue(uri, out var kept) ? kept.Tenant : null;
@@ -60,13 +66,13 @@ public sealed class StatusListKeeper(IEntityRouter router, Func<TenantId, Immuta
     }
 
     // Signed when somebody asks: a node has many organizations, and most lists are not read before they change.
-    private Kept Signed(TenantId tenant, StatusPlace place, StatusList list, long changes)
+    private Kept Signed(TenantId tenant, StatusPlace place, Lazy<StatusList> list, long changes)
     {
         var now = clock.GetUtcNow();
-        return new Kept(tenant, place, list, changes, now, new Lazy<string>(() => StatusListToken.Sign(place.Uri, list, now, now + Lifetime, place.Signer, bookOf(tenant))));
+        return new Kept(tenant, place, list, changes, now, new Lazy<string>(() => StatusListToken.Sign(place.Uri, list.Value, now, now + Lifetime, place.Signer, bookOf(tenant))));
     }
 
-    private sealed record Kept(TenantId Tenant, StatusPlace Place, StatusList List, long Changes, DateTimeOffset SignedAt, Lazy<string> Token);
+    private sealed record Kept(TenantId Tenant, StatusPlace Place, Lazy<StatusList> List, long Changes, DateTimeOffset SignedAt, Lazy<string> Token);
 
     private const int Bits = 2;
     private static readonly StatusList Empty = ListOf(new StatusEntries([], 0));

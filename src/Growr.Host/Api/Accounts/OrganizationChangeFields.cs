@@ -87,7 +87,9 @@ internal static class OrganizationChangeFields
             if (await node.Projects.Find(suspended.Id, key) is not { Status: ProjectStatus.Activated }) continue;
             var id = ProjectGateway.IdOf(suspended.Id, key);
             (await node.Projects.Send(new ProjectCommands.DeactivateProject(id, new CommandId($"suspended:{suspended.Version}"), by, "The organization is suspended."))).OrThrow();
-            books.Promise(id, (await node.Projects.Find(suspended.Id, key))!.Version);
+            var version = (await node.Projects.Find(suspended.Id, key))!.Version;
+            if (node.Gossip is { } cluster) await cluster.Books.ShowAsync(id, version);
+            else books.Promise(id, version);
         }
     }
 

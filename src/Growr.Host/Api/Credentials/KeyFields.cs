@@ -34,7 +34,7 @@ internal static class KeyFields
             if (node.Identities.WebNameOf(call.Caller.Tenant) is null)
                 throw new RefusedError(new Refusal(Codes.IllegalState, "This organization's DID is its key, so the key "
                     + "cannot change. It can once the node's operator has set --public-url."));
-            (await node.RotateIssuerKeyAsync(call.Caller.Tenant, call.Command, call.Caller.User)).OrThrow();
+            (await node.Issuers.RotateKeyAsync(call.Caller.Tenant, call.Command, call.Caller.User)).OrThrow();
             return node.Identities.IssuerOf(call.Caller.Tenant, node.Settings.Clock.GetUtcNow()).KeyId;
         });
         mutation.Command("rotateMasterKey", "Protects the organizations' keys with a new master key of the node, and "

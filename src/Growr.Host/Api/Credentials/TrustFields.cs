@@ -15,7 +15,7 @@ internal static class TrustFields
     {
         var trusted = RecordTypes.ListOf(types.Output<Trusted>("TrustedIssuer"));
         query.Field("getTrustedIssuers", "Issuers that your organization trusts besides itself.", trusted,
-            Access.To(Act.ManageProjects), async call => Views(await node.TrustAsync(call.Caller.Tenant)));
+            Access.To(Act.ManageProjects), async call => Views(await node.Issuers.TrustAsync(call.Caller.Tenant)));
         mutation.Command("setTrustedIssuer", "Sets what your organization accepts from an issuer, in the projects "
             + "named or in all. Without categories, the issuer is no longer trusted there. Settings for other projects "
             + "stay, unless you set it for all.", trusted, Access.To(Act.ManageProjects), async call =>
@@ -23,7 +23,7 @@ internal static class TrustFields
             var wanted = call.Record<IssuerToTrust>("issuer");
             (await node.Entities.Send(new TrustCommands.SetTrustedIssuer(TrustList.IdOf(call.Caller.Tenant), call.Command, call.Caller.User, wanted.Did, wanted.Categories,
                 wanted.Level, wanted.Since, wanted.Until, wanted.Projects))).OrThrow();
-            return Views(await node.TrustAsync(call.Caller.Tenant));
+            return Views(await node.Issuers.TrustAsync(call.Caller.Tenant));
         }, new QueryArgument(RecordTypes.Required(types.Input<IssuerToTrust>())) { Name = "issuer" });
     }
 

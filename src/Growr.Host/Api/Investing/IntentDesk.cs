@@ -61,7 +61,8 @@ internal sealed class IntentDesk(LendingDesk desk)
     {
         (await Node.Intents.Send(command)).OrThrow();
         var view = (await Node.Intents.Find(command.EntityId))!;
-        await Node.BooksOf(command.EntityId.Tenant).ShowAsync(command.EntityId, view.Version);
+        await (Node.Gossip?.Books.ShowAsync(command.EntityId, view.Version)
+            ?? Node.BooksOf(command.EntityId.Tenant).ShowAsync(command.EntityId, view.Version));
         return await ShownAsync(call, command.EntityId.Tenant, command is IOneIntentCommand one ? view.Intents.First(intent => intent.Id == one.IntentId) : view.Intents[^1]);
     }
 

@@ -9,7 +9,6 @@ namespace Growr.Host.Api.Live;
 /// Hears what happens on this node and tells those who listen which keys to look at; the content they fetch themselves, with the rights they
 /// have. A restart would lose who listens, so whatever fails here fails the listeners' next look instead.
 /// </summary>
-/// <remarks>LIMIT: it hears the entities, sessions and books of its own member.</remarks>
 internal sealed class NewsActor : ReceiveActor
 {
     private readonly Dictionary<Topic, HashSet<PendingKeys>> _listeners = [];
@@ -35,6 +34,11 @@ internal sealed class NewsActor : ReceiveActor
             Tell(new Topic.One(grew.Entity), grew.Entity.Key);
             Tell(new Topic.All(grew.TenantId, grew.Entity.Kind), grew.Entity.Key);
         });
+        // People outside an organization follow its projects one by one, on any member.
+        Receive<Clustering.MemberNews>(news =>
+        {
+            foreach (var entity in news.Entities) Tell(new Topic.One(entity), entity.Key);
+        });
         Receive<FeedEvents.FeedGrew>(grew => Tell(new Topic.Book(grew.CoreKey), grew.CoreKey.ToId()));
         Receive<SessionEnded>(ended => sessions.End(ended.Session));
         ReceiveAny(_ => { });       // what else feeds tell their subscribers
@@ -44,6 +48,7 @@ internal sealed class NewsActor : ReceiveActor
     {
         Context.System.EventStream.Subscribe(Self, typeof(JournalGrew));
         Context.System.EventStream.Subscribe(Self, typeof(SessionEnded));
+        Context.System.EventStream.Subscribe(Self, typeof(Clustering.MemberNews));
     }
 
     protected override void PostStop() => Context.System.EventStream.Unsubscribe(Self);

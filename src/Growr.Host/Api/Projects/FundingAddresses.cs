@@ -1,6 +1,7 @@
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
+using Growr.Host.Clustering;
 using Growr.Host.Node;
 
 namespace Growr.Host.Api.Projects;
@@ -21,6 +22,10 @@ internal sealed class FundingAddresses(GrowrNode node)
         await _turn.WaitAsync();
         try
         {
+            await using var alone = node.Gossip is null
+                ? null
+                : await ClusterLock.TakeAsync(node.Settings.Database!, SharedTurn.FundingAddresses);
+            if (node.Gossip is { } cluster) await cluster.CatchUpAsync();
             return await IsElsewhereAsync(project, source.FundingAddress)
                 ? throw new RefusedError(new Refusal(Codes.Duplicate, "Another project already uses this address. Each "
                     + "project needs its own.") { Field = "source.fundingAddress" })

@@ -52,13 +52,17 @@ public sealed class LendingHouse : IAsyncLifetime
     /// <summary>Where mails go; null as above.</summary>
     internal MailInbox? Mail { get; init; }
 
+    /// <summary>Changes the settings of its node.</summary>
+    internal Func<NodeSettings, NodeSettings> Changed { get; init; } = usual => usual;
+
     public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
     private async Task StartAsync()
     {
         var at = new IPEndPoint(IPAddress.Loopback, 0);
-        _node = await GrowrNode.StartAsync(new NodeSettings { DataFolder = Path.Combine(_folder.Path, "data"), Http = at, Clock = Clock, Database = Database, Delivery = new DeliverySettings(Mail?.Settings, Inbox is null ? null : new SmsSettings(Inbox.Url, null)) });
-        _api = await ApiServer.StartAsync(_node, at, Log);
+        _node = await GrowrNode.StartAsync(Changed(new NodeSettings { DataFolder = Path.Combine(_folder.Path, "data"), Http = at, Clock = Clock, Database = Database, Delivery = new DeliverySettings(Mail?.Settings, Inbox is null ? null : new SmsSettings(Inbox.Url, null)) }));
+        _api = await ApiServer.StartAsync(_node, at, Log, await Host.Api.Forwarding.MemberHttp.OfAsync(_node));
+        if (_api.MemberAddress is { } door) _node.Homes!.TakeRequestsAt(door);
         Public = new ApiClient(_api.Endpoint);
         Operator = await Public.SignedInAsync("registerOperator", $"""setupCode: "{_api.SetupCode}", name: "Operator", email: "operator@node.example", password: "{ApiClient.Password}" """);
         (Organization, Admin) = await OrganizationAsync("Kisumu");

@@ -1,0 +1,63 @@
+using Akka.Actor;
+using Akka.Cluster;
+using Growr.Actors.Common;
+using Growr.Actors.Feeds;
+using Growr.Host.Node;
+
+namespace Growr.Host.Clustering;
+
+/// <summary>
+/// For those who work across organizations. A member's copies of books that others write are some seconds behind, but
+/// a list must show what was answered before.
+/// </summary>
+internal sealed class BooksElsewhere
+{
+    private readonly GrowrNode _node;
+
+    public BooksElsewhere(GrowrNode node)
+    {
+        _node = node;
+        node.Actors.ActorOf(Props.Create(() => new ShowingActor(node)), Name);
+    }
+
+    /// <summary>Brings this member's copies up to date: one statement, and more only for books that have grown.</summary>
+    /// <exception cref="AskTimeoutException">That is not possible at the moment.</exception>
+    public async Task CatchUpAsync()
+    {
+        var follower = _node.Actors.ActorSelection("/user/book-follower");
+        if (!await follower.Ask<bool>(new BookFollowerActor.CatchUpNow(), Deadline))
+            throw new AskTimeoutException("The books of other members cannot be read at the moment.");
+    }
+
+    /// <summary><see cref="TenantBooks.ShowAsync"/>, on whichever member writes the entity's books.</summary>
+    public async Task ShowAsync(EntityId entity, long version)
+    {
+        if (_node.Homes!.IsHome(entity.Tenant))
+        {
+            await _node.BooksOf(entity.Tenant).ShowAsync(entity, version);
+            return;
+        }
+        // Only the home answers. The change is stored, so it is no error when it is late or moving.
+        await Task.WhenAny(
+            from member in Cluster.Get(_node.Actors).State.Members
+            select _node.Actors.ActorSelection($"{member.Address}/user/{Name}")
+                .Ask<EntryShown>(new ShowEntry(entity, version), Deadline)
+        );
+    }
+
+    private sealed class ShowingActor : ReceiveActor
+    {
+        public ShowingActor(GrowrNode node) =>
+            Receive<ShowEntry>(show =>
+            {
+                var (tenant, asker) = (show.Entity.Tenant, Sender);
+                if (node.Has(tenant) && node.Homes!.IsHome(tenant))
+                    _ = node.BooksOf(tenant)
+                        .ShowAsync(show.Entity, show.Version)
+                        .PipeTo(asker, success: () => new EntryShown());
+            });
+    }
+
+    private const string Name = "showing";
+    private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(10);
+}

@@ -1,0 +1,63 @@
+using System.Diagnostics;
+using System.Net;
+using Growr.Actors.Common;
+using Growr.Host.Cli;
+using Growr.Host.Node;
+using Npgsql;
+
+namespace Growr.Host.Clustering;
+
+/// <summary>Checks a member's clock and seeds before it writes to its folder or the database.</summary>
+/// <param name="database">Connection string of the cluster's.</param>
+/// <param name="clock">Of this machine.</param>
+/// <param name="warn">Hears of seeds that the member can do without.</param>
+internal sealed class StartCheck(string database, TimeProvider clock, Action<string> warn)
+{
+    /// <summary>How long the seeds of a new cluster are waited for: they may be starting, too.</summary>
+    public TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(30);
+
+    /// <exception cref="UserError">The member must not start.</exception>
+    public async Task RequireAsync(MemberSettings member, CancellationToken stop)
+    {
+        await using var connection = new NpgsqlConnection(
+            new NpgsqlConnectionStringBuilder(database) { Pooling = false }.ConnectionString
+        );
+        try
+        {
+            await connection.OpenAsync(stop);
+            var there = connection.Rows("SELECT clock_timestamp()", row => row.GetDateTime(0))[0];
+            JoiningRules.RequireClock(clock.GetUtcNow(), new DateTimeOffset(there, TimeSpan.Zero));
+            await RequireSeedsAsync(connection, member, stop);
+        }
+        catch (NpgsqlException fault)
+        {
+            throw DatabaseClaim.Unusable(fault);
+        }
+    }
+
+    // A member with seeds expects a cluster, unless it is one of them. On a wrong database it would begin a second one.
+    private async Task RequireSeedsAsync(NpgsqlConnection connection, MemberSettings member, CancellationToken stop)
+    {
+        var seeds = member.Seeds.Select(Place).ToHashSet();
+        var mayBegin = seeds.Count == 0 || seeds.Remove(Place(member.Address));
+        for (var began = Stopwatch.GetTimestamp(); !mayBegin && Members() is []; await Task.Delay(BetweenLooks, stop))
+            if (Stopwatch.GetElapsedTime(began) > Patience)
+                throw new UserError(
+                    $"No member of this database answers at {string.Join(", ", seeds)}. Start that member first, "
+                        + "check --seed and --database, or leave out --seed to begin a new cluster."
+                );
+        seeds.ExceptWith(Members().Where(one => one.IsRunning).Select(one => one.Address));
+        if (seeds.Count > 0)
+            warn(
+                $"No member of this database answers at {string.Join(", ", seeds)}, so this one starts without. "
+                    + "Start the member there, or correct --seed."
+            );
+
+        List<MemberRow> Members() => MemberRows.HasTable(connection) ? MemberRows.Read(connection) : [];
+    }
+
+    private static string Place(DnsEndPoint at) =>
+        $"{(at.Host.Contains(':') ? $"[{at.Host}]" : at.Host)}:{at.Port}".ToLowerInvariant();
+
+    private static readonly TimeSpan BetweenLooks = TimeSpan.FromMilliseconds(200);
+}

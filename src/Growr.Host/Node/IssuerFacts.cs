@@ -1,0 +1,45 @@
+using System.Collections.Immutable;
+using Growr.Actors.Common;
+using Growr.Actors.Identity.Issuing;
+using Growr.Actors.Identity.Trust;
+
+namespace Growr.Host.Node;
+
+/// <summary>What verifying needs to know of one organization: its keys, its status list, and whom it trusts.</summary>
+internal sealed record IssuerFacts(TrustList Trust)
+{
+    /// <summary>The events that change any of it.</summary>
+    public static readonly Type[] Events =
+    [
+        typeof(IssuerEvents.KeyRotated),
+        typeof(IssuerEvents.CredentialStateSet),
+        typeof(TrustEvents.TrustedIssuerSet),
+    ];
+
+    public IssuerKeys Keys { get; private init; } = new([]);
+
+    public StatusEntries Status => new([.. Marked.Select(one => new StatusEntry(one.Key, one.Value))], Changes);
+
+    public TrustView Trusted => (TrustView)Trust.Answer(new TrustQueries.GetTrustedIssuers(Trust.Id));
+
+    private ImmutableSortedDictionary<int, int> Marked { get; init; } = ImmutableSortedDictionary<int, int>.Empty;
+
+    private long Changes { get; init; }
+
+    public static IssuerFacts Empty(TenantId tenant) => new(TrustList.Empty(TrustList.IdOf(tenant)));
+
+    public IssuerFacts Apply(object @event) =>
+        @event switch
+        {
+            IssuerEvents.KeyRotated rotated => this with { Keys = new(Keys.RetiredAt.Add(rotated.Meta.At)) },
+            IssuerEvents.CredentialStateSet set => this with
+            {
+                Marked =
+                    set.State == CredentialState.Valid
+                        ? Marked.Remove(set.StatusIndex)
+                        : Marked.SetItem(set.StatusIndex, Issuer.ValueOf(set.State)),
+                Changes = Changes + 1,
+            },
+            _ => this with { Trust = Trust.Apply((ITrustEvent)@event) },
+        };
+}

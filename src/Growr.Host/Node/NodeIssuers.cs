@@ -1,0 +1,90 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using Growr.Actors.Common;
+using Growr.Actors.Identity.Issuing;
+using Growr.Actors.Identity.Trust;
+
+namespace Growr.Host.Node;
+
+/// <summary>
+/// Keeps the keys, status lists and trust of all organizations in memory, for verifying. They are read from the
+/// journal, so no entity is woken, and it does not matter on which member an organization lives. Safe for many threads.
+/// </summary>
+internal sealed class NodeIssuers(GrowrNode node, JournalDatabase database)
+{
+    private readonly IssuerJournal _journal = new(database, WireSerializer.In(node.Actors));
+    private readonly ConcurrentDictionary<TenantId, IssuerFacts> _facts = [];
+    private readonly ConcurrentDictionary<EntityId, long> _readTo = [];
+    private readonly Lock _turn = new();
+
+    /// <summary>When it returns, everything counts here that these organizations stored before the call.</summary>
+    /// <exception cref="Accounts.StorageException">The database is away.</exception>
+    public Task LearnAsync(params IReadOnlyCollection<TenantId> tenants) =>
+        tenants.Count == 0 ? Task.CompletedTask : Task.Run(() => Learn(tenants));
+
+    /// <summary>Learns of those organizations that are not known yet.</summary>
+    public Task LearnNewAsync() =>
+        LearnAsync([.. node.Organizations.Select(one => one.Id).Where(tenant => !_facts.ContainsKey(tenant))]);
+
+    /// <summary>Whom an organization trusts; when it returns, that is how it verifies.</summary>
+    public async Task<TrustView> TrustAsync(TenantId tenant)
+    {
+        await LearnAsync(tenant);
+        return _facts[tenant].Trusted;
+    }
+
+    /// <summary>Gives an organization another key; when it returns, its document and its lists use it.</summary>
+    public async Task<CommandReply> RotateKeyAsync(TenantId tenant, CommandId command, ActorId by)
+    {
+        var reply = await node.Entities.Send(new IssuerCommands.RotateKey(IssuingGateway.IdOf(tenant), command, by));
+        // Without an answer there may be a new key, too. What the retired one signs would fail after the next start.
+        if (reply is not Replies.Refused { Refusal.Code: not Codes.Timeout })
+            await UntilAnswered.DoAsync(() => AskForKeysAsync(tenant), node.Stopping);
+        return reply;
+    }
+
+    /// <summary>Where a status list is served: once for what was issued as a did:key, once for the did:web.</summary>
+    public ImmutableArray<StatusPlace> StatusPlaces(TenantId tenant)
+    {
+        var (identities, lists) = (node.Identities, $"{node.Settings.PublicUrl}/status-lists/{tenant}");
+        var byKey = new StatusPlace($"{lists}/1", identities.KeyOf(tenant));
+        return identities.WebNameOf(tenant) is null
+            ? [byKey]
+            : [byKey, new StatusPlace($"{lists}/2", identities.IssuerOf(tenant, DateTimeOffset.MaxValue))];
+    }
+
+    // Unlike the journal, the entity answers only after a command that is still on its way.
+    private async Task AskForKeysAsync(TenantId tenant)
+    {
+        if (await node.Entities.Query<IssuerKeys>(new IssuerQueries.GetKeys(IssuingGateway.IdOf(tenant))) is { } keys)
+            node.Identities.Use(tenant, keys);
+        await node.StatusLists.RefreshAsync(tenant);
+    }
+
+    private void Learn(IReadOnlyCollection<TenantId> tenants)
+    {
+        var known = tenants
+            .Distinct()
+            .SelectMany(tenant => (EntityId[])[IssuingGateway.IdOf(tenant), TrustList.IdOf(tenant)])
+            .ToDictionary(id => $"{id}", id => _readTo.GetValueOrDefault(id));
+        var found = _journal.Read(known).ToLookup(row => row.Entity.Tenant);
+        lock (_turn)
+            foreach (var tenant in tenants)
+                Apply(tenant, found[tenant]);
+    }
+
+    private void Apply(TenantId tenant, IEnumerable<(EntityId Entity, long Seq, object? Event)> rows)
+    {
+        var before = _facts.GetValueOrDefault(tenant);
+        var facts = before ?? IssuerFacts.Empty(tenant);
+        // Another thread may have read the same rows.
+        foreach (var (entity, seq, @event) in rows.Where(row => row.Seq > _readTo.GetValueOrDefault(row.Entity)))
+            (facts, _readTo[entity]) = (@event is null ? facts : facts.Apply(@event), seq);
+        if (ReferenceEquals(facts, before))
+            return;
+        node.Identities.Use(tenant, facts.Keys);
+        node.StatusLists.Use(tenant, facts.Status);
+        node.Verifiers.UseTrustList(tenant, facts.Trusted);
+        _facts[tenant] = facts;
+    }
+}

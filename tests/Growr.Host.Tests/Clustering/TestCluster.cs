@@ -1,0 +1,75 @@
+using System.Net;
+using System.Runtime.CompilerServices;
+using Growr.Actors.Common;
+using Growr.Actors.Feeds;
+using Growr.Host.Api;
+using Growr.Host.Api.Forwarding;
+using Growr.Host.Node;
+using Growr.Host.Tests.Support;
+
+namespace Growr.Host.Tests.Clustering;
+
+/// <summary>Whole members with their APIs, in this process.</summary>
+internal sealed class TestCluster : IAsyncDisposable
+{
+    private readonly TestFolder _folder = new();
+    private readonly List<(GrowrNode Node, ApiServer Api)> _members = [];
+
+    public TestCluster(string database)
+    {
+        Database = database;
+        KeyStore.Open(_folder.Path, mayCreate: true).Dispose();
+    }
+
+    public string Database { get; }
+
+    public NodeSettings Settings(string name, params string[] roles) =>
+        new()
+        {
+            DataFolder = Path.Combine(_folder.Path, name),
+            Database = Database,
+            Http = new IPEndPoint(IPAddress.Loopback, 0),
+            PublicUrl = "https://node.example.org",
+            Member = TestMember.Settings(name) with
+            {
+                KeyFile = Path.Combine(_folder.Path, "primary.key"),
+                Roles = roles is [] ? MemberRoles.All : roles,
+            },
+        };
+
+    public async Task<(GrowrNode Node, ApiServer Api)> StartAsync(NodeSettings settings)
+    {
+        var node = await GrowrNode.StartAsync(settings);
+        var api = await ApiServer.StartAsync(node, settings.Http!, Console.Error, await MemberHttp.OfAsync(node));
+        node.Homes!.TakeRequestsAt(api.MemberAddress!);
+        _members.Add((node, api));
+        return (node, api);
+    }
+
+    public async Task EndAsync((GrowrNode Node, ApiServer Api) member)
+    {
+        _members.Remove(member);
+        await member.Api.DisposeAsync();
+        await member.Node.DisposeAsync();
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        while (_members is [.., var last])
+            await EndAsync(last);
+        _folder.Dispose();
+    }
+
+    public static Task UntilAsync(Func<bool> isSo, [CallerArgumentExpression(nameof(isSo))] string what = "") =>
+        UntilAsync(() => Task.FromResult(isSo()), what);
+
+    public static async Task UntilAsync(
+        Func<Task<bool>> isSo,
+        [CallerArgumentExpression(nameof(isSo))] string what = ""
+    )
+    {
+        using var late = new CancellationTokenSource(TimeSpan.FromSeconds(60));
+        for (; !await isSo(); await Task.Delay(20))
+            Assert.False(late.IsCancellationRequested, $"Not true after a minute: {what}");
+    }
+}
