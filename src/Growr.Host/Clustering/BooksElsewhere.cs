@@ -32,17 +32,24 @@ internal sealed class BooksElsewhere
     /// <summary><see cref="TenantBooks.ShowAsync"/>, on whichever member writes the entity's books.</summary>
     public async Task ShowAsync(EntityId entity, long version)
     {
-        if (_node.Homes!.IsHome(entity.Tenant))
+        if (_node.Homes!.HasSlotOf(entity.Tenant))
         {
-            await _node.BooksOf(entity.Tenant).ShowAsync(entity, version);
+            await ShowHereAsync(_node, entity, version);
             return;
         }
         // Only the home answers. The change is stored, so it is no error when it is late or moving.
         await Task.WhenAny(
             from member in Cluster.Get(_node.Actors).State.Members
             select _node.Actors.ActorSelection($"{member.Address}/user/{Name}")
-                .Ask<EntryShown>(new ShowEntry(entity, version), Deadline)
+                .Ask<WaitEnded>(new ShowEntry(entity, version), Deadline)
         );
+    }
+
+    private static async Task ShowHereAsync(GrowrNode node, EntityId entity, long version)
+    {
+        // Opens an organization that has just come here.
+        await node.Homes!.FindAsync(entity.Tenant);
+        await node.BooksOf(entity.Tenant).ShowAsync(entity, version);
     }
 
     private sealed class ShowingActor : ReceiveActor
@@ -50,11 +57,10 @@ internal sealed class BooksElsewhere
         public ShowingActor(GrowrNode node) =>
             Receive<ShowEntry>(show =>
             {
-                var (tenant, asker) = (show.Entity.Tenant, Sender);
-                if (node.Has(tenant) && node.Homes!.IsHome(tenant))
-                    _ = node.BooksOf(tenant)
-                        .ShowAsync(show.Entity, show.Version)
-                        .PipeTo(asker, success: () => new EntryShown());
+                var asker = Sender;
+                if (node.Homes!.HasSlotOf(show.Entity.Tenant))
+                    _ = ShowHereAsync(node, show.Entity, show.Version)
+                        .PipeTo(asker, success: () => new WaitEnded(), failure: _ => new WaitEnded());
             });
     }
 

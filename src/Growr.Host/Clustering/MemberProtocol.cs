@@ -18,11 +18,11 @@ internal sealed record MemberNews(ImmutableArray<EntityId> Entities, bool OfOrga
 /// <summary>Asks the home of an entity to answer once its books show the entity's events up to a version.</summary>
 internal sealed record ShowEntry(EntityId Entity, long Version) : IWire;
 
-/// <summary>The answer to <see cref="ShowEntry"/>.</summary>
-internal sealed record EntryShown : IWire;
+/// <summary>The answer to <see cref="ShowEntry"/>, also when the books are late.</summary>
+internal sealed record WaitEnded : IWire;
 
 [JsonSerializable(typeof(ShowEntry))]
-[JsonSerializable(typeof(EntryShown))]
+[JsonSerializable(typeof(WaitEnded))]
 [JsonSerializable(typeof(MemberNews))]
 internal sealed partial class MemberJson : JsonSerializerContext;
 
@@ -35,6 +35,6 @@ internal static class MemberWire
     [
         new("members.news", typeof(MemberNews), Json),
         new("members.show-entry", typeof(ShowEntry), Json),
-        new("members.entry-shown", typeof(EntryShown), Json),
+        new("members.wait-ended", typeof(WaitEnded), Json),
     ];
 }

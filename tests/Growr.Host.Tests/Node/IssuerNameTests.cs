@@ -1,3 +1,5 @@
+using Akka.Actor;
+using Akka.Cluster.Sharding;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Credentials;
 using Growr.Actors.Identity.Issuing;
@@ -41,6 +43,9 @@ public sealed class IssuerNameTests
         }
         await using (var node = await GrowrNode.StartAsync(new NodeSettings { DataFolder = folder.Path, PublicUrl = "https://node.example.org" }))
         {
+            var awake = await new EntityRouter(node.Actors).Region
+                .Ask<ShardRegionStats>(GetShardRegionStats.Instance, TimeSpan.FromMinutes(1));
+            Assert.Empty(awake.Stats);      // a start reads the keys from the journal
             var shown = issued.Select(text => Shown(node, holder, text)).ToArray();
             Assert.Equal(["did:web:node.example.org:orgs:coop#key-1", "did:web:node.example.org:orgs:coop#key-2"], shown[1..].Select(one => one.KeyId));
         }
