@@ -36,6 +36,20 @@ public sealed class RetentionTests
     }
 
     [Fact]
+    public async Task A_member_cleans_up_only_once_it_is_in_charge()
+    {
+        await using var world = await PostedWorld.OpenAsync();
+        var (late, asked, isInCharge) = ((await world.InviteAsync("i1")).User, 0, false);
+        world.Clock.Now += Invitation.Lifetime + Retention.InvitationKept;
+        await using var retention = new Retention(world.Store, world.Members, world.Clock, TextWriter.Null);
+        retention.Start(() => ++asked > 0 && isInCharge);
+        await Clustering.TestCluster.UntilAsync(() => asked > 1);
+        Assert.Equal(UserStatus.Invited, (await world.RowAsync(late)).Status);
+        isInCharge = true;
+        await Clustering.TestCluster.UntilAsync(async () => (await world.RowAsync(late)).Status == UserStatus.Left);
+    }
+
+    [Fact]
     public async Task Sessions_that_are_over_go_with_their_tokens()
     {
         await using var world = await PostedWorld.OpenAsync();
