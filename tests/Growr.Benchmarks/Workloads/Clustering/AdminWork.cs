@@ -61,7 +61,8 @@ internal static class AdminWork
 
     private static async Task RegisterAsync(Client person, string field, string arguments)
     {
-        person.Use(await person.ChangeAsync($"""{field}(commandId: $id, {arguments}, password: "{Password}") {Tokens}"""));
+        person.Use(await person.ChangeAsync(
+            $"""{field}(commandId: $id, {arguments}, password: "{Password}") {Tokens}"""));
         var secret = (await person.ChangeAsync("beginSecondFactor(commandId: $id) { secret }")).GetProperty("secret");
         var confirmed = await person.ChangeAsync($$"""
             confirmSecondFactor(commandId: $id, code: "{{CodeOf(secret.GetString()!)}}") { signedIn {{Tokens}} }
@@ -90,7 +91,8 @@ internal static class AdminWork
           fundingMaxAmount: { amount: "500000", currency: "KES" } }) { key } }
         """;
 
-    private const string Activate = "mutation($id: ID!, $key: ID!) { activateProject(commandId: $id, key: $key) { key } }";
+    private const string Activate =
+        "mutation($id: ID!, $key: ID!) { activateProject(commandId: $id, key: $key) { key } }";
 
     private const string Fund = """
         mutation($id: ID!, $key: ID!, $proof: String!) { fund(commandId: $id, projectKey: $key, funding: {

@@ -42,7 +42,8 @@ internal sealed class Client(IReadOnlyList<NodeProcess> nodes, CancellationToken
             request.Content = JsonContent.Create(new { query, variables });
             using var answer = await Http.SendAsync(request, stop);
             var text = await answer.Content.ReadAsStringAsync(stop);
-            if (answer.IsSuccessStatusCode && JsonElement.Parse(text) is var all && !all.TryGetProperty("errors", out _))
+            if (answer.IsSuccessStatusCode
+                && JsonElement.Parse(text) is var all && !all.TryGetProperty("errors", out _))
                 return all.GetProperty("data").EnumerateObject().Single().Value;
             var isSignedOut = answer.StatusCode == HttpStatusCode.Unauthorized && _access is not null;
             if (Stopwatch.GetElapsedTime(began) > Patience || !(isSignedOut || MayRepeat(answer.StatusCode, text)))

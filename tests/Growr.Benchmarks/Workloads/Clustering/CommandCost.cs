@@ -65,7 +65,8 @@ internal static class CommandCost
         var admins = await AdminWork.OpenAsync(nodes, site.IsSmall ? 3 : 12, site.Stop);
         await AdminWork.WorkAsync(admins, site.IsSmall ? 1 : 80);
         // Hot methods are compiled again in the background, which falls behind while all cores are busy.
-        for (var (used, looks) = (0.0, 0); !site.IsSmall && Used(nodes) - used > QuietMilliseconds && looks < 20; looks++)
+        for (var (used, looks) = (0.0, 0); !site.IsSmall && Used(nodes) - used > QuietMilliseconds && looks < 20;
+            looks++)
         {
             used = Used(nodes);
             await Task.Delay(TimeSpan.FromSeconds(1), site.Stop);
@@ -85,7 +86,8 @@ internal static class CommandCost
             commands += sent;
         }
         var median = rounds.Order().ElementAt(1);
-        Site.Note($"{name}: {median:0.00} ms a command (rounds: {string.Join(", ", rounds.Select(one => $"{one:0.00}"))}), "
+        Site.Note($"{name}: {median:0.00} ms a command "
+            + $"(rounds: {string.Join(", ", rounds.Select(one => $"{one:0.00}"))}), "
             + $"{commands / Stopwatch.GetElapsedTime(began).TotalSeconds:0} commands a second");
         return (median, commands);
     }

@@ -88,7 +88,8 @@ internal sealed record Filling(bool IsMember, int Organizations, int Admins, int
     {
         var to = new NpgsqlConnectionStringBuilder(data.Database);
         var database = $"postgresql://{to.Username}@{to.Host}:{to.Port}/{to.Database}";
-        using var shell = Process.Start("sh", ["-ec", script, "sh", data.Folder, kept, PostgresServer.Programs, database]);
+        using var shell =
+            Process.Start("sh", ["-ec", script, "sh", data.Folder, kept, PostgresServer.Programs, database]);
         await shell.WaitForExitAsync();
         if (shell.ExitCode != 0)
             throw new IOException($"The data in {kept} cannot be copied. Delete it, or choose another folder.");
