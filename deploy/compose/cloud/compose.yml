@@ -17,7 +17,7 @@ services:
       - certificates:/data
 
   node:
-    image: growr:0.1.0
+    image: growr:1.1.0
     build:
       context: ../../..
       dockerfile: deploy/container/Dockerfile

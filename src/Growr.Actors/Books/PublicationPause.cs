@@ -10,6 +10,9 @@ public sealed class PublicationPause(long restored)
 {
     private readonly TaskCompletionSource _over = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
+    /// <summary>Offset of the newest event that was restored.</summary>
+    public long Restored => restored;
+
     /// <summary>Ends when nothing has to wait any more.</summary>
     public Task Over => _over.Task;
 

@@ -136,7 +136,10 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
         try
         {
             var decision = _state.Decide(command, meta);
-            if (decision is Decision<TEvent>.Accepted { Events: var events }) _ = events.Aggregate(_state, (state, @event) => state.Apply(@event)).PendingStep;
+            if (decision is not Decision<TEvent>.Accepted { Events: var events }) return decision;
+            _ = events.Aggregate(_state, (state, @event) => state.Apply(@event)).PendingStep;
+            foreach (var @event in events)
+                if (_settings.Admit(@event) is { } notYet) return notYet;
             return decision;
         }
         catch (OverflowException)

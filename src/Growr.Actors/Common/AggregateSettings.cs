@@ -3,6 +3,9 @@ namespace Growr.Actors.Common;
 /// <summary>What every aggregate shell is given by the node.</summary>
 public sealed record AggregateSettings(TimeProvider Clock, IEntityRouter Router)
 {
+    /// <summary>Asked before an event is stored: why it must wait for an upgrade; null if it need not.</summary>
+    public Func<IDomainEvent, Refusal?> Admit { get; init; } = _ => null;
+
     /// <summary>How long an entity may stand idle before it leaves memory.</summary>
     public TimeSpan IdleUntilPassivated { get; init; } = TimeSpan.FromMinutes(2);
 

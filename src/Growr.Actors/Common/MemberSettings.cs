@@ -1,5 +1,4 @@
 using System.Net;
-using System.Reflection;
 
 namespace Growr.Actors.Common;
 
@@ -19,17 +18,14 @@ public sealed record MemberSettings
     public required string KeyFile { get; init; }
 
     /// <summary>The release of the program.</summary>
-    public Version Release { get; init; } = ProgramRelease;
+    public Version Release { get; init; } = Releases.Present;
 
     /// <summary>The oldest release whose members read what this one writes, and the other way round.</summary>
-    public Version OldestBeside { get; init; } = new(0, 1, 0);
+    public Version OldestBeside { get; init; } = Releases.OldestMember;
 
     /// <summary>Members to look for besides those that the database knows.</summary>
     public IReadOnlyList<DnsEndPoint> Seeds { get; init; } = [];
 
     /// <summary>A name whose addresses are those of members.</summary>
     public string? SeedDns { get; init; }
-
-    private static Version ProgramRelease { get; } =
-        Version.Parse((Assembly.GetEntryAssembly() ?? typeof(MemberSettings).Assembly).GetName().Version!.ToString(3));
 }

@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.Collections.Concurrent;
+using System.Text;
 using Growr.Hypercore.Crypto;
 using Growr.Hypercore.Log;
 
@@ -45,6 +46,24 @@ public sealed class RocksCoreStorage : ICoreStorage, IDeletesCores
     public string Folder => _database.Folder;
 
     public IReadOnlyList<CoreKey> Keys => [.. _numbers.Keys];
+
+    /// <summary>The oldest release that may use the node's data; null for any.</summary>
+    public Version? OldestRelease { get; private set; }
+
+    /// <summary>Raises <see cref="OldestRelease"/>, durably.</summary>
+    /// <exception cref="IOException">The disk refuses.</exception>
+    public void RequireRelease(Version oldest)
+    {
+        lock (_catalogGate)
+        {
+            if (oldest <= OldestRelease) return;
+            _database.EnsureWritable(NewCoreBytes);
+            using var batch = new RocksBatch();
+            batch.Put(RocksKeys.Format, FormatFor(oldest));
+            _database.Write(batch);
+            OldestRelease = oldest;
+        }
+    }
 
     public ICoreStore Open(CoreKey key)
     {
@@ -180,7 +199,7 @@ public sealed class RocksCoreStorage : ICoreStorage, IDeletesCores
         var value = new byte[RocksKeys.NumberBytes];
         BinaryPrimitives.WriteUInt32BigEndian(value, number);
         using var batch = new RocksBatch();
-        batch.Put(RocksKeys.Format, Format);
+        batch.Put(RocksKeys.Format, FormatFor(OldestRelease));
         batch.Put(RocksKeys.CatalogEntry(key), value);
         batch.Put(RocksKeys.Head(number), CoreRecord.Empty.Encode());
         _database.Write(batch);
@@ -191,7 +210,10 @@ public sealed class RocksCoreStorage : ICoreStorage, IDeletesCores
     private void LoadCatalog()
     {
         _generation = _database.Generation;
-        if (_database.Get(RocksKeys.Format) is { } format && !format.AsSpan().SequenceEqual(Format))
+        var format = _database.Get(RocksKeys.Format) ?? Format;
+        if (format is [_, .. var text] && Version.TryParse(Encoding.ASCII.GetString(text), out var oldest))
+            OldestRelease = oldest;
+        if (!format.AsSpan().SequenceEqual(FormatFor(OldestRelease)))
             throw new IOException($"{Folder} was written by {Other(format)} growr. Use that release, or choose "
                 + "another --data folder.");
         foreach (var (key, value) in _database.List(RocksKeys.Catalog))
@@ -209,6 +231,9 @@ public sealed class RocksCoreStorage : ICoreStorage, IDeletesCores
         _keys[DiscoveryKey.Of(key)] = key;
         _numbers[key] = number;
     }
+
+    // The first release knows no release numbers, but it refuses a format with anything behind it as a newer one.
+    private static byte[] FormatFor(Version? oldest) => [.. Format, .. Encoding.ASCII.GetBytes($"{oldest}")];
 
     private static string Other(byte[] format) => format.Length == 1 && format[0] < Format[0] ? "an older" : "a newer";
 

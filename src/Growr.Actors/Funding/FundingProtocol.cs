@@ -215,6 +215,7 @@ public static class FundingEvents
     public sealed record ReceiptAttached(EventMeta Meta, ProjectKey ProjectKey, FundingKey FundingKey, string Receipt) : IFundingEvent;
 
     /// <summary>An imported loan had this principal when it was taken over.</summary>
+    [Since(Releases.Second)]
     public sealed record LentNoted(EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey, Money Amount)
         : IFundingEvent;
 

@@ -50,6 +50,7 @@ public enum IntentStatus
 public sealed record Commitment(Money Amount, string SourceId, string InvestorDid, string Address, string? TaxData, string Hash)
 {
     /// <summary>Which version of its text the contract has; null for contracts from before version 3.</summary>
+    [Since(Releases.Second)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? TextVersion { get; init; }
 }
 

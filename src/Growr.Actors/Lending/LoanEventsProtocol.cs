@@ -25,6 +25,7 @@ public static class LoanEvents
     /// <param name="Opening">What was owed.</param>
     /// <param name="EndsOn">Day of the last instalment.</param>
     /// <param name="Outstanding">Everything to pay until then, as planned.</param>
+    [Since(Releases.Second)]
     public sealed record LoanImported(EventMeta Meta, LoanKey LoanKey, LoanApplication Application, LoanTerms Terms,
         DateOnly DisbursedOn, LoanOpening Opening, DateOnly EndsOn, Money Outstanding) : ILoanEvent;
 
@@ -33,6 +34,7 @@ public static class LoanEvents
         : ILoanEvent
     {
         /// <summary>Whether the loan is counted by today's rules from its start; false in events of before.</summary>
+        [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsByBalance { get; init; }
     }
 
@@ -50,6 +52,7 @@ public static class LoanEvents
         int CriteriaVersion, DateOnly On) : ILoanEvent
     {
         /// <summary>As in <see cref="LoanView.AgreementVersion"/>.</summary>
+        [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? AgreementVersion { get; init; }
     }
 
@@ -88,6 +91,7 @@ public static class LoanEvents
         RepaymentAllocation Allocation, Money OutstandingAfter, ImmutableArray<Reallocation> Reallocated) : ILoanEvent
     {
         /// <summary>From here on a loan that the first release began is counted by today's rules, its earlier payments too.</summary>
+        [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsCorrected { get; init; }
     }
 
@@ -123,6 +127,7 @@ public static class LoanEvents
     public sealed record RestWaived(EventMeta Meta, LoanKey LoanKey, DateOnly On, Money Amount, Money OutstandingAfter) : ILoanEvent
     {
         /// <summary>Whether nothing is owed by today's rules, and something was by those of the first release.</summary>
+        [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsCorrected { get; init; }
     }
 
@@ -131,6 +136,7 @@ public static class LoanEvents
     public sealed record LoanCured(EventMeta Meta, LoanKey LoanKey, DateOnly On) : ILoanEvent
     {
         /// <summary>The money had come before the default, which counts as if it had never been.</summary>
+        [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsDefaultUndone { get; init; }
     }
 
@@ -166,6 +172,7 @@ public static class LoanEvents
 
     public sealed record RescheduleProposed(EventMeta Meta, LoanKey LoanKey, LoanTerms Terms, int Duration, string Reason) : ILoanEvent
     {
+        [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DueDates? DueDates { get; init; }
     }
 
@@ -178,11 +185,13 @@ public static class LoanEvents
         string Reason, DateOnly EndsOn) : ILoanEvent
     {
         /// <summary>As in <see cref="RepaymentRegistered"/>.</summary>
+        [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsCorrected { get; init; }
 
         /// <summary>Whether all plans together keep to the cost that the agreement allows; false in events of before, whose money stays as it was.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsCostCapped { get; init; }
 
+        [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DueDates? DueDates { get; init; }
     }
 
@@ -247,5 +256,6 @@ public sealed record LoanProposal(int Number, ActorId By, string Reason, LoanTer
     /// <summary>
     /// How the due dates of the new plan were chosen; null if they simply follow one period after another.
     /// </summary>
+    [Since(Releases.Second)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DueDates? DueDates { get; init; }
 }

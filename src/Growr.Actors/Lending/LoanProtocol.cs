@@ -189,9 +189,11 @@ public sealed record LoanApplication(string LoanRef, ProjectKey ProjectKey, Mone
     VerificationOutcome Verification, PayoutTo PayoutTo, DateOnly On)
 {
     /// <summary>When instalments are to be due; null for a period after the payout each.</summary>
+    [Since(Releases.Second)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DueDates? DueDates { get; init; }
 
     /// <summary>The number the loan had before the organization imported it; null for loans that began here.</summary>
+    [Since(Releases.Second)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? Reference { get; init; }
 }
 

@@ -251,6 +251,7 @@ public static class PaymentEvents
         : IPaymentEvent
     {
         /// <summary>Whether the value date was named with the order; otherwise the confirmation sets it.</summary>
+        [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsDated { get; init; }
     }
 
@@ -259,6 +260,7 @@ public static class PaymentEvents
         Money? OutstandingAfter) : IPaymentEvent
     {
         /// <summary>The first value date that the loan takes.</summary>
+        [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? EarliestOn { get; init; }
     }
 
@@ -285,6 +287,7 @@ public static class PaymentEvents
         : IPaymentEvent
     {
         /// <summary>The value date. Null where it is the day of the order.</summary>
+        [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? On { get; init; }
     }
 

@@ -157,6 +157,7 @@ public static class ProjectEvents
     public sealed record ClosingBegun(EventMeta Meta, ProjectKey ProjectKey, string Reason, bool AcceptLoss) : IProjectEvent
     {
         /// <summary>The business date; null in events of before.</summary>
+        [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? On { get; init; }
     }
 

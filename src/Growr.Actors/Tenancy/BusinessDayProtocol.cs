@@ -36,6 +36,7 @@ public static class BusinessDayEvents
     public sealed record DayClosed(EventMeta Meta, DateOnly On) : IBusinessDayEvent;
 
     /// <summary>The days before this one are to be closed, whatever the calendar says.</summary>
+    [Since(Releases.Second)]
     public sealed record DaysMoved(EventMeta Meta, DateOnly To) : IBusinessDayEvent;
 }
 

@@ -78,6 +78,7 @@ public sealed record Organization
     /// It stays what it was made as.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    [Since(Releases.Second)]
     public bool IsSandbox { get; init; }
 
     /// <summary>What it asks its borrowers about themselves; null for nothing.</summary>
@@ -85,10 +86,12 @@ public sealed record Organization
 
     /// <summary>When its borrowers can pay; null for every day.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Since(Releases.Second)]
     public WorkingDays? WorkingDays { get; init; }
 
     /// <summary>Where borrowers and investors ask questions and complain; null where nothing was given.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Since(Releases.Second)]
     public string? HelpContact { get; init; }
 
     /// <summary>Until when whoever runs the node may look at its people, to help them; null for never.</summary>
@@ -96,6 +99,7 @@ public sealed record Organization
 
     /// <summary>How its banks and providers write their statements, as far as it had to say so; null for none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Since(Releases.Second)]
     public ImmutableArray<StatementLayout>? StatementLayouts { get; init; }
 
     /// <summary>1 when it is made, one more with each change.</summary>

@@ -90,6 +90,7 @@ internal sealed class AccountServices : IAsyncDisposable
         var fence = node.PersonKeys.Ring is { IsShared: true } ring ? new SealingFence(ring) : null;
         var store = await AccountsStore.OpenAsync(node.Settings.DataFolder, node.Settings.Database, node.DatabaseHolder, fence);
         var services = new AccountServices(store, node, log);
+        if (node.Release.AllowsFirst) await services.Subjects.ClearAsync();
         await services._outbox.StartAsync();
         services._retention.Start();
         return services;

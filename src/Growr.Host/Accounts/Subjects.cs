@@ -62,6 +62,9 @@ internal sealed class Subjects(AccountsStore store, AccountKeys keys)
                 .ExecuteUpdateAsync(set => set.SetProperty(row => row.UserId, (string?)null))
         );
 
+    /// <summary>The first release erases people without this table. Names are noted again when needed.</summary>
+    public Task ClearAsync() => store.ChangeAsync(db => db.Subjects.ExecuteDeleteAsync());
+
     private string HashOf(TenantId tenant, string subjectDid) => keys.Lookup("subject", $"{tenant}\0{subjectDid}");
 
     // Each is a parameter of one query.

@@ -84,6 +84,7 @@ internal sealed class SharedDatabase(string connectionString)
 /// <summary>What one member at a time changes.</summary>
 internal enum SharedTurn
 {
+    Release = 0,
     Organizations = 1,
     Keys = 2,
     Sealing = 3,

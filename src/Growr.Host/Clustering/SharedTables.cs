@@ -25,9 +25,10 @@ internal static class SharedTables
     /// <param name="database">Has organizations, documents and accounts.</param>
     /// <param name="keys">Has the wrapped keys. It may be the same.</param>
     /// <param name="folder">The data folder of this member.</param>
+    /// <param name="moving">Called before the files are brought.</param>
     /// <exception cref="UserError">Something of a former node is missing or damaged, or the keys belong to another
     /// database.</exception>
-    public static void Make(SharedDatabase database, SharedDatabase keys, string folder)
+    public static void Make(SharedDatabase database, SharedDatabase keys, string folder, Action? moving = null)
     {
         var id = database.Change(
             SharedTurn.Tables,
@@ -38,6 +39,7 @@ internal static class SharedTables
                 if (IdIn(connection) is { } known)
                     return known;
                 RequireFormerFiles(connection, folder);
+                moving?.Invoke();
                 var made = Ids.NewRandom();
                 BringKeys(keys, folder, made);
                 // They are there after a restore, which has put the keys into the folder.
@@ -116,6 +118,9 @@ internal static class SharedTables
     private static void RequireFormerFiles(DbConnection connection, string folder)
     {
         if (File.Exists(Path.Combine(folder, OrganizationFile.FileName)) || Directory.Exists(CustodyOf(folder)))
+            return;
+        // Restored from a cluster that had no keys of people yet.
+        if (File.Exists(Path.Combine(folder, NodeFolder.RestoredName)))
             return;
         if (Has(connection, "journal") && connection.Rows("SELECT 1 FROM journal LIMIT 1", row => 0).Count > 0)
             throw new UserError(

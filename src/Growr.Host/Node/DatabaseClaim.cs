@@ -54,7 +54,8 @@ internal sealed class DatabaseClaim : IDisposable
             // Only where it is missing: altering waits for everybody who reads the table, such as a backup.
             if (Scalar(connection, HolderColumn) is null)
                 Scalar(connection, "ALTER TABLE growr_node ADD COLUMN holder text");
-            Scalar(connection, "INSERT INTO growr_node (id, key) VALUES (1, $1) ON CONFLICT DO NOTHING", nodeKey);
+            Scalar(connection, "INSERT INTO growr_node (id, key) SELECT 1, $1 WHERE NOT EXISTS (TABLE growr_node)",
+                nodeKey);
             if (Scalar(connection, "SELECT key FROM growr_node") as string != nodeKey)
                 throw new UserError(isMember
                     ? "The database belongs to members with another key. Name their file with --key-file, or another database."

@@ -180,6 +180,8 @@ public sealed class GrowrNode : IAsyncDisposable
 
     internal KeyStore Keys => _folder.Keys;
 
+    internal Upgrades.DataRelease Release => _folder.Release;
+
     /// <summary>By what the node's PostgreSQL knows this process; null with files.</summary>
     internal string? DatabaseHolder => _folder.Journal.Holder;
 
@@ -222,11 +224,12 @@ public sealed class GrowrNode : IAsyncDisposable
             if (homes is not null)
             {
                 await homes.JoinAsync(system, node.Stopping);
+                folder.Release.BeginMember();
                 system.ActorOf(BookFollowerActor.Props((MemberCoreStorage)folder.Cores, feeds), "book-follower");
             }
             // In a cluster the member that brought the data has done it.
             var isNewMember = homes is not null && folder.Cores.Keys.Count == 0;
-            await ProofForms.BringAsync(folder.Path, isNewMember ? 0 : newest, system, node.Entities);
+            await ProofForms.BringAsync(folder, isNewMember ? 0 : newest, system, node.Entities);
             await Parallel.ForEachAsync(node.Organizations, new ParallelOptions { MaxDegreeOfParallelism = OpenedAtATime }, async (organization, _) =>
             {
                 node._books[organization.Id] = await node.OpenBooksAsync(organization);

@@ -29,7 +29,7 @@ internal static class NodeActors
         var app = Microsoft.Extensions.Hosting.Host.CreateEmptyApplicationBuilder(null);
         app.Logging.ClearProviders();
         app.Services.AddSingleton<IHostLifetime, CommandLifetime>();
-        var entities = new EntityActors()
+        var entities = new EntityActors { Admit = folder.Release.Admit }
             .Add<Project, IProjectCommand, IProjectEvent>(EntityKinds.Projects, settings.Clock)
             .Add<Loan, ILoanCommand, ILoanEvent>(EntityKinds.Loans, settings.Clock)
             .Add<FundingAccount, IFundingCommand, IFundingEvent>(EntityKinds.Funding, settings.Clock)

@@ -3,10 +3,12 @@ using Growr.Actors.Books;
 using Growr.Actors.Feeds;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Custody;
+using Growr.Host.Backup;
 using Growr.Host.Cli;
 using Growr.Host.Clustering;
 using Growr.Host.Custody;
 using Growr.Host.Documents;
+using Growr.Host.Upgrades;
 using Growr.Hypercore.Log;
 
 namespace Growr.Host.Node;
@@ -25,6 +27,9 @@ public sealed class NodeFolder : IDisposable
 
     /// <summary>There when the events are in a database.</summary>
     internal const string DatabaseMark = "journal.postgresql";
+
+    /// <summary>There when the organizations are in the database of a cluster.</summary>
+    internal const string ClusterMark = "organizations.postgresql";
 
     /// <summary>There while the folder is being restored.</summary>
     internal const string RestoreMark = "restore.unfinished";
@@ -69,6 +74,7 @@ public sealed class NodeFolder : IDisposable
             : JournalDatabase.PostgreSql(database);
         try
         {
+            Release = new DataRelease((RocksCoreStorage)Cores, database, member);
             if (database is not null)
             {
                 _claim = DatabaseClaim.Take(database, Keys.Writer("identity").KeyPair.PublicKey.ToHex(), isMember: member is not null);
@@ -89,15 +95,19 @@ public sealed class NodeFolder : IDisposable
                 Organizations = new OrganizationFile(Path);
                 PersonKeys = new PersonKeyFiles(Keys, File(CustodyName));
                 Documents = new DocumentStore(File(DocumentsName));
+                if (Cores.Keys.Count == 0 && Journal.NewestOffset() == 0) Release.BeginEmpty();
             }
             else
             {
                 var keys = keysDatabase is null ? shared : new SharedDatabase(keysDatabase);
-                SharedTables.Make(shared, keys, Path);
+                SharedTables.Make(shared, keys, Path, Release.BeginMember);
+                System.IO.File.WriteAllBytes(File(ClusterMark), []);
+                if (member is not null) Pause = SharedPause.Join(shared, Pause);
                 Organizations = new OrganizationRows(shared);
                 PersonKeys = new PersonKeyFiles(Keys, new CustodyRows(keys));
                 Documents = new DocumentRows(shared);
             }
+            Organizations.Admit = Release.Admit;
             UnlockedKeys = new UnlockedKeys(PersonKeys);
         }
         catch
@@ -114,6 +124,8 @@ public sealed class NodeFolder : IDisposable
     public JournalDatabase Journal { get; }
     public FeedQuarantine Quarantine { get; }
     public OrganizationList Organizations { get; }
+
+    internal DataRelease Release { get; }
 
     /// <summary>Where organizations live; null without a cluster.</summary>
     internal MemberHomes? Homes { get; }
@@ -163,6 +175,20 @@ public sealed class NodeFolder : IDisposable
         _claim?.Dispose();
         Keys.Dispose();
         Cores.Dispose();
+    }
+
+    /// <summary>Whether a folder is that of a member of a cluster, or was.</summary>
+    internal static bool IsOfCluster(string folder) =>
+        System.IO.File.Exists(System.IO.Path.Combine(folder, ClusterMark));
+
+    /// <summary>The key file that was named, or else the one in the folder.</summary>
+    /// <exception cref="UserError">The folder is a member's, and has none.</exception>
+    internal static string KeyFileOf(string folder, string? named)
+    {
+        var own = System.IO.Path.Combine(folder, KeyStore.FileName);
+        return named ?? (System.IO.File.Exists(own) || !IsOfCluster(folder) ? own
+            : throw new UserError(
+                $"{folder} belongs to a member of a cluster. Name the members' key with --key-file."));
     }
 
     /// <summary>A folder that is being restored lacks something until the end.</summary>

@@ -1,6 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Host.Accounts;
+using Growr.Host.Api;
 using Growr.Host.Cli;
 
 namespace Growr.Host.Node;
@@ -20,7 +21,7 @@ public abstract class OrganizationList
     /// <summary>Adds one.</summary>
     /// <exception cref="UserError">The id or the name is taken.</exception>
     public void Add(Organization organization) =>
-        Store(known =>
+        StoreAdmitted(known =>
             known.Any(other => other.Id == organization.Id || other.Name == organization.Name)
                 ? throw new UserError(
                     $"This node already has an organization {organization.Name}. Choose another name."
@@ -33,7 +34,7 @@ public abstract class OrganizationList
     public Answer<Organization> Change(TenantId id, OrganizationChange change, DateTimeOffset now)
     {
         Answer<Organization>? answer = null;
-        Store(known =>
+        StoreAdmitted(known =>
         {
             answer = Changed(known, id, change, now);
             return answer is Answer<Organization>.Granted { Value: var next } && !known.Contains(next) ? next : null;
@@ -50,6 +51,16 @@ public abstract class OrganizationList
         known.Any(other => other.Id == next.Id)
             ? [.. known.Select(other => other.Id == next.Id ? next : other)]
             : [.. known, next];
+
+    /// <inheritdoc cref="Upgrades.DataRelease.Admit"/>
+    internal Func<Organization, Refusal?> Admit { get; set; } = _ => null;
+
+    private void StoreAdmitted(Func<IReadOnlyList<Organization>, Organization?> rule) =>
+        Store(known =>
+            rule(known) is not { } next ? null
+            : Admit(next) is { } notYet ? throw new RefusedError(notYet)
+            : next
+        );
 
     private static Answer<Organization> Changed(
         IReadOnlyList<Organization> known,

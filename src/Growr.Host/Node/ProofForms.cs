@@ -16,13 +16,14 @@ internal static class ProofForms
     /// <param name="system">Runs the proofs.</param>
     /// <param name="entities">Reaches them.</param>
     /// <exception cref="UserError">The journal did not answer.</exception>
-    public static async Task BringAsync(string folder, long newest, ActorSystem system, EntityGateway entities)
+    public static async Task BringAsync(NodeFolder folder, long newest, ActorSystem system, EntityGateway entities)
     {
-        var mark = Path.Combine(folder, MarkName);
+        var mark = Path.Combine(folder.Path, MarkName);
         if (File.Exists(mark)) return;
         if (newest > 0)
             foreach (var claim in await EarlierProofs.ReadAsync(system)) await ClaimAsync(claim, entities);
-        await File.WriteAllBytesAsync(mark, []);
+        // The first release may yet add more.
+        if (!folder.Release.AllowsFirst) await File.WriteAllBytesAsync(mark, []);
     }
 
     private static async Task ClaimAsync(ProofCommands.ClaimProof claim, EntityGateway entities)

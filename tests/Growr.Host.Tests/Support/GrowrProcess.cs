@@ -62,6 +62,14 @@ public sealed class GrowrProcess : IAsyncDisposable
         return growr.Begin();
     }
 
+    /// <summary>Starts another build of the program.</summary>
+    public static GrowrProcess StartOf(string program, params string[] arguments)
+    {
+        var growr = new GrowrProcess(tempFolder: null, arguments);
+        growr._process.StartInfo.FileName = program;
+        return growr.Begin();
+    }
+
     /// <summary>Runs a command that ends by itself.</summary>
     public static async Task<GrowrResult> RunAsync(params string[] arguments)
     {

@@ -65,7 +65,11 @@ internal sealed class MemberImport(GrowrNode node, AccountServices accounts)
             isDone &= rows.TrueForAll(row => row.Shown!.Outcome != MemberOutcome.Refused);
         }
         if (isDone)
+        {
+            // The first release neither erases a membership nor encrypts it again under a new key.
+            node.Release.Require(Releases.Second);
             await TakeAsync(caller.Tenant, rows, form, isDryRun: false);
+        }
         return new ImportAnswer(
             isDone,
             list.Headings,

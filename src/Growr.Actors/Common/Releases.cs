@@ -1,0 +1,20 @@
+namespace Growr.Actors.Common;
+
+/// <summary>The numbers of releases, as <c>growr --version</c> prints them.</summary>
+public static class Releases
+{
+    /// <summary>Clusters, imports, sandboxes, value dates, and loans that are computed by their balance.</summary>
+    public const string Second = "1.1.0";
+
+    /// <summary>It does not look for a release number in its data.</summary>
+    public static Version First { get; } = new(1, 0, 0);
+
+    /// <summary>This program.</summary>
+    public static Version Present { get; } = Version.Parse(Second);
+
+    /// <summary>The oldest release that reads everything this program can store.</summary>
+    public static Version NewestForms { get; } = Version.Parse(Second);
+
+    /// <summary>The oldest release that can be a member of the same cluster.</summary>
+    public static Version OldestMember { get; } = Version.Parse(Second);
+}

@@ -1,0 +1,24 @@
+using Growr.Actors.Books;
+using Growr.Actors.Common;
+using Growr.Host.Clustering;
+
+namespace Growr.Host.Backup;
+
+/// <summary>Only one member has the restored folder, but the public books must wait on all of them.</summary>
+internal static class SharedPause
+{
+    /// <param name="database">Of the cluster.</param>
+    /// <param name="own">The pause of this member's folder, which is passed on to the others.</param>
+    /// <returns>A pause if a member with a restored folder has started within the last hour.</returns>
+    public static PublicationPause? Join(SharedDatabase database, PublicationPause? own) =>
+        database.Change(SharedTurn.Tables, connection =>
+        {
+            connection.Run(
+                "CREATE TABLE IF NOT EXISTS growr_restore (events bigint NOT NULL, at timestamptz NOT NULL)");
+            if (own is not null)
+                connection.Run("INSERT INTO growr_restore VALUES (@p1, now())", own.Restored);
+            return connection.Rows(
+                "SELECT events FROM growr_restore WHERE at > now() - interval '1 hour' ORDER BY events",
+                row => new PublicationPause(row.GetInt64(0))).FirstOrDefault();
+        });
+}

@@ -1,0 +1,128 @@
+using Growr.Actors.Common;
+using Growr.Actors.Feeds;
+using Growr.Actors.Payments;
+using Growr.Host.Api;
+using Growr.Host.Cli;
+using Growr.Host.Clustering;
+
+namespace Growr.Host.Upgrades;
+
+/// <summary>
+/// The oldest release that may run on a node's data. It is stored in the folder and in the database, and is raised
+/// just before the first write that an older release could not read: until then the operator can go back. In a cluster
+/// it is never raised above the release of a member, so such a write is refused until all are upgraded.
+/// </summary>
+internal sealed class DataRelease
+{
+    private readonly RocksCoreStorage _folder;
+    private readonly SharedDatabase? _database;
+    private readonly MemberSettings? _member;
+    private readonly Lock _turn = new();
+    private volatile Version _oldest;
+    private string? _told;
+
+    /// <summary>Reads it, and writes nothing.</summary>
+    /// <exception cref="UserError">This program may not run on the data, or not beside the other members.</exception>
+    public DataRelease(RocksCoreStorage folder, string? database, MemberSettings? member)
+    {
+        (_folder, _database, _member) = (folder, database is null ? null : new SharedDatabase(database), member);
+        _oldest = folder.OldestRelease ?? Releases.First;
+        RequireReadable(_oldest);
+        if (database is null)
+            return;
+        (_oldest, var members) = ReleaseRow.Look(database);
+        RequireReadable(_oldest);
+        if (member is not null)
+            JoiningRules.RequireRelease(member, members.Where(other => other.Name != member.Name));
+    }
+
+    /// <summary>Whether the first release may still run on the data, and so may have since the last start.</summary>
+    public bool AllowsFirst => _oldest == Releases.First;
+
+    /// <summary>For a node without data: there is nothing to go back to.</summary>
+    public void BeginEmpty() => Raise(Releases.NewestForms, waitsForMembers: false);
+
+    /// <summary>
+    /// Keeps out releases that cannot be members beside this one. Call it before files move into the database, and
+    /// again after joining: the others may have raised it just before they saw this member.
+    /// </summary>
+    /// <exception cref="UserError">They have.</exception>
+    public void BeginMember()
+    {
+        Raise(_member?.OldestBeside ?? Releases.OldestMember, waitsForMembers: false);
+        RequireReadable(_oldest);
+    }
+
+    /// <summary>Call it before an event or an organization is stored.</summary>
+    /// <returns>Why it must not be stored yet; null if it may.</returns>
+    public Refusal? Admit(object stored) => _oldest >= Releases.NewestForms ? null : Reach(NeededFor(stored));
+
+    /// <summary>Call it before anything else is stored that older releases would not handle correctly.</summary>
+    /// <exception cref="RefusedError">It must not be stored yet.</exception>
+    public void Require(string release)
+    {
+        if (Reach(Version.Parse(release)) is { } refusal)
+            throw new RefusedError(refusal);
+    }
+
+    // The first release looks for a used proof as it was typed, and would accept this one a second time.
+    private static Version NeededFor(object stored) =>
+        stored is IDomainEvent happened && EarlierProofs.HasOtherSpelling(happened)
+            ? Max(SinceAttribute.Of(stored), Version.Parse(Releases.Second))
+            : SinceAttribute.Of(stored);
+
+    private Refusal? Reach(Version needed)
+    {
+        if (needed <= _oldest)
+            return null;
+        try
+        {
+            Tell(Raise(needed, waitsForMembers: _member is not null) is { } behind
+                ? $"A change needs release {needed} on all members, and {behind.Name} has {behind.Release}. Upgrade "
+                    + $"that member, or remove it with growr cluster leave {behind.Name}."
+                : $"From now on the data needs release {needed} or newer.");
+        }
+        catch (Exception fault) when (fault is Accounts.StorageException or IOException)
+        {
+            Tell($"A change has to wait, because the data cannot be marked with release {needed}: {fault.Message}");
+        }
+        return needed <= _oldest ? null : NotYet;
+    }
+
+    /// <returns>A member whose release prevents it; null when it is stored.</returns>
+    private MemberRow? Raise(Version needed, bool waitsForMembers)
+    {
+        lock (_turn)
+        {
+            var (oldest, behind) = _database is null
+                ? (Max(_oldest, needed), null)
+                : _database.Change(SharedTurn.Release,
+                    connection => ReleaseRow.Raise(connection, needed, waitsForMembers));
+            _folder.RequireRelease(oldest);
+            _oldest = oldest;
+            return behind;
+        }
+    }
+
+    private void RequireReadable(Version oldest)
+    {
+        var own = _member?.Release ?? Releases.Present;
+        if (own < oldest)
+            throw new UserError($"This is release {own}, and the data needs {oldest} or newer. Install {oldest} here, "
+                + "or restore a backup from before the upgrade.");
+    }
+
+    private void Tell(string line)
+    {
+        if (Interlocked.Exchange(ref _told, line) != line)
+            Console.Error.WriteLine($"growr: {line}");
+    }
+
+    private static Version Max(Version one, Version other) => one > other ? one : other;
+
+    private static readonly Refusal NotYet =
+        new(Codes.Timeout, "This is possible once the upgrade of the node is finished. Send the same request later.")
+        {
+            Retryable = true,
+        };
+}

@@ -1,0 +1,162 @@
+using System.Text.Json;
+using Growr.Actors.Common;
+using Growr.Host.Tests.Api;
+
+namespace Growr.Host.Tests.Upgrades;
+
+/// <summary>An admin, an agent and a borrower at work, with the API of the first release.</summary>
+internal sealed class Branch
+{
+    private ApiClient _admin = null!;
+    private ApiClient _agent = null!;
+    private ApiClient _borrower = null!;
+    private string _project = "";
+
+    public static async Task<Branch> OpenAsync(Uri endpoint, string setupCode)
+    {
+        var branch = new Branch();
+        await branch.RegisterAsync(new ApiClient(endpoint), setupCode);
+        await branch.OpenProjectAsync();
+        return branch;
+    }
+
+    /// <summary>All three come back after a restart.</summary>
+    public async Task ReturnAsync(Uri endpoint)
+    {
+        Task<ApiClient> RenewAsync(ApiClient person) =>
+            new ApiClient(endpoint).SignedInAsync("refreshToken", $"refreshToken: \"{person.Refresh}\"");
+        (_admin, _agent, _borrower) = (await RenewAsync(_admin), await RenewAsync(_agent), await RenewAsync(_borrower));
+    }
+
+    public Task FundAsync(string proof) => _admin.DataAsync(Funding(proof));
+
+    public async Task RefusesProofAsync(string proof) =>
+        Assert.Equal(Codes.Duplicate, await _admin.CodeAsync(Funding(proof)));
+
+    public async Task ImportMemberAsync()
+    {
+        using var list = new MultipartFormDataContent
+        {
+            { new StringContent("name,phone,member number\nDalmas,+254711000003,17\n"), "file", "members.csv" },
+            { new StringContent("false"), "dryRun" },
+        };
+        using var answer = await _admin.SendAsync(list, to: new Uri(_admin.Endpoint, "/imports/members"));
+        Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync());
+    }
+
+    /// <returns>The key of the loan.</returns>
+    public async Task<string> ApplyAsync()
+    {
+        var request = await DoAsync(_borrower, "createPresentationRequest", $"projectKey: \"{_project}\"", "id");
+        var shown = (await DoAsync(
+            _borrower, "createVCPresentation", $"requestId: \"{request}\"", "presentations { text }"))[0];
+        return (await DoAsync(_borrower, "applyForLoan", $$"""
+            application: { projectKey: "{{_project}}", amount: {{Kes(20_000)}}, duration: 6, requestId: "{{request}}",
+              presentations: [{ credentialId: "mem", text: "{{shown.GetProperty("text")}}" }] }
+            """)).GetString()!;
+    }
+
+    public async Task ApproveAndSignAsync(string loan)
+    {
+        await DoAsync(_admin, "approveLoan", $"key: \"{loan}\"");
+        var hash = Only(Only(await _borrower.DataAsync($$"""{ loanAgreement(key: "{{loan}}") { hash } }""")));
+        await DoAsync(_borrower, "signLoan", $"key: \"{loan}\", contractHash: \"{hash}\", {Pin}");
+    }
+
+    /// <returns>What <see cref="HandOverAsync"/> needs.</returns>
+    public async Task<string> OrderPayoutAsync(string loan) =>
+        await WithCodeAsync(await DoAsync(_admin, "addDisbursement", $"loanKey: \"{loan}\""));
+
+    public Task HandOverAsync(string order) => DoAsync(_agent, "confirmDisbursement", order);
+
+    public async Task RepayAsync(string loan, int amount)
+    {
+        var payment = await DoAsync(_agent, "requestPaymentCode", $"loanKey: \"{loan}\", amount: {Kes(amount)}");
+        await DoAsync(_agent, "confirmRepayment", await WithCodeAsync(payment));
+    }
+
+    /// <summary>Status and repaid amount of each loan, as the books list them.</summary>
+    public async Task<string> LoansAsync()
+    {
+        var page = await _admin.DataAsync("{ loans { edges { node { status repaidAmount { amount } } } } }");
+        return string.Join(", ", Only(Only(page)).EnumerateArray().Select(Only)
+            .Select(loan => $"{loan.GetProperty("status")} {Only(loan.GetProperty("repaidAmount"))}")
+            .Order(StringComparer.Ordinal));
+    }
+
+    private async Task RegisterAsync(ApiClient anybody, string setupCode)
+    {
+        var @operator = await anybody.SignedInAsync(
+            "registerOperator",
+            $"setupCode: \"{setupCode}\", name: \"Olive\", email: \"olive@node.example\", {Password}");
+        // It is about noon there, so no business day ends during the test.
+        var zone = $"Etc/GMT{TimeProvider.System.GetUtcNow().Hour - 12:+0;-0}";
+        var organization = await DoAsync(@operator, "createOrganization", $$"""
+            organization: { name: "Ahero", legalName: "Ahero Growers", kind: COOPERATIVE, country: "KE",
+              timeZone: "{{zone}}", currency: "KES" }
+            """, "id");
+        var admin = await JoinAsync(
+            @operator, $"ORIGINATOR_ADMIN, organizationId: \"{organization}\"",
+            "email: \"amina@ahero.example\"", Password);
+        _admin = (await admin.WithSecondFactorAsync(TimeProvider.System)).Client;
+        _agent = await JoinAsync(_admin, "ORIGINATOR_AGENT", "phone: \"+254711000001\"", Pin);
+        _borrower = await JoinAsync(_agent, "BORROWER", "phone: \"+254711000002\"", Pin);
+        await DoAsync(_admin, "issueVC", $$"""
+            credential: { category: "community-membership",
+              borrowerId: "{{Only(Only(await _borrower.DataAsync("{ me { id } }")))}}", claims: {
+                organization_did: "did:web:ahero.example", role: "MEMBER",
+                member_since: "2021-05-20", standing: "GOOD" } }
+            """, "id");
+    }
+
+    /// <summary>Funding and applications go to the newest project.</summary>
+    public async Task OpenProjectAsync()
+    {
+        _project = (await DoAsync(_admin, "createProject", $$"""
+            offer: { name: "{{Ids.NewRandom()}}", isPublic: true, startDate: "2020-01-01", endDate: "2099-12-31",
+              amount: {{Kes(900_000)}}, eligibilityCriteria: {{JsonSerializer.Serialize(Criteria)}},
+              loanMinDuration: 3, loanMaxDuration: 12, loanMinAmount: {{Kes(5_000)}}, loanMaxAmount: {{Kes(50_000)}},
+              approvalMode: MANUAL, openLoansPerBorrowerMax: 5, loanTerms: { type: DECLINING, interestRate: "18" } }
+            """)).GetString()!;
+        await DoAsync(_admin, "addProjectFunding", $$"""
+            key: "{{_project}}", source: { id: "own", type: BANK, networkName: BANK, tokenName: "KES", tranche: JUNIOR,
+              fundingMinAmount: {{Kes(1_000)}}, fundingMaxAmount: {{Kes(900_000)}} }
+            """);
+        await DoAsync(_admin, "activateProject", $"key: \"{_project}\"");
+    }
+
+    private static async Task<ApiClient> JoinAsync(ApiClient inviter, string type, string contact, string secret)
+    {
+        var otp = await DoAsync(
+            inviter, "addMember", $"member: {{ type: {type}, name: \"Some One\", {contact} }}", "otp");
+        return await inviter.With(null).SignedInAsync(
+            type == "BORROWER" ? "registerBorrower" : "registerOriginator", $"{contact}, otp: \"{otp}\", {secret}");
+    }
+
+    private async Task<string> WithCodeAsync(JsonElement payment) =>
+        $"key: \"{payment}\", code: \"{Only(Only(await _borrower.DataAsync("{ myCodes { code } }"))[0])}\"";
+
+    private string Funding(string proof) => Mutation("fund", $$"""
+        projectKey: "{{_project}}",
+        funding: { sourceId: "own", amount: {{Kes(100_000)}}, proof: "{{proof}}", valueDate: "2026-01-12" }
+        """, "status");
+
+    private static async Task<JsonElement> DoAsync(
+        ApiClient person, string field, string arguments, string part = "key") =>
+        Only(Only(await person.DataAsync(Mutation(field, arguments, part))));
+
+    private static string Mutation(string field, string arguments, string part) =>
+        $$"""mutation { {{field}}(commandId: "{{Ids.NewRandom()}}", {{arguments}}) { {{part}} } }""";
+
+    private static JsonElement Only(JsonElement answer) => answer.EnumerateObject().Single().Value;
+
+    private static string Kes(int amount) => $$"""{ amount: "{{amount}}", currency: "KES" }""";
+
+    private const string Password = $"password: \"{ApiClient.Password}\"";
+    private const string Pin = $"pin: \"{ApiClient.Pin}\"";
+
+    private const string Criteria = """
+        {"version":1,"credentials":[{"id":"mem","categories":["community-membership"]}],
+         "rule":{"==":[{"var":"mem.standing"},"GOOD"]}}
+        """;
+}

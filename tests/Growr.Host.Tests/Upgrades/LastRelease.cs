@@ -1,0 +1,15 @@
+using System.Reflection;
+using System.Runtime.Loader;
+using Growr.Host.Tests.Support;
+
+namespace Growr.Host.Tests.Upgrades;
+
+/// <summary>The last release. Its tests run alone, because building it would keep the processor from others.</summary>
+[CollectionDefinition(DisableParallelization = true)]
+public sealed class LastRelease
+{
+    /// <summary>Its Growr.Actors, beside ours.</summary>
+    public static async Task<Assembly> ActorsAsync() => new AssemblyLoadContext(ReleasedProgram.Commit)
+        .LoadFromAssemblyPath(
+            Path.Combine(Path.GetDirectoryName(await ReleasedProgram.FindAsync())!, "Growr.Actors.dll"));
+}

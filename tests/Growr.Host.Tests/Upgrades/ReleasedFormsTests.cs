@@ -1,0 +1,107 @@
+using System.Collections;
+using System.Reflection;
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.Tests.Support;
+
+namespace Growr.Host.Tests.Upgrades;
+
+/// <summary>What this program believes of the last release is checked with that release's own types.</summary>
+[Collection<LastRelease>]
+public sealed class ReleasedFormsTests
+{
+    private static readonly Assembly Ours = typeof(Money).Assembly;
+    private static readonly string Golden = Path.Combine(Sources.Root, "tests/Growr.Actors.Tests/Golden");
+
+    [Fact]
+    public async Task Everything_stored_that_it_does_not_know_is_marked()
+    {
+        var (released, seen) = (await LastRelease.ActorsAsync(), new HashSet<Type>());
+        var stored = Ours.GetTypes().Where(type => type.IsClass && type.IsAssignableTo(typeof(IDomainEvent)));
+        var unmarked = stored.Append(typeof(Organization)).SelectMany(Unmarked).ToList();
+        Assert.True(unmarked is [], $"Add [Since] with the present release to {string.Join(", ", unmarked)}.");
+        Assert.Contains(typeof(DayCount), seen);
+
+        IEnumerable<string> Unmarked(Type type)
+        {
+            if (!seen.Add(type) || type.IsDefined(typeof(SinceAttribute)))
+                return [];
+            if (type.Assembly != Ours)
+                return type.GenericTypeArguments.SelectMany(Unmarked);
+            if (released.GetType(type.FullName!) is not { } known)
+                return [type.Name];
+            IEnumerable<MemberInfo> parts = type.IsEnum ? type.GetFields() : SinceAttribute.FieldsOf(type);
+            return parts.Where(part => !part.IsDefined(typeof(SinceAttribute)))
+                .SelectMany(part => known.GetMember(part.Name) is [] ? [$"{type.Name}.{part.Name}"]
+                    : part is PropertyInfo field ? Unmarked(field.PropertyType) : [])
+                .Concat(type.GetCustomAttributes<JsonDerivedTypeAttribute>()
+                    .SelectMany(one => Unmarked(one.DerivedType)));
+        }
+    }
+
+    [Fact]
+    public void No_mark_is_newer_than_the_newest_forms()
+    {
+        var marks = Ours.GetTypes().SelectMany(type => type.GetMembers().Append(type))
+            .SelectMany(member => member.GetCustomAttributes<SinceAttribute>());
+        Assert.Equal(Releases.NewestForms, marks.Max(mark => mark.Release));
+    }
+
+    [Fact]
+    public async Task It_reads_exactly_those_events_that_use_no_mark()
+    {
+        var (released, ours) = (WireOf(await LastRelease.ActorsAsync()), WireOf(Ours));
+        var events = Directory.GetFiles(Path.Combine(Golden, "journal"))
+            .Select(file => (Name: string.Join('.', Path.GetFileName(file).Split('.')[..2]),
+                Json: File.ReadAllText(file).Trim()))
+            .Concat(Approved().Where(one => ours[one.Name].Type.IsAssignableTo(typeof(IDomainEvent))))
+            .ToLookup(one => SinceAttribute.Of(Read(ours[one.Name], one.Json)) == Releases.First);
+        Assert.Equal(2, events.Count);
+        Assert.All(events[true], one => Assert.Equal(one.Json, Rewritten(released[one.Name], one.Json)));
+        Assert.All(
+            events[false].Where(one => released.ContainsKey(one.Name)),
+            one => Assert.Throws<JsonException>(() => Read(released[one.Name], one.Json)));
+    }
+
+    [Fact]
+    public async Task A_command_without_new_fields_has_the_same_bytes_and_so_the_same_digest()
+    {
+        var (released, ours) = (WireOf(await LastRelease.ActorsAsync()), WireOf(Ours));
+        var commands = Approved().DistinctBy(one => one.Name)
+            .Where(one => released.ContainsKey(one.Name) && ours[one.Name].Type.IsAssignableTo(typeof(IEntityCommand)));
+        Assert.NotEmpty(commands);
+        Assert.All(commands, one => Assert.Equal(one.Json, Rewritten(released[one.Name], one.Json)));
+    }
+
+    [Fact]
+    public async Task Money_in_a_currency_that_it_does_not_know_needs_a_newer_release()
+    {
+        static IDictionary Known(Assembly release) => (IDictionary)release.GetType(typeof(Currency).FullName!)!
+            .GetField("Known", BindingFlags.NonPublic | BindingFlags.Static)!.GetValue(null)!;
+        var released = Known(await LastRelease.ActorsAsync());
+        Assert.All(Known(Ours).Values.Cast<Currency>(), currency =>
+            Assert.Equal(released.Contains(currency.Code),
+                SinceAttribute.Of(new Money(1, currency)) == Releases.First));
+    }
+
+    private static List<(string Name, string Json)> Approved() =>
+    [
+        .. Directory.GetFiles(Path.Combine(Golden, "wire")).SelectMany(File.ReadLines)
+            .Select(line => line.Split(' ', 2)).Select(parts => (parts[0], parts[1])),
+    ];
+
+    private static Dictionary<string, WireType> WireOf(Assembly release) => release.GetExportedTypes()
+        .Where(room => room.Name.EndsWith("Wire", StringComparison.Ordinal))
+        .SelectMany(room => (room.GetProperty("Types")?.GetValue(null) as IEnumerable)?.Cast<dynamic>() ?? [])
+        .Select(one => new WireType((string)one.Manifest, (Type)one.Type, (JsonSerializerContext)one.Context))
+        .ToDictionary(type => type.Manifest);
+
+    private static object Read(WireType type, string json) =>
+        JsonSerializer.Deserialize(json, type.Type, type.Context)!;
+
+    private static string Rewritten(WireType type, string json) =>
+        Encoding.UTF8.GetString(type.Write(Read(type, json)));
+}
