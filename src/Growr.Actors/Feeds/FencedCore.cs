@@ -33,8 +33,11 @@ internal sealed class FencedCore(ICoreStore local, MemberCoreStorage member) : I
     public bool IsAsCommitted => local is not IStoredRecord { IsAsCommitted: false };
 
     /// <summary>The number of the last agreed change that was made here, and the core's length then.</summary>
-    public (long Number, ulong LengthBlocks) Last =>
-        local.TryGetUserData(LastName, out var stored)
+    public (long Number, ulong LengthBlocks) Last => LastOf(local);
+
+    /// <inheritdoc cref="Last"/>
+    public static (long Number, ulong LengthBlocks) LastOf(ICoreReader copy) =>
+        copy.TryGetUserData(LastName, out var stored)
             ? (
                 BinaryPrimitives.ReadInt64BigEndian(stored.Span),
                 BinaryPrimitives.ReadUInt64BigEndian(stored.Span[sizeof(long)..])

@@ -33,6 +33,9 @@ public sealed class MemberCoreStorage(
 
     internal BookCommits Commits => commits;
 
+    /// <summary>How many blocks of a copy were seen in the database.</summary>
+    public static ulong AgreedLengthOf(ICoreReader copy) => FencedCore.LastOf(copy).LengthBlocks;
+
     /// <exception cref="IOException">The database is away, or the disk refuses.</exception>
     /// <inheritdoc/>
     public ICoreStore Open(CoreKey key)

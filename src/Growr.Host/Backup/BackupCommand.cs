@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using Growr.Host.Cli;
+using Growr.Host.Clustering;
 using Growr.Host.Custody;
 using Growr.Host.Node;
 
@@ -34,13 +35,15 @@ internal static class BackupCommand
         };
         database.AddTo(command);
         keys.AddTo(command);
+        var keyFile = new KeyFileOption();
+        keyFile.AddTo(command);
         passphrase.AddTo(command);
         command.SetAction((arguments, stop) =>
         {
             var print = new Output(output, errors, arguments.GetValue(json));
             var (folder, secret) = (Path.GetFullPath(arguments.GetValue(data)!), passphrase.Read(arguments));
-            var (events, apart) = (database.Read(arguments), keys.Read(arguments));
-            return Task.FromResult(Run(folder, events, apart, arguments.GetValue(to)!, secret, print, stop));
+            var (events, apart, key) = (database.Read(arguments), keys.Read(arguments), keyFile.Read(arguments));
+            return Task.FromResult(Run(folder, events, apart, key, arguments.GetValue(to)!, secret, print, stop));
         });
         return command;
     }
@@ -85,8 +88,8 @@ internal static class BackupCommand
     }
 
     private static int Run(
-        string folder, string? database, string? keysDatabase, string to, string passphrase, Output print,
-        CancellationToken stop)
+        string folder, string? database, string? keysDatabase, string? keyFile, string to, string passphrase,
+        Output print, CancellationToken stop)
     {
         var clock = TimeProvider.System;
         var target = Path.GetFullPath(to);
@@ -96,7 +99,7 @@ internal static class BackupCommand
             DropDrafts(target, clock.GetUtcNow(), print);
             target = Path.Combine(target, $"growr-{Stamp(clock.GetUtcNow())}{DataSuffix}");
         }
-        var note = NodeBackup.Make(folder, database, target, passphrase, clock, stop, keysDatabase);
+        var note = NodeBackup.Make(folder, database, target, passphrase, clock, stop, keysDatabase, keyFile);
         var keys = target + KeysFile.Suffix;
         var bytes = new FileInfo(target).Length;
         if (print.IsJson) print.Json(new { file = target, keys, at = note.At, events = note.Events, bytes });

@@ -27,9 +27,10 @@ internal static class KeysFile
     /// <summary>The keys in a data folder, whose node may be running.</summary>
     /// <param name="folder">The data folder.</param>
     /// <param name="shared">The keys of a cluster. Those in the folder of a member are from before.</param>
-    public static Dictionary<string, byte[]> Collect(string folder, CustodyRows? shared)
+    /// <param name="keyFile">The secret of the node, where it is not in the folder.</param>
+    public static Dictionary<string, byte[]> Collect(string folder, CustodyRows? shared, string? keyFile = null)
     {
-        var primary = File.ReadAllBytes(Path.Combine(folder, KeyStore.FileName));
+        var primary = File.ReadAllBytes(NodeFolder.KeyFileOf(folder, keyFile));
         var keys = new Dictionary<string, byte[]> { [KeyStore.FileName] = primary };
         if (shared is not null)
         {

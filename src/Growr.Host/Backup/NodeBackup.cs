@@ -25,18 +25,19 @@ internal static class NodeBackup
     /// <exception cref="UserError">There is no backup, and nothing that looks like one.</exception>
     public static BackupNote Make(
         string folder, string? database, string target, string passphrase, TimeProvider clock, CancellationToken stop,
-        string? keysDatabase = null)
+        string? keysDatabase = null, string? keyFile = null)
     {
         RequireNode(folder, database);
+        keyFile = NodeFolder.KeyFileOf(folder, keyFile);
         RequireFree(target);
-        var node = NodeKey(folder);
+        var node = NodeKey(keyFile);
         // Several nodes may write to one folder, and begin in the same second.
         var draft = $"{target}.{node[..DraftKeyChars]}{DraftSuffix}";
         try
         {
             if (Directory.Exists(draft)) Directory.Delete(draft, recursive: true);
             PrivateFile.CreateFolder(draft);
-            var (note, keys) = Collect(folder, node, database, keysDatabase, draft, clock, stop);
+            var (note, keys) = Collect(folder, keyFile, node, database, keysDatabase, draft, clock, stop);
             var (data, secret) = (Path.Combine(draft, "data"), Path.Combine(draft, "keys"));
             BackupFile.Write(data, note, Parts(folder, draft), stop);
             KeysFile.Write(secret, note, keys, passphrase);
@@ -68,8 +69,8 @@ internal static class NodeBackup
 
     /// <summary>Copies into the draft what cannot be read as a plain file.</summary>
     private static (BackupNote Note, Dictionary<string, byte[]> Keys) Collect(
-        string folder, string node, string? database, string? keysDatabase, string draft, TimeProvider clock,
-        CancellationToken stop)
+        string folder, string keyFile, string node, string? database, string? keysDatabase, string draft,
+        TimeProvider clock, CancellationToken stop)
     {
         var shared = database is null ? null : SharedTables.KeysOf(database, keysDatabase);
         for (var tries = 1; ; tries++)
@@ -82,7 +83,7 @@ internal static class NodeBackup
             var events = database is null
                 ? SaveFiles(folder, draft, stop)
                 : PostgresCopy.Save(database, node, Path.Combine(draft, PostgresCopy.FolderName), stop);
-            var keys = KeysFile.Collect(folder, shared);
+            var keys = KeysFile.Collect(folder, shared, keyFile);
             // Had they been changed meanwhile, the keys might not open the accounts.
             if (KeysFile.DataKeys(folder, shared).SequenceEqual(dataKeys))
                 return (new BackupNote
@@ -132,7 +133,7 @@ internal static class NodeBackup
     private static void RequireNode(string folder, string? database)
     {
         NodeFolder.RequireWhole(folder);
-        if (!File.Exists(Path.Combine(folder, KeyStore.FileName))
+        if (!(File.Exists(Path.Combine(folder, KeyStore.FileName)) || NodeFolder.IsOfCluster(folder))
             || !Directory.Exists(Path.Combine(folder, NodeFolder.CoresName)))
             throw new UserError($"{folder} is not the data folder of a node. Name the folder with --data, such as "
                 + "--data growr-data.");
@@ -148,9 +149,9 @@ internal static class NodeBackup
             throw new UserError($"There is no folder {place}. Make it, or choose another place with --to.");
     }
 
-    private static string NodeKey(string folder)
+    private static string NodeKey(string keyFile)
     {
-        using var keys = KeyStore.Open(folder, mayCreate: false);
+        using var keys = KeyStore.OpenFile(keyFile);
         return keys.Writer("identity").KeyPair.PublicKey.ToHex();
     }
 
@@ -161,7 +162,10 @@ internal static class NodeBackup
     private static readonly string[] Databases = [NodeFolder.JournalName, AccountsStore.FileName];
 
     private static readonly string[] Files =
-        [OrganizationFile.FileName, ProofForms.MarkName, NodeFolder.DatabaseMark, NodeFolder.RestoredName];
+    [
+        OrganizationFile.FileName, ProofForms.MarkName, NodeFolder.DatabaseMark, NodeFolder.ClusterMark,
+        NodeFolder.RestoredName,
+    ];
 
     private const int TriesMax = 3;
     private const int DraftKeyChars = 16;

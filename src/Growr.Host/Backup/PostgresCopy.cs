@@ -40,8 +40,8 @@ internal static class PostgresCopy
         if (!List(connection, Tables).SequenceEqual(tables))
             throw new UserError("The database is being upgraded. Make the backup again in a minute.");
         if (List(connection, "SELECT key FROM growr_node").FirstOrDefault() != node)
-            throw new UserError("The database belongs to a node with another key. Name its data folder with --data, or "
-                + "another database.");
+            throw new UserError("The database belongs to a node with another key. Name its data folder with --data, "
+                + "in a cluster its key with --key-file, or another database.");
         File.WriteAllLines(Path.Combine(folder, BeforeName), List(connection, Definitions));
         foreach (var table in tables)
         {

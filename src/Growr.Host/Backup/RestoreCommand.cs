@@ -49,7 +49,10 @@ internal static class RestoreCommand
             + "are not in it.");
         print.Say("Make sure that the old node never runs again. Then start this one with the same options: "
             + $"growr run --data {folder}{database}");
-        print.Say("At its first start it writes its books again from the events, and checks that they are the same as "
-            + "before.");
+        print.Say(NodeFolder.IsOfCluster(folder)
+            ? "Start this member first, then the others. The key for --key-file is "
+                + $"{NodeFolder.KeyFileOf(folder, named: null)}."
+            : "At its first start it writes its books again from the events, and checks that they are the same as "
+                + "before.");
     }
 }

@@ -16,19 +16,25 @@ internal static class AuditCommand
             DefaultValueFactory = _ => "growr-data" };
         var json = new Option<bool>("--json") { Description = "Print one JSON object, for programs." };
         var audit = new Command("audit", "Check every stored block, tree node and signature of this node's books.") { book, data, json };
+        var owner = new OwnerOptions(audit, data);
         audit.SetAction((arguments, stop) => Task.FromResult(Run(
-            arguments.GetValue(book), arguments.GetValue(data)!, new Output(output, errors, arguments.GetValue(json)), stop)));
+            arguments.GetValue(book), owner.Read(arguments),
+            new Output(output, errors, arguments.GetValue(json)), stop)));
         return audit;
     }
 
-    private static int Run(string? nameOrKey, string folder, Output print, CancellationToken stop)
+    private static int Run(string? nameOrKey, BookOwner owner, Output print, CancellationToken stop)
     {
-        using var books = new StoredBooks(folder);
+        var folder = owner.Folder;
+        using var books = new StoredBooks(owner);
         var audits = books.Find(nameOrKey).Select(book => BookAudit.Run(books, book, Progress(book, print, stop))).ToList();
         var damaged = audits.Count(audit => !audit.IsIntact);
-        if (print.IsJson) print.Json(new { data = Path.GetFullPath(folder), intact = damaged == 0, books = audits.Select(Json) });
+        if (print.IsJson) print.Json(new { data = folder, intact = damaged == 0, books = audits.Select(Json) });
         else Print(audits, print);
         if (damaged == 0) return 0;
+        if (audits.Exists(audit => audit.Cluster?.Finding() is not null))
+            throw new UserError($"The database is older than the books in {folder}. Keep the folder, stop all members "
+                + "and restore the newest backup.");
         throw new UserError(
             $"{damaged} of {audits.Count} books in {folder} {(damaged == 1 ? "is" : "are")} not intact. Keep a copy of "
                 + "the folder. growr book rebuild KEY empties a damaged book of this node, and the next start writes "
@@ -57,6 +63,15 @@ internal static class AuditCommand
                 audit.Book.Title, Count(audit.Core?.Head.LengthBlocks), Count(audit.Core?.Head.LengthBlocks - audit.Core?.HeldBlocks),
                 Count(audit.Core?.HeldBytes), Count(audit.Entries), State(audit),
             ]));
+        foreach (var owned in audits.Where(audit => audit.Cluster is not null)
+            .GroupBy(audit => audit.Book.Organization))
+            print.Table($"{owned.Key} in the cluster",
+                ["book", ">blocks here", ">in PostgreSQL", ">event here", ">in journal"],
+                owned.Select(audit => (string[])
+                [
+                    audit.Book.Title, Count(audit.Core!.Head.LengthBlocks), Count(audit.Cluster!.DatabaseLength),
+                    Count(audit.Cluster.LocalEvent), Count(audit.Cluster.JournalEvent),
+                ]));
         foreach (var audit in audits.Where(audit => !audit.IsIntact))
         {
             print.Say(audit.Book.Kind is null ? $"{audit.Book.Key}:" : $"{audit.Book.Title}, {audit.Book.Key}:");
@@ -72,6 +87,7 @@ internal static class AuditCommand
         { FindingsTotal: 0 } => "in quarantine",
         _ when audit.Findings.Any(finding => finding.Fault == BookFinding.InConflict) => "in conflict",
         _ when audit.Findings.All(finding => finding.Fault == BookFinding.OlderThanSigned) => "too old",
+        _ when audit.Cluster?.Finding() is not null => "ahead",
         { Core.IsSigned: false } => "not signed",
         _ => "damaged",
     };
@@ -86,6 +102,7 @@ internal static class AuditCommand
         treeHash = audit.Core?.Head.TreeHash.ToHex(), signed = audit.Core?.IsSigned,
         held = audit.Core?.HeldBlocks, heldBytes = audit.Core?.HeldBytes, cleared = audit.Core?.Head.LengthBlocks - audit.Core?.HeldBlocks,
         entries = audit.Entries, findings = audit.Findings, findingsTotal = audit.FindingsTotal, quarantine = audit.Quarantine,
+        cluster = audit.Cluster,
     };
 
     private static readonly TimeSpan ProgressStep = TimeSpan.FromSeconds(1);

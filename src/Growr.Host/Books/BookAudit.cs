@@ -15,6 +15,9 @@ namespace Growr.Host.Books;
 internal sealed record BookAudit(
     StoredBook Book, CoreInspectionReport? Core, ulong? Entries, IReadOnlyList<BookFinding> Findings, ulong FindingsTotal, string? Quarantine)
 {
+    /// <summary>Null without a cluster.</summary>
+    public ClusterLengths? Cluster { get; init; }
+
     public bool IsIntact => FindingsTotal == 0 && Quarantine is null;
 
     /// <exception cref="IOException">The disk refuses.</exception>
@@ -28,8 +31,10 @@ internal sealed record BookAudit(
             var findings = report.Findings.Select(BookFinding.Of).ToList();
             var entries = ReadBee(core, book, report, findings);
             if (BookFinding.OfStandstill(core, isOwn: book.Kind is not null) is { } standstill) findings.Add(standstill);
+            var cluster = books.LengthsOf(book);
+            if (cluster?.Finding() is { } old) findings.Add(old);
             var total = report.FindingsTotal + (ulong)(findings.Count - report.Findings.Count);
-            return new BookAudit(book, report, entries, findings, total, quarantine);
+            return new BookAudit(book, report, entries, findings, total, quarantine) { Cluster = cluster };
         }
         catch (CoreDamagedException cause)
         {

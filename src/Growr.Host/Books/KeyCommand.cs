@@ -3,7 +3,6 @@ using System.Security.Cryptography;
 using Growr.Actors.Books;
 using Growr.Actors.Feeds;
 using Growr.Host.Cli;
-using Growr.Host.Node;
 using Growr.Hypercore.Crypto;
 using Growr.Hypercore.Log;
 
@@ -21,15 +20,17 @@ internal static class KeyCommand
         var json = new Option<bool>("--json") { Description = "Print one JSON object, for programs." };
         var command = new Command("key", "Print the key and the encryption key of a full book of this node.") { book,
             data, file, json };
+        var owner = new OwnerOptions(command, data);
         command.SetAction((arguments, _) => Task.FromResult(Run(
-            arguments.GetValue(book)!, Path.GetFullPath(arguments.GetValue(data)!), arguments.GetValue(file), new Output(output, errors, arguments.GetValue(json)), errors)));
+            arguments.GetValue(book)!, owner.Read(arguments),
+            arguments.GetValue(file), new Output(output, errors, arguments.GetValue(json)), errors)));
         return command;
     }
 
-    private static int Run(string nameOrKey, string folder, string? file, Output print, TextWriter errors)
+    private static int Run(string nameOrKey, BookOwner owner, string? file, Output print, TextWriter errors)
     {
-        using var keys = KeyStore.Open(folder, mayCreate: false);
-        var books = Find(nameOrKey, folder, keys);
+        using var keys = owner.OpenKeys();
+        var books = Find(nameOrKey, owner, keys);
         if (file is not null && books.Count > 1)
             throw new UserError($"{books.Count} organizations of this node have a book {nameOrKey}. Name one by its "
                 + $"key: {string.Join(", ", books.Select(book => $"{book.Key} of {book.Organization}"))}.");
@@ -55,11 +56,11 @@ internal static class KeyCommand
     }
 
     /// <exception cref="UserError">There is none.</exception>
-    private static List<FullBook> Find(string nameOrKey, string folder, KeyStore keys)
+    private static List<FullBook> Find(string nameOrKey, BookOwner owner, KeyStore keys)
     {
         var byKey = CoreKey.TryParse(nameOrKey, out var key);
         var books = (
-            from organization in new OrganizationFile(folder).Read()
+            from organization in owner.Organizations(keys)
             from kind in AllBooks.Kinds
             where !kind.IsPublic
             let name = BookCores.NameOf(organization.Id, kind)

@@ -4,6 +4,7 @@ using Growr.Actors.Feeds;
 using Growr.Host.Cli;
 using Growr.Host.Node;
 using Growr.Hypercore.Crypto;
+using Growr.Hypercore.Log;
 
 namespace Growr.Host.Books;
 
@@ -21,18 +22,22 @@ internal static class RebuildCommand
             DefaultValueFactory = _ => "growr-data" };
         var rebuild = new Command("rebuild",
             "Empty damaged books of this node. The next start writes them again from the journal.") { keys, data };
+        var owner = new OwnerOptions(rebuild, data);
         rebuild.SetAction((arguments, _) => Task.FromResult(Run(
-            [.. arguments.GetValue(keys)!.Select(Arguments.Key)], Path.GetFullPath(arguments.GetValue(data)!), new Output(output, errors, json: false))));
+            [.. arguments.GetValue(keys)!.Select(Arguments.Key)], owner.Read(arguments),
+            new Output(output, errors, json: false))));
         return rebuild;
     }
 
-    private static int Run(HashSet<CoreKey> keys, string folder, Output print)
+    private static int Run(HashSet<CoreKey> keys, BookOwner owner, Output print)
     {
+        var folder = owner.Folder;
         var (cores, rebuilt, kept) = (Path.Combine(folder, NodeFolder.CoresName), Path.Combine(folder, NodeFolder.RebuiltName), FreeName(folder));
         FeedQuarantine quarantine;
-        using (var books = new StoredBooks(folder))
+        using (var books = new StoredBooks(owner))
         {
             RequireOwn(keys, books);
+            foreach (var book in books.Books.Where(book => keys.Contains(book.Key))) RequireInDatabase(book, books);
             quarantine = books.Quarantine;
             // What an earlier rebuild left when it was cut short.
             if (Directory.Exists(rebuilt)) Directory.Delete(rebuilt, recursive: true);
@@ -42,8 +47,9 @@ internal static class RebuildCommand
         Directory.Move(rebuilt, cores);
         FolderFlush.Flush(Path.GetDirectoryName(Path.GetFullPath(cores))!);
         foreach (var key in keys) quarantine.Remove(key);
-        print.Say($"{keys.Count} {(keys.Count == 1 ? "book is" : "books are")} empty now. Start the node to write "
-            + $"everything again: growr run --data {folder}");
+        print.Say($"{keys.Count} {(keys.Count == 1 ? "book is" : "books are")} empty now. " + (owner.Database is null
+            ? $"Start the node to write everything again: growr run --data {folder}"
+            : "Start the member to fetch everything from the database."));
         print.Say($"The previous files are in {kept}. Remove them once growr book audit finds no damage.");
         return 0;
     }
@@ -55,6 +61,18 @@ internal static class RebuildCommand
             if (!books.Books.Any(book => book.Key == key && book.Kind is not null))
                 throw new UserError($"{key} is not a book that this node writes, so its journal cannot replace it. "
                     + "Restore the folder from a backup.");
+    }
+
+    /// <exception cref="UserError">The copy is what keeps the cluster from signing a second version.</exception>
+    private static void RequireInDatabase(StoredBook book, StoredBooks books)
+    {
+        try
+        {
+            if (books.LengthsOf(book)?.Finding() is { } old)
+                throw new UserError(
+                    $"{book.Key} cannot be rebuilt, because {old.Text} Restore the newest backup first.");
+        }
+        catch (CoreDamagedException) { }    // a head that cannot be read proves nothing, and is a reason to rebuild
     }
 
     private static string FreeName(string folder) => Enumerable.Range(1, int.MaxValue)

@@ -1,5 +1,7 @@
 using Growr.Actors.Books;
+using Growr.Actors.Common;
 using Growr.Actors.Feeds;
+using Growr.Actors.Tenancy;
 using Growr.Host.Cli;
 using Growr.Host.Node;
 using Growr.Hypercore.Crypto;
@@ -11,12 +13,16 @@ namespace Growr.Host.Books;
 internal sealed class StoredBooks : IDisposable
 {
     private readonly KeyStore _keys;
+    private readonly BookOwner _owner;
+
+    /// <summary>Of a node without a cluster.</summary>
+    public StoredBooks(string folder) : this(new BookOwner(Path.GetFullPath(folder))) { }
 
     /// <exception cref="UserError">There is no node's data in the folder.</exception>
     /// <exception cref="IOException">A running node uses the folder, or it cannot be read.</exception>
-    public StoredBooks(string folder)
+    public StoredBooks(BookOwner owner)
     {
-        folder = Path.GetFullPath(folder);
+        (_owner, var folder) = (owner, owner.Folder);
         var cores = Path.Combine(folder, NodeFolder.CoresName);
         if (!Directory.Exists(cores) && Directory.Exists(Path.Combine(folder, NodeFolder.RebuiltName)))
             throw new UserError("A rebuild was interrupted. To finish it, rename "
@@ -25,9 +31,9 @@ internal sealed class StoredBooks : IDisposable
         Cores = RocksCoreStorage.Open(cores);
         try
         {
-            _keys = KeyStore.Open(folder, mayCreate: false);
+            _keys = owner.OpenKeys();
             Quarantine = new FeedQuarantine(Path.Combine(folder, NodeFolder.QuarantineName));
-            Books = [.. Known(new OrganizationFile(folder))];
+            Books = [.. Known(owner.Organizations(_keys))];
         }
         catch
         {
@@ -56,21 +62,29 @@ internal sealed class StoredBooks : IDisposable
         throw new UserError($"There is no book {nameOrKey} here. Names are {string.Join(", ", AllBooks.Kinds.Select(kind => kind.Name).Distinct())}; growr book audit without a name lists all.");
     }
 
+    /// <summary>How far a book goes in the cluster; null without one, and for a core of somebody else.</summary>
+    /// <exception cref="CoreDamagedException">The head of the copy cannot be read.</exception>
+    public ClusterLengths? LengthsOf(StoredBook book) => _owner.Database is not null && book.Tenant is { } tenant
+        ? _owner.Read(connection => ClusterLengths.Read(connection, tenant, Cores.Open(book.Key)))
+        : null;
+
     public void Dispose()
     {
         _keys.Dispose();
         Cores.Dispose();
     }
 
-    private IEnumerable<StoredBook> Known(OrganizationFile organizations)
+    private IEnumerable<StoredBook> Known(IEnumerable<Organization> organizations)
     {
         var left = Cores.Keys.ToHashSet();
-        foreach (var organization in organizations.Read())
+        foreach (var organization in organizations)
             foreach (var kind in AllBooks.Kinds)
             {
                 var name = BookCores.NameOf(organization.Id, kind);
                 var key = _keys.Writer(name).CoreKey;
-                if (left.Remove(key)) yield return new StoredBook(key, organization.Label, kind, kind.IsPublic ? null : _keys.Encryption(name));
+                if (!left.Remove(key)) continue;
+                var encryption = kind.IsPublic ? null : _keys.Encryption(name);
+                yield return new StoredBook(key, organization.Label, kind, encryption) { Tenant = organization.Id };
             }
         foreach (var key in left.OrderBy(key => key.ToId(), StringComparer.Ordinal)) yield return new StoredBook(key, null, null, null);
     }
@@ -82,6 +96,8 @@ internal sealed class StoredBooks : IDisposable
 /// <param name="Encryption">What its blocks are hidden with; null for a public one, and for one of somebody else.</param>
 internal sealed record StoredBook(CoreKey Key, string? Organization, BookKind? Kind, BlockEncryption? Encryption)
 {
+    public TenantId? Tenant { get; init; }
+
     /// <summary>Such as <c>loans, public</c>; the key for a core without a name.</summary>
     public string Title => Kind is null ? Key.ToId() : $"{Kind.Name}, {(Kind.IsPublic ? "public" : "full")}";
 }

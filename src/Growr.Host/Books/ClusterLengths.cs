@@ -1,0 +1,41 @@
+using System.Data.Common;
+using Growr.Actors.Books;
+using Growr.Actors.Common;
+using Growr.Actors.Feeds;
+using Growr.Hypercore.Log;
+
+namespace Growr.Host.Books;
+
+/// <summary>How far a book of a cluster goes in the database, beside the copy on a member's disk.</summary>
+/// <param name="DatabaseLength">Its blocks in the database.</param>
+/// <param name="AgreedLength">Its blocks in the database when this member last saw it.</param>
+/// <param name="JournalEvent">The number of its organization's newest event.</param>
+/// <param name="LocalEvent">The number of the event up to which the copy is written.</param>
+internal sealed record ClusterLengths(ulong DatabaseLength, ulong AgreedLength, ulong JournalEvent, ulong LocalEvent)
+{
+    public static ClusterLengths Read(DbConnection connection, TenantId tenant, ICoreReader copy)
+    {
+        ulong Number(string query, object value) =>
+            (ulong)connection.Rows(query, row => row.GetInt64(0), value).FirstOrDefault();
+        // The journal makes its table when it is first used.
+        var hasJournal = Number("SELECT count(to_regclass(@p1))", "journal") > 0;
+        return new(
+            Number("SELECT length FROM book_commit WHERE core = @p1 ORDER BY number DESC LIMIT 1",
+                copy.Key.Span.ToArray()),
+            MemberCoreStorage.AgreedLengthOf(copy),
+            hasJournal ? Number(NewestEvent, tenant.Value) : 0,
+            (ulong)BookWriter.OffsetOf(copy));
+    }
+
+    /// <summary>A copy that is behind is in order: it catches up at the next start.</summary>
+    public BookFinding? Finding() =>
+        DatabaseLength < AgreedLength ? Old($"it has {DatabaseLength} of {AgreedLength} blocks")
+        : JournalEvent < LocalEvent ? Old($"its events end with {JournalEvent}, and the book with {LocalEvent}")
+        : null;
+
+    private static BookFinding Old(string how) =>
+        new("databaseOld", null, null, $"the database is an old copy: {how}.");
+
+    private const string NewestEvent =
+        "SELECT ordering FROM journal WHERE split_part(persistence_id, '/', 1) = @p1 ORDER BY ordering DESC LIMIT 1";
+}

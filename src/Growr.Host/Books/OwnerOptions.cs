@@ -1,0 +1,34 @@
+using System.CommandLine;
+using Growr.Host.Cli;
+using Growr.Host.Clustering;
+using Growr.Host.Node;
+
+namespace Growr.Host.Books;
+
+/// <summary>A <see cref="BookOwner"/>, as arguments.</summary>
+internal sealed class OwnerOptions
+{
+    private readonly Option<string> _data;
+    private readonly KeyFileOption _keyFile = new();
+    private readonly DatabaseOption _database = new("In a cluster: the PostgreSQL of its members");
+
+    /// <summary>Adds the options of a cluster to a command that has one for the data folder.</summary>
+    public OwnerOptions(Command command, Option<string> data)
+    {
+        _data = data;
+        _keyFile.AddTo(command);
+        _database.AddTo(command);
+    }
+
+    /// <exception cref="UserError">It is a member, and its database is not named.</exception>
+    public BookOwner Read(ParseResult arguments)
+    {
+        var (folder, keyFile) = (Path.GetFullPath(arguments.GetValue(_data)!), _keyFile.Read(arguments));
+        if (keyFile is null && !NodeFolder.IsOfCluster(folder))
+            return new BookOwner(folder);
+        return new BookOwner(folder, keyFile, _database.Read(arguments) ?? throw new UserError(
+            "The organizations of a cluster are in its database. Name it with --database or "
+                + $"{DatabaseOption.Variable}.",
+            UserError.Usage));
+    }
+}

@@ -1,0 +1,83 @@
+using Growr.Actors.Common;
+using Growr.Host.Clustering;
+using Growr.Host.Custody;
+using Growr.Host.Tests.Clustering;
+using Growr.Host.Tests.Support;
+
+namespace Growr.Host.Tests.Backup;
+
+/// <summary>A cluster that never was a single node comes back from the backup of one member.</summary>
+public sealed class ClusterBackupTests(PostgresServer server)
+{
+    private static readonly ActorId Amina = new("amina");
+
+    [Fact]
+    public async Task Tables_keys_and_books_are_the_same_and_public_books_wait_on_every_member()
+    {
+        await using var lost = await NewClusterAsync();
+        await using var restored = await NewClusterAsync();
+        var node = await lost.StartAsync("kisumu");
+        var tenant = await WorkAsync(lost);
+        using var key = node.PersonKeys.Add(tenant, Amina);
+        var (box, head) = (key.Seal("place", "secret"u8), MemberGroup.Projects(node, tenant).Core.Head.TreeHash);
+        await lost.StopAsync("kisumu");
+
+        (await BackUpAsync(lost)).Fails("Name the members' key with --key-file.");
+        (await BackUpAsync(lost, "--key-file", restored.KeyFile)).Fails("another key");
+        await CopyAsync(lost, restored);
+        Assert.Equal(
+            TableContents.Of(lost.Database, SharedTables.PairTable, CustodyRows.TableName),
+            TableContents.Of(restored.Database));
+
+        await restored.StartAsync("kisumu");
+        var other = await restored.StartAsync("busia");
+        await restored.ShowsAsync(tenant, 1);
+        Assert.Equal(head, MemberGroup.Projects(other, tenant).Core.Head.TreeHash);
+        using var found = other.PersonKeys.Find(tenant, Amina, box.KeyId);
+        Assert.True(found!.TryOpen("place", box, out _));
+        Assert.True(other.IsRestored);
+        await restored.CreateProjectAsync(tenant, "goats");
+        await restored.ShowsAsync(tenant, 2);
+    }
+
+    [Fact]
+    public async Task A_running_cluster_without_people_comes_back()
+    {
+        await using var lost = await NewClusterAsync();
+        await using var restored = await NewClusterAsync();
+        await lost.StartAsync("kisumu");
+        var tenant = await WorkAsync(lost);
+        await CopyAsync(lost, restored);
+        await lost.StopAsync("kisumu");
+        await restored.StartAsync("kisumu");
+        await restored.ShowsAsync(tenant, 1);
+    }
+
+    private async Task<MemberGroup> NewClusterAsync() =>
+        new(await server.NewDatabaseAsync()) { KeysDatabase = await server.NewDatabaseAsync() };
+
+    private static async Task<TenantId> WorkAsync(MemberGroup cluster)
+    {
+        var tenant = await cluster.AddOrganizationAsync("coop");
+        await cluster.CreateProjectAsync(tenant, "seeds");
+        await cluster.ShowsAsync(tenant, 1);
+        return tenant;
+    }
+
+    private static async Task CopyAsync(MemberGroup from, MemberGroup to)
+    {
+        Assert.Empty((await BackUpAsync(from, "--key-file", from.KeyFile)).Errors);
+        Assert.Empty((await RunAsync(to, "restore", from.In("copy"))).Errors);
+        to.KeyFile = to.In("kisumu/primary.key");
+    }
+
+    private static Task<GrowrResult> BackUpAsync(MemberGroup cluster, params string[] options) =>
+        RunAsync(cluster, ["backup", "--to", cluster.In("copy"), "--keys-database", cluster.KeysDatabase!, .. options]);
+
+    private static async Task<GrowrResult> RunAsync(MemberGroup cluster, params string[] arguments)
+    {
+        await File.WriteAllTextAsync(cluster.In("passphrase"), "four random words here");
+        return await InProcess.RunAsync([.. arguments, "--data", cluster.In("kisumu"), "--database", cluster.Database,
+            "--passphrase-file", cluster.In("passphrase")]);
+    }
+}
