@@ -98,6 +98,10 @@ public sealed record Organization
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<StatementLayout>? StatementLayouts { get; init; }
 
+    /// <summary>How much of the node it may use; null for no limits, which earlier releases can read.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Quota? Quota { get; init; }
+
     /// <summary>1 when it is made, one more with each change.</summary>
     public long Version { get; init; } = 1;
 

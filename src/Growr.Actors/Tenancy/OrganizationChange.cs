@@ -43,6 +43,9 @@ public abstract record OrganizationChange
 
     public sealed record RemoveStatementLayout(string Name) : OrganizationChange;
 
+    /// <summary>The operator replaces its limits.</summary>
+    public sealed record SetQuota(Quota Quota) : OrganizationChange;
+
     /// <summary>It lends no more and its people do nothing but repay.</summary>
     public sealed record Suspend(string Reason) : OrganizationChange;
 

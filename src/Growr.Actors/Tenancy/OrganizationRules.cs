@@ -55,6 +55,7 @@ public static class OrganizationRules
         (OrganizationChange.RemoveStatementLayout remove, _) when Layouts(before).All(one => one.Name != remove.Name) =>
             new Refusal(Codes.NotFound, "There is no layout with the "
                 + $"name {Common.TypedText.Quoted(remove.Name)}.") { Field = "name" },
+        (OrganizationChange.SetQuota set, _) => set.Quota.Fault(),
         (OrganizationChange.Suspend, OrganizationStatus.Suspended) =>
             new Refusal(Codes.IllegalState, "The organization is already suspended."),
         (OrganizationChange.Resume, OrganizationStatus.Active) => new Refusal(Codes.IllegalState, "The organization is not suspended."),
@@ -73,6 +74,7 @@ public static class OrganizationRules
         OrganizationChange.AllowSupport allow => before with { SupportUntil = allow.Until },
         OrganizationChange.SaveStatementLayout save => before with { StatementLayouts = [.. Others(before, save.Layout.Name), save.Layout] },
         OrganizationChange.RemoveStatementLayout remove => before with { StatementLayouts = Others(before, remove.Name) },
+        OrganizationChange.SetQuota set => before with { Quota = set.Quota == Quota.None ? null : set.Quota },
         OrganizationChange.Suspend suspend => before with { Status = OrganizationStatus.Suspended, StatusReason = suspend.Reason },
         OrganizationChange.Resume resume => before with { Status = OrganizationStatus.Active, StatusReason = resume.Reason },
         _ => throw new UnreachableException(change.GetType().Name),

@@ -45,6 +45,7 @@ internal sealed class AccountServices : IAsyncDisposable
     /// <summary>ISO 3166-1 code of an organization's country; null for people who belong to none.</summary>
     public Func<TenantId, string?> CountryOf { get; }
 
+    public AccountsStore Store => _store;
     public AccountKeys Keys { get; }
     public AuditLog Audit { get; }
     public Doors Doors { get; }

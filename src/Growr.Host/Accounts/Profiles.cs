@@ -39,7 +39,7 @@ internal sealed class Profiles(AccountsStore store, AccountKeys keys, UserAccoun
         return Opened(row);
     });
 
-    private User Opened(UserRow row) => users.Shown(row) with { Profile = row.Type == UserType.Borrower ? Answers(row) : null };
+    internal User Opened(UserRow row) => users.Shown(row) with { Profile = row.Type == UserType.Borrower ? Answers(row) : null };
 
     private ImmutableArray<ProfileAnswer> Answers(UserRow row) => row.Profile is { } said ? JsonSerializer.Deserialize<ImmutableArray<ProfileAnswer>>(keys.Open(row, "profile", said)) : [];
 

@@ -65,13 +65,19 @@ internal sealed class ApiServer : IAsyncDisposable
         {
             var (offered, metrics) = (node.Settings.HttpSettings, new ApiMetrics());
             var (setup, openId, live) = (new SetupCode(node.PersonKeys.Ring.IsShared ? node.Keys : null), new OpenIdDesks(node, accounts), new LiveServices(node));
-            var callers = new CallerReader(accounts.Sessions, node.IsSuspended, new RequestLimit(offered.RequestsPerSecondOfUser, "You send too many requests. Wait a second."), node.Settings.PublicUrl);
+            var callers = new CallerReader(accounts.Sessions, node.IsSuspended, new RequestLimit(offered.RequestsPerSecondOfUser, "You send too many requests. Wait a second."), node.Settings.PublicUrl)
+            {
+                IsDeleted = node.Tenancy.Deletions.Has,
+            };
             var schema = new GrowrSchema(node, accounts, setup, openId, live.News, metrics, new WaysIn(offered.RequestsPerSecond));
-            var runner = new GraphQLRunner(schema, offered, metrics, log);
+            var runner = new GraphQLRunner(schema, offered, metrics, log) { Quotas = node.Tenancy.Quotas };
             var graphQL = new GraphQLEndpoint(runner, callers, new EventStreams(runner, callers, live.Sessions, live.Stopping));
             var front = new HttpFront(graphQL, new BrowserDoor(callers, accounts.Logins, node.Settings.PublicUrl), new OpenIdEndpoint(openId), new IssuerEndpoint(node), new ExportEndpoint(callers, schema.Desk), new AddressLimit(offered.RequestsPerSecond),
                 offered.HasPage ? new GraphiQLPage() : null, metrics, log, new StatementEndpoint(node, accounts.Audit, callers),
-                new ImportEndpoint(new MemberImport(node, accounts), new LoanImport(schema.Desk), accounts.Audit, callers),
+                new ImportEndpoint(new MemberImport(node, accounts), new LoanImport(schema.Desk), accounts.Audit, callers)
+                {
+                    Quotas = node.Tenancy.Quotas,
+                },
                 new HealthEndpoint(node.Readiness, log), homes);
             var app = Build(at, offered, front, offered.Tls is { } files ? new RenewedCertificate(files, node.Settings.Clock, log) : null);
             if (member is not null) door = await MemberDoor.OpenAsync(member.At, membersTls, front.HandlePassedOnAsync);

@@ -8,6 +8,9 @@ namespace Growr.Host.Api;
 /// <summary>Finds out who asks: the live session of the bearer token, or of a browser's cookie, or nobody in particular when there is neither.</summary>
 internal sealed class CallerReader(SessionGateway sessions, Func<TenantId, bool> isSuspended, RequestLimit users, string publicUrl)
 {
+    /// <summary>Sessions of a deleted organization open nothing, also before they have ended.</summary>
+    public Func<TenantId, bool> IsDeleted { get; init; } = _ => false;
+
     /// <exception cref="HttpProblem">401: a token was shown that opens nothing. 403: a cookie came from another site's page. 429: too many requests of this user.</exception>
     public async Task<Caller> ReadAsync(HttpContext http)
     {
@@ -15,7 +18,8 @@ internal sealed class CallerReader(SessionGateway sessions, Func<TenantId, bool>
         var shown = isBearer ? TokenOf(http.Request) : BrowserDoor.TokenOf(http.Request, publicUrl);
         var from = FromOf(http.Connection.RemoteIpAddress);
         if (!isBearer && shown is null) return Caller.Public with { From = from };
-        if (SessionToken.TryParse(shown, out var token) && await sessions.UseAsync(token) is { } grant)
+        if (SessionToken.TryParse(shown, out var token) && !IsDeleted(token.Session.Tenant)
+            && await sessions.UseAsync(token) is { } grant)
         {
             users.Take(http, grant.User.Value);
             return Caller.Of(grant, token.Session.Key) with { IsSuspended = isSuspended(grant.Tenant), From = from };

@@ -14,7 +14,9 @@ namespace Growr.Host.Api;
 /// </summary>
 /// <param name="root">The root its fields belong to.</param>
 /// <param name="audit">Where what is done through its fields is noted; null for fields that change nothing.</param>
-internal sealed class Gate(ObjectGraphType root, Func<AuditLog>? audit = null)
+/// <param name="admit">Counts a caller's field against a quota. What it refuses is not even noted.</param>
+internal sealed class Gate(
+    ObjectGraphType root, Func<AuditLog>? audit = null, Func<Caller, string, ValueTask>? admit = null)
 {
     /// <summary>The argument every command has: the client's own id for it, by which a repeat is known.</summary>
     public const string CommandId = "commandId";
@@ -33,6 +35,7 @@ internal sealed class Gate(ObjectGraphType root, Func<AuditLog>? audit = null)
             Resolver = new FuncFieldResolver<object?>(async context =>
             {
                 var caller = ((ApiRequest)context.UserContext).Caller;
+                if (admit is not null) await admit(caller, name);
                 return audit is null ? await AnswerAsync() : await Audited.RunAsync(audit(), name, caller, context, AnswerAsync);
 
                 Task<object?> AnswerAsync() => answer(new ApiCall(caller, ScopeOf(caller, access), context));

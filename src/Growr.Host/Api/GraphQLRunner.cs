@@ -3,6 +3,8 @@ using System.Text.Encodings.Web;
 using System.Threading.Channels;
 using Growr.Actors.Common;
 using Growr.Host.Api.Live;
+using Growr.Host.Api.Tenancy;
+using Growr.Host.Tenancy;
 using GraphQL;
 using GraphQL.Execution;
 using GraphQL.SystemTextJson;
@@ -24,6 +26,9 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
     private readonly IValidationRule[] _rules = offered.IsSchemaTold
         ? [.. DocumentValidator.CoreRules, Cost.Rule()]
         : [.. DocumentValidator.CoreRules, Cost.Rule(), NoIntrospectionValidationRule.Instance];
+
+    /// <summary>Gives the documents of organizations their turns.</summary>
+    public Quotas? Quotas { get; init; }
 
     /// <summary>The one result of a query or a mutation.</summary>
     public async Task<ExecutionResult> OneAsync(GraphQLRequest asked, Caller caller, string traceId, CancellationToken stop)
@@ -89,12 +94,14 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
         deadline.CancelAfter(offered.AnswerWithin);
         try
         {
+            using var turn = Quotas is null ? null : await Quotas.AdmitAsync(request.Caller, document, deadline.Token);
             return Told(await _executer.ExecuteAsync(new ExecutionOptions
             {
                 Schema = schema, Query = asked.Query, Document = document, OperationName = asked.OperationName, Variables = asked.Variables, UserContext = request,
                 ValidationRules = _rules, CancellationToken = deadline.Token,
             }), traceId);
         }
+        catch (RefusedError full) { return Told(new ExecutionResult { Executed = true, Errors = [full] }, traceId); }
         catch (OperationCanceledException) when (!stop.IsCancellationRequested) { return request.TooLong.IsCancellationRequested ? Told(new ExecutionResult { Executed = true, Errors = [new RefusedError(ToldError.TooLong)] }, traceId) : TooLate(traceId); }
     }
 

@@ -11,6 +11,7 @@ using Growr.Host.Api.Payments;
 using Growr.Host.Api.Projects;
 using Growr.Host.Api.Registers;
 using Growr.Host.Api.Statements;
+using Growr.Host.Api.Tenancy;
 using Growr.Host.Node;
 using GraphQL;
 using GraphQL.Resolvers;
@@ -30,7 +31,8 @@ internal sealed class GrowrSchema : Schema
             Description = "Changes that the node sends as they happen, by graphql-sse." });
         var mutation = new Gate(new ObjectGraphType { Name = "Mutation",
             Description = "Everything that you can change. Each field takes a `commandId`, so that a request can be "
-                + "repeated safely." }, () => accounts.Audit);
+                + "repeated safely." }, () => accounts.Audit,
+            (caller, field) => node.Tenancy.Quotas.AdmitCommandAsync(caller, field));
         metrics ??= new ApiMetrics();
         var desk = Desk = new LendingDesk(node, accounts, metrics, new OfficeRegisters(node, accounts, metrics));
         AccountFields.Add(query, mutation, types, accounts, new Borrowers(node, accounts), setup, waysIn ?? new WaysIn(0));
@@ -41,6 +43,7 @@ internal sealed class GrowrSchema : Schema
         ProfileFields.Add(mutation, types, desk, openId);
         OrganizationFields.Add(query, mutation, types, node, accounts);
         OrganizationChangeFields.Add(query, mutation, types, node, accounts);
+        TenancyFields.Add(query, mutation, types, node);
         ProjectFields.Add(query, mutation, types, desk);
         PublicProjectFields.Add(query, types, desk);
         IssuingFields.Add(query, mutation, types, node, accounts);

@@ -93,7 +93,10 @@ internal static class KeysFile
                 + "missing. Name the keys of the backup, or newer ones, with --keys.");
         var keys = Decrypt(bytes, end, head.Salt, passphrase)
             ?? throw new UserError($"{path} cannot be opened: the passphrase is wrong, or the file is damaged.");
-        if (note.DataKeys.Except(DataKeysIn(keys.GetValueOrDefault(KeyringName))).FirstOrDefault() is { } missing)
+        // An organization that was deleted since is deleted again when the node starts.
+        var deleted = keys.TryGetValue(KeyringName, out var ring) ? KeyRing.DestroyedIn(ring).ToHashSet() : [];
+        var needed = note.DataKeys.Where(key => !deleted.Contains(new TenantId(key.Split('/')[0])));
+        if (needed.Except(DataKeysIn(ring)).FirstOrDefault() is { } missing)
             throw new UserError($"{path} does not contain the data key {missing}, because rotateDataKey destroyed it "
                 + "after the backup. Name the keys that were saved with the backup.");
         return keys;

@@ -88,4 +88,5 @@ internal enum SharedTurn
     Keys = 2,
     Sealing = 3,
     Tables = 4,
+    Deletions = 8,
 }

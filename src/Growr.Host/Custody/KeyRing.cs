@@ -43,9 +43,9 @@ internal sealed class KeyRing(KeyStore root, ICustody custody)
     }
 
     /// <summary>Id of the newest data key of an organization; made when there is none.</summary>
-    public string NewestOf(TenantId tenant) => (_known.Content.Tenants.TryGetValue(tenant.Value, out var keys)
+    public string NewestOf(TenantId tenant) => (_known.Content.Tenants.TryGetValue(tenant.Value, out var keys) && !keys.IsEmpty
         ? keys
-        : Change(rings => rings.Tenants.ContainsKey(tenant.Value) ? rings : WithNext(rings, tenant)).Tenants[tenant.Value])[^1].Id;
+        : Change(rings => rings.Tenants.GetValueOrDefault(tenant.Value, []).Length > 0 ? rings : WithNext(rings, tenant)).Tenants[tenant.Value])[^1].Id;
 
     /// <summary>Does something with a data key, which is cleared afterwards.</summary>
     /// <exception cref="CryptographicException">There is no such key any more, or the file does not belong to this node's secret.</exception>
@@ -67,6 +67,19 @@ internal sealed class KeyRing(KeyStore root, ICustody custody)
             ? rings with { Tenants = rings.Tenants.SetItem(tenant.Value, known[known.IndexOf(oldest)..]) }
             : rings;
     });
+
+    /// <summary>Destroys all data keys of an organization. Its empty entry stays, and it never gets another.</summary>
+    public void Destroy(TenantId tenant) => Change(rings =>
+        DestroyedIn(rings).Contains(tenant) ? rings : rings with { Tenants = rings.Tenants.SetItem(tenant.Value, []) });
+
+    /// <summary>The organizations whose keys were all destroyed.</summary>
+    public IEnumerable<TenantId> Destroyed => DestroyedIn(_known.Content);
+
+    /// <summary>The same in the bytes of a file.</summary>
+    public static IEnumerable<TenantId> DestroyedIn(byte[] file) => DestroyedIn(CustodyFile.Parse<Rings>(file));
+
+    private static IEnumerable<TenantId> DestroyedIn(Rings rings) =>
+        rings.Tenants.Where(pair => pair.Value.IsEmpty).Select(pair => new TenantId(pair.Key));
 
     /// <summary>A new master key: every data key is wrapped anew, and the old master key is destroyed.</summary>
     public void RotateMaster() => Change(rings =>
@@ -105,6 +118,7 @@ internal sealed class KeyRing(KeyStore root, ICustody custody)
 
     private Rings WithNext(Rings known, TenantId tenant)
     {
+        if (DestroyedIn(known).Contains(tenant)) throw new CryptographicException($"{tenant} was deleted.");
         var rings = known.Masters.IsEmpty ? known with { Masters = [FirstMaster()] } : known;
         var (keys, master) = (rings.Tenants.GetValueOrDefault(tenant.Value, []), rings.Masters[^1].Id);
         var id = Next("dk", keys);

@@ -81,6 +81,19 @@ internal sealed class PersonKeyFiles(KeyStore root, ICustody custody) : IPersonK
         Ring.KeepFrom(tenant, id);
     }
 
+    /// <summary>Destroys the keys of an organization and of all its people, for good.</summary>
+    public void DestroyAll(TenantId tenant)
+    {
+        Ring.Destroy(tenant);
+        // One at a time: people of other organizations wait for their keys meanwhile.
+        foreach (var name in custody.Change(keys => keys.NamesIn(Named(tenant.Value))))
+            custody.Change(keys =>
+            {
+                keys.Destroy(name);
+                return name;
+            });
+    }
+
     /// <summary>A new master key for the node.</summary>
     public void RotateMaster() => Ring.RotateMaster();
 

@@ -68,6 +68,16 @@ internal sealed class DocumentRows(SharedDatabase database) : IDocuments
             .SingleOrDefault()
             ?.Checked(hash, $"The document {hash} of {tenant} in the database");
 
+    public IReadOnlyList<string> HashesOf(TenantId tenant) => Select("hash", tenant, row => row.GetString(0));
+
+    public long BytesOf(TenantId tenant) =>
+        Select("COALESCE(SUM(length(content)), 0)", tenant, row => row.GetInt64(0))[0];
+
+    private List<T> Select<T>(string what, TenantId tenant, Func<System.Data.IDataRecord, T> read) =>
+        database.Read(connection =>
+            connection.Rows($"SELECT {what} FROM growr_document WHERE tenant = @p1", read, tenant.Value)
+        );
+
     private static void Write(DbConnection connection, string tenant, string hash, SignedDocument document) =>
         connection.Run(
             "INSERT INTO growr_document VALUES (@p1, @p2, @p3, @p4, @p5) ON CONFLICT DO NOTHING",

@@ -9,11 +9,13 @@ namespace Growr.Host.Documents;
 internal sealed class DocumentStore(string folder) : IDocuments
 {
     private readonly Lock _turn = new();
+    private readonly HashSet<TenantId> _deleted = [];
 
     public void Keep(TenantId tenant, SignableDocument document, Func<ImmutableArray<string>> sign)
     {
         lock (_turn)
         {
+            if (_deleted.Contains(tenant)) throw new InvalidOperationException($"{tenant} was deleted.");
             var path = PathOf(tenant, document.Hash);
             if (!File.Exists(path)) Write(path, new SignedDocument(document.Title, document.Content, sign()));
         }
@@ -31,6 +33,25 @@ internal sealed class DocumentStore(string folder) : IDocuments
         if (!File.Exists(path)) return null;
         return Parse(File.ReadAllBytes(path), path).Checked(hash, path);
     }
+
+    public IReadOnlyList<string> HashesOf(TenantId tenant) =>
+        [.. FilesOf(tenant).Select(file => Path.GetFileNameWithoutExtension(file.Name))];
+
+    public long BytesOf(TenantId tenant) => FilesOf(tenant).Sum(file => file.Length);
+
+    /// <summary>Deletes all documents of an organization, and takes no more.</summary>
+    public void Delete(TenantId tenant)
+    {
+        lock (_turn) _deleted.Add(tenant);
+        if (FolderOf(tenant) is not { Exists: true } place) return;
+        place.Delete(recursive: true);
+        FolderFlush.Flush(folder);
+    }
+
+    private IEnumerable<FileInfo> FilesOf(TenantId tenant) =>
+        FolderOf(tenant) is { Exists: true } place ? place.EnumerateFiles("*.json") : [];
+
+    private DirectoryInfo FolderOf(TenantId tenant) => new(Path.Combine(folder, tenant.Value));
 
     /// <summary>What a file contains.</summary>
     /// <exception cref="InvalidDataException">It is damaged.</exception>

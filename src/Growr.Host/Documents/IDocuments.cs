@@ -26,6 +26,12 @@ internal interface IDocuments
     /// <summary>The document with a hash; null when none was signed.</summary>
     /// <exception cref="InvalidDataException">It is damaged.</exception>
     SignedDocument? Find(TenantId tenant, string hash);
+
+    /// <summary>The hashes of all documents of an organization.</summary>
+    IReadOnlyList<string> HashesOf(TenantId tenant);
+
+    /// <summary>How much room they take.</summary>
+    long BytesOf(TenantId tenant);
 }
 
 /// <summary>A document and the detached signature of each of its parties.</summary>

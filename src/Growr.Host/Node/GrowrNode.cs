@@ -24,6 +24,7 @@ using Growr.Host.Cli;
 using Growr.Host.Clustering;
 using Growr.Host.Custody;
 using Growr.Host.Documents;
+using Growr.Host.Tenancy;
 using Growr.Host.Web;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
@@ -81,6 +82,7 @@ public sealed class GrowrNode : IAsyncDisposable
         Wallets = new WalletGateway(Router, folder.UnlockedKeys, settings.Clock, Deadline, user => FormerNames.Of(folder.Keys, user));
         Holders = new HolderGateway(Router, new TenantKeys(folder.Keys), Deadline);
         WalletMoves = new WalletMoves(Wallets, Holders, folder.UnlockedKeys);
+        Tenancy = new NodeTenancy(this, folder, _journal);
         Readiness = new Readiness(
         [
             new NodePart("the database", () => Task.FromResult(folder.Journal.NewestOffset())),
@@ -118,6 +120,9 @@ public sealed class GrowrNode : IAsyncDisposable
 
     /// <summary>Whether everything answers.</summary>
     internal Readiness Readiness { get; }
+
+    /// <summary>Quotas and deletions.</summary>
+    internal NodeTenancy Tenancy { get; }
 
     public ProjectGateway Projects { get; }
     public PresentationGateway Presentations { get; }
@@ -219,6 +224,7 @@ public sealed class GrowrNode : IAsyncDisposable
         var node = new GrowrNode(folder, host, feeds, settings);
         try
         {
+            node.Tenancy.Deletions.Load();
             if (homes is not null)
             {
                 await homes.JoinAsync(system, node.Stopping);
@@ -247,6 +253,7 @@ public sealed class GrowrNode : IAsyncDisposable
                 : ProcessResumer.RunAsync(system, folder.Journal, node.Stopping, homes.HasSlotOf,
                     () => homes.NextInterruption);
             homes?.Begin(node);
+            node.Tenancy.Deletions.Start();
             return node;
         }
         catch
@@ -348,6 +355,7 @@ public sealed class GrowrNode : IAsyncDisposable
         await _host.StopAsync();
         await _resuming;
         await _publishing;
+        await Tenancy.Deletions.Running;
         _host.Dispose();
         Web.Dispose();
         _issuersWeb.Dispose();

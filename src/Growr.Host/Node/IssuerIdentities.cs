@@ -42,6 +42,9 @@ internal sealed class IssuerIdentities(KeyStore keys, string publicUrl)
     /// <summary>Whose name a DID is; null for others than organizations of this node.</summary>
     public TenantId? OrganizationOf(string did) => _organizations.TryGetValue(did, out var tenant) ? tenant : null;
 
+    /// <summary>A deleted organization has no document.</summary>
+    public void Forget(TenantId tenant) => _retiredAt.TryRemove(tenant, out _);
+
     /// <summary>The document of an organization's did:web; null where it has none.</summary>
     public DidDocument? DocumentOf(TenantId tenant)
     {

@@ -30,6 +30,16 @@ public sealed class OrganizationFile(string folder) : OrganizationList
             if (rule(Read()) is { } next) Store(With(Read(), next));
     }
 
+    internal override void Remove(TenantId id, Func<Organization, bool> rule)
+    {
+        lock (_turn)
+        {
+            if (Find(id) is not { } found || !rule(found)) return;
+            Store([.. Read().Where(one => one.Id != id)]);
+            Removed(id);
+        }
+    }
+
     private IReadOnlyList<Organization> Load()
     {
         if (!File.Exists(_path)) return [];

@@ -25,8 +25,19 @@ public abstract class OrganizationList
                 ? throw new UserError(
                     $"This node already has an organization {organization.Name}. Choose another name."
                 )
-                : organization
+            : WasDeleted(organization.Id)
+                ? throw new UserError("This organization was deleted. To make a new one, send another commandId.")
+            : organization
         );
+
+    /// <summary>Whether an ID was in use once. Books under it again would contradict those that peers have.</summary>
+    internal Func<TenantId, bool> WasDeleted { get; set; } = _ => false;
+
+    /// <summary>Hears of each organization that leaves the list, also through another member of a cluster.</summary>
+    internal Action<TenantId> Removed { get; set; } = _ => { };
+
+    /// <summary>Takes one out if it is there and a rule agrees, while nobody else changes it.</summary>
+    internal abstract void Remove(TenantId id, Func<Organization, bool> rule);
 
     /// <summary>Changes one by the rules of <see cref="OrganizationRules"/>.</summary>
     /// <returns>As it then is. NOT_FOUND, DUPLICATE for a name that is taken, or what the rules refuse.</returns>

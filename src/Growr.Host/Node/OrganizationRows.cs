@@ -64,17 +64,42 @@ internal sealed class OrganizationRows : OrganizationList
             );
     }
 
-    private static Known Newest(DbConnection connection, Known known)
+    /// <summary>Its row stays without content, so that other members see the change.</summary>
+    internal override void Remove(TenantId id, Func<Organization, bool> rule)
+    {
+        lock (_turn)
+            _database.Change(
+                SharedTurn.Organizations,
+                connection =>
+                {
+                    _known = Newest(connection, _known);
+                    if (Find(id) is { } found && rule(found))
+                        connection.Run(
+                            "UPDATE growr_organization SET version = @p2, content = '' WHERE id = @p1",
+                            id.Value,
+                            _known.Version + 1
+                        );
+                    return true;
+                }
+            );
+        Refresh();
+    }
+
+    private Known Newest(DbConnection connection, Known known)
     {
         var changed = connection.Rows(
             "SELECT id, version, content FROM growr_organization WHERE version > @p1 ORDER BY place",
-            row => (Version: row.GetInt64(1), One: Parse(row.GetString(0), row.GetString(2))),
+            row => (Id: row.GetString(0), Version: row.GetInt64(1), Content: row.GetString(2)),
             known.Version
         );
+        foreach (var gone in changed.Where(one => one.Content is ""))
+            Removed(new TenantId(gone.Id));
         return changed.Count == 0
             ? known
             : new Known(
-                changed.Aggregate(known.List, (list, one) => With(list, one.One)),
+                changed.Aggregate(known.List, (list, one) => one.Content is ""
+                    ? [.. list.Where(other => other.Id.Value != one.Id)]
+                    : With(list, Parse(one.Id, one.Content))),
                 changed.Max(one => one.Version)
             );
     }

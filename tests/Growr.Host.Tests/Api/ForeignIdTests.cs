@@ -14,7 +14,8 @@ public sealed class ForeignIdTests
     private const string Unknown = "00000000-0000-4000-8000-000000000000";
 
     /// <summary>What takes more than ids to say anything, a wallet, an operator or ids of two kinds, or leaves nothing for others to reach.</summary>
-    private static readonly string[] ReachedElsewhere = ["walletAnswer", "suspendOrganization", "resumeOrganization", "members", "eraseUser", "projectSummaries", "cashDeposits", "payments"];
+    private static readonly string[] ReachedElsewhere = ["walletAnswer", "suspendOrganization", "resumeOrganization", "members", "eraseUser", "projectSummaries", "cashDeposits", "payments",
+        "setOrganizationQuota", "deleteOrganization", "organizationDeletion"];
 
     [Fact]
     public async Task Every_field_answers_an_id_of_another_organization_as_one_that_does_not_exist()

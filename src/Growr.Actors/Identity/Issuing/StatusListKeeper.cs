@@ -20,6 +20,7 @@ public sealed class StatusListKeeper(IEntityRouter router, Func<TenantId, Immuta
 {
     private readonly EntityGateway _gateway = new(router, deadline);
     private readonly ConcurrentDictionary<string, Kept> _kept = new();
+    private readonly HashSet<TenantId> _forgotten = [];
 
     /// <summary>The address that new credentials of an organization point to.</summary>
     public string UriOf(TenantId tenant) => placesOf(tenant)[^1].Uri;
@@ -32,7 +33,9 @@ public sealed class StatusListKeeper(IEntityRouter router, Func<TenantId, Immuta
         foreach (var place in placesOf(tenant))
         {
             var next = Signed(tenant, place, list, entries.Changes);
-            _kept.AddOrUpdate(place.Uri, next, (_, known) => known.Changes > next.Changes ? known : next);
+            lock (_forgotten)
+                if (!_forgotten.Contains(tenant))
+                    _kept.AddOrUpdate(place.Uri, next, (_, known) => known.Changes > next.Changes ? known : next);
         }
     }
 
@@ -41,6 +44,13 @@ public sealed class StatusListKeeper(IEntityRouter router, Func<TenantId, Immuta
 
     /// <summary>Whose list is at an address; null when there is none.</summary>
     public TenantId? OwnerOf(string uri) => _kept.TryGetValue(uri, out var kept) ? kept.Tenant : null;
+
+    /// <summary>A deleted organization has no list. One made from no events would call every credential valid.</summary>
+    public void Forget(TenantId tenant)
+    {
+        lock (_forgotten) _forgotten.Add(tenant);
+        foreach (var (uri, _) in _kept.Where(one => one.Value.Tenant == tenant)) _kept.TryRemove(uri, out _);
+    }
 
     /// <inheritdoc/>
     public string? Find(string uri)

@@ -3,6 +3,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Host.Accounts;
 using Growr.Host.Api.Loans;
+using Growr.Host.Api.Tenancy;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 
@@ -16,6 +17,7 @@ internal sealed class ExportEndpoint(CallerReader callers, LendingDesk desk)
 {
     private const string Path = "/export";
     private readonly SemaphoreSlim _atOnce = new(AtOnceMax);
+    private readonly OrganizationDownload _whole = new(desk);
 
     /// <returns>False for another place.</returns>
     public async Task<bool> TryHandleAsync(HttpContext http)
@@ -32,6 +34,11 @@ internal sealed class ExportEndpoint(CallerReader callers, LendingDesk desk)
             );
         }
         var caller = await callers.ReadAsync(http);
+        if (file == $"/{OrganizationDownload.FileName}")
+        {
+            await _whole.HandleAsync(http, caller);
+            return true;
+        }
         var name =
             file.Value!.TrimStart('/').Split('.') is [var wanted, "csv" or "xlsx"]
             && ExportTables.Names.Contains(wanted)

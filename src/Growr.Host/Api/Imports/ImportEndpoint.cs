@@ -1,6 +1,8 @@
 using Growr.Actors.Common;
 using Growr.Actors.Statements;
 using Growr.Host.Accounts;
+using Growr.Host.Api.Tenancy;
+using Growr.Host.Tenancy;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Host.Api.Imports;
@@ -15,6 +17,8 @@ internal sealed class ImportEndpoint(MemberImport members, LoanImport loans, Aud
     private readonly SemaphoreSlim _turn = new(AtOnceMax);
 
     /// <summary>Answers a request to one of its places.</summary>
+    public required Quotas Quotas { get; init; }
+
     /// <returns>False for any other place.</returns>
     public async Task<bool> TryHandleAsync(HttpContext http)
     {
@@ -31,6 +35,7 @@ internal sealed class ImportEndpoint(MemberImport members, LoanImport loans, Aud
         try
         {
             var scope = Gate.ScopeOf(caller, isOfLoans ? LoanImport.Access : MemberImport.Access);
+            await Quotas.AdmitImportAsync(caller);
             answer = await AnswerAsync(http, (file, form) =>
                 isOfLoans ? loans.RunAsync(caller, file, form) : members.RunAsync(caller, scope, file, form)
             );

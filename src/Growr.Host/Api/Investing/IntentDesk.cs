@@ -65,12 +65,15 @@ internal sealed class IntentDesk(LendingDesk desk)
         return await ShownAsync(call, command.EntityId.Tenant, command is IOneIntentCommand one ? view.Intents.First(intent => intent.Id == one.IntentId) : view.Intents[^1]);
     }
 
-    public async Task<IntentView> ShownAsync(ApiCall call, TenantId tenant, Intent intent)
+    public Task<IntentView> ShownAsync(ApiCall call, TenantId tenant, Intent intent) =>
+        ShownAsync(call.Caller.User, tenant, intent);
+
+    public async Task<IntentView> ShownAsync(ActorId reader, TenantId tenant, Intent intent)
     {
         var place = Between(intent.Investor, tenant, intent.ProjectKey).Key;
         var terms = intent.Contract?.Commitment;
         // Whose address an admin invited is not told his name, before he himself wants to be known.
-        var isKnown = call.Caller.User == intent.Investor || intent.History.Any(step => step.By == intent.Investor);
+        var isKnown = reader == intent.Investor || intent.History.Any(step => step.By == intent.Investor);
         var source = intent.Status is IntentStatus.Signed or IntentStatus.Funded
             ? (await Node.Projects.Find(tenant, intent.ProjectKey))?.Funding.FirstOrDefault(one => one.Source.Id == terms!.SourceId)?.Source
             : null;

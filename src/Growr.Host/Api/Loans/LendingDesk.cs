@@ -17,6 +17,7 @@ namespace Growr.Host.Api.Loans;
 /// <summary>What every field about loans and their money needs: what the caller may see, the organization's day, and books that have caught up.</summary>
 internal sealed class LendingDesk(GrowrNode node, AccountServices accounts, ApiMetrics metrics, OfficeRegisters registers)
 {
+    public ApiMetrics Metrics => metrics;
     public GrowrNode Node => node;
     public AccountServices Accounts => accounts;
     public OfficeRegisters Registers => registers;

@@ -1,0 +1,43 @@
+using System.Data.Common;
+using Growr.Actors.Common;
+using Growr.Host.Accounts;
+using Growr.Host.Tenancy;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Host.Api.Tenancy;
+
+/// <summary>
+/// An organization at one moment. Events and audit entries never change, so it is enough to know where they ended:
+/// no transaction stays open while a slow client reads.
+/// </summary>
+/// <param name="LastEvent">Offset of its newest event.</param>
+/// <param name="LastAuditEntry">Number of the newest entry of its audit log.</param>
+/// <param name="People">All its people, with their profiles.</param>
+internal sealed record ExportMoment(long LastEvent, long LastAuditEntry, IReadOnlyList<User> People)
+{
+    public static Task<ExportMoment> ReadAsync(TenantId tenant, TenantTables tables, AccountServices accounts) =>
+        accounts.Store.DoAsync(async db =>
+        {
+            var (lastEvent, lastEntry, people) = await SnapshotAsync(db, tenant.Value, tables);
+            return new ExportMoment(lastEvent, lastEntry, people.ConvertAll(accounts.Profiles.Opened));
+        });
+
+    private static async Task<(long, long, List<UserRow>)> SnapshotAsync(
+        AccountsDb db, string tenant, TenantTables tables)
+    {
+        // Two files have no common transaction. As in a backup, an account may be newer than the events, never older.
+        var isFile = tables.Events.IsFile;
+        await using var snapshot = isFile
+            ? null
+            : await db.Database.BeginTransactionAsync(System.Data.IsolationLevel.RepeatableRead);
+        return (
+            isFile ? tables.Events.Use(LastEventIn) : LastEventIn(db.Database.GetDbConnection()),
+            await db.Audit.Where(row => row.TenantId == tenant).MaxAsync(row => (long?)row.Seq) ?? 0,
+            await db.Users.AsNoTracking().Where(row => row.TenantId == tenant).OrderBy(row => row.Id).ToListAsync()
+        );
+
+        long LastEventIn(DbConnection connection) => connection.Rows(
+            $"SELECT COALESCE(MAX(ordering), 0) FROM journal WHERE {tables.OwnerOf()} = @p1",
+            row => row.GetInt64(0), tenant)[0];
+    }
+}

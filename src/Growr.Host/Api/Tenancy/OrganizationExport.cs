@@ -1,0 +1,145 @@
+using System.Text.Json;
+using Growr.Actors.Books;
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.Api.Investing;
+using Growr.Host.Api.Loans;
+using Growr.Host.Api.Registers;
+
+namespace Growr.Host.Api.Tenancy;
+
+/// <summary>Everything of one organization that its admins may see, as the files of docs/tenancy.md.</summary>
+internal sealed class OrganizationExport
+{
+    private readonly LendingDesk _desk;
+    private readonly Organization _organization;
+
+    private OrganizationExport(LendingDesk desk, Organization organization) =>
+        (_desk, _organization) = (desk, organization);
+
+    public required DateTimeOffset At { get; init; }
+    public required IReadOnlyList<ExportedBook> Books { get; init; }
+    public required ExportMoment Moment { get; init; }
+    public required IReadOnlyList<string> Documents { get; init; }
+
+    /// <summary>Files that are left out because they are damaged.</summary>
+    public required List<string> Damaged { get; init; }
+
+    private TenantId Tenant => _organization.Id;
+
+    /// <summary>Fixes the moment. What refers to something is looked at before it, so nothing leads nowhere.</summary>
+    public static async Task<OrganizationExport> BeginAsync(LendingDesk desk, TenantId tenant)
+    {
+        var node = desk.Node;
+        var books = node.BooksOf(tenant);
+        await books.CaughtUpAsync();
+        return new OrganizationExport(desk, node.Organizations.First(one => one.Id == tenant))
+        {
+            At = node.Settings.Clock.GetUtcNow(),
+            Books = [.. books.Handles.Select(book => new ExportedBook(node, tenant, book.Kind, book.Core.Head))],
+            Moment = await ExportMoment.ReadAsync(tenant, node.Tenancy.Tables, desk.Accounts),
+            Documents = node.Documents.HashesOf(tenant),
+            Damaged = [.. books.OutOfService.Select(book => $"books/{ExportedBook.NameOf(book.Kind)}")],
+        };
+    }
+
+    /// <exception cref="InvalidOperationException">The organization was deleted meanwhile.</exception>
+    public async Task WriteAsync(Stream output, CancellationToken stop)
+    {
+        var zip = new ChecksumZip(output, stop);
+        await zip.AddJsonAsync("organization.json", _organization with { Done = [] });
+        await zip.AddLinesAsync("intents.jsonl", IntentsAsync());
+        await zip.AddLinesAsync("people.jsonl", Moment.People);
+        await zip.AddLinesAsync("borrowers.jsonl", await BorrowersAsync());
+        await zip.AddLinesAsync("events.jsonl", Events());
+        await zip.AddLinesAsync("audit.jsonl", AuditAsync());
+        foreach (var hash in Documents)
+            await AddDocumentAsync(zip, hash);
+        foreach (var book in Books)
+        {
+            await zip.AddJsonAsync($"books/{book.Name}/head.json", book.Head);
+            await zip.AddLinesAsync($"books/{book.Name}/blocks.jsonl", book.Blocks());
+            await zip.AddLinesAsync($"books/{book.Name}/rows.jsonl", book.Rows());
+        }
+        await zip.AddJsonAsync("export.json",
+            new { Format = 1, Organization = Tenant, At, Moment.LastEvent, Moment.LastAuditEntry, Damaged });
+        if (_desk.Node.Tenancy.Deletions.Find(Tenant) is not null)
+            throw new InvalidOperationException("The organization was deleted during its export.");
+        await zip.FinishAsync();
+    }
+
+    private IEnumerable<EventLine> Events()
+    {
+        for (var after = 0L; EventsAfter(after) is [.., var last] events; after = last.Offset)
+            // A credit record belongs to its borrower: no admin sees what is in it, or to whom it was shown.
+            foreach (var one in events.Where(one => one.Entity.Kind is not (EntityKinds.Records or EntityKinds.Holders)))
+                yield return one;
+    }
+
+    private List<EventLine> EventsAfter(long offset)
+    {
+        var tables = _desk.Node.Tenancy.Tables;
+        return tables.Events.Use(connection => connection.Rows(
+            $"""
+            SELECT ordering, persistence_id, sequence_number, manifest, message FROM journal
+            WHERE {tables.OwnerOf()} = @p1 AND ordering > @p2 AND ordering <= @p3 ORDER BY ordering LIMIT {RowsPerRead}
+            """,
+            row => new EventLine(row.GetInt64(0), EntityId.Parse(row.GetString(1)), row.GetInt64(2), row.GetString(3),
+                JsonElement.Parse((byte[])row.GetValue(4))),
+            Tenant.Value, offset, Moment.LastEvent));
+    }
+
+    private async IAsyncEnumerable<object> AuditAsync()
+    {
+        var after = 0L;
+        while (await _desk.Accounts.Audit.ReadAsync(Tenant, after, RowsPerRead) is [_, ..] entries)
+            foreach (var (row, isIntact) in entries)
+            {
+                if ((after = row.Seq) > Moment.LastAuditEntry)
+                    yield break;
+                yield return new
+                {
+                    row.Seq, row.At, row.Actor, row.Action, row.Target, row.Reason, row.Outcome, row.PrevHash, row.Hash,
+                    isIntact,
+                };
+            }
+    }
+
+    /// <summary>Loans name their borrowers by DIDs, which only this node can trace to people.</summary>
+    private async Task<IEnumerable<object>> BorrowersAsync()
+    {
+        var names = Values("loans", BookKeys.AllLoans, "userDid").ToHashSet();
+        var owners = await new NameSearch(_desk.Node, _desk.Accounts, _desk.Metrics, Tenant).OwnersAsync(names);
+        return owners.Select(owner => new { UserDid = owner.Key, UserId = owner.Value });
+    }
+
+    /// <summary>In events, what investors wrote is encrypted with a key of this node.</summary>
+    private async IAsyncEnumerable<object> IntentsAsync()
+    {
+        foreach (var id in Values("funding", BookKeys.AllIntents, "intentId"))
+            if (await _desk.Node.Intents.Find(Tenant, new IntentId(id)) is { } intent)
+                yield return await new IntentDesk(_desk).ShownAsync(ActorId.System, Tenant, intent);
+    }
+
+    private IEnumerable<string> Values(string book, string prefix, string field) =>
+        Books.Where(one => one.Name == book).SelectMany(one => one.Rows(prefix))
+            .Select(row => row.Value![field]!.GetValue<string>());
+
+    private async Task AddDocumentAsync(ChecksumZip zip, string hash)
+    {
+        try
+        {
+            var document = _desk.Node.Documents.Find(Tenant, hash) ?? throw new InvalidDataException();
+            await zip.AddAsync($"documents/{hash}.pdf", document.Content);
+            await zip.AddJsonAsync($"documents/{hash}.json", new { document.Title, document.Signatures });
+        }
+        catch (InvalidDataException)
+        {
+            Damaged.Add($"documents/{hash}");
+        }
+    }
+
+    private sealed record EventLine(long Offset, EntityId Entity, long Seq, string Type, JsonElement Event);
+
+    private const int RowsPerRead = 500;
+}

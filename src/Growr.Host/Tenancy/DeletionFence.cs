@@ -1,0 +1,85 @@
+using System.Data.Common;
+using Growr.Actors.Common;
+
+namespace Growr.Host.Tenancy;
+
+/// <summary>
+/// Has the database refuse new rows of deleted organizations, whoever sends them: a request that was under way, or a
+/// member that has not heard of the deletion. The triggers come with the first deletion, so other nodes pay nothing.
+/// </summary>
+internal sealed class DeletionFence(TenantTables tables)
+{
+    /// <summary>Makes the triggers that are missing. Backups of PostgreSQL do not contain them.</summary>
+    public void Install()
+    {
+        foreach (var database in tables.All)
+        {
+            database.Change(connection => connection.Run($"CREATE TABLE IF NOT EXISTS {Names} (name text PRIMARY KEY)"));
+            foreach (var guard in Guards.Where(guard => database.Has(guard.Table)))
+                database.Change(connection => Install(connection, database.IsFile, guard));
+        }
+    }
+
+    /// <summary>When it returns, all rows that will ever have these owners are there to be deleted.</summary>
+    /// <param name="owners">The ID of an organization, and the keys of its books in hex.</param>
+    public void Close(IReadOnlyList<string> owners)
+    {
+        foreach (var database in tables.All)
+            foreach (var owner in owners)
+                database.Change(connection =>
+                {
+                    if (!database.IsFile)
+                        connection.Run($"SELECT pg_advisory_xact_lock({LockSpace}, hashtext(@p1))", owner);
+                    connection.Run($"INSERT INTO {Names} VALUES (@p1) ON CONFLICT DO NOTHING", owner);
+                });
+    }
+
+    private Guard[] Guards =>
+    [
+        new("journal", tables.OwnerOf("NEW.persistence_id")),
+        new("book_commit", "encode(NEW.core, 'hex')"),
+        new("growr_document", "NEW.tenant"),
+        new("users", "NEW.\"TenantId\""),
+        new("sessions", "NEW.\"TenantId\""),
+        new("subjects", "NEW.\"TenantId\""),
+        new("dispatches", "NEW.\"FromTenant\""),
+        // Entries of all organizations are stored together, so a refusal would fail the requests of others.
+        new("audit", "NEW.\"TenantId\"", """DELETE FROM audit WHERE "TenantId" = NEW."TenantId" AND "Seq" = NEW."Seq" """),
+    ];
+
+    private static void Install(DbConnection connection, bool isFile, Guard guard)
+    {
+        var (name, isClosed) = ($"{Names}_{guard.Table}", $"EXISTS (SELECT 1 FROM {Names} WHERE name = {guard.Owner})");
+        if (isFile)
+        {
+            connection.Run($"""
+                CREATE TRIGGER IF NOT EXISTS {name} AFTER INSERT ON {guard.Table} WHEN {isClosed}
+                BEGIN {guard.Instead ?? $"SELECT RAISE(ABORT, '{JournalWriter.DeletedMessage}')"}; END
+                """);
+            return;
+        }
+        if (connection.Rows(FindTrigger, _ => true, name, guard.Table).Count > 0)
+            return;
+        // Writers of the table wait behind this lock.
+        connection.Run("SET LOCAL lock_timeout = '2s'");
+        connection.Run($"""
+            CREATE OR REPLACE FUNCTION {name}() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+                PERFORM pg_advisory_xact_lock_shared({LockSpace}, hashtext({guard.Owner}));
+                IF {isClosed} THEN
+                    {guard.Instead ?? $"RAISE check_violation USING MESSAGE = '{JournalWriter.DeletedMessage}'"};
+                END IF;
+                RETURN NULL;
+            END $$
+            """);
+        connection.Run($"CREATE TRIGGER {name} AFTER INSERT ON {guard.Table} FOR EACH ROW EXECUTE FUNCTION {name}()");
+    }
+
+    /// <param name="Table">Which is guarded.</param>
+    /// <param name="Owner">Whose a new row is, in SQL.</param>
+    /// <param name="Instead">What is done instead of a refusal.</param>
+    private sealed record Guard(string Table, string Owner, string? Instead = null);
+
+    private const string Names = "growr_closed";
+    private const string FindTrigger = "SELECT FROM pg_trigger WHERE tgname = @p1 AND tgrelid = to_regclass(@p2)";
+    private const int LockSpace = 7408;
+}

@@ -1,0 +1,50 @@
+using System.Data;
+using Growr.Actors.Common;
+
+namespace Growr.Host.Tenancy;
+
+/// <summary>
+/// The table of deletions, which is made with the first one. A row is written just before its organization leaves the
+/// list of organizations, and counts only once it has.
+/// </summary>
+internal sealed class DeletionRows(SqlDatabase database)
+{
+    public IReadOnlyList<OrganizationDeletion> Read() =>
+        database.Has(Table)
+            ? database.Use(connection => connection.Rows($"SELECT tenant, began, finished FROM {Table}", Parse))
+            : [];
+
+    public void Begin(TenantId tenant, DateTimeOffset now) =>
+        database.Change(connection =>
+        {
+            connection.Run(
+                $"CREATE TABLE IF NOT EXISTS {Table} (tenant text PRIMARY KEY, began bigint NOT NULL, finished bigint)"
+            );
+            connection.Run(
+                $"""
+                INSERT INTO {Table} VALUES (@p1, @p2, NULL)
+                ON CONFLICT (tenant) DO UPDATE SET began = excluded.began, finished = NULL
+                """,
+                tenant.Value, now.ToUnixTimeMilliseconds());
+        });
+
+    public void Finish(TenantId tenant, DateTimeOffset now) =>
+        database.Change(connection => connection.Run(
+            $"UPDATE {Table} SET finished = @p2 WHERE tenant = @p1 AND finished IS NULL",
+            tenant.Value, now.ToUnixTimeMilliseconds()));
+
+    private static OrganizationDeletion Parse(IDataRecord row) =>
+        new(
+            new TenantId(row.GetString(0)),
+            DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(1)),
+            row.IsDBNull(2) ? null : DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(2))
+        );
+
+    private const string Table = "growr_deletion";
+}
+
+/// <summary>What the node remembers of a deleted organization.</summary>
+/// <param name="Id">Its ID, which is never used again.</param>
+/// <param name="DeletedAt">When it was deleted.</param>
+/// <param name="FinishedAt">When the last of its data was removed from the database; null until then.</param>
+internal sealed record OrganizationDeletion(TenantId Id, DateTimeOffset DeletedAt, DateTimeOffset? FinishedAt);

@@ -1,0 +1,166 @@
+using System.Collections.Concurrent;
+using System.Threading.Channels;
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.Accounts;
+using Growr.Host.Node;
+
+namespace Growr.Host.Tenancy;
+
+/// <summary>
+/// Deletes organizations. One is deleted from the moment it leaves the list of organizations; its data follows in the
+/// background. Every process does that work when it hears of a deletion and when it starts, so a deletion ends whoever
+/// is killed, and reaches the folder of a member that was down.
+/// </summary>
+internal sealed class Deletions
+{
+    private readonly GrowrNode _node;
+    private readonly NodeFolder _folder;
+    private readonly JournalReader _journal;
+    private readonly TextWriter _log;
+    private readonly DeletionRows _rows;
+    private readonly TenantPurge _purge;
+    private readonly ConcurrentDictionary<TenantId, bool> _deleted = [];
+    private readonly Channel<TenantId> _due = Channel.CreateUnbounded<TenantId>();
+
+    public Deletions(GrowrNode node, NodeFolder folder, TenantTables tables, JournalReader journal, TextWriter log)
+    {
+        (_node, _folder, _journal, _log) = (node, folder, journal, log);
+        (_rows, _purge) = (new DeletionRows(tables.Events), new TenantPurge(node, folder, tables));
+        folder.Organizations.WasDeleted = tenant => RowOf(tenant) is not null;
+        folder.Organizations.Removed = Note;
+    }
+
+    /// <summary>The work in the background; it ends with the node.</summary>
+    public Task Running { get; private set; } = Task.CompletedTask;
+
+    /// <summary>Whether this process has heard that an organization is deleted.</summary>
+    public bool Has(TenantId tenant) => _deleted.ContainsKey(tenant);
+
+    /// <summary>Reads which organizations are deleted. Call it before any is opened.</summary>
+    public void Load()
+    {
+        var noted = _rows.Read().Select(row => row.Id).ToHashSet();
+        // A backup from before a deletion was restored with the keys from after it.
+        foreach (var tenant in _folder.PersonKeys.Ring.Destroyed)
+            if (noted.Add(tenant) || _folder.Organizations.Find(tenant) is not null)
+            {
+                _rows.Begin(tenant, Now);
+                _folder.Organizations.Remove(tenant, _ => true);
+            }
+        if (noted.Count > 0)
+            Refresh();
+        foreach (var tenant in noted.Where(tenant => _folder.Organizations.Find(tenant) is null))
+            Note(tenant);
+    }
+
+    public void Start()
+    {
+        var stop = _node.Stopping;
+        Running = Task.Run(() => RunAsync(stop));
+    }
+
+    /// <summary>Null for an organization that was not deleted.</summary>
+    public OrganizationDeletion? Find(TenantId tenant)
+    {
+        var row = RowOf(tenant);
+        Refresh();
+        return _folder.Organizations.Find(tenant) is null ? row : null;
+    }
+
+    /// <summary>Deletes an organization, unless that looks like a mistake. A repeat gets the same deletion.</summary>
+    public Answer<OrganizationDeletion> Begin(TenantId tenant, string name)
+    {
+        Refresh();
+        var business = new OpenBusiness(tenant, _journal);
+        // Twice, so that a long journal is not read while nobody else can change an organization.
+        var refusal = _folder.Organizations.Find(tenant) is { } found ? RefusalOf(found, name, business) : null;
+        if (refusal is null)
+            _folder.Organizations.Remove(tenant, newest =>
+            {
+                if ((refusal = RefusalOf(newest, name, business)) is null)
+                    _rows.Begin(tenant, Now);
+                return refusal is null;
+            });
+        if (refusal is null && RowOf(tenant) is { } deletion)
+            return deletion;
+        return refusal ?? new Refusal(Codes.NotFound, "No such organization.");
+    }
+
+    private Refusal? RefusalOf(Organization organization, string name, OpenBusiness business)
+    {
+        if (name != organization.Name)
+            return new Refusal(Codes.Validation,
+                $"The organization with this ID is not called {TypedText.Quoted(name)}. Check the ID and the name.")
+            {
+                Field = "name",
+            };
+        if (organization.Status != OrganizationStatus.Suspended)
+            return new Refusal(Codes.IllegalState,
+                "Only a suspended organization can be deleted. Let an admin export it, then use `suspendOrganization`.");
+        try
+        {
+            return organization.IsSandbox ? null : business.Find(_node.Dates.DayAt(organization));
+        }
+        catch (System.Data.Common.DbException away)
+        {
+            throw new StorageException(away);
+        }
+    }
+
+    private void Note(TenantId tenant)
+    {
+        if (!_deleted.TryAdd(tenant, true))
+            return;
+        _node.StatusLists.Forget(tenant);
+        _node.Identities.Forget(tenant);
+        _due.Writer.TryWrite(tenant);
+    }
+
+    private async Task RunAsync(CancellationToken stop)
+    {
+        var told = new HashSet<(TenantId, string)>();
+        try
+        {
+            await foreach (var tenant in _due.Reader.ReadAllAsync(stop))
+                try
+                {
+                    stop.ThrowIfCancellationRequested();
+                    await PurgeAsync(tenant, stop);
+                }
+                // Whatever it is, the deletion was promised.
+                catch (Exception fault) when (!stop.IsCancellationRequested)
+                {
+                    var why = fault.GetBaseException().Message.ReplaceLineEndings(" ");
+                    if (told.Add((tenant, why)))
+                        await _log.WriteLineAsync($"growr: the data of the deleted organization {tenant} could not "
+                            + $"be removed yet, and the node keeps trying: {why}");
+                    await Task.Delay(BetweenTries, stop);
+                    _due.Writer.TryWrite(tenant);
+                }
+        }
+        catch (Exception) when (stop.IsCancellationRequested)
+        {
+            // The node ends under it; the next start goes on.
+        }
+    }
+
+    private async Task PurgeAsync(TenantId tenant, CancellationToken stop)
+    {
+        // Asked first, because it waits until the organization has left this process's list.
+        var deletion = Find(tenant);
+        await _purge.ClearProcessAsync(tenant);
+        if (deletion is not { FinishedAt: null })
+            return;
+        await _purge.ClearSharedAsync(tenant, stop);
+        _rows.Finish(tenant, Now);
+    }
+
+    private OrganizationDeletion? RowOf(TenantId tenant) => _rows.Read().FirstOrDefault(row => row.Id == tenant);
+
+    private void Refresh() => (_folder.Organizations as OrganizationRows)?.Refresh();
+
+    private DateTimeOffset Now => _node.Settings.Clock.GetUtcNow();
+
+    private static readonly TimeSpan BetweenTries = TimeSpan.FromSeconds(2);
+}

@@ -1,0 +1,26 @@
+using Growr.Actors.Common;
+using Growr.Host.Node;
+
+namespace Growr.Host.Tenancy;
+
+/// <summary>
+/// What a node does with organizations as a whole: it measures them, limits them and deletes them. Quotas are stored
+/// with each organization, deletions in a table beside the journal; what is counted in memory starts again at zero.
+/// </summary>
+internal sealed class NodeTenancy
+{
+    public NodeTenancy(GrowrNode node, NodeFolder folder, JournalReader journal)
+    {
+        Tables = new TenantTables(folder.Journal, folder.Path);
+        Quotas = new Quotas(folder.Organizations, Tables, folder.Documents, node.Settings.Clock);
+        Deletions = new Deletions(node, folder, Tables, journal, Console.Error);
+        if (folder.Homes is not null)
+            TrafficActor.Start(node.Actors, Quotas);
+    }
+
+    public TenantTables Tables { get; }
+
+    public Quotas Quotas { get; }
+
+    public Deletions Deletions { get; }
+}

@@ -1,0 +1,61 @@
+using Growr.Actors.Books;
+using Growr.Actors.Common;
+using Growr.Actors.Funding;
+using Growr.Actors.Lending;
+
+namespace Growr.Host.Tenancy;
+
+/// <summary>
+/// Finds the money that would be forgotten with an organization. It reads the journal, because books can be late or
+/// out of service.
+/// </summary>
+internal sealed class OpenBusiness(TenantId tenant, JournalReader journal)
+{
+    private readonly JournalFold _fold = AllBooks.Fold();
+    private readonly Dictionary<EntityId, object> _states = [];
+    private long _offset;
+
+    /// <summary>Reads the events that were stored since the last call.</summary>
+    /// <returns>ILLEGAL_STATE with what is open; null if nothing is.</returns>
+    public Refusal? Find(DateOnly today)
+    {
+        for (; journal.Read(tenant, _offset, EventsPerRead) is [.., var last] events; _offset = last.Offset)
+            foreach (var stored in events.Where(one => one.Entity.Kind is EntityKinds.Loans or EntityKinds.Funding))
+                _states[stored.Entity] = _fold.Next(stored.Entity, stored.Seq, stored.Event, stored.Offset)!.State;
+        var views = _states.Select(one => ViewOf(one.Key, one.Value)).ToList();
+        var (loans, accounts) = (views.OfType<LoanView>(), views.OfType<FundingView>());
+        var closed = accounts.Where(account => account.IsClosed).Select(account => account.ProjectKey).ToHashSet();
+        (string What, int Count)[] found =
+        [
+            ("open loans", loans.Count(IsOpen)),
+            ("loans with money to return", loans.Count(loan => OwesBorrower(loan, closed.Contains(loan.ProjectKey)))),
+            ("projects that owe capital", accounts.Count(account => OwesCapital(account, today))),
+        ];
+        var open = string.Join(", ", found.Where(one => one.Count > 0).Select(one => $"{one.What}: {one.Count}"));
+        return open.Length == 0
+            ? null
+            : new Refusal(Codes.IllegalState,
+                $"The organization cannot be deleted yet ({open}). Resume it, so that its admins can settle them.");
+    }
+
+    private static object ViewOf(EntityId id, object state) =>
+        state is Loan loan
+            ? loan.Answer(new LoanQueries.GetLoan(id))
+            : ((FundingAccount)state).Answer(new FundingQueries.GetFunding(id));
+
+    private static bool IsOpen(LoanView loan) =>
+        loan.Status is not (LoanStatus.Repaid or LoanStatus.Cancelled or LoanStatus.WrittenOff);
+
+    private static bool OwesBorrower(LoanView loan, bool isProjectClosed) =>
+        loan.CreditBalance.IsPositive
+        || (!isProjectClosed && loan.Status == LoanStatus.Repaid && (loan.CashBackDue + loan.RiskDeposit).IsPositive);
+
+    // What a closed project has lost is never paid; the cash that it still has is.
+    private static bool OwesCapital(FundingView account, DateOnly today) =>
+        account.Rows.Any(row => row.Status is FundingRowStatus.Detected or FundingRowStatus.Unmatched)
+        || RepaymentPlan.Of(account, account.Rows.Select(row => row.Row.ValueDate).Append(today).Max()).Lines
+            .Any(line => (line.Principal + line.Yield).IsPositive
+                && (!account.IsClosed || (line.PrincipalNow + line.YieldNow).IsPositive));
+
+    private const int EventsPerRead = 1_000;
+}

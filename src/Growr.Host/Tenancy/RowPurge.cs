@@ -1,0 +1,81 @@
+using System.Data.Common;
+using Growr.Actors.Common;
+using Growr.Hypercore.Crypto;
+
+namespace Growr.Host.Tenancy;
+
+/// <summary>Deletes the rows of an organization in short transactions, between which the others write.</summary>
+internal sealed class RowPurge(TenantTables tables)
+{
+    /// <summary>Can be cut short anywhere and run again, also by several members at once.</summary>
+    public async Task RunAsync(TenantId tenant, IEnumerable<CoreKey> books, CancellationToken stop)
+    {
+        foreach (var (table, condition) in AccountRows)
+            await DeleteAsync(tables.Accounts, table, condition, tenant.Value, stop);
+        foreach (var table in (string[])["journal", "open_steps"])
+            await DeleteAsync(tables.Events, table, $"{tables.OwnerOf()} = @p1", tenant.Value, stop);
+        foreach (var table in (string[])["growr_document", "growr_sealing"])
+            await DeleteAsync(tables.Events, table, "tenant = @p1", tenant.Value, stop);
+        foreach (var book in books)
+            await DeleteAsync(tables.Events, "book_commit", "core = @p1", book.Span.ToArray(), stop);
+        foreach (var file in tables.All.Where(database => database.IsFile))
+            await CleanAsync(file, stop);
+    }
+
+    private static async Task DeleteAsync(
+        SqlDatabase database, string table, string condition, object owner, CancellationToken stop)
+    {
+        if (!database.Has(table))
+            return;
+        var rows = $"FROM {table} WHERE {condition}";
+        var some = database.IsFile
+            ? $"rowid IN (SELECT rowid {rows} LIMIT {RowsMax})"
+            : $"ctid = ANY(ARRAY(SELECT ctid {rows} LIMIT {RowsMax}))";
+        while (database.Change(connection =>
+        {
+            connection.Run($"DELETE FROM {table} WHERE {some}", owner);
+            return connection.Rows($"SELECT 1 {rows} LIMIT 1", _ => true, owner).Count > 0;
+        }))
+            await Task.Delay(Pause, stop);
+    }
+
+    /// <summary>SQLite keeps earlier versions of rows in its log, and in the unused parts of pages.</summary>
+    private static async Task CleanAsync(SqlDatabase file, CancellationToken stop)
+    {
+        if (file.Use(connection => Number(connection, "page_count") * Number(connection, "page_size")) <= VacuumBytesMax)
+            file.Use(connection => connection.Rows("VACUUM", _ => true));
+        // Busy while somebody reads what was before, such as a backup.
+        while (file.Use(connection => Number(connection, "wal_checkpoint(TRUNCATE)")) != 0)
+            await Task.Delay(Pause, stop);
+    }
+
+    private static long Number(DbConnection connection, string pragma) =>
+        connection.Rows($"PRAGMA {pragma}", row => row.GetInt64(0))[0];
+
+    private const string OfTenant = "\"TenantId\" = @p1";
+    private const string OfPeople = $"""  "UserId" IN (SELECT "Id" FROM users WHERE {OfTenant})""";
+
+    // Rows that are found through others go before them.
+    private static readonly (string Table, string Condition)[] AccountRows =
+    [
+        ("dispatches", $"""
+            "FromTenant" = @p1 OR {OfPeople} OR "UserId" IN (SELECT "ContactHash" FROM users WHERE {OfTenant})
+            """),
+        ("refresh_tokens", $""" "SessionId" IN (SELECT "Id" FROM sessions WHERE {OfTenant})"""),
+        ("sessions", OfTenant),
+        ("recovery_codes", OfPeople),
+        ("social_accounts", OfPeople),
+        ("identities", OfPeople),
+        ("subjects", OfTenant),
+        ("users", OfTenant),
+        ("audit", OfTenant),
+    ];
+
+    internal const int RowsMax = 1_000;
+
+    // Nobody writes while a file is rewritten.
+    private const long VacuumBytesMax = 50_000_000;
+
+    // A writer that finds a file of SQLite locked looks again after 150 ms.
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
+}

@@ -1,0 +1,111 @@
+using System.IO.Compression;
+using System.Net;
+using Growr.Actors.Common;
+using Growr.Host.Accounts;
+using Growr.Host.Api;
+using Growr.Host.Api.Forwarding;
+using Growr.Host.Documents;
+using Growr.Host.Node;
+using Growr.Host.Tests.Api;
+using Growr.Host.Tests.Clustering;
+using Growr.Host.Tests.Support;
+using static Growr.Host.Tests.Tenancy.TenancyCalls;
+
+namespace Growr.Host.Tests.Tenancy;
+
+public sealed class ClusterTenancyTests(PostgresServer server) : IAsyncDisposable
+{
+    private readonly TestFolder _folder = new();
+    private readonly Dictionary<string, (GrowrNode Node, ApiServer Api)> _members = [];
+    private string _database = "";
+
+    [Fact]
+    public async Task An_organization_is_limited_exported_and_deleted_through_any_member_also_one_that_was_down()
+    {
+        // The first member ran alone before, and keeps the files of that time.
+        _database = await server.NewDatabaseAsync();
+        var (alone, api) = await StartAsync("first", isMember: false);
+        var chief = await OperatorAsync(api.Endpoint, api.SetupCode);
+        var (id, admin) = await chief.OrganizationAsync("Leaves");
+        var (_, other) = await chief.OrganizationAsync("Stays");
+        var tenant = new TenantId(id);
+        alone.Documents.Keep(tenant, new SignableDocument("Leaves", [1]), () => []);
+        alone.PersonKeys.Add(tenant, new ActorId("Leaves")).Dispose();
+        string[] canaries = ["Leaves", $"{id}/", .. alone.BooksOf(tenant).Handles.Select(book => book.Key.ToHex())];
+        await StopAsync("first");
+        foreach (var name in Names)
+        {
+            var (node, _) = await StartAsync(name);
+            await UntilAsync(() => node.BooksOf(tenant).Read("projects").Rows("p/").Any());
+            Assert.NotEmpty(RemainsOf(name).Files(canaries));
+        }
+        await StopAsync("first");
+        var door = _members["second"].Api.Endpoint;
+        chief = await chief.RefreshedAsync(door);
+        await AssertLimitedAndExportedAsync(id, chief, await admin.RefreshedAsync(door));
+        Assert.Empty(Filled.Except(RemainsOf("second").Tables(canaries)));
+
+        await chief.DeleteAsync(id, "Leaves");
+
+        await (await other.RefreshedAsync(door)).ProjectAsync("Camels");
+        Assert.Throws<StorageException>(() =>
+            _members["third"].Node.Documents.Keep(tenant, new SignableDocument("Leaves", [2]), () => []));
+        await StartAsync("first");
+        foreach (var name in Names)
+        {
+            await UntilAsync(() => RemainsOf(name).Files(canaries) is []);
+            Assert.Equal(["Stays"], _members[name].Node.Organizations.Select(one => one.Name));
+        }
+        Assert.Equal(["growr_closed"], RemainsOf("first").Tables(canaries));
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        foreach (var name in _members.Keys.ToList())
+            await StopAsync(name);
+        _folder.Dispose();
+    }
+
+    private async Task AssertLimitedAndExportedAsync(string id, ApiClient chief, ApiClient admin)
+    {
+        await chief.DataAsync(SetQuota(id, "storedBytes: 1"));
+        await UntilAsync(() => _members.Values.All(one => one.Node.Organizations[0].Quota is not null));
+        var refused = 0;
+        foreach (var (_, api) in _members.Values)
+        {
+            var here = new ApiClient(api.Endpoint, admin.Token);
+            Assert.Equal(Codes.LimitExceeded, await here.CodeAsync(Change("allowSupport", "")));
+            Assert.Equal(++refused, await new ApiClient(api.Endpoint, chief.Token).TrafficAsync(id, "refused"));
+            using var answer = await here.ExportAsync();
+            await using var zip = new ZipArchive(await answer.Content.ReadAsStreamAsync());
+            Assert.Single(zip.Entries, file => Path.GetExtension(file.Name) == ".pdf");
+        }
+    }
+
+    private async Task<(GrowrNode Node, ApiServer Api)> StartAsync(string name, bool isMember = true)
+    {
+        var (at, key) = (new IPEndPoint(IPAddress.Loopback, 0), Path.Combine(_folder.Path, "first", "primary.key"));
+        var node = await GrowrNode.StartAsync(new NodeSettings
+        {
+            DataFolder = Path.Combine(_folder.Path, name),
+            Database = _database,
+            Http = at,
+            Member = isMember ? TestMember.Settings(name) with { KeyFile = key } : null,
+        });
+        var api = await ApiServer.StartAsync(node, at, TextWriter.Null, await MemberHttp.OfAsync(node));
+        node.Homes?.TakeRequestsAt(api.MemberAddress!);
+        return _members[name] = (node, api);
+    }
+
+    private async Task StopAsync(string name)
+    {
+        _members.Remove(name, out var member);
+        await member.Api.DisposeAsync();
+        await member.Node.DisposeAsync();
+    }
+
+    private Remains RemainsOf(string member) => new(Path.Combine(_folder.Path, member), _database);
+
+    private static readonly string[] Names = ["first", "second", "third"];
+    private static readonly string[] Filled = ["book_commit", "growr_document", "growr_key", "growr_organization"];
+}

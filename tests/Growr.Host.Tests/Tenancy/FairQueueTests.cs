@@ -1,0 +1,70 @@
+using Growr.Actors.Common;
+using Growr.Host.Tenancy;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Growr.Host.Tests.Tenancy;
+
+public sealed class FairQueueTests
+{
+    private static readonly TenantId Noisy = new("noisy");
+    private static readonly TenantId Quiet = new("quiet");
+
+    private readonly FakeTimeProvider _clock = new();
+    private readonly FairQueue _queue;
+
+    public FairQueueTests() => _queue = new FairQueue(shared: 16, _clock);
+
+    [Fact]
+    public async Task A_noisy_organization_gets_its_share_and_another_does_not_wait_behind_it()
+    {
+        (await Enter(Quiet, 1)[0])!.Dispose();
+        var flood = Enter(Noisy, 200);
+        Assert.Equal((8, 192), _queue.CountOf(Noisy));
+        Assert.All(Enter(Quiet, 8), request => Assert.True(request.IsCompleted));
+        (await flood[0])!.Dispose();
+        Assert.NotNull(await flood[8]);
+        Assert.Equal((8, 191), _queue.CountOf(Noisy));
+    }
+
+    [Fact]
+    public async Task An_idle_organization_takes_no_share()
+    {
+        (await Enter(Quiet, 1)[0])!.Dispose();
+        _clock.Advance(FairQueue.BusyFor);
+        Enter(Noisy, 200);
+        Assert.Equal((200, 0), _queue.CountOf(Noisy));
+    }
+
+    [Fact]
+    public async Task Only_a_quota_refuses_a_request_that_has_waited_long()
+    {
+        var (limited, free) = (Enter(Quiet, 2, quota: 1), Enter(Noisy, 9));
+        _clock.Advance(FairQueue.WaitMax);
+        Assert.Null(await limited[^1]);
+        Assert.NotNull(await free[^1]);
+    }
+
+    [Fact]
+    public async Task A_full_line_refuses_at_once()
+    {
+        var requests = Enter(Noisy, FairQueue.WaitingMax + 2, quota: 1);
+        Assert.Equal((1, FairQueue.WaitingMax), _queue.CountOf(Noisy));
+        Assert.Null(await requests[^1]);
+    }
+
+    [Fact]
+    public async Task A_client_that_gives_up_keeps_no_place()
+    {
+        using var stop = new CancellationTokenSource();
+        using (await Enter(Noisy, 1, quota: 1)[0])
+        {
+            var waiting = _queue.EnterAsync(Noisy, 1, isEssential: false, stop.Token).AsTask();
+            await stop.CancelAsync();
+            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => waiting);
+        }
+        Assert.Equal((0, 0), _queue.CountOf(Noisy));
+    }
+
+    private Task<IDisposable?>[] Enter(TenantId tenant, int count, int? quota = null) =>
+        [.. Enumerable.Range(0, count).Select(_ => _queue.EnterAsync(tenant, quota, false, default).AsTask())];
+}

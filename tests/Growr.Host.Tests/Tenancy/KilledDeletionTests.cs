@@ -1,0 +1,53 @@
+using Growr.Actors.Common;
+using Growr.Host.Tests.Api;
+using Growr.Host.Tests.Support;
+using static Growr.Host.Tests.Tenancy.TenancyCalls;
+
+namespace Growr.Host.Tests.Tenancy;
+
+public sealed class KilledDeletionTests : IDisposable
+{
+    private readonly TestFolder _folder = new();
+
+    [Fact]
+    public async Task A_deletion_goes_on_after_a_kill_and_one_that_was_only_prepared_does_not()
+    {
+        await using var first = Run();
+        var ready = await first.JsonAsync();
+        var chief = await OperatorAsync(new Uri($"{ready.GetProperty("http")}"), $"{ready.GetProperty("setupCode")}");
+        var (stays, admin) = await chief.OrganizationAsync("Stays");
+        var (leaves, _) = await chief.OrganizationAsync("Leaves"); // it has the newest events of the journal
+        var remains = new Remains(_folder.Path, null);
+        using var journal = remains.Open();
+        var newest = journal.Rows("SELECT MAX(ordering) FROM journal", row => row.GetInt64(0))[0];
+        journal.Run("CREATE TRIGGER stuck BEFORE DELETE ON journal BEGIN SELECT RAISE(ABORT, 'stuck'); END");
+        await chief.SuspendAsync(leaves);
+        await chief.DataAsync(Delete(leaves, "Leaves"));
+        await first.SaysAsync("could not be removed yet");
+        Assert.False(await chief.IsPurgedAsync(leaves));
+        await first.SignalAsync("KILL");
+        await first.EndAsync();
+        journal.Run("DROP TRIGGER stuck");
+        journal.Run("INSERT INTO growr_deletion VALUES (@p1, 0, NULL)", stays);
+
+        await using var second = Run();
+        chief = await InAsync(second, chief);
+        await UntilAsync(() => chief.IsPurgedAsync(leaves));
+        Assert.Empty(remains.Tables("Leaves", $"{leaves}/"));
+        await second.SignalAsync("KILL");
+        await second.EndAsync();
+
+        await using var third = Run();
+        await (await InAsync(third, admin)).ProjectAsync("Camels");
+        Assert.NotEmpty(journal.Rows("SELECT 1 FROM journal WHERE ordering > @p1", _ => true, newest));
+        Assert.Equal(["journal"], remains.Tables("Stays goats"));
+    }
+
+    public void Dispose() => _folder.Dispose();
+
+    private static async Task<ApiClient> InAsync(GrowrProcess node, ApiClient before) =>
+        await before.RefreshedAsync(new Uri($"{(await node.JsonAsync()).GetProperty("http")}"));
+
+    private GrowrProcess Run() =>
+        GrowrProcess.Start("run", "--data", _folder.Path, "--listen", "127.0.0.1:0", "--http", "127.0.0.1:0", "--json");
+}

@@ -1,0 +1,104 @@
+using System.Net;
+using System.Text.Json;
+using Growr.Actors.Common;
+using Growr.Host.Api;
+using Growr.Host.Api.Tenancy;
+using Growr.Host.Node;
+using Growr.Host.Tenancy;
+using Growr.Host.Tests.Api;
+using Growr.Host.Tests.Api.Loans;
+using static Growr.Host.Tests.Tenancy.TenancyCalls;
+
+namespace Growr.Host.Tests.Tenancy;
+
+/// <summary>On a node of their own, whose clock stands still.</summary>
+public sealed class QuotaTests(LendingHouse house) : IClassFixture<LendingHouse>
+{
+    private const string Read = "{ myOrganizations { id } }";
+
+    private static string Command => Change("allowSupport", "");
+
+    [Fact]
+    public async Task Commands_beyond_the_quota_wait_for_the_next_second_and_others_go_on()
+    {
+        var (id, admin) = await house.OrganizationAsync("Rate");
+        await house.Operator.DataAsync(SetQuota(id, "commandsPerSecond: 2"));
+        await admin.DataAsync("""
+            mutation { a: allowSupport(commandId: "a") { id } b: allowSupport(commandId: "b") { id } }
+            """);
+        var third = Command;
+        AssertRetryable(Codes.RateLimited, await admin.AskAsync(third));
+        await house.Stranger.DataAsync(Command);
+        house.Clock.Advance(TimeSpan.FromSeconds(1));
+        await admin.DataAsync(third);
+        Assert.Equal(2, await house.Operator.TrafficAsync(id, "commandsLastSecond"));
+        Assert.Equal(1, await admin.TrafficAsync(id, "refused"));
+    }
+
+    [Fact]
+    public async Task Nothing_new_is_stored_beyond_the_quota_until_it_is_raised()
+    {
+        var (id, admin) = await house.OrganizationAsync("Room");
+        var used = (await house.Operator.UsageAsync(id)).GetProperty("storedBytes").GetInt64();
+        await house.Operator.DataAsync(SetQuota(id, $"storedBytes: {used + 1_000}"));
+        await admin.ProjectAsync("Goats");
+        house.Clock.Advance(Quotas.MeasuredEvery);
+        var next = Command;
+        AssertRetryable(Codes.LimitExceeded, await admin.AskAsync(next));
+        using var list = await admin.SendAsync(new StringContent("x"), to: new Uri(admin.Endpoint, "/imports/members"));
+        Assert.Equal(HttpStatusCode.TooManyRequests, list.StatusCode);
+        await house.Operator.DataAsync(SetQuota(id, ""));
+        await admin.DataAsync(next);
+    }
+
+    [Fact]
+    public async Task With_every_quota_full_people_still_sign_in_repay_export_and_are_erased()
+    {
+        var (borrower, person) = await house.BorrowerAsync("+254726000001");
+        var (leaving, _) = await house.BorrowerAsync("+254726000002");
+        var loan = await house.AppliedAsync(borrower, person);
+        await house.PaidOutAsync(borrower, loan);
+        await house.Operator.DataAsync(
+            SetQuota(house.Organization, "commandsPerSecond: 1, concurrentRequests: 1, storedBytes: 1"));
+        using var busy = await house.Node.Tenancy.Quotas.Requests
+            .EnterAsync(new TenantId(house.Organization), 1, isEssential: false, CancellationToken.None);
+        var waiting = house.Admin.AskAsync(Read);
+
+        var agent = await house.Agent.SignedInAsync("loginByPhone", $"phone: \"+254730000001\", pin: \"{ApiClient.Pin}\"");
+        var cash = $$"""loanKey: "{{loan}}", amount: { amount: "1000", currency: "KES" }""";
+        var payment = LendingHouse.TextOf(await agent.DataAsync(Change("it: requestPaymentCode", cash, "key")), "it", "key");
+        var code = await LendingHouse.CodeAsync(borrower, payment);
+        await agent.DataAsync(Change("confirmRepayment", $"key: \"{payment}\", code: \"{code}\""));
+        await leaving.DataAsync(Change("eraseUser", $"secret: \"{ApiClient.Pin}\""));
+        using var export = await house.Admin.ExportAsync();
+        Assert.Equal(HttpStatusCode.OK, export.StatusCode);
+        await house.Stranger.DataAsync(Read);
+        AssertRetryable(Codes.RateLimited, await waiting);
+    }
+
+    [Fact]
+    public async Task A_quota_is_stored_and_leaves_no_field_behind_for_an_earlier_release()
+    {
+        var (id, _) = await house.OrganizationAsync("Stored");
+        Assert.Equal(Codes.Validation, await house.Operator.CodeAsync(SetQuota(id, "concurrentRequests: 0")));
+        await house.Operator.DataAsync(SetQuota(id, "storedBytes: 5000000000"));
+        Assert.Equal(5_000_000_000, new OrganizationFile(house.DataFolder).Find(new TenantId(id))!.Quota!.StoredBytes);
+        await house.Operator.DataAsync(SetQuota(id, ""));
+        var file = JsonElement.Parse(File.ReadAllText(Path.Combine(house.DataFolder, OrganizationFile.FileName)));
+        Assert.False(file.EnumerateArray().Last().TryGetProperty("quota", out _));
+    }
+
+    [Fact]
+    public void What_no_quota_stops_are_fields_of_the_schema()
+    {
+        using var schema = new GrowrSchema(null!, null!, null!, null!, null!);
+        var fields = schema.Query.Fields.Concat(schema.Mutation!.Fields).Select(field => field.Name);
+        Assert.Empty(Admission.Essential.Except(fields));
+    }
+
+    private static void AssertRetryable(string code, JsonElement answer)
+    {
+        Assert.Equal(code, ApiClient.CodeOf(answer));
+        Assert.True(answer.GetProperty("errors")[0].GetProperty("extensions").GetProperty("retryable").GetBoolean());
+    }
+}
