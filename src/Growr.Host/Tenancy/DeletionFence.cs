@@ -14,7 +14,8 @@ internal sealed class DeletionFence(TenantTables tables)
     {
         foreach (var database in tables.All)
         {
-            database.Change(connection => connection.Run($"CREATE TABLE IF NOT EXISTS {Names} (name text PRIMARY KEY)"));
+            database.Change(connection =>
+                connection.Run($"CREATE TABLE IF NOT EXISTS {Names} (name text PRIMARY KEY)"));
             foreach (var guard in Guards.Where(guard => database.Has(guard.Table)))
                 database.Change(connection => Install(connection, database.IsFile, guard));
         }
@@ -44,7 +45,8 @@ internal sealed class DeletionFence(TenantTables tables)
         new("subjects", "NEW.\"TenantId\""),
         new("dispatches", "NEW.\"FromTenant\""),
         // Entries of all organizations are stored together, so a refusal would fail the requests of others.
-        new("audit", "NEW.\"TenantId\"", """DELETE FROM audit WHERE "TenantId" = NEW."TenantId" AND "Seq" = NEW."Seq" """),
+        new("audit", "NEW.\"TenantId\"",
+            """DELETE FROM audit WHERE "TenantId" = NEW."TenantId" AND "Seq" = NEW."Seq" """),
     ];
 
     private static void Install(DbConnection connection, bool isFile, Guard guard)

@@ -37,6 +37,9 @@ internal sealed class Deletions
     /// <summary>Whether this process has heard that an organization is deleted.</summary>
     public bool Has(TenantId tenant) => _deleted.ContainsKey(tenant);
 
+    /// <summary>Whether this process has done its part of a deletion.</summary>
+    public bool IsPurgedHere(TenantId tenant) => _deleted.GetValueOrDefault(tenant);
+
     /// <summary>Reads which organizations are deleted. Call it before any is opened.</summary>
     public void Load()
     {
@@ -97,7 +100,7 @@ internal sealed class Deletions
             };
         if (organization.Status != OrganizationStatus.Suspended)
             return new Refusal(Codes.IllegalState,
-                "Only a suspended organization can be deleted. Let an admin export it, then use `suspendOrganization`.");
+                "Only a suspended organization can be deleted. Let an admin export it, then suspend it.");
         try
         {
             return organization.IsSandbox ? null : business.Find(_node.Dates.DayAt(organization));
@@ -110,7 +113,7 @@ internal sealed class Deletions
 
     private void Note(TenantId tenant)
     {
-        if (!_deleted.TryAdd(tenant, true))
+        if (!_deleted.TryAdd(tenant, false))
             return;
         _node.StatusLists.Forget(tenant);
         _node.Identities.Forget(tenant);
@@ -127,6 +130,7 @@ internal sealed class Deletions
                 {
                     stop.ThrowIfCancellationRequested();
                     await PurgeAsync(tenant, stop);
+                    _deleted[tenant] = true;
                 }
                 // Whatever it is, the deletion was promised.
                 catch (Exception fault) when (!stop.IsCancellationRequested)

@@ -3,8 +3,8 @@ using Growr.Actors.Common;
 namespace Growr.Host.Tenancy;
 
 /// <summary>
-/// Decides when the requests of organizations are worked on. Organizations that are busy at the same time get equal
-/// shares of the node, and each waits in a line of its own; one that is alone is held back by its quota only. Nothing
+/// Decides when the requests of organizations are worked on. While the node is full, busy organizations get equal
+/// shares of it, and each waits in a line of its own; one that is alone is held back by its quota only. Nothing
 /// is kept of an idle one. The framework's limiters do not fit, because their limits cannot change.
 /// </summary>
 /// <param name="shared">Requests at a time that are divided among the busy organizations.</param>
@@ -13,6 +13,7 @@ internal sealed class FairQueue(int shared, TimeProvider clock)
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<TenantId, Lines> _busy = [];
+    private int _running;
     private long _sweptAt = clock.GetTimestamp();
 
     /// <summary>Waits for a turn.</summary>
@@ -61,11 +62,13 @@ internal sealed class FairQueue(int shared, TimeProvider clock)
     }
 
     private bool HasRoom(Line line) =>
-        line.Running < line.Quota && (_busy.Count == 1 || line.Running < Math.Max(ShareMin, shared / _busy.Count));
+        line.Running < line.Quota
+        && (_busy.Count == 1 || _running < shared || line.Running < Math.Max(ShareMin, shared / _busy.Count));
 
     private Turn Begin(Line line)
     {
         line.Running++;
+        _running++;
         return new Turn(this, line);
     }
 
@@ -74,7 +77,7 @@ internal sealed class FairQueue(int shared, TimeProvider clock)
         while (line.Waiting.First is { } next && HasRoom(line))
         {
             line.Waiting.RemoveFirst();
-            line.Running++;
+            Begin(line);
             next.Value.SetResult();
         }
     }
@@ -84,6 +87,7 @@ internal sealed class FairQueue(int shared, TimeProvider clock)
         lock (_lock)
         {
             line.Running--;
+            _running--;
             line.EndedAt = clock.GetTimestamp();
             Admit(line);
         }

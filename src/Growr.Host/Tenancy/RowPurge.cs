@@ -42,7 +42,8 @@ internal sealed class RowPurge(TenantTables tables)
     /// <summary>SQLite keeps earlier versions of rows in its log, and in the unused parts of pages.</summary>
     private static async Task CleanAsync(SqlDatabase file, CancellationToken stop)
     {
-        if (file.Use(connection => Number(connection, "page_count") * Number(connection, "page_size")) <= VacuumBytesMax)
+        var bytes = file.Use(connection => Number(connection, "page_count") * Number(connection, "page_size"));
+        if (bytes <= VacuumBytesMax)
             file.Use(connection => connection.Rows("VACUUM", _ => true));
         // Busy while somebody reads what was before, such as a backup.
         while (file.Use(connection => Number(connection, "wal_checkpoint(TRUNCATE)")) != 0)

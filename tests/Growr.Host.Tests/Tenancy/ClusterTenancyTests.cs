@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using System.Net;
 using Growr.Actors.Common;
+using Growr.Actors.Feeds;
 using Growr.Host.Accounts;
 using Growr.Host.Api;
 using Growr.Host.Api.Forwarding;
@@ -31,15 +32,16 @@ public sealed class ClusterTenancyTests(PostgresServer server) : IAsyncDisposabl
         var tenant = new TenantId(id);
         alone.Documents.Keep(tenant, new SignableDocument("Leaves", [1]), () => []);
         alone.PersonKeys.Add(tenant, new ActorId("Leaves")).Dispose();
-        string[] canaries = ["Leaves", $"{id}/", .. alone.BooksOf(tenant).Handles.Select(book => book.Key.ToHex())];
+        var books = alone.BooksOf(tenant).Handles.Select(book => book.Key).ToList();
+        string[] canaries = ["Leaves", $"{id}/", .. books.Select(book => book.ToHex())];
         await StopAsync("first");
         foreach (var name in Names)
         {
             var (node, _) = await StartAsync(name);
             await UntilAsync(() => node.BooksOf(tenant).Read("projects").Rows("p/").Any());
-            Assert.NotEmpty(RemainsOf(name).Files(canaries));
         }
         await StopAsync("first");
+        Assert.NotEmpty(CoresOf("first").Intersect(books));
         var door = _members["second"].Api.Endpoint;
         chief = await chief.RefreshedAsync(door);
         await AssertLimitedAndExportedAsync(id, chief, await admin.RefreshedAsync(door));
@@ -50,11 +52,17 @@ public sealed class ClusterTenancyTests(PostgresServer server) : IAsyncDisposabl
         await (await other.RefreshedAsync(door)).ProjectAsync("Camels");
         Assert.Throws<StorageException>(() =>
             _members["third"].Node.Documents.Keep(tenant, new SignableDocument("Leaves", [2]), () => []));
+        using var late = RemainsOf("third").Open();
+        Assert.Contains(JournalWriter.DeletedMessage,
+            Assert.Throws<Npgsql.PostgresException>(() => late.Run(LateCommit, books[0].Span.ToArray())).Message);
         await StartAsync("first");
         foreach (var name in Names)
         {
-            await UntilAsync(() => RemainsOf(name).Files(canaries) is []);
+            await UntilAsync(() => _members[name].Node.Tenancy.Deletions.IsPurgedHere(tenant));
             Assert.Equal(["Stays"], _members[name].Node.Organizations.Select(one => one.Name));
+            await StopAsync(name);
+            Assert.Empty(RemainsOf(name).Files(canaries));
+            Assert.Empty(CoresOf(name).Intersect(books));
         }
         Assert.Equal(["growr_closed"], RemainsOf("first").Tables(canaries));
     }
@@ -104,8 +112,15 @@ public sealed class ClusterTenancyTests(PostgresServer server) : IAsyncDisposabl
         await member.Node.DisposeAsync();
     }
 
+    private List<Hypercore.Crypto.CoreKey> CoresOf(string member)
+    {
+        using var cores = RocksCoreStorage.Open(Path.Combine(_folder.Path, member, NodeFolder.CoresName));
+        return [.. cores.Keys];
+    }
+
     private Remains RemainsOf(string member) => new(Path.Combine(_folder.Path, member), _database);
 
+    private const string LateCommit = "INSERT INTO book_commit VALUES (@p1, 1, 0, '', '', '{}', '{}', '{}', NULL, 0)";
     private static readonly string[] Names = ["first", "second", "third"];
     private static readonly string[] Filled = ["book_commit", "growr_document", "growr_key", "growr_organization"];
 }

@@ -54,10 +54,12 @@ public sealed class DeletionTests(LendingHouse shared, PostgresServer server) : 
         Assert.Contains("Only a suspended", await RefusalAsync(shared.Organization, "Kisumu"));
         await shared.Operator.SuspendAsync(shared.Organization);
         Assert.Contains("is not called", await RefusalAsync(shared.Organization, "Nakuru"));
-        Assert.Contains("(open loans: 1, projects that owe capital: 1)", await RefusalAsync(shared.Organization, "Kisumu"));
+        Assert.Contains("(open loans: 1, projects that owe capital: 1)",
+            await RefusalAsync(shared.Organization, "Kisumu"));
         Assert.True(await borrower.IsInAsync());
 
-        async Task<string> RefusalAsync(string id, string name) => $"{await shared.Operator.AskAsync(Delete(id, name))}";
+        async Task<string> RefusalAsync(string id, string name) =>
+            $"{await shared.Operator.AskAsync(Delete(id, name))}";
     }
 
     [Fact]

@@ -15,15 +15,16 @@ public sealed class FairQueueTests
     public FairQueueTests() => _queue = new FairQueue(shared: 16, _clock);
 
     [Fact]
-    public async Task A_noisy_organization_gets_its_share_and_another_does_not_wait_behind_it()
+    public async Task A_noisy_organization_gets_what_is_free_and_falls_back_to_its_share_for_another()
     {
         (await Enter(Quiet, 1)[0])!.Dispose();
         var flood = Enter(Noisy, 200);
-        Assert.Equal((8, 192), _queue.CountOf(Noisy));
+        Assert.Equal((16, 184), _queue.CountOf(Noisy));
         Assert.All(Enter(Quiet, 8), request => Assert.True(request.IsCompleted));
-        (await flood[0])!.Dispose();
-        Assert.NotNull(await flood[8]);
-        Assert.Equal((8, 191), _queue.CountOf(Noisy));
+        foreach (var request in flood[..9])
+            (await request)!.Dispose();
+        Assert.NotNull(await flood[16]);
+        Assert.Equal((8, 183), _queue.CountOf(Noisy));
     }
 
     [Fact]
@@ -38,7 +39,7 @@ public sealed class FairQueueTests
     [Fact]
     public async Task Only_a_quota_refuses_a_request_that_has_waited_long()
     {
-        var (limited, free) = (Enter(Quiet, 2, quota: 1), Enter(Noisy, 9));
+        var (limited, free) = (Enter(Quiet, 2, quota: 1), Enter(Noisy, 20));
         _clock.Advance(FairQueue.WaitMax);
         Assert.Null(await limited[^1]);
         Assert.NotNull(await free[^1]);

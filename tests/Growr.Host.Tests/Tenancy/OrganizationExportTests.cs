@@ -55,7 +55,8 @@ public sealed class OrganizationExportTests(LendingHouse shared, PostgresServer 
         Assert.Contains("books/projects/rows.jsonl", export.Files("Dairy goats"));
         Assert.Contains("intents.jsonl", export.Files("Lake Bank"));
         var secrets = accounts.Rows("SELECT \"SecretHash\" FROM users", row => row.GetString(0));
-        Assert.Empty(export.Files(["ForeignCanary", "nakuru", "ClaimCanary", await house.Stranger.IdAsync(), .. secrets]));
+        Assert.Empty(export.Files(["ForeignCanary", "nakuru", "ClaimCanary",
+            await house.Stranger.IdAsync(), .. secrets]));
     }
 
     [Fact]
@@ -133,9 +134,11 @@ public sealed class OrganizationExportTests(LendingHouse shared, PostgresServer 
         byte[] Bytes(string field) => Convert.FromHexString(Texts($"{book}/head.json", field).Single());
     }
 
-    private IEnumerable<string> Texts(string file, string field) => Lines(file).Select(one => $"{one.GetProperty(field)}");
+    private IEnumerable<string> Texts(string file, string field) =>
+        Lines(file).Select(one => $"{one.GetProperty(field)}");
 
-    private IEnumerable<JsonElement> Lines(string file) => File.ReadLines(PathOf(file)).Select(one => JsonElement.Parse(one));
+    private IEnumerable<JsonElement> Lines(string file) =>
+        File.ReadLines(PathOf(file)).Select(one => JsonElement.Parse(one));
 
     private string PathOf(string name) => Path.Combine(_folder.Path, name);
 }

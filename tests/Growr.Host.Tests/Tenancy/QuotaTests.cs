@@ -64,9 +64,11 @@ public sealed class QuotaTests(LendingHouse house) : IClassFixture<LendingHouse>
             .EnterAsync(new TenantId(house.Organization), 1, isEssential: false, CancellationToken.None);
         var waiting = house.Admin.AskAsync(Read);
 
-        var agent = await house.Agent.SignedInAsync("loginByPhone", $"phone: \"+254730000001\", pin: \"{ApiClient.Pin}\"");
+        var agent = await house.Agent.SignedInAsync("loginByPhone",
+            $"phone: \"+254730000001\", pin: \"{ApiClient.Pin}\"");
         var cash = $$"""loanKey: "{{loan}}", amount: { amount: "1000", currency: "KES" }""";
-        var payment = LendingHouse.TextOf(await agent.DataAsync(Change("it: requestPaymentCode", cash, "key")), "it", "key");
+        var payment =
+            LendingHouse.TextOf(await agent.DataAsync(Change("it: requestPaymentCode", cash, "key")), "it", "key");
         var code = await LendingHouse.CodeAsync(borrower, payment);
         await agent.DataAsync(Change("confirmRepayment", $"key: \"{payment}\", code: \"{code}\""));
         await leaving.DataAsync(Change("eraseUser", $"secret: \"{ApiClient.Pin}\""));

@@ -72,8 +72,9 @@ internal sealed class OrganizationExport
     {
         for (var after = 0L; EventsAfter(after) is [.., var last] events; after = last.Offset)
             // A credit record belongs to its borrower: no admin sees what is in it, or to whom it was shown.
-            foreach (var one in events.Where(one => one.Entity.Kind is not (EntityKinds.Records or EntityKinds.Holders)))
-                yield return one;
+            foreach (var one in events)
+                if (one.Entity.Kind is not (EntityKinds.Records or EntityKinds.Holders))
+                    yield return one;
     }
 
     private List<EventLine> EventsAfter(long offset)
