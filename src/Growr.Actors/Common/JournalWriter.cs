@@ -14,9 +14,6 @@ namespace Growr.Actors.Common;
 /// </summary>
 public sealed class JournalWriter : SqlWriteJournal
 {
-    /// <summary>With this the database refuses events of a deleted organization.</summary>
-    public const string DeletedMessage = "The organization was deleted.";
-
     private readonly ByteArrayJournalSerializer _rows;
     private readonly JournalQueue _queue;
 
@@ -33,12 +30,7 @@ public sealed class JournalWriter : SqlWriteJournal
     protected override async Task<IImmutableList<Exception>> WriteMessagesAsync(IEnumerable<AtomicWrite> messages, CancellationToken cancellationToken)
     {
         var written = _rows.Serialize(messages, TimeProvider.System.GetUtcNow().Ticks);
-        try { await _queue.WriteAsync([.. written.Where(one => one.IsSuccess).SelectMany(one => one.Success.Value)]); }
-        // Rejected, not failed: a few failures in a row close the journal for all organizations.
-        catch (System.Data.Common.DbException no) when (no.Message.Contains(DeletedMessage, StringComparison.Ordinal))
-        {
-            return [.. written.Select(_ => no)];
-        }
+        await _queue.WriteAsync([.. written.Where(one => one.IsSuccess).SelectMany(one => one.Success.Value)]);
         return [.. written.Select(one => one.Failure.Value)];
     }
 

@@ -56,7 +56,7 @@ internal sealed class DeletionFence(TenantTables tables)
         {
             connection.Run($"""
                 CREATE TRIGGER IF NOT EXISTS {name} AFTER INSERT ON {guard.Table} WHEN {isClosed}
-                BEGIN {guard.Instead ?? $"SELECT RAISE(ABORT, '{JournalWriter.DeletedMessage}')"}; END
+                BEGIN {guard.Instead ?? $"SELECT RAISE(ABORT, '{Message}')"}; END
                 """);
             return;
         }
@@ -68,7 +68,7 @@ internal sealed class DeletionFence(TenantTables tables)
             CREATE OR REPLACE FUNCTION {name}() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
                 PERFORM pg_advisory_xact_lock_shared({LockSpace}, hashtext({guard.Owner}));
                 IF {isClosed} THEN
-                    {guard.Instead ?? $"RAISE check_violation USING MESSAGE = '{JournalWriter.DeletedMessage}'"};
+                    {guard.Instead ?? $"RAISE check_violation USING MESSAGE = '{Message}'"};
                 END IF;
                 RETURN NULL;
             END $$
@@ -81,6 +81,7 @@ internal sealed class DeletionFence(TenantTables tables)
     /// <param name="Instead">What is done instead of a refusal.</param>
     private sealed record Guard(string Table, string Owner, string? Instead = null);
 
+    private const string Message = "The organization was deleted.";
     private const string Names = "growr_closed";
     private const string FindTrigger = "SELECT FROM pg_trigger WHERE tgname = @p1 AND tgrelid = to_regclass(@p2)";
     private const int LockSpace = 7408;

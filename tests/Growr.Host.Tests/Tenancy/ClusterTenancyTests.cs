@@ -53,7 +53,7 @@ public sealed class ClusterTenancyTests(PostgresServer server) : IAsyncDisposabl
         Assert.Throws<StorageException>(() =>
             _members["third"].Node.Documents.Keep(tenant, new SignableDocument("Leaves", [2]), () => []));
         using var late = RemainsOf("third").Open();
-        Assert.Contains(JournalWriter.DeletedMessage,
+        Assert.Contains("was deleted",
             Assert.Throws<Npgsql.PostgresException>(() => late.Run(LateCommit, books[0].Span.ToArray())).Message);
         await StartAsync("first");
         foreach (var name in Names)

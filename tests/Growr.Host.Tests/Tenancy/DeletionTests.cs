@@ -132,7 +132,10 @@ public sealed class DeletionTests(LendingHouse shared, PostgresServer server) : 
             db.Identities.Add(new() { Hash = "identity", UserId = kept });
             db.Dispatches.Add(new()
             {
-                UserId = kept, Command = "c", FromTenant = "", Channel = default,
+                UserId = kept,
+                Command = "c",
+                FromTenant = "",
+                Channel = default,
                 DueAt = house.Clock.GetUtcNow().AddDays(1),
             });
             return db.Sessions.FirstAsync(row => row.UserId == kept);
@@ -148,7 +151,7 @@ public sealed class DeletionTests(LendingHouse shared, PostgresServer server) : 
     private static async Task AssertNothingIsStoredAsync(LendingHouse house, AccountServices accounts)
     {
         var (node, tenant, late) = (house.Node, new TenantId(house.Organization), new ActorId("LateCanary"));
-        // Loaded first, so that the journal sees more failures in a row than it bears.
+        // Loaded first: many failures in a row must not close the journal for others.
         var issuers = Enumerable.Range(0, 20).Select(n => EntityId.Of(tenant, EntityKinds.Issuers, $"i{n}")).ToList();
         await Task.WhenAll(issuers.Select(issuer => node.Entities.HasDone(issuer, new CommandId("c"))));
         var replies = await Task.WhenAll(issuers.Select(issuer =>

@@ -100,7 +100,15 @@ internal sealed class OrganizationExport
                     yield break;
                 yield return new
                 {
-                    row.Seq, row.At, row.Actor, row.Action, row.Target, row.Reason, row.Outcome, row.PrevHash, row.Hash,
+                    row.Seq,
+                    row.At,
+                    row.Actor,
+                    row.Action,
+                    row.Target,
+                    row.Reason,
+                    row.Outcome,
+                    row.PrevHash,
+                    row.Hash,
                     isIntact,
                 };
             }
