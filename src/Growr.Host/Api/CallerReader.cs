@@ -11,6 +11,9 @@ internal sealed class CallerReader(SessionGateway sessions, Func<TenantId, bool>
     /// <summary>In a cluster: investors and operators read organizations that live on other members.</summary>
     public Clustering.MemberGossip? Gossip { get; init; }
 
+    /// <summary>Sessions of a deleted organization open nothing, also before they have ended.</summary>
+    public Func<TenantId, bool> IsDeleted { get; init; } = _ => false;
+
     /// <exception cref="HttpProblem">401: a token was shown that opens nothing. 403: a cookie came from another site's page. 429: too many requests of this user.</exception>
     public async Task<Caller> ReadAsync(HttpContext http)
     {
@@ -18,7 +21,8 @@ internal sealed class CallerReader(SessionGateway sessions, Func<TenantId, bool>
         var shown = isBearer ? TokenOf(http.Request) : BrowserDoor.TokenOf(http.Request, publicUrl);
         var from = FromOf(http.Connection.RemoteIpAddress);
         if (!isBearer && shown is null) return Caller.Public with { From = from };
-        if (SessionToken.TryParse(shown, out var token) && await sessions.UseAsync(token) is { } grant)
+        if (SessionToken.TryParse(shown, out var token) && !IsDeleted(token.Session.Tenant)
+            && await sessions.UseAsync(token) is { } grant)
         {
             users.Take(http, grant.User.Value);
             if (Gossip is not null && grant.Tenant == Actors.Tenancy.MembershipRules.Node) await Gossip.CatchUpAsync();

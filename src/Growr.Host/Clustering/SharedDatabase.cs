@@ -89,5 +89,6 @@ internal enum SharedTurn
     Keys = 2,
     Sealing = 3,
     Tables = 4,
+    Deletions = 8,
     FundingAddresses = 10,
 }
