@@ -41,6 +41,8 @@ public static class BookCores
                 case var other: throw new InvalidOperationException($"Opening a core was answered with {other}.");
             }
         }
+        handles.ForEach(book => CoresOutOfService.Remove(book.Key));
+        outOfService.ForEach(book => CoresOutOfService.Add(book.Key));
         return new OpenedBooks(handles, outOfService);
     }
 

@@ -29,6 +29,7 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     private readonly List<(BookHandle Handle, BookWriter Writer)> _books = [];
     private readonly Dictionary<EntityId, long> _promised = [];
     private readonly List<Waiting> _waiting = [];
+    private readonly BookProgress _progress = new();
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private JournalFold _fold = null!;
     private long _offset;
@@ -79,6 +80,8 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         Drain();
     }
 
+    protected override void PostStop() => _progress.End();
+
     /// <summary>Begins with what the cores hold, and with the journal's first event.</summary>
     private void Open()
     {
@@ -101,6 +104,7 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         _isWoken = true;
         if (_isDraining) return;
         (_isDraining, _isWoken) = (true, false);
+        _progress.Begin();
         _ = DrainOnceAsync(_offset).PipeTo(Self);
     }
 
@@ -137,6 +141,7 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         var due = _books.Where(book => book.Writer.HasPendingBlocks && !IsHeld(book));
         var stopped = await Task.WhenAll(due.Select(AppendAsync));
         _books.RemoveAll(book => stopped.Contains(book.Handle.Key));
+        _progress.Written(events, hasMore);
         return new Drained(events.Count == 0 ? from : events[^1].Offset, hasMore, null);
     }
 

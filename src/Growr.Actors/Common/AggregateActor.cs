@@ -30,6 +30,9 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
     private ProcessStep? _inFlight;
     private int _failedTries;
 
+    // The traced request that the open process belongs to, and the span of the events that are being stored.
+    private Activity? _cause, _storingSpan;
+
     public AggregateActor(EntityId id, AggregateSettings settings)
     {
         (_id, _settings) = (id, settings);
@@ -89,6 +92,8 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
     private void Leave(Exception cause, long sequenceNr)
     {
         _log.Error(cause, "{Entity}: event {SequenceNr} could not be stored", PersistenceId, sequenceNr);
+        _storingSpan?.Fail(cause.GetType().Name);
+        _storingSpan?.Stop();
         // The shard holds back what comes until this actor is gone: who asks again at once must be heard.
         Context.Parent.Tell(new Passivate(Stop.Instance));
         if (_storing is { } storing) _waiting[storing.Command.CommandId] = [.. _waiting.GetValueOrDefault(storing.Command.CommandId) ?? [], storing];
@@ -158,11 +163,14 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
     {
         var left = events.Length;
         _storing = new Waiting(command, caller);
+        if (!caller.IsNobody()) _cause = Tracing.SpanOf(command);
+        _storingSpan = Tracing.Storing(_cause, _id, Version + events.Length);
         PersistAll(Marked(events), stored =>
         {
             Learn((TEvent)Unmarked(stored));
             if (--left > 0) return;
-            _storing = null;
+            _storingSpan?.Stop();
+            (_storing, _storingSpan) = (null, null);
             Context.System.EventStream.Publish(new JournalGrew(_id));
             AnswerWhenReady(command, caller);
             RunProcess();
@@ -211,8 +219,10 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
     {
         var step = _state.PendingStep;
         if (step is not { InBackground: false }) AnswerWaiting();
+        if (step is null) _cause = null;
         if (step is null || step.Id == _inFlight?.Id) return;
         _inFlight = step;
+        Tracing.Attach(step.Message, _cause);
         _ = _settings.Router.Ask(step.Message, _settings.StepDeadline).PipeTo(Self,
             success: reply => new StepAnswered(step, reply),
             failure: cause => new StepFailed(step, cause.Message));

@@ -15,5 +15,8 @@ public sealed class EntityRouter(ActorSystem system) : IEntityRouter
 
     public void Tell(IEntityMessage message) => Region.Tell(message, ActorRefs.NoSender);
 
-    public Task<object> Ask(IEntityMessage message, TimeSpan deadline) => Region.Ask<object>(message, deadline);
+    public Task<object> Ask(IEntityMessage message, TimeSpan deadline) =>
+        Tracing.IsOn ? Tracing.AskAsync(message, deadline, AskRegion) : AskRegion(message, deadline);
+
+    private Task<object> AskRegion(IEntityMessage message, TimeSpan deadline) => Region.Ask<object>(message, deadline);
 }

@@ -28,11 +28,16 @@ internal sealed class CoreGuard(CoreKey key, FeedQuarantine quarantine, IActorRe
     public void Condemn(string found)
     {
         _isCondemned = true;
+        CoresOutOfService.Add(key);
         quarantine.Add(key, found);
     }
 
     /// <summary>The core is written by this node, and takes nothing more although its bytes are sound.</summary>
-    public void StandStill(string why) => _standstill = why;
+    public void StandStill(string why)
+    {
+        _standstill = why;
+        CoresOutOfService.Add(key);
+    }
 
     /// <exception cref="CoreOutOfServiceException">The core is condemned or stands still.</exception>
     public void EnsureInService()

@@ -13,6 +13,7 @@ using Growr.Host.Api.Statements;
 using Growr.Host.Cli;
 using Growr.Host.Clustering;
 using Growr.Host.Node;
+using Growr.Host.Telemetry;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
@@ -74,7 +75,7 @@ internal sealed class ApiServer : IAsyncDisposable
                 new ImportEndpoint(new MemberImport(node, accounts), new LoanImport(schema.Desk), accounts.Audit, callers),
                 new HealthEndpoint(node.Readiness, log), homes);
             var app = Build(at, offered, front, offered.Tls is { } files ? new RenewedCertificate(files, node.Settings.Clock, log) : null);
-            if (member is not null) door = await MemberDoor.OpenAsync(member.At, membersTls, front.HandlePassedOnAsync);
+            if (member is not null) door = await MemberDoor.OpenAsync(member.At, membersTls, RequestSpan.OfMembers(front.HandlePassedOnAsync));
             await app.StartAsync();
             return new ApiServer(app, accounts, live, metrics, await accounts.Operators.AnyAsync() ? null : setup.Reveal(), homes, door);
         }
@@ -136,7 +137,7 @@ internal sealed class ApiServer : IAsyncDisposable
             foreach (var proxy in offered.Proxies) known.KnownIPNetworks.Add(proxy);
             app.UseForwardedHeaders(known);
         }
-        app.Run(front.HandleAsync);
+        app.Run(RequestSpan.OfClients(front.HandleAsync));
         return app;
     }
 

@@ -32,6 +32,7 @@ internal sealed class Gate(ObjectGraphType root, Func<AuditLog>? audit = null)
             Name = name, Description = description, ResolvedType = type, Arguments = Told(arguments),
             Resolver = new FuncFieldResolver<object?>(async context =>
             {
+                using var span = Tracing.Begin(name);
                 var caller = ((ApiRequest)context.UserContext).Caller;
                 return audit is null ? await AnswerAsync() : await Audited.RunAsync(audit(), name, caller, context, AnswerAsync);
 

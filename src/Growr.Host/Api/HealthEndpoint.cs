@@ -1,4 +1,5 @@
 using Growr.Host.Node;
+using Growr.Host.Telemetry;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Host.Api;
@@ -28,7 +29,7 @@ internal sealed class HealthEndpoint(Readiness readiness, TextWriter log)
         var state = silent is null ? "ready" : $"not ready: no answer from {silent}";
         // Those who ask look at the status only, so the log says why, once.
         if (Interlocked.Exchange(ref _told, silent) != silent)
-            await log.WriteLineAsync($"growr: {state}.");
+            (silent is null ? LogLine.Info($"{state}.") : LogLine.Warning($"{state}.")).WriteTo(log);
         if (silent is not null)
             http.Response.StatusCode = StatusCodes.Status503ServiceUnavailable;
         await http.Response.WriteAsync($"{state}\n");

@@ -8,6 +8,7 @@ using Growr.Host.Api.GraphiQL;
 using Growr.Host.Api.Imports;
 using Growr.Host.Api.OpenId;
 using Growr.Host.Api.Statements;
+using Growr.Host.Telemetry;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Host.Api;
@@ -19,7 +20,7 @@ internal sealed class HttpFront(GraphQLEndpoint graphQL, BrowserDoor browsers, O
     public const string GraphQLPath = "/graphql";
 
     /// <summary>Answers a client, or has it answered by the home of the organization it asks for.</summary>
-    public Task HandleAsync(HttpContext http) => AnswerAsync(http, Ids.NewRandom(), async () =>
+    public Task HandleAsync(HttpContext http) => AnswerAsync(http, RequestSpan.TraceId ?? Ids.NewRandom(), async () =>
     {
         // Before requests are counted: a flood must not look like a node that has to be restarted.
         if (health is not null && await health.TryHandleAsync(http)) return true;
@@ -80,7 +81,7 @@ internal sealed class HttpFront(GraphQLEndpoint graphQL, BrowserDoor browsers, O
         catch (StorageException) { await TellAsync(http, new HttpProblem(StatusCodes.Status503ServiceUnavailable, StorageException.Told.Code, StorageException.Told.Message)); }
         catch (Exception fault) when (!http.RequestAborted.IsCancellationRequested)    // the edge: whatever else went wrong is ours
         {
-            await log.WriteLineAsync($"growr: request {http.TraceIdentifier} failed: {fault.GetType().Name} {fault.StackTrace?.Split('\n')[0].Trim()}");
+            LogLine.Failed(traceId, $"{fault.GetType().Name} {fault.StackTrace?.Split('\n')[0].Trim()}").WriteTo(log);
             await TellAsync(http, new HttpProblem(StatusCodes.Status500InternalServerError, Codes.Internal,
                 "Something went wrong. Send this trace ID to the operator of the node."));
         }

@@ -8,14 +8,17 @@ namespace Growr.Host.Api;
 internal static class KnownProxies
 {
     /// <exception cref="UserError">Neither an address nor a network.</exception>
-    public static IPNetwork Parse(string text)
+    public static IPNetwork Parse(string text) => Parse(text, "a proxy");
+
+    /// <inheritdoc cref="Parse(string)"/>
+    public static IPNetwork Parse(string text, string whose)
     {
         if (IPNetwork.TryParse(text, out var network))
             return network;
         if (IPAddress.TryParse(text, out var one))
             return new IPNetwork(one, one.GetAddressBytes().Length * 8);
         throw new UserError(
-            $"\"{text}\" is not the address of a proxy. Write an IP address, such as 10.0.0.2, or "
+            $"\"{text}\" is not the address of {whose}. Write an IP address, such as 10.0.0.2, or "
                 + "a network, such as 10.73.49.0/24.",
             UserError.Usage
         );

@@ -1,6 +1,8 @@
+using System.Diagnostics;
 using Akka.Actor;
 using Growr.Actors.Common;
 using Growr.Host.Accounts;
+using Growr.Host.Telemetry;
 using GraphQL;
 using GraphQL.Execution;
 using GraphQLParser.Exceptions;
@@ -35,7 +37,8 @@ internal sealed class ToldError : ExecutionError
         foreach (var error in errors)
         {
             var refusal = RefusalOf(error);
-            if (refusal.Code == Codes.Internal) log.WriteLine($"growr: request {traceId} failed: {CauseOf(error.InnerException ?? error)}");
+            if (refusal.Code == Codes.Internal) LogLine.Failed(traceId, CauseOf(error.InnerException ?? error)).WriteTo(log);
+            Activity.Current?.Refused(refusal.Code);
             told.Add(new ToldError(error, refusal, traceId));
         }
         return told;

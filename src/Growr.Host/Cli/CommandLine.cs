@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.CommandLine.Help;
 using System.CommandLine.Parsing;
 using Growr.Host.Accounts;
 using Growr.Host.Backup;
@@ -8,6 +9,7 @@ using Growr.Host.Demo;
 using Growr.Host.Dht;
 using Growr.Host.Documents;
 using Growr.Host.Node;
+using Growr.Host.Telemetry;
 using Growr.Hypercore.Log;
 
 namespace Growr.Host.Cli;
@@ -19,12 +21,13 @@ public static class CommandLine
     {
         try
         {
-            var root = Root(output, errors);
-            var parsed = root.Parse(args);
-            if (parsed.Errors.Count == 0 && parsed.CommandResult.Command.Name == RunCommand.Name)
+            var parsed = Root(output, errors).Parse(args);
+            var isRun = parsed.CommandResult.Command.Name == RunCommand.Name;
+            if (isRun && parsed.Action is not HelpAction) (output, errors) = LogFormat.Apply(parsed, output, errors);
+            if (parsed.Errors.Count == 0 && isRun)
             {
                 var variables = Environment.GetEnvironmentVariables();
-                parsed = root.Parse([.. args, .. OptionVariables.Read(parsed, variables, errors)]);
+                parsed = Root(output, errors).Parse([.. args, .. OptionVariables.Read(parsed, variables, errors)]);
             }
             if (parsed.Errors.Count > 0)
             {

@@ -3,6 +3,7 @@ using System.CommandLine;
 using Growr.Host.Accounts.Delivery;
 using Growr.Host.Books;
 using Growr.Host.Node;
+using Growr.Host.Telemetry;
 
 namespace Growr.Host.Cli;
 
@@ -27,11 +28,20 @@ internal static class OptionVariables
             if (variables[name] is not string { Length: > 0 } value)
                 continue;
             if (!options.TryGetValue(name, out var option))
-                errors.WriteLine($"growr: {name} is not a setting of growr run and is ignored.");
+                LogLine.Warning($"{name} is not a setting of growr run and is ignored.").WriteTo(errors);
             else if (typed.GetResult(option) is null or { Implicit: true })
                 added.AddRange(Values(option, name, value).Select(one => $"{option.Name}={one}"));
         }
         return added;
+    }
+
+    /// <summary>One option as it was typed or set, unchecked; null if it is neither.</summary>
+    public static string? ValueOf(ParseResult typed, string name)
+    {
+        var option = typed.CommandResult.Command.Options.Single(one => one.Name == name);
+        if (typed.GetResult(option) is not { Implicit: false } given)
+            return Environment.GetEnvironmentVariable(NameOf(option)) is { Length: > 0 } value ? value : null;
+        return given.Tokens is [.., var last] ? last.Value : option.ValueType == typeof(bool) ? bool.TrueString : null;
     }
 
     /// <summary>The variable of an option.</summary>

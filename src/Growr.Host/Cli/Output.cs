@@ -1,5 +1,6 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using Growr.Host.Telemetry;
 using Spectre.Console;
 
 namespace Growr.Host.Cli;
@@ -32,6 +33,12 @@ public sealed class Output(TextWriter output, TextWriter errors, bool json)
     public void Table(string title, IReadOnlyList<string> columns, IEnumerable<IReadOnlyList<string>> rows)
     {
         if (IsJson) return;
+        if (output is JsonLog)
+        {
+            foreach (var row in rows)
+                Say($"{title}: {string.Join(", ", columns.Zip(row, (name, cell) => $"{name.TrimStart('>')} {cell}"))}");
+            return;
+        }
         output.WriteLine();
         output.WriteLine(title);
         var table = new Table().Border(TableBorder.Minimal);

@@ -1,5 +1,5 @@
-using System.Net;
-using Growr.Host.Cli;
+using Growr.Host.Api;
+using Growr.Host.Telemetry;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
@@ -23,25 +23,35 @@ internal sealed class MetricsServer : IAsyncDisposable
 
     private MetricsServer(WebApplication app, MeterProvider meters) => (_app, _meters) = (app, meters);
 
+    public NodeMetrics Node { get; } = new();
+
     /// <summary>Where they are.</summary>
     public Uri Endpoint => new($"{_app.Services.GetRequiredService<IServer>().Features.GetRequiredFeature<IServerAddressesFeature>().Addresses.First()}{Path}");
 
-    /// <param name="at">A loopback address; port 0 takes any free one.</param>
     /// <exception cref="IOException">The port is taken.</exception>
-    public static async Task<MetricsServer> StartAsync(IPEndPoint at)
+    public static async Task<MetricsServer> StartAsync(MetricsSettings settings)
     {
         var meters = Sdk.CreateMeterProviderBuilder().AddMeter("Growr.*").AddPrometheusExporter().Build();
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.Services.AddSingleton<IHostLifetime, CommandLifetime>().AddOptions();
         builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel =>
         {
-            kestrel.Listen(at, listen => listen.Protocols = HttpProtocols.Http1);
+            kestrel.Listen(settings.At, listen =>
+            {
+                listen.Protocols = HttpProtocols.Http1;
+                listen.Use(KnownProxies.Only(settings.Collectors));
+            });
             kestrel.AddServerHeader = false;
             kestrel.Limits.MaxConcurrentConnections = ConnectionsMax;
         });
         var app = builder.Build();
-        app.UseOpenTelemetryPrometheusScrapingEndpoint(meters, predicate: null, Path, configureBranchedPipeline: null, optionsName: null);
         var server = new MetricsServer(app, meters);
+        app.Use(async (http, next) =>
+        {
+            await server.Node.RefreshAsync();
+            await next(http);
+        });
+        app.UseOpenTelemetryPrometheusScrapingEndpoint(meters, predicate: null, Path, configureBranchedPipeline: null, optionsName: null);
         try
         {
             await app.StartAsync();
@@ -54,16 +64,11 @@ internal sealed class MetricsServer : IAsyncDisposable
         }
     }
 
-    /// <summary>They say how much a node does, and are told without a password.</summary>
-    /// <exception cref="UserError">Not an address of this machine alone.</exception>
-    public static IPEndPoint Loopback(IPEndPoint at) => IPAddress.IsLoopback(at.Address)
-        ? at
-        : throw new UserError($"Metrics are offered on loopback only, not on {at.Address}. Use 127.0.0.1:{at.Port} and collect them on this machine.", UserError.Usage);
-
     public async ValueTask DisposeAsync()
     {
         await _app.DisposeAsync();
         _meters.Dispose();
+        Node.Dispose();
     }
 
     private const int ConnectionsMax = 20;

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using System.Net;
 using Growr.Actors.Feeds;
 using Growr.Host.Accounts.Delivery;
 using Growr.Host.Accounts.Social;
@@ -7,6 +6,7 @@ using Growr.Host.Api;
 using Growr.Host.Api.Forwarding;
 using Growr.Host.Cli;
 using Growr.Host.Clustering;
+using Growr.Host.Telemetry;
 
 namespace Growr.Host.Node;
 
@@ -39,14 +39,14 @@ public static class RunCommand
             + "whose accounts let invited people sign in.", HelpName = "FILE" };
         var shareFull = new Option<bool>("--share-full-books") { Description = "Also offer the full books to peers, "
             + "encrypted. growr book key prints what is needed to read one." };
-        var metrics = new Option<string?>("--metrics") { Description = "Offer metrics at /metrics on this loopback "
-            + "address, in Prometheus' text format; port 0 takes a free port. By default there are none.",
-            HelpName = "HOST:PORT" };
+        var metrics = new MetricsOptions();
         var loopback = new Option<bool>("--ask-loopback") { Description = "For tests: wallets, issuers and verifiers "
             + "may be on this machine, without TLS." };
         var json = new Option<bool>("--json") { Description = "Print one JSON object when the node is ready, for "
             + "programs." };
-        var command = new Command(Name, "Run a node until stopped.") { data, listen, publicUrl, social, rate, metrics, loopback, json };
+        var command = new Command(Name, "Run a node until stopped.") { data, listen, publicUrl, social, rate, loopback, json };
+        metrics.AddTo(command);
+        LogFormat.AddTo(command);
         http.AddTo(command);
         database.AddTo(command);
         delivery.AddTo(command);
@@ -73,7 +73,7 @@ public static class RunCommand
                     PublicUrl = arguments.GetValue(publicUrl)!, AsksLoopback = arguments.GetValue(loopback),
                     Http = at, HttpSettings = offered,
                 },
-                arguments.GetValue(metrics) is { } place ? MetricsServer.Loopback(Arguments.Listen(place)) : null,
+                metrics.Read(arguments),
                 print, stop);
         });
         return command;
@@ -83,13 +83,15 @@ public static class RunCommand
         ? FeedPatrol.Default with { BlocksPerSecondMax = (int)Math.Min(blocks, int.MaxValue) }
         : FeedPatrol.Default;
 
-    private static async Task<int> RunAsync(NodeSettings settings, IPEndPoint? metricsAt, Output print, CancellationToken stop)
+    private static async Task<int> RunAsync(NodeSettings settings, MetricsSettings? metricsAt, Output print, CancellationToken stop)
     {
+        using var traces = TraceExport.Start(settings.Member?.Name, Console.Error);
         await using var metrics = metricsAt is null ? null : await MetricsServer.StartAsync(metricsAt);     // before what is measured
         await using var node = await GrowrNode.StartAsync(settings);
         await using var days = EndOfDayScheduler.Start(node, Console.Error, stop);
         await using var api = settings.Http is { } at ? await ApiServer.StartAsync(node, at, Console.Error, await MemberHttp.OfAsync(node)) : null;
         if (api?.MemberAddress is { } door) node.Homes!.TakeRequestsAt(door);
+        metrics?.Node.Watch(node);
         Introduce(node, api, metrics, print);
         await AnnouncementReport.TellAsync(node, print, stop);
         var stopped = new TaskCompletionSource();

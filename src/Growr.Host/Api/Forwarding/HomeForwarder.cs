@@ -132,11 +132,13 @@ internal sealed class HomeForwarder : IDisposable
         body.MaxRequestBodySize = null;
         var isStream = http.Request.Headers.Accept.Any(one => one!.Contains(AnswerForm.EventStream));
         var stop = isStream ? _stopping.Token : CancellationToken.None;
+        using var span = Tracing.Begin("forward", ActivityKind.Client)?.SetTag("server.address", home.Host);
         var error = await _forwarder.SendAsync(http, home.AbsoluteUri, _client, Usual, passage, stop);
         if (error == ForwarderError.None)
             _faults.TryRemove(home, out _);
         if ((error == ForwarderError.None && !passage.IsMisdirected) || http.Response.HasStarted)
             return true;
+        span?.Fail(passage.IsMisdirected ? "Misdirected" : $"{error}");
         var fault = http.GetForwarderErrorFeature()?.Exception;
         http.Features.Set<IForwarderErrorFeature>(null);
         http.Response.Clear();

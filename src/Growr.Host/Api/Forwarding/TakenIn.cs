@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net;
 using Growr.Actors.Common;
 using Microsoft.AspNetCore.Http;
@@ -16,6 +17,7 @@ internal static class TakenIn
         Set(Scheme, http.Request.Scheme);
         Set(Host, http.Request.Host.Value);
         Set(TraceId, http.TraceIdentifier);
+        Set("traceparent", Tracing.IsOn ? Activity.Current?.Id : null);
         // Otherwise TLS would look for the name that clients use.
         onward.Headers.Host = null;
 

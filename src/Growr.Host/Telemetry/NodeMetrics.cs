@@ -1,0 +1,70 @@
+using System.Diagnostics.Metrics;
+using System.Security.Cryptography.X509Certificates;
+using Growr.Actors.Feeds;
+using Growr.Host.Api;
+using Growr.Host.Node;
+
+namespace Growr.Host.Telemetry;
+
+/// <summary>The state of a node as metrics. Nothing is looked at unless a collector asks.</summary>
+internal sealed class NodeMetrics : IDisposable
+{
+    private readonly Meter _meter = new("Growr.Node");
+    private volatile Readiness? _readiness;
+    private volatile bool _isReady;
+
+    public NodeMetrics() =>
+        _meter.CreateObservableGauge("growr.ready", () => _isReady ? 1 : 0, null, "1 while the node can do its work.");
+
+    /// <summary>From now on a node that has started is measured.</summary>
+    public void Watch(GrowrNode node)
+    {
+        _readiness = node.Readiness;
+        var folder = Path.GetFullPath(node.Settings.DataFolder);
+        var quarantine = new FeedQuarantine(Path.Combine(folder, NodeFolder.QuarantineName));
+        _meter.CreateObservableGauge(
+            "growr.books.out_of_service",
+            () => quarantine.Keys.Union(CoresOutOfService.Keys).Count(),
+            null,
+            "Books that are damaged, or signed in two ways."
+        );
+        _meter.CreateObservableGauge(
+            "growr.disk.free",
+            () => new DriveInfo(folder).AvailableFreeSpace,
+            "By",
+            "Room that is left for the data folder."
+        );
+        var certificates = Certificates(node.Settings).ToList();
+        _meter.CreateObservableGauge(
+            "growr.certificate.expiry",
+            () => certificates.Select(expiry => expiry()),
+            "s",
+            "When a certificate in use expires, as Unix time."
+        );
+    }
+
+    /// <summary>Finds out what a gauge cannot wait for.</summary>
+    public async Task RefreshAsync() => _isReady = _readiness is { } parts && await parts.FindSilentAsync() is null;
+
+    public void Dispose() => _meter.Dispose();
+
+    private static IEnumerable<Func<Measurement<long>>> Certificates(NodeSettings settings)
+    {
+        if (settings.HttpSettings.Tls is { } files)
+        {
+            // The API logs files that cannot be used.
+            var api = new RenewedCertificate(files, settings.Clock, TextWriter.Null);
+            yield return () => Expiry("api", api.Current.TargetCertificate);
+        }
+        if (settings.MemberTls is not { } members)
+            yield break;
+        // Read once: members keep these until they restart, also when the files are renewed.
+        var (own, authority) = (members.Own.Read().TargetCertificate, new X509Certificate2Collection());
+        authority.ImportFromPemFile(members.Authority);
+        yield return () => Expiry("member", own);
+        yield return () => Expiry("authority", authority.MinBy(one => one.NotAfter)!);
+    }
+
+    private static Measurement<long> Expiry(string use, X509Certificate2 certificate) =>
+        new(new DateTimeOffset(certificate.NotAfter).ToUnixTimeSeconds(), [new("use", use)]);
+}
