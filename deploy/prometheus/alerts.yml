@@ -1,0 +1,130 @@
+# Alarms for Prometheus: name this file under rule_files, and call the job that reads the nodes "growr".
+groups:
+  - name: growr
+    rules:
+      - alert: GrowrDown
+        expr: up{job="growr"} == 0 or absent(up{job="growr"})
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "A process does not answer Prometheus."
+          runbook: docs/operations/down.md
+
+      - alert: GrowrNotReady
+        expr: growr_ready == 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "A process runs, but cannot do its work."
+          runbook: docs/operations/not-ready.md
+
+      - alert: GrowrFaults
+        # The counter of a code appears with its first error, which increase() does not see.
+        expr: >-
+          increase(growr_api_errors_total{code="INTERNAL"}[15m]) > 0
+          or (growr_api_errors_total{code="INTERNAL"} > 0
+          unless growr_api_errors_total{code="INTERNAL"} offset 15m)
+        labels:
+          severity: warning
+        annotations:
+          summary: "Requests have failed with INTERNAL."
+          runbook: docs/operations/faults.md
+
+      - alert: GrowrTimeouts
+        expr: >-
+          sum by (job, instance) (rate(growr_api_errors_total{code="TIMEOUT"}[2m]))
+          > 0.05 * (sum by (job, instance) (rate(growr_api_requests_total[2m])) or 0 * sum by (job, instance) (up))
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "More than 5 % of requests time out."
+          runbook: docs/operations/timeouts.md
+
+      - alert: GrowrBooksBehind
+        expr: growr_books_lag_seconds > 60
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Books have not reached the end of the journal for minutes."
+          runbook: docs/operations/books-behind.md
+
+      - alert: GrowrBookOutOfService
+        expr: growr_books_out_of_service > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "A book is damaged, or signed in two ways."
+          runbook: docs/operations/book-out-of-service.md
+
+      - alert: GrowrDiskFull
+        expr: growr_disk_free_bytes < 1e9 or predict_linear(growr_disk_free_bytes[6h], 86400) < 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The disk of the data folder is nearly full."
+          runbook: docs/operations/disk-full.md
+
+      - alert: GrowrCertificateExpires
+        expr: growr_certificate_expiry_seconds - time() < 14 * 86400
+        labels:
+          severity: warning
+        annotations:
+          summary: "A certificate in use expires within 14 days."
+          runbook: docs/operations/certificate-expires.md
+
+      - alert: GrowrNoMajority
+        expr: growr_cluster_majority == 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "A member does not reach the majority."
+          runbook: docs/operations/no-majority.md
+
+      - alert: GrowrMemberUnreachable
+        expr: avg_over_time(growr_cluster_unreachable[5m]) > 0.25
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Members often cannot reach each other."
+          runbook: docs/operations/member-unreachable.md
+
+      - alert: GrowrTooFewMembers
+        expr: max by (job) (growr_cluster_members) < 3
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The cluster has fewer than three members."
+          runbook: docs/operations/too-few-members.md
+
+      - alert: GrowrFrequentTakeovers
+        expr: sum by (job) (increase(growr_cluster_takeovers_total[10m])) > 0
+        for: 45m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Organizations keep moving between members."
+          runbook: docs/operations/frequent-takeovers.md
+
+      - alert: GrowrWriteFenced
+        expr: increase(growr_cluster_fences_total[15m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "A member was replaced while it was running."
+          runbook: docs/operations/write-fenced.md
+
+      - alert: GrowrDatabaseOlderThanBooks
+        expr: growr_cluster_organizations_stopped > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: "Organizations are stopped: the database is older than their books."
+          runbook: docs/operations/database-older-than-books.md
