@@ -6,7 +6,7 @@ metadata:
     app.kubernetes.io/name: growr
 spec:
   serviceName: growr
-  # The data belongs to one process.
+  # The data belongs to one process. For several, see ../kubernetes-cluster.
   replicas: 1
   selector:
     matchLabels:
@@ -42,6 +42,8 @@ spec:
               containerPort: 8443
             - name: peers
               containerPort: 49737
+            - name: metrics
+              containerPort: 9464
           # The first start after an upgrade may read the whole journal, so it gets an hour.
           startupProbe:
             httpGet:

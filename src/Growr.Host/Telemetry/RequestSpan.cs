@@ -63,6 +63,8 @@ internal static class RequestSpan
         ImportEndpoint.LoansPath,
         "/export",
         "/status-lists",
+        "/openid4vci",
+        "/openid4vp",
         "/.well-known",
     ];
 }

@@ -3,16 +3,18 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Growr.Host.Tests.Demo;
 using Growr.Host.Tests.Support;
 using Npgsql;
 
 namespace Growr.Host.Tests.Deploy;
 
 /// <summary>The image and the files that start containers from it, checked without an engine for containers.</summary>
-public sealed partial class ContainerTests : IDisposable
+public sealed partial class ContainerTests(ServedStory originator) : IDisposable
 {
     private const string SelfHosted = "compose/self-hosted/compose.yml";
-    private const string Cloud = "compose/cloud/compose.yml";
+    private const string Cloud = "compose/cloud-investor/compose.yml";
+    private const string Cluster = "compose/cloud-originator/compose.yml";
 
     private static readonly string Image = DeployFile
         .Text("container/Dockerfile")
@@ -31,11 +33,7 @@ public sealed partial class ContainerTests : IDisposable
         if (file == Cloud)
         {
             settings["GROWR_SMTP_PASSWORD_FILE"] = _folder.Write("password", "secret\n");
-            var asked = new NpgsqlConnectionStringBuilder(settings["GROWR_DATABASE"]);
-            var given = new NpgsqlConnectionStringBuilder(await server.NewDatabaseAsync());
-            Assert.Equal("/var/run/postgresql", asked.Host);
-            (asked.Host, asked.Port, asked.Database) = (server.SocketFolder, given.Port, given.Database);
-            settings["GROWR_DATABASE"] = asked.ConnectionString;
+            settings["GROWR_DATABASE"] = BySocket(settings["GROWR_DATABASE"], server, await server.NewDatabaseAsync());
         }
         await DeployedNode.RunAsync(settings, Words("CMD"), CheckAsync);
     }
@@ -53,10 +51,23 @@ public sealed partial class ContainerTests : IDisposable
     }
 
     [Fact]
+    public async Task The_investors_follower_prints_the_book_of_an_originator()
+    {
+        var given = Given(Cloud);
+        given["BOOK_KEY"] = originator.Book("loans", isPublic: true).GetProperty("key").GetString()!;
+        given["BOOK_PEER"] = originator.Tcp;
+        var command = DeployFile.Yaml(Cloud, given)["services"]!["follower"]!["command"];
+        await using var follower = GrowrProcess.Start([.. Texts(command)]);
+        Assert.NotEmpty((await follower.JsonAsync()).GetProperty("key").GetString()!);
+        await follower.SignalAsync("TERM");
+        Assert.Equal(0, (await follower.EndAsync()).ExitCode);
+    }
+
+    [Fact]
     public void Proxies_ask_the_port_of_the_api()
     {
         var api = DeployFile.Port(Settings(Cloud)["GROWR_HTTP"]);
-        var caddy = DeployFile.Text("compose/cloud/Caddyfile");
+        var caddy = DeployFile.Text("compose/cloud-investor/Caddyfile");
         Assert.Contains($"reverse_proxy node:{api}\n", caddy, StringComparison.Ordinal);
     }
 
@@ -64,9 +75,10 @@ public sealed partial class ContainerTests : IDisposable
     public void Every_image_has_a_version_and_ours_that_of_the_program()
     {
         var ours = Version();
-        var services = Files.SelectMany(file => Yaml(file.Data)["services"]!.AsObject()).Select(one => one.Value!);
+        string[] files = [SelfHosted, Cloud, Cluster];
+        var services = files.SelectMany(file => Yaml(file)["services"]!.AsObject()).Select(one => one.Value!);
         var named = services.Select(service => service["image"]).OfType<JsonNode>().Select(Text).ToList();
-        Assert.Equal(2, named.Count(name => name == $"growr:{ours}"));
+        Assert.Equal([$"growr:{ours}"], named.Where(name => name.Split(':')[0] == "growr").Distinct());
         Assert.All(named.Concat(Base().Matches(Image).Select(found => found.Groups[1].Value)), name =>
             Assert.Matches(@":\d+(\.\d+)*$", name)
         );
@@ -96,7 +108,7 @@ public sealed partial class ContainerTests : IDisposable
             StringComparison.Ordinal
         );
 
-    [Theory, MemberData(nameof(Files))]
+    [Theory, MemberData(nameof(Files)), InlineData(Cluster)]
     public async Task Docker_compose_takes_the_file(string file)
     {
         if (DeployFile.Tools is not { } tools)
@@ -118,7 +130,7 @@ public sealed partial class ContainerTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    private static string Version()
+    internal static string Version()
     {
         var project = File.ReadAllText(Path.Combine(Sources.Root, "src", "Growr.Host", "Growr.Host.csproj"));
         return VersionPrefix().Match(project).Groups[1].Value;
@@ -136,17 +148,30 @@ public sealed partial class ContainerTests : IDisposable
     }
 
     /// <summary>The variables that the program has in the container.</summary>
-    private static Dictionary<string, string> Settings(string file)
+    internal static Dictionary<string, string> Settings(string file, string service = "node")
     {
-        var settings = Setting().Matches(Image).ToDictionary(one => one.Groups[1].Value, one => one.Groups[2].Value);
-        foreach (var (name, value) in Service(file, "node")["environment"]!.AsObject())
+        var settings = OfImage();
+        foreach (var (name, value) in Service(file, service)["environment"]!.AsObject())
             settings[name] = Text(value);
         return settings;
     }
 
+    /// <summary>The variables that the image sets.</summary>
+    internal static Dictionary<string, string> OfImage() =>
+        Setting().Matches(Image).ToDictionary(one => one.Groups[1].Value, one => one.Groups[2].Value);
+
+    /// <summary>The connection string of a file, for a database of the test.</summary>
+    internal static string BySocket(string written, PostgresServer server, string database)
+    {
+        var (asked, given) = (new NpgsqlConnectionStringBuilder(written), new NpgsqlConnectionStringBuilder(database));
+        Assert.Equal("/var/run/postgresql", asked.Host);
+        (asked.Host, asked.Port, asked.Database) = (server.SocketFolder, given.Port, given.Database);
+        return asked.ConnectionString;
+    }
+
     private static JsonNode Service(string file, string name) => Yaml(file)["services"]![name]!;
 
-    private static JsonNode Yaml(string file) => DeployFile.Yaml(file, Given(file));
+    internal static JsonNode Yaml(string file) => DeployFile.Yaml(file, Given(file));
 
     /// <summary>What the operator writes into .env.</summary>
     private static Dictionary<string, string> Given(string file) =>

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Growr.Host.Tests.Support;
+using YamlDotNet.Core;
 using YamlDotNet.Serialization;
 
 namespace Growr.Host.Tests.Deploy;
@@ -18,7 +19,8 @@ internal static partial class DeployFile
     public static JsonNode Yaml(string name, IReadOnlyDictionary<string, string>? given = null)
     {
         var text = Reference().Replace(Text(name), found => given![found.Groups[1].Value]);
-        var read = new DeserializerBuilder().Build().Deserialize<object>(text);
+        using var lines = new StringReader(text);
+        var read = new DeserializerBuilder().Build().Deserialize<object>(new MergingParser(new Parser(lines)));
         return JsonNode.Parse(new SerializerBuilder().JsonCompatible().Build().Serialize(read))!;
     }
 

@@ -5,7 +5,7 @@ using Growr.Host.Tests.Support;
 namespace Growr.Host.Tests.Deploy;
 
 /// <summary>The objects for Kubernetes.</summary>
-public sealed class KubernetesTests : IDisposable
+public sealed class KubernetesTests(ITestOutputHelper output) : IDisposable
 {
     private static readonly Dictionary<string, string> Settings = DeployFile.Variables("kubernetes/settings.env");
     private static readonly JsonNode Node = DeployFile.Yaml("kubernetes/node.yaml");
@@ -15,13 +15,7 @@ public sealed class KubernetesTests : IDisposable
     [Fact]
     public async Task The_program_is_ready_with_the_settings_of_its_pod_and_answers_every_probe()
     {
-        await Bash.RunAsync(
-            """
-            openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -days 1 -subj /CN=node.example \
-              -keyout tls.key -out tls.crt
-            """,
-            _folder.Path
-        );
+        await Bash.RunAsync(DeployedMachine.MakeCertificate, _folder.Path);
         var settings = Settings.ToDictionary(
             one => one.Key,
             one => one.Value.Replace("/tls/", $"{_folder.Path}/", StringComparison.Ordinal)
@@ -40,7 +34,8 @@ public sealed class KubernetesTests : IDisposable
         var listen = $"GROWR_LISTEN=0.0.0.0:{ports["peers"]}\n";
         Assert.Contains(listen, DeployFile.Text("container/Dockerfile"), StringComparison.Ordinal);
         var offered = DeployFile.Yaml("kubernetes/service.yaml")["spec"]!["ports"]!.AsArray();
-        Assert.Equal(ports.Keys, offered.Select(port => Text(port!["targetPort"])));
+        Assert.Equal(DeployFile.Port(Settings["GROWR_METRICS"]), ports["metrics"]);
+        Assert.Equal(ports.Keys.Except(["metrics"]), offered.Select(port => Text(port!["targetPort"])));
     }
 
     [Fact]
@@ -57,7 +52,10 @@ public sealed class KubernetesTests : IDisposable
             ("peer", Port()),
             ("api", Port())
         );
+        output.WriteLine(told);
         Assert.Contains("statefulset.apps/growr created (server dry run)", told, StringComparison.Ordinal);
+        Assert.Contains("poddisruptionbudget.policy/growr created", told, StringComparison.Ordinal);
+        Assert.Contains("3 Parallel /health/ready members members-http api", told, StringComparison.Ordinal);
         Assert.DoesNotContain("Warning", told, StringComparison.Ordinal);
     }
 
@@ -101,5 +99,9 @@ public sealed class KubernetesTests : IDisposable
         # The strictest of Kubernetes' own rules for pods.
         ask label namespace default pod-security.kubernetes.io/warn=restricted >/dev/null
         ask apply -k "$files" --dry-run=server 2>&1
+        ask apply -k "$files-cluster" 2>&1
+        node='.spec.template.spec.containers[0]'
+        ask get statefulset growr -o jsonpath="{.spec.replicas} {.spec.podManagementPolicy} \
+        {$node.readinessProbe.httpGet.path} {$node.ports[*].name}"
         """;
 }

@@ -76,6 +76,7 @@ public sealed class IntentApiTests(LendingHouse house)
         // Commands of one core are done in order.
         await node.Feeds.Ask<FeedReplies.ClearRefused>(new FeedCommands.Clear(book.Key, new ClearedBlocks(0, 1)));
         Assert.Throws<CoreOutOfServiceException>(() => book.Read().Rows().Count());
+        Assert.Contains(book.Key, CoresOutOfService.Keys);
     }
 
     [Fact]

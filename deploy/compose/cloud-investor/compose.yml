@@ -1,10 +1,11 @@
-# One node for many organizations, with a PostgreSQL, and a proxy that gets its certificates by itself.
+# For an investor: a node of one process with a PostgreSQL, a proxy that gets its certificates by itself, and a
+# follower that verifies an originator's book.
 # Fill in .env (see .env.example) and secrets/smtp-password, then: docker compose up -d --build
 name: growr
 
 services:
   proxy:
-    image: caddy:2.10
+    image: caddy:2.11
     restart: unless-stopped
     environment:
       GROWR_HOST: ${GROWR_HOST:?is missing in .env}
@@ -48,6 +49,22 @@ services:
       # Books and keys. They belong to the database: back up both with growr backup.
       - data:/data
       - database-socket:/var/run/postgresql
+
+  # Prints each entry as JSON once its signature is verified. Copy this service for each further book.
+  follower:
+    image: growr:0.1.0
+    # The service "node" builds it.
+    pull_policy: never
+    command: [book, follow, "${BOOK_KEY:?is missing in .env}", --peer, "${BOOK_PEER:?is missing in .env}", --json]
+    restart: unless-stopped
+    cap_drop: [ALL]
+    security_opt: ["no-new-privileges:true"]
+    # Outside the network that the node trusts.
+    network_mode: bridge
+    healthcheck:
+      disable: true
+    logging:
+      driver: local
 
   database:
     image: postgres:17

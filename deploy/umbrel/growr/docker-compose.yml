@@ -1,0 +1,42 @@
+# Umbrel's proxy has no TLS, so it only gets a page with a link. The API has a port and a certificate of its own.
+services:
+  app_proxy:
+    environment:
+      APP_HOST: growr_page_1
+      APP_PORT: 8080
+
+  page:
+    image: busybox:1.37
+    user: "1000:1000"
+    restart: on-failure
+    init: true
+    read_only: true
+    command: [httpd, -f, -p, "8080", -h, /page]
+    volumes:
+      - ${APP_DATA_DIR}/page:/page:ro
+
+  node:
+    # An app store wants images in a registry, and their digests after the version: name:0.1.0@sha256:...
+    image: growr:0.1.0
+    user: "1000:1000"
+    restart: on-failure
+    stop_grace_period: 1m
+    read_only: true
+    tmpfs: /tmp
+    cap_drop: [ALL]
+    security_opt: ["no-new-privileges:true"]
+    healthcheck:
+      # That of the image does not speak TLS.
+      disable: true
+    env_file: ${APP_DATA_DIR}/settings.env
+    environment:
+      GROWR_HTTP: 0.0.0.0:8443
+      GROWR_TLS_CERTIFICATE: /tls/tls.crt
+      GROWR_TLS_KEY: /tls/tls.key
+    ports:
+      - "4974:8443"
+      # Where peers copy the public books.
+      - "49737:49737"
+    volumes:
+      - ${APP_DATA_DIR}/data:/data
+      - ${APP_DATA_DIR}/tls:/tls:ro
