@@ -101,7 +101,8 @@ public static class Tracing
     }
 
     // Background work that a request has started inherits its span for good.
-    private static Activity? Running => IsOn && Activity.Current is { Recorded: true, IsStopped: false } now ? now : null;
+    private static Activity? Running =>
+        IsOn && Activity.Current is { Recorded: true, IsStopped: false } now ? now : null;
 
     /// <summary>A span that does not become the current one: an actor's thread goes on with other requests.</summary>
     private static Activity? Beside(string name, ActivityContext cause, DateTimeOffset began = default)

@@ -8,7 +8,7 @@ using OpenTelemetry.Trace;
 
 namespace Growr.Host.Telemetry;
 
-/// <summary>Sends spans to a collector in the background. While it is away they are dropped; no request waits.</summary>
+/// <summary>Sends spans to a collector in the background. While it is away they are dropped.</summary>
 internal static class TraceExport
 {
     /// <summary>Null unless the environment names a collector. Disposing sends what is left.</summary>

@@ -6,10 +6,11 @@ using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Telemetry;
 
-/// <summary>Rules and pages belong together. <see cref="TracedClusterTests"/> compares them with real members.</summary>
+/// <summary>Rules and pages belong together. <see cref="TracedClusterTests"/> compares them with members.</summary>
 public sealed partial class AlarmTests
 {
-    private static readonly JsonArray Rules = DeployFile.Yaml("prometheus/alerts.yml")["groups"]![0]!["rules"]!.AsArray();
+    private static readonly JsonArray Rules =
+        DeployFile.Yaml("prometheus/alerts.yml")["groups"]![0]!["rules"]!.AsArray();
 
     /// <summary>The metrics that rules and pages name.</summary>
     internal static IEnumerable<string> Metrics =>

@@ -46,7 +46,7 @@ public sealed class JsonLogTests(ToldFolder told)
 
     [Fact]
     public async Task Another_format_is_refused() =>
-        (await InProcess.RunAsync("run", "--log-format=xml", "--listen=nowhere")).Fails("text or json", UserError.Usage);
+        (await InProcess.RunAsync("run", "--log-format=xml", "--listen=no")).Fails("text or json", UserError.Usage);
 
     [Fact]
     public async Task Everything_that_a_node_prints_is_in_the_log()

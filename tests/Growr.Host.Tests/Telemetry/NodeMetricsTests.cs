@@ -68,11 +68,13 @@ public sealed class NodeMetricsTests(ToldFolder told)
             ip link set lo up
             for host in 1 2 3; do ip address add 10.9.0.$host/32 dev lo; done
             mkfifo ready
-            growr run --data data --listen 127.0.0.1:0 --metrics 0.0.0.0:9464 --metrics-collector 10.9.0.2 --json >ready &
+            growr run --data data --listen 127.0.0.1:0 --metrics 0.0.0.0:9464 \
+              --metrics-collector 10.9.0.2 --json >ready &
             trap 'kill $!; wait' EXIT
             read -r _ <ready
             for host in 2 3; do
-              curl -s --noproxy '*' --interface 10.9.0.$host -o /dev/null -w '%{http_code} ' 10.9.0.1:9464/metrics || true
+              curl -s --noproxy '*' --interface 10.9.0.$host \
+                -o /dev/null -w '%{http_code} ' 10.9.0.1:9464/metrics || true
             done
             """;
         Assert.Equal("200 000 ", await machine.RunAsync("""unshare -rn bash -ec "$script" """, ("script", script)));
@@ -84,7 +86,8 @@ public sealed class NodeMetricsTests(ToldFolder told)
     public async Task Options_that_do_not_fit_are_named(string options, string said)
     {
         using var folder = new TestFolder();
-        var end = await InProcess.RunAsync(["run", "--listen=127.0.0.1:0", "--data", folder.Path, .. options.Split(' ')]);
+        string[] run = ["run", "--listen=127.0.0.1:0", "--data", folder.Path];
+        var end = await InProcess.RunAsync([.. run, .. options.Split(' ')]);
         end.Fails(said, UserError.Usage);
     }
 }
