@@ -11,9 +11,10 @@ internal static class JoiningRules
     public static void RequireClock(DateTimeOffset here, DateTimeOffset database)
     {
         var ahead = here - database;
+        var minutes = Math.Round(ahead.Duration().TotalMinutes);
         if (ahead.Duration() > ClockOffMax)
             throw new UserError(
-                $"The clock of this machine is {Math.Round(ahead.Duration().TotalMinutes)} minutes "
+                $"The clock of this machine is {(minutes > 1 ? $"{minutes} minutes" : "over a minute")} "
                     + $"{(ahead > TimeSpan.Zero ? "ahead of" : "behind")} that of the database. Set both by a time "
                     + "server, then start this member again."
             );

@@ -93,6 +93,8 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
         (_system, _region) = (system, new EntityRouter(system).Region);
         await _cluster.JoinAsync(system, stop);
         Run(Lease.KeepAsync);
+        Run(LeaveOnFaultAsync);
+        system.ActorOf(Props.Create<DatabaseWitnessActor>(Lease, (Action)DatabaseCutOff), DatabaseWitnessActor.Name);
         if (_disk.Damage is { } damage)
             system.Log.Error("The books on this disk were damaged, and are fetched from the database: {0}", damage);
     }
@@ -125,10 +127,10 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
 
     public async ValueTask<Uri?> FindAsync(TenantId tenant)
     {
-        await Lease.RequireAsync(AnswerTime);
         var slot = EntityExtractor.ShardOf(tenant);
         while (true)
         {
+            await Lease.RequireAsync(AnswerTime);
             var found = _map.Slots[slot].Found.Next;
             if (_here.TryGetValue(slot, out var home))
             {
@@ -236,6 +238,25 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
                 _system.Log.Warning("{0} is not open yet, and is tried again: {1}", tenant, late.Message);
             }
     }
+
+    /// <summary>A member that must end hands its slots over first: its open requests may take long to fail.</summary>
+    private async Task LeaveOnFaultAsync(CancellationToken stop)
+    {
+        await Task.WhenAny(Ended).WaitAsync(stop);
+        if (!Ended.IsFaulted)
+            return;
+        Lease.End();
+        foreach (var slot in _map.Slots)
+        {
+            slot.Found.Raise();
+            slot.Moved.Raise();
+        }
+        await CoordinatedShutdown.Get(_system).Run(CoordinatedShutdown.ClrExitReason.Instance).WaitAsync(stop);
+    }
+
+    private void DatabaseCutOff() =>
+        _cluster.End(new UserError("This member cannot reach the database while others can, so it leaves its "
+            + "organizations to them. Check its connection to the database, then start it again."));
 
     // Akka.Cluster.Sharding 1.5.73 can lose its region for good while a cluster forms.
     private void RegionEnded()

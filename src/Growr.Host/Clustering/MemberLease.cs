@@ -19,23 +19,35 @@ internal sealed class MemberLease(string database, HomeFence fence, Func<bool> r
 {
     private volatile Confirmation? _last;
     private long _newestEvent;
+    private long _since;
+    private volatile bool _isOver;
 
     /// <summary>Called when the database answers again after it was away.</summary>
     public Action WhenBack { get; init; } = () => { };
 
     // By both clocks: one of them stands still while a machine sleeps, and the other one can be set.
     public bool IsValid =>
-        _last is { } last
+        !_isOver
+        && _last is { } last
         && Stopwatch.GetElapsedTime(last.Timestamp) < ValidFor
         && (clock.GetUtcNow() - last.At).Duration() < ValidFor
         && reachesMajority();
+
+    /// <summary>For how long the database has answered without a gap.</summary>
+    public TimeSpan Unbroken => _last is null ? TimeSpan.Zero : Stopwatch.GetElapsedTime(_since);
+
+    /// <summary>For how long connections to the database have failed.</summary>
+    public TimeSpan Away => fence.IsInDoubt ? Stopwatch.GetElapsedTime(_since) : TimeSpan.Zero;
+
+    /// <summary>The member is ending: requests wait no longer.</summary>
+    public void End() => _isOver = true;
 
     /// <summary>Waits until it is valid.</summary>
     /// <exception cref="AskTimeoutException">It still is not.</exception>
     public async ValueTask RequireAsync(TimeSpan within)
     {
         for (var began = Stopwatch.GetTimestamp(); !IsValid; await Task.Delay(AgainAfter))
-            if (Stopwatch.GetElapsedTime(began) > within)
+            if (_isOver || Stopwatch.GetElapsedTime(began) > within)
                 throw new AskTimeoutException("This member does not reach the database or the other members.");
     }
 
@@ -58,6 +70,8 @@ internal sealed class MemberLease(string database, HomeFence fence, Func<bool> r
             }
             catch (Exception away) when (away is NpgsqlException or TimeoutException)
             {
+                if (!fence.IsInDoubt)
+                    _since = Stopwatch.GetTimestamp();
                 (_last, fence.IsInDoubt) = (null, true);
                 await Task.Delay(AgainAfter, CancellationToken.None);
             }
@@ -84,6 +98,8 @@ internal sealed class MemberLease(string database, HomeFence fence, Func<bool> r
         if (numbered > _newestEvent)
             _newestEvent = connection.Rows("SELECT COALESCE(MAX(ordering), 0) FROM journal", row => row.GetInt64(0))[0];
         fence.Check(connection);
+        if (_last is not { } last || Stopwatch.GetElapsedTime(last.Timestamp) > ValidFor)
+            _since = Stopwatch.GetTimestamp();
         var wasAway = fence.IsInDoubt;
         (fence.IsInDoubt, _last) = (false, asked);
         if (wasAway)
@@ -105,7 +121,7 @@ internal sealed class MemberLease(string database, HomeFence fence, Func<bool> r
             COALESCE(pg_sequence_last_value(pg_get_serial_sequence(to_regclass('journal')::text, 'ordering')), 0)
         """;
 
-    private const string Limits = "Pooling=false;Timeout=5;Command Timeout=5;Max Auto Prepare=8";
+    private const string Limits = "Pooling=false;Timeout=3;Command Timeout=3;Cancellation Timeout=-1;Max Auto Prepare=8";
     private static readonly TimeSpan ValidFor = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan BetweenRenewals = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan AgainAfter = TimeSpan.FromMilliseconds(100);
