@@ -30,6 +30,7 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     private readonly List<(BookHandle Handle, BookWriter Writer)> _books = [];
     private readonly Dictionary<EntityId, long> _promised = [];
     private readonly List<Waiting> _waiting = [];
+    private readonly BookProgress _progress = new();
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private JournalFold? _fold;
     private long _events;
@@ -89,6 +90,8 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         Drain();
     }
 
+    protected override void PostStop() => _progress.End();
+
     /// <summary>Begins with what the cores hold, and with the journal's first event.</summary>
     private void Open()
     {
@@ -133,6 +136,7 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         if (_isDraining) return;
         if (_fold is null) Open();
         (_isDraining, _isWoken) = (true, false);
+        _progress.Begin();
         _ = DrainOnceAsync(_offset).PipeTo(Self);
     }
 
@@ -172,6 +176,7 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         var due = _books.Where(book => book.Writer.HasPendingBlocks && !IsHeld(book));
         var stopped = await Task.WhenAll(due.Select(AppendAsync));
         _books.RemoveAll(book => stopped.Contains(book.Handle.Key));
+        _progress.Written(events, hasMore);
         return new Drained(events.Count == 0 ? from : events[^1].Offset, hasMore, null);
     }
 

@@ -39,7 +39,7 @@ public static class ClusterHosting
                 (remote.HostName, remote.Port, remote.EnableSsl, remote.Ssl) =
                     (member.Address.Host, member.Address.Port, tls is not null, tls!)
             )
-            .WithClustering(new ClusterOptions())
+            .WithClustering(new ClusterOptions { Roles = [.. member.Roles] })
             .WithWireTypes(types)
             .AddHocon(tls is null ? Members : $"{Members}\n{TlsTransport.Hocon}", HoconAddMode.Prepend)
             .AddHocon($"akka.cluster.app-version = \"{member.Release}\"", HoconAddMode.Prepend)
@@ -117,6 +117,7 @@ public static class ClusterHosting
           downing-provider-class = "Akka.Cluster.SBR.SplitBrainResolverProvider, Akka.Cluster"
           split-brain-resolver {
             active-strategy = keep-majority
+            keep-majority.role = {{MemberRoles.Tenants}}
             stable-after = 2s
             # "on" means 6 seconds here: a link that comes and goes would end every member.
             down-all-when-unstable = 30s
@@ -137,6 +138,8 @@ public static class ClusterHosting
           unreachable-nodes-reaper-interval = 200ms
           singleton.hand-over-retry-interval = 200ms
           sharding {
+            # Other members get a proxy of the region.
+            role = {{MemberRoles.Tenants}}
             retry-interval = 200ms
             # A slot is silent while it is handed over: by default for a minute, if one message is lost.
             handoff-timeout = 4s
@@ -156,6 +159,8 @@ public static class ClusterHosting
           distributed-data {
             durable.keys = []
             gossip-interval = 200ms
+            # Entries of members are small, and deltas of sets have lost elements in several releases of Akka.
+            delta-crdt.enabled = off
             notify-subscribers-interval = 50ms
           }
         }

@@ -39,7 +39,8 @@ internal sealed class ClusterMember(MemberSettings settings, string database, Ti
             if (_cluster is not { IsTerminated: false } cluster)
                 return false;
             var state = cluster.State;
-            var members = state.Members.Where(one => one.Status is MemberStatus.Up or MemberStatus.Leaving).ToList();
+            var members = state.Members.Where(one => one.Status is MemberStatus.Up or MemberStatus.Leaving)
+                .Where(one => one.HasRole(MemberRoles.Tenants)).ToList();
             // The detector is asked as well, because a member that was frozen has heard nothing yet.
             var reached = members.Count(member =>
                 !state.Unreachable.Contains(member) && cluster.FailureDetector.IsAvailable(member.Address)
@@ -165,6 +166,9 @@ internal sealed class ClusterMember(MemberSettings settings, string database, Ti
                         + "again; if this happens often, look at the network and how busy this machine is."
                 )
             );
+        // Without its actors the process would stay alive, and never be ready again.
+        else if (shutdown.ShutdownReason is { } reason and not CoordinatedShutdown.ClrExitReason)
+            End(new UserError($"{settings.Name} has left the cluster ({reason.GetType().Name}). Start it again."));
     }
 
     private MemberRow Row(Cluster cluster) =>

@@ -84,8 +84,11 @@ internal sealed class SharedDatabase(string connectionString)
 /// <summary>What one member at a time changes.</summary>
 internal enum SharedTurn
 {
+    Release = 0,
     Organizations = 1,
     Keys = 2,
     Sealing = 3,
     Tables = 4,
+    Deletions = 8,
+    FundingAddresses = 10,
 }

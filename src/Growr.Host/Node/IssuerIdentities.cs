@@ -31,16 +31,20 @@ internal sealed class IssuerIdentities(KeyStore keys, string publicUrl)
     /// <summary>The organization's did:web; null where nobody else reaches the node.</summary>
     public string? WebNameOf(TenantId tenant) => WebName("orgs", tenant.Value);
 
-    /// <summary>Takes over which keys an organization has had.</summary>
+    /// <summary>Takes over which keys an organization has had, unless more are known.</summary>
     public void Use(TenantId tenant, IssuerKeys known)
     {
-        _retiredAt[tenant] = known.RetiredAt;
+        _retiredAt.AddOrUpdate(tenant, known.RetiredAt,
+            (_, before) => before.Length > known.RetiredAt.Length ? before : known.RetiredAt);
         _organizations[KeyOf(tenant).Did()] = tenant;
         if (WebNameOf(tenant) is { } did) _organizations[did] = tenant;
     }
 
     /// <summary>Whose name a DID is; null for others than organizations of this node.</summary>
     public TenantId? OrganizationOf(string did) => _organizations.TryGetValue(did, out var tenant) ? tenant : null;
+
+    /// <summary>A deleted organization has no document.</summary>
+    public void Forget(TenantId tenant) => _retiredAt.TryRemove(tenant, out _);
 
     /// <summary>The document of an organization's did:web; null where it has none.</summary>
     public DidDocument? DocumentOf(TenantId tenant)

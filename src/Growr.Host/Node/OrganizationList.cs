@@ -1,6 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Host.Accounts;
+using Growr.Host.Api;
 using Growr.Host.Cli;
 
 namespace Growr.Host.Node;
@@ -20,20 +21,31 @@ public abstract class OrganizationList
     /// <summary>Adds one.</summary>
     /// <exception cref="UserError">The id or the name is taken.</exception>
     public void Add(Organization organization) =>
-        Store(known =>
+        StoreAdmitted(known =>
             known.Any(other => other.Id == organization.Id || other.Name == organization.Name)
                 ? throw new UserError(
                     $"This node already has an organization {organization.Name}. Choose another name."
                 )
-                : organization
+            : WasDeleted(organization.Id)
+                ? throw new UserError("This organization was deleted. To make a new one, send another commandId.")
+            : organization
         );
+
+    /// <summary>Whether an ID was in use once. Books under it again would contradict those that peers have.</summary>
+    internal Func<TenantId, bool> WasDeleted { get; set; } = _ => false;
+
+    /// <summary>Hears of each organization that leaves the list, also through another member of a cluster.</summary>
+    internal Action<TenantId> Removed { get; set; } = _ => { };
+
+    /// <summary>Takes one out if it is there and a rule agrees, while nobody else changes it.</summary>
+    internal abstract void Remove(TenantId id, Func<Organization, bool> rule);
 
     /// <summary>Changes one by the rules of <see cref="OrganizationRules"/>.</summary>
     /// <returns>As it then is. NOT_FOUND, DUPLICATE for a name that is taken, or what the rules refuse.</returns>
     public Answer<Organization> Change(TenantId id, OrganizationChange change, DateTimeOffset now)
     {
         Answer<Organization>? answer = null;
-        Store(known =>
+        StoreAdmitted(known =>
         {
             answer = Changed(known, id, change, now);
             return answer is Answer<Organization>.Granted { Value: var next } && !known.Contains(next) ? next : null;
@@ -50,6 +62,16 @@ public abstract class OrganizationList
         known.Any(other => other.Id == next.Id)
             ? [.. known.Select(other => other.Id == next.Id ? next : other)]
             : [.. known, next];
+
+    /// <inheritdoc cref="Upgrades.DataRelease.Admit"/>
+    internal Func<Organization, Refusal?> Admit { get; set; } = _ => null;
+
+    private void StoreAdmitted(Func<IReadOnlyList<Organization>, Organization?> rule) =>
+        Store(known =>
+            rule(known) is not { } next ? null
+            : Admit(next) is { } notYet ? throw new RefusedError(notYet)
+            : next
+        );
 
     private static Answer<Organization> Changed(
         IReadOnlyList<Organization> known,
