@@ -47,6 +47,7 @@ internal sealed class FaultRunner(ClusterUnderTest cluster, Workload load, OldBa
         FaultKind.OneLinkCut => scene.CutOneLinkAsync(),
         FaultKind.Unplug => scene.UnplugAsync(),
         FaultKind.Flap => scene.FlapAsync(),
+        FaultKind.DatabaseCut => scene.CutDatabaseAsync(),
         FaultKind.DatabaseRestart => cluster.Database.RestartAsync("fast"),
         FaultKind.DatabaseCrash => cluster.Database.RestartAsync("immediate"),
         FaultKind.DatabaseFreeze => scene.FreezeDatabaseAsync(),

@@ -1,6 +1,6 @@
 namespace Growr.Chaos.Tests.Cluster;
 
-/// <summary>What happens to links. Unless it is unplugged, the victim still reaches clients and database.</summary>
+/// <summary>What happens to links. Unless it is unplugged, clients still reach the victim.</summary>
 internal static class NetworkFaults
 {
     public static Task CutAsync(this Scene scene) =>
@@ -9,6 +9,13 @@ internal static class NetworkFaults
     public static Task UnplugAsync(this Scene scene) =>
         scene.ExcludeAsync(
             () => scene.SeparateAsync([.. scene.Peers(), scene.Cluster.Room.Hub]),
+            scene.Cluster.Room.ReconnectAsync);
+
+    public static Task CutDatabaseAsync(this Scene scene) =>
+        scene.ExcludeAsync(
+            () => Task.WhenAll(
+                scene.Victim.Machine.DropFromPortAsync(Postgres.Port),
+                scene.Cluster.Room.Hub.DropToPortAsync(scene.Victim.Machine, Postgres.Port)),
             scene.Cluster.Room.ReconnectAsync);
 
     /// <summary>The victim hears nobody, or nobody hears it.</summary>

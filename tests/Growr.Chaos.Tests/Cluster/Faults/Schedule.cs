@@ -6,8 +6,8 @@ namespace Growr.Chaos.Tests.Cluster;
 internal enum FaultKind
 {
     Kill, KillInPayout, Stop, Pause, Freeze, FreezeInWrite, Cut, OneWayCut, OneLinkCut, Unplug, Flap,
-    DatabaseRestart, DatabaseCrash, DatabaseFreeze, FullDisk, DamagedFiles, OldFolder, Clock, WrongClock, Replace,
-    RollingRestart, OldBackup,
+    DatabaseCut, DatabaseRestart, DatabaseCrash, DatabaseFreeze, FullDisk, DamagedFiles, OldFolder,
+    Clock, WrongClock, Replace, RollingRestart, OldBackup,
 }
 
 /// <summary>Which faults a run has. The seed decides their order, whose home they hit, and their sizes.</summary>
@@ -65,6 +65,6 @@ internal sealed record Schedule(int Seed, int Members, int Count, TimeSpan Durat
     [
         .. Enum.GetValues<FaultKind>().Except([
             FaultKind.Stop, FaultKind.Pause, FaultKind.Freeze, FaultKind.OneLinkCut, FaultKind.Unplug,
-            FaultKind.DatabaseRestart, FaultKind.WrongClock]),
+            FaultKind.DatabaseCut, FaultKind.DatabaseRestart, FaultKind.WrongClock]),
     ];
 }

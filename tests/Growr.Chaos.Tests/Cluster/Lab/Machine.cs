@@ -25,6 +25,11 @@ internal sealed record Machine(string Namespace, string Address, string Disk)
     public Task DropFromAsync(IEnumerable<Machine> others) =>
         NftAsync($"add rule ip cut in ip saddr {{ {string.Join(',', others.Select(other => other.Address))} }} drop");
 
+    public Task DropFromPortAsync(int port) => NftAsync($"add rule ip cut in tcp sport {port} drop");
+
+    public Task DropToPortAsync(Machine from, int port) =>
+        NftAsync($"add rule ip cut in ip saddr {from.Address} tcp dport {port} drop");
+
     public Task ReconnectAsync() => NftAsync("flush chain ip cut in");
 
     private Task<string> NftAsync(string command) => Shell.RunAsync([.. Enter, "nft", command]);

@@ -6,6 +6,8 @@ namespace Growr.Chaos.Tests.Cluster;
 /// <summary>The cluster's database. Members reach it over TLS; the test uses its socket, which no cut hits.</summary>
 internal sealed class Postgres(MachineRoom room, string logs) : IAsyncDisposable
 {
+    public const int Port = 5432;
+
     private readonly string _folder = Path.Combine(room.Folder, "postgres");
 
     public string ForMembers =>
