@@ -32,6 +32,9 @@ public sealed class SqlJournal(JournalDatabase database) : JournalOptions(isDefa
             .AppendLine("tag-write-mode = Csv").AppendLine($"class = \"{typeof(JournalWriter).FullName}, {typeof(JournalWriter).Assembly.GetName().Name}\"");
         // An open breaker would refuse all organizations long after the database is back, or because one is fenced.
         sb.AppendLine($"circuit-breaker.max-failures = {int.MaxValue}");
+        // The filter drops a process's events once another process wrote in between, as when a home moves and returns.
+        // The unique key already keeps two writers of an entity apart.
+        sb.AppendLine("replay-filter.mode = off");
         if (database.Holder is { } holder) sb.AppendLine($"{HolderKey} = {Quoted(holder)}");
         return base.Build(sb);
     }

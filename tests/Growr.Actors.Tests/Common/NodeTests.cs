@@ -20,6 +20,18 @@ public sealed class NodeTests : IDisposable
     }
 
     [Fact]
+    public async Task All_events_count_when_their_writer_came_back_after_another_one()
+    {
+        await using (var node = await StartAsync())
+        {
+            await node.Ask<Replies.Done>(Add("c1", 3));
+            node.Change("UPDATE journal SET writer_uuid = 'another member' WHERE sequence_number = 2");
+        }
+        await using var again = await StartAsync();
+        Assert.Equal(3, (await again.Ask<TallyQueries.Counted>(new TallyQueries.Get(A))).Count);
+    }
+
+    [Fact]
     public async Task A_step_left_open_is_taken_up_by_the_next_start_without_anybody_asking()
     {
         var elsewhere = EntityId.Parse("t/others/b");
