@@ -53,11 +53,14 @@ internal sealed record Scene(ClusterUnderTest Cluster, Workload Load, Random Ran
     /// <summary>Starts whoever is down, and waits until all members and organizations work.</summary>
     public async Task RecoverAsync()
     {
-        await Wait.UntilAsync("all members are ready at the same time", async () =>
+        await Wait.UntilAsync("all members are ready, and homes have stopped moving", async () =>
         {
             await Cluster.StartAsync();
+            // The halves of a split cluster would both be ready, and take homes from each other.
+            var takeovers = await Cluster.TakeoversAsync();
             await Load.ServedAsync();
-            return !(await Task.WhenAll(Cluster.Members.Select(Load.Balancer.IsReadyAsync))).Contains(false);
+            var ready = await Task.WhenAll(Cluster.Members.Select(Load.Balancer.IsReadyAsync));
+            return !ready.Contains(false) && await Cluster.TakeoversAsync() == takeovers;
         });
     }
 }

@@ -57,6 +57,8 @@ internal sealed class ClusterUnderTest : IAsyncDisposable
         return Members.Single(member => member.Name == name);
     }
 
+    public Task<decimal> TakeoversAsync() => Database.ValueAsync<decimal>("SELECT sum(epoch) FROM growr_home");
+
     public async ValueTask DisposeAsync()
     {
         await KillAllAsync();
