@@ -9,33 +9,9 @@ using Growr.Hypercore.Log;
 namespace Growr.Chaos.Tests.Cluster;
 
 /// <summary>Follows books with our own replication, and prints their heads as tests/peers/witness.mjs does.</summary>
-internal sealed class OurFollower : ReceiveActor
+internal static class OurFollower
 {
     public const string Command = "follow-books";
-
-    public OurFollower(IActorRef swarm)
-    {
-        var books = new Dictionary<CoreKey, ICoreReader>();
-        Receive<SwarmReplies.Following>(following => books.Add(following.CoreKey, following.Core));
-        Receive<SwarmEvents.CoreDownloaded>(news =>
-        {
-            if (books.GetValueOrDefault(news.CoreKey)?.Head is { LengthBlocks: > 0 } head)
-                Print(new Head(
-                    "ours", news.CoreKey.ToHex(), (int)head.LengthBlocks, head.TreeHash.ToHex(), (int)head.Fork));
-        });
-        // Pauses between tries would grow, and the first heads after a fault are the ones that matter.
-        Receive<SwarmEvents.RedialPlanned>(planned => planned.Delay > TimeSpan.FromSeconds(2), planned =>
-        {
-            swarm.Tell(new SwarmCommands.HangUp(planned.Peer));
-            swarm.Tell(new SwarmCommands.Dial(planned.Peer));
-        });
-        ReceiveAny(news =>
-        {
-            if (news is SwarmEvents.CoreInConflict or SwarmEvents.CoreForked or SwarmEvents.CoreReorganized
-                or SwarmEvents.PeerGone { Ending: PeerEnding.Violated })
-                Print(new { conflict = $"{news}" });
-        });
-    }
 
     /// <summary>Runs until its process is killed.</summary>
     public static async Task<int> RunAsync(string[] books, string[] peers)
@@ -48,7 +24,7 @@ internal sealed class OurFollower : ReceiveActor
             FeedCatalogActor.Props(storage, keys, shared, new FeedQuarantine(Path.GetTempPath())));
         var settings = new SwarmSettings { Identity = keys.Writer("own").KeyPair, Published = shared, ListenOn = null };
         var swarm = system.ActorOf(SwarmActor.Props(settings, feeds));
-        var follower = system.ActorOf(Props.Create(() => new OurFollower(swarm)));
+        var follower = system.ActorOf(Props.Create(() => new HeadPrinter(swarm)));
         swarm.Tell(new SwarmCommands.Subscribe(), follower);
         foreach (var book in books)
         {
@@ -61,5 +37,32 @@ internal sealed class OurFollower : ReceiveActor
         return 1;
     }
 
-    private static void Print(object news) => Console.WriteLine(JsonSerializer.Serialize(news));
+    private sealed class HeadPrinter : ReceiveActor
+    {
+        public HeadPrinter(IActorRef swarm)
+        {
+            var books = new Dictionary<CoreKey, ICoreReader>();
+            Receive<SwarmReplies.Following>(following => books.Add(following.CoreKey, following.Core));
+            Receive<SwarmEvents.CoreDownloaded>(news =>
+            {
+                if (books.GetValueOrDefault(news.CoreKey)?.Head is { LengthBlocks: > 0 } head)
+                    Print(new Head(
+                        "ours", news.CoreKey.ToHex(), (int)head.LengthBlocks, head.TreeHash.ToHex(), (int)head.Fork));
+            });
+            // Pauses between tries would grow, and the first heads after a fault are the ones that matter.
+            Receive<SwarmEvents.RedialPlanned>(planned => planned.Delay > TimeSpan.FromSeconds(2), planned =>
+            {
+                swarm.Tell(new SwarmCommands.HangUp(planned.Peer));
+                swarm.Tell(new SwarmCommands.Dial(planned.Peer));
+            });
+            ReceiveAny(news =>
+            {
+                if (news is SwarmEvents.CoreInConflict or SwarmEvents.CoreForked or SwarmEvents.CoreReorganized
+                    or SwarmEvents.PeerGone { Ending: PeerEnding.Violated })
+                    Print(new { conflict = $"{news}" });
+            });
+        }
+
+        private static void Print(object news) => Console.WriteLine(JsonSerializer.Serialize(news));
+    }
 }

@@ -64,7 +64,8 @@ internal sealed record Schedule(int Seed, int Members, int Count, TimeSpan Durat
     private static readonly FaultKind[] Short =
     [
         .. Enum.GetValues<FaultKind>().Except([
-            FaultKind.Stop, FaultKind.Pause, FaultKind.Freeze, FaultKind.OneLinkCut, FaultKind.Unplug,
+            FaultKind.OneWayCut, FaultKind.Replace, FaultKind.RollingRestart,
+            FaultKind.Pause, FaultKind.Freeze, FaultKind.OneLinkCut, FaultKind.Unplug,
             FaultKind.DatabaseCut, FaultKind.DatabaseRestart, FaultKind.WrongClock]),
     ];
 }
