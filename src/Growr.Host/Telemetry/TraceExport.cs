@@ -16,7 +16,6 @@ internal static class TraceExport
     public static IDisposable? Start(string? member, TextWriter log) =>
         TraceTarget.Read(Environment.GetEnvironmentVariable) is { } target ? Start(target, member, log) : null;
 
-    // A method of its own, so that a node without traces does not load the library.
     private static IDisposable Start(TraceTarget target, string? member, TextWriter log)
     {
         var release = typeof(TraceExport).Assembly.GetName().Version!.ToString(3);
