@@ -29,7 +29,8 @@ public sealed class Output(TextWriter output, TextWriter errors, bool json)
     }
 
     /// <summary>A table with a title; columns that hold numbers are right-aligned.</summary>
-    public void Table(string title, IReadOnlyList<string> columns, IEnumerable<IReadOnlyList<string>> rows)
+    public void Table(string title, IReadOnlyList<string> columns, IEnumerable<IReadOnlyList<string>> rows,
+        int widthMin = WidthMin)
     {
         if (IsJson) return;
         output.WriteLine();
@@ -44,7 +45,7 @@ public sealed class Output(TextWriter output, TextWriter errors, bool json)
         // Not as markup, in which the middle of did:key:z6Mk… is the name of a picture.
         foreach (var row in rows) table.AddRow(row.Select(cell => new Text(cell)));
         var console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(output), ColorSystem = ColorSystemSupport.NoColors });
-        console.Profile.Width = Math.Max(console.Profile.Width, WidthMin);
+        console.Profile.Width = Math.Max(console.Profile.Width, widthMin);
         console.Write(table);
     }
 

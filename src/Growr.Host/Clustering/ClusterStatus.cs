@@ -77,7 +77,8 @@ internal sealed record ClusterStatus(IReadOnlyList<ClusterStatus.Member> Members
                     member.Homes.Count.ToString(CultureInfo.InvariantCulture),
                     string.Join(", ", member.Unreachable),
                 ]
-            )
+            ),
+            widthMin: 240 // names and addresses stay in one piece
         );
         var running = Members.Where(member => member.IsRunning).SelectMany(member => member.Roles).ToList();
         if (running.Count > 0 && !running.Contains(MemberRoles.Tenants))

@@ -85,7 +85,9 @@ public static class RunCommand
 
     private static async Task<int> RunAsync(NodeSettings settings, IPEndPoint? metricsAt, Output print, CancellationToken stop)
     {
-        if (settings.Member is { } member) await new StartCheck(settings.Database!, TimeProvider.System, print.Progress).RequireAsync(member, stop);
+        if (settings.MemberTls is { } files) _ = new MemberTls(files, settings.Clock, TextWriter.Null);     // refuses bad files
+        if (settings.Member is { } member)
+            await new StartCheck(settings.Database!, TimeProvider.System, print.Progress).RequireAsync(member, stop);
         await using var metrics = metricsAt is null ? null : await MetricsServer.StartAsync(metricsAt);     // before what is measured
         await using var node = await GrowrNode.StartAsync(settings);
         await using var days = EndOfDayScheduler.Start(node, Console.Error, stop);

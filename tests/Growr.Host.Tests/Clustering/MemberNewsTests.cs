@@ -116,7 +116,9 @@ public sealed class MemberNewsTests(TwoMembers members) : IClassFixture<TwoMembe
         await members.LearnByAsync(news: false, looks: false);
         var (tenant, admin) = await members.ApartFromAsync(MembershipRules.Node);
         var (investor, key) = (House.Investor, await House.ProjectAsync("Far away", by: admin));
-        var asked = await investor.DataAsync(Change("requestInvitation", $"projectKey: \"{key}\"", "id status"));
+        var asked = await investor.DataAsync(
+            Change("requestInvitation", $"projectKey: \"{key}\", message: \"Hello\"", "id status")
+        );
         var intent = TextOf(asked, "requestInvitation", "id");
         Assert.Equal(TextOf(asked, "requestInvitation", "status"), await Deals.StatusAsync(investor, intent));
         await admin.DataAsync(

@@ -2,9 +2,11 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text.Json;
 using Growr.Actors.Common;
+using Growr.Actors.Swarm;
 using Growr.Host.Api;
 using Growr.Host.Cli;
 using Growr.Host.Clustering;
+using Growr.Host.Node;
 using Growr.Host.Tests.Api;
 using Growr.Host.Tests.Api.Live;
 using Growr.Host.Tests.Api.Loans;
@@ -30,8 +32,8 @@ public sealed class MemberRoleTests(PostgresServer server)
         var (client, tenant) = await OrganizationAsync(front.Api);
         Assert.Equal(HttpStatusCode.OK, await GetAsync(front.Api, $"/status-lists/{tenant}/1"));
         var status = await StatusAsync(cluster);
-        Assert.Matches(@"front .* gateway .* UTC\W+0\b", status);
-        Assert.Matches(@"back .* tenants .* UTC\W+[1-9]", status);
+        Assert.Matches(@"front .*gateway.* UTC\W+0\b", status);
+        Assert.Matches(@"back .*tenants.* UTC\W+[1-9]", status);
         Assert.DoesNotContain("No running member", status);
 
         using var stream = await EventStream.OpenAsync(
@@ -39,13 +41,20 @@ public sealed class MemberRoleTests(PostgresServer server)
             "subscription { clusterMembersChanged { name state organizationCount } }"
         );
         await SeesAsync(stream, "back RUNNING 1, front RUNNING 0");
-        var peers = await cluster.StartAsync(cluster.Settings("peers", MemberRoles.Swarm));
+        using var dht = new UdpClient(new IPEndPoint(IPAddress.Loopback, 0));
+        var discovery = new DiscoverySettings { Bootstrap = [(IPEndPoint)dht.Client.LocalEndPoint!] };
+        var peers = await cluster.StartAsync(cluster.Settings("peers", "swarm") with { Discovery = discovery });
         await ConnectAsync(peers.Node.Endpoint);
         await SeesAsync(stream, "back RUNNING 1, front RUNNING 0, peers RUNNING 0");
         Assert.Equal(
             $"""["tenants"] , ["gateway"] , ["swarm"] {peers.Node.Endpoint}""",
             Line(await client.DataAsync("{ clusterMembers { roles peerAddress } }"))
         );
+        // A member that announces books must notice, too, that it is to end.
+        new SharedDatabase(cluster.Database).Change(connection => MemberRows.AskToLeave(connection, "peers"));
+        await AnnouncementReport
+            .TellAsync(peers.Node, new Output(TextWriter.Null, TextWriter.Null, false), peers.Node.Stopping)
+            .WaitAsync(TimeSpan.FromMinutes(1));
         await cluster.EndAsync(peers);
         await SeesAsync(stream, "back RUNNING 1, front RUNNING 0, peers GONE 0");
         Assert.Equal("UNAUTHENTICATED", await client.With(null).CodeAsync("{ clusterMembers { name } }"));
