@@ -27,9 +27,10 @@ internal static class KeysFile
     /// <summary>The keys in a data folder, whose node may be running.</summary>
     /// <param name="folder">The data folder.</param>
     /// <param name="shared">The keys of a cluster. Those in the folder of a member are from before.</param>
-    public static Dictionary<string, byte[]> Collect(string folder, CustodyRows? shared)
+    /// <param name="keyFile">The secret of the node, where it is not in the folder.</param>
+    public static Dictionary<string, byte[]> Collect(string folder, CustodyRows? shared, string? keyFile = null)
     {
-        var primary = File.ReadAllBytes(Path.Combine(folder, KeyStore.FileName));
+        var primary = File.ReadAllBytes(NodeFolder.KeyFileOf(folder, keyFile));
         var keys = new Dictionary<string, byte[]> { [KeyStore.FileName] = primary };
         if (shared is not null)
         {
@@ -93,7 +94,10 @@ internal static class KeysFile
                 + "missing. Name the keys of the backup, or newer ones, with --keys.");
         var keys = Decrypt(bytes, end, head.Salt, passphrase)
             ?? throw new UserError($"{path} cannot be opened: the passphrase is wrong, or the file is damaged.");
-        if (note.DataKeys.Except(DataKeysIn(keys.GetValueOrDefault(KeyringName))).FirstOrDefault() is { } missing)
+        // An organization that was deleted since is deleted again when the node starts.
+        var deleted = keys.TryGetValue(KeyringName, out var ring) ? KeyRing.DestroyedIn(ring).ToHashSet() : [];
+        var needed = note.DataKeys.Where(key => !deleted.Contains(new TenantId(key.Split('/')[0])));
+        if (needed.Except(DataKeysIn(ring)).FirstOrDefault() is { } missing)
             throw new UserError($"{path} does not contain the data key {missing}, because rotateDataKey destroyed it "
                 + "after the backup. Name the keys that were saved with the backup.");
         return keys;

@@ -1,5 +1,6 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using Growr.Host.Telemetry;
 using Spectre.Console;
 
 namespace Growr.Host.Cli;
@@ -33,6 +34,12 @@ public sealed class Output(TextWriter output, TextWriter errors, bool json)
         int widthMin = WidthMin)
     {
         if (IsJson) return;
+        if (output is JsonLog)
+        {
+            foreach (var row in rows)
+                Say($"{title}: {string.Join(", ", columns.Zip(row, (name, cell) => $"{name.TrimStart('>')} {cell}"))}");
+            return;
+        }
         output.WriteLine();
         output.WriteLine(title);
         var table = new Table().Border(TableBorder.Minimal);

@@ -22,6 +22,7 @@ using Growr.Host.Cli;
 using Growr.Host.Clustering;
 using Growr.Host.Custody;
 using Growr.Host.Documents;
+using Growr.Host.Tenancy;
 using Growr.Host.Web;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
@@ -80,6 +81,7 @@ public sealed class GrowrNode : IAsyncDisposable
         Wallets = new WalletGateway(Router, folder.UnlockedKeys, settings.Clock, Deadline, user => FormerNames.Of(folder.Keys, user));
         Holders = new HolderGateway(Router, new TenantKeys(folder.Keys), Deadline);
         WalletMoves = new WalletMoves(Wallets, Holders, folder.UnlockedKeys);
+        Tenancy = new NodeTenancy(this, folder, _journal);
         Readiness = new Readiness(
         [
             new NodePart("the database", () => Task.FromResult(folder.Journal.NewestOffset())),
@@ -126,6 +128,9 @@ public sealed class GrowrNode : IAsyncDisposable
 
     /// <summary>Whether everything answers.</summary>
     internal Readiness Readiness { get; }
+
+    /// <summary>Quotas and deletions.</summary>
+    internal NodeTenancy Tenancy { get; }
 
     public ProjectGateway Projects { get; }
     public PresentationGateway Presentations { get; }
@@ -188,6 +193,8 @@ public sealed class GrowrNode : IAsyncDisposable
 
     internal KeyStore Keys => _folder.Keys;
 
+    internal Upgrades.DataRelease Release => _folder.Release;
+
     /// <summary>By what the node's PostgreSQL knows this process; null with files.</summary>
     internal string? DatabaseHolder => _folder.Journal.Holder;
 
@@ -227,15 +234,17 @@ public sealed class GrowrNode : IAsyncDisposable
         var node = new GrowrNode(folder, host, feeds, settings);
         try
         {
+            node.Tenancy.Deletions.Load();
             if (homes is not null)
             {
                 await homes.JoinAsync(system, node.Stopping);
+                folder.Release.BeginMember();
                 system.ActorOf(BookFollowerActor.Props((MemberCoreStorage)folder.Cores, feeds), "book-follower");
             }
             await node.Issuers.LearnNewAsync();
             // In a cluster the member that brought the data has done it.
             var isNewMember = homes is not null && folder.Cores.Keys.Count == 0;
-            await ProofForms.BringAsync(folder.Path, isNewMember ? 0 : newest, system, node.Entities);
+            await ProofForms.BringAsync(folder, isNewMember ? 0 : newest, system, node.Entities);
             await Parallel.ForEachAsync(node.Organizations, new ParallelOptions { MaxDegreeOfParallelism = OpenedAtATime }, async (organization, _) =>
             {
                 node._books[organization.Id] = await node.OpenBooksAsync(organization);
@@ -256,6 +265,7 @@ public sealed class GrowrNode : IAsyncDisposable
                     () => homes.NextInterruption);
             if (homes is not null) node.Gossip = new MemberGossip(node, folder, newest);
             homes?.Begin(node);
+            node.Tenancy.Deletions.Start();
             return node;
         }
         catch
@@ -340,6 +350,7 @@ public sealed class GrowrNode : IAsyncDisposable
         await _host.StopAsync();
         await _resuming;
         await _publishing;
+        await Tenancy.Deletions.Running;
         _host.Dispose();
         Web.Dispose();
         _issuersWeb.Dispose();
