@@ -155,7 +155,7 @@ public sealed class ClusterMemberTests(PostgresServer server)
         await busia.KillAsync();
         var told = (await InProcess.RunAsync("cluster", "status", "--json", "--database", database)).Output[0];
         Assert.Matches("""
-            ^{"members":\[{"name":"busia","address":"127.0.0.1:[0-9]+","isRunning":false,"release":"[0-9.]+","roles":\[\],"since":"[^"]+","seen":"[^"]+","homes":\[3,17\],"unreachable":\[\]}\]}$
+            ^{"members":\[{"name":"busia","address":"127.0.0.1:[0-9]+","isRunning":false,"release":"[0-9.]+","roles":\["gateway","swarm","tenants"\],"since":"[^"]+","seen":"[^"]+","homes":\[3,17\],"unreachable":\[\]}\]}$
             """, told);
         var again = await InProcess.RunAsync("cluster", "leave", "kisumu", "--database", database);
         Assert.Equal("growr: There is no member \"kisumu\". Name one of: busia.", Assert.Single(again.Errors));
