@@ -4,12 +4,12 @@ using Growr.Host.Tests.Api;
 
 namespace Growr.Host.Tests.Upgrades;
 
-/// <summary>An admin, an agent and a borrower at work, with the API of the first release.</summary>
+/// <summary>An admin, an agent and borrowers at work in one project, with the API of the first release.</summary>
 internal sealed class Branch
 {
+    private readonly Dictionary<string, ApiClient> _borrowers = [];
     private ApiClient _admin = null!;
     private ApiClient _agent = null!;
-    private ApiClient _borrower = null!;
     private string _project = "";
 
     public static async Task<Branch> OpenAsync(Uri endpoint, string setupCode)
@@ -20,12 +20,14 @@ internal sealed class Branch
         return branch;
     }
 
-    /// <summary>All three come back after a restart.</summary>
+    /// <summary>All come back after a restart.</summary>
     public async Task ReturnAsync(Uri endpoint)
     {
         Task<ApiClient> RenewAsync(ApiClient person) =>
             new ApiClient(endpoint).SignedInAsync("refreshToken", $"refreshToken: \"{person.Refresh}\"");
-        (_admin, _agent, _borrower) = (await RenewAsync(_admin), await RenewAsync(_agent), await RenewAsync(_borrower));
+        (_admin, _agent) = (await RenewAsync(_admin), await RenewAsync(_agent));
+        foreach (var (loan, borrower) in _borrowers.ToList())
+            _borrowers[loan] = await RenewAsync(borrower);
     }
 
     public Task FundAsync(string proof) => _admin.DataAsync(Funding(proof));
@@ -44,35 +46,40 @@ internal sealed class Branch
         Assert.True(answer.IsSuccessStatusCode, await answer.Content.ReadAsStringAsync());
     }
 
+    /// <summary>A new borrower applies.</summary>
     /// <returns>The key of the loan.</returns>
     public async Task<string> ApplyAsync()
     {
-        var request = await DoAsync(_borrower, "createPresentationRequest", $"projectKey: \"{_project}\"", "id");
+        var borrower = await NewBorrowerAsync();
+        var request = await DoAsync(borrower, "createPresentationRequest", $"projectKey: \"{_project}\"", "id");
         var shown = (await DoAsync(
-            _borrower, "createVCPresentation", $"requestId: \"{request}\"", "presentations { text }"))[0];
-        return (await DoAsync(_borrower, "applyForLoan", $$"""
+            borrower, "createVCPresentation", $"requestId: \"{request}\"", "presentations { text }"))[0];
+        var loan = (await DoAsync(borrower, "applyForLoan", $$"""
             application: { projectKey: "{{_project}}", amount: {{Kes(20_000)}}, duration: 6, requestId: "{{request}}",
               presentations: [{ credentialId: "mem", text: "{{shown.GetProperty("text")}}" }] }
             """)).GetString()!;
+        _borrowers[loan] = borrower;
+        return loan;
     }
 
     public async Task ApproveAndSignAsync(string loan)
     {
         await DoAsync(_admin, "approveLoan", $"key: \"{loan}\"");
-        var hash = Only(Only(await _borrower.DataAsync($$"""{ loanAgreement(key: "{{loan}}") { hash } }""")));
-        await DoAsync(_borrower, "signLoan", $"key: \"{loan}\", contractHash: \"{hash}\", {Pin}");
+        var borrower = _borrowers[loan];
+        var hash = Only(Only(await borrower.DataAsync($$"""{ loanAgreement(key: "{{loan}}") { hash } }""")));
+        await DoAsync(borrower, "signLoan", $"key: \"{loan}\", contractHash: \"{hash}\", {Pin}");
     }
 
     /// <returns>What <see cref="HandOverAsync"/> needs.</returns>
     public async Task<string> OrderPayoutAsync(string loan) =>
-        await WithCodeAsync(await DoAsync(_admin, "addDisbursement", $"loanKey: \"{loan}\""));
+        await WithCodeAsync(_borrowers[loan], await DoAsync(_admin, "addDisbursement", $"loanKey: \"{loan}\""));
 
     public Task HandOverAsync(string order) => DoAsync(_agent, "confirmDisbursement", order);
 
     public async Task RepayAsync(string loan, int amount)
     {
         var payment = await DoAsync(_agent, "requestPaymentCode", $"loanKey: \"{loan}\", amount: {Kes(amount)}");
-        await DoAsync(_agent, "confirmRepayment", await WithCodeAsync(payment));
+        await DoAsync(_agent, "confirmRepayment", await WithCodeAsync(_borrowers[loan], payment));
     }
 
     /// <summary>Status and repaid amount of each loan, as the books list them.</summary>
@@ -100,23 +107,27 @@ internal sealed class Branch
             "email: \"amina@ahero.example\"", Password);
         _admin = (await admin.WithSecondFactorAsync(TimeProvider.System)).Client;
         _agent = await JoinAsync(_admin, "ORIGINATOR_AGENT", "phone: \"+254711000001\"", Pin);
-        _borrower = await JoinAsync(_agent, "BORROWER", "phone: \"+254711000002\"", Pin);
+    }
+
+    private async Task<ApiClient> NewBorrowerAsync()
+    {
+        var borrower = await JoinAsync(_agent, "BORROWER", $"phone: \"+25471100010{_borrowers.Count}\"", Pin);
         await DoAsync(_admin, "issueVC", $$"""
             credential: { category: "community-membership",
-              borrowerId: "{{Only(Only(await _borrower.DataAsync("{ me { id } }")))}}", claims: {
+              borrowerId: "{{Only(Only(await borrower.DataAsync("{ me { id } }")))}}", claims: {
                 organization_did: "did:web:ahero.example", role: "MEMBER",
                 member_since: "2021-05-20", standing: "GOOD" } }
             """, "id");
+        return borrower;
     }
 
-    /// <summary>Funding and applications go to the newest project.</summary>
-    public async Task OpenProjectAsync()
+    private async Task OpenProjectAsync()
     {
         _project = (await DoAsync(_admin, "createProject", $$"""
-            offer: { name: "{{Ids.NewRandom()}}", isPublic: true, startDate: "2020-01-01", endDate: "2099-12-31",
+            offer: { name: "Dairy goats", isPublic: true, startDate: "2020-01-01", endDate: "2099-12-31",
               amount: {{Kes(900_000)}}, eligibilityCriteria: {{JsonSerializer.Serialize(Criteria)}},
               loanMinDuration: 3, loanMaxDuration: 12, loanMinAmount: {{Kes(5_000)}}, loanMaxAmount: {{Kes(50_000)}},
-              approvalMode: MANUAL, openLoansPerBorrowerMax: 5, loanTerms: { type: DECLINING, interestRate: "18" } }
+              approvalMode: MANUAL, loanTerms: { type: DECLINING, interestRate: "18" } }
             """)).GetString()!;
         await DoAsync(_admin, "addProjectFunding", $$"""
             key: "{{_project}}", source: { id: "own", type: BANK, networkName: BANK, tokenName: "KES", tranche: JUNIOR,
@@ -133,8 +144,8 @@ internal sealed class Branch
             type == "BORROWER" ? "registerBorrower" : "registerOriginator", $"{contact}, otp: \"{otp}\", {secret}");
     }
 
-    private async Task<string> WithCodeAsync(JsonElement payment) =>
-        $"key: \"{payment}\", code: \"{Only(Only(await _borrower.DataAsync("{ myCodes { code } }"))[0])}\"";
+    private static async Task<string> WithCodeAsync(ApiClient borrower, JsonElement payment) =>
+        $"key: \"{payment}\", code: \"{Only(Only(await borrower.DataAsync("{ myCodes { code } }"))[0])}\"";
 
     private string Funding(string proof) => Mutation("fund", $$"""
         projectKey: "{{_project}}",

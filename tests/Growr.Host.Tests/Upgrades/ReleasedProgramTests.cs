@@ -34,7 +34,6 @@ public sealed class ReleasedProgramTests(PostgresServer server, ITestOutputHelpe
         await StartAsync(_released);
         await _branch.FundAsync("bank 1");
         var first = await _branch.ApplyAsync();
-        await _branch.OpenProjectAsync();
         var second = await _branch.ApplyAsync();
         await _branch.ApproveAndSignAsync(first);
         var order = await _branch.OrderPayoutAsync(first);
@@ -44,7 +43,6 @@ public sealed class ReleasedProgramTests(PostgresServer server, ITestOutputHelpe
         await _branch.HandOverAsync(order);
         await _branch.FundAsync("BANK2");
         await _branch.ApproveAndSignAsync(second);
-        await _branch.OpenProjectAsync();
         await StopAsync("APPROVED 0.00, DISBURSED 0.00");
 
         await StartAsync(_released);
