@@ -1,3 +1,5 @@
+using Akka.Actor;
+using Akka.Cluster.Sharding;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Credentials;
 using Growr.Actors.Identity.Issuing;
@@ -35,12 +37,15 @@ public sealed class IssuerNameTests
         await using (var node = await GrowrNode.StartAsync(new NodeSettings { DataFolder = folder.Path, PublicUrl = "https://node.example.org" }))
         {
             issued.Add(await IssueAsync(node, holder, "second"));
-            Assert.IsNotType<Replies.Refused>(await node.RotateIssuerKeyAsync(Coop, new CommandId("rotate"), new ActorId("admin")));
+            Assert.IsNotType<Replies.Refused>(await node.Issuers.RotateKeyAsync(Coop, new CommandId("rotate"), new ActorId("admin")));
             issued.Add(await IssueAsync(node, holder, "third"));
             Assert.Equal(issued[1], await IssueAsync(node, holder, "second"));
         }
         await using (var node = await GrowrNode.StartAsync(new NodeSettings { DataFolder = folder.Path, PublicUrl = "https://node.example.org" }))
         {
+            var awake = await new EntityRouter(node.Actors).Region
+                .Ask<ShardRegionStats>(GetShardRegionStats.Instance, TimeSpan.FromMinutes(1));
+            Assert.Empty(awake.Stats);      // a start reads the keys from the journal
             var shown = issued.Select(text => Shown(node, holder, text)).ToArray();
             Assert.Equal(["did:web:node.example.org:orgs:coop#key-1", "did:web:node.example.org:orgs:coop#key-2"], shown[1..].Select(one => one.KeyId));
         }
