@@ -68,6 +68,7 @@ internal sealed class ApiServer : IAsyncDisposable
             var callers = new CallerReader(accounts.Sessions, node.IsSuspended, new RequestLimit(offered.RequestsPerSecondOfUser, "You send too many requests. Wait a second."), node.Settings.PublicUrl)
             {
                 IsDeleted = node.Tenancy.Deletions.Has,
+                Gossip = node.Gossip,
             };
             var schema = new GrowrSchema(node, accounts, setup, openId, live.News, metrics, new WaysIn(offered.RequestsPerSecond));
             var runner = new GraphQLRunner(schema, offered, metrics, log) { Quotas = node.Tenancy.Quotas };
@@ -78,7 +79,7 @@ internal sealed class ApiServer : IAsyncDisposable
                 {
                     Quotas = node.Tenancy.Quotas,
                 },
-                new HealthEndpoint(node.Readiness, log), homes);
+                new HealthEndpoint(node.Readiness, log), homes) { TakesClients = node.Settings.Has(Actors.Common.MemberRoles.Gateway) };
             var app = Build(at, offered, front, offered.Tls is { } files ? new RenewedCertificate(files, node.Settings.Clock, log) : null);
             if (member is not null) door = await MemberDoor.OpenAsync(member.At, membersTls, front.HandlePassedOnAsync);
             await app.StartAsync();

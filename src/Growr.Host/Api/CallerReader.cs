@@ -11,6 +11,9 @@ internal sealed class CallerReader(SessionGateway sessions, Func<TenantId, bool>
     /// <summary>Sessions of a deleted organization open nothing, also before they have ended.</summary>
     public Func<TenantId, bool> IsDeleted { get; init; } = _ => false;
 
+    /// <summary>In a cluster: investors and operators read organizations that live on other members.</summary>
+    public Clustering.MemberGossip? Gossip { get; init; }
+
     /// <exception cref="HttpProblem">401: a token was shown that opens nothing. 403: a cookie came from another site's page. 429: too many requests of this user.</exception>
     public async Task<Caller> ReadAsync(HttpContext http)
     {
@@ -22,6 +25,7 @@ internal sealed class CallerReader(SessionGateway sessions, Func<TenantId, bool>
             && await sessions.UseAsync(token) is { } grant)
         {
             users.Take(http, grant.User.Value);
+            if (Gossip is not null && grant.Tenant == Actors.Tenancy.MembershipRules.Node) await Gossip.CatchUpAsync();
             return Caller.Of(grant, token.Session.Key) with { IsSuspended = isSuspended(grant.Tenant), From = from };
         }
         if (isBearer) http.Response.Headers.WWWAuthenticate = "Bearer error=\"invalid_token\"";

@@ -89,4 +89,5 @@ internal enum SharedTurn
     Sealing = 3,
     Tables = 4,
     Deletions = 8,
+    FundingAddresses = 10,
 }
