@@ -15,7 +15,7 @@ internal sealed class NodeTenancy
         Quotas = new Quotas(folder.Organizations, Tables, folder.Documents, node.Settings.Clock);
         Deletions = new Deletions(node, folder, Tables, journal, Console.Error);
         if (folder.Homes is not null)
-            TrafficActor.Start(node.Actors, Quotas);
+            node.Actors.ActorOf(TrafficActor.Props(Quotas), TrafficActor.Name);
     }
 
     public TenantTables Tables { get; }

@@ -14,8 +14,7 @@ internal sealed class TrafficActor : ReceiveActor
     public TrafficActor(Quotas quotas) =>
         Receive<string>(tenant => Sender.Tell(JsonSerializer.Serialize(quotas.TrafficOf(new TenantId(tenant)))));
 
-    public static void Start(ActorSystem system, Quotas quotas) =>
-        system.ActorOf(Props.Create(() => new TrafficActor(quotas)), Name);
+    public static Props Props(Quotas quotas) => Akka.Actor.Props.Create(() => new TrafficActor(quotas));
 
     /// <summary>The sum over all members that can be reached.</summary>
     /// <exception cref="AskTimeoutException">One of them does not answer.</exception>
@@ -30,6 +29,6 @@ internal sealed class TrafficActor : ReceiveActor
             new Traffic(0, 0, 0, 0), (sum, answer) => sum.Plus(JsonSerializer.Deserialize<Traffic>(answer)!));
     }
 
-    private const string Name = "traffic";
+    public const string Name = "traffic";
     private static readonly TimeSpan AnswerTime = TimeSpan.FromSeconds(10);
 }

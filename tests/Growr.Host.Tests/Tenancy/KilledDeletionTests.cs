@@ -12,11 +12,15 @@ public sealed class KilledDeletionTests : IDisposable
     [Fact]
     public async Task A_deletion_goes_on_after_a_kill_and_one_that_was_only_prepared_does_not()
     {
-        await using var first = Run();
-        var ready = await first.JsonAsync();
+        await using var released = GrowrProcess.StartOf(await ReleasedProgram.FindAsync(), Arguments);
+        var ready = await released.JsonAsync();
         var chief = await OperatorAsync(new Uri($"{ready.GetProperty("http")}"), $"{ready.GetProperty("setupCode")}");
         var (stays, admin) = await chief.OrganizationAsync("Stays");
         var (leaves, _) = await chief.OrganizationAsync("Leaves"); // it has the newest events of the journal
+        await KillAsync(released);
+
+        await using var first = Run();
+        chief = await InAsync(first, chief);
         var remains = new Remains(_folder.Path, null);
         using var journal = remains.Open();
         var newest = journal.Rows("SELECT MAX(ordering) FROM journal", row => row.GetInt64(0))[0];
@@ -25,19 +29,19 @@ public sealed class KilledDeletionTests : IDisposable
         await chief.DataAsync(Delete(leaves, "Leaves"));
         await first.SaysAsync("could not be removed yet");
         Assert.False(await chief.IsPurgedAsync(leaves));
-        await first.SignalAsync("KILL");
-        await first.EndAsync();
+        await KillAsync(first);
         journal.Run("DROP TRIGGER stuck");
+        // As if the process had ended just before it took this one off the list.
         journal.Run("INSERT INTO growr_deletion VALUES (@p1, 0, NULL)", stays);
 
         await using var second = Run();
         chief = await InAsync(second, chief);
         await UntilAsync(() => chief.IsPurgedAsync(leaves));
         Assert.Empty(remains.Tables("Leaves", $"{leaves}/"));
-        await second.SignalAsync("KILL");
-        await second.EndAsync();
+        await KillAsync(second);
 
-        await using var third = Run();
+        // The last release reads what is left, and gives no number of a deleted event to a new one.
+        await using var third = GrowrProcess.StartOf(await ReleasedProgram.FindAsync(), Arguments);
         await (await InAsync(third, admin)).ProjectAsync("Camels");
         Assert.NotEmpty(journal.Rows("SELECT 1 FROM journal WHERE ordering > @p1", _ => true, newest));
         Assert.Equal(["journal"], remains.Tables("Stays goats"));
@@ -45,9 +49,17 @@ public sealed class KilledDeletionTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
+    private static async Task KillAsync(GrowrProcess node)
+    {
+        await node.SignalAsync("KILL");
+        await node.EndAsync();
+    }
+
     private static async Task<ApiClient> InAsync(GrowrProcess node, ApiClient before) =>
         await before.RefreshedAsync(new Uri($"{(await node.JsonAsync()).GetProperty("http")}"));
 
-    private GrowrProcess Run() =>
-        GrowrProcess.Start("run", "--data", _folder.Path, "--listen", "127.0.0.1:0", "--http", "127.0.0.1:0", "--json");
+    private GrowrProcess Run() => GrowrProcess.Start(Arguments);
+
+    private string[] Arguments =>
+        ["run", "--data", _folder.Path, "--listen", "127.0.0.1:0", "--http", "127.0.0.1:0", "--json"];
 }

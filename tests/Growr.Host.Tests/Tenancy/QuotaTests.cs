@@ -79,7 +79,7 @@ public sealed class QuotaTests(LendingHouse house) : IClassFixture<LendingHouse>
     }
 
     [Fact]
-    public async Task A_quota_is_stored_and_leaves_no_field_behind_for_an_earlier_release()
+    public async Task A_quota_is_stored_and_leaves_no_field_behind_when_it_is_removed()
     {
         var (id, _) = await house.OrganizationAsync("Stored");
         Assert.Equal(Codes.Validation, await house.Operator.CodeAsync(SetQuota(id, "concurrentRequests: 0")));
