@@ -8,11 +8,11 @@ namespace Growr.Host.Api;
 /// <summary>Finds out who asks: the live session of the bearer token, or of a browser's cookie, or nobody in particular when there is neither.</summary>
 internal sealed class CallerReader(SessionGateway sessions, Func<TenantId, bool> isSuspended, RequestLimit users, string publicUrl)
 {
-    /// <summary>Sessions of a deleted organization open nothing, also before they have ended.</summary>
-    public Func<TenantId, bool> IsDeleted { get; init; } = _ => false;
-
     /// <summary>In a cluster: investors and operators read organizations that live on other members.</summary>
     public Clustering.MemberGossip? Gossip { get; init; }
+
+    /// <summary>Sessions of a deleted organization open nothing, also before they have ended.</summary>
+    public Func<TenantId, bool> IsDeleted { get; init; } = _ => false;
 
     /// <exception cref="HttpProblem">401: a token was shown that opens nothing. 403: a cookie came from another site's page. 429: too many requests of this user.</exception>
     public async Task<Caller> ReadAsync(HttpContext http)

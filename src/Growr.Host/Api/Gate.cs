@@ -34,6 +34,7 @@ internal sealed class Gate(
             Name = name, Description = description, ResolvedType = type, Arguments = Told(arguments),
             Resolver = new FuncFieldResolver<object?>(async context =>
             {
+                using var span = Tracing.Begin(name);
                 var caller = ((ApiRequest)context.UserContext).Caller;
                 if (admit is not null) await admit(caller, name);
                 return audit is null ? await AnswerAsync() : await Audited.RunAsync(audit(), name, caller, context, AnswerAsync);
