@@ -2,10 +2,10 @@ using System.Collections.Immutable;
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Cluster.Sharding;
+using Regions = System.Collections.Immutable.IImmutableDictionary<
+    Akka.Actor.IActorRef, System.Collections.Immutable.IImmutableList<string>>;
 
 namespace Growr.Actors.Common;
-
-using Regions = IImmutableDictionary<IActorRef, IImmutableList<string>>;
 
 /// <summary>
 /// Spreads the slots evenly over the members that take requests. A member that has joined may need minutes to fetch

@@ -75,7 +75,10 @@ internal sealed class ClusterMember(MemberSettings settings, string database, Ti
             await JoinAsync(cluster, found, Others, stop);
             system.ActorOf(Props.Create<MemberWatch>(), MemberWatch.Name);
             _cluster = cluster;
+            if (found is [])
+                MemberRows.ExpelAll(connection);
             MemberRows.Add(connection, Row(cluster));
+            system.ActorOf(Props.Create<RemovalActor>(new SharedDatabase(database), (Action)Replaced));
             MemberRows.EndJoining(connection);
         }
         catch (NpgsqlException fault)
@@ -144,6 +147,8 @@ internal sealed class ClusterMember(MemberSettings settings, string database, Ti
                 var unreachable = cluster.State.Unreachable.Select(member => Place(member.Address)).ToArray();
                 if (MemberRows.Renew(_connection, settings.Name, unreachable))
                     _ended.TrySetResult();
+                else if (!cluster.IsTerminated && MemberRows.IsExpelled(_connection, cluster.SelfUniqueAddress.Uid))
+                    Replaced();
                 // Nobody notifies this connection: waiting ends early only when it is cut.
                 await _connection.WaitAsync(BetweenNews, _stopping.Token);
             }
@@ -160,22 +165,24 @@ internal sealed class ClusterMember(MemberSettings settings, string database, Ti
         var shutdown = CoordinatedShutdown.Get(system);
         await system.WhenTerminated;
         if (shutdown.ShutdownReason is CoordinatedShutdown.ClusterDowningReason)
-            _ended.TrySetException(
-                new UserError(
-                    $"The other members did not reach {settings.Name} and have gone on without it, so it stops. Start it "
-                        + "again; if this happens often, look at the network and how busy this machine is."
-                )
-            );
+            Replaced();
         // Without its actors the process would stay alive, and never be ready again.
         else if (shutdown.ShutdownReason is { } reason and not CoordinatedShutdown.ClrExitReason)
             End(new UserError($"{settings.Name} has left the cluster ({reason.GetType().Name}). Start it again."));
     }
+
+    private void Replaced() =>
+        End(new UserError(
+            $"The other members did not reach {settings.Name} and have gone on without it, so it stops. Start it "
+                + "again; if this happens often, look at the network and how busy this machine is."
+        ));
 
     private MemberRow Row(Cluster cluster) =>
         new()
         {
             Name = settings.Name,
             Address = Place(cluster.SelfAddress),
+            Process = cluster.SelfUniqueAddress.Uid,
             Release = settings.Release,
             Oldest = settings.OldestBeside,
             Roles = [.. cluster.SelfRoles.Order(StringComparer.Ordinal)],

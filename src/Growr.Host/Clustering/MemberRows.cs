@@ -19,6 +19,9 @@ internal sealed record MemberRow
 
     public IReadOnlyList<string> Roles { get; init; } = [];
 
+    /// <summary>Tells its process from earlier ones of the same name.</summary>
+    public long Process { get; init; }
+
     /// <summary>When it joined.</summary>
     public DateTimeOffset Since { get; init; }
 
@@ -35,7 +38,8 @@ internal sealed record MemberRow
 /// <summary>The table of members, by which they find each other.</summary>
 internal static class MemberRows
 {
-    public static void MakeTable(DbConnection connection) =>
+    public static void MakeTable(DbConnection connection)
+    {
         connection.Run(
             """
             CREATE TABLE IF NOT EXISTS growr_member (
@@ -50,6 +54,11 @@ internal static class MemberRows
                 leaves boolean NOT NULL)
             """
         );
+        // Only where it is missing: altering waits for everybody who reads the table, such as a backup.
+        var column = "SELECT FROM pg_attribute WHERE attrelid = 'growr_member'::regclass AND attname = 'process'";
+        if (connection.Rows(column, _ => true) is [])
+            connection.Run("ALTER TABLE growr_member ADD COLUMN process bigint");
+    }
 
     /// <summary>Whether there ever was a member.</summary>
     public static bool HasTable(DbConnection connection) =>
@@ -84,16 +93,17 @@ internal static class MemberRows
     public static void Add(DbConnection connection, MemberRow member) =>
         connection.Run(
             """
-            INSERT INTO growr_member VALUES (@p1, @p2, @p3, @p4, @p5, now(), now(), '{}', false)
+            INSERT INTO growr_member VALUES (@p1, @p2, @p3, @p4, @p5, now(), now(), '{}', false, @p6)
             ON CONFLICT (name) DO UPDATE SET address = excluded.address, release = excluded.release,
                 oldest = excluded.oldest, roles = excluded.roles, since = excluded.since, seen = excluded.seen,
-                unreachable = excluded.unreachable, leaves = excluded.leaves
+                unreachable = excluded.unreachable, leaves = excluded.leaves, process = excluded.process
             """,
             member.Name,
             member.Address,
             member.Release.ToString(),
             member.Oldest.ToString(),
-            member.Roles.ToArray()
+            member.Roles.ToArray(),
+            member.Process
         );
 
     /// <summary>Tells that a member is still there, and whom it does not reach.</summary>
@@ -105,6 +115,22 @@ internal static class MemberRows
             name,
             unreachable
         ) is [true];
+
+    /// <summary>Whether the cluster has gone on without a process.</summary>
+    public static bool IsExpelled(DbConnection connection, long process) =>
+        connection.Rows("SELECT FROM growr_member WHERE process = @p1", _ => true, process) is [];
+
+    /// <summary>Records that one process goes on without another. False if it was expelled itself.</summary>
+    public static bool TryExpel(DbConnection connection, long own, long other)
+    {
+        if (IsExpelled(connection, own))
+            return false;
+        connection.Run("UPDATE growr_member SET process = NULL WHERE process = @p1", other);
+        return true;
+    }
+
+    /// <summary>For the member that begins a cluster: any process that it has not found must end.</summary>
+    public static void ExpelAll(DbConnection connection) => connection.Run("UPDATE growr_member SET process = NULL");
 
     public static void AskToLeave(DbConnection connection, string name) =>
         connection.Run("UPDATE growr_member SET leaves = true WHERE name = @p1", name);

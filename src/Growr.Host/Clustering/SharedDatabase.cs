@@ -90,5 +90,6 @@ internal enum SharedTurn
     Sealing = 3,
     Tables = 4,
     Deletions = 8,
+    Members = 9,
     FundingAddresses = 10,
 }

@@ -48,6 +48,36 @@ public sealed class ClusterMemberTests(PostgresServer server)
     }
 
     [Fact]
+    public async Task Of_two_members_that_go_on_without_each_other_the_database_keeps_the_first()
+    {
+        var database = await server.NewDatabaseAsync();
+        await using var kisumu = await TestMember.StartAsync(database, "kisumu");
+        await using var busia = await TestMember.StartAsync(database, "busia");
+        var (first, second) = (kisumu.Cluster.SelfUniqueAddress.Uid, busia.Cluster.SelfUniqueAddress.Uid);
+        await using var connection = JournalDatabase.PostgreSql(database).OpenForWriting();
+        Assert.True(MemberRows.TryExpel(connection, first, second));
+        Assert.False(MemberRows.TryExpel(connection, second, first));
+        var told = await Assert.ThrowsAsync<UserError>(() => busia.Member.Ended.WaitAsync(TimeSpan.FromMinutes(1)));
+        Assert.Contains("have gone on without it", told.Message, StringComparison.Ordinal);
+        Assert.False(kisumu.Member.Ended.IsCompleted);
+    }
+
+    [Fact]
+    public async Task A_member_that_is_removed_is_recorded_in_the_database()
+    {
+        var database = await server.NewDatabaseAsync();
+        await using var kisumu = await TestMember.StartAsync(database, "kisumu");
+        await using var busia = await TestMember.StartAsync(database, "busia");
+        var process = busia.Cluster.SelfUniqueAddress.Uid;
+        await using var connection = JournalDatabase.PostgreSql(database).OpenForWriting();
+        await busia.KillAsync();
+        using var late = new CancellationTokenSource(TimeSpan.FromMinutes(1));
+        while (!MemberRows.IsExpelled(connection, process))
+            await Task.Delay(50, late.Token);
+        Assert.False(MemberRows.IsExpelled(connection, kisumu.Cluster.SelfUniqueAddress.Uid));
+    }
+
+    [Fact]
     public async Task The_survivor_of_two_goes_on_because_a_refused_connection_proves_that_the_other_is_dead()
     {
         var database = await server.NewDatabaseAsync();
