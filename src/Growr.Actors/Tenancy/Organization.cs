@@ -104,6 +104,7 @@ public sealed record Organization
 
     /// <summary>How much of the node it may use; null for no limits, which earlier releases can read.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Since(Releases.Second)]
     public Quota? Quota { get; init; }
 
     /// <summary>1 when it is made, one more with each change.</summary>

@@ -48,7 +48,7 @@ internal sealed class Deletions
         foreach (var tenant in _folder.PersonKeys.Ring.Destroyed)
             if (noted.Add(tenant) || _folder.Organizations.Find(tenant) is not null)
             {
-                _rows.Begin(tenant, Now);
+                Record(tenant);
                 _folder.Organizations.Remove(tenant, _ => true);
             }
         if (noted.Count > 0)
@@ -82,12 +82,19 @@ internal sealed class Deletions
             _folder.Organizations.Remove(tenant, newest =>
             {
                 if ((refusal = RefusalOf(newest, name, business)) is null)
-                    _rows.Begin(tenant, Now);
+                    Record(tenant);
                 return refusal is null;
             });
         if (refusal is null && RowOf(tenant) is { } deletion)
             return deletion;
         return refusal ?? new Refusal(Codes.NotFound, "No such organization.");
+    }
+
+    private void Record(TenantId tenant)
+    {
+        // The first release would neither finish a deletion nor keep the ID from being used again.
+        _folder.Release.Require(Releases.Second);
+        _rows.Begin(tenant, Now);
     }
 
     private Refusal? RefusalOf(Organization organization, string name, OpenBusiness business)

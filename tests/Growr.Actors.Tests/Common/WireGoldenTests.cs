@@ -11,7 +11,7 @@ namespace Growr.Actors.Tests.Common;
 /// </summary>
 public sealed class WireGoldenTests
 {
-    public static TheoryData<string> Kinds => [.. NodeTypes.All.All.Select(type => type.Kind).Distinct()];
+    public static TheoryData<string> Kinds => [.. NodeTypes.WithMembers.All.Select(type => type.Kind).Distinct()];
 
     [Theory]
     [MemberData(nameof(Kinds))]
@@ -19,7 +19,7 @@ public sealed class WireGoldenTests
     {
         var path = Path.Combine(Folder(), $"{kind}.txt");
         var samples =
-            from type in NodeTypes.All.All.OrderBy(type => type.Manifest, StringComparer.Ordinal)
+            from type in NodeTypes.WithMembers.All.OrderBy(type => type.Manifest, StringComparer.Ordinal)
             where type.Kind == kind
             from hasOptional in (bool[])[false, true]
             select Rewritten(
@@ -41,7 +41,7 @@ public sealed class WireGoldenTests
     private static string Rewritten(string line)
     {
         var parts = line.Split(' ', 2);
-        var type = NodeTypes.All.Named(parts[0]);
+        var type = NodeTypes.WithMembers.Named(parts[0]);
         return $"{type.Manifest} {Encoding.UTF8.GetString(type.Write(type.Read(Encoding.UTF8.GetBytes(parts[1]))))}";
     }
 

@@ -6,9 +6,12 @@ namespace Growr.Actors.Tests.Support;
 /// <summary>All that the rooms say: every static <c>…Wire.Types</c> of Growr.Actors.</summary>
 public static class NodeTypes
 {
-    public static WireTypes All { get; } = WireTypes.Of([.. Rooms()]);
+    public static WireTypes All { get; } = WireTypes.Of([.. Rooms(typeof(Money))]);
 
-    private static IEnumerable<IEnumerable<WireType>> Rooms() => typeof(Money).Assembly.GetTypes()
+    /// <summary>The same with what the members of a cluster tell each other.</summary>
+    public static WireTypes WithMembers { get; } = WireTypes.Of([All.All, .. Rooms(typeof(Growr.Host.Node.GrowrNode))]);
+
+    private static IEnumerable<IEnumerable<WireType>> Rooms(Type beside) => beside.Assembly.GetTypes()
         .Where(type => type.Name.EndsWith("Wire", StringComparison.Ordinal))
         .Select(type => type.GetProperty("Types", BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic))
         .Where(property => property is not null && property.PropertyType == typeof(IEnumerable<WireType>))

@@ -57,7 +57,7 @@ public sealed class ReleasedFormsTests
         var events = Directory.GetFiles(Path.Combine(Golden, "journal"))
             .Select(file => (Name: string.Join('.', Path.GetFileName(file).Split('.')[..2]),
                 Json: File.ReadAllText(file).Trim()))
-            .Concat(Approved().Where(one => ours[one.Name].Type.IsAssignableTo(typeof(IDomainEvent))))
+            .Concat(Approved().Where(one => ours.GetValueOrDefault(one.Name)?.IsEvent == true))
             .ToLookup(one => SinceAttribute.Of(Read(ours[one.Name], one.Json)) == Releases.First);
         Assert.Equal(2, events.Count);
         Assert.All(events[true], one => Assert.Equal(one.Json, Rewritten(released[one.Name], one.Json)));

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
 using Growr.Host.Api;
 using Growr.Host.Cli;
 using Growr.Host.Tests.Clustering;
@@ -67,6 +68,9 @@ public sealed class RollingUpgradeTests(PostgresServer server, ITestOutputHelper
             await cluster.TryCreateProjectAsync(tenant, "new", DayCount.Actual364));
         Assert.Contains("once the upgrade of the node is finished", early.Refusal.Message, StringComparison.Ordinal);
         await Assert.ThrowsAsync<RefusedError>(() => cluster.AddOrganizationAsync("sandbox", isSandbox: true));
+        var (node, closed) = (cluster["kisumu"], await cluster.AddOrganizationAsync("closed"));
+        node.ChangeOrganization(closed, new OrganizationChange.Suspend("closed") { Command = new("close") }).OrThrow();
+        Assert.Throws<RefusedError>(() => node.Tenancy.Deletions.Begin(closed, "closed"));
 
         await cluster.StartAsync("busia");
         await cluster.StopAsync("busia");
