@@ -53,15 +53,14 @@ internal sealed record Scene(ClusterUnderTest Cluster, Workload Load, Random Ran
     /// <summary>Starts whoever is down, and waits until all members and organizations work.</summary>
     public async Task RecoverAsync()
     {
-        int restarts;
-        do
+        await Wait.UntilAsync("all members are ready, and homes have stopped moving", async () =>
         {
-            restarts = Cluster.Restarts;
             await Cluster.StartAsync();
-            foreach (var member in Cluster.Members)
-                await Wait.UntilAsync($"{member.Name} is ready", () => Load.Balancer.IsReadyAsync(member));
+            // The halves of a split cluster would both be ready, and take homes from each other.
+            var takeovers = await Cluster.TakeoversAsync();
             await Load.ServedAsync();
-        }
-        while (Cluster.Restarts > restarts && Cluster.Members.Any(member => !member.HasStarted));
+            var ready = await Task.WhenAll(Cluster.Members.Select(Load.Balancer.IsReadyAsync));
+            return !ready.Contains(false) && await Cluster.TakeoversAsync() == takeovers;
+        });
     }
 }
