@@ -20,7 +20,7 @@ internal sealed class BooksElsewhere
         node.Actors.ActorOf(Props.Create(() => new ShowingActor(node)), Name);
     }
 
-    /// <summary>Brings this member's copies up to date: one statement, and more only for books that have grown.</summary>
+    /// <summary>Brings this member's copies up to date: one statement, and more for books that have grown.</summary>
     /// <exception cref="AskTimeoutException">That is not possible at the moment.</exception>
     public async Task CatchUpAsync()
     {

@@ -21,7 +21,7 @@ internal sealed class MemberDirectory(PublicKey node, TimeProvider clock)
             _newest[entry.Name] = entry;
     }
 
-    /// <summary>The entry that replaces all earlier ones of a member, also after a restart with a slower clock.</summary>
+    /// <summary>The entry that replaces a member's earlier ones, also after a restart with a slower clock.</summary>
     public MemberEntry Renewed(MemberEntry own)
     {
         var now = clock.GetUtcNow();

@@ -86,6 +86,7 @@ internal sealed class OrganizationRows : OrganizationList
                     return true;
                 }
             );
+        Stored?.Invoke();
         Refresh();
     }
 

@@ -85,6 +85,8 @@ public static class RunCommand
 
     private static async Task<int> RunAsync(NodeSettings settings, MetricsSettings? metricsAt, Output print, CancellationToken stop)
     {
+        // Bad files are refused before anything is written.
+        if (settings.MemberTls is { } files) _ = new MemberTls(files, settings.Clock, TextWriter.Null);
         if (settings.Member is { } member)
             await new StartCheck(settings.Database!, TimeProvider.System, print.Progress).RequireAsync(member, stop);
         using var traces = TraceExport.Start(settings.Member?.Name, Console.Error);

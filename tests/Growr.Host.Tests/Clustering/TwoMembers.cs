@@ -9,7 +9,7 @@ using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Clustering;
 
-/// <summary>A lending cooperative on a cluster of two, whose ways of learning from each other can be turned off.</summary>
+/// <summary>A cooperative on a cluster of two, whose ways of learning from each other can be turned off.</summary>
 public sealed class TwoMembers(PostgresServer server) : IAsyncLifetime
 {
     private TestCluster _cluster = null!;
