@@ -5,7 +5,7 @@ ARG TARGETARCH
 WORKDIR /source
 COPY .editorconfig BannedSymbols.txt Directory.Build.props Directory.Packages.props README.md global.json ./
 COPY src src
-RUN dotnet publish src/Growr.Host -c Release -a $TARGETARCH --self-contained false -p:RunAnalyzers=false -o /program
+RUN dotnet publish src/Growr.Host -c Release -a $TARGETARCH --self-contained false -p:PublishReadyToRun=true -p:RunAnalyzers=false -o /program
 
 # With the .NET of the base image: its security fixes come with a new base, without a change of the program.
 FROM mcr.microsoft.com/dotnet/aspnet:10.0
