@@ -124,9 +124,13 @@ public sealed record JournalDatabase(string ConnectionString, string Provider)
 
     public override string ToString() => Provider;
 
+    /// <summary>A connection that is not open yet.</summary>
+    internal DbConnection NewConnection(string? text = null) =>
+        DataConnection.GetDataProvider(Provider, text ??= ConnectionString)!.CreateConnection(text);
+
     private DbConnection Open(string text)
     {
-        var connection = DataConnection.GetDataProvider(Provider, text)!.CreateConnection(text);
+        var connection = NewConnection(text);
         try
         {
             connection.Open();

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Akka.Actor;
 using Akka.Configuration;
 using Akka.Persistence;
 using Akka.Persistence.Sql;
@@ -10,19 +11,46 @@ namespace Growr.Actors.Common;
 
 /// <summary>
 /// The journal of Akka.Persistence.Sql, with its tables, its rows and its readers, but a writer of our own: the plugin builds the SQL of each batch anew, which
-/// was a quarter of what an application for a loan costs.
+/// was a quarter of what an application for a loan costs. Entities are replayed by plain SQL, too: the plugin's first
+/// query takes seconds to compile.
 /// </summary>
 public sealed class JournalWriter : SqlWriteJournal
 {
     private readonly ByteArrayJournalSerializer _rows;
     private readonly JournalQueue _queue;
+    private readonly JournalDatabase _database;
 
     public JournalWriter(Config config) : base(config)
     {
         var journal = new JournalConfig(config.WithFallback(SqlPersistence.DefaultJournalConfiguration));
         _rows = new ByteArrayJournalSerializer(journal, Context.System.Serialization, journal.PluginConfig.TagSeparator, Ids.NewRandom());
-        _queue = new JournalQueue(new JournalDatabase(journal.ConnectionString, journal.ProviderName).OpenForWriting, config.GetString(SqlJournal.HolderKey),
+        _database = new JournalDatabase(journal.ConnectionString, journal.ProviderName);
+        _queue = new JournalQueue(_database.OpenForWriting, config.GetString(SqlJournal.HolderKey),
             Context.System.Settings.Setup.Get<HomeSetup>() is { HasValue: true, Value: var setup } ? setup.Fence : null);
+    }
+
+    /// <summary>Starts the journal, which otherwise starts with the first entity.</summary>
+    public static Task StartAsync(ActorSystem system) =>
+        Persistence.Instance.Apply(system).JournalFor(null).Ask(new Started(), TimeSpan.FromMinutes(2));
+
+    public override async Task ReplayMessagesAsync(
+        IActorContext context, string persistenceId, long fromSequenceNr, long toSequenceNr, long max,
+        Action<IPersistentRepresentation> recoveryCallback)
+    {
+        var serialization = context.System.Serialization;
+        await using var connection = _database.NewConnection();
+        await using var command = PlainSql.Command(connection, """
+            SELECT message, identifier, manifest, sequence_number FROM journal
+            WHERE persistence_id = @p1 AND sequence_number BETWEEN @p2 AND @p3 ORDER BY sequence_number LIMIT @p4
+            """, [persistenceId, fromSequenceNr, toSequenceNr, max]);
+        // SQLite answers on the caller's thread, which may be the journal's.
+        await connection.OpenAsync().ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        await using var row = await command.ExecuteReaderAsync();
+        while (await row.ReadAsync())
+        {
+            var @event = serialization.Deserialize((byte[])row.GetValue(0), row.GetInt32(1), row.GetString(2));
+            recoveryCallback(new Persistent(@event, row.GetInt64(3), persistenceId));
+        }
     }
 
     public override Task<long> ReadHighestSequenceNrAsync(string persistenceId, long fromSequenceNr, CancellationToken cancellationToken) => _queue.HighestAsync(persistenceId);
@@ -34,9 +62,18 @@ public sealed class JournalWriter : SqlWriteJournal
         return [.. written.Select(one => one.Failure.Value)];
     }
 
+    protected override bool ReceivePluginInternal(object message)
+    {
+        if (message is not Started) return base.ReceivePluginInternal(message);
+        Sender.Tell(message);
+        return true;
+    }
+
     protected override void PostStop()
     {
         _queue.Dispose();
         base.PostStop();
     }
+
+    private sealed record Started : INoSerializationVerificationNeeded;
 }

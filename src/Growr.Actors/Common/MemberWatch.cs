@@ -63,7 +63,8 @@ public sealed class MemberWatch : ReceiveActor, IWithTimers
 
     private void Bury(Address member)
     {
-        _log.Error("The member at {0} is dead: its machine refuses connections.", member);
+        if (_cluster.State.Members.Any(one => one.Address == member && one.Status != MemberStatus.Down))
+            _log.Error("The member at {0} is dead: its machine refuses connections.", member);
         ProvenDetector.Believe(Context.System, member);
         _cluster.Down(member);
     }

@@ -27,7 +27,7 @@ public static class PlainSql
         return rows;
     }
 
-    private static DbCommand Command(DbConnection connection, string text, ReadOnlySpan<object> values)
+    internal static DbCommand Command(DbConnection connection, string text, ReadOnlySpan<object> values)
     {
         var command = connection.CreateCommand();
         command.CommandText = text;

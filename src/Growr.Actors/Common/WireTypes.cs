@@ -25,6 +25,12 @@ public sealed class WireTypes
 
     public IEnumerable<WireType> All => ByManifest.Values;
 
+    /// <summary>Sets up the JSON of all types now, instead of at their first use.</summary>
+    public void Prepare()
+    {
+        foreach (var type in All) _ = type.Json;
+    }
+
     public WireType Named(string manifest) => ByManifest.TryGetValue(manifest, out var type)
         ? type
         : throw new SerializationException($"This release does not know the message \"{manifest}\".");
@@ -59,7 +65,8 @@ public sealed class WireTypes
 /// <param name="Context">Knows how to write it; asked at the first use, since a node needs few of the types soon.</param>
 public sealed record WireType(string Manifest, Type Type, JsonSerializerContext Context)
 {
-    private JsonTypeInfo Json => field ??= Context.GetTypeInfo(Type) ?? throw new SerializationException($"{Type.FullName} has no JSON form.");
+    internal JsonTypeInfo Json =>
+        field ??= Context.GetTypeInfo(Type) ?? throw new SerializationException($"{Type.FullName} has no JSON form.");
 
     /// <summary>The part of the name before the first dot.</summary>
     public string Kind => Manifest[..Manifest.IndexOf('.', StringComparison.Ordinal)];

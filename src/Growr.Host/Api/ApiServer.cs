@@ -85,6 +85,7 @@ internal sealed class ApiServer : IAsyncDisposable
                 TakesClients = node.Settings.Has(Actors.Common.MemberRoles.Gateway),
             };
             var app = Build(at, offered, front, offered.Tls is { } files ? new RenewedCertificate(files, node.Settings.Clock, log) : null);
+            if (node.Homes is not null) await WarmUp.RunAsync(node.Actors, schema, accounts.Store);
             if (member is not null) door = await MemberDoor.OpenAsync(member.At, membersTls, RequestSpan.OfMembers(front.HandlePassedOnAsync));
             await app.StartAsync();
             return new ApiServer(app, accounts, live, metrics, await accounts.Operators.AnyAsync() ? null : setup.Reveal(), homes, door);

@@ -91,6 +91,9 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
     public async Task JoinAsync(ActorSystem system, CancellationToken stop)
     {
         (_system, _region) = (system, new EntityRouter(system).Region);
+        // A take-over keeps many threads waiting for the database at once, and the pool adds only two a second.
+        ThreadPool.GetMinThreads(out var threads, out var ports);
+        ThreadPool.SetMinThreads(Math.Max(threads, ThreadsMin), ports);
         await _cluster.JoinAsync(system, stop);
         Run(Lease.KeepAsync);
         Run(LeaveOnFaultAsync);
@@ -286,5 +289,6 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
             await work().WaitAsync(stop);
     }
 
+    private const int ThreadsMin = 16;
     private static readonly TimeSpan AnswerTime = TimeSpan.FromSeconds(5);
 }
