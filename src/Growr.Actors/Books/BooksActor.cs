@@ -33,6 +33,7 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     private readonly BookProgress _progress = new();
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private JournalFold? _fold;
+    private Task<IReadOnlyList<StoredEvent>>? _ahead;
     private long _events;
     private bool _hasReadAll;
     private bool _isUsed;
@@ -102,7 +103,7 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     /// <summary>Forgets the states; the next drain reads the journal from its start.</summary>
     private void Close()
     {
-        _fold = null;
+        (_fold, _ahead) = (null, null);
         _books.Clear();
     }
 
@@ -135,7 +136,8 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         _isWoken = true;
         if (_isDraining) return;
         if (_fold is null) Open();
-        (_isDraining, _isWoken) = (true, false);
+        // What was read ahead may lack the event that woke it.
+        (_isDraining, _isWoken) = (true, _ahead is not null);
         _progress.Begin();
         _ = DrainOnceAsync(_offset).PipeTo(Self);
     }
@@ -161,12 +163,15 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     private async Task<Drained> DrainOnceAsync(long from)
     {
         IReadOnlyList<StoredEvent> events;
-        try { events = await Task.Run(() => _journal.Read(_tenant, from, EventsPerReadMax)); }
+        (var reading, _ahead) = (_ahead ?? ReadAsync(from), null);
+        try { events = await reading; }
         catch (System.Data.Common.DbException away) { return new Drained(from, HasMore: false, away); }
         var hasMore = events.Count == EventsPerReadMax;
         // Public books are written up to what was restored, without anything that has to wait.
         var free = _pause is null ? events : [.. events.TakeWhile(stored => !_pause.Holds(stored.Offset))];
         if (free.Count > 0 && free.Count < events.Count) (events, hasMore) = (free, true);
+        // Reading takes about as long as folding, so a long journal does both at once.
+        if (hasMore) _ahead = ReadAsync(events[^1].Offset);
         _events += events.Count;
         foreach (var stored in events)
         {
@@ -179,6 +184,9 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         _progress.Written(events, hasMore);
         return new Drained(events.Count == 0 ? from : events[^1].Offset, hasMore, null);
     }
+
+    private Task<IReadOnlyList<StoredEvent>> ReadAsync(long from) =>
+        Task.Run(() => _journal.Read(_tenant, from, EventsPerReadMax));
 
     private bool IsHeld((BookHandle Handle, BookWriter Writer) book) =>
         book.Handle.Kind.IsPublic && _pause?.Holds(book.Writer.PendingOffset) == true;

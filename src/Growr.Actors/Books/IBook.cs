@@ -29,4 +29,8 @@ public sealed record BookKind(string Name, bool IsPublic, Func<IBook> Open);
 /// <param name="Event">What happened.</param>
 /// <param name="State">The entity's state after the event, as its own rules fold it.</param>
 /// <param name="Offset">Place in the whole journal; grows, with gaps.</param>
-public sealed record JournalEntry(EntityId EntityId, long Seq, IDomainEvent Event, object State, long Offset);
+public sealed record JournalEntry(EntityId EntityId, long Seq, IDomainEvent Event, object State, long Offset)
+{
+    /// <summary>What the entity shows of this state, once a book has asked: several books need the same.</summary>
+    internal object? View { get; set; }
+}

@@ -36,7 +36,7 @@ public sealed class LoanBook : IBook
 
     /// <summary>The record, or null while there is only an application.</summary>
     internal static LoanView? View(JournalEntry entry) =>
-        ((Loan)entry.State).Answer(new LoanQueries.GetLoan(entry.EntityId)) as LoanView;
+        (entry.View ??= ((Loan)entry.State).Answer(new LoanQueries.GetLoan(entry.EntityId))) as LoanView;
 
     /// <summary>The record of product definition 4.7.</summary>
     private static BookRow Record(LoanView loan)

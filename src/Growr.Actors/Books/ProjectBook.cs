@@ -42,7 +42,8 @@ public sealed class ProjectBook : IBook
     }
 
     internal static ProjectView View(JournalEntry entry) =>
-        (ProjectView)((Projects.Project)entry.State).Answer(new ProjectQueries.GetProject(entry.EntityId));
+        (ProjectView)(entry.View ??=
+            ((Projects.Project)entry.State).Answer(new ProjectQueries.GetProject(entry.EntityId)));
 
     /// <summary>False for what a project notes about its loans, and for steps towards Funding that may still come to nothing.</summary>
     internal static bool ChangesRecord(IDomainEvent @event) => @event is not (
