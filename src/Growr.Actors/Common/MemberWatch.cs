@@ -110,7 +110,7 @@ public sealed class MemberWatch : ReceiveActor, IWithTimers
     private sealed record Asked(Address Member, bool IsDead);
 
     private const int Tries = 3;
-    private static readonly TimeSpan BetweenTries = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan BetweenTries = TimeSpan.FromMilliseconds(40);
     private static readonly TimeSpan BetweenLooks = TimeSpan.FromMilliseconds(300);
     private static readonly TimeSpan AnswerTime = TimeSpan.FromMilliseconds(500);
 }
