@@ -15,6 +15,7 @@ public sealed class TenantBooks
     // Nobody while another member of a cluster writes them.
     private volatile IActorRef _writer = ActorRefs.Nobody;
     private readonly Signal _writerEnded = new();
+    private Task _takingOver = Task.CompletedTask;
 
     private TenantBooks(TenantId tenant, OpenedBooks opened) => (_tenant, Handles, OutOfService) = (tenant, opened.Handles, opened.OutOfService);
 
@@ -49,6 +50,7 @@ public sealed class TenantBooks
         // In a cluster the previous writer may still be ending.
         var name = IsTakenOver ? null : $"books-{_tenant}";
         _writer = place.ActorOf(BooksActor.Supervised(_tenant, Handles, AllBooks.Fold, feeds, journal, pause), name);
+        if (IsTakenOver) _takingOver = AskAsync(new BooksQueries.AwaitEarlier(), TakeOverTimeMax);
         return this;
     }
 
@@ -115,7 +117,9 @@ public sealed class TenantBooks
         if (!IsWritten) return;
         try
         {
-            if (await AskAsync(new BooksQueries.AwaitEntry(entity, version), ShowTime) is BooksReplies.CaughtUp) return;
+            // A new home reads a long journal for seconds. Lists wait for that; the answer to a command need not.
+            var time = _takingOver.IsCompleted ? ShowTime : ShowTimeInTakeOver;
+            if (await AskAsync(new BooksQueries.AwaitEntry(entity, version), time) is BooksReplies.CaughtUp) return;
         }
         catch (AskTimeoutException) { }     // they are late
         Promise(entity, version);
@@ -123,4 +127,6 @@ public sealed class TenantBooks
 
     private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan ShowTime = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan ShowTimeInTakeOver = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan TakeOverTimeMax = TimeSpan.FromMinutes(10);
 }
