@@ -227,12 +227,14 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
     /// <summary>Opens the organizations that live here and that no client has asked for, one at a time.</summary>
     private async Task OpenWaitingAsync()
     {
+        var opened = 0;
         foreach (var tenant in _node.Organizations.Select(one => one.Id).Where(one => !IsHome(one) && _node.Has(one)))
             try
             {
                 if (!Lease.IsValid || !_here.TryGetValue(EntityExtractor.ShardOf(tenant), out var home))
                     continue;
                 await home.OpenAsync(tenant);
+                opened++;
                 if (_node.Has(tenant))
                     await _node.BooksOf(tenant).CaughtUpAsync();
             }
@@ -240,6 +242,9 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
             {
                 _system.Log.Warning("{0} is not open yet, and is tried again: {1}", tenant, late.Message);
             }
+        // An idle process never collects what opening has left. A large heap would pause the member for too long.
+        if (opened >= OpenedBeforeCollecting && GC.GetTotalMemory(forceFullCollection: false) < CollectedBytesMax)
+            GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
     }
 
     /// <summary>A member that must end hands its slots over first: its open requests may take long to fail.</summary>
@@ -289,6 +294,8 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
             await work().WaitAsync(stop);
     }
 
+    private const int OpenedBeforeCollecting = 100;
+    private const long CollectedBytesMax = 256 << 20;
     private const int ThreadsMin = 16;
     private static readonly TimeSpan AnswerTime = TimeSpan.FromSeconds(5);
 }
