@@ -92,6 +92,7 @@ public sealed partial class ContainerTests(ServedStory originator) : IDisposable
             await Bash.RunAsync(
                 """
                 git clone --quiet --depth 1 "file://$root" context
+                export READY_TO_RUN=false
                 mkdir source
                 cd context
                 sed '/^FROM .*aspnet/,$d' deploy/container/Dockerfile >../steps
