@@ -5,8 +5,8 @@ using Growr.Actors.Common;
 namespace Growr.Host.Clustering;
 
 /// <summary>
-/// Tells a database that is away from one that this member alone cannot reach, by asking the other members. To them such
-/// a member looks healthy, so it would keep its organizations waiting for ever.
+/// Tells a database that is away from one that this member alone cannot reach, by asking the other members. To them
+/// such a member looks healthy, so it would keep its organizations waiting for ever.
 /// </summary>
 internal sealed class DatabaseWitnessActor : ReceiveActor, IWithTimers
 {

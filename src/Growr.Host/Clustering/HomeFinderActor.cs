@@ -5,8 +5,8 @@ using Growr.Actors.Common;
 namespace Growr.Host.Clustering;
 
 /// <summary>
-/// Watches the home of every slot in use, and asks for the next one as soon as it is gone. Asking is what gives a slot a
-/// home, so days end and open steps go on without any client. It runs on members that take requests, and they know
+/// Watches the home of every slot in use, and asks for the next one as soon as it is gone. Asking is what gives a slot
+/// a home, so days end and open steps go on without any client. It runs on members that take requests, and they know
 /// each other by it. While nothing moves it does nothing.
 /// </summary>
 internal sealed class HomeFinderActor : ReceiveActor, IWithTimers

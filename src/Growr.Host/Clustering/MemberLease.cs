@@ -8,8 +8,8 @@ namespace Growr.Host.Clustering;
 
 /// <summary>
 /// Whether a member may answer from what it has in memory. It may while it reaches the majority, and the database has
-/// confirmed its slots and its clock within the last three seconds. The others need longer than that to replace a member
-/// that is frozen or cut off, so it has stopped answering by then.
+/// confirmed its slots and its clock within the last three seconds. The others need longer than that to replace a
+/// member that is frozen or cut off, so it has stopped answering by then.
 /// </summary>
 /// <param name="database">Connection string of the cluster's PostgreSQL.</param>
 /// <param name="fence">Has the slots.</param>
@@ -80,7 +80,8 @@ internal sealed class MemberLease(string database, HomeFence fence, Func<bool> r
     private void Renew(NpgsqlConnection connection)
     {
         var asked = new Confirmation(Stopwatch.GetTimestamp(), clock.GetUtcNow());
-        var (now, numbered) = connection.Rows(Look, row => (new DateTimeOffset(row.GetDateTime(0)), row.GetInt64(1)))[0];
+        var (now, numbered) =
+            connection.Rows(Look, row => (new DateTimeOffset(row.GetDateTime(0)), row.GetInt64(1)))[0];
         try
         {
             // This process may have stood still for any time between question and answer.
@@ -96,7 +97,8 @@ internal sealed class MemberLease(string database, HomeFence fence, Func<bool> r
         }
         // A crash of the server can take back numbers that no stored event has.
         if (numbered > _newestEvent)
-            _newestEvent = connection.Rows("SELECT COALESCE(MAX(ordering), 0) FROM journal", row => row.GetInt64(0))[0];
+            _newestEvent =
+                connection.Rows("SELECT COALESCE(MAX(ordering), 0) FROM journal", row => row.GetInt64(0))[0];
         fence.Check(connection);
         if (_last is not { } last || Stopwatch.GetElapsedTime(last.Timestamp) > ValidFor)
             _since = Stopwatch.GetTimestamp();

@@ -5,9 +5,9 @@ using Growr.Actors.Common;
 namespace Growr.Host.Clustering;
 
 /// <summary>
-/// How a member of a cluster asks entities: only while what it has in memory counts, and again when the entity has moved
-/// before it answered. Commands for an organization whose database is an old copy are refused, because what they would
-/// store could never be written into its books.
+/// How a member of a cluster asks entities: only while what it has in memory counts, and again when the entity has
+/// moved before it answered. Commands for an organization whose database is an old copy are refused, because what they
+/// would store could never be written into its books.
 /// </summary>
 internal sealed class MemberRouter(IEntityRouter router, MemberHomes homes) : IEntityRouter
 {

@@ -24,7 +24,8 @@ internal sealed class RemovalActor : ReceiveActor, IWithTimers
             var (own, other) = (_cluster.SelfUniqueAddress.Uid, removed.Member.UniqueAddress.Uid);
             try
             {
-                if (!await Task.Run(() => database.Change(SharedTurn.Members, to => MemberRows.TryExpel(to, own, other))))
+                bool Expel() => database.Change(SharedTurn.Members, to => MemberRows.TryExpel(to, own, other));
+                if (!await Task.Run(Expel))
                     replaced();
             }
             catch (Accounts.StorageException away)

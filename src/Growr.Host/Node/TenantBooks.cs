@@ -3,7 +3,6 @@ using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Host.Clustering;
-using Growr.Hypercore.Crypto;
 
 namespace Growr.Host.Node;
 
@@ -26,10 +25,6 @@ public sealed class TenantBooks
 
     /// <summary>Whether another member has written them before, and made promises that are not known here.</summary>
     internal bool IsTakenOver { get; set; }
-
-    /// <summary>The key of a book; null where there is none, or it is out of service.</summary>
-    public CoreKey? KeyOf(string name, bool isPublic) =>
-        Handles.FirstOrDefault(handle => handle.Kind.Name == name && handle.Kind.IsPublic == isPublic)?.Key;
 
     /// <summary>Books that are neither read nor written until somebody mends them.</summary>
     public IReadOnlyList<BookOutOfService> OutOfService { get; }

@@ -86,7 +86,8 @@ public sealed class MemberLeaseTests(PostgresServer server) : IAsyncLifetime
         _database = new NpgsqlConnection(database);
         await _database.OpenAsync();
         HomeFence.MakeTable(_database);
-        _database.Run("CREATE TABLE journal (ordering bigserial); INSERT INTO journal SELECT FROM generate_series(1, 9)");
+        _database.Run("CREATE TABLE journal (ordering bigserial)");
+        _database.Run("INSERT INTO journal SELECT FROM generate_series(1, 9)");
         _lease = new MemberLease(database, _fence, () => _reachesMajority, _clock) { WhenBack = _back.Raise };
         _keeping = _lease.KeepAsync(_stop.Token);
         await _lease.RequireAsync(Patience);
