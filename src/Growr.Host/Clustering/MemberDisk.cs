@@ -35,6 +35,7 @@ internal sealed class MemberDisk
         if (Directory.Exists(aside))
             Directory.Delete(aside, recursive: true);
         Directory.Move(cores, aside);
+        FolderFlush.Flush(folder);
         Directory.Delete(aside, recursive: true);
         foreach (var key in quarantine.Keys)
             quarantine.Remove(key);
