@@ -241,6 +241,8 @@ public sealed class GrowrNode : IAsyncDisposable
                 folder.Release.BeginMember();
                 system.ActorOf(BookFollowerActor.Props((MemberCoreStorage)folder.Cores, feeds), "book-follower");
             }
+            // A backup knows the database of a node by the journal's table, which is made when the journal starts.
+            if (newest == 0 && !folder.Journal.IsFile) await JournalWriter.StartAsync(system);
             await node.Issuers.LearnNewAsync();
             // In a cluster the member that brought the data has done it.
             var isNewMember = homes is not null && folder.Cores.Keys.Count == 0;
