@@ -40,8 +40,8 @@ public sealed class KilledDeletionTests : IDisposable
         Assert.Empty(remains.Tables("Leaves", $"{leaves}/"));
         await KillAsync(second);
 
-        // The last release reads what is left, and gives no number of a deleted event to a new one.
-        await using var third = GrowrProcess.StartOf(await ReleasedProgram.FindAsync(), Arguments);
+        // The node starts with what is left, and gives no number of a deleted event to a new one.
+        await using var third = Run();
         await (await InAsync(third, admin)).ProjectAsync("Camels");
         Assert.NotEmpty(journal.Rows("SELECT 1 FROM journal WHERE ordering > @p1", _ => true, newest));
         Assert.Equal(["journal"], remains.Tables("Stays goats"));
