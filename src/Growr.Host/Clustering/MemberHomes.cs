@@ -27,6 +27,9 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
     private readonly TaskCompletionSource<Uri> _door = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly CancellationTokenSource _stopping = new();
     private readonly List<Task> _running = [];
+
+    // Each takes a connection, of which PostgreSQL has a hundred by default.
+    private readonly SemaphoreSlim _taking = new(3);
     private GrowrNode _node = null!;
     private IActorRef _finder = ActorRefs.Nobody;
     private IActorRef _region = ActorRefs.Nobody;
@@ -173,11 +176,19 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
     internal async Task<HomeReplies.Place> TakeAsync(int slot)
     {
         var door = await _door.Task;
-        await Task.Run(() =>
+        await _taking.WaitAsync();
+        try
         {
-            using var connection = _journal.OpenForWriting();
-            Fence.Take(connection, [slot]);
-        });
+            await Task.Run(() =>
+            {
+                using var connection = _journal.OpenForWriting();
+                Fence.Take(connection, [slot]);
+            });
+        }
+        finally
+        {
+            _taking.Release();
+        }
         return new HomeReplies.Place(_member.Name, door.ToString());
     }
 

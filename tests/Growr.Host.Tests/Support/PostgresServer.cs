@@ -108,7 +108,7 @@ public sealed class PostgresServer : IAsyncDisposable
         as=""
         if [ "$(id -u)" = 0 ]; then as="setpriv --reuid=postgres --regid=postgres --clear-groups"; chown postgres "$2"; chmod o+x "${2%/*}"; fi
         $as "$1/initdb" -D "$2/data" -U growr -A trust --no-sync -E UTF8 --locale=C >/dev/null || exit 1
-        start() { $as "$1/postgres" -D "$2/data" -p "$3" -k "$2" -c listen_addresses=127.0.0.1 -c fsync=$4 -c max_connections=200 </dev/null & }
+        start() { $as "$1/postgres" -D "$2/data" -p "$3" -k "$2" -c listen_addresses=127.0.0.1 -c fsync=$4 -c max_connections=800 </dev/null & }
         start "$@"
         while read -r word; do
           if [ "$word" = start ]; then start "$@"; else kill -INT $!; wait $!; fi
