@@ -12,7 +12,9 @@ internal sealed record Answer(int Status, string Body, DateTimeOffset? Date = nu
 
     public bool IsSuccess => Status == 200 && Json.Find("errors") is null;
 
-    public bool IsRetryable => Status == 0 || Json.Find("errors.0.extensions.retryable") == bool.TrueString;
+    /// <summary>In both forms of an error: that of a field, and the problem of a whole request.</summary>
+    public bool IsRetryable =>
+        Status == 0 || (Json.Find("errors.0.extensions.retryable") ?? Json.Find("retryable")) == bool.TrueString;
 
     /// <summary>The value of the one field that was asked for.</summary>
     /// <exception cref="InvalidDataException">The request was refused.</exception>
