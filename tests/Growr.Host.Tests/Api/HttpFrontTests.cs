@@ -44,6 +44,19 @@ public sealed class HttpFrontTests
         }
     }
 
+    [Theory]
+    [InlineData(Codes.Timeout, 503, true)]
+    [InlineData(Codes.RateLimited, 429, true)]
+    [InlineData(Codes.Validation, 400, false)]
+    public async Task A_refused_upload_says_whether_to_send_it_again(string code, int status, bool isRetryable)
+    {
+        using var body = new MemoryStream();
+        var http = new DefaultHttpContext { Response = { Body = body } };
+        await HttpProblem.Of(new Refusal(code, "No.")).WriteAsync(http);
+        var told = JsonElement.Parse(body.ToArray()).GetProperty("retryable").GetBoolean();
+        Assert.Equal((status, isRetryable), (http.Response.StatusCode, told));
+    }
+
     private sealed class Silent : IEntityRouter
     {
         public void Tell(IEntityMessage message) { }
