@@ -38,7 +38,7 @@ public sealed class HomeFence(string member, Func<bool> mayTake)
     /// <summary>Ends all homes, for a process that runs without a cluster from now on: no member stores anything more.</summary>
     public static void EndAll(DbConnection connection)
     {
-        if (connection.Rows("SELECT 1 WHERE to_regclass('growr_home') IS NOT NULL", row => row.GetInt32(0)).Count == 0)
+        if (!connection.Has("growr_home"))
             return;
         using var transaction = connection.BeginTransaction();
         for (var slot = 0; slot < EntityExtractor.ShardsMax; slot++)

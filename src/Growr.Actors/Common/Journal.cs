@@ -115,8 +115,20 @@ public sealed record JournalDatabase(string ConnectionString, string Provider)
     {
         using var connection = Open(ConnectionString);
         // The journal makes its tables when it is first used.
-        var isMade = Scalar(connection, IsFile ? "SELECT name FROM sqlite_master WHERE name = 'journal'" : "SELECT to_regclass('journal')::text") is string;
-        return isMade && Scalar(connection, "SELECT MAX(ordering) FROM journal") is long newest ? newest : 0;
+        return connection.Has("journal") && Scalar(connection, "SELECT MAX(ordering) FROM journal") is long newest
+            ? newest
+            : 0;
+    }
+
+    /// <summary>
+    /// Whether the plugin must make its table. In PostgreSQL it would also alter a table that is there, which waits for
+    /// every reader, such as a backup, while every writer of every member waits behind it.
+    /// </summary>
+    internal bool NeedsTable()
+    {
+        if (IsFile) return true;
+        using var connection = Open(ConnectionString);
+        return !connection.Has("journal");
     }
 
     /// <summary>A connection for a moment.</summary>
@@ -172,7 +184,7 @@ public static class JournalHosting
     public static AkkaConfigurationBuilder WithGrowrJournal(this AkkaConfigurationBuilder builder, JournalDatabase database, HomeFence? homes = null) => (database.IsFile
             ? builder.AddSetup(new DataOptionsSetup(JournalConnection.Options(database.ConnectionString)))
             : homes is not null ? builder.AddSetup(new HomeSetup(homes)) : builder)
-        .WithJournal(new SqlJournal(database) { AutoInitialize = true }, journal =>
+        .WithJournal(new SqlJournal(database) { AutoInitialize = database.NeedsTable() }, journal =>
             journal.AddWriteEventAdapter<EventTagger>("tagger", [typeof(IDomainEvent), typeof(Tagged)]))
         .AddHocon(SqlJournal.QueryConfig(database), HoconAddMode.Prepend)
         // Entities take no snapshots; the default store would make a folder where the program was started.

@@ -77,7 +77,7 @@ public sealed class JournalReader
             if (_isIndexed || _database.NewestOffset() == 0)
                 return _isIndexed;
             using var connection = _database.OpenForWriting();
-            connection.Run($"CREATE INDEX IF NOT EXISTS journal_organization ON journal (({Organization}), ordering)");
+            connection.MakeIndex("journal_organization", $"journal (({Organization}), ordering)");
             return _isIndexed = true;
         }
     }

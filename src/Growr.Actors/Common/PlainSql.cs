@@ -1,5 +1,6 @@
 using System.Data;
 using System.Data.Common;
+using Microsoft.Data.Sqlite;
 
 namespace Growr.Actors.Common;
 
@@ -25,6 +26,22 @@ public static class PlainSql
         while (reader.Read())
             rows.Add(read(reader));
         return rows;
+    }
+
+    /// <summary>Whether the database has a table or an index of this name.</summary>
+    public static bool Has(this DbConnection connection, string name)
+    {
+        var query = connection is SqliteConnection
+            ? "SELECT 1 FROM sqlite_master WHERE name = @p1"
+            : "SELECT 1 WHERE to_regclass(@p1) IS NOT NULL";
+        return connection.Rows(query, _ => true, name).Count > 0;
+    }
+
+    /// <summary>Makes an index that is missing. IF NOT EXISTS alone stops the table's writers in any case.</summary>
+    internal static void MakeIndex(this DbConnection connection, string name, string on)
+    {
+        if (!connection.Has(name))
+            connection.Run($"CREATE INDEX IF NOT EXISTS {name} ON {on}");
     }
 
     internal static DbCommand Command(DbConnection connection, string text, ReadOnlySpan<object> values)

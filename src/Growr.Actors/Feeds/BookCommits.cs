@@ -33,7 +33,7 @@ public sealed class BookCommits(JournalDatabase database, HomeFence homes) : IDi
                 conflict bytea, changed bigint NOT NULL, PRIMARY KEY (core, number))
             """
         );
-        connection.Run("CREATE INDEX IF NOT EXISTS book_commit_changed ON book_commit (changed)");
+        connection.MakeIndex("book_commit_changed", "book_commit (changed)");
         // Restored into another server, whose transactions have other numbers, old rows would be news for years.
         connection.Run("UPDATE book_commit SET changed = 0 WHERE changed > txid_current()");
     }

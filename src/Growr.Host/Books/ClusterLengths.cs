@@ -18,7 +18,7 @@ internal sealed record ClusterLengths(ulong DatabaseLength, ulong AgreedLength, 
         ulong Number(string query, object value) =>
             (ulong)connection.Rows(query, row => row.GetInt64(0), value).FirstOrDefault();
         // The journal makes its table when it is first used.
-        var hasJournal = Number("SELECT count(to_regclass(@p1))", "journal") > 0;
+        var hasJournal = connection.Has("journal");
         return new(
             Number("SELECT length FROM book_commit WHERE core = @p1 ORDER BY number DESC LIMIT 1",
                 copy.Key.Span.ToArray()),

@@ -32,7 +32,7 @@ internal sealed record ClusterStatus(IReadOnlyList<ClusterStatus.Member> Members
 
     public static ClusterStatus Read(DbConnection connection)
     {
-        var hasHomes = connection.Rows("SELECT to_regclass('growr_home') IS NOT NULL", row => row.GetBoolean(0))[0];
+        var hasHomes = connection.Has("growr_home");
         var homes = hasHomes
             ? connection.Rows("SELECT member, slot FROM growr_home ORDER BY slot", row => (row.GetString(0), row.GetInt32(1)))
             : [];

@@ -61,8 +61,7 @@ internal static class MemberRows
     }
 
     /// <summary>Whether there ever was a member.</summary>
-    public static bool HasTable(DbConnection connection) =>
-        connection.Rows("SELECT to_regclass('growr_member') IS NOT NULL", row => row.GetBoolean(0))[0];
+    public static bool HasTable(DbConnection connection) => connection.Has("growr_member");
 
     /// <summary>All members, by name.</summary>
     public static List<MemberRow> Read(DbConnection connection) =>

@@ -35,7 +35,7 @@ internal sealed class MissedNews(SharedDatabase database, long newest, TimeProvi
     // All other kinds make one row, which shows how far the journal goes.
     private List<(string? Entity, long Offset)> Read(DbConnection connection)
     {
-        _hasTable = _hasTable || connection.Rows("SELECT to_regclass('journal')::text", row => !row.IsDBNull(0))[0];
+        _hasTable = _hasTable || connection.Has("journal");
         if (!_hasTable)
             return [];
         return connection.Rows(

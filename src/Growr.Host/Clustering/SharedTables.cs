@@ -19,7 +19,7 @@ internal static class SharedTables
     public const string PairTable = "growr_custody";
 
     /// <summary>Whether a database has them: then the files of a node count no more.</summary>
-    public static bool AreIn(SharedDatabase database) => database.Read(connection => Has(connection, Organizations));
+    public static bool AreIn(SharedDatabase database) => database.Read(connection => connection.Has(Organizations));
 
     /// <summary>Makes the tables where there are none, and fills them.</summary>
     /// <param name="database">Has organizations, documents and accounts.</param>
@@ -43,7 +43,7 @@ internal static class SharedTables
                 var made = Ids.NewRandom();
                 BringKeys(keys, folder, made);
                 // They are there after a restore, which has put the keys into the folder.
-                if (!Has(connection, Organizations))
+                if (!connection.Has(Organizations))
                 {
                     OrganizationRows.MakeTable(connection, new OrganizationFile(folder).Read());
                     DocumentRows.MakeTable(connection, DocumentsIn(folder));
@@ -71,7 +71,7 @@ internal static class SharedTables
     }
 
     private static string? IdIn(DbConnection connection) =>
-        Has(connection, PairTable) ? connection.Rows($"SELECT id FROM {PairTable}", row => row.GetString(0))[0] : null;
+        connection.Has(PairTable) ? connection.Rows($"SELECT id FROM {PairTable}", row => row.GetString(0))[0] : null;
 
     private static void RequirePair(SharedDatabase keys, string id) =>
         keys.Change(connection =>
@@ -104,7 +104,7 @@ internal static class SharedTables
         });
 
     private static (string Id, bool IsUsed)? PairOf(DbConnection connection) =>
-        !Has(connection, CustodyRows.TableName)
+        !connection.Has(CustodyRows.TableName)
             ? null
             : connection
                 .Rows(
@@ -122,7 +122,7 @@ internal static class SharedTables
         // Restored from a cluster that had no keys of people yet.
         if (File.Exists(Path.Combine(folder, NodeFolder.RestoredName)))
             return;
-        if (Has(connection, "journal") && connection.Rows("SELECT 1 FROM journal LIMIT 1", row => 0).Count > 0)
+        if (connection.Has("journal") && connection.Rows("SELECT 1 FROM journal LIMIT 1", row => 0).Count > 0)
             throw new UserError(
                 "The database belongs to a node whose organizations and keys are in its data folder. Start the "
                     + "member with that folder first, and then the others."
@@ -161,9 +161,6 @@ internal static class SharedTables
     private static string CustodyOf(string folder) => Path.Combine(folder, NodeFolder.CustodyName);
 
     private static string NameOf(string folder, string path) => Path.GetRelativePath(folder, path).Replace('\\', '/');
-
-    private static bool Has(DbConnection connection, string table) =>
-        connection.Rows("SELECT to_regclass(@p1) IS NOT NULL", row => row.GetBoolean(0), table)[0];
 
     private const string Organizations = "growr_organization";
     private const int Used = 2;

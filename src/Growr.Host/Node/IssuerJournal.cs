@@ -26,7 +26,7 @@ internal sealed class IssuerJournal(JournalDatabase database, WireSerializer wir
     private List<(EntityId, long, object?)> Read(DbConnection connection, Dictionary<string, long> known)
     {
         // The journal makes its table when it is first used.
-        if (!_hasTable && !(_hasTable = connection.Rows(TableQuery, _ => true).Count > 0))
+        if (!_hasTable && !(_hasTable = connection.Has("journal")))
             return [];
         var manifests = string.Join(", ", IssuerFacts.Events.Select(type => $"'{wire.Types.Of(type).Manifest}'"));
         return connection.Rows<(EntityId, long, object?)>(
@@ -48,11 +48,6 @@ internal sealed class IssuerJournal(JournalDatabase database, WireSerializer wir
             database.IsFile ? [JsonSerializer.Serialize(known)] : [known.Keys.ToArray(), known.Values.ToArray()]
         );
     }
-
-    private string TableQuery =>
-        database.IsFile
-            ? "SELECT 1 FROM sqlite_master WHERE name = 'journal'"
-            : "SELECT 1 WHERE to_regclass('journal') IS NOT NULL";
 
     private string KnownQuery =>
         database.IsFile ? "SELECT key, value FROM json_each(@p1)" : "SELECT * FROM unnest(@p1, @p2)";

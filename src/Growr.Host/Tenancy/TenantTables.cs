@@ -76,9 +76,5 @@ internal sealed class SqlDatabase(JournalDatabase database)
         });
 
     /// <summary>Tables are made when they are first needed.</summary>
-    public bool Has(string table)
-    {
-        var query = IsFile ? "SELECT 1 FROM sqlite_master WHERE name = @p1" : "SELECT WHERE to_regclass(@p1) NOTNULL";
-        return Use(connection => connection.Rows(query, _ => true, table).Count > 0);
-    }
+    public bool Has(string table) => Use(connection => connection.Has(table));
 }

@@ -40,11 +40,7 @@ public sealed class PostgresCopyTests(PostgresServer server) : IDisposable
     {
         var database = await server.NewDatabaseAsync();
         await StartAsync();
-        await using var backup = new NpgsqlConnection($"{database};Pooling=False");
-        await backup.OpenAsync(TestContext.Current.CancellationToken);
-        await using var reading = await backup.BeginTransactionAsync(TestContext.Current.CancellationToken);
-        await using var held = new NpgsqlCommand(HoldTables, backup);
-        await held.ExecuteNonQueryAsync(TestContext.Current.CancellationToken);
+        await using var backup = await PostgresServer.ReadAllTablesAsync(database);
         await StartAsync();
 
         async Task StartAsync()
@@ -92,11 +88,4 @@ public sealed class PostgresCopyTests(PostgresServer server) : IDisposable
         // Without comments, and the random word of newer releases.
         return [.. lines.Where(line => line is not (['-', '-', ..] or ['\\', ..])).Order(StringComparer.Ordinal)];
     }
-
-    private const string HoldTables = """
-        DO $$ BEGIN EXECUTE (
-            SELECT format('LOCK TABLE %s IN ACCESS SHARE MODE', string_agg(quote_ident(relname), ', ')) FROM pg_class
-            WHERE relkind = 'r' AND relnamespace = current_schema()::regnamespace);
-        END $$
-        """;
 }

@@ -102,6 +102,19 @@ public sealed class MemberNodeTests(PostgresServer server) : IAsyncDisposable
         Assert.Single((await StartAsync("kisumu")).BooksOf(tenant).Read("projects").Rows(BookKeys.AllProjects));
     }
 
+    [Fact]
+    public async Task A_member_joins_and_works_while_a_backup_reads_the_database()
+    {
+        var first = await StartAsync("kisumu");
+        var tenant = (await AddOrganizationsAsync(1))[0];
+        await CreateProjectAsync(first, tenant);
+        await using var backup = await PostgresServer.ReadAllTablesAsync(_database);
+        var second = await StartAsync("busia");
+        await EndAsync(first);
+        await HomeAsync(second, tenant);
+        await CreateProjectAsync(second, tenant, "goats");
+    }
+
     public async ValueTask DisposeAsync()
     {
         foreach (var node in _nodes.ToList())

@@ -40,6 +40,22 @@ public sealed class PostgresServer : IAsyncDisposable
         finally { _turn.Release(); }
     }
 
+    /// <summary>Holds the locks that a backup holds, until the connection is closed.</summary>
+    public static async Task<NpgsqlConnection> ReadAllTablesAsync(string database)
+    {
+        var backup = new NpgsqlConnection($"{database};Pooling=False");
+        await backup.OpenAsync();
+        await using var held = new NpgsqlCommand("""
+            BEGIN;
+            DO $$ BEGIN EXECUTE (
+                SELECT format('LOCK TABLE %s IN ACCESS SHARE MODE', string_agg(quote_ident(relname), ', '))
+                FROM pg_class WHERE relkind = 'r' AND relnamespace = current_schema()::regnamespace);
+            END $$
+            """, backup);
+        await held.ExecuteNonQueryAsync();
+        return backup;
+    }
+
     /// <summary>Ends the server as an administrator does who restarts it: all connections are cut.</summary>
     public async Task StopAsync()
     {
