@@ -73,6 +73,9 @@ public sealed class SharedAccountsTests(PostgresServer server) : IAsyncLifetime
         // It was killed, so to speak.
         _busia.Clock.Now += Outbox.ClaimedFor;
         _busia.Outbox.Wake();
+        await UntilAsync(() => _busia.Post.Sent.Count == 1);
+        _busia.Clock.Now += RetryPlan.After(1)!.Value;
+        _busia.Outbox.Wake();
         await UntilAsync(() => _busia.Post.Sent.Count == 2);
     }
 

@@ -287,7 +287,7 @@ internal sealed class Outbox : IAsyncDisposable
     private const string AskedFrom = "";
 
     /// <summary>Whoever is killed while sending a letter keeps the others waiting for as long.</summary>
-    internal static readonly TimeSpan ClaimedFor = TimeSpan.FromMinutes(1);
+    internal static readonly TimeSpan ClaimedFor = TimeSpan.FromSeconds(15);
 
     // Others tell nobody of their letters, and may be killed before they send them.
     private TimeSpan LookAgain => _store.IsShared ? ClaimedFor : TimeSpan.FromDays(1);
