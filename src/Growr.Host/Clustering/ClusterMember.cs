@@ -223,7 +223,7 @@ internal sealed class ClusterMember(MemberSettings settings, string database, Ti
 
     private const int KeepAliveSeconds = 30;
     private static readonly TimeSpan JoiningTime = TimeSpan.FromMinutes(2);
-    private static readonly TimeSpan NameTime = TimeSpan.FromSeconds(3);
+    internal static readonly TimeSpan NameTime = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan CutTime = TimeSpan.FromSeconds(40);
     private static readonly TimeSpan BetweenTries = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan BetweenNews = TimeSpan.FromSeconds(5);

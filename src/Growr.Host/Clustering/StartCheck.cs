@@ -1,13 +1,14 @@
 using System.Diagnostics;
 using System.Net;
 using Growr.Actors.Common;
+using Growr.Actors.Feeds;
 using Growr.Host.Cli;
 using Growr.Host.Node;
 using Npgsql;
 
 namespace Growr.Host.Clustering;
 
-/// <summary>Checks a member's clock and seeds before it writes to its folder or the database.</summary>
+/// <summary>Checks a member's clock, key, name, release and seeds before it writes anything.</summary>
 /// <param name="database">Connection string of the cluster's.</param>
 /// <param name="clock">Of this machine.</param>
 /// <param name="warn">Hears of seeds that the member can do without.</param>
@@ -27,12 +28,33 @@ internal sealed class StartCheck(string database, TimeProvider clock, Action<str
             await connection.OpenAsync(stop);
             var there = connection.Rows("SELECT clock_timestamp()", row => row.GetDateTime(0))[0];
             JoiningRules.RequireClock(clock.GetUtcNow(), new DateTimeOffset(there, TimeSpan.Zero));
+            RequireKey(connection, member);
+            await RequireNameAsync(connection, member, stop);
+            JoiningRules.RequireRelease(member, MembersOf(connection).Where(other => other.Name != member.Name));
             await RequireSeedsAsync(connection, member, stop);
         }
         catch (NpgsqlException fault)
         {
             throw DatabaseClaim.Unusable(fault);
         }
+    }
+
+    private static void RequireKey(NpgsqlConnection connection, MemberSettings member)
+    {
+        if (!connection.Has("growr_node"))
+            return;
+        using var keys = KeyStore.OpenFile(member.KeyFile);
+        DatabaseClaim.RequireKey(connection, keys.Writer("identity").KeyPair.PublicKey.ToHex(), isMember: true);
+    }
+
+    // Joining takes the name for good, and decides between two members that start at the same moment.
+    private static async Task RequireNameAsync(NpgsqlConnection connection, MemberSettings own, CancellationToken stop)
+    {
+        for (var began = Stopwatch.GetTimestamp(); IsTaken(); await Task.Delay(BetweenLooks, stop))
+            if (Stopwatch.GetElapsedTime(began) > ClusterMember.NameTime)
+                throw JoiningRules.NameTaken(own.Name);
+
+        bool IsTaken() => MembersOf(connection).Any(other => other.Name == own.Name && other.IsRunning);
     }
 
     // A member with seeds expects a cluster, unless it is one of them. On a wrong database it would begin a second one.
@@ -53,8 +75,11 @@ internal sealed class StartCheck(string database, TimeProvider clock, Action<str
                     + "Start the member there, or correct --seed."
             );
 
-        List<MemberRow> Members() => MemberRows.HasTable(connection) ? MemberRows.Read(connection) : [];
+        List<MemberRow> Members() => MembersOf(connection);
     }
+
+    private static List<MemberRow> MembersOf(NpgsqlConnection connection) =>
+        MemberRows.HasTable(connection) ? MemberRows.Read(connection) : [];
 
     private static string Place(DnsEndPoint at) =>
         $"{(at.Host.Contains(':') ? $"[{at.Host}]" : at.Host)}:{at.Port}".ToLowerInvariant();

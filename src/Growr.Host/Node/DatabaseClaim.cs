@@ -29,6 +29,17 @@ internal sealed class DatabaseClaim : IDisposable
     /// <summary>Ends when another process has taken the database. This one can write nothing more.</summary>
     public Task Lost => _lost.Task;
 
+    /// <exception cref="UserError">The database belongs to another node.</exception>
+    public static void RequireKey(NpgsqlConnection connection, string nodeKey, bool isMember)
+    {
+        if (Scalar(connection, "SELECT key FROM growr_node") is string known && known != nodeKey)
+            throw new UserError(isMember
+                ? "The database belongs to members with another key. Name their file with --key-file, or another "
+                    + "database."
+                : "The database belongs to a node with another key. Name its data folder with --data, or another "
+                    + "database.");
+    }
+
     /// <exception cref="UserError">It is not reached, used by another process, another node's, or behind a pool that
     /// mixes sessions.</exception>
     public static DatabaseClaim Take(string database, string nodeKey, bool isMember = false)
@@ -56,10 +67,7 @@ internal sealed class DatabaseClaim : IDisposable
                 Scalar(connection, "ALTER TABLE growr_node ADD COLUMN holder text");
             Scalar(connection, "INSERT INTO growr_node (id, key) SELECT 1, $1 WHERE NOT EXISTS (TABLE growr_node)",
                 nodeKey);
-            if (Scalar(connection, "SELECT key FROM growr_node") as string != nodeKey)
-                throw new UserError(isMember
-                    ? "The database belongs to members with another key. Name their file with --key-file, or another database."
-                    : "The database belongs to a node with another key. Name its data folder with --data, or another database.");
+            RequireKey(connection, nodeKey, isMember);
             Scalar(connection, $"SELECT pg_advisory_unlock({turn})");
             var claim = new DatabaseClaim(text, connection, isMember);
             Scalar(connection, "SET lock_timeout = '10s'");

@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Actors.Feeds;
 using Growr.Host.Cli;
 using Growr.Host.Clustering;
 using Growr.Host.Tests.Accounts.Delivery;
@@ -48,6 +49,25 @@ public sealed class StartCheckTests(PostgresServer server)
         await member.System.ActorSelection($"{foreign.Cluster.SelfAddress}/user").ResolveOne(TimeSpan.FromMinutes(1));
         Assert.Contains("uses another database", (await Assert.ThrowsAsync<UserError>(member.JoinAsync)).Message);
         Assert.Single(foreign.Cluster.State.Members);
+    }
+
+    [Fact]
+    public async Task Another_key_or_a_name_that_is_taken_is_refused_in_one_line_and_no_folder_is_made()
+    {
+        await using var cluster = new TestCluster(await server.NewDatabaseAsync());
+        var running = cluster.Settings("kisumu");
+        await cluster.StartAsync(running);
+        using var place = new TestFolder();
+        KeyStore.Open(place.Path, mayCreate: true).Dispose();
+        var folder = Path.Combine(place.Path, "data");
+
+        (await RunAsync("busia", Path.Combine(place.Path, KeyStore.FileName))).Fails("members with another key");
+        (await RunAsync("kisumu", running.Member!.KeyFile)).Fails("The member kisumu is running already");
+        Assert.False(Path.Exists(folder));
+
+        Task<GrowrResult> RunAsync(string name, string keyFile) => InProcess.RunAsync(
+            "run", "--data", folder, "--listen", "127.0.0.1:0", "--http", "127.0.0.1:0", "--database", cluster.Database,
+            "--member", name, "--cluster", $"127.0.0.1:{FreePort.Find()}", "--key-file", keyFile);
     }
 
     private Task CheckAsync(string database, MemberSettings member, TimeProvider? clock = null) =>
