@@ -12,9 +12,8 @@ public sealed class BookFollowerActor : ReceiveActor, IWithTimers
 {
     private readonly MemberCoreStorage _cores;
     private readonly IActorRef _feeds;
-    private readonly HashSet<CoreKey> _due = [];
+    private readonly Dictionary<CoreKey, Task<bool>> _asked = [];
     private readonly ILoggingAdapter _log = Context.GetLogger();
-    private Task _catchingUp = Task.CompletedTask;
     private bool _isAway;
 
     public BookFollowerActor(MemberCoreStorage cores, IActorRef feeds)
@@ -30,10 +29,8 @@ public sealed class BookFollowerActor : ReceiveActor, IWithTimers
         {
             LookForNews();
             var (asker, hasLooked) = (Sender, !_isAway);
-            _ = _catchingUp.PipeTo(asker, success: () => hasLooked);
+            _ = Task.WhenAll(_asked.Values).PipeTo(asker, success: done => hasLooked && !done.Contains(false));
         });
-        Receive<FeedReplies.WriteFailed>(failed => _due.Add(failed.CoreKey));
-        ReceiveAny(_ => { }); // the other answers of feeds
     }
 
     public ITimerScheduler Timers { get; set; } = null!;
@@ -47,9 +44,10 @@ public sealed class BookFollowerActor : ReceiveActor, IWithTimers
 
     private void LookForNews()
     {
+        HashSet<CoreKey> due;
         try
         {
-            _due.UnionWith(_cores.FindNews());
+            due = [.. _cores.FindNews()];
             _isAway = false;
         }
         catch (IOException cause)
@@ -59,9 +57,27 @@ public sealed class BookFollowerActor : ReceiveActor, IWithTimers
             _isAway = true;
             return;
         }
-        var asked = _due.Select(core => _feeds.Ask(new FeedCommands.CatchUp(core), CatchUpTime).PipeTo(Self));
-        _catchingUp = Task.WhenAll([_catchingUp, .. asked]);
-        _due.Clear();
+        foreach (var (core, asked) in _asked.Where(one => one.Value.IsCompleted).ToList())
+        {
+            _asked.Remove(core);
+            if (asked is not { IsCompletedSuccessfully: true, Result: true })
+                due.Add(core);
+        }
+        foreach (var core in due)
+            _asked[core] = CatchUpAsync(core);
+    }
+
+    /// <returns>False if it must be asked again. A book that is out of service is read by nobody.</returns>
+    private async Task<bool> CatchUpAsync(CoreKey core)
+    {
+        try
+        {
+            return await _feeds.Ask(new FeedCommands.CatchUp(core), CatchUpTime) is not FeedReplies.WriteFailed;
+        }
+        catch (AskTimeoutException)
+        {
+            return false;
+        }
     }
 
     /// <summary>
@@ -72,7 +88,7 @@ public sealed class BookFollowerActor : ReceiveActor, IWithTimers
         public static readonly ThereIsNews Instance = new();
     }
 
-    /// <summary>Answered with true when the feeds have caught up, and with false while the database is away.</summary>
+    /// <summary>Answered with true when the feeds have caught up, and with false while they cannot.</summary>
     public sealed record CatchUpNow;
 
     private sealed record Look

@@ -53,6 +53,22 @@ public sealed class BookFollowerTests(PostgresServer server) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_follower_whose_disk_refuses_does_not_say_that_it_has_caught_up()
+    {
+        var written = await _home.OpenInFeedsAsync(BookMember.Book);
+        var found = await _follower.OpenInFeedsAsync(BookMember.Book);
+        _follower.Disk.IsFull = true;
+        await _home.AppendInFeedsAsync(written, "one");
+        Assert.False(await CatchUpAsync());
+        Assert.False(await CatchUpAsync());
+        _follower.Disk.IsFull = false;
+        await TestCluster.UntilAsync(CatchUpAsync);
+        Assert.Equal(["one"], found.Texts());
+
+        Task<bool> CatchUpAsync() => _follower.Follower.Ask<bool>(new BookFollowerActor.CatchUpNow(), Patience * 2);
+    }
+
+    [Fact]
     public async Task What_nobody_tells_is_seen_by_the_next_look()
     {
         var written = await _home.OpenInFeedsAsync(BookMember.Book);

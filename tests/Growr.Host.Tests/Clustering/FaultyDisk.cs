@@ -9,6 +9,9 @@ internal sealed class FaultyDisk(ICoreStorage disk) : ICoreStorage
     /// <summary>The next commit fails and stores nothing.</summary>
     public bool RefusesNext { get; set; }
 
+    /// <summary>Every commit does.</summary>
+    public bool IsFull { get; set; }
+
     public IReadOnlyList<CoreKey> Keys => disk.Keys;
 
     public ICoreStore Open(CoreKey key) => new Core(this, disk.Open(key));
@@ -36,7 +39,7 @@ internal sealed class FaultyDisk(ICoreStorage disk) : ICoreStorage
 
         public CommitOutcome Commit(CoreCommit commit)
         {
-            if (!owner.RefusesNext)
+            if (!owner.RefusesNext && !owner.IsFull)
                 return core.Commit(commit);
             owner.RefusesNext = false;
             throw new IOException("The disk is full.");
