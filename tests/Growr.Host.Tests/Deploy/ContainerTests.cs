@@ -129,6 +129,22 @@ public sealed partial class ContainerTests(ServedStory originator) : IDisposable
         );
     }
 
+    [Fact]
+    public async Task A_linter_takes_the_image_and_refuses_it_with_a_misspelt_instruction()
+    {
+        var said = await Bash.RunAsync(
+            """
+            node "$linter" lint "$file" && echo taken
+            sed 's/^WORKDIR/WORKDRI/' "$file" >wrong
+            node "$linter" lint wrong || echo refused
+            """,
+            _folder.Path,
+            ("linter", Path.Combine(Sources.Root, "tests/peers/node_modules/dockerfile-utils/bin/dockerfile-utils")),
+            ("file", DeployFile.PathOf("container/Dockerfile"))
+        );
+        Assert.Matches(@"(?s)^taken\n.*Unknown instruction: WORKDRI.*refused", said);
+    }
+
     public void Dispose() => _folder.Dispose();
 
     internal static string Version()

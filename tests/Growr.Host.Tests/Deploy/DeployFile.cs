@@ -32,13 +32,13 @@ internal static partial class DeployFile
     public static string Port(string place) => place[(place.LastIndexOf(':') + 1)..];
 
     /// <summary>Where <c>tests/run</c> installs the programs that read these files; null where it cannot.</summary>
-    public static string? Tools
+    public static string? Tools => Installed(Path.Combine(Sources.Root, "tests", ".deploy", "bin"));
+
+    /// <summary>Null for a program that this machine lacks. In CI that is a failure.</summary>
+    public static string? Installed(string path)
     {
-        get
-        {
-            var folder = Path.Combine(Sources.Root, "tests", ".deploy", "bin");
-            return Directory.Exists(folder) ? folder : null;
-        }
+        Assert.True(Path.Exists(path) || Environment.GetEnvironmentVariable("CI") != "true", $"{path} is missing.");
+        return Path.Exists(path) ? path : null;
     }
 
     [GeneratedRegex(@"\$\{(\w+)[^}]*\}")]

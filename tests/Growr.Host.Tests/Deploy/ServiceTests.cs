@@ -32,7 +32,7 @@ public sealed partial class ServiceTests : IDisposable
     [Fact]
     public async Task Systemd_takes_the_service()
     {
-        if (!File.Exists("/usr/bin/systemd-analyze"))
+        if (DeployFile.Installed("/usr/bin/systemd-analyze") is null)
             return; // not a Linux with systemd
         var program = Path.Combine(AppContext.BaseDirectory, "growr");
         var unit = _state.Write("growr.service", Unit.Replace("/opt/growr/growr", program, StringComparison.Ordinal));
