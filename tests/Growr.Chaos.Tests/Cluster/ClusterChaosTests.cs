@@ -63,6 +63,7 @@ public sealed class ClusterChaosTests(ITestOutputHelper output)
 
         var evidence = await EvidenceReader.ReadAsync(cluster.Database, load, followers);
         List<Finding> findings = [.. Checker.Check(evidence), .. load.Recorder.Findings];
+        report.Print($"Answers of members under a fault that were checked for old state: {load.Recorder.Reads}");
         report.PrintVerdict(schedule, evidence, findings);
         return findings;
     }

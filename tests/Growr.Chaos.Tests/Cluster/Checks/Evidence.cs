@@ -48,7 +48,7 @@ internal sealed record Book(string Key, string Tenant, bool IsPublic, List<strin
 
 internal sealed record Row(string Key, JsonElement Value);
 
-internal enum Harm { Lost, Doubled, Forked, Unbalanced, Stale, Refused }
+internal enum Harm { Lost, Doubled, Forked, Unbalanced, Stale, Foreign, Refused }
 
 internal sealed record Finding(Harm Harm, string What)
 {

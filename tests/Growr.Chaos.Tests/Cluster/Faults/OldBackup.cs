@@ -55,7 +55,7 @@ internal sealed class OldBackup(Dictionary<Office, string> renewals)
         await Wait.UntilAsync($"the admin of {office.Id} is let in, or told why not", async () =>
             !(session = await balancer.SendAsync(scene.Victim, renewals[office], null, Wait.Patience)).IsRetryable
             || session.Body.Contains("backup", StringComparison.Ordinal));
-        if (session.IsRetryable)
+        if (!session.IsSuccess)
             return session;
         var change = Person.Mutation("updateProject", scene.Load.Recorder.Next(), office.Describing(-1), "key");
         return await balancer.SendAsync(scene.Victim, change, session.Value.Text("accessToken"), Wait.Patience);

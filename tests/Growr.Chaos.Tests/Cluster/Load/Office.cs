@@ -50,7 +50,9 @@ internal sealed class Office(LoadBalancer balancer, Recorder recorder, SmsInbox 
     public async Task DescribeAsync(int number)
     {
         var command = recorder.Next();
-        await Admin.AskAsync(Person.Mutation("updateProject", command, Describing(number), "key"));
+        var shown = await Admin.AskAsync(
+            Person.Mutation("updateProject", command, Describing(number), "organizationId"));
+        recorder.CheckOwner(this, shown, "organizationId");
         recorder.Commands.Enqueue(new Acknowledged(Id, Admin.Id, command, "updateProject", $"{number}"));
     }
 

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Text.Json;
 
 namespace Growr.Chaos.Tests.Cluster;
 
@@ -6,6 +7,7 @@ namespace Growr.Chaos.Tests.Cluster;
 internal sealed class Recorder(Action<string> print)
 {
     private int _numbers;
+    private int _reads;
 
     public ConcurrentQueue<Acknowledged> Commands { get; } = [];
 
@@ -18,6 +20,18 @@ internal sealed class Recorder(Action<string> print)
 
     /// <summary>A number that is used once in a run.</summary>
     public int Next() => Interlocked.Increment(ref _numbers);
+
+    /// <summary>How many answers of members under a fault were compared with what was acknowledged.</summary>
+    public int Reads => _reads;
+
+    public void CountRead() => Interlocked.Increment(ref _reads);
+
+    /// <summary>An answer must be about the organization that asked.</summary>
+    public void CheckOwner(Office office, JsonElement answer, string path)
+    {
+        if (answer.Find(path) is { } owner && owner != office.Id)
+            Add(new Finding(Harm.Foreign, $"{office.Id} was told {answer}"));
+    }
 
     public void Add(Finding finding)
     {

@@ -32,8 +32,8 @@ internal sealed class StaleReader : IAsyncDisposable
         var questions = new List<Task>();
         for (; !_stopping.IsCancellationRequested; await Task.Delay(250))
         {
-            questions.Add(AskAsync($$"""{ project(key: "{{_pulse.Office.Project}}") { offer { description } } }"""));
-            questions.Add(AskAsync("{ projects { edges { node { offer { description } } } } }", "edges.0.node."));
+            questions.Add(AskAsync($$"""{ project(key: "{{_pulse.Office.Project}}") { {{Shown}} } }"""));
+            questions.Add(AskAsync($$"""{ projects { edges { node { {{Shown}} } } } }""", "edges.0.node."));
         }
         await Task.WhenAll(questions);
     }
@@ -44,7 +44,11 @@ internal sealed class StaleReader : IAsyncDisposable
         var answer = await _load.Balancer.SendAsync(_member, query, _token, TimeSpan.FromSeconds(3), _stopping.Token);
         if (!answer.IsSuccess)
             return;
+        _load.Recorder.CheckOwner(_pulse.Office, answer.Value, $"{path}organizationId");
+        _load.Recorder.CountRead();
         if (!int.TryParse(answer.Value.Find($"{path}offer.description"), out var shown) || shown < known)
             _load.Recorder.Add(new Finding(Harm.Stale, $"{known} was acknowledged, {_member.Name} says {answer}"));
     }
+
+    private const string Shown = "organizationId offer { description }";
 }
