@@ -16,6 +16,7 @@ public sealed class PostgresServer : IAsyncDisposable
     private Process? _shell;
     private int _port;
     private int _databases;
+    private int _copies;
 
     /// <summary>Whether what it answered outlives the power; tests do not wait for that.</summary>
     public bool IsDurable { get; init; }
@@ -38,6 +39,27 @@ public sealed class PostgresServer : IAsyncDisposable
             return To(name);
         }
         finally { _turn.Release(); }
+    }
+
+    /// <summary>A new database with what another one has now. Connections to that one are cut.</summary>
+    public async Task<string> CopyAsync(string database)
+    {
+        var from = new NpgsqlConnectionStringBuilder(database).Database;
+        var to = $"copy{Interlocked.Increment(ref _copies)}";
+        await using var connection = new NpgsqlConnection(To("postgres"));
+        await connection.OpenAsync();
+        string[] statements =
+        [
+            $"SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_activity WHERE datname = '{from}'",
+            $"CREATE DATABASE {to} TEMPLATE {from}",
+        ];
+        foreach (var statement in statements)
+        {
+            await using var command = new NpgsqlCommand(statement, connection);
+            await command.ExecuteNonQueryAsync();
+        }
+        NpgsqlConnection.ClearAllPools();
+        return To(to);
     }
 
     /// <summary>Holds the locks that a backup holds, until the connection is closed.</summary>
@@ -124,7 +146,8 @@ public sealed class PostgresServer : IAsyncDisposable
         as=""
         if [ "$(id -u)" = 0 ]; then as="setpriv --reuid=postgres --regid=postgres --clear-groups"; chown postgres "$2"; chmod o+x "${2%/*}"; fi
         $as "$1/initdb" -D "$2/data" -U growr -A trust --no-sync -E UTF8 --locale=C >/dev/null || exit 1
-        start() { $as "$1/postgres" -D "$2/data" -p "$3" -k "$2" -c listen_addresses=127.0.0.1 -c fsync=$4 -c max_connections=800 </dev/null & }
+        start() { $as "$1/postgres" -D "$2/data" -p "$3" -k "$2" -c listen_addresses=127.0.0.1 -c fsync=$4 -c max_connections=800 \
+          -c shared_preload_libraries=pg_stat_statements </dev/null & }
         start "$@"
         while read -r word; do
           if [ "$word" = start ]; then start "$@"; else kill -INT $!; wait $!; fi

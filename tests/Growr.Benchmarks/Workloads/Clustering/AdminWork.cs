@@ -9,7 +9,8 @@ internal static class AdminWork
     public const string Password = "nine goats under the tree";
 
     /// <summary>Makes organizations on a new node, and signs their admins in.</summary>
-    public static async Task<List<Client>> OpenAsync(NodeProcess[] nodes, int organizations, CancellationToken stop)
+    public static async Task<(Client Operator, List<Client> Admins)> OpenAsync(
+        NodeProcess[] nodes, int organizations, CancellationToken stop)
     {
         var @operator = new Client([nodes[0]], stop);
         await RegisterAsync(@operator, "registerOperator", $"""
@@ -31,7 +32,7 @@ internal static class AdminWork
                 email: "amina{number}@ahero.example", otp: "{invited.GetProperty("otp")}"
                 """);
         }
-        return admins;
+        return (@operator, admins);
     }
 
     /// <summary>All at the same time create, prepare, activate and fund projects.</summary>

@@ -44,6 +44,7 @@ internal static class ClusterFigures
         ["take-over"] = TakeOver.MeasureAsync,
         ["member-idle"] = site => IdleOrganizations.MeasureAsync(site, isMember: true),
         ["single-idle"] = site => IdleOrganizations.MeasureAsync(site, isMember: false),
+        ["noisy"] = NoisyNeighbour.MeasureAsync,
         ["released"] = CommandCost.BesideReleasedAsync,
     };
 }

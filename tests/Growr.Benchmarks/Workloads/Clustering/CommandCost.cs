@@ -62,7 +62,7 @@ internal static class CommandCost
 
     private static async Task<List<Client>> WarmAsync(Site site, NodeProcess[] nodes)
     {
-        var admins = await AdminWork.OpenAsync(nodes, site.IsSmall ? 3 : 12, site.Stop);
+        var (_, admins) = await AdminWork.OpenAsync(nodes, site.IsSmall ? 3 : 12, site.Stop);
         await AdminWork.WorkAsync(admins, site.IsSmall ? 1 : 80);
         // Hot methods are compiled again in the background, which falls behind while all cores are busy.
         for (var (used, looks) = (0.0, 0); !site.IsSmall && Used(nodes) - used > QuietMilliseconds && looks < 20;

@@ -40,10 +40,6 @@ internal sealed class Site : IAsyncDisposable
         if (_statistics is null)
         {
             _statistics = await _server.NewDatabaseAsync();
-            Rows(_statistics, "ALTER SYSTEM SET shared_preload_libraries = pg_stat_statements", _ => 0);
-            await _server.StopAsync();
-            await _server.ContinueAsync();
-            NpgsqlConnection.ClearAllPools();
             Rows(_statistics, "CREATE EXTENSION pg_stat_statements", _ => 0);
         }
         var data = new NodeData(NewFolder(), await _server.NewDatabaseAsync());

@@ -31,9 +31,9 @@ internal static class TakeOver
         var answered = killed.Elapsed.TotalSeconds;
         await ListedAsync(site, large, "projects", projects + 1);
         await ListedAsync(site, large, "loans", loans);
-        Site.Note($"{events} events, {name} killed: session renewed after {renewed:0.00} s, command answered after "
-            + $"{answered:0.00} s, lists complete after {killed.Elapsed.TotalSeconds:0.00} s");
-        return [new("take-over-command", answered, "s")];
+        var listed = killed.Elapsed.TotalSeconds;
+        Site.Note($"{events} events, {name} killed: session renewed after {renewed:0.00} s");
+        return [new("take-over-command", answered, "s"), new("take-over-lists", listed, "s")];
     }
 
     private static async Task ListedAsync(Site site, Client admin, string list, int count)
