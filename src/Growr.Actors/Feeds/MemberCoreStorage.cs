@@ -58,6 +58,17 @@ public sealed class MemberCoreStorage(
     public string? WhyNotWritten(TenantId tenant) =>
         _old.FirstOrDefault(book => book.Value.Tenant == tenant).Value.Why;
 
+    /// <summary>
+    /// Copies on this disk that the database once had and has no more. Only of books whose names nobody has asked the
+    /// key store for: ask for those of all organizations first, deleted ones included.
+    /// </summary>
+    /// <exception cref="IOException">The database is away.</exception>
+    public IReadOnlyList<ICoreReader> Forgotten() =>
+    [
+        .. local.Keys.Where(key => BookOf(key) is null).Select(local.Open)
+            .Where(copy => AgreedLengthOf(copy) > 0 && commits.Newest(copy.Key) is null),
+    ];
+
     void IDeletesCores.Delete(CoreKey key)
     {
         ((IDeletesCores)local).Delete(key);

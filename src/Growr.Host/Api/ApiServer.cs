@@ -69,6 +69,7 @@ internal sealed class ApiServer : IAsyncDisposable
             var callers = new CallerReader(accounts.Sessions, node.IsSuspended, new RequestLimit(offered.RequestsPerSecondOfUser, "You send too many requests. Wait a second."), node.Settings.PublicUrl)
             {
                 IsDeleted = node.Tenancy.Deletions.Has,
+                WhyStopped = node.WhyStopped,
                 Gossip = node.Gossip,
             };
             var schema = new GrowrSchema(node, accounts, setup, openId, live.News, metrics, new WaysIn(offered.RequestsPerSecond));

@@ -14,6 +14,9 @@ internal sealed class CallerReader(SessionGateway sessions, Func<TenantId, bool>
     /// <summary>Sessions of a deleted organization open nothing, also before they have ended.</summary>
     public Func<TenantId, bool> IsDeleted { get; init; } = _ => false;
 
+    /// <inheritdoc cref="Node.GrowrNode.WhyStopped"/>
+    public Func<TenantId, string?> WhyStopped { get; init; } = _ => null;
+
     /// <exception cref="HttpProblem">401: a token was shown that opens nothing. 403: a cookie came from another site's page. 429: too many requests of this user.</exception>
     public async Task<Caller> ReadAsync(HttpContext http)
     {
@@ -25,6 +28,8 @@ internal sealed class CallerReader(SessionGateway sessions, Func<TenantId, bool>
             && await sessions.UseAsync(token) is { } grant)
         {
             users.Take(http, grant.User.Value);
+            if (WhyStopped(grant.Tenant) is { } why)
+                throw new HttpProblem(StatusCodes.Status500InternalServerError, Codes.Internal, why);
             if (Gossip is not null && grant.Tenant == Actors.Tenancy.MembershipRules.Node) await Gossip.CatchUpAsync();
             return Caller.Of(grant, token.Session.Key) with { IsSuspended = isSuspended(grant.Tenant), From = from };
         }

@@ -1,5 +1,6 @@
 using Akka.Actor;
 using Akka.Cluster;
+using Akka.Event;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Host.Node;
@@ -29,7 +30,11 @@ internal sealed class BooksElsewhere
             throw new AskTimeoutException("The books of other members cannot be read at the moment.");
     }
 
-    /// <summary><see cref="TenantBooks.ShowAsync"/>, on whichever member writes the entity's books.</summary>
+    /// <summary>
+    /// Waits until the books show an entity's events, on whichever member writes them. Readers of copies cannot wait
+    /// for what was only promised there.
+    /// </summary>
+    /// <exception cref="AskTimeoutException">They do not yet. The same command can be sent again.</exception>
     public async Task ShowAsync(EntityId entity, long version)
     {
         if (_node.Homes!.HasSlotOf(entity.Tenant))
@@ -37,8 +42,7 @@ internal sealed class BooksElsewhere
             await ShowHereAsync(_node, entity, version);
             return;
         }
-        // Only the home answers. The change is stored, so it is no error when it is late or moving.
-        await Task.WhenAny(
+        await await Task.WhenAny(
             from member in Cluster.Get(_node.Actors).State.Members
             select _node.Actors.ActorSelection($"{member.Address}/user/{Name}")
                 .Ask<WaitEnded>(new ShowEntry(entity, version), Deadline)
@@ -49,19 +53,34 @@ internal sealed class BooksElsewhere
     {
         // Opens an organization that has just come here.
         await node.Homes!.FindAsync(entity.Tenant);
-        await node.BooksOf(entity.Tenant).ShowAsync(entity, version);
+        await node.BooksOf(entity.Tenant).RequireShownAsync(entity, version);
     }
 
+    /// <summary>Only the home answers, and only when its books show the entry.</summary>
     private sealed class ShowingActor : ReceiveActor
     {
-        public ShowingActor(GrowrNode node) =>
+        public ShowingActor(GrowrNode node)
+        {
+            var log = Context.GetLogger();
             Receive<ShowEntry>(show =>
             {
-                var asker = Sender;
                 if (node.Homes!.HasSlotOf(show.Entity.Tenant))
-                    _ = ShowHereAsync(node, show.Entity, show.Version)
-                        .PipeTo(asker, success: () => new WaitEnded(), failure: _ => new WaitEnded());
+                    _ = AnswerAsync(show, Sender);
             });
+
+            async Task AnswerAsync(ShowEntry show, IActorRef asker)
+            {
+                try
+                {
+                    await ShowHereAsync(node, show.Entity, show.Version);
+                    asker.Tell(new WaitEnded(), ActorRefs.NoSender);
+                }
+                catch (Exception late) when (late is AskTimeoutException or KeyNotFoundException)
+                {
+                    log.Warning("The books do not show {0} yet: {1}", show.Entity, late.Message);
+                }
+            }
+        }
     }
 
     private const string Name = "showing";

@@ -65,6 +65,9 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
 
     public MemberLease Lease { get; }
 
+    /// <summary>What the database lacked when this member started.</summary>
+    public IReadOnlyList<string> Losses { get; private set; } = [];
+
     public int SlotsHere => _here.Count;
 
     /// <summary>Ends when the next organization has been opened here, with days to close.</summary>
@@ -106,19 +109,14 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
     }
 
     /// <summary>The node has opened its books, and compared them with the database.</summary>
-    public void Begin(GrowrNode node)
+    public void Begin(GrowrNode node, MemberCoreStorage cores)
     {
         _node = node;
         _metrics.Observe(node, this, _cluster);
-        var stopped = node.Organizations.Where(one => Fence.WhyNotStored(one.Id) is not null).ToList();
-        _disk.Compared(isAhead: stopped.Count > 0);
-        foreach (var organization in stopped)
-            _system.Log.Error(
-                "{0} is stopped. {1} The missing backup has at least {2} events, as growr backup verify counts them.",
-                organization.Label,
-                Fence.WhyNotStored(organization.Id),
-                node.BooksOf(organization.Id).WrittenTo
-            );
+        Losses = OldDatabase.Losses(node, cores);
+        _disk.Compared(isAhead: Losses.Count > 0);
+        foreach (var loss in Losses)
+            _system.Log.Error("{0}", loss);
     }
 
     /// <summary>From now on this member takes requests that others pass on, and organizations come here.</summary>
@@ -247,7 +245,7 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
                 await home.OpenAsync(tenant);
                 opened++;
                 if (_node.Has(tenant))
-                    await _node.BooksOf(tenant).CaughtUpAsync();
+                    await _node.BooksOf(tenant).CaughtUpIfHereAsync();
             }
             catch (AskTimeoutException late)
             {

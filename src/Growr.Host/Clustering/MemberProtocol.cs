@@ -18,7 +18,7 @@ internal sealed record MemberNews(ImmutableArray<EntityId> Entities, bool OfOrga
 /// <summary>Asks the home of an entity to answer once its books show the entity's events up to a version.</summary>
 internal sealed record ShowEntry(EntityId Entity, long Version) : IWire;
 
-/// <summary>The answer to <see cref="ShowEntry"/>, also when the books are late.</summary>
+/// <summary>The answer to <see cref="ShowEntry"/>.</summary>
 internal sealed record WaitEnded : IWire;
 
 [JsonSerializable(typeof(ShowEntry))]

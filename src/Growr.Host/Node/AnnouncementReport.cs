@@ -16,6 +16,7 @@ internal static class AnnouncementReport
         if (node.Discovery is null) return;
         var books = (
             from organization in node.Organizations
+            where node.Has(organization.Id)
             from handle in node.BooksOf(organization.Id).Handles
             where handle.IsShared
             select (handle.Key, handle.Kind.Name, handle.Kind.IsPublic, Organization: organization.Name)).ToDictionary(book => book.Key);

@@ -117,6 +117,7 @@ internal sealed class EndOfDayScheduler : IAsyncDisposable
     /// <returns>Whether days were closed; then more may be over.</returns>
     private async Task<bool> CloseNextAsync(Organization organization)
     {
+        if (_node.Homes?.IsHome(organization.Id) == false) return false;    // it has moved since the round began
         if (!_days.TryGetValue(organization.Id, out var days)) _days[organization.Id] = days = new EndOfDay(_node, organization.Id);
         try
         {

@@ -75,7 +75,10 @@ public sealed class GrowrNode : IAsyncDisposable
         Payments = new PaymentGateway(Router, new TenantKeys(folder.Keys), Deadline);
         Sessions = new SessionGateway(Router, Deadline);
         Issuers = new NodeIssuers(this, folder.Journal);
-        StatusLists = new StatusListKeeper(Router, Issuers.StatusPlaces, StatusBook, settings.Clock, Deadline);
+        StatusLists = new StatusListKeeper(Router, Issuers.StatusPlaces, StatusBook, settings.Clock, Deadline)
+        {
+            IsWithheld = tenant => WhyStopped(tenant) is not null,
+        };
         Verifiers.UseOwnLists(StatusLists, Homes is null ? null : Issuers);
         Issuing = new IssuingGateway(Router, Verifiers, new TenantKeys(folder.Keys), StatusLists, Deadline);
         Wallets = new WalletGateway(Router, folder.UnlockedKeys, settings.Clock, Deadline, user => FormerNames.Of(folder.Keys, user));
@@ -184,6 +187,9 @@ public sealed class GrowrNode : IAsyncDisposable
     /// <summary>Whether the operator has suspended an organization.</summary>
     public bool IsSuspended(TenantId tenant) => _folder.Organizations.Find(tenant)?.Status == OrganizationStatus.Suspended;
 
+    /// <summary>Why an organization is not served: its database is an old copy. Null for one that is.</summary>
+    internal string? WhyStopped(TenantId tenant) => Homes?.Fence.WhyNotStored(tenant);
+
     /// <summary>Whether an organization only tries things out.</summary>
     public bool IsSandbox(TenantId tenant) => _folder.Organizations.Find(tenant)?.IsSandbox == true;
 
@@ -266,7 +272,7 @@ public sealed class GrowrNode : IAsyncDisposable
                 : ProcessResumer.RunAsync(system, folder.Journal, node.Stopping, homes.HasSlotOf,
                     () => homes.NextInterruption);
             if (homes is not null) node.Gossip = new MemberGossip(node, folder, newest);
-            homes?.Begin(node);
+            homes?.Begin(node, (MemberCoreStorage)folder.Cores);
             node.Tenancy.Deletions.Start();
             return node;
         }

@@ -108,7 +108,9 @@ public static class RunCommand
 
     private static void Introduce(GrowrNode node, ApiServer? api, MetricsServer? metrics, Output print)
     {
-        var shared = node.Organizations.SelectMany(organization => node.BooksOf(organization.Id).Handles
+        // Another member may have made an organization a moment ago.
+        var opened = node.Organizations.Where(one => node.Has(one.Id)).ToList();
+        var shared = opened.SelectMany(organization => node.BooksOf(organization.Id).Handles
             .Where(handle => handle.IsShared)
             .Select(handle => new
             {
@@ -116,7 +118,7 @@ public static class RunCommand
                 length = handle.Core.Head.LengthBlocks,
             })).ToLookup(book => book.@public);
         var (books, full) = (shared[true].ToList(), shared[false].ToList());
-        var outOfService = node.Organizations.SelectMany(organization => node.BooksOf(organization.Id).OutOfService
+        var outOfService = opened.SelectMany(organization => node.BooksOf(organization.Id).OutOfService
             .Select(book => new
             {
                 organization = organization.Label, name = book.Kind.Name, @public = book.Kind.IsPublic, key = book.Key.ToId(), keyHex = book.Key.ToHex(),

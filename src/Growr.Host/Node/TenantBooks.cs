@@ -80,8 +80,16 @@ public sealed class TenantBooks
     public void Promise(EntityId entity, long version) => _writer.Tell(new BooksCommands.Promise(entity, version));
 
     /// <summary>Waits until the books show everything that was promised.</summary>
-    /// <exception cref="AskTimeoutException">They cannot yet; ask again.</exception>
+    /// <exception cref="AskTimeoutException">They cannot yet, or are written elsewhere now; ask again.</exception>
     public Task CaughtUpAsync() => IsTakenOver ? WholeAsync() : AwaitAsync(new BooksQueries.AwaitPromised());
+
+    /// <summary>The same for somebody of no organization, who reads copies of books that others write.</summary>
+    internal Task CaughtUpIfHereAsync() => IsWritten ? CaughtUpAsync() : Task.CompletedTask;
+
+    /// <summary>Waits until they show an entity's events up to a version.</summary>
+    /// <inheritdoc cref="CaughtUpAsync"/>
+    internal Task RequireShownAsync(EntityId entity, long version) =>
+        AwaitAsync(new BooksQueries.AwaitEntry(entity, version));
 
     /// <summary>Waits until they also show everything that was stored before their writer started.</summary>
     /// <inheritdoc cref="CaughtUpAsync"/>
@@ -89,7 +97,6 @@ public sealed class TenantBooks
 
     private async Task AwaitAsync(object query)
     {
-        if (!IsWritten) return;     // nothing was promised here
         if (await AskAsync(query, Deadline) is BooksReplies.Failing)
             throw new AskTimeoutException("The books cannot be brought up to date at the moment.");
     }

@@ -37,6 +37,9 @@ internal sealed class Deletions
     /// <summary>Whether this process has heard that an organization is deleted.</summary>
     public bool Has(TenantId tenant) => _deleted.ContainsKey(tenant);
 
+    /// <summary>All that it has heard of.</summary>
+    public IEnumerable<TenantId> All => _deleted.Keys;
+
     /// <summary>Whether this process has done its part of a deletion.</summary>
     public bool IsPurgedHere(TenantId tenant) => _deleted.GetValueOrDefault(tenant);
 

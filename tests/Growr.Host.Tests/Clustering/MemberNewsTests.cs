@@ -1,6 +1,8 @@
+using Akka.Actor;
 using Akka.Cluster;
 using Akka.DistributedData;
 using Growr.Actors.Common;
+using Growr.Actors.Identity;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Status;
 using Growr.Actors.Tenancy;
@@ -169,6 +171,19 @@ public sealed class MemberNewsTests(TwoMembers members) : IClassFixture<TwoMembe
         );
         await UntilAsync(() => other.Gossip.Directory.Entries[0].Sequence > good.Sequence);
         Assert.All(members.Nodes, node => Assert.Equal(good.Key, node.Gossip!.Directory.Entries[0].Key));
+    }
+
+    [Fact]
+    public async Task The_fullest_status_list_fits_into_one_message_between_members()
+    {
+        var (from, to) = (members.Nodes[0].Actors, members.Nodes[1].Actors);
+        var places = Enumerable.Range(0, IdentityLimits.StatusEntries).TakeLast(IdentityLimits.StatusEntriesUsedMax);
+        var full = new StatusEntries([.. places.Select(at => new StatusEntry(at, CredentialStatus.Revoked))], 1);
+        using var inbox = Inbox.Create(to);
+        from.ActorSelection(inbox.Receiver.Path.ToSerializationFormatWithAddress(Cluster.Get(to).SelfAddress))
+            .Tell(full, ActorRefs.NoSender);
+        var received = Assert.IsType<StatusEntries>(await inbox.ReceiveAsync(TimeSpan.FromMinutes(1)));
+        Assert.True(full.Entries.SequenceEqual(received.Entries));
     }
 
     [Fact]

@@ -47,7 +47,7 @@ public sealed class MemberNodeTests(PostgresServer server) : IAsyncDisposable
             Assert.NotNull(await other.Projects.Find(tenant, new ProjectKey("seeds")));
             await CreateProjectAsync(other, tenant, "goats");
             var id = ProjectGateway.IdOf(tenant, new ProjectKey("goats"));
-            await other.BooksOf(tenant).ShowAsync(id, 1);
+            await other.BooksOf(tenant).RequireShownAsync(id, 1);
             Assert.Equal(2, other.BooksOf(tenant).Read("projects").Rows(BookKeys.AllProjects).Count());
         }
     }
@@ -100,6 +100,41 @@ public sealed class MemberNodeTests(PostgresServer server) : IAsyncDisposable
         await HomeAsync(other, tenant);
         await other.BooksOf(tenant).CaughtUpAsync();
         Assert.Single((await StartAsync("kisumu")).BooksOf(tenant).Read("projects").Rows(BookKeys.AllProjects));
+    }
+
+    [Fact]
+    public async Task Only_the_home_calls_its_books_up_to_date_and_no_member_calls_an_entry_shown_that_is_not()
+    {
+        var (one, other) = (await StartAsync("kisumu"), await StartAsync("busia"));
+        var tenant = (await AddOrganizationsAsync(1))[0];
+        var away = await one.Homes!.FindAsync(tenant) is null ? other : one;
+        await TestCluster.UntilAsync(() => away.Has(tenant));
+        await CreateProjectAsync(away, tenant);
+        var id = ProjectGateway.IdOf(tenant, new ProjectKey("seeds"));
+        await Assert.ThrowsAsync<Akka.Actor.AskTimeoutException>(away.BooksOf(tenant).CaughtUpAsync);
+        await away.Gossip!.Books.ShowAsync(id, 1);
+        await Assert.ThrowsAsync<Akka.Actor.AskTimeoutException>(() => away.Gossip.Books.ShowAsync(id, 2));
+    }
+
+    [Fact]
+    public async Task Days_that_passed_are_closed_once_by_the_member_that_takes_an_organization_over()
+    {
+        var (one, other) = (await StartAsync("kisumu"), await StartAsync("busia"));
+        var tenant = (await AddOrganizationsAsync(1))[0];
+        var (home, next) = await one.Homes!.FindAsync(tenant) is null ? (one, other) : (other, one);
+        await HomeAsync(home, tenant);
+        var organization = home.Organizations.Single();
+        var today = home.Dates.DayAt(organization);
+        var open = new BusinessDayCommands.OpenDays(BusinessDay.IdOf(tenant), new("first"), Admin, today.AddDays(-3));
+        Assert.IsType<Replies.Done>(await home.Entities.Send(open));
+        await using var days = EndOfDayScheduler.Start(next, TextWriter.Null);
+        await days.CaughtUp;
+        Assert.Equal(today.AddDays(-3), await next.Dates.OfAsync(tenant));
+        await EndAsync(home);
+        await HomeAsync(next, tenant);
+        await TestCluster.UntilAsync(async () => await next.Dates.OfAsync(tenant) >= today);
+        var events = new JournalReader(next.Actors, JournalDatabase.PostgreSql(_database)).Read(tenant, 0, 100);
+        Assert.Equal(1 + 3, events.Count(one => one.Entity == BusinessDay.IdOf(tenant)));
     }
 
     [Fact]

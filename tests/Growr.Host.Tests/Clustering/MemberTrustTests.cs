@@ -143,7 +143,8 @@ public sealed class MemberTrustTests(PostgresServer server) : IDisposable
     }
 
     private static void Says(Inbox log, string text) =>
-        log.ReceiveWhere(said => $"{said}".Contains(text, StringComparison.Ordinal), TimeSpan.FromSeconds(15));
+        TestContext.Current.TestOutputHelper!.WriteLine("the member says: " + ((Error)log.ReceiveWhere(
+            said => $"{said}".Contains(text, StringComparison.Ordinal), TimeSpan.FromSeconds(15))).Message);
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
 

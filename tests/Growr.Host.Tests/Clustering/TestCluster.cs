@@ -5,6 +5,7 @@ using Growr.Actors.Feeds;
 using Growr.Host.Api;
 using Growr.Host.Api.Forwarding;
 using Growr.Host.Node;
+using Growr.Host.Tests.Api;
 using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Clustering;
@@ -60,6 +61,27 @@ internal sealed class TestCluster : IAsyncDisposable
         _folder.Dispose();
     }
 
+    /// <summary>Registers the first operator.</summary>
+    public static Task<ApiClient> OperatorAsync(ApiServer api) => new ApiClient(api.Endpoint).SignedInAsync(
+        "registerOperator",
+        $"""setupCode: "{api.SetupCode}", name: "Olive", email: "olive@node.example", {Password}""");
+
+    /// <summary>Makes an organization whose admin is signed in, with a second factor.</summary>
+    public static async Task<(TenantId Id, ApiClient Admin)> OrganizationAsync(ApiClient @operator, string name)
+    {
+        var email = $"admin@{name}.example";
+        var made = (await @operator.DataAsync($$"""
+            mutation { createOrganization(commandId: "{{name}}", admin: { name: "Amina", email: "{{email}}" },
+              organization: { name: "{{name}}", legalName: "{{name}}", kind: COOPERATIVE, country: "KE",
+                timeZone: "Africa/Nairobi", currency: "KES" }) { id admin { otp } } }
+            """)).GetProperty("createOrganization");
+        var otp = made.GetProperty("admin").GetProperty("otp");
+        var registered = await @operator.With(null)
+            .SignedInAsync("registerOriginator", $"""email: "{email}", otp: "{otp}", {Password}""");
+        var (admin, _, _) = await registered.WithSecondFactorAsync(TimeProvider.System);
+        return (new TenantId(made.GetProperty("id").GetString()!), admin);
+    }
+
     public static Task UntilAsync(Func<bool> isSo, [CallerArgumentExpression(nameof(isSo))] string what = "") =>
         UntilAsync(() => Task.FromResult(isSo()), what);
 
@@ -72,4 +94,6 @@ internal sealed class TestCluster : IAsyncDisposable
         for (; !await isSo(); await Task.Delay(20))
             Assert.False(late.IsCancellationRequested, $"Not true after a minute: {what}");
     }
+
+    private const string Password = $"password: \"{ApiClient.Password}\"";
 }

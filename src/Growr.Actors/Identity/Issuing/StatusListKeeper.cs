@@ -22,6 +22,9 @@ public sealed class StatusListKeeper(IEntityRouter router, Func<TenantId, Immuta
     private readonly ConcurrentDictionary<string, Kept> _kept = new();
     private readonly HashSet<TenantId> _forgotten = [];
 
+    /// <summary>Whose list may lack revocations, and is neither published nor believed.</summary>
+    public Func<TenantId, bool> IsWithheld { get; init; } = _ => false;
+
     /// <summary>The address that new credentials of an organization point to.</summary>
     public string UriOf(TenantId tenant) => placesOf(tenant)[^1].Uri;
 
@@ -46,7 +49,8 @@ public sealed class StatusListKeeper(IEntityRouter router, Func<TenantId, Immuta
     }
 
     /// <summary>How credentials of an organization stand, wherever they say that its list is; null before its first <see cref="RefreshAsync"/>.</summary>
-    public StatusList? ListOf(TenantId tenant) => _kept.TryGetValue(UriOf(tenant), out var kept) ? kept.List.Value : null;
+    public StatusList? ListOf(TenantId tenant) =>
+        !IsWithheld(tenant) && _kept.TryGetValue(UriOf(tenant), out var kept) ? kept.List.Value : null;
 
     /// <summary>Whose list is at an address; null when there is none.</summary>
     public TenantId? OwnerOf(string uri) => _kept.TryGetValue(uri, out var kept) ? kept.Tenant : null;
@@ -61,7 +65,7 @@ public sealed class StatusListKeeper(IEntityRouter router, Func<TenantId, Immuta
     /// <inheritdoc/>
     public string? Find(string uri)
     {
-        if (!_kept.TryGetValue(uri, out var kept)) return null;
+        if (!_kept.TryGetValue(uri, out var kept) || IsWithheld(kept.Tenant)) return null;
         if (clock.GetUtcNow() < kept.SignedAt + SignedAgain) return kept.Token.Value;
         var next = Signed(kept.Tenant, kept.Place, kept.List, kept.Changes);
         _kept.TryUpdate(uri, next, kept);

@@ -80,7 +80,7 @@ internal static class OrganizationChangeFields
     private static async Task DeactivateProjectsAsync(GrowrNode node, Organization suspended, ActorId by)
     {
         var books = node.BooksOf(suspended.Id);
-        await books.CaughtUpAsync();
+        await books.CaughtUpIfHereAsync();
         var keys = books.Read("projects").Rows(BookKeys.AllProjects).Select(row => new ProjectKey(row.Key[BookKeys.AllProjects.Length..])).ToList();
         foreach (var key in keys)
         {

@@ -29,7 +29,7 @@ internal static class PortfolioFields
                 // Of a project that one has not funded there are none, whether it exists or not.
                 if (Positions(desk, call).FirstOrDefault(position => position.ProjectKey == project && position.PaidIn.IsPositive) is not { } position) return Page.Empty;
                 var books = desk.Node.BooksOf(position.OrganizationId);
-                await books.CaughtUpAsync();
+                await books.CaughtUpIfHereAsync();
                 var rows = books.Read("loans").Rows(BookKeys.Loan(project, "")).Select(row => row.Value);
                 return BookPage.Of(call, rows, "ref/", row => FundedLoan.Text(row, "loanRef"), row => RecordValue.Of(FundedLoan.Of(row)));
             }, [new QueryArgument(RecordTypes.Required(new IdGraphType())) { Name = "projectKey" }, .. BookPage.Arguments()]);

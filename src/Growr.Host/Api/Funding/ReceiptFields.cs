@@ -30,7 +30,7 @@ internal static class ReceiptFields
         foreach (var organization in desk.Node.Organizations.Where(one => desk.Node.Has(one.Id) && (!isOwnOrganization || one.Id == call.Caller.Tenant)))
         {
             var books = desk.Node.BooksOf(organization.Id);
-            await books.CaughtUpAsync();
+            await (isOwnOrganization ? books.CaughtUpAsync() : books.CaughtUpIfHereAsync());
             var row = books.Read("funding").Rows("f/").Select(row => row.Value).FirstOrDefault(row => Text(row, "key") == key);
             if (row is null || (!isOwnOrganization && Text(row, "investorRef") != call.Caller.User.Value)) continue;
             return Text(row, "receipt") is { } receipt ? new ReceiptView(new FundingKey(key), new ProjectKey(Text(row, "projectKey")!), organization.Name, receipt) : null;

@@ -26,10 +26,13 @@ internal sealed class FundingAddresses(GrowrNode node)
                 ? null
                 : await ClusterLock.TakeAsync(node.Settings.Database!, SharedTurn.FundingAddresses);
             if (node.Gossip is { } cluster) await cluster.CatchUpAsync();
-            return await IsElsewhereAsync(project, source.FundingAddress)
-                ? throw new RefusedError(new Refusal(Codes.Duplicate, "Another project already uses this address. Each "
-                    + "project needs its own.") { Field = "source.fundingAddress" })
-                : await add();
+            if (await IsElsewhereAsync(project, source.FundingAddress))
+                throw new RefusedError(new Refusal(Codes.Duplicate, "Another project already uses this address. Each "
+                    + "project needs its own.") { Field = "source.fundingAddress" });
+            var added = await add();
+            // Whoever comes next, on any member, must find it in the books.
+            await node.BooksOf(project.Tenant).CaughtUpAsync();
+            return added;
         }
         finally { _turn.Release(); }
     }
@@ -39,7 +42,7 @@ internal sealed class FundingAddresses(GrowrNode node)
         foreach (var tenant in node.Organizations.Select(one => one.Id).Where(node.Has))
         {
             var books = node.BooksOf(tenant);
-            await books.CaughtUpAsync();
+            await books.CaughtUpIfHereAsync();
             var having = books.Read("projects").Rows(BookKeys.AllProjects)
                 .Where(row => row.Value["funding"]!.AsArray().Any(source => FundingSource.IsSameAddress((string?)source!["fundingAddress"], address)))
                 .Select(row => (Key: new ProjectKey((string)row.Value["key"]!), IsClosed: (string?)row.Value["status"] == "CLOSED"))

@@ -58,18 +58,17 @@ internal sealed class FakeProvider : IAsyncDisposable
     }
 
     /// <summary>This node as the provider's client.</summary>
-    public SocialTokens Client(string? issuer = null) =>
-        new(
-            new SocialProvider
-            {
-                Name = "fake",
-                Issuer = new Uri(issuer ?? Issuer),
-                ClientId = "growr",
-                ClientSecret = "client secret",
-                RedirectUris = ["http://127.0.0.1:9/signed-in"],
-            },
-            Clock
-        );
+    public SocialTokens Client(string? issuer = null) => new(Settings(issuer), Clock);
+
+    public SocialProvider Settings(string? issuer = null) =>
+        new()
+        {
+            Name = "fake",
+            Issuer = new Uri(issuer ?? Issuer),
+            ClientId = "growr",
+            ClientSecret = "client secret",
+            RedirectUris = ["http://127.0.0.1:9/signed-in"],
+        };
 
     public void ChangeKey(string? name) =>
         (_key, KeyName) = (new ECDsaSecurityKey(ECDsa.Create(ECCurve.NamedCurves.nistP256)), name);
@@ -141,7 +140,7 @@ internal sealed class FakeProvider : IAsyncDisposable
             ["iss"] = Issuer,
             ["aud"] = "growr",
             ["sub"] = "s1",
-            ["nonce"] = Nonce,
+            ["nonce"] = Claims.GetValueOrDefault("nonce", Nonce),
             ["iat"] = Clock.Now.ToUnixTimeSeconds(),
             ["exp"] = Clock.Now.AddMinutes(5).ToUnixTimeSeconds(),
         };

@@ -1,0 +1,35 @@
+using Growr.Actors.Books;
+using Growr.Actors.Feeds;
+using Growr.Host.Node;
+
+namespace Growr.Host.Clustering;
+
+/// <summary>Tells an operator what a database lacks that was restored from an old backup.</summary>
+internal static class OldDatabase
+{
+    /// <summary>A line for each stopped organization, and one for those that are gone. Empty if none is.</summary>
+    /// <param name="node">Has opened the books of all organizations.</param>
+    /// <param name="cores">On its disk.</param>
+    public static List<string> Losses(GrowrNode node, MemberCoreStorage cores)
+    {
+        var losses = (
+            from organization in node.Organizations
+            let why = node.WhyStopped(organization.Id)
+            where why is not null
+            select $"{organization.Label} is stopped. {why} {Missing(node.BooksOf(organization.Id).WrittenTo)}"
+        ).ToList();
+        if (cores.Forgotten() is [])
+            return losses;
+        // They were deleted while this member was away, and their books are about to be removed.
+        foreach (var tenant in node.Tenancy.Deletions.All)
+            foreach (var kind in AllBooks.Kinds)
+                node.Keys.Writer(BookCores.NameOf(tenant, kind));
+        if (cores.Forgotten() is { Count: > 0 } books)
+            losses.Add($"The database is an old copy: it lacks the organizations of {books.Count} books on this disk, "
+                + $"which were made later. Restore the newest backup. {Missing(books.Max(BookWriter.OffsetOf))}");
+        return losses;
+    }
+
+    private static string Missing(long events) =>
+        $"The missing backup has at least {events} events, as growr backup verify counts them.";
+}

@@ -1,0 +1,41 @@
+using Growr.Actors.Common;
+using Growr.Host.Clustering;
+using Growr.Host.Tests.Support;
+
+namespace Growr.Host.Tests.Clustering;
+
+public sealed class IdleMemberTests(PostgresServer server)
+{
+    [Fact]
+    public async Task A_thousand_idle_organizations_cost_fewer_than_twenty_statements_a_second()
+    {
+        await using var cluster = new TestCluster(await server.NewDatabaseAsync());
+        var (node, api) = await cluster.StartAsync(cluster.Settings("kisumu"));
+        await TestCluster.OrganizationAsync(await TestCluster.OperatorAsync(api), "ahero");
+        var first = node.Organizations.Single();
+        foreach (var name in Enumerable.Range(1, 999).Select(number => $"coop-{number}"))
+            await node.AddOrganizationAsync(first with { Id = new TenantId(name), Name = name });
+        var database = new SharedDatabase(cluster.Database);
+        database.Change(connection => connection.Run("CREATE EXTENSION pg_stat_statements"));
+        await Parallel.ForEachAsync(node.Organizations, async (one, _) => await node.Homes!.FindAsync(one.Id));
+
+        // Whatever opening has left to do ends; what is repeated for each organization would not.
+        await TestCluster.UntilAsync(async () =>
+        {
+            var before = Statements();
+            await Task.Delay(TimeSpan.FromSeconds(Seconds));
+            return Statements() - before < 20 * Seconds;
+        });
+        Assert.Equal(1_000, node.OrganizationsHere.Count());
+
+        long Statements() => database.Read(connection => connection.Rows(Count, row => row.GetInt64(0))[0]);
+    }
+
+    // Longer than the pause between two looks for news.
+    private const int Seconds = 6;
+
+    private const string Count = """
+        SELECT sum(calls)::bigint FROM pg_stat_statements JOIN pg_database ON oid = dbid
+        WHERE datname = current_database()
+        """;
+}

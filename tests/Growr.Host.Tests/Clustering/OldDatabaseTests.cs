@@ -1,0 +1,76 @@
+using System.Net;
+using Growr.Actors.Common;
+using Growr.Actors.Identity.Status;
+using Growr.Host.Node;
+using Growr.Host.Tests.Api;
+using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Support;
+
+namespace Growr.Host.Tests.Clustering;
+
+/// <summary>A member starts on last week's database.</summary>
+public sealed class OldDatabaseTests(PostgresServer server)
+{
+    [Fact]
+    public async Task An_organization_that_lost_something_answers_nothing_while_the_others_go_on()
+    {
+        await using var cluster = new TestCluster(await server.NewDatabaseAsync());
+        var (settings, admins) = (cluster.Settings("kisumu"), new List<(TenantId Id, ApiClient Admin)>());
+        var member = await cluster.StartAsync(settings);
+        var @operator = await TestCluster.OperatorAsync(member.Api);
+        foreach (var name in (string[])["ahero", "bomet"])
+            admins.Add(await TestCluster.OrganizationAsync(@operator, name));
+        await cluster.EndAsync(member);
+        var old = await server.CopyAsync(cluster.Database);
+        member = await cluster.StartAsync(settings);
+        await CreateProjectAsync(await SignInAsync(member.Api, admins[0].Admin));
+        await cluster.EndAsync(member);
+
+        var (node, api) = await cluster.StartAsync(settings with { Database = old });
+        var (stopped, sound) = (await SignInAsync(api, admins[0].Admin), await SignInAsync(api, admins[1].Admin));
+        var answer = await stopped.AskAsync("{ projects { edges { cursor } } }");
+        Assert.StartsWith("The database is an old copy", answer.GetProperty("message").GetString());
+        Assert.Equal((HttpStatusCode.NotFound, null), await StatusOfAsync(admins[0].Id));
+        await CreateProjectAsync(sound);
+        Assert.Equal((HttpStatusCode.OK, CredentialStatus.Valid), await StatusOfAsync(admins[1].Id));
+
+        async Task<(HttpStatusCode, int?)> StatusOfAsync(TenantId tenant)
+        {
+            var place = new Uri(api.Endpoint, $"/status-lists/{tenant}/1");
+            using var list = await new ApiClient(place).SendAsync(null, method: HttpMethod.Get);
+            return (list.StatusCode, node.StatusLists.ListOf(tenant)?[0]);
+        }
+    }
+
+    [Fact]
+    public async Task Organizations_that_the_database_never_had_are_missed_and_their_books_are_kept()
+    {
+        await using var cluster = new TestCluster(await server.NewDatabaseAsync());
+        var settings = cluster.Settings("kisumu");
+        var member = await cluster.StartAsync(settings);
+        await cluster.EndAsync(member);
+        var old = await server.CopyAsync(cluster.Database);
+        member = await cluster.StartAsync(settings);
+        var (_, admin) = await TestCluster.OrganizationAsync(await TestCluster.OperatorAsync(member.Api), "ahero");
+        await CreateProjectAsync(admin);
+        await cluster.EndAsync(member);
+
+        Assert.Empty(await LossesAsync(settings));
+        var loss = Assert.Single(await LossesAsync(settings with { Database = old }));
+        Assert.Contains("it lacks the organizations of", loss);
+        Assert.False(File.Exists(Path.Combine(settings.DataFolder, "cores.copies")));
+
+        async Task<IReadOnlyList<string>> LossesAsync(NodeSettings with)
+        {
+            await using var node = await GrowrNode.StartAsync(with);
+            return node.Homes!.Losses;
+        }
+    }
+
+    private static Task<ApiClient> SignInAsync(Host.Api.ApiServer api, ApiClient before) =>
+        new ApiClient(api.Endpoint).SignedInAsync("refreshToken", $"refreshToken: \"{before.Refresh}\"");
+
+    private static Task CreateProjectAsync(ApiClient admin) => admin.DataAsync(
+        "mutation($offer: ProjectOfferInput!) { createProject(commandId: \"1\", offer: $offer) { key } }",
+        new { offer = LendingHouse.Offer("Goats", "MANUAL", "MONTH", Host.Demo.Cast.Criteria, ["BORROWER"]) });
+}
