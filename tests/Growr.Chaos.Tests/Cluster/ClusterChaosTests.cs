@@ -49,10 +49,11 @@ public sealed class ClusterChaosTests(ITestOutputHelper output)
 
         load.Start();
         await load.ServedAsync();
-        var running = Stopwatch.StartNew();
+        var (running, stop) = (Stopwatch.StartNew(), TestContext.Current.CancellationToken);
+        bool GoesOn() => running.Elapsed < schedule.Duration && !stop.IsCancellationRequested;
         try
         {
-            foreach (var (kind, seed) in schedule.Faults().TakeWhile(_ => running.Elapsed < schedule.Duration))
+            foreach (var (kind, seed) in schedule.Faults().TakeWhile(_ => GoesOn()))
                 await runner.RunAsync(kind, new Random(seed));
         }
         finally
