@@ -129,6 +129,6 @@ public sealed class TenantBooks
 
     private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan ShowTime = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan ShowTimeInTakeOver = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ShowTimeInTakeOver = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan TakeOverTimeMax = TimeSpan.FromMinutes(10);
 }
