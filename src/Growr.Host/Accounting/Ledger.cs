@@ -3,7 +3,7 @@ using Growr.Actors.Accounting;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
-using Growr.Host.Api.Registers;
+using Growr.Host.UseCases.Registers;
 
 namespace Growr.Host.Accounting;
 

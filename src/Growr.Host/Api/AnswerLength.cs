@@ -24,7 +24,7 @@ internal static class AnswerLength
     private static int LengthOf(object? said, bool isWhole) => said switch
     {
         string text => text.Length,
-        RecordValue { Json: JsonObject json } when isWhole => json.ToJsonString().Length,
+        GivenJson { Json: JsonObject json } when isWhole => json.ToJsonString().Length,
         List<object?> items when isWhole => items.Sum(one => LengthOf(one, isWhole)),
         _ => 0,
     };

@@ -1,12 +1,13 @@
 using System.Collections.Concurrent;
 using GraphQL.DataLoader;
+using Growr.Host.UseCases;
 
 namespace Growr.Host.Api;
 
 /// <summary>One request, as fields see it.</summary>
 internal sealed class ApiRequest(Caller caller) : Dictionary<string, object?>
 {
-    private readonly ConcurrentDictionary<string, Batch<string, RecordValue>> _batches = [];
+    private readonly ConcurrentDictionary<string, object> _batches = [];
     private readonly CancellationTokenSource _tooLong = new();
     private int _characters;
 
@@ -37,14 +38,16 @@ internal sealed class ApiRequest(Caller caller) : Dictionary<string, object?>
     /// <summary>One of a kind of things, asked for with the others of its kind that the same level of the answer leads to.</summary>
     /// <param name="kind">The kind, and as whom it is seen.</param>
     /// <param name="key">Which one.</param>
-    /// <param name="find">Asks for one; the same in effect for all of the kind.</param>
-    public IDataLoaderResult<RecordValue?> Load(string kind, string key, Func<string, Task<RecordValue?>> find) => LoadMany(kind, key, async keys =>
-    {
-        var found = await Task.WhenAll(keys.Select(async one => KeyValuePair.Create(one, await find(one))));
-        return found.ToDictionary();
-    });
+    /// <param name="find">Asks for all of them, and leaves out those that the caller may not see.</param>
+    public IDataLoaderResult<T?> Load<T>(
+        string kind, string key, Func<IReadOnlyCollection<string>, Task<IReadOnlyDictionary<string, T>>> find)
+        where T : class => ((Batch<string, T>)_batches.GetOrAdd(kind, _ => new Batch<string, T>(find))).Load(key);
 
-    /// <summary>The same for things that are found together.</summary>
-    public IDataLoaderResult<RecordValue?> LoadMany(string kind, string key, Func<IReadOnlyCollection<string>, Task<IReadOnlyDictionary<string, RecordValue?>>> find) =>
-        _batches.GetOrAdd(kind, _ => new Batch<string, RecordValue>(find)).Load(key);
+    /// <summary>For things that are found one by one.</summary>
+    public static async Task<IReadOnlyDictionary<string, T>> EachAsync<T>(
+        IEnumerable<string> keys, Func<string, Task<T?>> find) where T : class
+    {
+        var found = await Task.WhenAll(keys.Select(async key => (Key: key, Value: await find(key))));
+        return found.Where(one => one.Value is not null).ToDictionary(one => one.Key, one => one.Value!);
+    }
 }

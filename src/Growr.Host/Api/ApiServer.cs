@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Security;
 using Growr.Host.Accounts;
-using Growr.Host.Api.Accounts;
 using Growr.Host.Api.Credentials;
 using Growr.Host.Api.Exports;
 using Growr.Host.Api.Forwarding;
@@ -14,6 +13,7 @@ using Growr.Host.Cli;
 using Growr.Host.Clustering;
 using Growr.Host.Node;
 using Growr.Host.Telemetry;
+using Growr.Host.UseCases;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
@@ -48,6 +48,9 @@ internal sealed class ApiServer : IAsyncDisposable
 
     public ApiMetrics Metrics { get; }
 
+    /// <summary>The same use cases, for clients in this process.</summary>
+    public required Gate Gate { get; init; }
+
     /// <summary>For whoever becomes the node's first operator; null when there is one.</summary>
     public string? SetupCode { get; }
 
@@ -65,19 +68,21 @@ internal sealed class ApiServer : IAsyncDisposable
         try
         {
             var (offered, metrics) = (node.Settings.HttpSettings, new ApiMetrics());
-            var (setup, openId, live) = (new SetupCode(node.PersonKeys.Ring.IsShared ? node.Keys : null), new OpenIdDesks(node, accounts), new LiveServices(node));
+            var live = new LiveServices(node);
+            var desks = new Desks(node, accounts, metrics, live.News);
+            var gate = new Gate(desks);
             var callers = new CallerReader(accounts.Sessions, node.IsSuspended, new RequestLimit(offered.RequestsPerSecondOfUser, "You send too many requests. Wait a second."), node.Settings.PublicUrl)
             {
                 IsDeleted = node.Tenancy.Deletions.Has,
                 WhyStopped = node.WhyStopped,
                 Gossip = node.Gossip,
             };
-            var schema = new GrowrSchema(node, accounts, setup, openId, live.News, metrics, new WaysIn(offered.RequestsPerSecond));
+            var schema = new GrowrSchema(gate);
             var runner = new GraphQLRunner(schema, offered, metrics, log) { Quotas = node.Tenancy.Quotas };
             var graphQL = new GraphQLEndpoint(runner, callers, new EventStreams(runner, callers, live.Sessions, live.Stopping));
-            var front = new HttpFront(graphQL, new BrowserDoor(callers, accounts.Logins, node.Settings.PublicUrl), new OpenIdEndpoint(openId), new IssuerEndpoint(node), new ExportEndpoint(callers, schema.Desk), new AddressLimit(offered.RequestsPerSecond),
+            var front = new HttpFront(graphQL, new BrowserDoor(callers, accounts.Logins, node.Settings.PublicUrl), new OpenIdEndpoint(desks.OpenId), new IssuerEndpoint(node), new ExportEndpoint(callers, desks.Lending), new AddressLimit(offered.RequestsPerSecond),
                 offered.HasPage ? new GraphiQLPage() : null, metrics, log, new StatementEndpoint(node, accounts.Audit, callers),
-                new ImportEndpoint(new MemberImport(node, accounts), new LoanImport(schema.Desk), accounts.Audit, callers)
+                new ImportEndpoint(new MemberImport(node, accounts), new LoanImport(desks.Lending), accounts.Audit, callers)
                 {
                     Quotas = node.Tenancy.Quotas,
                 },
@@ -89,7 +94,10 @@ internal sealed class ApiServer : IAsyncDisposable
             if (node.Homes is not null) await WarmUp.RunAsync(node.Actors, schema, accounts.Store);
             if (member is not null) door = await MemberDoor.OpenAsync(member.At, membersTls, RequestSpan.OfMembers(front.HandlePassedOnAsync));
             await app.StartAsync();
-            return new ApiServer(app, accounts, live, metrics, await accounts.Operators.AnyAsync() ? null : setup.Reveal(), homes, door);
+            return new ApiServer(app, accounts, live, metrics, await accounts.Operators.AnyAsync() ? null : desks.Setup.Reveal(), homes, door)
+            {
+                Gate = gate,
+            };
         }
         catch
         {

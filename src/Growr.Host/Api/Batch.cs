@@ -6,7 +6,7 @@ namespace Growr.Host.Api;
 /// What the fields of one level of an answer lead to, asked for together when all of them are known, each thing once. Nothing is kept for later: the next
 /// level, or the next value of a subscription, asks anew and sees what is true then.
 /// </summary>
-internal sealed class Batch<TKey, TValue>(Func<IReadOnlyCollection<TKey>, Task<IReadOnlyDictionary<TKey, TValue?>>> fetch) where TKey : notnull where TValue : class
+internal sealed class Batch<TKey, TValue>(Func<IReadOnlyCollection<TKey>, Task<IReadOnlyDictionary<TKey, TValue>>> fetch) where TKey : notnull where TValue : class
 {
     private readonly Lock _gate = new();
     private Group? _open;
@@ -22,7 +22,7 @@ internal sealed class Batch<TKey, TValue>(Func<IReadOnlyCollection<TKey>, Task<I
         }
     }
 
-    private Task<IReadOnlyDictionary<TKey, TValue?>> FetchAsync(Group group)
+    private Task<IReadOnlyDictionary<TKey, TValue>> FetchAsync(Group group)
     {
         lock (_gate)
         {
@@ -35,7 +35,7 @@ internal sealed class Batch<TKey, TValue>(Func<IReadOnlyCollection<TKey>, Task<I
     {
         public HashSet<TKey> Keys { get; } = [];
 
-        public Task<IReadOnlyDictionary<TKey, TValue?>>? Fetched { get; set; }
+        public Task<IReadOnlyDictionary<TKey, TValue>>? Fetched { get; set; }
     }
 
     private sealed class Wanted(Batch<TKey, TValue> batch, Group group, TKey key) : IDataLoaderResult<TValue?>

@@ -1,6 +1,7 @@
 using System.Net;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Sessions;
+using Growr.Host.UseCases;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Host.Api;

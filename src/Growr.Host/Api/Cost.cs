@@ -2,6 +2,7 @@ using GraphQL.Validation.Complexity;
 using GraphQL.Validation.Errors.Custom;
 using GraphQL.Validation.Rules.Custom;
 using GraphQLParser.AST;
+using Growr.Host.UseCases;
 
 namespace Growr.Host.Api;
 
@@ -42,6 +43,13 @@ internal static class Cost
 
     /// <summary>What tools ask first has 15 levels.</summary>
     public const int SchemaDepthMax = 15;
+
+    /// <summary>What the field of a use case costs by itself.</summary>
+    public static int Of(UseCaseInfo info) =>
+        info.Access is { NeedsSession: false, Act: null } ? WayIn
+        : info.IsCommand ? Change
+        : info.Type.IsDefined(typeof(CostlyAttribute), inherit: false) ? Search
+        : Field;
 
     public static ComplexityValidationRule Rule()
     {

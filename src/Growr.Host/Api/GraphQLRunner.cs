@@ -1,10 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text.Encodings.Web;
 using System.Threading.Channels;
-using Growr.Actors.Common;
-using Growr.Host.Api.Live;
-using Growr.Host.Api.Tenancy;
-using Growr.Host.Tenancy;
 using GraphQL;
 using GraphQL.Execution;
 using GraphQL.SystemTextJson;
@@ -14,6 +10,12 @@ using GraphQL.Validation.Rules.Custom;
 using GraphQLParser;
 using GraphQLParser.AST;
 using GraphQLParser.Exceptions;
+using Growr.Actors.Common;
+using Growr.Host.Api.Tenancy;
+using Growr.Host.Telemetry;
+using Growr.Host.Tenancy;
+using Growr.Host.UseCases;
+using Growr.Host.UseCases.Live;
 
 namespace Growr.Host.Api;
 
@@ -34,8 +36,8 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
     public async Task<ExecutionResult> OneAsync(GraphQLRequest asked, Caller caller, string traceId, CancellationToken stop)
     {
         var result = await ExecuteAsync(asked, new ApiRequest(caller), traceId, stop);
-        return result.Streams is null ? result : Failed(new RefusedError(new Refusal(Codes.Validation,
-            $"Subscriptions are answered as {AnswerForm.EventStream}. Accept that media type.")), traceId);
+        return result.Streams is null ? result : Refused(new Refusal(Codes.Validation,
+            $"Subscriptions are answered as {AnswerForm.EventStream}. Accept that media type."), traceId);
     }
 
     /// <summary>
@@ -56,7 +58,7 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
         var results = Channel.CreateUnbounded<ExecutionResult>();
         await using var over = place.Over.Register(() =>
         {
-            results.Writer.TryWrite(Failed(new RefusedError(SessionOver), traceId));
+            results.Writer.TryWrite(Refused(SessionOver, traceId));
             results.Writer.TryComplete();
         });
         using var subscription = streams.Values.Single().Subscribe(new Taker(this, results.Writer, traceId));
@@ -68,7 +70,7 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
     }
 
     /// <summary>What a document gets that was not answered in time.</summary>
-    public ExecutionResult TooLate(string traceId) => Told(new ExecutionResult { Executed = true, Errors = [new RefusedError(ToldError.TooLate)] }, traceId);
+    public ExecutionResult TooLate(string traceId) => Refused(ToldError.TooLate, traceId, isRun: true);
 
     public Task WriteAsync(Stream to, ExecutionResult result, CancellationToken stop) => _serializer.WriteAsync(to, result, stop);
 
@@ -84,12 +86,12 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
     private async Task<ExecutionResult> RunAsync(GraphQLRequest asked, ApiRequest request, string traceId, CancellationToken stop)
     {
         try { asked = asked with { Query = _persisted.DocumentOf(asked) }; }
-        catch (RefusedError refused) { return Failed(refused, traceId); }
+        catch (RefusedError refused) { return Refused(refused.Refusal, traceId); }
         if (asked.Query.Length > DocumentSize.CharactersMax)
-            return Failed(new RefusedError(DocumentSize.TooLarge($"at most {DocumentSize.CharactersMax} characters; "
-                + "put values into variables")), traceId);
+            return Refused(DocumentSize.TooLarge($"at most {DocumentSize.CharactersMax} characters; "
+                + "put values into variables"), traceId);
         var document = Parsed(asked.Query);
-        if (document is not null && DocumentSize.RefusalOf(document) is { } refusal) return Failed(new RefusedError(refusal), traceId);
+        if (document is not null && DocumentSize.RefusalOf(document) is { } refusal) return Refused(refusal, traceId);
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(stop, request.TooLong);
         deadline.CancelAfter(offered.AnswerWithin);
         try
@@ -101,8 +103,12 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
                 ValidationRules = _rules, CancellationToken = deadline.Token,
             }), traceId);
         }
-        catch (RefusedError full) { return Told(new ExecutionResult { Executed = true, Errors = [full] }, traceId); }
-        catch (OperationCanceledException) when (!stop.IsCancellationRequested) { return request.TooLong.IsCancellationRequested ? Told(new ExecutionResult { Executed = true, Errors = [new RefusedError(ToldError.TooLong)] }, traceId) : TooLate(traceId); }
+        catch (RefusedError full) { return Refused(full.Refusal, traceId, isRun: true); }
+        catch (OperationCanceledException) when (!stop.IsCancellationRequested)
+        {
+            var why = request.TooLong.IsCancellationRequested ? ToldError.TooLong : ToldError.TooLate;
+            return Refused(why, traceId, isRun: true);
+        }
     }
 
     /// <summary>Null when it is none: whoever executes it says why.</summary>
@@ -111,6 +117,9 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
         try { return Parser.Parse(text, new ParserOptions { Ignore = IgnoreOptions.Comments, MaxDepth = NestingMax }); }
         catch (GraphQLParserException) { return null; }
     }
+
+    private ExecutionResult Refused(Refusal why, string traceId, bool isRun = false) =>
+        Told(new ExecutionResult { Executed = isRun, Errors = [new(why.Message, new RefusedError(why))] }, traceId);
 
     private ExecutionResult Failed(ExecutionError error, string traceId) => Told(new ExecutionResult { Errors = [error] }, traceId);
 

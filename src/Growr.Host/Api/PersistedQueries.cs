@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Growr.Actors.Common;
+using Growr.Host.UseCases;
 
 namespace Growr.Host.Api;
 

@@ -1,11 +1,12 @@
 using System.Diagnostics;
 using Akka.Actor;
-using Growr.Actors.Common;
-using Growr.Host.Accounts;
-using Growr.Host.Telemetry;
 using GraphQL;
 using GraphQL.Execution;
 using GraphQLParser.Exceptions;
+using Growr.Actors.Common;
+using Growr.Host.Accounts;
+using Growr.Host.Telemetry;
+using Growr.Host.UseCases;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Host.Api;
@@ -46,7 +47,7 @@ internal sealed class ToldError : ExecutionError
 
     private static Refusal RefusalOf(ExecutionError error) => error switch
     {
-        RefusedError refused => refused.Refusal,
+        { InnerException: RefusedError refused } => refused.Refusal,
         // The document, its variables or its operation: faults of whoever wrote them, told as they are.
         DocumentError or RequestError => new Refusal(Codes.Validation, error.Message),
         { InnerException: GraphQLParserException or GraphQLMaxDepthExceededException } => new Refusal(Codes.Validation, "The document is nested too deeply."),

@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Host.UseCases;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.WebUtilities;
@@ -31,7 +32,7 @@ internal sealed record UploadedFile(Stream Content, Func<string, string?> Field)
                 ? new(form.Files[0].OpenReadStream(), field =>
                     form[field] is [.., { Length: > 0 } value] ? value : Asked(field)
                 )
-                : throw ApiCall.Invalid(name, "Send one file in the form, or the file alone as the body.");
+                : throw RefusedError.Invalid(name, "Send one file in the form, or the file alone as the body.");
         }
         var file = new FileBufferingReadStream(
             http.Request.Body,

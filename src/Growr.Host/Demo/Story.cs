@@ -4,8 +4,8 @@ using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Host.Api.Loans;
 using Growr.Host.Cli;
+using Growr.Host.UseCases.Loans;
 
 namespace Growr.Host.Demo;
 

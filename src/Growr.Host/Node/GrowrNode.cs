@@ -172,6 +172,8 @@ public sealed class GrowrNode : IAsyncDisposable
 
     public IReadOnlyList<Organization> Organizations => _folder.Organizations.Read();
 
+    internal Organization? FindOrganization(TenantId tenant) => _folder.Organizations.Find(tenant);
+
     /// <summary>Those that live on this member of a cluster; all where there is none.</summary>
     internal IEnumerable<Organization> OrganizationsHere => Organizations.Where(one => Homes?.IsHome(one.Id) != false);
 

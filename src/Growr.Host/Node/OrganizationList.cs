@@ -1,8 +1,8 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Host.Accounts;
-using Growr.Host.Api;
 using Growr.Host.Cli;
+using Growr.Host.UseCases;
 
 namespace Growr.Host.Node;
 

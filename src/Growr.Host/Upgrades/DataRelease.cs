@@ -1,9 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Payments;
-using Growr.Host.Api;
 using Growr.Host.Cli;
 using Growr.Host.Clustering;
+using Growr.Host.UseCases;
 
 namespace Growr.Host.Upgrades;
 

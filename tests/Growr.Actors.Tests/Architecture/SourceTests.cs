@@ -5,6 +5,9 @@ public sealed class SourceTests
 {
     private const int LinesMax = 400;
 
+    // Lower it when you shorten some.
+    private const int LongLinesMax = 5077;
+
     // Kept in one place, and each row gives its reason.
     private const string TableOfLimits = "ProtocolLimits.cs";
 
@@ -14,6 +17,20 @@ public sealed class SourceTests
                      let lines = File.ReadLines(path).Count()
                      where lines > LinesMax && Path.GetFileName(path) != TableOfLimits
                      select $"{Path.GetRelativePath(Repository.Root, path)}: {lines} lines");
+
+    [Fact]
+    public void Lines_over_120_columns_do_not_become_more() => Assert.InRange(
+        Repository.Sources("src").SelectMany(File.ReadLines).Count(line => line.Length > 120), 0, LongLinesMax);
+
+    [Fact]
+    public void Use_cases_know_neither_GraphQL_nor_HTTP()
+    {
+        string[] banned = ["using GraphQL", "Microsoft.AspNetCore", "Growr.Host.Api", "HttpContext"];
+        Assert.Empty(from path in Repository.Sources("src/Growr.Host/UseCases")
+                     from name in banned
+                     where File.ReadAllText(path).Contains(name, StringComparison.Ordinal)
+                     select $"{Path.GetRelativePath(Repository.Root, path)}: {name}");
+    }
 
     [Fact]
     public void Nobody_signs_a_book_but_its_feed_and_what_agrees_with_the_cluster()

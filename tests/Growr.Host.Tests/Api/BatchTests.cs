@@ -1,5 +1,5 @@
-using Growr.Host.Api;
 using GraphQL.DataLoader;
+using Growr.Host.Api;
 
 namespace Growr.Host.Tests.Api;
 
@@ -37,6 +37,6 @@ public sealed class BatchTests
     private Batch<string, string> Numbers() => new(keys =>
     {
         _fetched.Add(string.Join(' ', keys));
-        return Task.FromResult<IReadOnlyDictionary<string, string?>>(keys.Where(key => key != "none").ToDictionary(key => key, key => (string?)key.ToUpperInvariant()));
+        return Task.FromResult<IReadOnlyDictionary<string, string>>(keys.Where(key => key != "none").ToDictionary(key => key, key => key.ToUpperInvariant()));
     });
 }

@@ -1,10 +1,10 @@
 using System.Diagnostics.Metrics;
 using System.Text;
+using GraphQL.Types;
 using Growr.Actors.Common;
 using Growr.Host.Api;
 using Growr.Host.Tests.Api.Investing;
 using Growr.Host.Tests.Api.Loans;
-using GraphQL.Types;
 
 namespace Growr.Host.Tests.Api;
 
@@ -132,7 +132,7 @@ public sealed class CanaryTests
     /// <summary>Everything a caller can read: each query of the schema, with each id.</summary>
     private static async Task<string> AnswersAsync(LendingHouse house, ApiClient client, string[] ids)
     {
-        var (schema, answers) = (new GrowrSchema(null!, null!, null!, null!, null!), new StringBuilder());
+        var (schema, answers) = (new GrowrSchema(null!), new StringBuilder());
         schema.Initialize();
         foreach (FieldType field in schema.Query.Fields)
             foreach (var id in SchemaCall.TakesIds(field) ? ids : ids[..1])

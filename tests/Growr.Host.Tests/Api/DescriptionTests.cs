@@ -1,5 +1,5 @@
-using Growr.Host.Api;
 using GraphQL.Types;
+using Growr.Host.Api;
 
 namespace Growr.Host.Tests.Api;
 
@@ -15,7 +15,7 @@ public sealed class DescriptionTests
     /// <summary>Types, fields, values and arguments of the schema, each with its description.</summary>
     internal static IEnumerable<(string Name, string? Description)> All()
     {
-        var schema = new GrowrSchema(null!, null!, null!, null!, null!);
+        var schema = new GrowrSchema(null!);
         schema.Initialize();
         return schema.AllTypes.Where(type => !IsOfTheLibrary(type)).SelectMany(Parts);
     }

@@ -1,10 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GraphQL.Types;
 using Growr.Host.Api;
 using Growr.Host.Tests.Api.Investing;
 using Growr.Host.Tests.Api.Live;
 using Growr.Host.Tests.Api.Loans;
-using GraphQL.Types;
 
 namespace Growr.Host.Tests.Api;
 
@@ -15,14 +15,15 @@ public sealed class ForeignIdTests
 
     /// <summary>What takes more than ids to say anything, a wallet, an operator or ids of two kinds, or leaves nothing for others to reach.</summary>
     private static readonly string[] ReachedElsewhere = ["walletAnswer", "suspendOrganization", "resumeOrganization", "members", "eraseUser", "projectSummaries", "cashDeposits", "payments",
-        "setOrganizationQuota", "deleteOrganization", "organizationDeletion"];
+        "setOrganizationQuota", "deleteOrganization", "organizationDeletion",
+        "confirmReturn", "depositCash", "setTrustedIssuer", "createPairwiseDid", "requestInvitation"];
 
     [Fact]
     public async Task Every_field_answers_an_id_of_another_organization_as_one_that_does_not_exist()
     {
         await using var house = new LendingHouse();
         await house.InitializeAsync();
-        var (schema, checks) = (new GrowrSchema(null!, null!, null!, null!, null!), 0);
+        var (schema, checks) = (new GrowrSchema(null!), 0);
         schema.Initialize();
         var (ids, borrower, spare) = await IdsAsync(house);
         var (strangers, before) = (await StrangersAsync(house), await StateAsync(house, ids));
@@ -75,6 +76,7 @@ public sealed class ForeignIdTests
     {
         var told = JsonNode.Parse(answer.GetRawText())!;
         foreach (var error in told["errors"] as JsonArray ?? []) error!["extensions"]!.AsObject().Remove("traceId");
+        told.AsObject().Remove("traceId");
         return told.ToJsonString().Replace(id, "ID", StringComparison.Ordinal);
     }
 
@@ -103,7 +105,7 @@ public sealed class ForeignIdTests
         var loan = await house.AppliedAsync(borrower, person);
         var answered = JsonSerializer.SerializeToElement(await house.ApplicationAsync(other, another, house.Project));
         var draft = LendingHouse.TextOf(await other.DataAsync(LendingHouse.Apply, new { id = house.NewCommand(), application = answered }), "applyForLoan", "key");
-        await house.PaidOutAsync(borrower, loan);
+        var payout = await house.PaidOutAsync(borrower, loan);
         var payment = LendingHouse.TextOf(await house.Agent.DataAsync($$"""mutation { requestPaymentCode(commandId: "foreign", loanKey: "{{loan}}", amount: { amount: "500", currency: "KES" }) { key } }"""), "requestPaymentCode", "key");
         var served = await house.Agent.DataAsync($$"""mutation { requestServiceOtp(commandId: "foreign", key: "{{loan}}", service: "Goat", quantity: 1) { services { key } } }""");
         var account = await house.Admin.DataAsync($$"""{ fundingEntries(projectKey: "{{house.Project}}", first: 1) { edges { node { row { key } } } } }""");
@@ -127,6 +129,7 @@ public sealed class ForeignIdTests
             ["result"] = LendingHouse.TextOf(answered, "requestId"),
             ["request"] = LendingHouse.TextOf(JsonSerializer.SerializeToElement(await house.ApplicationAsync(borrower, person, house.Project)), "requestId"),
             ["organization"] = house.Organization, ["intent"] = intent, ["book"] = LendingHouse.TextOf(book, "key"), ["consent"] = LendingHouse.TextOf(consent, "id"),
+            ["payout"] = payout,
         }, borrower, spare);
     }
 

@@ -1,7 +1,8 @@
+using GraphQL.Types;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Host.Api;
-using GraphQL.Types;
+using Growr.Host.UseCases;
 
 namespace Growr.Host.Tests.Api;
 
@@ -26,7 +27,7 @@ public sealed class GateTests(ApiNode node)
     [Fact]
     public async Task Every_field_of_the_schema_but_the_ways_in_is_shut_to_who_is_not_signed_in()
     {
-        var schema = new GrowrSchema(null!, null!, null!, null!, null!);
+        var schema = new GrowrSchema(null!);
         schema.Initialize();
         foreach (var (kind, root) in (ValueTuple<string, IObjectGraphType>[])[("query", schema.Query), ("mutation", schema.Mutation!), ("subscription", schema.Subscription!)])
             foreach (var field in root.Fields.Where(field => !WaysIn.Contains(field.Name)))
@@ -36,7 +37,7 @@ public sealed class GateTests(ApiNode node)
     [Fact]
     public async Task Every_role_is_refused_over_HTTP_what_the_table_does_not_give_it_and_every_field_is_open_to_somebody()
     {
-        var schema = new GrowrSchema(null!, null!, null!, null!, null!);
+        var schema = new GrowrSchema(null!);
         schema.Initialize();
         var people = new Dictionary<Role, ApiClient>
         {
@@ -47,7 +48,7 @@ public sealed class GateTests(ApiNode node)
         foreach (var (kind, root) in (ValueTuple<string, IObjectGraphType>[])[("query", schema.Query), ("mutation", schema.Mutation!), ("subscription", schema.Subscription!)])
             foreach (var field in root.Fields)
             {
-                if (((Access)field.Metadata[Gate.AccessKey]!).Act is not { } act) continue;
+                if (((Access)field.Metadata[UseCaseFields.AccessKey]!).Act is not { } act) continue;
                 var through = 0;
                 foreach (var (role, person) in people)
                 {

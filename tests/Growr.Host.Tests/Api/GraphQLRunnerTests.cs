@@ -1,7 +1,9 @@
-using Growr.Actors.Common;
-using Growr.Host.Api;
 using GraphQL.Resolvers;
 using GraphQL.Types;
+using Growr.Actors.Common;
+using Growr.Host.Api;
+using Growr.Host.Telemetry;
+using Growr.Host.UseCases;
 
 namespace Growr.Host.Tests.Api;
 

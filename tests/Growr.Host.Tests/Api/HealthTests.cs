@@ -1,6 +1,7 @@
 using System.Net;
 using Growr.Host.Api;
 using Growr.Host.Node;
+using Growr.Host.Telemetry;
 using Growr.Host.Tests.Support;
 using Microsoft.AspNetCore.Http;
 

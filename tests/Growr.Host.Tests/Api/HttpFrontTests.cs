@@ -5,6 +5,7 @@ using Growr.Actors.Identity.Sessions;
 using Growr.Host.Api;
 using Growr.Host.Api.OpenId;
 using Growr.Host.Node;
+using Growr.Host.Telemetry;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Host.Tests.Api;

@@ -7,6 +7,7 @@ using Growr.Host.Api;
 using Growr.Host.Cli;
 using Growr.Host.Node;
 using Growr.Host.Tests.Support;
+using Growr.Host.UseCases;
 
 namespace Growr.Host.Tests.Api;
 

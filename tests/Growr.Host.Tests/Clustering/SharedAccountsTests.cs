@@ -3,10 +3,10 @@ using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Host.Accounts;
 using Growr.Host.Accounts.Delivery;
-using Growr.Host.Api.Accounts;
 using Growr.Host.Custody;
 using Growr.Host.Tests.Accounts.Delivery;
 using Growr.Host.Tests.Support;
+using Growr.Host.UseCases.Accounts;
 using Microsoft.EntityFrameworkCore;
 using Npgsql;
 

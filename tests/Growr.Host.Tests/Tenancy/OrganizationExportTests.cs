@@ -3,12 +3,12 @@ using System.Net;
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Host.Accounts;
-using Growr.Host.Api.Loans;
 using Growr.Host.Api.Tenancy;
 using Growr.Host.Tests.Api;
 using Growr.Host.Tests.Api.Investing;
 using Growr.Host.Tests.Api.Loans;
 using Growr.Host.Tests.Support;
+using Growr.Host.UseCases.Loans;
 using Growr.Hypercore.Crypto;
 using Growr.Hypercore.Log;
 

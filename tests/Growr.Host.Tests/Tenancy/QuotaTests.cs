@@ -2,11 +2,11 @@ using System.Net;
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Host.Api;
-using Growr.Host.Api.Tenancy;
 using Growr.Host.Node;
 using Growr.Host.Tenancy;
 using Growr.Host.Tests.Api;
 using Growr.Host.Tests.Api.Loans;
+using Growr.Host.UseCases;
 using static Growr.Host.Tests.Tenancy.TenancyCalls;
 
 namespace Growr.Host.Tests.Tenancy;
@@ -93,9 +93,9 @@ public sealed class QuotaTests(LendingHouse house) : IClassFixture<LendingHouse>
     [Fact]
     public void What_no_quota_stops_are_fields_of_the_schema()
     {
-        using var schema = new GrowrSchema(null!, null!, null!, null!, null!);
+        using var schema = new GrowrSchema(null!);
         var fields = schema.Query.Fields.Concat(schema.Mutation!.Fields).Select(field => field.Name);
-        Assert.Empty(Admission.Essential.Except(fields));
+        Assert.Empty(Essential.Names.Except(fields));
     }
 
     private static void AssertRetryable(string code, JsonElement answer)

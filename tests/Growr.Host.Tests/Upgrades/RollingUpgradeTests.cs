@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Api;
 using Growr.Host.Cli;
 using Growr.Host.Tests.Clustering;
 using Growr.Host.Tests.Support;
+using Growr.Host.UseCases;
 using Growr.Hypercore.Log;
 
 namespace Growr.Host.Tests.Upgrades;

@@ -2,8 +2,9 @@ using System.Globalization;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Host.Accounts;
-using Growr.Host.Api.Loans;
 using Growr.Host.Api.Tenancy;
+using Growr.Host.UseCases;
+using Growr.Host.UseCases.Loans;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 

@@ -6,8 +6,8 @@ using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Host.Accounting;
-using Growr.Host.Api.Loans;
-using Growr.Host.Api.Registers;
+using Growr.Host.UseCases.Loans;
+using Growr.Host.UseCases.Registers;
 
 namespace Growr.Host.Api.Exports;
 

@@ -1,7 +1,8 @@
-using Growr.Actors.Common;
 using GraphQL.DataLoader;
 using GraphQL.Federation;
 using GraphQL.Types;
+using Growr.Actors.Common;
+using Growr.Host.UseCases;
 
 namespace Growr.Host.Api.Federation;
 
@@ -9,47 +10,46 @@ namespace Growr.Host.Api.Federation;
 /// The types this node owns in a graph of several services (Apollo Federation 2): others name one of their records by its key, and it is looked up
 /// as the query of the same thing would, with the same rights, for whoever asks.
 /// </summary>
-internal sealed class OwnedTypes
+internal sealed class OwnedTypes(RecordTypes types, Gate gate)
 {
     private readonly Dictionary<string, Owned> _byName = [];
 
     public IEnumerable<ObjectGraphType> Types => _byName.Values.Select(owned => owned.Type);
 
-    /// <param name="type">A type whose records have a key.</param>
     /// <param name="key">The field that is the key, an id.</param>
-    /// <param name="access">What the query of the same thing needs.</param>
-    /// <param name="find">The record of a key; null when there is none the caller may see.</param>
-    public void Add(IGraphType type, string key, Access access, Func<ApiCall, string, Task<RecordValue?>> find)
+    /// <param name="query">Finds the record of a key.</param>
+    public void Add<T>(string key, Func<string, Query<T?>> query) where T : class =>
+        Add(key, (caller, one) => gate.AskAsync(caller, query(one)));
+
+    /// <summary>The same for records without a query of their own.</summary>
+    public void Add<T>(string key, Func<Caller, string, Task<T?>> find) where T : class
     {
-        var record = (ObjectGraphType)type;
+        var record = types.Object<T>();
         record.Key(key);
-        _byName.Add(record.Name, new Owned(record, key, access, find));
+        _byName.Add(record.Name, new Owned(record, typeof(T), key, async (caller, one) => await find(caller, one)));
     }
 
     /// <summary>The type of a record that <see cref="Load"/> gave.</summary>
-    public ObjectGraphType TypeOf(object value) => _byName[((RecordValue)value).Json[TypeName]!.GetValue<string>()].Type;
+    public ObjectGraphType TypeOf(object value) => _byName.Values.First(owned => owned.Record == value.GetType()).Type;
 
     /// <summary>The record that a client named, looked up with the others of its type.</summary>
     /// <exception cref="RefusedError">VALIDATION: this is no name of a record of ours.</exception>
-    public IDataLoaderResult<RecordValue?> Load(ApiCall call, object? representation)
+    public IDataLoaderResult<object?> Load(ApiRequest request, object? representation)
     {
         if (representation is not IDictionary<string, object?> told || told.GetTextOrNull(TypeName) is not { } name || !_byName.TryGetValue(name, out var owned))
-            throw ApiCall.Invalid(Argument,
+            throw RefusedError.Invalid(Argument,
                 $"Each record needs a {TypeName}: {string.Join(", ", _byName.Keys.Order(StringComparer.Ordinal))}.");
         if (told.GetTextOrNull(owned.Key) is not { } key || !Ids.IsValid(key))
-            throw ApiCall.Invalid(Argument, $"A {name} needs its {owned.Key}, an ID.");
-        return ((ApiRequest)call.Context.UserContext).Load($"entity {name}", key, async one =>
-        {
-            var found = await owned.Find(call with { Scope = Gate.ScopeOf(call.Caller, owned.Access) }, one);
-            if (found is not null) found.Json[TypeName] = name;
-            return found;
-        });
+            throw RefusedError.Invalid(Argument, $"A {name} needs its {owned.Key}, an ID.");
+        return request.Load($"entity {name}", key,
+            keys => ApiRequest.EachAsync(keys, one => owned.Find(request.Caller, one)));
     }
 
     public const string Argument = "representations";
     private const string TypeName = "__typename";
 
-    private sealed record Owned(ObjectGraphType Type, string Key, Access Access, Func<ApiCall, string, Task<RecordValue?>> Find);
+    private sealed record Owned(
+        ObjectGraphType Type, Type Record, string Key, Func<Caller, string, Task<object?>> Find);
 }
 
 file static class Representations

@@ -2,7 +2,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
 using Growr.Host.Accounts;
-using Growr.Host.Api.Registers;
+using Growr.Host.UseCases.Registers;
 
 namespace Growr.Host.Api.Imports;
 

@@ -3,6 +3,7 @@ using Growr.Actors.Statements;
 using Growr.Host.Accounts;
 using Growr.Host.Api.Tenancy;
 using Growr.Host.Tenancy;
+using Growr.Host.UseCases;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Host.Api.Imports;
@@ -83,7 +84,7 @@ internal sealed class ImportEndpoint(MemberImport members, LoanImport loans, Aud
         }
         catch (StatementException wrong)
         {
-            throw ApiCall.Invalid(wrong.Argument, wrong.Message);
+            throw RefusedError.Invalid(wrong.Argument, wrong.Message);
         }
         finally
         {

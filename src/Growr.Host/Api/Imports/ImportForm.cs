@@ -1,7 +1,8 @@
 using Growr.Actors.Common;
 using Growr.Actors.Statements;
-using Growr.Host.Api.Accounts;
 using Growr.Host.Api.Statements;
+using Growr.Host.UseCases;
+using Growr.Host.UseCases.Accounts;
 
 namespace Growr.Host.Api.Imports;
 
@@ -44,7 +45,7 @@ internal sealed record ImportForm
             ProjectKey = fields("projectKey") is { } key
                 ? Ids.IsValid(key)
                     ? new ProjectKey(key)
-                    : throw ApiCall.Invalid(
+                    : throw RefusedError.Invalid(
                         "projectKey",
                         $"{TypedText.Quoted(key)} is not the key of a project. Copy it from projects."
                     )
@@ -52,7 +53,7 @@ internal sealed record ImportForm
             On =
                 fields("on") is not { } day ? null
                 : TypedDate.TryRead(day, out DateOnly on, out var problem) ? on
-                : throw ApiCall.Invalid("on", problem),
+                : throw RefusedError.Invalid("on", problem),
         };
 
     public StatementHints Hints(Currency currency, DateOnly today) =>
@@ -61,5 +62,5 @@ internal sealed record ImportForm
     private static bool Flag(Func<string, string?> fields, string name, bool usual = false) =>
         fields(name) is not { } text ? usual
         : bool.TryParse(text, out var flag) ? flag
-        : throw ApiCall.Invalid(name, $"{TypedText.Quoted(text)} is neither true nor false. Send {name}=true.");
+        : throw RefusedError.Invalid(name, $"{TypedText.Quoted(text)} is neither true nor false. Send {name}=true.");
 }

@@ -1,6 +1,6 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
-using Growr.Host.Api.Registers;
+using Growr.Host.UseCases.Registers;
 
 namespace Growr.Host.Api.Imports;
 

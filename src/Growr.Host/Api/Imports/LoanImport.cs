@@ -6,9 +6,10 @@ using Growr.Actors.Projects;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
 using Growr.Host.Accounts;
-using Growr.Host.Api.Credentials;
-using Growr.Host.Api.Loans;
-using Growr.Host.Api.Registers;
+using Growr.Host.UseCases;
+using Growr.Host.UseCases.Credentials;
+using Growr.Host.UseCases.Loans;
+using Growr.Host.UseCases.Registers;
 
 namespace Growr.Host.Api.Imports;
 
@@ -33,14 +34,14 @@ internal sealed class LoanImport(LendingDesk desk)
     {
         var (node, tenant) = (desk.Node, caller.Tenant);
         if (!node.Has(tenant))
-            throw ApiCall.NotFound("No such organization.");
+            throw RefusedError.NotFound("No such organization.");
         var (project, today) = (await ProjectAsync(tenant, form), await desk.TodayAsync(tenant));
         var (offer, on) = (project.Offer, form.On ?? today);
         if (on > today)
-            throw ApiCall.Invalid("on", ValueDate.ToCome(on, today).Message);
+            throw RefusedError.Invalid("on", ValueDate.ToCome(on, today).Message);
         // By default it would be another day when the dry run was yesterday.
         if (!form.IsDryRun && form.On is null)
-            throw ApiCall.Invalid(
+            throw RefusedError.Invalid(
                 "on",
                 "The day of the balances is missing. Send the day that the dry run shows in opening, such as "
                     + $"on={ValueDate.Text(today)}."
@@ -81,11 +82,11 @@ internal sealed class LoanImport(LendingDesk desk)
     private async Task<ProjectView> ProjectAsync(TenantId tenant, ImportForm form)
     {
         if (form.ProjectKey is not { } key)
-            throw ApiCall.Invalid(
+            throw RefusedError.Invalid(
                 "projectKey",
                 "Send the key of the project whose loans these are, as projects " + "gives it."
             );
-        var project = await desk.Node.Projects.Find(tenant, key) ?? throw ApiCall.NotFound("No such project.");
+        var project = await desk.Node.Projects.Find(tenant, key) ?? throw RefusedError.NotFound("No such project.");
         return
             project.Status is ProjectStatus.Activated or ProjectStatus.Deactivated
             && await desk.Node.Funding.Find(tenant, key) is not null
@@ -284,7 +285,7 @@ internal sealed class LoanImport(LendingDesk desk)
 
     /// <summary>The same whenever the list is sent: by the number of the loan, or else by what stays of it.</summary>
     private LoanKey KeyOf(TenantId tenant, ActorId borrower, ListedLoan loan) =>
-        loan.Number is { } number && KeyOf(desk, tenant, number) is { } key
+        loan.Number is { } number && desk.ImportedKeyOf(tenant, number) is { } key
             ? key
             : new(
                 desk.Accounts.Keys.MadeBy(
@@ -293,18 +294,6 @@ internal sealed class LoanImport(LendingDesk desk)
                     new CommandId($"{borrower}/{loan.PaidOutOn:yyyyMMdd}/{loan.Amount.MinorUnits}")
                 )
             );
-
-    /// <summary>The loan that had a number before it was imported; null for what cannot be a number.</summary>
-    public static LoanKey? KeyOf(LendingDesk desk, TenantId tenant, string number) =>
-        Reference.Canonical(number) is { Length: > 0 and <= NumberLengthMax } canonical
-            ? new(
-                desk.Accounts.Keys.MadeBy(
-                    "imported loan",
-                    new ActorId(tenant.Value),
-                    new CommandId($"number:{canonical}")
-                )
-            )
-            : null;
 
     private EventMeta Meta(LoanCommands.Import import) =>
         new(import.EntityId.Tenant, import.CommandId, "", import.By, desk.Now);
@@ -318,7 +307,6 @@ internal sealed class LoanImport(LendingDesk desk)
 
     // Each waits for the journal, which stores what waits in one stroke.
     private const int AtOnceMax = 16;
-    private const int NumberLengthMax = 40;
 
     private sealed record Run(
         Caller Caller,

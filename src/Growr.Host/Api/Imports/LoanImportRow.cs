@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
-using Growr.Host.Api.Registers;
+using Growr.Host.UseCases.Registers;
 
 namespace Growr.Host.Api.Imports;
 

@@ -4,6 +4,7 @@ using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
 using Growr.Host.Accounts;
 using Growr.Host.Node;
+using Growr.Host.UseCases;
 
 namespace Growr.Host.Api.Imports;
 
@@ -49,7 +50,7 @@ internal sealed class MemberImport(GrowrNode node, AccountServices accounts)
                 new Refusal(Codes.Forbidden, "Only admins of an organization can bring its " + "members.")
             );
         if (form.Invites && !accounts.MemberImports.CanInvite)
-            throw ApiCall.Invalid(
+            throw RefusedError.Invalid(
                 "invite",
                 "This node sends no text messages. Leave invite out, and get the code of each member with "
                     + "resendInvitation when they want to sign in."

@@ -1,5 +1,7 @@
-using Growr.Actors.Common;
 using GraphQL;
+using Growr.Actors.Common;
+using Growr.Host.UseCases;
+using Growr.Host.UseCases.Live;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Host.Api.Live;

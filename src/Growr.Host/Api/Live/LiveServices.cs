@@ -1,4 +1,5 @@
 using Growr.Host.Node;
+using Growr.Host.UseCases.Live;
 
 namespace Growr.Host.Api.Live;
 

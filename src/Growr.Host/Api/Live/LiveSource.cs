@@ -4,7 +4,7 @@ namespace Growr.Host.Api.Live;
 /// A stream of values as GraphQL takes it, at the pace of who reads it: the next value is fetched when the one before was written to the
 /// client, so nothing piles up behind a slow one.
 /// </summary>
-internal sealed class LiveSource(Func<CancellationToken, IAsyncEnumerable<object?>> values, SemaphoreSlim turn) : IObservable<object?>
+internal sealed class LiveSource(IAsyncEnumerable<object?> values, SemaphoreSlim turn) : IObservable<object?>
 {
     public IDisposable Subscribe(IObserver<object?> observer)
     {
@@ -18,7 +18,7 @@ internal sealed class LiveSource(Func<CancellationToken, IAsyncEnumerable<object
         try
         {
             await turn.WaitAsync(stop);
-            await foreach (var value in values(stop).WithCancellation(stop))
+            await foreach (var value in values.WithCancellation(stop))
             {
                 observer.OnNext(value);
                 await turn.WaitAsync(stop);

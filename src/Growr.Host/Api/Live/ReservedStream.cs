@@ -1,8 +1,9 @@
 using System.Buffers.Text;
 using System.Security.Cryptography;
 using System.Threading.Channels;
-using Growr.Actors.Common;
 using GraphQL;
+using Growr.Actors.Common;
+using Growr.Host.UseCases.Live;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Host.Api.Live;

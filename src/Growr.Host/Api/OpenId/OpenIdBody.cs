@@ -1,7 +1,9 @@
+using System.Net;
 using System.Text;
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.OpenId;
+using Growr.Host.UseCases.OpenId;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Net.Http.Headers;
@@ -36,7 +38,7 @@ internal static class OpenIdBody
     private static async Task<byte[]> ReadAsync(HttpRequest request, string mediaType)
     {
         if (!MediaTypeHeaderValue.TryParse(request.ContentType, out var sent) || !sent.MediaType.Equals(mediaType, StringComparison.OrdinalIgnoreCase))
-            throw new OAuthProblem(StatusCodes.Status415UnsupportedMediaType,
+            throw new OAuthProblem(HttpStatusCode.UnsupportedMediaType,
                 OAuthFault.InvalidRequest($"Send the body as {mediaType}."));
         if (request.ContentLength > OpenIdLimits.BodyBytesMax) throw TooLarge;
         using var body = new MemoryStream();
@@ -49,6 +51,6 @@ internal static class OpenIdBody
         return body.ToArray();
     }
 
-    private static OAuthProblem TooLarge => new(StatusCodes.Status413PayloadTooLarge,
+    private static OAuthProblem TooLarge => new(HttpStatusCode.RequestEntityTooLarge,
         OAuthFault.InvalidRequest($"A body can have at most {OpenIdLimits.BodyBytesMax} bytes."));
 }

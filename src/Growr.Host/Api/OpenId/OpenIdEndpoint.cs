@@ -1,7 +1,9 @@
+using System.Net;
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Identity.OpenId;
+using Growr.Host.UseCases.OpenId;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Host.Api.OpenId;
@@ -119,7 +121,7 @@ internal sealed class OpenIdEndpoint(OpenIdDesks desks)
     {
         if (http.Request.Method == method) return;
         http.Response.Headers.Allow = method;
-        throw new OAuthProblem(StatusCodes.Status405MethodNotAllowed, OAuthFault.InvalidRequest($"Use {method}."));
+        throw new OAuthProblem(HttpStatusCode.MethodNotAllowed, OAuthFault.InvalidRequest($"Use {method}."));
     }
 
     private static async Task JsonAsync<T>(HttpContext http, T body)

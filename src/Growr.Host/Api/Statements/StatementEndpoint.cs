@@ -2,6 +2,8 @@ using Growr.Actors.Common;
 using Growr.Actors.Statements;
 using Growr.Host.Accounts;
 using Growr.Host.Node;
+using Growr.Host.UseCases;
+using Growr.Host.UseCases.Statements;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Host.Api.Statements;

@@ -1,6 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
 using Growr.Actors.Statements;
+using Growr.Host.UseCases;
+using Growr.Host.UseCases.Statements;
 
 namespace Growr.Host.Api.Statements;
 
@@ -36,7 +38,7 @@ internal sealed record StatementForm(StatementWishes Wishes, int First, int Afte
         && number >= least
         && number <= StatementHints.FileEntriesMax
             ? number
-        : throw ApiCall.Invalid(name, $"{name} is a number from {least} to {StatementHints.FileEntriesMax}.");
+        : throw RefusedError.Invalid(name, $"{name} is a number from {least} to {StatementHints.FileEntriesMax}.");
 
     internal static T Code<T>(string name, string text)
         where T : struct, Enum
@@ -44,7 +46,7 @@ internal sealed record StatementForm(StatementWishes Wishes, int First, int Afte
         var codes = Enum.GetValues<T>().ToDictionary(value => JsonNamingPolicy.SnakeCaseUpper.ConvertName($"{value}"));
         return codes.TryGetValue(text, out var value)
             ? value
-            : throw ApiCall.Invalid(name, $"{name} is one of {string.Join(", ", codes.Keys)}.");
+            : throw RefusedError.Invalid(name, $"{name} is one of {string.Join(", ", codes.Keys)}.");
     }
 
     private const int FirstDefault = 1_000;

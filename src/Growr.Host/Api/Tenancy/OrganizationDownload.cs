@@ -1,7 +1,8 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Host.Accounts;
-using Growr.Host.Api.Loans;
+using Growr.Host.UseCases;
+using Growr.Host.UseCases.Loans;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 

@@ -2,9 +2,9 @@ using System.Text.Json;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Api.Investing;
-using Growr.Host.Api.Loans;
-using Growr.Host.Api.Registers;
+using Growr.Host.UseCases.Investing;
+using Growr.Host.UseCases.Loans;
+using Growr.Host.UseCases.Registers;
 
 namespace Growr.Host.Api.Tenancy;
 

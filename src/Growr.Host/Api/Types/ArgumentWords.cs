@@ -1,5 +1,5 @@
-using Growr.Actors.Tenancy;
 using GraphQL.Types;
+using Growr.Actors.Tenancy;
 
 namespace Growr.Host.Api;
 
@@ -58,7 +58,6 @@ internal static class ArgumentWords
         ["redirectUri"] = "Address that the provider sends the person back to. It must be one that the node's operator "
             + "has listed.",
         ["refreshToken"] = "The newest refresh token. It works once.",
-        ["representations"] = "The records to find, each by its `__typename` and its key; at most 100.",
         ["request"] = "The link that the verifier shows (OpenID4VP).",
         ["requestId"] = "`requestId` that `askWallet` gave.",
         ["resultId"] = "ID of the verification result.",

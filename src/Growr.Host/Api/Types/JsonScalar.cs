@@ -11,18 +11,18 @@ internal sealed class JsonScalar : ScalarGraphType
 {
     public JsonScalar() => (Name, Description) = ("Json", "A JSON object.");
 
-    public override object? ParseLiteral(GraphQLValue value) => value is GraphQLObjectValue record ? new RecordValue(Node(record)) : ThrowLiteralConversionError(value);
+    public override object? ParseLiteral(GraphQLValue value) => value is GraphQLObjectValue record ? new GivenJson(Node(record)) : ThrowLiteralConversionError(value);
 
     public override object? ParseValue(object? value) => value switch
     {
         null => null,
-        IDictionary<string, object?> fields => new RecordValue(RecordInput.Node(fields)),
+        IDictionary<string, object?> fields => new GivenJson(RecordInput.Node(fields)),
         _ => ThrowValueConversionError(value),
     };
 
     public override object? Serialize(object? value) => value switch
     {
-        RecordValue { Json: JsonObject json } => json.Deserialize<JsonElement>(),
+        GivenJson { Json: JsonObject json } => json.Deserialize<JsonElement>(),
         null => null,
         _ => ThrowSerializationError(value),
     };

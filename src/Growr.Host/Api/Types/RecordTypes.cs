@@ -1,56 +1,72 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
-using Growr.Actors.Common;
+using GraphQL.Resolvers;
 using GraphQL.Types;
+using Growr.Actors.Common;
+using Growr.Host.UseCases;
 
 namespace Growr.Host.Api;
 
 /// <summary>
-/// Makes the API's types from the records of the domain, so that a field of a record is a field of the API under the same name. Values
-/// pass as the JSON they have on the wire, read by the same converters: amounts as decimal strings, rates as percent, names in
-/// upper snake. What a record's comments say of it, the API says too.
+/// Makes the API's types from records, so that a field of a record is a field of the API under the same name. Values
+/// have the form they have on the wire: amounts as decimal strings, rates as percent, names in upper snake. A record's
+/// comments are its descriptions.
 /// </summary>
 internal sealed class RecordTypes
 {
     private readonly Dictionary<(Type Type, bool IsInput), IGraphType> _made = [];
-    private readonly Dictionary<string, ObjectGraphType> _byHand = [];
     private readonly NullabilityInfoContext _nullability = new();
-    private readonly XmlComments _comments = new();
 
     public RecordTypes()
     {
-        _comments.Read(typeof(Money).Assembly);
-        _comments.Read(typeof(RecordTypes).Assembly);
+        Comments.Read(typeof(Money).Assembly);
+        Comments.Read(typeof(RecordTypes).Assembly);
     }
 
-    /// <summary>The type of a record that clients read; sources are <see cref="RecordValue"/>.</summary>
-    public IGraphType Output<T>(string? name = null) => Made(typeof(T), isInput: false, name);
+    public XmlComments Comments { get; } = new();
 
-    /// <summary>The type of a record that clients send.</summary>
-    public IGraphType Input<T>() => Made(typeof(T), isInput: true);
+    /// <summary>The type of a record that clients read.</summary>
+    public ObjectGraphType Object<T>() => (ObjectGraphType)Made(typeof(T), isInput: false);
 
-    /// <summary>A type that is made by hand, once a schema.</summary>
-    public ObjectGraphType Once(string name, Func<ObjectGraphType> make)
+    /// <summary>The type of what a method's task or stream gives.</summary>
+    public IGraphType AnswerOf(MethodInfo method)
     {
-        if (!_byHand.TryGetValue(name, out var made)) _byHand[name] = made = make();
-        return made;
+        var answer = _nullability.Create(method.ReturnParameter).GenericTypeArguments[0];
+        var made = TypeOf(answer.Type, isInput: false, isId: false);
+        return answer.ReadState == NullabilityState.Nullable ? made : Required(made);
+    }
+
+    /// <summary>The argument for a property of a use case.</summary>
+    public QueryArgument ArgumentOf(PropertyInfo property)
+    {
+        var argument = new QueryArgument(TypeOf(property, isInput: true, !IsRequired(property)))
+        {
+            Name = NameOf(property),
+            Description = Comments.Of(property),
+            DefaultValue = ParameterOf(property) is { HasDefaultValue: true } parameter
+                ? parameter.DefaultValue
+                : property.GetCustomAttribute<DefaultValueAttribute>()?.Value,
+        };
+        argument.Description = ArgumentWords.Of(argument);
+        return argument;
     }
 
     public static IGraphType Required(IGraphType type) => new NonNullGraphType(type);
 
     public static IGraphType ListOf(IGraphType type) => Required(new ListGraphType(Required(type)));
 
-    private IGraphType Made(Type type, bool isInput, string? name = null)
+    private IGraphType Made(Type type, bool isInput)
     {
-        if (!_made.TryGetValue((type, isInput), out var made)) _made[(type, isInput)] = made = Make(type, isInput, name);
+        if (!_made.TryGetValue((type, isInput), out var made)) _made[(type, isInput)] = made = Make(type, isInput);
         return made;
     }
 
-    private IGraphType Make(Type type, bool isInput, string? name)
+    private IGraphType Make(Type type, bool isInput)
     {
         if (type == typeof(string)) return new StringGraphType();
         if (type == typeof(bool)) return new BooleanGraphType();
@@ -63,80 +79,79 @@ internal sealed class RecordTypes
         if (type == typeof(FactorE4)) return TextScalar.Factor;
         if (type == typeof(Currency)) return TextScalar.Currency;
         if (type.IsEnum) return EnumOf(type);
-        if (IsTextId(type)) return new IdGraphType();
-        return isInput ? InputOf(type) : OutputOf(type, name);
+        if (IdAttribute.IsTyped(type)) return new IdGraphType();
+        return isInput ? InputOf(type) : OutputOf(type);
     }
 
     private EnumerationGraphType EnumOf(Type type)
     {
-        // One for both directions.
-        if (_made.TryGetValue((type, true), out var made) || _made.TryGetValue((type, false), out made)) return (EnumerationGraphType)made;
-        var names = new EnumerationGraphType { Name = type.Name, Description = _comments.Of(type) };
+        var names = new EnumerationGraphType { Name = type.Name, Description = Comments.Of(type) };
         foreach (var value in Enum.GetValues(type))
         {
-            // Values are as the wire has them. Where that is no name in GraphQL, such as 30/360, the name is that of the code.
-            var wire = JsonSerializer.SerializeToElement(value, type, WireTypes.JsonOptions()).GetString()!;
-            var name = wire.All(c => char.IsAsciiLetterOrDigit(c) || c == '_') && !char.IsAsciiDigit(wire[0]) ? wire : JsonNamingPolicy.SnakeCaseUpper.ConvertName($"{value}");
-            names.Add(name, wire, _comments.Of(type.GetField($"{value}")!));
+            // Where a value on the wire is not a name in GraphQL, such as 30/360, the name is that of the code.
+            var wire = (string)RecordValues.Shown(value)!;
+            var isName = wire.All(c => char.IsAsciiLetterOrDigit(c) || c == '_') && !char.IsAsciiDigit(wire[0]);
+            var name = isName ? wire : JsonNamingPolicy.SnakeCaseUpper.ConvertName($"{value}");
+            names.Add(name, wire, Comments.Of(type.GetField($"{value}")!));
         }
+        // One for both directions.
         _made[(type, true)] = _made[(type, false)] = names;
         return names;
     }
 
     private RecordInput InputOf(Type type)
     {
-        var input = new RecordInput { Name = $"{type.Name}Input", Description = _comments.Of(type == typeof(Money) ? typeof(MoneyText) : type) };
+        var input = new RecordInput { Name = $"{type.Name}Input", Description = Comments.Of(Written(type)) };
         _made[(type, true)] = input;
-        foreach (var (name, property) in Fields(type).Where(field => field.Property.CanWrite || type == typeof(Money)))
-        {
-            var isRequired = type == typeof(Money) || property.IsDefined(typeof(RequiredMemberAttribute)) || IsRequiredByConstructor(type, property);
-            input.AddField(new FieldType { Name = name, Description = _comments.Of(property), ResolvedType = TypeOf(property, isInput: true, mayBeLeftOut: !isRequired) });
-        }
+        foreach (var property in Fields(type).Where(property => property.CanWrite))
+            input.AddField(FieldOf(property, TypeOf(property, isInput: true, !IsRequired(property))));
         return input;
     }
 
-    private ObjectGraphType OutputOf(Type type, string? name)
+    private ObjectGraphType OutputOf(Type type)
     {
-        var output = new ObjectGraphType { Name = name ?? type.Name, Description = _comments.Of(type == typeof(Money) ? typeof(MoneyText) : type) };
+        var output = new ObjectGraphType { Name = TypeNames.Of(type), Description = Comments.Of(Written(type)) };
         _made[(type, false)] = output;
-        foreach (var (field, property) in Fields(type))
-            output.AddField(new FieldType { Name = field, Description = _comments.Of(property), ResolvedType = TypeOf(property, isInput: false, mayBeLeftOut: false), Resolver = new RecordFieldResolver(field) });
+        foreach (var property in Fields(type))
+            output.AddField(FieldOf(property, TypeOf(property, isInput: false, mayBeLeftOut: false))).Resolver =
+                new FuncFieldResolver<object?>(context => RecordValues.Shown(property.GetValue(context.Source)));
         return output;
     }
 
-    private static IEnumerable<(string Name, PropertyInfo Property)> Fields(Type type) => type == typeof(Money)
-        ? MoneyText.Fields
-        : type.GetProperties(BindingFlags.Public | BindingFlags.Instance)
-            .Where(property => property.GetCustomAttribute<JsonIgnoreAttribute>() is not { Condition: JsonIgnoreCondition.Always } && property.GetIndexParameters().Length == 0)
-            .Select(property => (JsonNamingPolicy.CamelCase.ConvertName(property.Name), property));
+    private FieldType FieldOf(PropertyInfo property, IGraphType type) =>
+        new() { Name = NameOf(property), Description = Comments.Of(property), ResolvedType = type };
 
     private IGraphType TypeOf(PropertyInfo property, bool isInput, bool mayBeLeftOut)
     {
-        var type = property.PropertyType;
-        var mayBeNull = Nullable.GetUnderlyingType(type) is not null || _nullability.Create(property).WriteState == NullabilityState.Nullable
-            || (!type.IsValueType && _nullability.Create(property).ReadState == NullabilityState.Nullable);
-        var plain = Nullable.GetUnderlyingType(type) ?? type;
-        var made = plain.IsGenericType && plain.GetGenericTypeDefinition() == typeof(ImmutableArray<>)
-            ? new ListGraphType(Required(Made(plain.GetGenericArguments()[0], isInput)))
-            : IsNamedId(property) ? new IdGraphType()
-            : Made(plain, isInput);
+        var made = TypeOf(property.PropertyType, isInput, IdAttribute.IsId(property));
+        var known = _nullability.Create(property);
+        var mayBeNull = known.ReadState == NullabilityState.Nullable || known.WriteState == NullabilityState.Nullable;
         return mayBeNull || mayBeLeftOut ? made : Required(made);
     }
 
-    private static bool IsRequiredByConstructor(Type type, PropertyInfo property) =>
-        type.GetConstructors().SelectMany(constructor => constructor.GetParameters()).Any(parameter => parameter.Name == property.Name && !parameter.HasDefaultValue);
-
-    /// <summary>Ids without a type of their own are known by their names.</summary>
-    private static bool IsNamedId(PropertyInfo property) => property.PropertyType == typeof(string) && property.Name.EndsWith("Id", StringComparison.Ordinal);
-
-    private static bool IsTextId(Type type) => type.GetInterfaces().Any(i => i.IsGenericType && i.GetGenericTypeDefinition() == typeof(ITextId<>));
-
-    /// <summary>An amount of money.</summary>
-    /// <param name="Amount">Decimal number as text, in whole units of the currency: "1250.50" means 1,250.50 shillings,
-    /// not cents.</param>
-    /// <param name="Currency">Currency by its ISO 4217 code, such as KES, or the code of a token.</param>
-    private sealed record MoneyText(string Amount, string Currency)
+    private IGraphType TypeOf(Type type, bool isInput, bool isId)
     {
-        public static IEnumerable<(string, PropertyInfo)> Fields => [("amount", typeof(MoneyText).GetProperty(nameof(Amount))!), ("currency", typeof(MoneyText).GetProperty(nameof(Currency))!)];
+        var plain = Nullable.GetUnderlyingType(type) ?? type;
+        return plain.IsGenericType && Lists.Contains(plain.GetGenericTypeDefinition())
+            ? new ListGraphType(Required(TypeOf(plain.GenericTypeArguments[0], isInput, isId)))
+            : isId ? new IdGraphType() : Made(plain, isInput);
     }
+
+    private static Type Written(Type type) => type == typeof(Money) ? typeof(MoneyText) : type;
+
+    private static IEnumerable<PropertyInfo> Fields(Type type) =>
+        from property in Written(type).GetProperties(BindingFlags.Public | BindingFlags.Instance)
+        where property.GetCustomAttribute<JsonIgnoreAttribute>() is not { Condition: JsonIgnoreCondition.Always }
+            && property.GetIndexParameters().Length == 0
+        select property;
+
+    private static string NameOf(PropertyInfo property) => JsonNamingPolicy.CamelCase.ConvertName(property.Name);
+
+    private static bool IsRequired(PropertyInfo property) =>
+        property.IsDefined(typeof(RequiredMemberAttribute)) || ParameterOf(property) is { HasDefaultValue: false };
+
+    private static ParameterInfo? ParameterOf(PropertyInfo property) => property.ReflectedType!.GetConstructors()
+        .SelectMany(constructor => constructor.GetParameters()).FirstOrDefault(one => one.Name == property.Name);
+
+    private static readonly Type[] Lists = [typeof(ImmutableArray<>), typeof(IReadOnlyList<>)];
 }

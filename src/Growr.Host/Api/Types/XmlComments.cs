@@ -29,7 +29,8 @@ internal sealed class XmlComments
 
     public string? Of(MemberInfo member) => _summaries.GetValueOrDefault($"{(member is FieldInfo ? 'F' : 'P')}:{NameOf(member.DeclaringType!)}.{member.Name}");
 
-    private static string NameOf(Type type) => type.FullName!.Replace('+', '.');
+    private static string NameOf(Type type) =>
+        (type.IsGenericType ? type.GetGenericTypeDefinition() : type).FullName!.Replace('+', '.');
 
     private static string TextOf(XmlReader summary)
     {

@@ -7,6 +7,7 @@ using Growr.Actors.Tenancy;
 using Growr.Host.Accounts;
 using Growr.Host.Api;
 using Growr.Host.Node;
+using Growr.Host.UseCases;
 
 namespace Growr.Benchmarks.Workloads.Applying;
 

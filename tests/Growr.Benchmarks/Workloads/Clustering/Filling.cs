@@ -4,9 +4,9 @@ using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Benchmarks.Workloads.Sizes;
 using Growr.Host.Accounts;
-using Growr.Host.Api;
 using Growr.Host.Node;
 using Growr.Host.Tests.Support;
+using Growr.Host.UseCases;
 using Npgsql;
 
 namespace Growr.Benchmarks.Workloads.Clustering;

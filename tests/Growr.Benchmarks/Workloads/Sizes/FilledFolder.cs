@@ -3,8 +3,8 @@ using System.Net;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Host.Accounts;
-using Growr.Host.Api;
 using Growr.Host.Node;
+using Growr.Host.UseCases;
 
 namespace Growr.Benchmarks.Workloads.Sizes;
 

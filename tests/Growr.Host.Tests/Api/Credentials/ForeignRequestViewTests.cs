@@ -1,6 +1,6 @@
 using System.Text.Json;
 using Growr.Actors.Identity.OpenId;
-using Growr.Host.Api.Credentials;
+using Growr.Host.UseCases.Credentials;
 
 namespace Growr.Host.Tests.Api.Credentials;
 

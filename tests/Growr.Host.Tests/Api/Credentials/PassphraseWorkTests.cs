@@ -1,7 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Record;
-using Growr.Host.Api;
-using Growr.Host.Api.Credentials;
+using Growr.Host.UseCases;
+using Growr.Host.UseCases.Credentials;
 
 namespace Growr.Host.Tests.Api.Credentials;
 

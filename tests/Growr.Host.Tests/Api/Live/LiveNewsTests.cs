@@ -1,6 +1,6 @@
 using Akka.Actor;
 using Growr.Actors.Feeds;
-using Growr.Host.Api.Live;
+using Growr.Host.UseCases.Live;
 using Growr.Hypercore.Crypto;
 
 namespace Growr.Host.Tests.Api.Live;

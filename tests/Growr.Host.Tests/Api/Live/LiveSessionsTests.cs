@@ -1,8 +1,8 @@
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Sessions;
 using Growr.Actors.Tenancy;
-using Growr.Host.Api;
-using Growr.Host.Api.Live;
+using Growr.Host.UseCases;
+using Growr.Host.UseCases.Live;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Growr.Host.Tests.Api.Live;

@@ -10,7 +10,7 @@ public sealed class LiveSourceTests
     {
         using var turn = new SemaphoreSlim(1);
         var (fetched, taken) = (0, Channel.CreateUnbounded<object?>());
-        using var subscription = new LiveSource(_ => Numbers(), turn).Subscribe(new Taker(taken.Writer));
+        using var subscription = new LiveSource(Numbers(), turn).Subscribe(new Taker(taken.Writer));
         for (var i = 1; i <= 3; i++)
         {
             Assert.Equal(i, await taken.Reader.ReadAsync(TestContext.Current.CancellationToken));
@@ -33,7 +33,9 @@ public sealed class LiveSourceTests
     {
         using var turn = new SemaphoreSlim(1);
         var taken = Channel.CreateUnbounded<object?>();
-        using var failing = new LiveSource(_ => throw new FormatException(), turn).Subscribe(new Taker(taken.Writer));
+        var values = Channel.CreateUnbounded<object?>();
+        values.Writer.Complete(new FormatException());
+        using var failing = new LiveSource(values.Reader.ReadAllAsync(), turn).Subscribe(new Taker(taken.Writer));
         await Assert.ThrowsAsync<FormatException>(() => taken.Reader.Completion.WaitAsync(TestContext.Current.CancellationToken));
     }
 

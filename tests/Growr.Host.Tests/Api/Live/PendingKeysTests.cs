@@ -1,5 +1,5 @@
-using Growr.Host.Api;
-using Growr.Host.Api.Live;
+using Growr.Host.UseCases;
+using Growr.Host.UseCases.Live;
 
 namespace Growr.Host.Tests.Api.Live;
 

@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using Growr.Host.Api.Live;
+using Growr.Host.UseCases.Live;
 
 namespace Growr.Host.Tests.Api.Live;
 

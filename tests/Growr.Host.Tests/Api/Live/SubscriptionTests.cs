@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Growr.Host.Api.Live;
 using Growr.Host.Tests.Api.Forwarding;
+using Growr.Host.UseCases.Live;
 
 namespace Growr.Host.Tests.Api.Live;
 

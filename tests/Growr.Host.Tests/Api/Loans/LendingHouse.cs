@@ -8,6 +8,7 @@ using Growr.Host.Accounts.Delivery;
 using Growr.Host.Api;
 using Growr.Host.Demo;
 using Growr.Host.Node;
+using Growr.Host.Telemetry;
 using Growr.Host.Tests.Api.Loans;
 using Growr.Host.Tests.Support;
 
@@ -39,6 +40,7 @@ public sealed class LendingHouse : IAsyncLifetime
     internal string Organization { get { _shared.Wait(); return field; } private set; } = null!;
     internal string Project { get { _shared.Wait(); return field; } private set; } = null!;
     internal GrowrNode Node { get { _shared.Wait(); return _node; } }
+    internal Host.UseCases.Gate Gate { get { _shared.Wait(); return _api.Gate; } }
     internal ApiMetrics Metrics { get { _shared.Wait(); return _api.Metrics; } }
     internal string DataFolder => Node.Settings.DataFolder;
     internal StringWriter Log { get; } = new();
@@ -223,11 +225,13 @@ public sealed class LendingHouse : IAsyncLifetime
     }
 
     /// <summary>Paid out in cash against the borrower's code.</summary>
-    internal async Task PaidOutAsync(ApiClient borrower, string loan)
+    /// <returns>The key of the payout.</returns>
+    internal async Task<string> PaidOutAsync(ApiClient borrower, string loan)
     {
         await SignedAsync(borrower, loan);
         var payment = (await Admin.DataAsync($$"""mutation { addDisbursement(commandId: "{{NewCommand()}}", loanKey: "{{loan}}") { key } }""")).GetProperty("addDisbursement").GetProperty("key").GetString()!;
         await Agent.DataAsync($$"""mutation { confirmDisbursement(commandId: "{{NewCommand()}}", key: "{{payment}}", code: "{{await CodeAsync(borrower, payment)}}") { status } }""");
+        return payment;
     }
 
     /// <summary>The code the borrower alone sees.</summary>

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
-using Growr.Host.Api.Projects;
-using Growr.Host.Api.Registers;
+using Growr.Host.UseCases.Projects;
+using Growr.Host.UseCases.Registers;
 
 namespace Growr.Host.Tests.Api.Loans;
 

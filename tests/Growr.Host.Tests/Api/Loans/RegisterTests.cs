@@ -1,7 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Host.Accounts;
-using Growr.Host.Api;
-using Growr.Host.Api.Registers;
+using Growr.Host.Telemetry;
+using Growr.Host.UseCases.Registers;
 using Microsoft.Data.Sqlite;
 
 namespace Growr.Host.Tests.Api.Loans;

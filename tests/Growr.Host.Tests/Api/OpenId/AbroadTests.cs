@@ -9,7 +9,7 @@ using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Identity.Status;
-using Growr.Host.Api.OpenId;
+using Growr.Host.UseCases.OpenId;
 using Growr.Host.Web;
 
 namespace Growr.Host.Tests.Api.OpenId;

@@ -6,9 +6,9 @@ using Growr.Actors.Identity;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.OpenId;
 using Growr.Host.Accounts;
-using Growr.Host.Api.Credentials;
-using Growr.Host.Api.Loans;
-using Growr.Host.Api.OpenId;
+using Growr.Host.UseCases.Credentials;
+using Growr.Host.UseCases.Loans;
+using Growr.Host.UseCases.OpenId;
 
 namespace Growr.Host.Tests.Api.OpenId;
 

@@ -1,8 +1,8 @@
 using Growr.Actors.Common;
 using Growr.Actors.Identity;
-using Growr.Actors.Lending;
 using Growr.Actors.Identity.OpenId;
-using Growr.Host.Api.OpenId;
+using Growr.Actors.Lending;
+using Growr.Host.UseCases.OpenId;
 
 namespace Growr.Host.Tests.Api.OpenId;
 

@@ -1,0 +1,36 @@
+using System.Collections;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Growr.Actors.Common;
+using Growr.Host.UseCases;
+
+namespace Growr.Host.Api;
+
+/// <summary>
+/// Turns values into what GraphQL writes. Records stay as they are, so only fields that are asked for cost anything.
+/// Single values get the form they have on the wire, by the same converters.
+/// </summary>
+internal static class RecordValues
+{
+    public static object? Shown(object? value) => value switch
+    {
+        null or string or bool or int or long => value,
+        JsonObject json => new GivenJson(json),
+        Money money => new MoneyText(money.ToDecimalString(), money.Currency.Code),
+        IEnumerable items => items.Cast<object?>().Select(Shown).ToList(),
+        Enum or DateOnly or DateTimeOffset or RateE4 or FactorE4 or Currency => OnTheWire(value),
+        ValueType id when IdAttribute.IsTyped(id.GetType()) => OnTheWire(id),
+        _ => value,
+    };
+
+    private static string? OnTheWire(object value) =>
+        JsonSerializer.SerializeToElement(value, value.GetType(), Wire).GetString();
+
+    private static readonly JsonSerializerOptions Wire = WireTypes.JsonOptions();
+}
+
+/// <summary>An amount of money.</summary>
+/// <param name="Amount">Decimal number as text, in whole units of the currency: "1250.50" means 1,250.50 shillings,
+/// not cents.</param>
+/// <param name="Currency">Currency by its ISO 4217 code, such as KES, or the code of a token.</param>
+internal sealed record MoneyText(string Amount, string Currency);

@@ -1,0 +1,31 @@
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.Accounts;
+
+namespace Growr.Host.UseCases.Accounts;
+
+/// <summary>
+/// Invites a person: admins, investors and operators by e-mail address, agents and borrowers by phone number. The node
+/// sends the code to that person. If it cannot, the code is in the answer, and you hand it over.
+/// </summary>
+[Needs(Act.ManageUsers)]
+internal sealed record AddMember(NewMember Member) : Command<Invited>
+{
+    protected override async Task<Invited> RunAsync(Call call)
+    {
+        var tenant = Member.OrganizationId ?? (Member.Type == UserType.Investor ? MembershipRules.Node : call.Tenant);
+        if (!MembershipRules.MayInvite(call.Scope, call.Tenant, Member.Type, tenant))
+            throw new RefusedError(Codes.Forbidden, "You cannot invite this kind of user to this organization.");
+        if (tenant != MembershipRules.Node && !call.Node.Has(tenant))
+            throw new RefusedError(Codes.NotFound, "No such organization.", "member.organizationId");
+        if (call.Node.IsSuspended(tenant))
+            throw new RefusedError(Suspension.Refusal);
+        var contact = Member.ContactIn(call.Accounts.CountryOf(tenant));
+        if (contact.IsPhone)
+            contact = (await call.Accounts.Users.KnownAsync(contact.Value))!;
+        return (await call.Accounts.Invitations.InviteAsync(
+            Member.Type, tenant, Member.CheckedName, contact, NewMember.CheckedLocale(Member.Locale), call.User,
+            call.InviterTo(tenant), call.Command, call.Scope == Scope.BorrowersToInvite ? call.User : null,
+            mayKnowAll: call.Scope == Scope.AdminsOfAnyOrganization)).OrThrow();
+    }
+}

@@ -1,0 +1,18 @@
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.Accounts;
+
+namespace Growr.Host.UseCases.Accounts;
+
+/// <summary>
+/// Assigns a borrower to an agent. Of all agents, only this one sees and handles the borrower's loans. An agent who
+/// invites a borrower is assigned at once.
+/// </summary>
+/// <param name="BorrowerId">ID of the borrower's account.</param>
+/// <param name="AgentId">The agent; leave it out to assign none.</param>
+[Needs(Act.AssignBorrowers)]
+internal sealed record AssignBorrower(ActorId BorrowerId, ActorId? AgentId = null) : Command<User>
+{
+    protected override async Task<User> RunAsync(Call call) =>
+        (await call.Accounts.Members.AssignAsync(call.Tenant, BorrowerId, AgentId, call.Command)).OrThrow();
+}

@@ -1,0 +1,15 @@
+using Growr.Actors.Common;
+using Growr.Host.Accounts;
+
+namespace Growr.Host.UseCases.Accounts;
+
+/// <summary>
+/// Makes a secret for an authenticator app. To replace an authenticator, send one of its codes or a recovery code.
+/// </summary>
+[OwnAccount]
+internal sealed record BeginSecondFactor(string? SecondFactor = null) : Command<Authenticator>
+{
+    protected override async Task<Authenticator> RunAsync(Call call) =>
+        (await call.Accounts.SecondFactors.BeginAsync(
+            call.User, Input.Factor(SecondFactor, Codes.OtpInvalid), call.Command)).OrThrow();
+}

@@ -1,0 +1,19 @@
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.Accounts;
+using Growr.Host.Accounts.Delivery;
+
+namespace Growr.Host.UseCases.Accounts;
+
+/// <summary>Blocks an account and ends all its sessions.</summary>
+[Needs(Act.ManageUsers)]
+internal sealed record BlockUser(ActorId UserId, string Reason) : Command<User>
+{
+    protected override async Task<User> RunAsync(Call call)
+    {
+        var user = await call.StepAsync(UserId, UserStep.Block, Reason);
+        if (user.Type == UserType.Borrower)
+            await call.Accounts.TellAsync(Notice.AccessPaused, user.Id, user.Tenant, call.Command);
+        return user;
+    }
+}

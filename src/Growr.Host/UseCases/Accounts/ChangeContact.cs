@@ -1,0 +1,29 @@
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.Accounts;
+using Growr.Host.Accounts.Delivery;
+
+namespace Growr.Host.UseCases.Accounts;
+
+/// <summary>
+/// Changes a person's phone number or e-mail address, with the code that `requestContactChange` sent there. All
+/// sessions end. A person who signed in with an account at another provider must set a password with `getOTP`. For a
+/// day, loans are not paid out to addresses on a network, nor by phone when somebody else applies for the borrower.
+/// </summary>
+/// <param name="UserId">ID of the person's account.</param>
+/// <param name="Contact">The new phone number of an agent or borrower, or the new e-mail address of anybody
+/// else.</param>
+/// <param name="Otp">The one-time code that was sent.</param>
+[Needs(Act.ManageUsers)]
+internal sealed record ChangeContact(ActorId UserId, string Contact, string Otp) : Command<User>
+{
+    protected override async Task<User> RunAsync(Call call)
+    {
+        var (found, contact) = await call.NewContactAsync(UserId, Contact);
+        var user = await call.EndingSessionsAsync(
+            await call.Accounts.ContactChanges.ChangeAsync(found, contact, Input.Code(Otp), call.Command));
+        if (user.Type == UserType.OriginatorAdmin)
+            await call.Accounts.TellAsync(Notice.AdminMoved, null, user.Tenant, call.Command);
+        return user;
+    }
+}

@@ -1,0 +1,77 @@
+using Growr.Actors.Common;
+using Growr.Actors.Identity.Record;
+using Growr.Actors.Tenancy;
+using Growr.Host.Accounts;
+using Growr.Host.UseCases.Loans;
+using Growr.Host.UseCases.Payments;
+
+namespace Growr.Host.UseCases.Accounts;
+
+/// <summary>
+/// Erases a person for good, with their credit record: yourself, or with `userId` a person in your organization.
+/// Refused while a borrower has an open loan (from then on no new loan can begin), an agent holds cash, or an investor
+/// has a contract or capital in a project. Admins must leave with `removeMember` first.
+/// </summary>
+/// <param name="UserId">The person; by default yourself.</param>
+/// <param name="Secret">Your PIN or password, when you erase yourself.</param>
+[Needs(Act.ChangeUsers)]
+internal sealed record EraseUser(ActorId? UserId = null, string? Secret = null) : Command<ErasureReceipt>
+{
+    protected override async Task<ErasureReceipt> RunAsync(Call call)
+    {
+        var (accounts, found) = (call.Accounts, await call.SelfOrAsync(UserId));
+        if (found.Status is UserStatus.Active or UserStatus.Blocked && await BondOfAsync(call, found) is { } bond)
+            throw new RefusedError(Codes.IllegalState, bond);
+        if (found.Id == call.User && await accounts.Profiles.HasSecretAsync(found.Id))
+            (await accounts.Logins.ProveAsync(found.Id, Secret
+                ?? throw RefusedError.Invalid("secret", "Enter your PIN or password to erase your own account.")))
+                    .OrThrow();
+        var erased = found is { Type: UserType.Borrower, Status: not UserStatus.Erased }
+            ? await EraseBorrowerAsync(call, found)
+            : await accounts.Profiles.EraseAsync(found.Id, call.Command);
+        return ErasureReceipt.Of(found, await call.EndingSessionsAsync(erased));
+    }
+
+    /// <summary>Why somebody's name is still needed, apart from loans; null when it is not.</summary>
+    private static async Task<string?> BondOfAsync(Call call, User found) => found.Type switch
+    {
+        UserType.OriginatorAdmin => "An admin must leave before being erased. Another admin can do this with "
+            + "`removeMember`, and then erase the account.",
+        UserType.OriginatorAgent
+            when (await (await CashMovements.ReadAsync(call)).OfAsync(found.Id)).Any(cash => !cash.Held.IsZero) =>
+            "This agent still holds cash. Bring it to the bank and enter it with `depositCash`, or have an admin "
+                + "remove the agent with `removeMember`.",
+        UserType.Investor when await call.Desks.Intents.IsInvestedAsync(found.Id) =>
+            "This investor has a contract or capital in a project. Nothing can be erased until it is settled.",
+        _ => null,
+    };
+
+    /// <summary>First nothing new can begin. Then, if nothing is open, the record goes, and the account.</summary>
+    private static async Task<Answer<(DateTimeOffset, IReadOnlyList<EntityId>)>> EraseBorrowerAsync(
+        Call call, User borrower)
+    {
+        (await call.Accounts.Profiles.RestrictAsync(borrower.Id, isRestricted: true)).OrThrow();
+        // An application that had begun already is decided on first, and found here.
+        return await call.Lending.Turns.RunAsync([borrower.Id.Value], async () =>
+        {
+            if (await call.Accounts.Users.FindAsync(borrower.Id) is { IsRestricted: false })
+                throw new RefusedError(Codes.Conflict, "The request to be erased was taken back meanwhile.");
+            await EraseRecordAsync(call, borrower);
+            return await call.Accounts.Profiles.EraseAsync(borrower.Id, call.Command);
+        });
+    }
+
+    private static async Task EraseRecordAsync(Call call, User borrower)
+    {
+        if ((await call.Lending.LoansOfAsync(borrower.Tenant, borrower.Id)).Any(LendingDesk.IsOpen))
+            throw new RefusedError(Codes.IllegalState, "This borrower has an open loan. Nothing is erased and no new "
+                + "loan begins until it has ended. Ask again then, or take the request back with `withdrawErasure`.");
+        var record = WalletGateway.IdOf(borrower.Tenant, borrower.Id);
+        call.Desks.OpenId.ForgetPerson(borrower.Tenant, borrower.Id);
+        await call.Desks.Histories.EndAsync(record, call.Command, call.User);
+        // Also of a record that was erased: a cut may have left its key.
+        if (await call.Node.Wallets.Find(record) is not null)
+            (await call.Node.WalletMoves.EraseAsync(record, call.Command, call.User)).OrThrow();
+        await call.Lending.ForgetNamesAsync(borrower.Tenant, borrower.Id);
+    }
+}

@@ -1,0 +1,31 @@
+using System.Collections.Immutable;
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.Accounts;
+
+namespace Growr.Host.UseCases.Accounts;
+
+/// <summary>What was erased of a person, and what stays and why.</summary>
+/// <param name="UserId">The ID under which the remaining data is kept.</param>
+/// <param name="ErasedAt">When the person was erased.</param>
+/// <param name="Erased">What was erased, in words.</param>
+/// <param name="Kept">What stays, and why.</param>
+internal sealed record ErasureReceipt(ActorId UserId, DateTimeOffset ErasedAt, ImmutableArray<string> Erased,
+    ImmutableArray<KeptData> Kept)
+{
+    public static ErasureReceipt Of(User user, DateTimeOffset at) => new(user.Id, at,
+        [
+            "name, contact, language, last sign-in, profile",
+            "password or PIN, second factor, linked accounts at other providers, recovery codes, sessions",
+            .. user.Type == UserType.Borrower ? (ReadOnlySpan<string>)["credit record with its key and all "
+                + "credentials, in every copy", "the link between the person and their DIDs in projects"] : [],
+        ],
+        [
+            .. user.Type == UserType.Borrower ? (ReadOnlySpan<KeptData>)[new("loans and payments, without the person",
+                "accounting")] : [],
+            .. user.Type == UserType.Investor ? (ReadOnlySpan<KeptData>)[new("investments under the user's ID, with "
+                + "contracts, messages and addresses for repayments", "accounting of the organizations")] : [],
+            new("entries of the audit log under the user's ID", "proof of what was done"),
+            new("backups made before, until they are 30 days old", "recovery"),
+        ]);
+}

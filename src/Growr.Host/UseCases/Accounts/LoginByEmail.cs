@@ -1,0 +1,15 @@
+using Growr.Actors.Common;
+
+namespace Growr.Host.UseCases.Accounts;
+
+/// <summary>
+/// Signs in with an e-mail address and a password. With an authenticator, send one of its codes or a recovery code as
+/// `secondFactor`.
+/// </summary>
+[TakesSecret]
+internal sealed record LoginByEmail(string Email, string Password, string? SecondFactor = null) : WayIn<SignedInView>
+{
+    protected override async Task<SignedInView> RunAsync(Call call) =>
+        (await call.Accounts.Logins.SignInAsync(
+            Input.Email(Email), Password, Input.Factor(SecondFactor, Codes.Unauthenticated), call.Attempt)).Shown();
+}

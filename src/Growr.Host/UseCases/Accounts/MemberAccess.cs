@@ -1,0 +1,62 @@
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.Accounts;
+
+namespace Growr.Host.UseCases.Accounts;
+
+/// <summary>The people whom a caller may handle. Others are not known here, as far as the caller can tell.</summary>
+internal static class MemberAccess
+{
+    public static RefusedError NoSuchUser => RefusedError.NotFound("No such user.");
+
+    public static bool MayBlock(this Call call, User user) =>
+        MembershipRules.MayBlock(call.Scope, call.Tenant, user.Type, user.Tenant);
+
+    public static bool MayRead(this Call call, User user) =>
+        MembershipRules.MayRead(call.Scope, call.Tenant, user.Type, user.Tenant);
+
+    /// <summary>Whether an operator asks about an organization whose admin has allowed it for now.</summary>
+    public static bool IsHelping(this Call call, TenantId organization) =>
+        call.Scope == Scope.AdminsOfAnyOrganization
+            && call.Node.FindOrganization(organization)?.SupportUntil > call.Now;
+
+    /// <summary>Somebody else whom the caller may block.</summary>
+    /// <exception cref="RefusedError">NOT_FOUND; ILLEGAL_STATE with the given text for oneself.</exception>
+    public static async Task<User> OtherAsync(this Call call, ActorId id, string notOneself)
+    {
+        if (await call.Accounts.Users.FindAsync(id) is not { } found || !call.MayBlock(found))
+            throw NoSuchUser;
+        return id == call.User ? throw new RefusedError(Codes.IllegalState, notOneself) : found;
+    }
+
+    /// <summary>Somebody whose profile the caller may change; by default the caller.</summary>
+    /// <exception cref="RefusedError">NOT_FOUND.</exception>
+    public static async Task<User> SelfOrAsync(this Call call, ActorId? id) =>
+        await call.Accounts.Users.FindAsync(id ?? call.User) is { } found
+            && (found.Id == call.User || call.MayRead(found))
+            ? found
+            : throw NoSuchUser;
+
+    /// <summary>Somebody else whose contact is to change, and the new one.</summary>
+    public static async Task<(User User, Contact Contact)> NewContactAsync(this Call call, ActorId id, string contact)
+    {
+        var user = await call.OtherAsync(
+            id, "You cannot change your own phone number or e-mail address. Ask another admin or an operator.");
+        return (user, UserLifecycle.UsesPhone(user.Type)
+            ? Input.Phone(contact, call.Accounts.CountryOf(user.Tenant))
+            : Input.Email(contact));
+    }
+
+    /// <summary>In whose name somebody is invited: the caller's organization, or for an operator the one joined.
+    /// </summary>
+    public static TenantId InviterTo(this Call call, TenantId to) =>
+        call.Tenant == MembershipRules.Node ? to : call.Tenant;
+
+    /// <summary>Blocks or unblocks somebody else.</summary>
+    public static async Task<User> StepAsync(this Call call, ActorId id, UserStep step, string reason)
+    {
+        await call.OtherAsync(id, "You cannot block or unblock yourself.");
+        return await call.EndingSessionsAsync(
+            await call.Accounts.Users.StepAsync(id, step, Input.Words(reason), call.Command));
+    }
+}

@@ -1,0 +1,27 @@
+using System.Text.Json.Serialization;
+using Growr.Actors.Common;
+
+namespace Growr.Host.UseCases.Accounts;
+
+/// <summary>Why somebody looks at a borrower's profile.</summary>
+[JsonConverter(typeof(CodeEnumConverter<ProfileReason>))]
+internal enum ProfileReason
+{
+    /// <summary>The borrower applies for a loan.</summary>
+    LoanApplication,
+
+    /// <summary>Somebody visits the borrower.</summary>
+    Visit,
+
+    /// <summary>The borrower is late with a payment.</summary>
+    Collection,
+
+    /// <summary>Something in the record has to be corrected.</summary>
+    Correction,
+
+    /// <summary>The borrower has complained.</summary>
+    Complaint,
+
+    /// <summary>The law or a court requires it.</summary>
+    Legal,
+}

@@ -1,0 +1,17 @@
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Accounts;
+
+/// <summary>Registers an invited borrower and starts their credit record.</summary>
+[TakesSecret]
+internal sealed record RegisterBorrower(string Phone, string Otp, string Pin) : WayIn<SignedInView>
+{
+    protected override async Task<SignedInView> RunAsync(Call call)
+    {
+        var registered = await call.Accounts.Users.RegisterAsync(
+            await call.PhoneAsync(Phone), [UserType.Borrower], Input.Code(Otp), Input.NewPin(Pin), call.Attempt);
+        var user = await call.Desks.Borrowers.BeginAsync(registered.OrThrow());
+        var signedIn = await call.EnterAsync(user);
+        return signedIn with { User = signedIn.User with { Did = user.Did } };
+    }
+}

@@ -1,0 +1,28 @@
+using Growr.Actors.Tenancy;
+using Growr.Host.Accounts;
+using Growr.Host.UseCases.Tenancy;
+
+namespace Growr.Host.UseCases.Accounts;
+
+/// <summary>Registers an invited investor. Contracts name the legal identity given in `profile`.</summary>
+[TakesSecret]
+internal sealed record RegisterInvestor(string Email, string Otp, string Password, InvestorProfile? Profile = null)
+    : WayIn<SignedInView>
+{
+    protected override Task<SignedInView> RunAsync(Call call)
+    {
+        var email = Input.Email(Email);
+        if (Profile is not null)
+            Check(Profile);
+        return call.RegisterAsync(UserType.Investor, email, Input.Code(Otp), Password, Profile);
+    }
+
+    private static void Check(InvestorProfile profile)
+    {
+        string[] texts = [profile.LegalName, profile.RegistrationNumber ?? "-"];
+        if (texts.Any(text => string.IsNullOrWhiteSpace(text) || text.Length > InvestorProfile.LengthMax))
+            throw RefusedError.Invalid("profile",
+                $"The legal name and the registration number need 1 to {InvestorProfile.LengthMax} characters each.");
+        OrganizationTexts.Check("profile", null, null, profile.Country, null, null);
+    }
+}

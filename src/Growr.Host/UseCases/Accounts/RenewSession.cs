@@ -1,0 +1,12 @@
+namespace Growr.Host.UseCases.Accounts;
+
+/// <summary>
+/// Exchanges a refresh token for new tokens. Each one works once; if it is used again with another `commandId`, the
+/// session ends.
+/// </summary>
+[Named("refreshToken")]
+internal sealed record RenewSession(string RefreshToken) : WayIn<SignedInView>
+{
+    protected override async Task<SignedInView> RunAsync(Call call) =>
+        (await call.Accounts.Logins.RefreshAsync(RefreshToken, call.Command)).Shown();
+}

@@ -1,0 +1,12 @@
+using System.Collections.Immutable;
+
+namespace Growr.Host.UseCases.Accounts;
+
+/// <summary>The result of setting up an authenticator.</summary>
+/// <param name="RecoveryCodes">Codes that each work once instead of the authenticator. They are shown only
+/// once.</param>
+/// <param name="SignedIn">The new session.</param>
+internal sealed record SecondFactorView(ImmutableArray<string> RecoveryCodes, SignedInView SignedIn)
+{
+    public override string ToString() => "recovery codes";
+}

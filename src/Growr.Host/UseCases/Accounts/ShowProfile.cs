@@ -1,0 +1,21 @@
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.Accounts;
+
+namespace Growr.Host.UseCases.Accounts;
+
+/// <summary>
+/// Shows a borrower's profile to an admin of their organization, or to the agent who visits them. The audit log notes
+/// who looked, and why.
+/// </summary>
+/// <param name="UserId">ID of the person's account.</param>
+/// <param name="Reason">Why you look at the profile. The audit log notes it.</param>
+[Needs(Act.ReadUsers)]
+internal sealed record ShowProfile(ActorId UserId, ProfileReason Reason) : Command<User>
+{
+    protected override async Task<User> RunAsync(Call call) =>
+        await call.Accounts.Profiles.OpenAsync(UserId) is { Type: UserType.Borrower } found && call.MayRead(found)
+        && (call.Scope != Scope.BorrowersOfOwnOrganization || found.AgentId == call.User)
+            ? found
+            : throw RefusedError.NotFound("No such borrower.");
+}

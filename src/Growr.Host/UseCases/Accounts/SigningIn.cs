@@ -1,0 +1,34 @@
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.Accounts;
+
+namespace Growr.Host.UseCases.Accounts;
+
+/// <summary>What the ways in share.</summary>
+internal static class SigningIn
+{
+    /// <summary>Where somebody comes from is not known yet, so the number needs its country code.</summary>
+    public static async Task<Contact> PhoneAsync(this Call call, string phone) =>
+        await call.Accounts.Users.KnownAsync(phone) ?? Input.Phone(phone, country: null);
+
+    /// <summary>Registers an invited person, and begins a session.</summary>
+    public static async Task<SignedInView> RegisterAsync(
+        this Call call, UserType type, Contact contact, string code, string secret, InvestorProfile? profile = null) =>
+        await call.EnterAsync(
+            (await call.Accounts.Users.RegisterAsync(contact, [type], code, secret, call.Attempt, profile)).OrThrow());
+
+    /// <summary>Begins a session for somebody who has just shown a code.</summary>
+    public static async Task<SignedInView> EnterAsync(this Call call, User user) =>
+        (await call.Accounts.Logins.BeginAsync(user.Id, Proof.Registration, call.Attempt)).Shown();
+
+    public static SignedInView Shown(this Answer<SignedIn> answer) => SignedInView.Of(answer.OrThrow());
+
+    /// <summary>A change of an account that has ended its sessions: their live parts end, too.</summary>
+    public static async Task<T> EndingSessionsAsync<T>(
+        this Call call, Answer<(T Result, IReadOnlyList<EntityId> Ended)> change)
+    {
+        var (result, ended) = change.OrThrow();
+        await call.Accounts.Logins.EndLiveAsync(ended);
+        return result;
+    }
+}

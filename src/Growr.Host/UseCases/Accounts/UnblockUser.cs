@@ -1,0 +1,12 @@
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.Accounts;
+
+namespace Growr.Host.UseCases.Accounts;
+
+/// <summary>Opens a blocked account again.</summary>
+[Needs(Act.ManageUsers)]
+internal sealed record UnblockUser(ActorId UserId, string Reason) : Command<User>
+{
+    protected override Task<User> RunAsync(Call call) => call.StepAsync(UserId, UserStep.Unblock, Reason);
+}

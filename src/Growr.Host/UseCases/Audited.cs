@@ -1,0 +1,66 @@
+using System.Text.Json;
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.Accounts;
+using Growr.Host.UseCases.Tenancy;
+
+namespace Growr.Host.UseCases;
+
+/// <summary>
+/// Notes one command in the audit log. Of somebody who is not signed in only what succeeded is noted, because strangers
+/// could fill the log. Of the arguments only IDs are noted, and only when there was something by that ID.
+/// </summary>
+/// <param name="log">The audit log.</param>
+/// <param name="info">What kind of command it is.</param>
+/// <param name="caller">Who sent it.</param>
+/// <param name="asked">Null if its arguments could not be read.</param>
+internal sealed class Audited(AuditLog log, UseCaseInfo info, Caller caller, UseCase? asked)
+{
+    public async Task<object?> RunAsync(Func<Task<object?>> act)
+    {
+        object? answer;
+        try
+        {
+            answer = await act();
+        }
+        catch (Exception fault) when (caller.Session is not null)
+        {
+            await (fault is RefusedError refused
+                ? log.RefuseAsync(caller.Tenant, caller.User, info.Name, refused.Refusal.Code, Reason)
+                : log.RefuseAsync(caller.Tenant, caller.User, info.Name, AuditLog.Failed));
+            throw;
+        }
+        if (caller.Session is not null)
+            await NoteAsync(answer);
+        else if (UserIn(answer) is { } user)
+            await log.AppendAsync(user.Tenant, user.Id, info.Name, null, AuditLog.Done);
+        return answer;
+    }
+
+    private async Task NoteAsync(object? answer)
+    {
+        // What the client named by an ID, or else what came to be.
+        var target = info.IdArguments.Select(argument => IdIn(argument.GetValue(asked))).OfType<string>()
+            .FirstOrDefault()
+            ?? IdIn(Member(answer, "Key")) ?? IdIn(Member(answer, "Id")) ?? UserIn(answer)?.Id.Value;
+        await log.AppendAsync(caller.Tenant, caller.User, info.Name, target, AuditLog.Done, Reason);
+        // An operator belongs to no organization. The one that is concerned reads of it, too.
+        if (caller.Role == Role.NodeOperator && OrganizationIn(answer) is { } concerned)
+            await log.AppendAsync(concerned, caller.User, info.Name, target, AuditLog.Done, Reason);
+    }
+
+    /// <summary>One of a few reasons that the command takes; never what somebody typed.</summary>
+    private string? Reason =>
+        Member(asked, "Reason") is Enum reason ? JsonNamingPolicy.SnakeCaseUpper.ConvertName($"{reason}") : null;
+
+    /// <summary>The organization that an answer shows, or that of the person it shows.</summary>
+    private static TenantId? OrganizationIn(object? answer) => answer is OrganizationView organization
+        ? organization.Id
+        : Member(UserIn(answer) ?? answer, "OrganizationId") as TenantId?;
+
+    private static User? UserIn(object? answer) => Member(answer, "User") as User;
+
+    private static object? Member(object? record, string name) => record?.GetType().GetProperty(name)?.GetValue(record);
+
+    private static string? IdIn(object? value) => value?.ToString() is var text && Ids.IsValid(text) ? text : null;
+}

@@ -1,0 +1,87 @@
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json;
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.Accounts;
+using Growr.Host.Node;
+using Growr.Host.UseCases.Loans;
+
+namespace Growr.Host.UseCases;
+
+/// <summary>One run of a use case, for somebody who has the right to it.</summary>
+/// <param name="Desks">Everything that use cases share.</param>
+/// <param name="Caller">Who asks.</param>
+/// <param name="Scope">How far the right goes; the use case keeps within it.</param>
+internal sealed record Call(Desks Desks, Caller Caller, Scope Scope)
+{
+    public GrowrNode Node => Desks.Node;
+
+    public AccountServices Accounts => Desks.Accounts;
+
+    public LendingDesk Lending => Desks.Lending;
+
+    public ActorId User => Caller.User;
+
+    /// <summary>For operators and investors this is not an organization.</summary>
+    public TenantId Tenant => Caller.Tenant;
+
+    /// <summary>The ID of the caller's organization.</summary>
+    /// <exception cref="RefusedError">NOT_FOUND: the caller belongs to none.</exception>
+    public TenantId OwnTenant => Node.Has(Tenant) ? Tenant : throw RefusedError.NotFound("No such organization.");
+
+    /// <inheritdoc cref="OwnTenant"/>
+    public Organization Organization => Node.FindOrganization(OwnTenant)!;
+
+    /// <inheritdoc cref="OwnTenant"/>
+    public TenantBooks Books => Node.BooksOf(OwnTenant);
+
+    public DateTimeOffset Now => Node.Settings.Clock.GetUtcNow();
+
+    /// <summary>Ends when nobody waits for the answer any more.</summary>
+    public CancellationToken Stop { get; init; }
+
+    /// <summary>The client's own ID of a command.</summary>
+    public string? ClientId { private get; init; }
+
+    public UseCase? Asked { private get; init; }
+
+    /// <summary>
+    /// The command as entities know it, made from its sender and the client's ID. Never that ID itself: the node's own
+    /// processes send commands with IDs of their own, and nobody may take one of these.
+    /// </summary>
+    public CommandId Command
+    {
+        get
+        {
+            var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"{User}\0{Input.Id(ClientId!, "commandId")}"));
+            return new($"api:{Convert.ToHexStringLower(hash.AsSpan(0, 20))}");
+        }
+    }
+
+    /// <summary>This call as one by which somebody comes in: known again by all its arguments.</summary>
+    public Attempt Attempt => Attempt.Of(
+        Accounts.Keys,
+        JsonSerializer.Serialize<object?[]>([Asked!.ToString(), User.Value, ClientId, Asked], Wire),
+        Caller.From);
+
+    /// <summary>An ID for something that this command makes; a repeat gets the same one.</summary>
+    public string NewId(string kind) => Accounts.Keys.MadeBy(kind, User, Command);
+
+    /// <summary>The business date of the caller's organization.</summary>
+    /// <exception cref="RefusedError">NOT_FOUND, or ILLEGAL_STATE before its first day.</exception>
+    public Task<DateOnly> TodayAsync() => Lending.TodayAsync(OwnTenant);
+
+    /// <summary>Refuses callers whose right goes elsewhere.</summary>
+    /// <exception cref="RefusedError">FORBIDDEN.</exception>
+    public void Needs(params ReadOnlySpan<Scope> scopes)
+    {
+        if (!scopes.Contains(Scope))
+            throw new RefusedError(Codes.Forbidden, "Your kind of account may not do this.");
+    }
+
+    /// <summary>Whether the table of rights gives the caller something else, too.</summary>
+    public bool May(Act act) => Rights.RefusalOf(Caller.Role, act) is null;
+
+    private static readonly JsonSerializerOptions Wire = WireTypes.JsonOptions();
+}

@@ -1,0 +1,17 @@
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.UseCases.Loans;
+
+namespace Growr.Host.UseCases.Credentials;
+
+/// <summary>Your DID in a project. It is always the same there, and a different one in each project.</summary>
+[Needs(Act.ReadNames)]
+internal sealed record CreatePairwiseDid(ProjectKey ProjectKey) : Command<PairwiseName>
+{
+    protected override async Task<PairwiseName> RunAsync(Call call)
+    {
+        await call.ProjectAsync(ProjectKey);
+        using var names = await call.Desks.Borrowers.NamesAsync(await call.Desks.Borrowers.OwnAsync(call));
+        return new PairwiseName(names.In(ProjectKey), ProjectKey);
+    }
+}

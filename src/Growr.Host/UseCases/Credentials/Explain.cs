@@ -1,0 +1,17 @@
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Credentials;
+
+/// <summary>Every failed check of a verification result, in plain words.</summary>
+[Needs(Act.ExplainResults)]
+internal sealed record Explain(string ResultId) : Query<Explanation>
+{
+    protected override async Task<Explanation> RunAsync(Call call)
+    {
+        // A result has the ID of its request.
+        return await call.FindRequestAsync(Input.Id(ResultId)) is { Result: { } result } request
+            && (call.Scope == Scope.ResultOnly || request.For == call.User)
+            ? Explanation.Of(result, request)
+            : throw RefusedError.NotFound("No such result.");
+    }
+}

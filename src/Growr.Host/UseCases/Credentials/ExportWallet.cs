@@ -1,0 +1,17 @@
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Credentials;
+
+/// <summary>Exports your key and all credentials as a file that only the passphrase opens.</summary>
+[Needs(Act.ReadCreditRecord)]
+internal sealed record ExportWallet(string Passphrase) : Command<string>
+{
+    protected override async Task<string> RunAsync(Call call)
+    {
+        var ((id, _), passphrase) = (await call.Desks.Borrowers.OwnAsync(call), OwnRecord.Checked(Passphrase));
+        await call.Desks.Histories.TryUpdateAsync(id, isLook: false);
+        var (file, no) = await call.Desks.Passphrases.RunAsync(id,
+            () => call.Node.WalletMoves.ExportAsync(id, passphrase));
+        return file ?? throw new RefusedError(no!);
+    }
+}

@@ -1,0 +1,11 @@
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Credentials;
+
+/// <summary>Your credit record: who keeps it, who may use it, and who has used it.</summary>
+[Named("creditRecord"), Needs(Act.ReadCreditRecord)]
+internal sealed record GetCreditRecord : Query<RecordOverview>
+{
+    protected override async Task<RecordOverview> RunAsync(Call call) =>
+        RecordOverview.Of((await call.Desks.Borrowers.OwnAsync(call)).Record);
+}

@@ -1,0 +1,11 @@
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Credentials;
+
+/// <summary>A kind of credential that your organization issues; null if it does not issue it.</summary>
+[Needs(Act.IssueCredentials)]
+internal sealed record GetOffer(string Category) : Query<OfferedCategory?>
+{
+    protected override async Task<OfferedCategory?> RunAsync(Call call) =>
+        (await call.OffersAsync()).FirstOrDefault(one => one.Category == Category);
+}

@@ -1,0 +1,16 @@
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Credentials;
+
+/// <summary>One of your credentials, with its claims; null if there is none with this ID.</summary>
+[Needs(Act.ReadCreditRecord)]
+internal sealed record GetVCDetails(string Id) : Query<CredentialDetails?>
+{
+    protected override async Task<CredentialDetails?> RunAsync(Call call)
+    {
+        using var opened = await call.Desks.Borrowers.OpenOwnAsync(call);
+        return opened.Credentials.FirstOrDefault(one => one.Id == Id) is { } held
+            ? new CredentialDetails(CredentialView.Of(held, call.Node), held.Content.CategoryClaims())
+            : null;
+    }
+}

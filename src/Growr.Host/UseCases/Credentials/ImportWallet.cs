@@ -1,0 +1,15 @@
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Credentials;
+
+/// <summary>Gives an exported wallet to this node, which keeps it from then on.</summary>
+[Needs(Act.ReadCreditRecord)]
+internal sealed record ImportWallet(string File, string Passphrase) : Command<RecordOverview>
+{
+    protected override Task<RecordOverview> RunAsync(Call call)
+    {
+        var passphrase = OwnRecord.Checked(Passphrase);
+        return call.ChangeRecordAsync(id => call.Desks.Passphrases.RunAsync(
+            id, () => call.Node.WalletMoves.ImportAsync(id, call.Command, call.User, File, passphrase)));
+    }
+}

@@ -1,0 +1,40 @@
+using Growr.Actors.Common;
+using Growr.Actors.Identity.Issuing;
+using Growr.Actors.Identity.Record;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Credentials;
+
+/// <summary>
+/// Issues a credential to a borrower in your organization's name, and puts it into their record. Only the borrower can
+/// read it again.
+/// </summary>
+[Needs(Act.IssueCredentials)]
+internal sealed record IssueVC(NewCredential Credential) : Command<IssuedCredential>
+{
+    protected override async Task<IssuedCredential> RunAsync(Call call)
+    {
+        call.NeedsIssuer();
+        var (id, record) = await call.Desks.Borrowers.OfAsync(call, Credential.BorrowerId);
+        if (record.Custodian == Custodian.Self)
+            throw new RefusedError(Codes.IllegalState,
+                "This borrower keeps credentials in a wallet of their own. Use `offerCredential` instead.");
+        var issued = await RecordIssuance.IssueAsync(call.Node, id, new IssueOrder
+        {
+            Tenant = call.Tenant,
+            CommandId = call.Command,
+            By = call.User,
+            CredentialId = call.NewId("credential"),
+            Category = Credential.Category,
+            Claims = Credential.Claims,
+            Person = Credential.BorrowerId,
+            Holder = WalletGateway.HolderOf(record),
+            ValidityMonths = Credential.ValidityMonths,
+        });
+        // If the borrower was waiting for such a credential, that is over.
+        (await call.Node.Entities.Send(new IssuerCommands.AnswerWish(
+            call.IssuerId(), new($"{call.Command}:answer"), call.User, Credential.BorrowerId, Credential.Category)))
+                .OrThrow();
+        return issued;
+    }
+}

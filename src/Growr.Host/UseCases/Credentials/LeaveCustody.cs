@@ -1,0 +1,21 @@
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Credentials;
+
+/// <summary>
+/// Takes your record away from this node. Send the exported file to show that you have everything; then the node
+/// destroys its copy.
+/// </summary>
+[Needs(Act.ReadCreditRecord)]
+internal sealed record LeaveCustody(string File, string Passphrase) : Command<RecordOverview>
+{
+    protected override Task<RecordOverview> RunAsync(Call call) =>
+        call.ChangeRecordAsync(async id =>
+        {
+            var passphrase = OwnRecord.Checked(Passphrase);
+            // From then on nobody here brings it up to date: what the borrower leaves with is true today.
+            await call.Desks.Histories.UpdateAsync(id);
+            return await call.Desks.Passphrases.RunAsync(
+                id, () => call.Node.WalletMoves.LeaveAsync(id, call.Command, call.User, File, passphrase));
+        });
+}

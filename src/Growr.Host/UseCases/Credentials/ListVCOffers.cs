@@ -1,0 +1,10 @@
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Credentials;
+
+/// <summary>All kinds of credentials that your organization issues.</summary>
+[Named("vcOffers"), Needs(Act.IssueCredentials)]
+internal sealed record ListVCOffers : Query<IReadOnlyList<OfferedCategory>>
+{
+    protected override Task<IReadOnlyList<OfferedCategory>> RunAsync(Call call) => call.OffersAsync();
+}

@@ -1,0 +1,31 @@
+using Growr.Actors.Common;
+using Growr.Actors.Identity.Record;
+
+namespace Growr.Host.UseCases.Credentials;
+
+/// <summary>The caller's own credit record, as a borrower.</summary>
+internal static class OwnRecord
+{
+    public static EntityId OwnRecordId(this Call call) => WalletGateway.IdOf(call.Tenant, call.User);
+
+    /// <summary>Begins the record if there is none, changes it, and shows it.</summary>
+    public static async Task<RecordOverview> ChangeRecordAsync(this Call call,
+        Func<EntityId, Task<CommandReply>> change)
+    {
+        var (id, _) = await call.Desks.Borrowers.OwnAsync(call);
+        (await change(id)).OrThrow();
+        return await call.OverviewAsync();
+    }
+
+    public static async Task<RecordOverview> OverviewAsync(this Call call) =>
+        RecordOverview.Of((await call.Node.Wallets.Find(call.OwnRecordId()))!);
+
+    /// <exception cref="RefusedError">VALIDATION.</exception>
+    public static string Checked(string passphrase) =>
+        passphrase.Length is >= WalletFile.PassphraseCharsMin and <= PassphraseCharsMax
+            ? passphrase
+            : throw RefusedError.Invalid("passphrase",
+                $"A passphrase needs {WalletFile.PassphraseCharsMin} to {PassphraseCharsMax} characters.");
+
+    private const int PassphraseCharsMax = 256;
+}

@@ -1,0 +1,26 @@
+using System.Collections.Concurrent;
+using Growr.Actors.Common;
+
+namespace Growr.Host.UseCases.Credentials;
+
+/// <summary>
+/// Work on files that a passphrase opens. Each takes 64 MiB for a good part of a second, off the threads that serve requests: as many at a time as there are processors, and one of a person.
+/// </summary>
+internal sealed class PassphraseWork
+{
+    private readonly ConcurrentDictionary<EntityId, bool> _worked = [];
+    private readonly SemaphoreSlim _turns = new(Environment.ProcessorCount);
+
+    /// <exception cref="RefusedError">RATE_LIMITED: something else of this record is worked on.</exception>
+    public async Task<T> RunAsync<T>(EntityId record, Func<Task<T>> work)
+    {
+        if (!_worked.TryAdd(record, true)) throw new RefusedError(new Refusal(Codes.RateLimited, "A file of yours is being worked on. Send the same again in a moment.") { Retryable = true });
+        try
+        {
+            await _turns.WaitAsync();
+            try { return await Task.Run(work); }
+            finally { _turns.Release(); }
+        }
+        finally { _worked.TryRemove(record, out _); }
+    }
+}

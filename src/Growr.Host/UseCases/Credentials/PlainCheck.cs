@@ -1,0 +1,41 @@
+using System.Collections.Frozen;
+using Growr.Actors.Common;
+using Growr.Actors.Identity;
+
+namespace Growr.Host.UseCases.Credentials;
+
+/// <summary>What a failed check means, for who is not at home in credentials.</summary>
+internal static class PlainCheck
+{
+    public static string Of(VerificationCheck check) => Reasons.GetValueOrDefault(check.Reason ?? "")
+        ?? ByCode.GetValueOrDefault(check.Code ?? "") ?? "One of the project's checks was not passed.";
+
+    private static readonly FrozenDictionary<string, string> Reasons = new Dictionary<string, string>
+    {
+        ["RequestExpired"] = "The credentials came after the request had expired. Ask for a new one.",
+        ["NotPresented"] = "This credential is required and was not shown.",
+        ["SeveralHolders"] = "The credentials belong to more than one person.",
+        ["AnotherHolder"] = "The credentials belong to another wallet, not to the borrower's.",
+        ["HolderOfAnother"] = "The credentials belong to another person with an account here.",
+        ["IssuerNotTrusted"] = "The project does not trust the issuer of this credential.",
+        ["TooOld"] = "This credential is older than the project allows. Ask its issuer for a new one.",
+        ["NotRequested"] = "A credential was shown that was not asked for.",
+        ["PresentedTwice"] = "The same credential was shown twice.",
+        ["Sandbox"] = "This credential was issued by a sandbox, to try things out. It proves nothing here.",
+        ["TypeNotRequested"] = "A different kind of credential is required.",
+    }.ToFrozenDictionary();
+
+    private static readonly FrozenDictionary<string, string> ByCode = new Dictionary<string, string>
+    {
+        [Codes.VcMissing] = "A required credential was not shown.",
+        [Codes.VcInvalid] = "The credential is damaged, or was not made for this request.",
+        [Codes.VcExpired] = "This credential has expired. Ask its issuer for a new one.",
+        [Codes.VcRevoked] = "The issuer has revoked this credential.",
+        [Codes.VcSuspended] = "The issuer has suspended this credential.",
+        [Codes.StatusUnavailable] = "The node could not find out whether this credential still counts. Try again "
+            + "later.",
+        [Codes.IssuerUntrusted] = "The project does not trust the issuer of this credential.",
+        [Codes.HolderMismatch] = "The credentials do not belong to the borrower.",
+        [Codes.NotEligible] = "A rule of the project is not met.",
+    }.ToFrozenDictionary();
+}

@@ -1,0 +1,44 @@
+using System.Collections.Immutable;
+using Growr.Actors.Identity;
+using Growr.Actors.Identity.Jose;
+using Growr.Actors.Identity.Record;
+using Growr.Actors.Projects;
+using Growr.Host.Accounts;
+
+namespace Growr.Host.UseCases.Credentials;
+
+/// <summary>What use cases about requests and presentations share.</summary>
+internal static class Presenting
+{
+    public const string ApplyPurpose = "loan application";
+
+    /// <summary>A request of the caller's organization, whoever it is for; null when there is none.</summary>
+    public static Task<PresentationView?> FindRequestAsync(this Call call, string id) =>
+        call.Node.Presentations.Find(PresentationGateway.IdOf(call.Tenant, id));
+
+    /// <summary>Made from the request, so that a repeat gets the same one; nobody without the node's secret can tell
+    /// it.
+    /// </summary>
+    public static string NonceOf(AccountServices accounts, string requestId) => Base64UrlText.Encode(
+        Convert.FromHexString(accounts.Keys.Lookup("presentation nonce", requestId))
+            .AsSpan(0, PresentationNonce.Bytes));
+
+    /// <summary>Criteria that were checked when they were stored.</summary>
+    public static EligibilityCriteria CriteriaOf(string stored) =>
+        EligibilityCriteria.TryParse(stored, out var criteria, out _)
+            ? criteria
+            : throw new InvalidOperationException("Stored criteria cannot be read any more.");
+
+    /// <summary>Shows credentials out of a record that the node keeps.</summary>
+    public static async Task<ImmutableArray<Presentation>> PresentAsync(this Call call, PresentOrder order) =>
+        await call.Desks.Histories.PresentAsync(order) switch
+        {
+            PresentOutcome.Shown shown => shown.Presentations,
+            var no => throw new RefusedError(((PresentOutcome.Refused)no).Refusal),
+        };
+
+    /// <summary>Asks a server elsewhere for the caller: a few at a time for each person, and never from a sandbox.
+    /// </summary>
+    public static Task<T> ElsewhereAsync<T>(this Call call, Func<Task<T>> ask) =>
+        call.Desks.OpenId.Real(call.Tenant).Elsewhere.RunAsync(call.OwnRecordId(), ask);
+}

@@ -1,0 +1,14 @@
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Credentials;
+
+/// <summary>Protects the organizations' keys with a new master key of the node, and destroys the old one.</summary>
+[Needs(Act.ManageNode)]
+internal sealed record RotateMasterKey : Command<bool>
+{
+    protected override async Task<bool> RunAsync(Call call)
+    {
+        await Task.Run(call.Node.PersonKeys.RotateMaster);
+        return true;
+    }
+}

@@ -1,0 +1,20 @@
+using Growr.Actors.Identity.Trust;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Credentials;
+
+/// <summary>
+/// Sets what your organization accepts from an issuer, in the projects named or in all. Without categories, the issuer
+/// is no longer trusted there. Settings for other projects stay, unless you set it for all.
+/// </summary>
+[Needs(Act.ManageProjects)]
+internal sealed record SetTrustedIssuer(IssuerToTrust Issuer) : Command<IReadOnlyList<Trusted>>
+{
+    protected override async Task<IReadOnlyList<Trusted>> RunAsync(Call call)
+    {
+        (await call.Node.Entities.Send(new TrustCommands.SetTrustedIssuer(
+            TrustList.IdOf(call.Tenant), call.Command, call.User, Issuer.Did, Issuer.Categories, Issuer.Level,
+            Issuer.Since, Issuer.Until, Issuer.Projects))).OrThrow();
+        return (await call.Node.Issuers.TrustAsync(call.Tenant)).Issuers;
+    }
+}

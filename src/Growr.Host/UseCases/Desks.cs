@@ -1,0 +1,44 @@
+using Growr.Host.Accounts;
+using Growr.Host.Node;
+using Growr.Host.Telemetry;
+using Growr.Host.UseCases.Accounts;
+using Growr.Host.UseCases.Credentials;
+using Growr.Host.UseCases.Investing;
+using Growr.Host.UseCases.Live;
+using Growr.Host.UseCases.Loans;
+using Growr.Host.UseCases.OpenId;
+using Growr.Host.UseCases.Projects;
+using Growr.Host.UseCases.Registers;
+
+namespace Growr.Host.UseCases;
+
+/// <summary>Everything that the use cases of one node share, wired.</summary>
+internal sealed class Desks
+{
+    public Desks(GrowrNode node, AccountServices accounts, ApiMetrics metrics, LiveNews news)
+    {
+        (Node, Accounts, News) = (node, accounts, news);
+        Lending = new LendingDesk(node, accounts, metrics, new OfficeRegisters(node, accounts, metrics));
+        (Borrowers, Histories) = (new Borrowers(node, accounts), new CreditHistories(Lending));
+        (Intents, OpenId) = (new IntentDesk(Lending), new OpenIdDesks(node, accounts));
+        FundingAddresses = new FundingAddresses(node);
+        Setup = new SetupCode(node.PersonKeys.Ring.IsShared ? node.Keys : null);
+        SignIns = new SignInLimit(node.Settings.HttpSettings.RequestsPerSecond);
+    }
+
+    public GrowrNode Node { get; }
+    public AccountServices Accounts { get; }
+    public LiveNews News { get; }
+    public LendingDesk Lending { get; }
+    public Borrowers Borrowers { get; }
+    public CreditHistories Histories { get; }
+    public IntentDesk Intents { get; }
+    public OpenIdDesks OpenId { get; }
+    public FundingAddresses FundingAddresses { get; }
+    public SetupCode Setup { get; }
+    public SignInLimit SignIns { get; }
+    public PassphraseWork Passphrases { get; } = new();
+
+    /// <summary>Organizations are made one at a time.</summary>
+    public SemaphoreSlim Founding { get; } = new(1);
+}

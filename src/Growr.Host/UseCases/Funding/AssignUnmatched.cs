@@ -1,0 +1,28 @@
+using Growr.Actors.Common;
+using Growr.Actors.Funding;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Funding;
+
+/// <summary>Assigns unmatched money to a source.</summary>
+[Needs(Act.HandleFunding)]
+internal sealed record AssignUnmatched(
+    ProjectKey ProjectKey, FundingKey FundingKey, string SourceId, IntentId? IntentId = null) : Command<FundingRowView>
+{
+    protected override async Task<FundingRowView> RunAsync(Call call)
+    {
+        var account = await call.AccountAsync(ProjectKey);
+        var entry = account.Rows.FirstOrDefault(one => one.Row.Key == FundingKey)?.Row
+            ?? throw RefusedError.NotFound("No such entry.");
+        var intent = await call.IntentOfAsync(account, IntentId?.Value);
+        FundingAccess.CheckInvestor(intent, entry.InvestorRef, "intentId");
+        var assigned = await call.Node.Funding.Assign(new FundingCommands.AssignUnmatched(
+            call.FundsOf(ProjectKey), call.Command, call.User, FundingKey, Input.Id(SourceId), IntentId?.Value)
+        {
+            InvestorRef = intent?.Investor.Value,
+            ContractHash = FundingAccess.SignedHash(intent),
+        });
+        assigned.Reply.OrThrow();
+        return await call.ShownAsync(ProjectKey, FundingKey, IntentId?.Value ?? entry.IntentId);
+    }
+}

@@ -1,0 +1,27 @@
+using Growr.Actors.Common;
+using Growr.Actors.Funding;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Funding;
+
+/// <summary>
+/// Enters money that arrived by bank. What cannot be assigned is kept as UNMATCHED, never refused; what counts gets a
+/// signed receipt.
+/// </summary>
+[Needs(Act.HandleFunding)]
+internal sealed record Fund(ProjectKey ProjectKey, IncomingFunding Funding) : Command<FundingRowView>
+{
+    protected override async Task<FundingRowView> RunAsync(Call call)
+    {
+        var (account, key) = (await call.AccountAsync(ProjectKey), call.NewEntry());
+        var intent = await call.IntentOfAsync(account, Funding.IntentId);
+        FundingAccess.CheckInvestor(intent, Funding.InvestorRef, "funding.investorRef");
+        await call.CheckValueDateAsync(Funding.ValueDate);
+        var funded = await call.Node.Funding.Fund(new FundingCommands.Fund(
+            call.FundsOf(ProjectKey), call.Command, call.User, key, Funding.SourceId, Funding.Amount, Funding.Kind,
+            Funding.InvestorRef ?? intent?.Investor.Value, Funding.IntentId, Funding.Proof, Funding.ValueDate,
+            FundingAccess.SignedHash(intent)));
+        funded.Reply.OrThrow();
+        return await call.ShownAsync(ProjectKey, key, Funding.IntentId);
+    }
+}

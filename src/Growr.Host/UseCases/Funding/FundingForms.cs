@@ -1,0 +1,58 @@
+using Growr.Actors.Common;
+using Growr.Actors.Funding;
+
+namespace Growr.Host.UseCases.Funding;
+
+/// <summary>Money that arrived, as the bank's statement shows it.</summary>
+internal sealed record IncomingFunding
+{
+    /// <summary>ID of the project's source that it came through; leave it out if you do not know.</summary>
+    public string? SourceId { get; init; }
+
+    /// <summary>The amount, more than zero, in the project's currency.</summary>
+    public required Money Amount { get; init; }
+
+    /// <summary>What the money is; by default PRINCIPAL.</summary>
+    public FundingKind Kind { get; init; }
+
+    /// <summary>
+    /// Who paid: ID of an investor's account here, who can then see the entry, or a reference of your own. It is never
+    /// published. You can leave it out with `intentId`.
+    /// </summary>
+    public string? InvestorRef { get; init; }
+
+    /// <summary>ID of the intent that it fulfils.</summary>
+    public string? IntentId { get; init; }
+
+    /// <summary>The bank's reference.</summary>
+    public required string Proof { get; init; }
+
+    /// <summary>The day from which the money counts.</summary>
+    public required DateOnly ValueDate { get; init; }
+
+    public override string ToString() => "money that came in";
+}
+
+/// <summary>Money that was paid back.</summary>
+internal sealed record OutgoingFunding
+{
+    /// <summary>ID of the project's source that it goes back through.</summary>
+    public required string SourceId { get; init; }
+
+    /// <summary>The amount, more than zero, in the project's currency.</summary>
+    public required Money Amount { get; init; }
+
+    /// <summary>What the money is; by default PRINCIPAL.</summary>
+    public FundingKind Kind { get; init; }
+
+    /// <summary>ID of the intent that is repaid.</summary>
+    public string? IntentId { get; init; }
+
+    /// <summary>The bank's reference.</summary>
+    public string? Proof { get; init; }
+
+    /// <summary>The day from which the money counts.</summary>
+    public required DateOnly ValueDate { get; init; }
+
+    public override string ToString() => "money that went back";
+}

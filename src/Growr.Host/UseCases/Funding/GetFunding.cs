@@ -1,0 +1,14 @@
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Funding;
+
+/// <summary>
+/// The capital of a project; `fundingEntries` lists its movements. Null if there is none that you may see.
+/// </summary>
+[Named("funding"), Needs(Act.HandleFunding)]
+internal sealed record GetFunding(ProjectKey ProjectKey) : Query<CapitalView?>
+{
+    protected override async Task<CapitalView?> RunAsync(Call call) =>
+        await call.FindAccountAsync(ProjectKey) is { } account ? CapitalView.Of(account) : null;
+}

@@ -1,0 +1,35 @@
+using Growr.Actors.Common;
+using Growr.Actors.Funding;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Funding;
+
+/// <summary>
+/// What each intent is owed on a day, and how much of it the project's cash covers. Investors see only their own
+/// intents, without the project's cash. Null if there is nothing that you may see.
+/// </summary>
+[Needs(Act.HandleFunding)]
+internal sealed record PlanRepayment(ProjectKey ProjectKey, DateOnly? AsOf = null) : Query<RepaymentPlanView?>
+{
+    protected override async Task<RepaymentPlanView?> RunAsync(Call call)
+    {
+        if (call.Scope == Scope.OwnOrganization)
+            return await call.FindAccountAsync(ProjectKey) is { } own
+                ? RepaymentPlanView.Of(ProjectKey, RepaymentPlan.Of(own, await DayAsync(call, call.Tenant)))
+                : null;
+        return await call.FindAnyAccountAsync(ProjectKey) is var (tenant, account)
+            && account.IntentsOf(call.User) is { Count: > 0 } intents
+            ? RepaymentPlanView.OwnOf(ProjectKey, RepaymentPlan.Of(account, await DayAsync(call, tenant)), intents)
+            : null;
+    }
+
+    private async Task<DateOnly> DayAsync(Call call, TenantId tenant)
+    {
+        var today = await call.Lending.TodayAsync(tenant);
+        return AsOf < today.AddYears(-YearsMax) || AsOf > today.AddYears(YearsMax)
+            ? throw RefusedError.Invalid("asOf", $"The day can be at most {YearsMax} years from today.")
+            : AsOf ?? today;
+    }
+
+    private const int YearsMax = 50;
+}

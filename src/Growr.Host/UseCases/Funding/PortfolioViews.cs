@@ -1,0 +1,55 @@
+using System.Text.Json.Nodes;
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Funding;
+
+/// <summary>Your investment through one source of a project; `fundingEntries` lists its movements.</summary>
+/// <param name="OrganizationId">ID of the organization that lends.</param>
+/// <param name="Organization">Name of the organization.</param>
+/// <param name="ProjectKey">Key of the project.</param>
+/// <param name="SourceId">ID of the source that the capital came through; null if it is not assigned yet.</param>
+/// <param name="PaidIn">Confirmed money that you paid in, donations included.</param>
+/// <param name="Returned">Capital that was paid back.</param>
+/// <param name="Yield">Yield that was paid.</param>
+/// <param name="IsSandbox">Whether the organization is a sandbox, which moves no real money.</param>
+internal sealed record Position(TenantId OrganizationId, string Organization, ProjectKey ProjectKey, string? SourceId, Money PaidIn, Money Returned, Money Yield, bool IsSandbox)
+{
+    public static Position Of(Organization organization, string project, string? source, IReadOnlyList<JsonObject> entries)
+    {
+        return new Position(organization.Id, organization.Name, new ProjectKey(project), source, Sum(row => IsIncoming(row)), Sum(row => !IsIncoming(row) && !IsYield(row)), Sum(row => !IsIncoming(row) && IsYield(row)), organization.IsSandbox);
+
+        Money Sum(Func<JsonObject, bool> isMeant) =>
+            entries.Where(row => Text(row, "status") == "CONFIRMED" && isMeant(row)).Aggregate(Money.Zero(Currency.Parse(Text(entries[0], "currency"))), (sum, row) => sum + Money.Parse(Text(row, "amount"), sum.Currency));
+
+        static bool IsIncoming(JsonObject row) => Text(row, "paymentType") == "INCOMING";
+        static bool IsYield(JsonObject row) => Text(row, "kind") == "YIELD";
+    }
+
+    private static string Text(JsonObject row, string name) => row[name]!.GetValue<string>();
+}
+
+/// <summary>
+/// A loan as the investors of its project see it: without the borrower, and with no date more exact than a month.
+/// </summary>
+/// <param name="LoanRef">The loan's reference for investors. The organization knows it by another key.</param>
+/// <param name="Status">Status of the loan, such as DISBURSED.</param>
+/// <param name="ContractAmount">Amount of the loan.</param>
+/// <param name="Duration">Number of instalment periods.</param>
+/// <param name="PaidOutIn">Month of the payout, such as 2026-01; null before it.</param>
+/// <param name="Repaid">Everything that was repaid so far.</param>
+/// <param name="OutstandingPrincipal">Principal that is still owed.</param>
+/// <param name="Bucket">Days past due: CURRENT, 1-30, 31-60, 61-90, 91-180, 181-365 or &gt;365.</param>
+internal sealed record FundedLoan(string LoanRef, string Status, Money ContractAmount, int Duration, string? PaidOutIn, Money Repaid, Money OutstandingPrincipal, string Bucket)
+{
+    public static FundedLoan Of(JsonObject row)
+    {
+        var currency = Currency.Parse(Text(row, "currency"));
+        return new FundedLoan(Text(row, "loanRef"), Text(row, "status"), Amount("contractAmount"), row["duration"]!.GetValue<int>(), row["startDate"]?.GetValue<string>()[..7],
+            Amount("repaidAmount"), Amount("outstandingPrincipal"), Text(row, "bucket"));
+
+        Money Amount(string name) => Money.Parse(Text(row, name), currency);
+    }
+
+    public static string Text(JsonObject row, string name) => row[name]!.GetValue<string>();
+}

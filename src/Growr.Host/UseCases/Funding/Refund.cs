@@ -1,0 +1,21 @@
+using Growr.Actors.Common;
+using Growr.Actors.Funding;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Funding;
+
+/// <summary>Enters money that was paid back to an investor.</summary>
+[Needs(Act.HandleFunding)]
+internal sealed record Refund(ProjectKey ProjectKey, OutgoingFunding Funding) : Command<FundingRowView>
+{
+    protected override async Task<FundingRowView> RunAsync(Call call)
+    {
+        var (account, key) = (await call.AccountAsync(ProjectKey), call.NewEntry());
+        await call.IntentOfAsync(account, Funding.IntentId);
+        await call.CheckValueDateAsync(Funding.ValueDate);
+        (await call.Node.Funding.Send(new FundingCommands.Refund(
+            call.FundsOf(ProjectKey), call.Command, call.User, key, Funding.SourceId, Funding.Amount, Funding.Kind,
+            Funding.IntentId, Funding.Proof, Funding.ValueDate))).OrThrow();
+        return await call.ShownAsync(ProjectKey, key, Funding.IntentId);
+    }
+}

@@ -1,0 +1,33 @@
+using Growr.Actors.Common;
+using Growr.Actors.Funding;
+using Growr.Actors.Tenancy;
+using Growr.Host.UseCases.Payments;
+
+namespace Growr.Host.UseCases.Funding;
+
+/// <summary>Reverses an entry, once, by adding another one.</summary>
+/// <param name="ProjectKey">Key of the project.</param>
+/// <param name="FundingKey">The entry: `key` of its row in `fundingEntries`.</param>
+/// <param name="Reason">The reason in words, up to 500 characters.</param>
+/// <param name="EnteredWrongly">True if the money did arrive but was entered for the wrong purpose: its reference can
+/// then be used again. False for money that bounced.</param>
+[Needs(Act.HandleFunding)]
+internal sealed record RevertFunding(
+    ProjectKey ProjectKey, FundingKey FundingKey, string Reason, bool EnteredWrongly = false) : Command<FundingRowView>
+{
+    protected override async Task<FundingRowView> RunAsync(Call call)
+    {
+        var (account, today) = (await call.AccountAsync(ProjectKey), await call.TodayAsync());
+        var (funds, key, reverted) = (call.FundsOf(ProjectKey), call.NewEntry(), RowOf(FundingKey));
+        // A repeat has the day of the first time.
+        (await call.Node.Funding.Send(new FundingCommands.Revert(
+            funds, call.Command, call.User, key, FundingKey, Input.Words(Reason), RowOf(key)?.ValueDate ?? today)))
+                .OrThrow();
+        var entry = await call.ShownAsync(ProjectKey, key, reverted?.IntentId);
+        if (EnteredWrongly)
+            await call.ReleaseProofAsync($"{reverted!.FundingNetwork}", reverted.Proof, $"{funds}/{FundingKey}");
+        return entry;
+
+        FundingRow? RowOf(FundingKey wanted) => account.Rows.FirstOrDefault(one => one.Row.Key == wanted)?.Row;
+    }
+}

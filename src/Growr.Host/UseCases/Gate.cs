@@ -1,0 +1,87 @@
+using System.Text.Json.Nodes;
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases;
+
+/// <summary>
+/// The one way into the node for every kind of client, and the one place where rights, quotas and the audit log are
+/// applied.
+/// </summary>
+internal sealed class Gate(Desks desks)
+{
+    public Desks Desks => desks;
+
+    /// <exception cref="RefusedError">The answer is no.</exception>
+    public async Task<T> AskAsync<T>(Caller caller, Query<T> query, CancellationToken stop = default) =>
+        (T)(await query.EnterAsync(this, caller, commandId: null, stop))!;
+
+    /// <param name="caller">Who does it.</param>
+    /// <param name="commandId">The client's own ID for it, by which a repeat is known.</param>
+    /// <param name="command">What is done.</param>
+    /// <param name="stop">Ends the waiting, not the change.</param>
+    /// <exception cref="RefusedError">The answer is no.</exception>
+    public async Task<T> DoAsync<T>(
+        Caller caller, string commandId, Command<T> command, CancellationToken stop = default) =>
+        (T)(await command.EnterAsync(this, caller, commandId, stop))!;
+
+    /// <summary>Runs any use case with arguments as people type them.</summary>
+    /// <returns>Its answer; of a subscription the <see cref="IAsyncEnumerable{T}"/> of its values.</returns>
+    /// <exception cref="RefusedError">The answer is no.</exception>
+    public Task<object?> RunAsync(
+        Caller caller, UseCaseInfo info, JsonObject arguments, string? commandId, CancellationToken stop)
+    {
+        UseCase asked;
+        try
+        {
+            asked = info.Read(arguments);
+        }
+        catch (RefusedError unread)
+        {
+            // Somebody without the right hears that first, and the attempt is counted and noted like any other.
+            return PassAsync(info, caller, null, _ => Task.FromException<object?>(unread), commandId, stop);
+        }
+        return asked.EnterAsync(this, caller, commandId, stop);
+    }
+
+    /// <summary>For reading what an answer leads to, with the right that its own query needs.</summary>
+    /// <exception cref="RefusedError">The caller has none.</exception>
+    public Call Admit(Caller caller, Access access) => new(desks, caller, ScopeOf(caller, access));
+
+    /// <summary>How far the caller's right goes.</summary>
+    /// <exception cref="RefusedError">The caller has none.</exception>
+    public static Scope ScopeOf(Caller caller, Access access)
+    {
+        if (access.NeedsSession && caller.Session is null)
+            throw new RefusedError(Codes.Unauthenticated, "Sign in first.");
+        if (caller.IsLimited && access.Act is not null)
+            throw new RefusedError(Codes.Forbidden, "Set up a second factor first, with `beginSecondFactor`.");
+        if (access.Act is not { } act)
+            return Scope.Self;
+        if (Rights.RefusalOf(caller.Role, act) is { } refusal)
+            throw new RefusedError(refusal);
+        return caller.IsSuspended && !access.StaysOpen
+            ? throw new RefusedError(Suspension.Refusal)
+            : Rights.Of(caller.Role, act);
+    }
+
+    internal async Task<object?> PassAsync(
+        UseCaseInfo info, Caller caller, UseCase? asked, Func<Call, Task<object?>> answer, string? commandId,
+        CancellationToken stop)
+    {
+        using var span = Tracing.Begin(info.Name);
+        if (!info.IsCommand)
+            return await AnswerAsync();
+        // What a quota refuses is not noted: the log would grow by it.
+        if (!Essential.Names.Contains(info.Name)
+            && await desks.Node.Tenancy.Quotas.TakeCommandAsync(caller.Tenant) is { } full)
+            throw new RefusedError(full);
+        return await new Audited(desks.Accounts.Audit, info, caller, asked).RunAsync(AnswerAsync);
+
+        Task<object?> AnswerAsync()
+        {
+            var call = Admit(caller, info.Access) with { Asked = asked, ClientId = commandId, Stop = stop };
+            return info.TakesSecret ? desks.SignIns.ThroughAsync(caller.From, () => answer(call)) : answer(call);
+        }
+    }
+}

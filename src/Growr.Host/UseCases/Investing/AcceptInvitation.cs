@@ -1,0 +1,65 @@
+using Growr.Actors.Common;
+using Growr.Actors.Identity.Dids;
+using Growr.Actors.Identity.Jose;
+using Growr.Actors.Investing;
+using Growr.Actors.Projects;
+using Growr.Actors.Tenancy;
+using Growr.Host.Documents;
+using Growr.Host.UseCases.Loans;
+
+namespace Growr.Host.UseCases.Investing;
+
+/// <summary>
+/// Accepts an invitation with an amount, and returns the contract to sign. Calling this again makes a new contract, and
+/// the earlier one is void.
+/// </summary>
+[Needs(Act.HandleIntents)]
+internal sealed record AcceptInvitation(IntentId IntentId, CommitmentForm Commitment) : Command<DocumentView>
+{
+    protected override async Task<DocumentView> RunAsync(Call call)
+    {
+        call.Needs(Scope.Own);
+        var (node, desk, form) = (call.Node, call.Desks.Intents, Commitment);
+        var (id, intent) = await desk.IntentAsync(call, IntentId);
+        var isRepeat = await node.Intents.HasDone(id, call.Command);
+        var project = isRepeat
+            ? (await node.Projects.Find(id.Tenant, intent.ProjectKey))!
+            : await call.TakingMoneyAsync(id.Tenant, intent);
+        var source = project.Funding
+            .FirstOrDefault(one => one.Source.Id == form.SourceId
+                && (isRepeat || one.Status == FundingStatus.Active))?.Source
+            ?? throw new RefusedError(
+                Codes.NotFound, "The project has no open source of capital with this ID.", "commitment.sourceId");
+        Check(source);
+        var did = form.InvestorDid ?? desk.KeptKeyOf(IntentId).Did();
+        // A repeat gives the text that was offered, also after an update.
+        var text = isRepeat ? intent.Contract?.Commitment.TextVersion : PlainInvestorContract.Version;
+        var today = await call.Lending.TodayAsync(id.Tenant);
+        var contract = new InvestorContract(IntentId.Value, did, form.Amount, today) { TextVersion = text }
+            .Write(node.FindOrganization(id.Tenant)!, node.Verifiers.SignerOf(id.Tenant).Did(), project, source);
+        var commitment = new Commitment(
+            form.Amount, source.Id, did, desk.Sealed(id, form.InvestorAddress.Trim(), "address"),
+            form.TaxData is { } tax ? desk.Sealed(id, tax, "tax") : null, contract.Hash);
+        await desk.DoAsync(call, new IntentCommands.AcceptInvitation(
+            id, call.Command, call.User, IntentId, commitment with { TextVersion = text }, source));
+        // If this is cut short, the same command on the same day keeps the document.
+        var counts = (await node.Intents.Find(id.Tenant, IntentId))!.Contract!;
+        if (counts.Commitment.Hash == contract.Hash)
+            node.Documents.Keep(id.Tenant, contract, () => []);
+        return call.Shown(id.Tenant, counts);
+    }
+
+    private void Check(FundingSource source)
+    {
+        if (RepaymentAddress.FaultOf(source, Commitment.InvestorAddress.Trim()) is { } fault)
+            throw RefusedError.Invalid("commitment.investorAddress", fault);
+        if (Commitment.TaxData is { Length: > TaxDataLengthMax })
+            throw RefusedError.Invalid(
+                "commitment.taxData", $"The tax data can have at most {TaxDataLengthMax} characters.");
+        if (Commitment.InvestorDid is { } own && !DidKey.TryParse(own, out _))
+            throw RefusedError.Invalid("commitment.investorDid",
+                $"{TypedText.Quoted(own)} is not a did:key that can sign. Use one with an Ed25519 or P-256 key.");
+    }
+
+    private const int TaxDataLengthMax = 500;
+}

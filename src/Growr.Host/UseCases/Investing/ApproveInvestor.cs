@@ -1,0 +1,21 @@
+using Growr.Actors.Common;
+using Growr.Actors.Investing;
+using Growr.Actors.Tenancy;
+using Growr.Host.Accounts.Delivery;
+
+namespace Growr.Host.UseCases.Investing;
+
+/// <summary>Approves an investor's request, and invites the investor.</summary>
+[Needs(Act.HandleIntents)]
+internal sealed record ApproveInvestor(IntentId IntentId) : Command<IntentView>
+{
+    protected override async Task<IntentView> RunAsync(Call call)
+    {
+        call.Needs(Scope.OwnProjects);
+        var (id, intent) = await call.Desks.Intents.IntentAsync(call, IntentId);
+        var approved = await call.Desks.Intents.DoAsync(
+            call, new IntentCommands.ApproveInvestor(id, call.Command, call.User, IntentId));
+        await call.Accounts.TellAsync(Notice.InvitedToInvest, intent.Investor, call.Tenant, call.Command);
+        return approved;
+    }
+}

@@ -1,0 +1,16 @@
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.UseCases.Loans;
+
+namespace Growr.Host.UseCases.Investing;
+
+/// <summary>The current contract with its signatures so far; null if there is none yet.</summary>
+[Needs(Act.HandleIntents)]
+internal sealed record GetContract(IntentId IntentId) : Query<DocumentView?>
+{
+    protected override async Task<DocumentView?> RunAsync(Call call)
+    {
+        var (id, intent) = await call.Desks.Intents.IntentAsync(call, IntentId);
+        return intent.Contract is { } contract ? call.Shown(id.Tenant, contract) : null;
+    }
+}

@@ -1,0 +1,102 @@
+using Growr.Actors.Books;
+using Growr.Actors.Common;
+using Growr.Actors.Identity.Jose;
+using Growr.Actors.Investing;
+using Growr.Actors.Projects;
+using Growr.Actors.Tenancy;
+using Growr.Host.Node;
+using Growr.Host.UseCases.Loans;
+
+namespace Growr.Host.UseCases.Investing;
+
+/// <summary>What every field about investment intents needs: which of them the caller reaches, and what people wrote, sealed and opened.</summary>
+internal sealed class IntentDesk(LendingDesk desk)
+{
+    private const string Said = "message";
+
+    public GrowrNode Node => desk.Node;
+    public LendingDesk Lending => desk;
+
+    /// <summary>Where everything between an investor and a project is.</summary>
+    public EntityId Between(ActorId investor, TenantId tenant, ProjectKey project) =>
+        IntentGateway.IdOf(tenant, desk.Accounts.Keys.MadeBy("investor in a project", investor, new CommandId(project.Value)));
+
+    /// <summary>An intent by its id: an investor's own, or one in a project of the organization.</summary>
+    /// <exception cref="RefusedError">NOT_FOUND.</exception>
+    public async Task<(EntityId Id, Intent Intent)> IntentAsync(Call call, IntentId wanted)
+    {
+        var tenant = call.Scope == Scope.OwnProjects && Node.Has(call.Caller.Tenant) ? call.Caller.Tenant
+            // What is in no sound book may be in one out of service, which then says so.
+            : call.Scope == Scope.Own ? LenderWhere(one => SoundIn(one, call.Caller.User).Any(own => own.Id == wanted)) ?? LenderWhere(one => OwnIn(one, call.Caller.User).Any(own => own.Id == wanted))
+            : null;
+        return tenant is { } known && await Node.Intents.Find(known, wanted) is { } intent ? (IntentGateway.IdOf(known, wanted), intent) : throw RefusedError.NotFound("No such intent.");
+    }
+
+    /// <summary>The caller's intents, as an investor.</summary>
+    public async Task<IReadOnlyList<(TenantId Tenant, Intent Intent)>> OwnAsync(Call call)
+    {
+        var found = await Task.WhenAll(Lenders.SelectMany(tenant => OwnIn(tenant, call.Caller.User).Select(async one => (tenant, Intent: await Node.Intents.Find(tenant, one.Id)))));
+        return [.. found.Where(one => one.Intent is not null).Select(one => (one.tenant, one.Intent!))];
+    }
+
+    /// <summary>Intents of an investor in one organization's projects.</summary>
+    public IEnumerable<(IntentId Id, ProjectKey Project, IntentStatus Status)> OwnIn(TenantId tenant, ActorId investor) => IntentRows.OfInvestor(Node.BooksOf(tenant).Read("funding"), investor).ToList();
+
+    /// <summary>Whose project it is, for an investor who has an intent there.</summary>
+    public TenantId? LenderOf(ActorId investor, ProjectKey project) =>
+        LenderWhere(tenant => SoundIn(tenant, investor).Any(one => one.Project == project));
+
+    /// <summary>Whether an investor has signed a contract that money may come for, or has money in a project. What a closed one still owes is never paid.</summary>
+    public async Task<bool> IsInvestedAsync(ActorId investor)
+    {
+        foreach (var tenant in Lenders)
+            foreach (var one in OwnIn(tenant, investor))
+                if (one.Status == IntentStatus.Signed || one.Status == IntentStatus.Funded && await Node.Projects.Find(tenant, one.Project) is { Status: not ProjectStatus.Closed }) return true;
+        return false;
+    }
+
+    /// <summary>Carries a command out and shows the intent it was about; whoever lists next sees it.</summary>
+    public async Task<IntentView> DoAsync(Call call, IIntentCommand command)
+    {
+        (await Node.Intents.Send(command)).OrThrow();
+        var view = (await Node.Intents.Find(command.EntityId))!;
+        await (Node.Gossip?.Books.ShowAsync(command.EntityId, view.Version)
+            ?? Node.BooksOf(command.EntityId.Tenant).ShowAsync(command.EntityId, view.Version));
+        return await ShownAsync(call, command.EntityId.Tenant, command is IOneIntentCommand one ? view.Intents.First(intent => intent.Id == one.IntentId) : view.Intents[^1]);
+    }
+
+    public Task<IntentView> ShownAsync(Call call, TenantId tenant, Intent intent) =>
+        ShownAsync(call.Caller.User, tenant, intent);
+
+    public async Task<IntentView> ShownAsync(ActorId reader, TenantId tenant, Intent intent)
+    {
+        var place = Between(intent.Investor, tenant, intent.ProjectKey).Key;
+        var terms = intent.Contract?.Commitment;
+        // Whose address an admin invited is not told his name, before he himself wants to be known.
+        var isKnown = reader == intent.Investor || intent.History.Any(step => step.By == intent.Investor);
+        var source = intent.Status is IntentStatus.Signed or IntentStatus.Funded
+            ? (await Node.Projects.Find(tenant, intent.ProjectKey))?.Funding.FirstOrDefault(one => one.Source.Id == terms!.SourceId)?.Source
+            : null;
+        return new IntentView(intent.Id, tenant, Node.Organizations.First(one => one.Id == tenant).Name, intent.ProjectKey, intent.Investor,
+            isKnown ? (await desk.Accounts.Users.FindAsync(intent.Investor))?.Name : null, intent.Status, intent.AmountHint, terms?.Amount, terms?.SourceId,
+            Opened("address", terms?.Address), Opened("tax", terms?.TaxData), source is null ? null : CapitalDestination.Of(source),
+            intent.Capital?.Funded, intent.Capital?.RepaidPrincipal, intent.Capital?.RepaidYield, [.. intent.Contracts.Select(ContractVersion.Of)],
+            [.. intent.Messages.Select(message => message with { Text = Opened(Said, message.Text)! })], intent.History, Node.IsSandbox(tenant));
+
+        string? Opened(string field, string? box) => box is null ? null : desk.Accounts.Keys.OpenAlike(place, field, box);
+    }
+
+    /// <summary>Seals what somebody wrote, for a place that <see cref="Between"/> names.</summary>
+    public string Sealed(EntityId between, string text, string field = Said) => desk.Accounts.Keys.SealAlike(between.Key, field, text);
+
+    /// <summary>The key the node keeps for an investor who signs with none of his own: one for each intent, so that contracts do not lead to each other.</summary>
+    public ISigner KeptKeyOf(IntentId intent) => new Ed25519Signer(Node.Keys.Writer($"investor/{intent}").KeyPair);
+
+    /// <summary>As <see cref="OwnIn"/>, but none where the book is out of service.</summary>
+    private IReadOnlyList<(IntentId Id, ProjectKey Project, IntentStatus Status)> SoundIn(TenantId tenant, ActorId investor) =>
+        Node.BooksOf(tenant).ReadIfSound("funding", book => IntentRows.OfInvestor(book, investor));
+
+    private TenantId? LenderWhere(Func<TenantId, bool> isMeant) => Lenders.Where(isMeant).Cast<TenantId?>().FirstOrDefault();
+
+    private IEnumerable<TenantId> Lenders => Node.Organizations.Select(one => one.Id).Where(Node.Has);
+}

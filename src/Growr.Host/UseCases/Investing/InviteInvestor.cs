@@ -1,0 +1,72 @@
+using Growr.Actors.Common;
+using Growr.Actors.Investing;
+using Growr.Actors.Projects;
+using Growr.Actors.Tenancy;
+using Growr.Host.Accounts;
+using Growr.Host.Accounts.Delivery;
+using Growr.Host.UseCases.Accounts;
+using Growr.Host.UseCases.Loans;
+
+namespace Growr.Host.UseCases.Investing;
+
+/// <summary>
+/// Invites an investor to a project, also without a request: by ID, or by e-mail address, which creates an account if
+/// there is none.
+/// </summary>
+/// <param name="ProjectKey">Key of the project.</param>
+/// <param name="InvestorId">ID of the investor's account.</param>
+/// <param name="Email">An e-mail address.</param>
+/// <param name="Name">Name of an investor who has no account yet.</param>
+/// <param name="Note">Note for the investor, up to 500 characters.</param>
+[Needs(Act.HandleIntents)]
+internal sealed record InviteInvestor(
+    ProjectKey ProjectKey, ActorId? InvestorId = null, string? Email = null, string? Name = null, string? Note = null)
+    : Command<InvitedInvestor>
+{
+    protected override async Task<InvitedInvestor> RunAsync(Call call)
+    {
+        call.Needs(Scope.OwnProjects);
+        if ((await call.ProjectAsync(ProjectKey)).Status == ProjectStatus.Closed)
+            throw new RefusedError(Codes.IllegalState, "This project is closed.");
+        if (InvestorId is null == Email is null)
+            throw RefusedError.Invalid("email", "Give either `investorId` or `email`.");
+        var (desk, (investor, invited)) = (call.Desks.Intents, await InvestorAsync(call));
+        var id = desk.Between(investor, call.Tenant, ProjectKey);
+        var note = Note is null ? null : desk.Sealed(id, Input.Words(Note));
+        var intent = await desk.DoAsync(
+            call, new IntentCommands.InviteInvestor(id, call.Command, call.User, ProjectKey, investor, note));
+        await call.Accounts.TellAsync(Notice.InvitedToInvest, investor, call.Tenant, call.Command);
+        return new InvitedInvestor(intent, invited?.Otp, invited?.SentBy);
+    }
+
+    private async Task<(ActorId Id, Invited? Invited)> InvestorAsync(Call call)
+    {
+        if (InvestorId is { } id)
+            return await call.Accounts.Users.FindAsync(id)
+                is { Type: UserType.Investor, Status: UserStatus.Invited or UserStatus.Active } known
+                ? (await RenewedAsync(call, known), null)
+                : throw RefusedError.NotFound("No such investor.");
+        var (email, name) = (Input.Email(Email), NewMember.Checked(Name ?? Email!.Split('@')[0]));
+        var made = await call.Accounts.Invitations.InviteAsync(
+            UserType.Investor, MembershipRules.Node, name, email, NewMember.LocaleDefault, call.User, call.Tenant,
+            call.Command);
+        if (made is Answer<Invited>.Refused { Refusal.Code: Codes.Duplicate }
+            && await call.Accounts.Users.FindAsync(email) is { Type: UserType.Investor } there)
+            return (await RenewedAsync(call, there), null);
+        var invited = made.OrThrow();
+        return (invited.User.Id, invited);
+    }
+
+    /// <summary>
+    /// Somebody who was invited before and never came gets another code, or would be forgotten before hearing of this.
+    /// It is for that person alone: where this node sends no mail, the one that was handed over stays.
+    /// </summary>
+    private static async Task<ActorId> RenewedAsync(Call call, User investor)
+    {
+        // Refused after three in a day, of which the last is good.
+        if (investor.Status == UserStatus.Invited
+            && call.Accounts.ForgottenSecrets.Reaches(Contact.Email(investor.Email!)!))
+            await call.Accounts.Invitations.ResendAsync(investor, call.Tenant, call.Command);
+        return investor.Id;
+    }
+}

@@ -1,0 +1,19 @@
+using Growr.Actors.Common;
+using Growr.Actors.Investing;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Investing;
+
+/// <summary>Declines an invitation. This is possible until the contract is signed.</summary>
+[Needs(Act.HandleIntents)]
+internal sealed record RejectInvitation(IntentId IntentId, string Reason) : Command<IntentView>
+{
+    protected override async Task<IntentView> RunAsync(Call call)
+    {
+        call.Needs(Scope.Own);
+        var (desk, (id, _)) = (call.Desks.Intents, await call.Desks.Intents.IntentAsync(call, IntentId));
+        var reason = desk.Sealed(id, Input.Words(Reason));
+        return await desk.DoAsync(call,
+            new IntentCommands.RejectInvitation(id, call.Command, call.User, IntentId, reason));
+    }
+}

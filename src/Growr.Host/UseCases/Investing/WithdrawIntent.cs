@@ -1,0 +1,19 @@
+using Growr.Actors.Common;
+using Growr.Actors.Investing;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Investing;
+
+/// <summary>Withdraws from a signed contract, as long as no money has arrived.</summary>
+[Needs(Act.HandleIntents)]
+internal sealed record WithdrawIntent(IntentId IntentId) : Command<IntentView>
+{
+    protected override async Task<IntentView> RunAsync(Call call)
+    {
+        call.Needs(Scope.Own);
+        var (id, intent) = await call.Desks.Intents.IntentAsync(call, IntentId);
+        await call.LookForMoneyAsync(id.Tenant, intent);
+        return await call.Desks.Intents.DoAsync(call,
+            new IntentCommands.WithdrawIntent(id, call.Command, call.User, IntentId));
+    }
+}

@@ -1,0 +1,21 @@
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Loans;
+
+/// <summary>Cancels a loan before it is paid out.</summary>
+/// <param name="Key">Key of the loan.</param>
+/// <param name="Reason">The reason in words, up to 500 characters.</param>
+[Needs(Act.ApplyForLoans)]
+internal sealed record CancelLoan(LoanKey Key, string Reason) : Command<LoanView>
+{
+    protected override async Task<LoanView> RunAsync(Call call)
+    {
+        call.Needs(Scope.Self, Scope.OnBehalfWithCode);
+        var loan = await call.LoanAsync(Key);
+        await call.Node.Payments.Lapse(loan);
+        return await call.DecideAsync(Key, (id, _) =>
+            new LoanCommands.Cancel(id, call.Command, call.ActorAs(loan.UserDid), Input.Words(Reason)));
+    }
+}

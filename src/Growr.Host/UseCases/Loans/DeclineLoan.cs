@@ -1,0 +1,15 @@
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Loans;
+
+/// <summary>Declines a loan in status DRAFT.</summary>
+/// <param name="Key">Key of the loan.</param>
+/// <param name="Reason">The reason in words, up to 500 characters.</param>
+[Needs(Act.MoveLoans)]
+internal sealed record DeclineLoan(LoanKey Key, string Reason) : Command<LoanView>
+{
+    protected override Task<LoanView> RunAsync(Call call) =>
+        call.DecideAsync(Key, (id, _) => new LoanCommands.Decline(id, call.Command, call.User, Input.Words(Reason)));
+}

@@ -1,0 +1,22 @@
+using Growr.Actors.Books;
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.UseCases.Payments;
+using Growr.Host.UseCases.Registers;
+
+namespace Growr.Host.UseCases.Loans;
+
+/// <summary>Everything that happened to a loan, oldest first.</summary>
+/// <param name="Key">Key of the loan.</param>
+[Needs(Act.ReadLoans)]
+internal sealed record GetStatement(LoanKey Key) : ListQuery<Page<LoanEventView>>
+{
+    protected override async Task<Page<LoanEventView>> RunAsync(Call call)
+    {
+        var loan = await call.LoanAsync(Key);
+        var payments = new Lazy<Dictionary<string, PaymentEntry>>(() =>
+            call.PaymentsOf(Key).ToDictionary(one => one.Key.Value));
+        return await this.ReadAsync(call.Books, "loans", BookKeys.LoanEvents(Key), (_, row) =>
+            Task.FromResult<LoanEventView?>(LoanEventView.Of(row, loan, key => payments.Value.GetValueOrDefault(key))));
+    }
+}

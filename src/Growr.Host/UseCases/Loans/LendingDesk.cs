@@ -1,0 +1,81 @@
+using Growr.Actors.Books;
+using Growr.Actors.Common;
+using Growr.Actors.Identity.Record;
+using Growr.Actors.Lending;
+using Growr.Host.Accounts;
+using Growr.Host.Node;
+using Growr.Host.Telemetry;
+using Growr.Host.UseCases.Payments;
+using Growr.Host.UseCases.Registers;
+
+namespace Growr.Host.UseCases.Loans;
+
+/// <summary>What use cases about loans share, whoever calls. What a caller may see is in <see cref="LoanAccess"/>.
+/// </summary>
+internal sealed class LendingDesk(
+    GrowrNode node, AccountServices accounts, ApiMetrics metrics, OfficeRegisters registers)
+{
+    public ApiMetrics Metrics => metrics;
+    public GrowrNode Node => node;
+    public AccountServices Accounts => accounts;
+    public OfficeRegisters Registers => registers;
+    public PendingCodes WaitingCodes { get; } = new();
+    public Reversals Reversals { get; } = new();
+
+    /// <summary>Of applications.</summary>
+    public Turns Turns { get; } = new();
+    public DateTimeOffset Now => node.Settings.Clock.GetUtcNow();
+
+    /// <exception cref="RefusedError">ILLEGAL_STATE: no day was opened yet.</exception>
+    public async Task<DateOnly> TodayAsync(TenantId tenant) => await node.Dates.TodayAsync(tenant)
+        ?? throw new RefusedError(Codes.IllegalState, "The organization's first business day was not opened yet.");
+
+    /// <summary>Whether a loan or application is not over, so that its borrower cannot be forgotten yet.</summary>
+    public static bool IsOpen(LoanView loan) =>
+        loan.Status is LoanStatus.Draft or LoanStatus.Approved or LoanStatus.Disbursed or LoanStatus.Defaulted;
+
+    /// <summary>The loans of a borrower in all projects.</summary>
+    public async Task<IReadOnlyList<LoanView>> LoansOfAsync(TenantId tenant, ActorId borrower)
+    {
+        using var names = await node.Wallets.NamesAsync(WalletGateway.IdOf(tenant, borrower));
+        if (names is null)
+            return [];
+        var (keys, today) = (await LoanKeysAsync(tenant, names), await node.Dates.OfAsync(tenant));
+        var loans = await Task.WhenAll(keys.Select(key => node.Lending.Find(tenant, key, today)));
+        return [.. loans.OfType<LoanView>().OrderBy(loan => loan.Key.Value, StringComparer.Ordinal)];
+    }
+
+    /// <summary>The loans and applications of a borrower in all projects, whatever came of them.</summary>
+    public async Task<IReadOnlyList<LoanKey>> LoanKeysAsync(TenantId tenant, PersonNames names)
+    {
+        var found = await Task.WhenAll((names.Projects() ?? ProjectKeys(tenant))
+            .Select(project => node.Projects.LoansOf(tenant, project, names.In(project))));
+        return [.. found.SelectMany(keys => keys)];
+    }
+
+    /// <summary>Whose a loan is; null for somebody whose record is erased.</summary>
+    public async Task<User?> BorrowerOfAsync(TenantId tenant, LoanView loan)
+    {
+        var owners = await new NameSearch(node, accounts, metrics, tenant).OwnersAsync([loan.UserDid]);
+        return owners.GetValueOrDefault(loan.UserDid) is { } owner ? await accounts.Users.FindAsync(owner) : null;
+    }
+
+    /// <summary>A record is erased: from now on no loan leads to its person.</summary>
+    public async Task ForgetNamesAsync(TenantId tenant, ActorId person)
+    {
+        await accounts.Subjects.ForgetAsync(person);
+        registers.Forget(tenant);
+    }
+
+    /// <summary>The loan that had a number before it was imported; null for what cannot be a number.</summary>
+    public LoanKey? ImportedKeyOf(TenantId tenant, string number) =>
+        Reference.Canonical(number) is { Length: > 0 and <= ImportedNumberLengthMax } text
+            ? new(accounts.Keys.MadeBy("imported loan", new ActorId(tenant.Value), new CommandId($"number:{text}")))
+            : null;
+
+    public IEnumerable<ProjectKey> ProjectKeys(TenantId tenant) => !node.Has(tenant) ? []
+        : node.BooksOf(tenant).Read("projects").Rows(BookKeys.AllProjects)
+            .Select(row => new ProjectKey(row.Key[BookKeys.AllProjects.Length..])).ToList();
+
+    public const int ImportedNumberLengthMax = 40;
+}

@@ -1,0 +1,61 @@
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using Growr.Actors.Tenancy;
+using Growr.Host.UseCases.Registers;
+
+namespace Growr.Host.UseCases.Loans;
+
+/// <summary>Applications that were declined, with the reasons.</summary>
+/// <param name="ProjectKey">Key of the project.</param>
+/// <param name="Search">Words that must all fit: beginnings of the borrower's name, digits of the phone number, the
+/// amount, or the key.</param>
+[Named("declinedApplications"), Needs(Act.ReadLoans), Costly]
+internal sealed record ListDeclinedApplications(ProjectKey? ProjectKey = null, string? Search = null)
+    : ListQuery<CountedPage<DeclinedApplication>>
+{
+    protected override async Task<CountedPage<DeclinedApplication>> RunAsync(Call call)
+    {
+        call.Needs(Scope.OwnOrganization);
+        var register = call.Lending.Registers.Of(call.OwnTenant);
+        var found = (await register.DeclinedAsync())
+            .Where(one => ProjectKey is null || one.Value.ProjectKey == ProjectKey)
+            .Select(one => new Listed<DeclinedEntry>("", one.Key, one.Value)).ToList();
+        if (SearchText.Of(Search) is { } search)
+        {
+            var people = await BorrowersAsync(call, register, found.Select(one => one.Item.Key));
+            found.RemoveAll(one =>
+                !search.Fits(people.GetValueOrDefault(one.Item.Key), [one.Item.Amount], one.Item.Key.Value));
+        }
+        var page = await Listed<DeclinedEntry>.PageAsync(this, "DECLINED", isDown: false, found, async one =>
+        {
+            var borrower = (await BorrowersAsync(call, register, [one.Key])).Values.Select(BorrowerName.Of);
+            var application = await ApplicationAsync(call, register, one.Key);
+            return DeclinedApplication.Of(one.Row, application, borrower.SingleOrDefault());
+        });
+        return new(page, found.Count);
+    }
+
+    /// <summary>The books do not say whose they were: that is asked of each application.</summary>
+    private static async Task<Dictionary<LoanKey, PersonEntry>> BorrowersAsync(
+        Call call, Register register, IEnumerable<LoanKey> declined)
+    {
+        var names = new Dictionary<LoanKey, string>();
+        foreach (var keys in declined.Chunk(AtOnce))
+        {
+            var applications = await Task.WhenAll(keys.Select(key => ApplicationAsync(call, register, key)));
+            foreach (var (key, application) in keys.Zip(applications))
+                if (application is not null)
+                    names[key] = application.SubjectDid;
+        }
+        var people = await register.BorrowersAsync(names.Values);
+        return names.Where(one => people.ContainsKey(one.Value)).ToDictionary(one => one.Key, one => people[one.Value]);
+    }
+
+    /// <summary>An application does not change once it is declined.</summary>
+    private static async Task<LoanApplication?> ApplicationAsync(Call call, Register register, LoanKey key) =>
+        register.Applications.TryGetValue(key, out var known)
+            ? known
+            : register.Applications[key] = (await call.FindApplicationAsync(key))?.Application;
+
+    private const int AtOnce = 32;
+}

@@ -1,0 +1,17 @@
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Loans;
+
+/// <summary>
+/// Codes that wait for you as a borrower. Tell one to the agent, or enter it yourself, only if what it confirms is
+/// true.
+/// </summary>
+[Named("myCodes"), Needs(Act.ReadLoans)]
+internal sealed record ListMyCodes : Query<IReadOnlyList<WaitingCode>>
+{
+    protected override async Task<IReadOnlyList<WaitingCode>> RunAsync(Call call)
+    {
+        call.Needs(Scope.Self);
+        return [.. call.Lending.WaitingCodes.Of(await call.OwnSubjectsAsync(), call.Now)];
+    }
+}

@@ -1,0 +1,139 @@
+using Growr.Actors.Common;
+using Growr.Actors.Identity.Jose;
+using Growr.Actors.Identity.Record;
+using Growr.Actors.Lending;
+using Growr.Actors.Projects;
+using Growr.Actors.Tenancy;
+using Growr.Host.Documents;
+using Growr.Host.UseCases.Projects;
+
+namespace Growr.Host.UseCases.Loans;
+
+/// <summary>The projects and loans of the caller's organization that the caller's right reaches.</summary>
+internal static class LoanAccess
+{
+    /// <summary>Null when there is none.</summary>
+    public static async Task<ProjectView?> FindProjectAsync(this Call call, ProjectKey key)
+    {
+        if (!call.Node.Has(call.Tenant))
+            return null;
+        call.Lending.Metrics.Read(EntityKinds.Projects);
+        return await call.Node.Projects.Find(call.Tenant, key) is { } found
+            ? ProjectVisibility.Of(Rights.Of(call.Caller.Role, Act.ReadProjects), found)
+            : null;
+    }
+
+    /// <exception cref="RefusedError">NOT_FOUND.</exception>
+    public static async Task<ProjectView> ProjectAsync(this Call call, ProjectKey key) =>
+        await call.FindProjectAsync(key) ?? throw RefusedError.NotFound("No such project.");
+
+    /// <summary>A project that the caller may borrow from.</summary>
+    /// <param name="call">Of who applies.</param>
+    /// <param name="key">The project.</param>
+    /// <param name="loan">An application that is sent again finds its project, also if that has closed since.</param>
+    public static async Task<ProjectView> OpenProjectAsync(this Call call, ProjectKey key, LoanKey? loan = null)
+    {
+        if (await call.FindProjectAsync(key) is { Status: ProjectStatus.Activated } open)
+            return open;
+        var project = await call.Node.Projects.Find(call.OwnTenant, key);
+        if (loan is { } again && (await call.FindApplicationAsync(again))?.Application.ProjectKey == key)
+            return project!;
+        // Anyone who could have borrowed may know that the project once lent.
+        throw project is { Status: ProjectStatus.Deactivated or ProjectStatus.Closed }
+            ? new RefusedError(Codes.ProjectClosedForLoans, "This project no longer gives loans.")
+            : RefusedError.NotFound("No such project.");
+    }
+
+    public static EntityId IdOf(this Call call, LoanKey key) => LendingGateway.IdOf(call.OwnTenant, key);
+
+    /// <summary>Whatever came of it, and whoever applied.</summary>
+    public static Task<ApplicationView?> FindApplicationAsync(this Call call, LoanKey key) =>
+        call.Node.Lending.FindApplication(call.IdOf(key));
+
+    /// <summary>Null when there is none.</summary>
+    public static async Task<LoanView?> FindLoanAsync(this Call call, LoanKey key) =>
+        await call.FindAnyLoanAsync(key) is { } loan && await ReachesAsync(call, loan) ? loan : null;
+
+    /// <exception cref="RefusedError">NOT_FOUND.</exception>
+    public static async Task<LoanView> LoanAsync(this Call call, LoanKey key) =>
+        await call.FindLoanAsync(key) ?? throw RefusedError.NotFound("No such loan.");
+
+    /// <summary>For a use case that has checked by itself that the caller may see the loan.</summary>
+    public static async Task<LoanView?> FindAnyLoanAsync(this Call call, LoanKey key)
+    {
+        if (!call.Node.Has(call.Tenant))
+            return null;
+        call.Lending.Metrics.Read(EntityKinds.Loans);
+        return await ReadAsync(call, key);
+    }
+
+    /// <summary>Carries a command out, and shows its loan.</summary>
+    public static async Task<LoanView> ChangeAsync(this Call call, ILoanCommand command)
+    {
+        (await call.Node.Lending.Send(command)).OrThrow();
+        return await call.ShownAsync(new LoanKey(command.EntityId.Key));
+    }
+
+    /// <summary>The same for a command that is made from the ID of a loan in reach, and the business date.</summary>
+    public static async Task<LoanView> DecideAsync(
+        this Call call, LoanKey key, Func<EntityId, DateOnly, ILoanCommand> command)
+    {
+        await call.LoanAsync(key);
+        return await call.ChangeAsync(command(call.IdOf(key), await call.TodayAsync()));
+    }
+
+    /// <summary>The loan as it is now; the next list shows it, too.</summary>
+    public static async Task<LoanView> ShownAsync(this Call call, LoanKey key)
+    {
+        var loan = (await ReadAsync(call, key))!;
+        call.Books.Promise(call.IdOf(key), loan.Version);
+        return loan;
+    }
+
+    /// <summary>A loan as the caller may read it: a proposed change is for admins alone.</summary>
+    public static LoanView Seen(this Call call, LoanView loan) =>
+        loan.Proposal is null || call.May(Act.MoveLoans) ? loan : loan with { Proposal = null };
+
+    /// <summary>
+    /// The caller as journal and books name them. A borrower has their name in the loan's project there, so that nobody
+    /// can tell which loans are one person's. The audit log has the account.
+    /// </summary>
+    public static ActorId ActorAs(this Call call, string subject) =>
+        call.Caller.Role == Role.Borrower ? new ActorId(subject) : call.User;
+
+    /// <summary>The caller's names as a borrower, to be disposed; null without a credit record.</summary>
+    public static Task<PersonNames?> OwnNamesAsync(this Call call) =>
+        call.Node.Wallets.NamesAsync(WalletGateway.IdOf(call.Tenant, call.User));
+
+    /// <summary>The caller's name in each project.</summary>
+    public static async Task<HashSet<string>> OwnSubjectsAsync(this Call call)
+    {
+        using var names = await call.OwnNamesAsync();
+        return names is null ? [] : [.. call.Lending.ProjectKeys(call.Tenant).Select(names.In)];
+    }
+
+    /// <summary>What the borrower of a loan signs.</summary>
+    public static async Task<SignableDocument> AgreementAsync(this Call call, LoanView loan)
+    {
+        var lender = call.Organization;
+        var project = (await call.Node.Projects.Find(lender.Id, loan.ProjectKey))!;
+        return LoanAgreement.Of(lender, call.Node.Verifiers.SignerOf(lender.Id).Did(), project.Offer.Name, loan);
+    }
+
+    private static async Task<LoanView?> ReadAsync(Call call, LoanKey key) =>
+        await call.Node.Lending.Find(call.Tenant, key, await call.Node.Dates.OfAsync(call.Tenant)) is { } loan
+            ? call.Seen(loan)
+            : null;
+
+    private static async Task<bool> ReachesAsync(Call call, LoanView loan)
+    {
+        // An agent handles loans of assigned borrowers alone, whatever for.
+        if (Rights.Of(call.Caller.Role, Act.ReadLoans) == Scope.AssignedBorrowers)
+            return (await call.Lending.BorrowerOfAsync(call.Tenant, loan))?.AgentId == call.User;
+        if (call.Scope is not (Scope.Self or Scope.Confirming))
+            return call.Scope
+                is Scope.OwnOrganization or Scope.OwnOrganizationTwoPersons or Scope.OnBehalfWithCode or Scope.Any;
+        using var names = await call.OwnNamesAsync();
+        return names?.In(loan.ProjectKey) == loan.UserDid;
+    }
+}

@@ -1,0 +1,19 @@
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Loans;
+
+/// <summary>Days from `fromOn` to the day before `untilOn` do not count as late.</summary>
+/// <param name="Key">Key of the loan.</param>
+/// <param name="FromOn">The first day.</param>
+/// <param name="UntilOn">The first day that counts again.</param>
+/// <param name="Reason">The reason in words, up to 500 characters.</param>
+[Needs(Act.MoveLoans)]
+internal sealed record PauseDelinquency(LoanKey Key, DateOnly FromOn, DateOnly UntilOn, string Reason)
+    : Command<LoanView>
+{
+    protected override Task<LoanView> RunAsync(Call call) =>
+        call.DecideAsync(Key, (id, _) =>
+            new LoanCommands.PauseDelinquency(id, call.Command, call.User, FromOn, UntilOn, Input.Words(Reason)));
+}

@@ -1,0 +1,73 @@
+using System.Collections.Concurrent;
+using System.Text.Json.Serialization;
+using Growr.Actors.Common;
+
+namespace Growr.Host.UseCases.Loans;
+
+/// <summary>What a borrower's code confirms.</summary>
+[JsonConverter(typeof(CodeEnumConverter<CodePurpose>))]
+internal enum CodePurpose
+{
+    /// <summary>The borrower has received money.</summary>
+    MoneyReceived,
+
+    /// <summary>The borrower has paid money.</summary>
+    MoneyPaid,
+
+    /// <summary>Goods or a service were delivered.</summary>
+    ServiceReceived,
+
+    /// <summary>Somebody may apply for this loan in the borrower's name.</summary>
+    LoanWanted,
+}
+
+/// <summary>A code that waits for its borrower, who alone can see it.</summary>
+/// <param name="Purpose">What the code confirms.</param>
+/// <param name="LoanKey">Key of the loan.</param>
+/// <param name="Key">Key of the payment, delivery or application that the code confirms.</param>
+/// <param name="Code">The code. Tell it to the agent, or enter it yourself, only if what it confirms is true.</param>
+/// <param name="ExpiresAt">When the code expires.</param>
+internal sealed record WaitingCode(CodePurpose Purpose, LoanKey LoanKey, string Key, string Code, DateTimeOffset ExpiresAt)
+{
+    /// <summary>The amount it confirms; null for deliveries.</summary>
+    public Money? Amount { get; init; }
+
+    /// <summary>What was delivered; null for money.</summary>
+    public string? Service { get; init; }
+
+    public override string ToString() => $"code of {Key}";
+}
+
+/// <summary>
+/// One-time codes that wait for their borrower to look at them. In memory: a code follows from its command, so after a restart the same
+/// command gives it once more.
+/// </summary>
+internal sealed class PendingCodes
+{
+    private readonly ConcurrentDictionary<string, (string SubjectDid, WaitingCode Code)> _waiting = [];
+
+    /// <param name="subjectDid">Whose it is.</param>
+    /// <param name="code">The code.</param>
+    /// <param name="now">Codes that are too old by now are forgotten.</param>
+    public void Put(string subjectDid, WaitingCode code, DateTimeOffset now)
+    {
+        foreach (var (key, old) in _waiting)
+            if (now >= old.Code.ExpiresAt) _waiting.TryRemove(key, out _);
+        if (now < code.ExpiresAt && (_waiting.Count < CodesMax || _waiting.ContainsKey(code.Key))) _waiting[code.Key] = (subjectDid, code);
+    }
+
+    /// <summary>What it was for is done.</summary>
+    public void Forget(string key) => _waiting.TryRemove(key, out _);
+
+    /// <summary>What else waits for a code on a loan for the same purpose.</summary>
+    public IEnumerable<string> Others(LoanKey loan, CodePurpose purpose, string than) =>
+        _waiting.Values.Where(waiting => waiting.Code.LoanKey == loan && waiting.Code.Purpose == purpose && waiting.Code.Key != than).Select(waiting => waiting.Code.Key);
+
+    /// <summary>Somebody's codes, those first that end first.</summary>
+    public IEnumerable<WaitingCode> Of(IReadOnlySet<string> subjectDids, DateTimeOffset now) => _waiting.Values
+        .Where(waiting => subjectDids.Contains(waiting.SubjectDid) && now < waiting.Code.ExpiresAt)
+        .Select(waiting => waiting.Code).OrderBy(code => code.ExpiresAt).ThenBy(code => code.Key, StringComparer.Ordinal);
+
+    // More codes than agents can ask for in a quarter of an hour; beyond that a command is to be repeated later.
+    private const int CodesMax = 100_000;
+}

@@ -1,0 +1,14 @@
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Loans;
+
+/// <summary>Rejects a proposed change.</summary>
+/// <param name="Key">Key of the loan.</param>
+[Needs(Act.MoveLoans)]
+internal sealed record RejectLoanChange(LoanKey Key) : Command<LoanView>
+{
+    protected override Task<LoanView> RunAsync(Call call) =>
+        call.DecideAsync(Key, (id, _) => new LoanCommands.RejectProposal(id, call.Command, call.User));
+}

@@ -1,0 +1,35 @@
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Loans;
+
+/// <summary>Proposes a new plan for everything unpaid; another admin must confirm it.</summary>
+/// <param name="Key">Key of the loan.</param>
+/// <param name="Terms">Conditions of a loan, apart from its amount and duration. A project offers them, and each loan
+/// keeps its own copy.</param>
+/// <param name="Duration">Number of instalment periods.</param>
+/// <param name="Reason">The reason in words, up to 500 characters.</param>
+/// <param name="FirstDueOn">When the first instalment is due, such as 2026-02-15; by default one period after the plan
+/// begins. Interest is charged for the actual days.</param>
+/// <param name="DueDay">Day of the month on which instalments are due, 1 to 31. In shorter months it is the last
+/// day.</param>
+[Needs(Act.MoveLoans)]
+internal sealed record RescheduleLoan(
+    LoanKey Key, LoanTerms Terms, int Duration, string Reason, DateOnly? FirstDueOn = null, int? DueDay = null)
+    : Command<LoanView>
+{
+    protected override async Task<LoanView> RunAsync(Call call)
+    {
+        var (loan, today) = (await call.LoanAsync(Key), await call.TodayAsync());
+        // A borrower who chose a day of the month keeps it, unless another one is chosen now.
+        var day = DueDay
+            ?? (FirstDueOn is null && Terms.PeriodUnit == PeriodUnit.Month ? loan.DueDates?.DayOfMonth : null);
+        var planned = PlannedLoan.Dated(
+            new LoanContract(Terms, loan.ContractAmount, Duration), call.Organization, FirstDueOn, day, today,
+            isRepeat: loan.Proposal is not null);
+        var propose = new LoanCommands.ProposeReschedule(
+            call.IdOf(Key), call.Command, call.User, Terms, Duration, Input.Words(Reason));
+        return await call.ChangeAsync(propose with { DueDates = planned.DueDates });
+    }
+}

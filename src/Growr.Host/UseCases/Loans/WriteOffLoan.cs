@@ -1,0 +1,16 @@
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Loans;
+
+/// <summary>Proposes to write off a defaulted loan; another admin must confirm it.</summary>
+/// <param name="Key">Key of the loan.</param>
+/// <param name="Reason">The reason in words, up to 500 characters.</param>
+[Needs(Act.MoveLoans)]
+internal sealed record WriteOffLoan(LoanKey Key, string Reason) : Command<LoanView>
+{
+    protected override Task<LoanView> RunAsync(Call call) =>
+        call.DecideAsync(Key, (id, today) =>
+            new LoanCommands.ProposeWriteOff(id, call.Command, call.User, today, Input.Words(Reason)));
+}

@@ -1,0 +1,45 @@
+using Growr.Actors.Common;
+using Growr.Actors.Identity;
+using Growr.Actors.Lending;
+using Growr.Actors.Payments;
+using Growr.Actors.Tenancy;
+using Growr.Host.UseCases.Loans;
+
+namespace Growr.Host.UseCases.Payments;
+
+/// <summary>
+/// Pays out a signed loan. For cash, the borrower gets a code by text message, and sees it under `myCodes`.
+/// </summary>
+/// <param name="LoanKey">Key of the loan.</param>
+/// <param name="ValueDate">The day the money moved, from which it counts; by default the business date of the
+/// confirmation. Not in the future, and not before the loan.</param>
+[Needs(Act.MoveLoans)]
+internal sealed record AddDisbursement(LoanKey LoanKey, DateOnly? ValueDate = null) : Command<PaymentView>
+{
+    protected override async Task<PaymentView> RunAsync(Call call)
+    {
+        var (loan, today) = (await call.LoanAsync(LoanKey), await call.TodayAsync());
+        var (key, payments, to) = (call.NewPayment(), call.Node.Payments, loan.PayoutTo);
+        if (loan.Status == LoanStatus.Approved && await payments.Find(call.Tenant, key) is null)
+            await CheckBorrowerAsync(call, loan);
+        await payments.Lapse(loan);
+        if (to.Rail == PaymentRail.Cash)
+            return await call.WaitingAsync(loan, key, await payments.AddCashDisbursement(
+                call.IdOf(key), call.Command, call.User, LoanKey, loan.ProjectKey, loan.PayoutAmount, today,
+                PaymentAccess.NeedsChecker, ValueDate));
+        var order = new PaymentCommands.AddDisbursement(
+            call.IdOf(key), call.Command, call.User, LoanKey, loan.ProjectKey, to.Rail, to.Target, loan.PayoutAmount,
+            today, PaymentAccess.NeedsChecker, null);
+        (await payments.Send(order with { ValueDate = ValueDate })).OrThrow();
+        return await call.ShownAsync(key);
+    }
+
+    /// <summary>The borrower must still have what the loan was approved for, and the phone it is to go to.</summary>
+    private static async Task CheckBorrowerAsync(Call call, LoanView loan)
+    {
+        await PayoutTargets.CheckStandingAsync(call.Lending, call.Tenant, loan);
+        if (await call.FindApplicationAsync(loan.Key) is { Application.Verification.ResultId: { } result }
+            && await call.Node.Presentations.LostSince(PresentationGateway.IdOf(call.Tenant, result)) is { } lost)
+            throw new RefusedError(lost);
+    }
+}

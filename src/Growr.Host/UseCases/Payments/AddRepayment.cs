@@ -1,0 +1,35 @@
+using Growr.Actors.Common;
+using Growr.Actors.Payments;
+using Growr.Actors.Tenancy;
+using Growr.Host.UseCases.Funding;
+using Growr.Host.UseCases.Loans;
+using Growr.Host.UseCases.Tenancy;
+
+namespace Growr.Host.UseCases.Payments;
+
+/// <summary>
+/// Enters money that has arrived, with its proof. It counts at once, from its value date; for a date in the past, late
+/// charges since then are taken back. By BITCOIN, LIGHTNING or ROOTSTOCK it counts once a second admin has confirmed it
+/// with `confirmRepayment`.
+/// </summary>
+/// <param name="LoanKey">Key of the loan.</param>
+/// <param name="Amount">The amount, more than zero.</param>
+/// <param name="Rail">How money is sent between an organization and a borrower.</param>
+/// <param name="Proof">Reference of the payment at the provider or the bank, such as QK12ABC3DE. Each counts
+/// once.</param>
+/// <param name="ValueDate">The day the money moved, from which it counts; by default the business date. Not in the
+/// future, and not before the loan.</param>
+[Needs(Act.MoveLoans)]
+internal sealed record AddRepayment(
+    LoanKey LoanKey, Money Amount, PaymentRail Rail, string Proof, DateOnly? ValueDate = null) : Command<PaymentView>
+{
+    protected override async Task<PaymentView> RunAsync(Call call)
+    {
+        var (loan, today, key) = (await call.LoanAsync(LoanKey), await call.TodayAsync(), call.NewPayment());
+        var entry = new PaymentCommands.AddRepayment(
+            call.IdOf(key), call.Command, call.User, LoanKey, loan.ProjectKey, Rail, Amount, today, Input.Words(Proof));
+        (await call.Node.Payments.Send(entry with { ValueDate = ValueDate })).OrThrow();
+        await call.ShownAsync(LoanKey);
+        return await call.ShownAsync(key);
+    }
+}

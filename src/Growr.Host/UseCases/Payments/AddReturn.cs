@@ -1,0 +1,41 @@
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using Growr.Actors.Payments;
+using Growr.Actors.Tenancy;
+using Growr.Host.UseCases.Loans;
+
+namespace Growr.Host.UseCases.Payments;
+
+/// <summary>
+/// Gives cash-back, a deposit or credit back to the borrower, in the way the loan was paid out. If that was to somebody
+/// else, or to a phone that the borrower may have lost since, it is given in cash.
+/// </summary>
+/// <param name="LoanKey">Key of the loan.</param>
+/// <param name="Direction">CASHBACK, DEPOSIT_RETURN or REFUND.</param>
+/// <param name="Amount">The amount, more than zero.</param>
+/// <param name="ValueDate">The day the money moved, from which it counts; by default the business date of the
+/// confirmation. Not in the future, and not before the loan.</param>
+[Needs(Act.MoveLoans)]
+internal sealed record AddReturn(LoanKey LoanKey, PaymentDirection Direction, Money Amount, DateOnly? ValueDate = null)
+    : Command<PaymentView>
+{
+    protected override async Task<PaymentView> RunAsync(Call call)
+    {
+        var (loan, today) = (await call.LoanAsync(LoanKey), await call.TodayAsync());
+        var (key, payments) = (call.NewPayment(), call.Node.Payments);
+        // A repeat says the same, also when the borrower's number has changed since.
+        var to = await payments.Find(call.Tenant, key) is { Facts: var known }
+            ? new PayoutTo(known.Rail, known.Target)
+            : await PayoutTargets.BackAsync(call.Lending, call.Tenant, loan.PayoutTo);
+        await payments.Lapse(loan);
+        if (to.Rail == PaymentRail.Cash)
+            return await call.WaitingAsync(loan, key, await payments.AddCashReturn(
+                call.IdOf(key), call.Command, call.User, Direction, LoanKey, loan.ProjectKey, Amount, today,
+                PaymentAccess.NeedsChecker, ValueDate));
+        var order = new PaymentCommands.AddReturn(
+            call.IdOf(key), call.Command, call.User, Direction, LoanKey, loan.ProjectKey, to.Rail, to.Target, Amount,
+            today, PaymentAccess.NeedsChecker, null);
+        (await payments.Send(order with { ValueDate = ValueDate })).OrThrow();
+        return await call.ShownAsync(key);
+    }
+}

@@ -1,0 +1,16 @@
+using Growr.Actors.Common;
+
+namespace Growr.Host.UseCases.Payments;
+
+/// <summary>The cash of a person in one currency.</summary>
+/// <param name="AgentId">ID of the person's account.</param>
+/// <param name="Collected">Collected from borrowers, who confirmed it with their codes.</param>
+/// <param name="Deposited">Brought to the bank.</param>
+/// <param name="Held">Cash that the person still has. It is below zero if a payment was reversed after its cash was
+/// deposited, or if more was given back than collected.</param>
+/// <param name="GivenBack">Given back to borrowers as cash-back, deposit or credit, confirmed with their codes.</param>
+internal sealed record CashFloatOf(ActorId AgentId, Money Collected, Money Deposited, Money Held, Money GivenBack)
+{
+    public static CashFloatOf Of(ActorId person, Money collected, Money givenBack, Money deposited) =>
+        new(person, collected, deposited, collected - givenBack - deposited, givenBack);
+}

@@ -1,0 +1,21 @@
+using Growr.Actors.Common;
+using Growr.Actors.Payments;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Payments;
+
+/// <summary>
+/// Confirms a payout that another person has started: with the borrower's code for cash, with a proof for other rails.
+/// </summary>
+/// <param name="Key">Key of the payment.</param>
+/// <param name="Code">The borrower's code, for cash.</param>
+/// <param name="Proof">Reference of the payment at the provider or the bank, for all other rails.</param>
+/// <param name="ValueDate">The day the money moved, from which it counts; by default the one given with the order, else
+/// the business date. For payments confirmed by a proof. Not in the future, and not before the loan.</param>
+[Needs(Act.CollectCash)]
+internal sealed record ConfirmDisbursement(
+    PaymentKey Key, string? Code = null, string? Proof = null, DateOnly? ValueDate = null) : Command<PaymentView>
+{
+    protected override Task<PaymentView> RunAsync(Call call) =>
+        new Confirmation(Key, Code, Proof, ValueDate).SendAsync(call, way => way == PaymentDirection.Disbursement);
+}

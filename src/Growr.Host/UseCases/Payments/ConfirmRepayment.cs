@@ -1,0 +1,19 @@
+using Growr.Actors.Common;
+using Growr.Actors.Payments;
+
+namespace Growr.Host.UseCases.Payments;
+
+/// <summary>
+/// Confirms a payment that waits: cash with the borrower's code, entered by the borrower or by the person who took the
+/// cash; a payment by BITCOIN, LIGHTNING or ROOTSTOCK with its proof, entered by a second admin.
+/// </summary>
+/// <param name="Key">Key of the payment.</param>
+/// <param name="Code">The borrower's code, for cash.</param>
+/// <param name="Proof">Reference of the payment at the provider or the bank, for all other rails.</param>
+[ForRepaying]
+internal sealed record ConfirmRepayment(PaymentKey Key, string? Code = null, string? Proof = null)
+    : Command<PaymentView>
+{
+    protected override Task<PaymentView> RunAsync(Call call) =>
+        new Confirmation(Key, Code, Proof, ValueDate: null).SendAsync(call, way => way == PaymentDirection.Repayment);
+}

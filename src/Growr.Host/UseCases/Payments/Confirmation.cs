@@ -1,0 +1,50 @@
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using Growr.Actors.Payments;
+using Growr.Actors.Tenancy;
+using Growr.Host.UseCases.Funding;
+using Growr.Host.UseCases.Loans;
+using Growr.Host.UseCases.Tenancy;
+
+namespace Growr.Host.UseCases.Payments;
+
+/// <summary>What makes a payment count: the borrower's code for cash, for the rest a proof from an admin.</summary>
+internal sealed record Confirmation(PaymentKey Key, string? Code, string? Proof, DateOnly? ValueDate)
+{
+    /// <param name="call">Of who confirms.</param>
+    /// <param name="isMeant">Payments of other directions are not found.</param>
+    public async Task<PaymentView> SendAsync(Call call, Func<PaymentDirection, bool> isMeant)
+    {
+        var (payment, loan) = await call.PaymentAsync(Key);
+        if (!isMeant(payment.Facts.Direction))
+            throw RefusedError.NotFound("No such payment.");
+        Input.Either(Code, Proof);
+        if (Code is not null && ValueDate is not null)
+            throw RefusedError.Invalid(
+                "valueDate", "Leave this out: cash counts from the day that was named when its code was requested.");
+        var today = await call.TodayAsync();
+        (await (Code is null ? ByProofAsync(call, today) : ByCodeAsync(call, loan, today))).OrThrow();
+        call.Lending.WaitingCodes.Forget(Key.Value);
+        // Once: a repeat confirms nothing, and must not give another five codes.
+        if (payment is { Facts.Direction: PaymentDirection.Repayment, Status: PaymentStatus.Pending })
+            await call.Accounts.Doors.ForgiveAsync(call.CashDoorOf(loan.Key));
+        await call.ShownAsync(loan.Key);
+        return await call.ShownAsync(Key);
+    }
+
+    public override string ToString() => $"confirmation of {Key}";
+
+    private Task<CommandReply> ByCodeAsync(Call call, LoanView loan, DateOnly today) => call.Node.Payments.Confirm(
+        call.IdOf(Key), call.Command, call.ActorAs(loan.UserDid), Input.Code(Code!, Codes.CodeInvalid),
+        call.Scope == Scope.Confirming ? ConfirmationMethod.BorrowerCode : ConfirmationMethod.AgentCode, today);
+
+    private Task<CommandReply> ByProofAsync(Call call, DateOnly today)
+    {
+        // Saying that money arrived, without its borrower, is for those who may move loans.
+        if (Rights.RefusalOf(call.Caller.Role, Act.MoveLoans) is { } refusal)
+            throw new RefusedError(refusal);
+        var confirm = new PaymentCommands.ConfirmByProof(
+            call.IdOf(Key), call.Command, call.User, Input.Words(Proof!), ConfirmationMethod.Checker);
+        return call.Node.Payments.Send(confirm with { On = today, ValueDate = ValueDate });
+    }
+}

@@ -1,0 +1,18 @@
+using Growr.Actors.Common;
+using Growr.Actors.Payments;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Payments;
+
+/// <summary>Marks a payment as failed, because the provider refused it or nobody came for the money.</summary>
+/// <param name="Key">Key of the payment.</param>
+/// <param name="Reason">The reason in words, up to 500 characters.</param>
+[Needs(Act.MoveLoans)]
+internal sealed record FailPayment(PaymentKey Key, string Reason) : Command<PaymentView>
+{
+    protected override async Task<PaymentView> RunAsync(Call call)
+    {
+        await call.PaymentAsync(Key);
+        return await call.FailAsync(Key, Input.Words(Reason));
+    }
+}

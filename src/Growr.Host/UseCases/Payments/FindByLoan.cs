@@ -1,0 +1,26 @@
+using Growr.Actors.Books;
+using Growr.Actors.Common;
+using Growr.Actors.Payments;
+using Growr.Actors.Tenancy;
+using Growr.Host.UseCases.Loans;
+using Growr.Host.UseCases.Registers;
+
+namespace Growr.Host.UseCases.Payments;
+
+/// <summary>The payments of a loan.</summary>
+[Needs(Act.ReadLoans)]
+internal sealed record FindByLoan(LoanKey LoanKey, bool Waiting = false)
+    : ListQuery<SummedPage<PaymentView, PaymentTotals>>
+{
+    protected override async Task<SummedPage<PaymentView, PaymentTotals>> RunAsync(Call call)
+    {
+        if (await call.FindLoanAsync(LoanKey) is null)
+            return new(Page<PaymentView>.Empty, 0, []);
+        var page = await this.ReadAsync(call.Books, "payments", BookKeys.PaymentsOf(LoanKey), async (key, _) =>
+            await call.Node.Payments.Find(call.Tenant, new(key)) is { } found && IsWanted(found.Status) ? found : null);
+        var all = call.PaymentsOf(LoanKey).Where(one => IsWanted(one.Status)).ToList();
+        return new(page, all.Count, PaymentTotals.Of(all));
+    }
+
+    private bool IsWanted(PaymentStatus status) => !Waiting || status == PaymentStatus.Pending;
+}

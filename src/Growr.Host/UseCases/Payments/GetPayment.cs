@@ -1,0 +1,13 @@
+using Growr.Actors.Common;
+using Growr.Actors.Payments;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Payments;
+
+/// <summary>A payment by its key; null if there is none that you may see.</summary>
+/// <param name="Key">Key of the payment.</param>
+[Named("payment"), Needs(Act.ReadLoans)]
+internal sealed record GetPayment(PaymentKey Key) : Query<PaymentView?>
+{
+    protected override async Task<PaymentView?> RunAsync(Call call) => (await call.FindPaymentAsync(Key))?.Payment;
+}

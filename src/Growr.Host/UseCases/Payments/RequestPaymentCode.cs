@@ -1,0 +1,51 @@
+using Growr.Actors.Common;
+using Growr.Actors.Payments;
+using Growr.Actors.Tenancy;
+using Growr.Host.UseCases.Loans;
+
+namespace Growr.Host.UseCases.Payments;
+
+/// <summary>
+/// Starts a repayment in cash. Count the cash before you call this. The borrower gets a code by text message, and sees
+/// it under `myCodes`; an earlier code for the same loan stops working. RATE_LIMITED for a day after five codes that
+/// were not confirmed.
+/// </summary>
+/// <param name="LoanKey">Key of the loan.</param>
+/// <param name="Amount">The amount, more than zero.</param>
+/// <param name="ValueDate">The day the money moved, from which it counts; by default the business date. Cash is entered
+/// within 7 days. Not in the future, and not before the loan.</param>
+[ForRepaying]
+internal sealed record RequestPaymentCode(LoanKey LoanKey, Money Amount, DateOnly? ValueDate = null)
+    : Command<PaymentView>
+{
+    protected override async Task<PaymentView> RunAsync(Call call)
+    {
+        // Borrowers who asked for a code themselves could confirm money that nobody took.
+        call.Needs(Scope.Any);
+        var (loan, today, key) = (await call.LoanAsync(LoanKey), await call.TodayAsync(), call.NewPayment());
+        if (await call.Node.Payments.Find(call.Tenant, key) is not null)
+            return await call.WaitingAsync(loan, key, await RequestAsync());
+        var sent = await call.CountAsync(call.CashDoorOf(LoanKey), LockPolicy.CashCode, RequestAsync);
+        await VoidOthersAsync(call, key.Value);
+        return await call.WaitingAsync(loan, key, sent);
+
+        Task<CodeSent> RequestAsync() => call.Node.Payments.RequestCashCode(
+            call.IdOf(key), call.Command, call.User, LoanKey, loan.ProjectKey, Amount, today, ValueDate);
+    }
+
+    // The newest may not be in the book yet, and those from before a restart are in no memory.
+    private async Task VoidOthersAsync(Call call, string key)
+    {
+        var others = call.PaymentsOf(LoanKey)
+            .Where(one => one is { Direction: PaymentDirection.Repayment, Rail: PaymentRail.Cash })
+            .Where(one => one.Status == PaymentStatus.Pending).Select(one => one.Key.Value)
+            .Concat(call.Lending.WaitingCodes.Others(LoanKey, CodePurpose.MoneyPaid, key));
+        foreach (var other in others.Where(one => one != key).ToHashSet())
+        {
+            // One that is being confirmed in this moment stays: its money counts.
+            await call.Node.Payments.Send(new PaymentCommands.FailPayment(
+                call.IdOf(new PaymentKey(other)), new($"instead:{key}"), call.User, "Another code was asked for."));
+            call.Lending.WaitingCodes.Forget(other);
+        }
+    }
+}

@@ -1,0 +1,18 @@
+using Growr.Actors.Common;
+using Growr.Actors.Projects;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Projects;
+
+/// <summary>Activates a project, which gives loans from then on.</summary>
+/// <param name="Key">Key of the project.</param>
+[Needs(Act.ManageProjects)]
+internal sealed record ActivateProject(ProjectKey Key) : Command<ProjectShown>
+{
+    protected override async Task<ProjectShown> RunAsync(Call call)
+    {
+        var today = await call.TodayAsync();
+        return await call.ChangeAsync(Key,
+            id => new ProjectCommands.ActivateProject(id, call.Command, call.User, today));
+    }
+}

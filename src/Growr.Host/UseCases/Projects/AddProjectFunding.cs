@@ -1,0 +1,25 @@
+using Growr.Actors.Common;
+using Growr.Actors.Investing;
+using Growr.Actors.Projects;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Projects;
+
+/// <summary>Adds a source of capital to a project.</summary>
+/// <param name="Key">Key of the project.</param>
+/// <param name="Source">A source through which capital comes to a project.</param>
+[Needs(Act.ManageProjects)]
+internal sealed record AddProjectFunding(ProjectKey Key, FundingSource Source) : Command<ProjectShown>
+{
+    protected override Task<ProjectShown> RunAsync(Call call)
+    {
+        foreach (var (field, problem) in FundingPlace.FaultsOf(Source))
+            throw RefusedError.Invalid($"source.{field}", problem);
+        if (Source.NetworkName != FundingNetwork.Bank && call.Node.IsSandbox(call.Tenant))
+            throw RefusedError.Invalid("source.networkName",
+                $"{Source.NetworkName.ToString().ToUpperInvariant()} would "
+                + "take real money, and a sandbox has none. Name BANK; what comes in is entered by hand.");
+        return call.Desks.FundingAddresses.AddAsync(ProjectGateway.IdOf(call.Tenant, Key), Source, () =>
+            call.ChangeAsync(Key, id => new ProjectCommands.AddProjectFunding(id, call.Command, call.User, Source)));
+    }
+}

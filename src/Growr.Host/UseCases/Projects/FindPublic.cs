@@ -1,0 +1,41 @@
+using System.Text.Json.Nodes;
+using Growr.Actors.Books;
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.UseCases.Registers;
+
+namespace Growr.Host.UseCases.Projects;
+
+/// <summary>
+/// Public projects of all organizations that give loans now. Investors also see projects that they were invited to.
+/// </summary>
+/// <param name="Country">Country: two letters of ISO 3166-1, such as KE.</param>
+/// <param name="Currency">Currency by its ISO 4217 code, such as KES, or the code of a token.</param>
+/// <param name="Text">Text in the name or the description.</param>
+/// <param name="OpenForFunding">True for projects that take capital now, false for those that do not.</param>
+[Needs(Act.ReadProjects, WithoutSession = true), Costly]
+internal sealed record FindPublic(
+    string? Country = null, string? Currency = null, string? Text = null, bool? OpenForFunding = null)
+    : ListQuery<Page<ProjectShown>>
+{
+    protected override Task<Page<ProjectShown>> RunAsync(Call call)
+    {
+        var found = OpenProjects.Rows(call, BookKeys.AllProjects).Where(one => IsWanted(one.Organization, one.Row));
+        return this.PageOfAsync(found, "public/", one => one.Row.Text("key"), async one =>
+            (await OpenProjects.ShownAsync(call, one.Organization.Id, new ProjectKey(one.Row.Text("key"))))!);
+    }
+
+    private bool IsWanted(Organization organization, JsonObject row) =>
+        !organization.IsSandbox
+        && (Country is null || organization.Country == Country)
+        && (Currency is null || (string?)row["currency"] == Currency)
+        && (OpenForFunding is null || TakesCapital(row) == OpenForFunding)
+        && (Text is null
+            || $"{Shown(row, "name")} {Shown(row, "description")}".Contains(Text, StringComparison.OrdinalIgnoreCase));
+
+    private static bool TakesCapital(JsonObject row) => (string?)row["status"] == "ACTIVATED"
+        && row["funding"]!.AsArray().Any(source => (string?)source!["status"] == "ACTIVE");
+
+    /// <summary>What others may read of a text, and so may look for.</summary>
+    private static string Shown(JsonObject row, string name) => PrivacyFilter.Clean((string?)row[name] ?? "");
+}

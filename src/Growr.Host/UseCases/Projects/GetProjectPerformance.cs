@@ -1,0 +1,38 @@
+using Growr.Actors.Books;
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.Node;
+using Growr.Host.UseCases.Loans;
+
+namespace Growr.Host.UseCases.Projects;
+
+/// <summary>
+/// How a project performs. Admins of its organization see the figures of today, everybody else those that were
+/// published last. Null if there is no project that you may see, or nothing was published yet.
+/// </summary>
+/// <param name="Key">Key of the project.</param>
+[Needs(Act.ReadProjects), Costly]
+internal sealed record GetProjectPerformance(ProjectKey Key) : Query<ProjectPerformance?>
+{
+    protected override async Task<ProjectPerformance?> RunAsync(Call call)
+    {
+        if (call.Scope != Scope.OwnOrganization || await call.FindProjectAsync(Key) is not { } project)
+            return Published(call.Node);
+        var loans = (await call.Lending.Registers.Of(call.Tenant).LoansAsync())
+            .Values.Where(one => one.ProjectKey == Key);
+        var capital = await call.Node.Funding.Find(call.Tenant, Key);
+        return ProjectPerformance.Of(
+            Key, await call.TodayAsync(), project.Offer.Amount.Currency, loans,
+            capital is null ? null : capital.SeniorInPlace + capital.JuniorInPlace);
+    }
+
+    /// <summary>As the public book has it, which says nothing about small groups of people.</summary>
+    private ProjectPerformance? Published(GrowrNode node) => (
+        from organization in node.Organizations
+        where node.Has(organization.Id) && !organization.IsSandbox
+        let book = node.BooksOf(organization.Id).Read("loans", isPublic: true)
+        let newest = book.Rows(BookKeys.Aggregate(Key, "")).Select(row => row.Value).LastOrDefault()
+        where newest is not null
+        select ProjectPerformance.OfPublished(Key, newest)
+    ).FirstOrDefault();
+}

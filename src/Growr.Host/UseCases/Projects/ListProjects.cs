@@ -1,0 +1,21 @@
+using Growr.Actors.Books;
+using Growr.Actors.Projects;
+using Growr.Actors.Tenancy;
+using Growr.Host.UseCases.Registers;
+
+namespace Growr.Host.UseCases.Projects;
+
+/// <summary>The projects of your organization. Their order does not change.</summary>
+[Named("projects"), Needs(Act.ReadProjects)]
+internal sealed record ListProjects(ProjectStatus? Status = null) : ListQuery<Page<ProjectShown>>
+{
+    protected override async Task<Page<ProjectShown>> RunAsync(Call call)
+    {
+        if (!call.Node.Has(call.Tenant))
+            return Page<ProjectShown>.Empty;
+        return await this.ReadAsync(call.Books, "projects", BookKeys.AllProjects, async (key, row) =>
+            Status is null || row.Code<ProjectStatus>("status") == Status
+                ? await call.FindOwnProjectAsync(new(key))
+                : null);
+    }
+}

@@ -1,0 +1,24 @@
+using Growr.Actors.Common;
+using Growr.Actors.Projects;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Projects;
+
+/// <summary>
+/// Changes the conditions of a project. Once it is activated, you can only raise the amount, move the end to a later
+/// day, and set new criteria for future applications.
+/// </summary>
+/// <param name="Key">Key of the project.</param>
+/// <param name="Changes">Changes to a project's conditions. Fields that you leave out stay the same. Once the project
+/// was activated, only `amount`, `endDate` and `eligibilityCriteria` can change.</param>
+/// <param name="ExpectedVersion">`version` of the record when you read it. CONFLICT if it has changed since.</param>
+[Needs(Act.ManageProjects)]
+internal sealed record ModifyProjectParams(ProjectKey Key, ProjectParams Changes, int? ExpectedVersion = null)
+    : Command<ProjectShown>
+{
+    protected override Task<ProjectShown> RunAsync(Call call) =>
+        call.ChangeAsync(Key, id => new ProjectCommands.ModifyProjectParams(id, call.Command, call.User, Changes)
+        {
+            ExpectedVersion = ExpectedVersion,
+        });
+}

@@ -1,0 +1,28 @@
+using Growr.Actors.Common;
+using Growr.Actors.Projects;
+using Growr.Host.UseCases.Loans;
+
+namespace Growr.Host.UseCases.Projects;
+
+/// <summary>Projects as a caller may see and change them.</summary>
+internal static class ProjectAccess
+{
+    /// <summary>Of the caller's organization, a public one, or one that the caller was invited to; or null.</summary>
+    public static async Task<ProjectShown?> FindAnyProjectAsync(this Call call, ProjectKey key) =>
+        await call.FindOwnProjectAsync(key) ?? await OpenProjects.FindAsync(call, key);
+
+    /// <summary>Of the caller's organization; null when there is none.</summary>
+    public static async Task<ProjectShown?> FindOwnProjectAsync(this Call call, ProjectKey key) =>
+        await call.FindProjectAsync(key) is { } seen ? ProjectShown.Of(call.Node, call.Tenant, seen) : null;
+
+    /// <summary>Carries a command about a project out; the next list shows it.</summary>
+    public static async Task<ProjectShown> ChangeAsync(
+        this Call call, ProjectKey key, Func<EntityId, IProjectCommand> command)
+    {
+        var id = ProjectGateway.IdOf(call.Tenant, key);
+        (await call.Node.Projects.Send(command(id))).OrThrow();
+        var project = (await call.Node.Projects.Find(call.Tenant, key))!;
+        await call.Books.ShowAsync(id, project.Version);
+        return ProjectShown.Of(call.Node, call.Tenant, project);
+    }
+}

@@ -1,0 +1,17 @@
+using Growr.Actors.Common;
+using Growr.Actors.Projects;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Projects;
+
+/// <summary>Opens or closes a source of capital.</summary>
+/// <param name="Key">Key of the project.</param>
+/// <param name="SourceId">ID of the project's source of capital.</param>
+/// <param name="Status">Whether a source takes capital.</param>
+[Needs(Act.ManageProjects)]
+internal sealed record SetFundingStatus(ProjectKey Key, string SourceId, FundingStatus Status) : Command<ProjectShown>
+{
+    protected override Task<ProjectShown> RunAsync(Call call) =>
+        call.ChangeAsync(Key,
+            id => new ProjectCommands.SetFundingStatus(id, call.Command, call.User, SourceId, Status));
+}

@@ -1,0 +1,49 @@
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.Accounts;
+
+namespace Growr.Host.UseCases.Registers;
+
+/// <summary>What lists and searches need of a person of an organization: personal data, in memory alone.</summary>
+/// <param name="Id">Of the account.</param>
+/// <param name="Type">What the account is for.</param>
+/// <param name="Status">Where it stands.</param>
+/// <param name="Name">The person's.</param>
+/// <param name="Contact">Phone number or e-mail address; empty for who is gone.</param>
+/// <param name="AgentId">Who visits a borrower.</param>
+/// <param name="Place">Where the person stands in the list of members.</param>
+internal sealed record PersonEntry(
+    ActorId Id,
+    UserType Type,
+    UserStatus Status,
+    string Name,
+    string Contact,
+    ActorId? AgentId,
+    MemberPlace Place
+)
+{
+    public static PersonEntry Of(MemberRow row) =>
+        new(
+            row.User.Id,
+            row.User.Type,
+            row.User.Status,
+            row.User.Name,
+            row.User.Phone ?? row.User.Email ?? "",
+            row.User.AgentId,
+            row.Place
+        )
+        {
+            Number = row.User.Membership?.Number is { } number ? Reference.Canonical(number) : null,
+        };
+
+    /// <summary>The name as searches compare it.</summary>
+    public string Sought { get; } = SearchText.Folded(Name);
+
+    /// <summary>By which the organization knows a member; null for none.</summary>
+    public string? Number { get; init; }
+
+    /// <summary>The digits of a phone number; empty for an e-mail address.</summary>
+    public string Digits { get; } = Contact.StartsWith('+') ? Contact[1..] : "";
+
+    public override string ToString() => $"user {Id}";
+}

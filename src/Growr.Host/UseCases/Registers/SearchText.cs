@@ -1,0 +1,124 @@
+using Growr.Actors.Common;
+
+namespace Growr.Host.UseCases.Registers;
+
+/// <summary>
+/// What somebody typed to find a person or a payment. Every word must fit: the beginning of a part of the name, some
+/// digits of the phone number, an amount, or a reference. A text of digits alone, as phone numbers and amounts are
+/// written with spaces, is one word. For one search, not for many threads.
+/// </summary>
+internal sealed class SearchText
+{
+    private readonly List<Word> _words;
+
+    private SearchText(IEnumerable<string> words) => _words = [.. words.Select(Word.Of)];
+
+    /// <returns>Null for a text that says nothing.</returns>
+    public static SearchText? Of(string? text)
+    {
+        if (string.IsNullOrWhiteSpace(text))
+            return null;
+        var typed = TypedText.WithPlainDigits(TypedText.Visible(text));
+        var isNumber =
+            typed.Any(char.IsAsciiDigit)
+            && typed.All(c =>
+                char.IsAsciiDigit(c) || char.IsWhiteSpace(c) || NumberMarks.Contains(c, StringComparison.Ordinal)
+            );
+        return new SearchText(
+            isNumber
+                ? [string.Concat(typed.Where(c => !char.IsWhiteSpace(c)))]
+                : typed.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries)
+        );
+    }
+
+    /// <summary>
+    /// Whether every word fits the person, one of the amounts, or one of the references, which are keys or in <see
+    /// cref="Reference.Canonical"/> form.
+    /// </summary>
+    public bool Fits(PersonEntry? person, ReadOnlySpan<Money> amounts, params ReadOnlySpan<string?> references)
+    {
+        foreach (var word in _words)
+            if (
+                !(person is not null && word.FitsPerson(person))
+                && !word.FitsAmount(amounts)
+                && !word.FitsReference(references)
+            )
+                return false;
+        return true;
+    }
+
+    /// <summary>A name without accents and capitals, so that it is found however it is typed.</summary>
+    public static string Folded(string text) => TypedText.WithoutAccents(text).ToLowerInvariant();
+
+    private const string NumberMarks = "+-().,";
+
+    private sealed record Word(string Typed, string Folded, string Digits, string Reference)
+    {
+        private readonly Dictionary<Currency, Money?> _amounts = [];
+
+        public static Word Of(string typed)
+        {
+            var digits = typed.All(c => char.IsAsciiDigit(c) || NumberMarks.Contains(c, StringComparison.Ordinal))
+                ? string.Concat(typed.Where(char.IsAsciiDigit))
+                : "";
+            return new Word(typed, SearchText.Folded(typed), digits, Actors.Common.Reference.Canonical(typed));
+        }
+
+        // Within a country numbers begin with a zero that they lack behind its code; 00 stands for the plus.
+        public bool FitsPerson(PersonEntry person) =>
+            BeginsPart(person.Sought)
+            || IsIn(person.Digits, Digits)
+            || IsIn(person.Digits, Digits.TrimStart('0'))
+            || (person.Digits.Length == 0 && Typed.Equals(person.Contact, StringComparison.OrdinalIgnoreCase));
+
+        private static bool IsIn(string phone, string digits) =>
+            digits.Length >= DigitsMin && phone.Contains(digits, StringComparison.Ordinal);
+
+        public bool FitsAmount(ReadOnlySpan<Money> amounts)
+        {
+            foreach (var amount in amounts)
+                if (In(amount.Currency) == amount)
+                    return true;
+            return false;
+        }
+
+        public bool FitsReference(ReadOnlySpan<string?> references)
+        {
+            foreach (var reference in references)
+                if (
+                    reference?.Length > 0
+                    && (reference == Reference || Typed.Equals(reference, StringComparison.OrdinalIgnoreCase))
+                )
+                    return true;
+            return false;
+        }
+
+        // What is typed means another amount in each currency, but the same for all on a list.
+        private Money? In(Currency currency)
+        {
+            if (!_amounts.TryGetValue(currency, out var amount))
+                _amounts[currency] = amount =
+                    char.IsAsciiDigit(Typed[0]) && TypedAmount.TryRead(Typed, currency, out var read, out _)
+                        ? read
+                        : null;
+            return amount;
+        }
+
+        private bool BeginsPart(string name)
+        {
+            if (Folded.Length == 0)
+                return false;
+            for (
+                var at = name.IndexOf(Folded, StringComparison.Ordinal);
+                at >= 0;
+                at = name.IndexOf(Folded, at + 1, StringComparison.Ordinal)
+            )
+                if (at == 0 || !char.IsLetterOrDigit(name[at - 1]))
+                    return true;
+            return false;
+        }
+
+        // Of fewer digits almost everybody has some.
+        private const int DigitsMin = 3;
+    }
+}

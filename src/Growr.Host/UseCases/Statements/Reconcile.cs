@@ -1,0 +1,40 @@
+using Growr.Actors.Common;
+using Growr.Actors.Statements;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Statements;
+
+/// <summary>
+/// Compares a statement with the books: which of its entries the books have or wait for, which not, and what the
+/// statement lacks. Nothing is changed, and nothing of the statement is kept. Reads camt.052, camt.053, camt.054,
+/// MT940, and tables with a line of headings. Larger files and workbooks: POST them to /statements.
+/// </summary>
+/// <param name="Statement">The statement, at most 200000 characters and 1000 entries.</param>
+/// <param name="Format">You can leave this out: the node recognizes the format.</param>
+/// <param name="DateOrder">Order of day and month in dates such as 03/04/2026, if nothing in the file shows it.</param>
+/// <param name="DecimalSeparator">Decimal separator of amounts such as 10.000, if nothing in the file shows it.</param>
+/// <param name="Currency">Currency of amounts that name none; by default the organization's.</param>
+[Needs(Act.MoveLoans), Costly]
+internal sealed record Reconcile(
+    string Statement, StatementFormat? Format = null, DateOrder? DateOrder = null,
+    DecimalSeparator? DecimalSeparator = null, Currency? Currency = null) : Query<Reconciliation>
+{
+    protected override Task<Reconciliation> RunAsync(Call call)
+    {
+        if (Statement.Length > CharactersMax)
+            throw RefusedError.Invalid("statement", $"At most {CharactersMax} characters are read from this argument. "
+                + "POST the file to /statements, which takes more.");
+        var wishes = new StatementWishes
+        {
+            DateOrder = DateOrder,
+            DecimalSeparator = DecimalSeparator,
+            Currency = Currency,
+            EntriesMax = EntriesMax,
+        };
+        return new StatementDesk(call.Node)
+            .ReconcileAsync(call.Caller, hints => StatementFile.Read(Statement, hints), wishes);
+    }
+
+    private const int CharactersMax = 200_000;
+    private const int EntriesMax = 1_000;
+}

@@ -1,0 +1,18 @@
+using Growr.Actors.Statements;
+using Growr.Actors.Tenancy;
+using Growr.Host.UseCases.Tenancy;
+
+namespace Growr.Host.UseCases.Statements;
+
+/// <summary>
+/// Saves what the columns of a provider's statements contain, under a name; one of that name is replaced. It is used
+/// for every statement that has all of its headings.
+/// </summary>
+[Needs(Act.MoveLoans)]
+internal sealed record SaveStatementLayout(StatementLayout Layout) : Command<IReadOnlyList<StatementLayout>>
+{
+    protected override Task<IReadOnlyList<StatementLayout>> RunAsync(Call call) =>
+        Task.FromResult(StatementDesk.LayoutsOf(
+            call.Change(call.OwnTenant,
+                new OrganizationChange.SaveStatementLayout(Layout) { Command = call.Command })));
+}

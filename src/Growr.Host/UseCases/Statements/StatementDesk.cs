@@ -1,0 +1,80 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+using Growr.Actors.Books;
+using Growr.Actors.Common;
+using Growr.Actors.Statements;
+using Growr.Actors.Tenancy;
+using Growr.Host.Node;
+
+namespace Growr.Host.UseCases.Statements;
+
+/// <summary>Lays statements beside the books of the caller's organization, by whichever way they come in.</summary>
+internal sealed class StatementDesk(GrowrNode node)
+{
+    public static readonly Access Access = Access.To(Act.MoveLoans);
+
+    public static IReadOnlyList<StatementLayout> LayoutsOf(Organization organization) =>
+        organization.StatementLayouts ?? [];
+
+    /// <param name="caller">Whose organization it is.</param>
+    /// <param name="read">Reads the statement.</param>
+    /// <param name="wishes">What the caller says of it.</param>
+    /// <exception cref="RefusedError">VALIDATION: the statement cannot be read, or not before the caller says
+    /// more.</exception>
+    public async Task<Reconciliation> ReconcileAsync(
+        Caller caller,
+        Func<StatementHints, Statement> read,
+        StatementWishes wishes
+    )
+    {
+        if (!node.Has(caller.Tenant))
+            throw RefusedError.NotFound("No such organization.");
+        var organization = node.Organizations.First(one => one.Id == caller.Tenant);
+        var hints = new StatementHints(
+            wishes.Currency ?? organization.Currency,
+            (await node.Dates.DaysOfAsync(organization))(node.Settings.Clock.GetUtcNow())
+        )
+        {
+            DateOrder = wishes.DateOrder,
+            DecimalSeparator = wishes.DecimalSeparator,
+            EntriesMax = wishes.EntriesMax,
+            Layouts = organization.StatementLayouts ?? [],
+        };
+        try
+        {
+            var statement = read(hints);
+            return Reconciliation.Of(statement, await BookedAsync(caller.Tenant));
+        }
+        catch (StatementException wrong)
+        {
+            throw RefusedError.Invalid(wrong.Argument, wrong.Message);
+        }
+    }
+
+    private async Task<IReadOnlyCollection<BookedMovement>> BookedAsync(TenantId tenant)
+    {
+        var books = node.BooksOf(tenant);
+        await books.CaughtUpAsync();
+        return
+        [
+            .. from row in books.Read("payments").Rows(BookKeys.AllPayments).Select(row => row.Value)
+            where Text(row, "rail") != "CASH" && Text(row, "status") is "CONFIRMED" or "PENDING"
+            select Of(MovementKind.Payment, row, Text(row, "direction") == "REPAYMENT"),
+            .. from row in books.Read("funding").Rows("f/").Select(row => row.Value)
+            where row["reverts"] is null && Text(row, "status") is "CONFIRMED" or "UNMATCHED"
+            select Of(MovementKind.Funding, row, Text(row, "paymentType") == "INCOMING"),
+        ];
+    }
+
+    private static BookedMovement Of(MovementKind kind, JsonObject row, bool isIncoming) =>
+        new(
+            kind,
+            Text(row, "key")!,
+            isIncoming,
+            Money.Parse(Text(row, "amount")!, Currency.Parse(Text(row, "currency")!)),
+            DateOnly.ParseExact(Text(row, "valueDate")!, "yyyy-MM-dd", CultureInfo.InvariantCulture),
+            Text(row, "proof")
+        );
+
+    private static string? Text(JsonObject row, string name) => row[name]?.GetValue<string>();
+}

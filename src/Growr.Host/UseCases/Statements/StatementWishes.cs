@@ -1,0 +1,22 @@
+using Growr.Actors.Common;
+using Growr.Actors.Statements;
+
+namespace Growr.Host.UseCases.Statements;
+
+/// <summary>What a client says of the statement it sends.</summary>
+internal sealed record StatementWishes
+{
+    public DateOrder? DateOrder { get; init; }
+    public DecimalSeparator? DecimalSeparator { get; init; }
+
+    /// <summary>Of amounts that name none; null for the organization's.</summary>
+    public Currency? Currency { get; init; }
+
+    public int EntriesMax { get; init; } = StatementHints.FileEntriesMax;
+
+    /// <exception cref="RefusedError">VALIDATION: no such currency.</exception>
+    public static Currency CurrencyOf(string code) =>
+        Currency.TryParse(code, out var currency)
+            ? currency
+            : throw RefusedError.Invalid("currency", "A currency has a code of three letters, such as KES.");
+}

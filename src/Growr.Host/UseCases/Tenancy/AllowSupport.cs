@@ -1,0 +1,16 @@
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Tenancy;
+
+/// <summary>
+/// Allows the operators of this node to see the people of your organization, to help them, until a time within a week.
+/// Without this permission operators see only admins.
+/// </summary>
+/// <param name="Until">When the permission ends, within a week. Leave it out to end it now.</param>
+[Needs(Act.ManageOrganization)]
+internal sealed record AllowSupport(DateTimeOffset? Until = null) : Command<OrganizationView>
+{
+    protected override Task<OrganizationView> RunAsync(Call call) =>
+        call.ShownAsync(call.Change(call.Tenant,
+            new OrganizationChange.AllowSupport(Until) { Command = call.Command }));
+}

@@ -1,0 +1,44 @@
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.Cli;
+
+namespace Growr.Host.UseCases.Tenancy;
+
+/// <summary>
+/// Creates an organization with its own books. With `admin`, its first admin is invited too, as by `addMember`.
+/// </summary>
+[Needs(Act.ManageNode)]
+internal sealed record CreateOrganization(NewOrganization Organization, NewAdmin? Admin = null)
+    : Command<CreatedOrganization>
+{
+    protected override async Task<CreatedOrganization> RunAsync(Call call)
+    {
+        var (wanted, admin) = (Organization.With(new TenantId(call.NewId("organization"))), Admin?.Checked());
+        if (admin is not null && await call.Accounts.Invitations.IsTakenAsync(admin.Contact, call.User, call.Command))
+            throw new RefusedError(Codes.Duplicate, "Another account already uses this e-mail address.", "admin.email");
+        await call.Desks.Founding.WaitAsync();
+        try { await MakeAsync(call, wanted); }
+        finally { call.Desks.Founding.Release(); }
+        var made = await call.ShownAsync(call.Node.FindOrganization(wanted.Id)!);
+        return new CreatedOrganization(made, admin is null ? null : (await call.Accounts.Invitations.InviteAsync(
+            UserType.OriginatorAdmin, made.Id, admin.Name, admin.Contact, admin.Locale, call.User, made.Id,
+            call.Command, mayKnowAll: true)).OrThrow());
+    }
+
+    private static async Task MakeAsync(Call call, Organization wanted)
+    {
+        if (call.Node.FindOrganization(wanted.Id) is { } earlier)
+        {
+            if (earlier.Version == 1 && earlier with { Done = wanted.Done } != wanted)
+                throw new RefusedError(Codes.Conflict, "This command id was used for something else.");
+            await call.Node.OpenBooksAsync(wanted.Id);
+        }
+        else
+        {
+            try { await call.Node.AddOrganizationAsync(wanted); }
+            catch (UserError taken) { throw new RefusedError(Codes.Duplicate, taken.Message); }
+        }
+        if (await call.Node.Dates.OfAsync(wanted.Id) is null)
+            (await call.Node.Dates.OpenAsync(wanted, call.Command, call.User)).OrThrow();
+    }
+}

@@ -1,0 +1,14 @@
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Tenancy;
+
+/// <summary>
+/// An organization by ID; null if there is none that you may see. Operators can see all, other people their own.
+/// </summary>
+[Named("organization"), Needs(Act.ReadOrganization)]
+internal sealed record GetOrganization(TenantId Id) : Query<OrganizationView?>
+{
+    protected override async Task<OrganizationView?> RunAsync(Call call) =>
+        call.FindOrganization(Id) is { } found ? await call.ShownAsync(found) : null;
+}

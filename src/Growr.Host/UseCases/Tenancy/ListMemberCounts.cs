@@ -1,0 +1,14 @@
+using Growr.Actors.Tenancy;
+using Growr.Host.Accounts;
+
+namespace Growr.Host.UseCases.Tenancy;
+
+/// <summary>Number of people in each organization, by kind and status of account.</summary>
+[Named("memberCounts"), Needs(Act.ManageNode)]
+internal sealed record ListMemberCounts : ListQuery<Page<MemberCount>>
+{
+    protected override async Task<Page<MemberCount>> RunAsync(Call call) =>
+        this.PageOf(
+            await call.Accounts.Members.CountAsync(), "member-count/",
+            one => $"{one.OrganizationId}/{one.Type}/{one.Status}");
+}

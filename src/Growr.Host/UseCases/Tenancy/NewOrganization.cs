@@ -1,0 +1,53 @@
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.UseCases.Accounts;
+
+namespace Growr.Host.UseCases.Tenancy;
+
+/// <summary>A new organization.</summary>
+internal sealed record NewOrganization
+{
+    /// <summary>Name, 1 to 120 characters. No other organization of this node has it.</summary>
+    public required string Name { get; init; }
+
+    /// <summary>Name in the organization's official papers, 1 to 120 characters.</summary>
+    public required string LegalName { get; init; }
+
+    /// <summary>Kind of organization.</summary>
+    public required OrganizationKind Kind { get; init; }
+
+    /// <summary>Country: two letters of ISO 3166-1, such as KE.</summary>
+    public required string Country { get; init; }
+
+    /// <summary>Time zone by its IANA name, such as Africa/Nairobi. The business day ends there at midnight.</summary>
+    public required string TimeZone { get; init; }
+
+    /// <summary>Currency of its loans, such as KES. It cannot be changed later.</summary>
+    public required Currency Currency { get; init; }
+
+    /// <summary>Language of the organization, such as en, fr, sw or es; by default en.</summary>
+    public string Locale { get; init; } = NewMember.LocaleDefault;
+
+    /// <summary>
+    /// Whether the organization is a sandbox, to try out such things as a month end. Nothing of a sandbox is public, it
+    /// moves no real money, and its admins move its business date. It stays one, and no other organization becomes one.
+    /// </summary>
+    public bool IsSandbox { get; init; }
+
+    public Organization With(TenantId id)
+    {
+        OrganizationTexts.Check("organization", Name, LegalName, Country, TimeZone, Locale);
+        return new Organization
+        {
+            Id = id,
+            Name = Name,
+            LegalName = LegalName,
+            Kind = Kind,
+            Country = Country,
+            TimeZone = TimeZone,
+            Locale = Locale,
+            Currency = Currency,
+            IsSandbox = IsSandbox,
+        };
+    }
+}

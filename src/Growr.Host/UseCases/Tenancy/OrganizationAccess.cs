@@ -1,0 +1,20 @@
+using Growr.Actors.Common;
+using Growr.Actors.Identity.Jose;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Tenancy;
+
+/// <summary>The organizations that a caller may see, and how they are shown.</summary>
+internal static class OrganizationAccess
+{
+    /// <summary>Null when there is none.</summary>
+    public static Organization? FindOrganization(this Call call, TenantId id) =>
+        call.Scope == Scope.Any || id == call.Tenant ? call.Node.FindOrganization(id) : null;
+
+    public static async Task<OrganizationView> ShownAsync(this Call call, Organization one) =>
+        OrganizationView.Of(one, await call.Node.Dates.OfAsync(one.Id), call.Node.Verifiers.SignerOf(one.Id).Did());
+
+    /// <summary>Changes an organization, or throws why not.</summary>
+    public static Organization Change(this Call call, TenantId id, OrganizationChange change) =>
+        call.Node.ChangeOrganization(id, change).OrThrow();
+}

@@ -1,0 +1,114 @@
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.Accounts;
+using Growr.Host.UseCases.Accounts;
+
+namespace Growr.Host.UseCases.Tenancy;
+
+/// <summary>An organization that lends to its members on this node.</summary>
+/// <param name="Id">ID of the organization.</param>
+/// <param name="Name">Name, which no other organization of this node has.</param>
+/// <param name="LegalName">Name in the organization's official papers.</param>
+/// <param name="Kind">Kind of organization.</param>
+/// <param name="Country">Country: two letters of ISO 3166-1, such as KE.</param>
+/// <param name="TimeZone">Time zone by its IANA name, such as Africa/Nairobi. The business day ends there at
+/// midnight.</param>
+/// <param name="Locale">Language of the organization, such as en.</param>
+/// <param name="Currency">Currency of its loans, such as KES.</param>
+/// <param name="Status">Whether the organization can work or is suspended.</param>
+/// <param name="StatusReason">Reason for the suspension; null if it is not suspended.</param>
+/// <param name="BusinessDate">The day that schedules and payments count with; null until the first business day has
+/// been opened.</param>
+/// <param name="Did">The DID with which the organization issues, checks and signs.</param>
+/// <param name="ProfileForm">What borrowers are asked about themselves; null if nothing.</param>
+/// <param name="SupportUntil">Until when the operators of this node may see the organization's people; null if they may
+/// not.</param>
+/// <param name="Version">Version of the organization, to send as `expectedVersion` with `updateOrganization`.</param>
+/// <param name="WorkingDays">Days off and holidays, for the due dates of new loans and new plans; null if every day is
+/// a working day.</param>
+/// <param name="HelpContact">Where borrowers and investors ask questions and complain; null if not given.</param>
+/// <param name="IsSandbox">Whether the organization is a sandbox: it moves no real money, and its admins move its
+/// business date.</param>
+internal record OrganizationView(TenantId Id, string Name, string LegalName, OrganizationKind Kind, string Country, string TimeZone, string Locale, Currency Currency,
+    OrganizationStatus Status, string? StatusReason, DateOnly? BusinessDate, string Did, ProfileForm? ProfileForm, DateTimeOffset? SupportUntil, long Version, WorkingDays? WorkingDays,
+    string? HelpContact, bool IsSandbox)
+{
+    public static OrganizationView Of(Organization one, DateOnly? businessDate, string did) =>
+        new(one.Id, one.Name, one.LegalName, one.Kind, one.Country, one.TimeZone, one.Locale, one.Currency, one.Status, one.StatusReason, businessDate, did, one.ProfileForm, one.SupportUntil, one.Version, one.WorkingDays,
+            one.HelpContact, one.IsSandbox);
+}
+
+/// <summary>A new organization, with the invitation of its first admin.</summary>
+internal sealed record CreatedOrganization : OrganizationView
+{
+    public CreatedOrganization(OrganizationView made, Invited? admin) : base(made) => Admin = admin;
+
+    /// <summary>The first admin; null if none was named.</summary>
+    public Invited? Admin { get; }
+}
+
+/// <summary>Changes to an organization. What you leave out stays as it is.</summary>
+internal sealed record OrganizationTexts
+{
+    /// <summary>Name, 1 to 120 characters. No other organization of this node has it.</summary>
+    public string? Name { get; init; }
+
+    /// <summary>Name in the organization's official papers, 1 to 120 characters.</summary>
+    public string? LegalName { get; init; }
+
+    /// <summary>Kind of organization.</summary>
+    public OrganizationKind? Kind { get; init; }
+
+    /// <summary>Country: two letters of ISO 3166-1, such as KE.</summary>
+    public string? Country { get; init; }
+
+    /// <summary>Time zone by its IANA name, such as Africa/Nairobi.</summary>
+    public string? TimeZone { get; init; }
+
+    /// <summary>Language of the organization, such as en, fr, sw or es.</summary>
+    public string? Locale { get; init; }
+
+    /// <summary>What borrowers are asked about themselves. A form without fields asks nothing.</summary>
+    public ProfileForm? ProfileForm { get; init; }
+
+    /// <summary>
+    /// Days off and holidays, for new loans and new plans. They replace all previous ones; agreed due dates stay.
+    /// </summary>
+    public WorkingDays? WorkingDays { get; init; }
+
+    /// <summary>Where borrowers and investors ask questions and complain, such as "Call 0711 000 002 or come to the office
+    /// in Ahero"; at most 200 characters. Loan agreements and investor contracts contain it. Empty to remove
+    /// it.</summary>
+    public string? HelpContact { get; init; }
+
+    public OrganizationChange.Update With(CommandId command, long expectedVersion)
+    {
+        Check("changes", Name, LegalName, Country, TimeZone, Locale);
+        if (ProfileForm is { } form && ProfileRules.FaultOf(form) is { } fault) throw new RefusedError(fault);
+        if (WorkingDays?.Fault() is { } wrong) throw RefusedError.Invalid($"changes.workingDays.{wrong[..wrong.IndexOf(':', StringComparison.Ordinal)]}", wrong[(wrong.IndexOf(':', StringComparison.Ordinal) + 2)..]);
+        if (HelpContact is { } help && (help.Trim().Length > HelpContactLengthMax || help.Any(char.IsControl)))
+            throw RefusedError.Invalid("changes.helpContact", $"The contact for questions has {help.Trim().Length} characters or more "
+                + $"than one line. Give at most {HelpContactLengthMax} on one line, such as \"Call 0711 000 002\".");
+        return new OrganizationChange.Update { Command = command, ExpectedVersion = expectedVersion, Name = Name, LegalName = LegalName, Kind = Kind, Country = Country, TimeZone = TimeZone, Locale = Locale, ProfileForm = ProfileForm, WorkingDays = WorkingDays, HelpContact = HelpContact?.Trim() };
+    }
+
+    /// <exception cref="RefusedError">VALIDATION: one of them, where there is one, is none.</exception>
+    public static void Check(string argument, string? name, string? legalName, string? country, string? timeZone, string? locale)
+    {
+        if (name is not null && !IsName(name) || legalName is not null && !IsName(legalName))
+            throw RefusedError.Invalid($"{argument}.name",
+                $"The name and the legal name need 1 to {NameLengthMax} characters each.");
+        if (country is not null && (country.Length != 2 || !country.All(char.IsAsciiLetterUpper)))
+            throw RefusedError.Invalid($"{argument}.country", $"{TypedText.Quoted(country)} is not a country code. Write "
+                + "the two capital letters of ISO 3166-1, such as KE.");
+        if (timeZone is not null && !TimeZoneInfo.TryFindSystemTimeZoneById(timeZone, out _))
+            throw RefusedError.Invalid($"{argument}.timeZone",
+                $"{TypedText.Quoted(timeZone)} is not a known time zone. Write its IANA name, such as Africa/Nairobi.");
+        if (locale is not null) NewMember.CheckedLocale(locale);
+    }
+
+    private static bool IsName(string name) => !string.IsNullOrWhiteSpace(name) && name.Length <= NameLengthMax;
+
+    private const int NameLengthMax = 120;
+    private const int HelpContactLengthMax = 200;
+}

@@ -1,0 +1,14 @@
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Tenancy;
+
+/// <summary>
+/// Replaces the quota of an organization. Repayments, signing in, exports and erasure work with a full quota, too.
+/// </summary>
+[Needs(Act.ManageNode)]
+internal sealed record SetOrganizationQuota(TenantId Id, Quota Quota) : Command<OrganizationView>
+{
+    protected override Task<OrganizationView> RunAsync(Call call) =>
+        call.ShownAsync(call.Change(Id, new OrganizationChange.SetQuota(Quota) { Command = call.Command }));
+}

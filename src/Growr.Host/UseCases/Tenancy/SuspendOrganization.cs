@@ -1,0 +1,45 @@
+using Growr.Actors.Common;
+using Growr.Actors.Projects;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Tenancy;
+
+/// <summary>
+/// Suspends an organization. Its admins are signed out and cannot sign in, its projects are deactivated, and nobody can
+/// join it or apply for a loan. Agents and borrowers can sign in, for repayments only.
+/// </summary>
+[Needs(Act.ManageNode)]
+internal sealed record SuspendOrganization(TenantId Id, string Reason) : Command<OrganizationView>
+{
+    protected override async Task<OrganizationView> RunAsync(Call call)
+    {
+        // First nothing new can begin, then what is there ends. A repeat does what a cut left undone.
+        var suspended = call.Change(Id, new OrganizationChange.Suspend(Input.Words(Reason)) { Command = call.Command });
+        if (suspended.Status == OrganizationStatus.Suspended)
+        {
+            await call.Accounts.Logins.EndSuspendedAsync(Id);
+            await DeactivateProjectsAsync(call, new CommandId($"suspended:{suspended.Version}"));
+        }
+        return await call.ShownAsync(suspended);
+    }
+
+    private async Task DeactivateProjectsAsync(Call call, CommandId command)
+    {
+        var (projects, books) = (call.Node.Projects, call.Node.BooksOf(Id));
+        await books.CaughtUpIfHereAsync();
+        foreach (var key in call.Lending.ProjectKeys(Id))
+        {
+            if (await projects.Find(Id, key) is not { Status: ProjectStatus.Activated })
+                continue;
+            var id = ProjectGateway.IdOf(Id, key);
+            (await projects.Send(
+                new ProjectCommands.DeactivateProject(id, command, call.User, "The organization is suspended.")))
+                    .OrThrow();
+            var version = (await projects.Find(Id, key))!.Version;
+            if (call.Node.Gossip is { } cluster)
+                await cluster.Books.ShowAsync(id, version);
+            else
+                books.Promise(id, version);
+        }
+    }
+}

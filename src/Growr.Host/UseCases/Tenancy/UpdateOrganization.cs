@@ -1,0 +1,11 @@
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Tenancy;
+
+/// <summary>Changes the details of your organization. CONFLICT if they have changed since you read them.</summary>
+[Needs(Act.ManageOrganization)]
+internal sealed record UpdateOrganization(OrganizationTexts Changes, int ExpectedVersion) : Command<OrganizationView>
+{
+    protected override Task<OrganizationView> RunAsync(Call call) =>
+        call.ShownAsync(call.Change(call.Tenant, Changes.With(call.Command, ExpectedVersion)));
+}

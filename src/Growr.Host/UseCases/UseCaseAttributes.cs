@@ -1,0 +1,66 @@
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases;
+
+/// <summary>Who may call a use case. Each must have one of these.</summary>
+[AttributeUsage(AttributeTargets.Class)]
+internal abstract class AccessAttribute : Attribute
+{
+    public abstract Access Access { get; }
+}
+
+/// <summary>For those to whom the table of rights gives something.</summary>
+internal sealed class NeedsAttribute(Act act) : AccessAttribute
+{
+    /// <summary>Whether the public is asked in the table, too, instead of being sent to sign in.</summary>
+    public bool WithoutSession { get; init; }
+
+    public override Access Access => WithoutSession ? Access.WithoutSessionTo(act) : Access.To(act);
+}
+
+/// <inheritdoc cref="Access.ToRepay"/>
+internal sealed class ForRepayingAttribute : AccessAttribute
+{
+    public override Access Access => Access.ToRepay;
+}
+
+/// <inheritdoc cref="Access.OwnAccount"/>
+internal sealed class OwnAccountAttribute : AccessAttribute
+{
+    public override Access Access => Access.OwnAccount;
+}
+
+/// <inheritdoc cref="Access.Anyone"/>
+internal sealed class AnyoneAttribute : AccessAttribute
+{
+    public override Access Access => Access.Anyone;
+}
+
+/// <summary>The name in the API and the audit log, where it is not the record's with a small first letter.</summary>
+[AttributeUsage(AttributeTargets.Class)]
+internal sealed class NamedAttribute(string name) : Attribute
+{
+    public string Name => name;
+}
+
+/// <summary>A query that goes through whole books, or asks servers elsewhere.</summary>
+[AttributeUsage(AttributeTargets.Class)]
+internal sealed class CostlyAttribute : Attribute;
+
+/// <summary>A way in that takes a PIN, a password or a code, and so is held to the limit of sign-ins.</summary>
+[AttributeUsage(AttributeTargets.Class)]
+internal sealed class TakesSecretAttribute : Attribute;
+
+/// <summary>A text that is an ID, although its name does not end in Id.</summary>
+[AttributeUsage(AttributeTargets.Property)]
+internal sealed class IdAttribute : Attribute
+{
+    /// <summary>Whether a property has an ID, or a list of them: by its type, its name or this attribute.</summary>
+    public static bool IsId(System.Reflection.PropertyInfo property) =>
+        IsTyped(Nullable.GetUnderlyingType(property.PropertyType) ?? property.PropertyType)
+        || (property.PropertyType == typeof(string) && property.Name.EndsWith("Id", StringComparison.Ordinal))
+        || property.IsDefined(typeof(IdAttribute), inherit: false);
+
+    public static bool IsTyped(Type type) => type.GetInterfaces()
+        .Any(one => one.IsGenericType && one.GetGenericTypeDefinition() == typeof(Actors.Common.ITextId<>));
+}

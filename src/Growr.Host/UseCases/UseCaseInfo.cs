@@ -1,0 +1,84 @@
+using System.Collections.Concurrent;
+using System.Reflection;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+
+namespace Growr.Host.UseCases;
+
+/// <summary>What the record of a use case says about it.</summary>
+internal sealed class UseCaseInfo
+{
+    private static readonly ConcurrentDictionary<Type, UseCaseInfo> Known = [];
+
+    private UseCaseInfo(Type type)
+    {
+        Type = type;
+        Name = type.GetCustomAttribute<NamedAttribute>()?.Name ?? char.ToLowerInvariant(type.Name[0]) + type.Name[1..];
+        Access = type.GetCustomAttribute<AccessAttribute>()?.Access
+            ?? throw new InvalidOperationException($"{type.Name} does not say who may call it.");
+        (IsCommand, IsWayIn, IsSubscription) = (Is(typeof(Command<>)), Is(typeof(WayIn<>)), Is(typeof(Subscription<>)));
+        TakesSecret = type.IsDefined(typeof(TakesSecretAttribute));
+        Arguments = [.. type.GetProperties().Where(property => property.CanWrite)];
+        IdArguments = [.. Arguments.Where(IdAttribute.IsId)];
+
+        bool Is(Type kind)
+        {
+            for (var above = type; above is not null; above = above.BaseType)
+                if (above.IsGenericType && above.GetGenericTypeDefinition() == kind)
+                    return true;
+            return false;
+        }
+    }
+
+    public static IEnumerable<UseCaseInfo> All =>
+        typeof(UseCase).Assembly.GetTypes().Where(type => !type.IsAbstract && type.IsSubclassOf(typeof(UseCase)))
+            .Select(Of);
+
+    public Type Type { get; }
+
+    /// <summary>In the API, the audit log and traces.</summary>
+    public string Name { get; }
+
+    public Access Access { get; }
+
+    public bool IsCommand { get; }
+
+    public bool IsWayIn { get; }
+
+    public bool IsSubscription { get; }
+
+    public bool TakesSecret { get; }
+
+    /// <summary>In the order of the record.</summary>
+    public IReadOnlyList<PropertyInfo> Arguments { get; }
+
+    public IReadOnlyList<PropertyInfo> IdArguments { get; }
+
+    public static UseCaseInfo Of(Type type) => Known.GetOrAdd(type, type => new UseCaseInfo(type));
+
+    /// <summary>Reads arguments as people type them. One that is null was left out.</summary>
+    /// <exception cref="RefusedError">VALIDATION: an amount, a date, a rate or an ID is not one.</exception>
+    public UseCase Read(JsonObject given)
+    {
+        foreach (var (name, value) in given.ToList())
+            if (value is null)
+                given.Remove(name);
+            // No database can store it.
+            else if (value.GetValueKind() == JsonValueKind.String && value.GetValue<string>().Contains('\0'))
+                throw RefusedError.Invalid(name, $"{name} contains the character NUL (U+0000). Remove it.");
+        try
+        {
+            return ((UseCase)given.Deserialize(Type, Typed)!).WithDefaults(given);
+        }
+        catch (JsonException wrong)
+        {
+            throw RefusedError.Invalid(
+                wrong.Path is { Length: > 2 } path ? path[2..] : Name,
+                wrong is TypedException
+                    ? wrong.Message
+                    : "This value cannot be read. See the description of its type.");
+        }
+    }
+
+    private static readonly JsonSerializerOptions Typed = TypedJson.Options();
+}
