@@ -44,7 +44,7 @@ internal sealed class UseCaseFields(Gate gate, RecordTypes types)
     {
         var given = new JsonObject();
         foreach (var (name, argument) in context.Arguments?.Where(one => one.Key != CommandId) ?? [])
-            given[name] = RecordInput.Node(argument.Value);
+            given[name] = RecordInput.Node(argument.Value, context.FieldDefinition.Arguments!.Find(name)!.ResolvedType);
         var commandId = info.IsCommand ? context.GetArgument<string>(CommandId) : null;
         return gate.RunAsync(RequestOf(context).Caller, info, given, commandId, context.CancellationToken);
     }

@@ -5,10 +5,7 @@ namespace Growr.Host.UseCases;
 /// <summary>One page of a list.</summary>
 /// <param name="Edges">The items of this page.</param>
 /// <param name="PageInfo">Whether there are more pages, and how to get the next one.</param>
-internal record Page<T>(ImmutableArray<Edge<T>> Edges, PageInfo PageInfo) where T : class
-{
-    public static readonly Page<T> Empty = new([], new PageInfo(false, false, null, null));
-}
+internal record Page<T>(ImmutableArray<Edge<T>> Edges, PageInfo PageInfo) where T : class;
 
 /// <summary>One page of a list.</summary>
 internal record CountedPage<T> : Page<T> where T : class

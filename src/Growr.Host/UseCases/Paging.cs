@@ -97,6 +97,8 @@ internal static class Paging
         return paging.PageOf(seen, hasMore: false);
     }
 
+    public static Page<T> EmptyPage<T>(this IPaging paging) where T : class => paging.PageOf<T>([], hasMore: false);
+
     private static (List<T> Items, bool HasMore) PartOf<T>(
         IPaging paging, IEnumerable<T> items, string prefix, Func<T, string> key)
     {

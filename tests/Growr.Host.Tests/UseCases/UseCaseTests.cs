@@ -48,6 +48,20 @@ public sealed class UseCaseTests(LendingHouse house) : IClassFixture<LendingHous
     }
 
     [Fact]
+    public async Task An_ID_may_be_written_as_a_number_in_an_argument_and_in_a_record()
+    {
+        var key = await house.DraftAsync("Ducks");
+        await house.Admin.DataAsync($$"""
+            mutation { addProjectFunding(commandId: 1, key: "{{key}}", source: { id: 7, type: BANK, networkName: BANK,
+              tokenName: "KES", tranche: JUNIOR, fundingMinAmount: { amount: "1000", currency: "KES" },
+              fundingMaxAmount: { amount: "5000", currency: "KES" } }) { key }
+              setFundingStatus(commandId: 2, key: "{{key}}", sourceId: 7, status: ACTIVE) { key } }
+            """);
+        var unknown = await house.Admin.DataAsync("query($key: ID!) { loan(key: $key) { key } }", new { key = 123 });
+        Assert.Equal(System.Text.Json.JsonValueKind.Null, unknown.GetProperty("loan").ValueKind);
+    }
+
+    [Fact]
     public void A_use_case_never_prints_its_arguments() =>
         Assert.Equal("LoginByPhone", $"{new LoginByPhone("+254700000001", "4829")}");
 

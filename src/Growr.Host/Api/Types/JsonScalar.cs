@@ -16,7 +16,7 @@ internal sealed class JsonScalar : ScalarGraphType
     public override object? ParseValue(object? value) => value switch
     {
         null => null,
-        IDictionary<string, object?> fields => new GivenJson(RecordInput.Node(fields)),
+        IDictionary<string, object?> fields => new GivenJson(RecordInput.Node(fields)!),
         _ => ThrowValueConversionError(value),
     };
 

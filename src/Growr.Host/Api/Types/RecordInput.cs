@@ -1,5 +1,7 @@
+using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using GraphQL;
 using GraphQL.Types;
 
 namespace Growr.Host.Api;
@@ -7,19 +9,25 @@ namespace Growr.Host.Api;
 /// <summary>Takes what a client sent as JSON, to be read as the record it stands for.</summary>
 internal sealed class RecordInput : InputObjectGraphType
 {
-    public override object ParseDictionary(IDictionary<string, object?> value) => new GivenJson(Node(value));
+    public override object ParseDictionary(IDictionary<string, object?> value) => new GivenJson(new JsonObject(
+        value.Select(field =>
+            KeyValuePair.Create(field.Key, Node(field.Value, Fields.Find(field.Key)!.ResolvedType)))));
 
-    public static JsonObject Node(IDictionary<string, object?> fields) =>
-        new(fields.Select(field => KeyValuePair.Create(field.Key, Node(field.Value))));
-
-    public static JsonNode? Node(object? value) => value switch
+    /// <param name="value">As GraphQL has parsed it.</param>
+    /// <param name="type">Of the argument or field; null inside free JSON.</param>
+    public static JsonNode? Node(object? value, IGraphType? type = null) => value switch
     {
         null => null,
+        // GraphQL lets clients write an ID as a number.
+        IFormattable number when type?.GetNamedType() is IdGraphType =>
+            JsonValue.Create(number.ToString(null, CultureInfo.InvariantCulture)),
         // A variable can be used in several places, and a node has one parent.
         GivenJson given => given.Json.Parent is null ? given.Json : given.Json.DeepClone(),
         string text => JsonValue.Create(text),
-        IDictionary<string, object?> fields => Node(fields),
-        System.Collections.IEnumerable items => new JsonArray([.. items.Cast<object?>().Select(Node)]),
+        IDictionary<string, object?> fields =>
+            new JsonObject(fields.Select(field => KeyValuePair.Create(field.Key, Node(field.Value)))),
+        System.Collections.IEnumerable items =>
+            new JsonArray([.. items.Cast<object?>().Select(item => Node(item, type))]),
         _ => JsonSerializer.SerializeToNode(value),
     };
 }

@@ -38,7 +38,7 @@ internal sealed record ListMembers(
         if ((!call.Node.Has(organization) && only != UserType.NodeOperator)
             || (!isHelping && type is { } kind && !MembershipRules.MayRead(call.Scope, call.Tenant, kind, organization))
             || (organization != call.Tenant && call.Scope != Scope.AdminsOfAnyOrganization))
-            return new(Page<User>.Empty, 0);
+            return new(this.EmptyPage<User>(), 0);
         if (organization == MembershipRules.Node && Type == UserType.Investor && Contact is null)
             throw RefusedError.Invalid(
                 "contact", "Investors are not listed. Name the one you look for, such as amina@example.com.");

@@ -14,7 +14,7 @@ internal sealed record ListFundedLoans(ProjectKey ProjectKey) : ListQuery<Page<F
         // Of a project that one has not funded there are none, whether it exists or not.
         if (Positions.Of(call)
             .FirstOrDefault(one => one.ProjectKey == ProjectKey && one.PaidIn.IsPositive) is not { } own)
-            return Page<FundedLoan>.Empty;
+            return this.EmptyPage<FundedLoan>();
         var books = call.Node.BooksOf(own.OrganizationId);
         await books.CaughtUpIfHereAsync();
         var rows = books.Read("loans").Rows(BookKeys.Loan(ProjectKey, "")).Select(row => row.Value);

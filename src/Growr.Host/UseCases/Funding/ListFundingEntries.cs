@@ -13,9 +13,9 @@ internal sealed record ListFundingEntries(ProjectKey ProjectKey) : ListQuery<Pag
         if (call.Scope == Scope.OwnOrganization)
             return await call.FindAccountAsync(ProjectKey) is { } own
                 ? this.EntriesOf(own, _ => true)
-                : Page<FundingRowView>.Empty;
+                : this.EmptyPage<FundingRowView>();
         if (await call.FindAnyAccountAsync(ProjectKey) is not { Account: var account })
-            return Page<FundingRowView>.Empty;
+            return this.EmptyPage<FundingRowView>();
         // What the investor paid in, and what else moved for an intent that it was for.
         var intents = account.IntentsOf(call.User);
         return this.EntriesOf(account, one =>

@@ -11,7 +11,7 @@ internal sealed record ListIntents(ProjectKey ProjectKey) : ListQuery<Page<Inten
     protected override async Task<Page<IntentView>> RunAsync(Call call)
     {
         if (call.Scope != Scope.OwnProjects || !call.Node.Has(call.Tenant))
-            return Page<IntentView>.Empty;
+            return this.EmptyPage<IntentView>();
         return await this.ReadAsync(call.Books, "funding", BookKeys.IntentsOf(ProjectKey), async (id, _) =>
             await call.Node.Intents.Find(call.Tenant, new IntentId(id)) is { } found
                 ? await call.Desks.Intents.ShownAsync(call, call.Tenant, found)

@@ -9,7 +9,7 @@ namespace Growr.Host.UseCases.Loans;
 /// <param name="ProjectKey">Key of the project.</param>
 /// <param name="Search">Words that must all fit: beginnings of the borrower's name, digits of the phone number, the
 /// amount, or the key.</param>
-[Named("declinedApplications"), Needs(Act.ReadLoans), Costly]
+[Named("declinedApplications"), Needs(Act.ReadLoans)]
 internal sealed record ListDeclinedApplications(ProjectKey? ProjectKey = null, string? Search = null)
     : ListQuery<CountedPage<DeclinedApplication>>
 {

@@ -31,7 +31,7 @@ internal sealed record ListLoans(
             call.Needs(Scope.OwnOrganization);
         if (call.Scope is not (Scope.OwnOrganization or Scope.AssignedBorrowers or Scope.Self)
             || !call.Node.Has(call.Tenant))
-            return new(Page<LoanView>.Empty, 0, []);
+            return new(this.EmptyPage<LoanView>(), 0, []);
         var found = await FindAsync(call, call.Lending.Registers.Of(call.Tenant));
         var page = await Listed<LoanEntry>.PageAsync(
             this, $"{Order}", Descending, found, loan => call.FindAnyLoanAsync(loan.Key));

@@ -15,7 +15,7 @@ internal sealed record FindByLoan(LoanKey LoanKey, bool Waiting = false)
     protected override async Task<SummedPage<PaymentView, PaymentTotals>> RunAsync(Call call)
     {
         if (await call.FindLoanAsync(LoanKey) is null)
-            return new(Page<PaymentView>.Empty, 0, []);
+            return new(this.EmptyPage<PaymentView>(), 0, []);
         var page = await this.ReadAsync(call.Books, "payments", BookKeys.PaymentsOf(LoanKey), async (key, _) =>
             await call.Node.Payments.Find(call.Tenant, new(key)) is { } found && IsWanted(found.Status) ? found : null);
         var all = call.PaymentsOf(LoanKey).Where(one => IsWanted(one.Status)).ToList();

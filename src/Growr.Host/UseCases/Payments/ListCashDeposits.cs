@@ -17,7 +17,7 @@ internal sealed record ListCashDeposits(ActorId? AgentId = null) : ListQuery<Pag
         call.Needs(Scope.Any);
         var person = AgentId ?? call.User;
         if (person != call.User && !call.May(Act.MoveLoans))
-            return Page<CashDeposit>.Empty;
+            return this.EmptyPage<CashDeposit>();
         var deposits = await CashMovements.DepositsAsync(call, person);
         return this.PageOf(deposits.Index(), "deposit/", one => $"{one.Index:D10}", one => one.Item);
     }

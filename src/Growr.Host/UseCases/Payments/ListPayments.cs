@@ -29,7 +29,7 @@ internal sealed record ListPayments(
     protected override async Task<SummedPage<PaymentView, PaymentTotals>> RunAsync(Call call)
     {
         if (call.Scope is not (Scope.OwnOrganization or Scope.AssignedBorrowers) || !call.Node.Has(call.Tenant))
-            return new(Page<PaymentView>.Empty, 0, []);
+            return new(this.EmptyPage<PaymentView>(), 0, []);
         var (register, search) = (call.Lending.Registers.Of(call.Tenant), SearchText.Of(Search));
         var payments = (await register.PaymentsAsync()).Where(one => IsWanted(one.Value)).ToList();
         // There are many payments: whose they are is looked up only where it matters.

@@ -12,7 +12,7 @@ internal sealed record ListProjects(ProjectStatus? Status = null) : ListQuery<Pa
     protected override async Task<Page<ProjectShown>> RunAsync(Call call)
     {
         if (!call.Node.Has(call.Tenant))
-            return Page<ProjectShown>.Empty;
+            return this.EmptyPage<ProjectShown>();
         return await this.ReadAsync(call.Books, "projects", BookKeys.AllProjects, async (key, row) =>
             Status is null || row.Code<ProjectStatus>("status") == Status
                 ? await call.FindOwnProjectAsync(new(key))
