@@ -55,7 +55,8 @@ public sealed class UseCaseTests(LendingHouse house) : IClassFixture<LendingHous
             mutation { addProjectFunding(commandId: 1, key: "{{key}}", source: { id: 7, type: BANK, networkName: BANK,
               tokenName: "KES", tranche: JUNIOR, fundingMinAmount: { amount: "1000", currency: "KES" },
               fundingMaxAmount: { amount: "5000", currency: "KES" } }) { key }
-              setFundingStatus(commandId: 2, key: "{{key}}", sourceId: 7, status: ACTIVE) { key } }
+              activateProject(commandId: 2, key: "{{key}}") { key }
+              setFundingStatus(commandId: 3, key: "{{key}}", sourceId: 7, status: INACTIVE) { key } }
             """);
         var unknown = await house.Admin.DataAsync("query($key: ID!) { loan(key: $key) { key } }", new { key = 123 });
         Assert.Equal(System.Text.Json.JsonValueKind.Null, unknown.GetProperty("loan").ValueKind);
