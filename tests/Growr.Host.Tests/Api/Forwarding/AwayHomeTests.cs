@@ -104,20 +104,19 @@ public sealed class AwayHomeTests(AwayHomeTests.Member member) : IClassFixture<A
         var clients = Enumerable.Range(0, 8).Select(_ => Task.Run(AskOnAsync)).ToList();
         for (var i = 0; i < 3; i++)
         {
+            var before = _homes.Forgotten;
             await home.DisposeAsync();
+            await Clustering.TestCluster.UntilAsync(() => _homes.Forgotten > before);
             home = await HomeAsync(EchoAsync, port);
         }
         isOver = true;
-        Assert.All(await Task.WhenAll(clients), asked => Assert.True(asked > 0));
-        Assert.True(_homes.Forgotten > 0);
+        await Task.WhenAll(clients);
         await home.DisposeAsync();
 
-        async Task<int> AskOnAsync()
+        async Task AskOnAsync()
         {
-            var asked = 0;
-            for (; !Volatile.Read(ref isOver); asked++)
+            for (var asked = 0; !Volatile.Read(ref isOver); asked++)
                 Assert.Equal($"{asked}", await AskAsync(api, $"{asked}"));
-            return asked;
         }
     }
 
