@@ -30,6 +30,7 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     private readonly List<(BookHandle Handle, BookWriter Writer)> _books = [];
     private readonly Dictionary<EntityId, long> _promised = [];
     private readonly List<Waiting> _waiting = [];
+    private readonly StateReaders _readers = new();
     private readonly BookProgress _progress = new();
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private JournalFold? _fold;
@@ -69,6 +70,13 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         Receive<BooksQueries.AwaitEntry>(query => Await(new Waiting(
             Sender, [new(query.EntityId, query.Version)], new BooksReplies.CaughtUp(query.EntityId, query.Version))));
         Receive<BooksQueries.AwaitPromised>(_ => Await(new Waiting(Sender, [.. _promised], new BooksReplies.Kept())));
+        Receive<BooksQueries.GetStates>(query =>
+        {
+            _isUsed = true;
+            if (IsFailing) Sender.Tell(new BooksReplies.Failing());
+            else _readers.Add(Sender, query);
+            if (!IsFailing && !_isDraining) Drain();
+        });
         Receive<BooksQueries.AwaitEarlier>(_ =>
             Await(new Waiting(Sender, [.. _promised], new BooksReplies.Kept()) { NeedsEarlier = true }));
     }
@@ -97,6 +105,7 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     private void Open()
     {
         (_fold, _offset, _events) = (_newFold(), 0, 0);
+        _readers.BeginReplay();
         foreach (var handle in _handles) UnlessOutOfService(() => _books.Add((handle, new BookWriter(handle.Kind, handle.Core, handle.Encryption))));
     }
 
@@ -138,6 +147,7 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         if (_fold is null) Open();
         // What was read ahead may lack the event that woke it.
         (_isDraining, _isWoken) = (true, _ahead is not null);
+        if (_ahead is null) _readers.BeginRead();
         _progress.Begin();
         _ = DrainOnceAsync(_offset).PipeTo(Self);
     }
@@ -153,7 +163,8 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         (_offset, _failedTries) = (drained.Offset, 0);
         _hasReadAll |= !drained.HasMore;
         AnswerWaiting();
-        if (drained.HasMore) Drain();
+        _readers.EndRead(_fold!, drained.HasMore);
+        if (drained.HasMore || _readers.AreWaiting) Drain();
         // The journal shows an event a moment after it is stored; whoever waits for one should not wait for the slow look.
         else if (_isWoken || _waiting.Count > 0) DrainSoon();
         else RestLater();
@@ -207,6 +218,7 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
                 + "{Cause}", _tenant, cause.Message);
         Timers.StartSingleTimer(nameof(Poll), new Poll(), TimeSpan.FromTicks(Math.Min(BackoffMax.Ticks, BackoffMin.Ticks << Math.Min(_failedTries++, 10))));
         AnswerWaiting();
+        _readers.Fail();
     }
 
     /// <returns>The book's key when its core is out of service, and not to be written any more.</returns>

@@ -27,6 +27,10 @@ public static class BooksQueries
     /// Answers <see cref="BooksReplies.Kept"/> once the books also hold what was stored before their writer started.
     /// </summary>
     public sealed record AwaitEarlier;
+
+    /// <summary>Answers <see cref="BooksReplies.States"/> once they show everything that was stored before.</summary>
+    /// <param name="WaitsForReplay">False to hear of none while a long journal is read from its start.</param>
+    public sealed record GetStates(bool WaitsForReplay);
 }
 
 /// <summary>What a tenant's books answer.</summary>
@@ -37,6 +41,9 @@ public static class BooksReplies
     public sealed record CaughtUp(EntityId EntityId, long Version);
 
     public sealed record Kept;
+
+    /// <param name="Fold">It goes on following the journal; null while that is read from its start.</param>
+    public sealed record States(JournalFold? Fold);
 
     /// <summary>The journal or the feeds fail at the moment, and nobody should wait. What was promised will be kept.</summary>
     public sealed record Failing;

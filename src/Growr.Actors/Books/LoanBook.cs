@@ -71,6 +71,8 @@ public sealed class LoanBook : IBook
         record.Remove("agreementVersion");
         // The schedule has the dates that follow from them.
         record.Remove("dueDates");
+        record.Remove("amountDue");
+        record.Remove("nextDue");
         // It grows every day without an event, and rows that were signed before do not have it.
         foreach (var instalment in record["schedule"] as JsonArray ?? []) instalment!.AsObject().Remove("daysPastDue");
         // Rows from before this was asked have no such field, and are written again as they were.

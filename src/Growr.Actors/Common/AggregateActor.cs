@@ -30,6 +30,9 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
     private ProcessStep? _inFlight;
     private int _failedTries;
 
+    // What a step has led to while the next one is asked. Only the process knows it: losing it repeats the step.
+    private ImmutableArray<TEvent> _unstored = [];
+
     // The traced request that the open process belongs to, and the span of the events that are being stored.
     private Activity? _cause, _storingSpan;
 
@@ -103,8 +106,7 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
         Context.System.Scheduler.ScheduleTellOnce(_settings.StepBackoffMax, Context.Parent, new WakeEntity(_id), ActorRefs.NoSender);
     }
 
-    /// <returns>Whether events are being stored.</returns>
-    private bool Handle(TCommand command, IActorRef caller)
+    private void Handle(TCommand command, IActorRef caller)
     {
         var now = _settings.Clock.GetUtcNow();
         var digest = _wire.Digest(command.AsMeant);
@@ -113,36 +115,38 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
             if (earlier.Digest == digest) AnswerWhenReady(command, caller);
             else Refuse(caller, command, Codes.Conflict, "This commandId was already used for another request. Send a "
                 + "new one.");
-            return false;
+            return;
         }
         if (command.ExpectedVersion is { } expected && expected != Version)
         {
             Refuse(caller, command, Codes.Conflict, $"This was changed since you read it: it has version {Version} "
                 + $"now, not {expected}. Read it again, then repeat your change.");
-            return false;
+            return;
         }
-        switch (Decide(command, new EventMeta(_id.Tenant, command.CommandId, digest, command.By, now)))
+        var meta = new EventMeta(_id.Tenant, command.CommandId, digest, command.By, now);
+        switch (Decide(_state, command, state => state.Decide(command, meta)))
         {
             case Decision<TEvent>.Accepted { Events.IsEmpty: false } granted:
-                Store(granted.Events, command, caller);
-                return true;
+                _cause = Tracing.SpanOf(command);
+                Store(granted.Events, new Waiting(command, caller));
+                break;
             case Decision<TEvent>.Refused no:
                 caller.Tell(new Replies.Refused(command.CommandId, no.Refusal));
-                return false;
+                break;
             default:
                 AnswerWhenReady(command, caller);
-                return false;
+                break;
         }
     }
 
     /// <summary>What cannot be applied must never be stored: it would stop the entity for ever.</summary>
-    private Decision<TEvent> Decide(TCommand command, EventMeta meta)
+    private Decision<TEvent> Decide(TState state, object about, Func<TState, Decision<TEvent>> decide)
     {
         try
         {
-            var decision = _state.Decide(command, meta);
+            var decision = decide(state);
             if (decision is not Decision<TEvent>.Accepted { Events: var events }) return decision;
-            _ = events.Aggregate(_state, (state, @event) => state.Apply(@event)).PendingStep;
+            _ = After(state, events).PendingStep;
             foreach (var @event in events)
                 if (_settings.Admit(@event) is { } notYet) return notYet;
             return decision;
@@ -154,7 +158,8 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
         catch (Exception fault)     // of the rules: nothing has changed, and nobody should wait for what never comes
         {
             // Never its message, which may hold what somebody typed.
-            var told = $"{command.GetType().Name} failed with {fault.GetType().Name} {fault.StackTrace?.Split('\n')[0].Trim()}";
+            var place = fault.StackTrace?.Split('\n')[0].Trim();
+            var told = $"{about.GetType().Name} failed with {fault.GetType().Name} {place}";
             if (_faults.Add(told)) _log.Error("{Entity}: {Fault}", PersistenceId, told);
             // No "no": a process that hears it must not give up, but go on once the fault is mended.
             return new Refusal(Codes.Internal, "Something went wrong, and nothing was changed. Send the same request "
@@ -162,11 +167,12 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
         }
     }
 
-    private void Store(ImmutableArray<TEvent> events, TCommand command, IActorRef caller)
+    /// <param name="events">All of them or none.</param>
+    /// <param name="waiting">Who has sent their command; null for those of a step.</param>
+    private void Store(ImmutableArray<TEvent> events, Waiting? waiting)
     {
         var left = events.Length;
-        _storing = new Waiting(command, caller);
-        if (!caller.IsNobody()) _cause = Tracing.SpanOf(command);
+        (_storing, _unstored) = (waiting, []);
         _storingSpan = Tracing.Storing(_cause, _id, Version + events.Length);
         PersistAll(Marked(events), stored =>
         {
@@ -175,7 +181,7 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
             _storingSpan?.Stop();
             (_storing, _storingSpan) = (null, null);
             Context.System.EventStream.Publish(new JournalGrew(_id));
-            AnswerWhenReady(command, caller);
+            if (waiting is not null) AnswerWhenReady(waiting.Command, waiting.Caller);
             RunProcess();
         });
     }
@@ -183,9 +189,15 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
     /// <summary>Events that leave a step open carry a tag: a node that comes back finds by it whom to wake.</summary>
     private IEnumerable<object> Marked(ImmutableArray<TEvent> events)
     {
-        var leavesStepOpen = events.Aggregate(_state, (state, @event) => state.Apply(@event)).PendingStep is not null;
+        var leavesStepOpen = After(_state, events).PendingStep is not null;
         return leavesStepOpen ? [.. events[..^1], new Tagged(events[^1], [EventTagger.OpenStep])] : events;
     }
+
+    private static TState After(TState state, ImmutableArray<TEvent> events) =>
+        events.Aggregate(state, (before, @event) => before.Apply(@event));
+
+    /// <summary>The step that is to be asked now.</summary>
+    private ProcessStep? OpenStep => After(_state, _unstored).PendingStep;
 
     // The journal in memory gives events back as they were handed to it.
     private static object Unmarked(object stored) => stored is Tagged marked ? marked.Payload : stored;
@@ -220,7 +232,7 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
 
     private void RunProcess()
     {
-        var step = _state.PendingStep;
+        var step = OpenStep;
         if (step is not { InBackground: false }) AnswerWaiting();
         if (step is null) _cause = null;
         if (step is null || step.Id == _inFlight?.Id) return;
@@ -240,23 +252,31 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
     private void OnStepAnswered(StepAnswered answered)
     {
         if (!EndFlight(answered.Step)) return;
-        var outcome = _state.Outcome(answered.Step, answered.Reply);
-        if (outcome is not null && Handle(outcome, ActorRefs.Nobody)) _failedTries = 0;
-        else TryLater(answered.Reply.ToString() ?? "no answer");
+        var before = After(_state, _unstored);
+        var meta = EventMeta.OfStep(_id, Version + _unstored.Length, _settings.Clock.GetUtcNow());
+        if (Decide(before, answered.Reply, state => state.Settle(answered.Reply, meta))
+            is not Decision<TEvent>.Accepted { Events: { IsEmpty: false } events })
+        {
+            TryLater(answered.Reply.ToString() ?? "no answer");
+            return;
+        }
+        (_failedTries, _unstored) = (0, _unstored.AddRange(events));
+        if (answered.Step.IsStoredWithNext && OpenStep is { InBackground: false }) RunProcess();
+        else Store(_unstored, waiting: null);
     }
 
     /// <returns>False when the step was settled meanwhile by a command; then the next one has been started.</returns>
     private bool EndFlight(ProcessStep step)
     {
         if (step.Id == _inFlight?.Id) _inFlight = null;
-        if (step.Id == _state.PendingStep?.Id) return true;
+        if (step.Id == OpenStep?.Id) return true;
         RunProcess();
         return false;
     }
 
     private void TryLater(string cause)
     {
-        if (_state.PendingStep is not { } step) return;
+        if (OpenStep is not { } step) return;
         var wait = Backoff(_failedTries++);
         _log.Warning("{Entity}: {Step} not answered ({Cause}), again in {Wait}", PersistenceId, step.Name, cause, wait);
         Timers.StartSingleTimer(RetryStep.Instance, RetryStep.Instance, wait);

@@ -26,5 +26,8 @@ public static class Decision
 
     public static Decision<TEvent> AlreadyDone<TEvent>() => new Decision<TEvent>.AlreadyDone();
 
+    /// <summary>The answer to a step settles nothing: the step is asked again later.</summary>
+    public static Decision<TEvent> AskAgain<TEvent>() => new Decision<TEvent>.Accepted([]);
+
     public static Refusal Refuse(string code, string message, params string[] reasons) => new(code, message) { Reasons = [.. reasons] };
 }

@@ -26,8 +26,9 @@ public interface IAggregate<TSelf, TCommand, TEvent>
     /// <summary>What must be asked of another entity next; null when nothing is open. Survives a restart because it is state.</summary>
     ProcessStep? PendingStep => null;
 
-    /// <summary>Reads the other entity's answer as a command to this one; null asks again later.</summary>
-    TCommand? Outcome(ProcessStep step, object reply) => throw new UnreachableException(step.Name);
+    /// <summary>Decides what the answer to <see cref="PendingStep"/> means. Without events it is asked again later.
+    /// </summary>
+    Decision<TEvent> Settle(object reply, EventMeta meta) => throw new UnreachableException(GetType().Name);
 }
 
 /// <summary>One step of a durable process: the shell asks, retries with backoff until it is answered, and resumes after a restart.</summary>
@@ -39,6 +40,12 @@ public sealed record ProcessStep(string Name, IEntityMessage Message)
 {
     /// <summary>True for a mere notification: callers get their answers without waiting for it.</summary>
     public bool InBackground { get; init; }
+
+    /// <summary>
+    /// True where the answer need not be stored before the next step is asked: the other side answers a repeat as the
+    /// first time, whatever has happened since. Its events are then stored with those of the next step.
+    /// </summary>
+    public bool IsStoredWithNext { get; init; }
 
     /// <summary>The same step, however often it is tried.</summary>
     public string Id => Message is IEntityCommand command ? command.CommandId.Value : Name;

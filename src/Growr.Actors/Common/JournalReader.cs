@@ -45,6 +45,9 @@ public sealed class JournalReader
         );
     }
 
+    /// <summary>The offset of the newest event of all organizations; 0 before the first.</summary>
+    public long NewestOffset() => _database.NewestOffset();
+
     /// <summary>Which organizations stored something after an offset, none without one, and the newest offset.</summary>
     internal (IReadOnlyCollection<TenantId> Tenants, long Newest) GrownSince(long? offset)
     {

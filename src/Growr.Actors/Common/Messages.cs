@@ -42,7 +42,16 @@ public sealed record FindCommand(EntityId EntityId, CommandId CommandId) : IEnti
 /// <param name="CommandDigest">SHA-256 of the command as it was meant, written on the wire, lower hex: tells a retry from a reuse of the id.</param>
 /// <param name="By">Who acted.</param>
 /// <param name="At">UTC instant of the decision.</param>
-public sealed record EventMeta(TenantId TenantId, CommandId CommandId, string CommandDigest, ActorId By, DateTimeOffset At);
+public sealed record EventMeta(
+    TenantId TenantId, CommandId CommandId, string CommandDigest, ActorId By, DateTimeOffset At)
+{
+    /// <summary>For events that follow from the answer to a step, and not from a command.</summary>
+    /// <param name="entity">Whose step it is.</param>
+    /// <param name="version">How many events it has before these.</param>
+    /// <param name="at">When the answer came.</param>
+    public static EventMeta OfStep(EntityId entity, long version, DateTimeOffset at) =>
+        new(entity.Tenant, new CommandId($"step:{version}"), CommandDigest: "", ActorId.System, at);
+}
 
 /// <summary>Something that became true and is kept in the journal for ever.</summary>
 public interface IDomainEvent : IWire

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 
 namespace Growr.Actors.Common;
 
@@ -15,4 +16,16 @@ public sealed record Refusal(string Code, string Message)
 
     /// <summary>True if the same request can succeed later.</summary>
     public bool Retryable { get; init; }
+
+    /// <summary>The checks that an application failed, in their order; null for other refusals.</summary>
+    [Since(Releases.Second)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<FailedCheck>? FailedChecks { get; init; }
+
+    /// <summary>A refusal with the code of the first failed check, and a reason for each.</summary>
+    public static Refusal Of(string message, ImmutableArray<FailedCheck> failed) => new(failed[0].Code, message)
+    {
+        Reasons = [.. failed.Select(check => $"{check.Code}: {check.Reason}")],
+        FailedChecks = failed,
+    };
 }

@@ -33,7 +33,8 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
             Refuse(Codes.NotFound, "This project has no funding source yet. Add one (addProjectFunding) and activate "
                 + "the project."),
         SetSourceStatus set => SetStatus(set, Capital, meta),
-        Fund or Refund or Revert or AssignUnmatched or AttachReceipt or SettleProof => FundingRowRules.Decide(this, Capital, command, meta),
+        Fund or Refund or Revert or AssignUnmatched or AttachReceipt =>
+            FundingRowRules.Decide(this, Capital, command, meta),
         CloseAccount close => Close(close, Capital, meta),
         ReserveCashBack or ReleaseCashBack or ConfirmCashBack or ReverseCashBack => CashBacks.Decide(this, command, meta),
         _ => LoanMoneyRules.Decide(this, command, meta),
@@ -52,13 +53,10 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
         }
     }
 
-    public IFundingCommand? Outcome(ProcessStep step, object reply) => reply switch
-    {
-        Replies.Refused { Refusal.Retryable: true } => null,
-        CommandReply answer => new SettleProof(
-            Id, new CommandId($"{step.Id}:settled"), ActorId.System, Rows.Pending[0].Key, (answer as Replies.Refused)?.Refusal),
-        _ => null,
-    };
+    public Decision<IFundingEvent> Settle(object reply, EventMeta meta) =>
+        reply is CommandReply and not Replies.Refused { Refusal.Retryable: true }
+            ? FundingRowRules.Settle(this, Capital!, (reply as Replies.Refused)?.Refusal, meta)
+            : AskAgain<IFundingEvent>();
 
     public CommandReply Reply(IFundingCommand command, Replies.Done done)
     {

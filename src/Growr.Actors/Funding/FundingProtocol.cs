@@ -173,10 +173,6 @@ public static class FundingCommands
         /// <summary>The business date, up to which yield is owed; the day in UTC when null.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? On { get; init; }
     }
-
-    /// <summary>How the claim of a row's proof was answered; the account says it to itself.</summary>
-    public sealed record SettleProof(EntityId EntityId, CommandId CommandId, ActorId By, FundingKey FundingKey, Refusal? Refusal)
-        : IFundingCommand;
 }
 
 public interface IFundingEvent : IDomainEvent
@@ -337,4 +333,9 @@ public sealed record FundingView(ProjectKey ProjectKey, Currency Currency, Money
 /// <param name="Receipt">Signed receipt for money that came in and counts, a compact JWS; null for other entries.
 /// `verifyReceipt` checks it.</param>
 /// <param name="RecordedAt">When it was entered.</param>
-public sealed record FundingRowView(FundingRow Row, FundingRowStatus Status, Refusal? Unmatched, string? Receipt, DateTimeOffset RecordedAt);
+public sealed record FundingRowView(FundingRow Row, FundingRowStatus Status, Refusal? Unmatched, string? Receipt,
+    DateTimeOffset RecordedAt)
+{
+    /// <summary>Key of the project.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public ProjectKey? ProjectKey { get; init; }
+}

@@ -18,7 +18,6 @@ internal static class FundingRowRules
         Revert revert => Revert(account, revert, meta),
         AssignUnmatched assign => Assign(account, capital, assign, meta),
         AttachReceipt attach => Attach(account, attach, meta),
-        SettleProof settle => Settle(account, capital, settle, meta),
         _ => throw new UnreachableException(command.GetType().Name),
     };
 
@@ -116,10 +115,12 @@ internal static class FundingRowRules
             : null;
     }
 
-    private static Decision<IFundingEvent> Settle(FundingAccount account, Capital capital, SettleProof settle, EventMeta meta)
+    /// <summary>The proof of the oldest announced entry was claimed, or refused.</summary>
+    public static Decision<IFundingEvent> Settle(
+        FundingAccount account, Capital capital, Refusal? refusal, EventMeta meta)
     {
-        if (account.Rows.Pending.Find(announced => announced.Key == settle.FundingKey) is not { } announced) return AlreadyDone<IFundingEvent>();
-        if (settle.Refusal is { } refusal)
+        var announced = account.Rows.Pending[0];
+        if (refusal is not null)
             return Accept<IFundingEvent>(new FundingRejected(meta, account.Key, announced.Key, announced.Began, refusal));
         var row = account.Rows.Find(announced.Key)!.Row;
         if (row.PaymentType == FundingDirection.Outgoing) return Accept<IFundingEvent>(new FundingRepaid(meta, account.Key, row));

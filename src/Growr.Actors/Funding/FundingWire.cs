@@ -24,7 +24,6 @@ namespace Growr.Actors.Funding;
 [JsonSerializable(typeof(FundingCommands.ConfirmCashBack))]
 [JsonSerializable(typeof(FundingCommands.ReverseCashBack))]
 [JsonSerializable(typeof(FundingCommands.CloseAccount))]
-[JsonSerializable(typeof(FundingCommands.SettleProof))]
 [JsonSerializable(typeof(FundingEvents.FundingSourceRegistered))]
 [JsonSerializable(typeof(FundingEvents.SourceStatusChanged))]
 [JsonSerializable(typeof(FundingEvents.FundingAnnounced))]
@@ -81,7 +80,6 @@ public static class FundingWire
         new("funding.confirm-cash-back", typeof(FundingCommands.ConfirmCashBack), Json),
         new("funding.reverse-cash-back", typeof(FundingCommands.ReverseCashBack), Json),
         new("funding.close-account", typeof(FundingCommands.CloseAccount), Json),
-        new("funding.settle-proof", typeof(FundingCommands.SettleProof), Json),
         new("funding.source-registered", typeof(FundingEvents.FundingSourceRegistered), Json),
         new("funding.source-status-changed", typeof(FundingEvents.SourceStatusChanged), Json),
         new("funding.announced", typeof(FundingEvents.FundingAnnounced), Json),

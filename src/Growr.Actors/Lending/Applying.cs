@@ -36,43 +36,36 @@ internal static class Applying
     public static ProcessStep AskFunds(Loan loan) => new("reserve the payout",
         new FundingCommands.ReserveForLoan(loan.FundsId, StepId(loan), ActorId.System, loan.Key, loan.Contract!.Payout));
 
-    public static ILoanCommand? Outcome(Loan loan, ProcessStep step, CommandReply reply)
+    /// <summary>The project holds the amount, or has refused to.</summary>
+    public static Decision<ILoanEvent> SettleProject(Loan loan, CommandReply answer, EventMeta meta)
     {
-        var id = new CommandId($"{step.Id}:settled");
-        var refusal = (reply as Replies.Refused)?.Refusal;
-        return (step.Message, reply) switch
+        var held = answer as ProjectReplies.LoanReserved;
+        if (Verdict(loan, held, (answer as Replies.Refused)?.Refusal) is { } refusal)
+            return Accept<ILoanEvent>(
+                new ApplicationDeclined(meta, loan.Key, loan.Began, refusal, held is not null && !IsDryRun(loan))
+                {
+                    WasAsked = !IsDryRun(loan),
+                });
+        var terms = held!.Terms.PricedAt(loan.Application!.Verification.PricedRate);
+        var granted = new ReservationGranted(meta, loan.Key, terms, held.CriteriaVersion, held.ApprovalMode)
         {
-            (FundingCommands.ReserveForLoan, _) => new SettleFunds(loan.Id, id, ActorId.System, refusal),
-            (_, ProjectReplies.LoanReserved held) =>
-                new SettleReservation(loan.Id, id, ActorId.System, held.CriteriaVersion, held.ApprovalMode, held.Terms),
-            (_, Replies.Refused) => new SettleReservation(loan.Id, id, ActorId.System, 0, ApprovalMode.Manual, Refusal: refusal),
-            _ => null,
+            IsByBalance = true,
         };
-    }
-
-    public static Decision<ILoanEvent> Settle(Loan loan, SettleReservation settle, EventMeta meta)
-    {
-        if (loan.Step != LoanStep.AskingProject) return AlreadyDone<ILoanEvent>();
-        var isHeld = settle.Refusal is null && !IsDryRun(loan);
-        if (Verdict(loan, settle) is { } refusal)
-            return Accept<ILoanEvent>(new ApplicationDeclined(meta, loan.Key, loan.Began, refusal, isHeld) { WasAsked = !IsDryRun(loan) });
-        var application = loan.Application!;
-        var terms = settle.Terms!.PricedAt(application.Verification.PricedRate);
-        var granted = new ReservationGranted(meta, loan.Key, terms, settle.CriteriaVersion, settle.ApprovalMode) { IsByBalance = true };
-        return settle.ApprovalMode == ApprovalMode.Auto
+        return held.ApprovalMode == ApprovalMode.Auto
             ? Accept<ILoanEvent>(granted)
-            : Accept<ILoanEvent>(granted, Applied(loan, terms, settle.CriteriaVersion, meta));
+            : Accept<ILoanEvent>(granted, Applied(loan, terms, held.CriteriaVersion, meta));
     }
 
-    public static Decision<ILoanEvent> Settle(Loan loan, SettleFunds settle, EventMeta meta)
+    /// <summary>The funds hold the payout, or have refused to.</summary>
+    public static Decision<ILoanEvent> SettleFunds(Loan loan, Refusal? refusal, EventMeta meta)
     {
-        if (loan.Step != LoanStep.AskingFunds) return AlreadyDone<ILoanEvent>();
         if (loan.Status is LoanStatus.Draft)
-            return settle.Refusal is { } no
-                ? Accept<ILoanEvent>(new ApprovalFailed(meta, loan.Key, loan.Began, no))
+            return refusal is not null
+                ? Accept<ILoanEvent>(new ApprovalFailed(meta, loan.Key, loan.Began, refusal))
                 : Accept<ILoanEvent>(Approved(loan, loan.ApprovedOn!.Value, meta));
-        return settle.Refusal is { } refusal
-            ? Accept<ILoanEvent>(new ApplicationDeclined(meta, loan.Key, loan.Began, Decline(Reasons(refusal)), IsHeld: true))
+        return refusal is not null
+            ? Accept<ILoanEvent>(new ApplicationDeclined(
+                meta, loan.Key, loan.Began, Decline(FailedIn(refusal, Checks.Funds)), IsHeld: true))
             : Accept<ILoanEvent>(Applied(loan, loan.Contract!.Terms, loan.CriteriaVersion, meta),
                 Approved(loan, loan.Application!.On, meta));
     }
@@ -89,21 +82,21 @@ internal static class Applying
     }
 
     /// <summary>Checks 1 and 2 stop; of the others every failure is told, in the order of the list.</summary>
-    private static Refusal? Verdict(Loan loan, SettleReservation settle)
+    private static Refusal? Verdict(Loan loan, ProjectReplies.LoanReserved? held, Refusal? refusal)
     {
         var failures = Failures(loan);
-        if (settle.Refusal is { Code: Codes.ProjectClosedForLoans } closed) return Decline(Reasons(closed));
-        var stops = failures.RemoveAll(failure => failure.Check != PresentationCheck);
-        if (!stops.IsEmpty) return Decline(stops.Select(Text));
-        if (settle.Refusal is null && settle.CriteriaVersion != loan.Application!.Verification.CriteriaVersion)
-            failures = failures.Add(new FailedCheck(ResultCheck, Codes.NotEligible,
-                $"the criteria are now version {settle.CriteriaVersion}; present the credentials again."));
-        if (settle is { Refusal: null, ApprovalMode: ApprovalMode.Manual } && failures.All(MayBeDecided)) return null;
+        if (refusal is { Code: Codes.ProjectClosedForLoans }) return Decline(FailedIn(refusal, Checks.ProjectOpen));
+        var stops = failures.RemoveAll(failure => failure.Check != Checks.Request);
+        if (!stops.IsEmpty) return Decline(stops);
+        if (held is not null && held.CriteriaVersion != loan.Application!.Verification.CriteriaVersion)
+            failures = failures.Add(new FailedCheck(Checks.Result, Codes.NotEligible,
+                $"the criteria are now version {held.CriteriaVersion}; present the credentials again."));
+        if (held is { ApprovalMode: ApprovalMode.Manual } && failures.All(MayBeDecided)) return null;
+        if (refusal is not null) failures = failures.InsertRange(0, FailedIn(refusal, Checks.Limits));
         // What one project finds of a borrower may have been found for all of them.
-        var reasons = (settle.Refusal is { } refusal ? Reasons(refusal).Select(reason => (Check: ProjectCheckOf(reason), Text: reason)) : [])
-            .Concat(failures.Select(failure => (failure.Check, Text: Text(failure))))
-            .OrderBy(reason => reason.Check).Select(reason => reason.Text).Distinct().ToList();
-        return reasons.Count == 0 ? null : Decline(reasons);
+        return failures.IsEmpty
+            ? null
+            : Decline(failures.OrderBy(failure => failure.Check).DistinctBy(failure => (failure.Code, failure.Reason)));
     }
 
     /// <summary>Where a person decides, it is for him whether to lend although an issuer could not be asked if a credential still stands.</summary>
@@ -115,11 +108,12 @@ internal static class Applying
         var (application, result) = (loan.Application!, loan.Application!.Verification);
         var failures = result.Failures.OrderBy(failure => failure.Check).ToImmutableList();
         if (!result.IsEligible && failures.IsEmpty)
-            failures = failures.Add(new(RuleCheck, Codes.NotEligible, "the criteria are not met."));
+            failures = failures.Add(new(Checks.Rule, Codes.NotEligible, "the criteria are not met."));
         if (loan.ReceivedAt >= result.ExpiresAt)
-            failures = failures.Add(new(ResultCheck, Codes.VcExpired, "the verification is too old; present the credentials again."));
+            failures = failures.Add(new(Checks.Result, Codes.VcExpired,
+                "the verification is too old; present the credentials again."));
         if (result.PricedAmountMax is { } max && application.Amount.Currency == max.Currency && application.Amount > max)
-            failures = failures.Add(new(ProjectCheckMin, Codes.LimitExceeded,
+            failures = failures.Add(new(Checks.Limits, Codes.LimitExceeded,
                 $"the amount is above {max}, the largest loan at the borrower's price."));
         return failures;
     }
@@ -149,28 +143,17 @@ internal static class Applying
                 + $"most {FailuresMax}.";
     }
 
-    private static Refusal Decline(IEnumerable<string> reasons)
-    {
-        var all = reasons.ToArray();
-        return Refuse(all[0][..all[0].IndexOf(':', StringComparison.Ordinal)], "The application was declined.", all);
-    }
+    private static Refusal Decline(IEnumerable<FailedCheck> failed) =>
+        Refusal.Of("The application was declined.", [.. failed]);
 
-    private static IEnumerable<string> Reasons(Refusal refusal) =>
-        refusal.Reasons.IsEmpty || refusal.Code == Codes.Validation ? [$"{refusal.Code}: {refusal.Message}"] : refusal.Reasons;
-
-    private static int ProjectCheckOf(string reason) => reason.StartsWith(Codes.NotEligible, StringComparison.Ordinal) ? BorrowerCheck : ProjectCheckMin;
-
-    private static string Text(FailedCheck failure) => $"{failure.Code}: {failure.Reason}";
+    /// <summary>The checks that another entity names, or else its refusal as a failure of this check.</summary>
+    private static ImmutableArray<FailedCheck> FailedIn(Refusal refusal, int check) =>
+        refusal.FailedChecks ?? [new(check, refusal.Code, refusal.Message)];
 
     private static CommandId StepId(Loan loan) => new($"{loan.Id.Key}:step:{loan.Steps}");
 
     /// <summary>Of the text that new loans are signed with.</summary>
     private const int AgreementVersion = 4;
-    private const int PresentationCheck = 2;
-    private const int RuleCheck = 10;
-    private const int ResultCheck = 11;
-    private const int ProjectCheckMin = 12;
-    private const int BorrowerCheck = 14;
     private const int DidLengthMax = 256;
     private const int FailuresMax = 64;
 }

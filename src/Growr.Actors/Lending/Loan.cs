@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
 using Growr.Actors.Common;
+using Growr.Actors.Projects;
 using static Growr.Actors.Common.Decision;
 using static Growr.Actors.Lending.LoanCommands;
 using static Growr.Actors.Lending.LoanEvents;
@@ -83,11 +84,6 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
                 : Refuse(Codes.Duplicate, $"There is already a loan or application with the key {Key}. Apply again "
                     + "with a new key."),
         Import import => Importing.Decide(this, import, meta),
-        SettleReservation settle => Applying.Settle(this, settle, meta),
-        SettleFunds settle => Applying.Settle(this, settle, meta),
-        SettleNotice settle => Notices.Exists(notice => notice.Number == settle.Notice)
-            ? Accept<ILoanEvent>(new NoticeTaken(meta, Key, settle.Notice))
-            : AlreadyDone<ILoanEvent>(),
         _ when DateFault(command) is { } fault => fault,
         EndDay when Status is null => AlreadyDone<ILoanEvent>(),
         _ when Step != LoanStep.None =>
@@ -115,14 +111,14 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
         _ => Notices.IsEmpty ? null : Notices[0].Step(this),
     };
 
-    public ILoanCommand? Outcome(ProcessStep step, object reply) => reply switch
+    public Decision<ILoanEvent> Settle(object reply, EventMeta meta) => (reply, Step) switch
     {
         // A refusal that time can heal is asked again; so is whatever is no answer at all.
-        Replies.Refused { Refusal.Retryable: true } => null,
-        CommandReply answer when Step == LoanStep.None =>
-            new SettleNotice(Id, new CommandId($"{step.Id}:taken"), ActorId.System, Notices[0].Number),
-        CommandReply answer => Applying.Outcome(this, step, answer),
-        _ => null,
+        (Replies.Refused { Refusal.Retryable: true } or not CommandReply, _) => AskAgain<ILoanEvent>(),
+        (_, LoanStep.None) => Accept<ILoanEvent>(new NoticeTaken(meta, Key, Notices[0].Number)),
+        (_, LoanStep.AskingFunds) => Applying.SettleFunds(this, (reply as Replies.Refused)?.Refusal, meta),
+        (ProjectReplies.LoanReserved or Replies.Refused, _) => Applying.SettleProject(this, (CommandReply)reply, meta),
+        _ => AskAgain<ILoanEvent>(),
     };
 
     public CommandReply Reply(ILoanCommand command, Replies.Done done) =>

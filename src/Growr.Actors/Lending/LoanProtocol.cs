@@ -134,12 +134,6 @@ public sealed record RepaymentAllocation(ImmutableArray<AllocationLine> Lines, M
 /// <summary>A payment whose money goes elsewhere since another one came late or was taken back.</summary>
 public sealed record Reallocation(PaymentKey PaymentKey, RepaymentAllocation Allocation);
 
-/// <summary>An eligibility check that failed. It never contains the value of a claim.</summary>
-/// <param name="Check">Number of the check among the 16 checks of an application.</param>
-/// <param name="Code">Code of the failure, such as STATUS_UNAVAILABLE.</param>
-/// <param name="Reason">What failed, with the ID of the credential in front, such as kyc: StatusNotGiven.</param>
-public sealed record FailedCheck(int Check, string Code, string Reason);
-
 /// <summary>What verification said about an application.</summary>
 /// <param name="IsEligible">Every check passed.</param>
 /// <param name="Failures">Every check that failed.</param>
@@ -360,16 +354,6 @@ public static class LoanCommands
     }
 
     public sealed record RejectProposal(EntityId EntityId, CommandId CommandId, ActorId By) : ILoanCommand;
-
-    /// <summary>How the project answered; the loan says it to itself. Null terms mean it was refused.</summary>
-    public sealed record SettleReservation(EntityId EntityId, CommandId CommandId, ActorId By, int CriteriaVersion, ApprovalMode ApprovalMode,
-        LoanTerms? Terms = null, Refusal? Refusal = null) : ILoanCommand;
-
-    /// <summary>How the project's funds answered; the loan says it to itself.</summary>
-    public sealed record SettleFunds(EntityId EntityId, CommandId CommandId, ActorId By, Refusal? Refusal = null) : ILoanCommand;
-
-    /// <summary>The oldest notice was taken; the loan says it to itself.</summary>
-    public sealed record SettleNotice(EntityId EntityId, CommandId CommandId, ActorId By, int Notice) : ILoanCommand;
 }
 
 public static class LoanReplies

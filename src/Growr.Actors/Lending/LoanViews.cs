@@ -13,8 +13,14 @@ public static class LoanViews
         var none = Money.Zero(contract.Amount.Currency);
         var plannedOn = loan.Status == LoanStatus.Approved ? loan.PlannedOn : null;
         var plan = plannedOn is { } day ? RepaymentSchedule.Of(contract, day) : null;
+        var unpaid = loan.Status is LoanStatus.Disbursed or LoanStatus.Defaulted
+            ? account!.Instalments.Where(one => one.Outstanding.IsPositive)
+            : null;
         return new LoanView
         {
+            AmountDue = unpaid?.Where(one => one.PayBy <= account!.AsOf)
+                .Aggregate(none, (sum, one) => sum + one.Outstanding),
+            NextDue = unpaid?.FirstOrDefault() is { } next ? new(next.Number, next.PayBy, next.Outstanding) : null,
             Key = loan.Key, LoanRef = application.LoanRef, ProjectKey = application.ProjectKey, OrganizationId = loan.Id.Tenant,
             UserDid = application.SubjectDid, VerifierDid = application.Verification.VerifierDid, Status = loan.Status!.Value,
             Terms = contract.Terms, DueDates = account?.Facts.OfType<AccountFact.Rescheduled>().LastOrDefault() is { } newPlan ? newPlan.DueDates : contract.DueDates,

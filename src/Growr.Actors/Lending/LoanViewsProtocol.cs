@@ -92,6 +92,17 @@ public sealed record LoanView : IWire
     /// <summary>Everything that is still owed, due or not.</summary>
     public required Money OutstandingAmount { get; init; }
 
+    /// <summary>
+    /// What must be paid by today: everything unpaid of the instalments that are due, with penalties. Null unless the
+    /// loan is DISBURSED or DEFAULTED.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Money? AmountDue { get; init; }
+
+    /// <summary>The oldest instalment that is not fully paid; null unless the loan is DISBURSED or DEFAULTED.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DueInstalment? NextDue { get; init; }
+
     /// <summary>Principal that is still owed.</summary>
     public required Money OutstandingPrincipal { get; init; }
 
@@ -199,6 +210,12 @@ public sealed record LoanView : IWire
     /// <summary>Version of the loan; it grows with each change.</summary>
     public required long Version { get; init; }
 }
+
+/// <summary>An instalment that is not fully paid.</summary>
+/// <param name="N">Number of the instalment, from 1.</param>
+/// <param name="On">The day by which it must be paid; in the past if it is late.</param>
+/// <param name="Amount">What is unpaid of it, with its penalties.</param>
+public sealed record DueInstalment(int N, DateOnly On, Money Amount);
 
 /// <summary>How a loan went until now, as a credit history tells it.</summary>
 /// <param name="Status">As it stands.</param>

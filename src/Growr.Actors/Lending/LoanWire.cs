@@ -25,9 +25,6 @@ namespace Growr.Actors.Lending;
 [JsonSerializable(typeof(LoanCommands.ProposeReschedule))]
 [JsonSerializable(typeof(LoanCommands.ConfirmProposal))]
 [JsonSerializable(typeof(LoanCommands.RejectProposal))]
-[JsonSerializable(typeof(LoanCommands.SettleReservation))]
-[JsonSerializable(typeof(LoanCommands.SettleFunds))]
-[JsonSerializable(typeof(LoanCommands.SettleNotice))]
 [JsonSerializable(typeof(LoanEvents.ApplicationReceived))]
 [JsonSerializable(typeof(LoanEvents.LoanImported))]
 [JsonSerializable(typeof(LoanEvents.ReservationGranted))]
@@ -105,9 +102,6 @@ public static class LoanWire
         new("loans.propose-reschedule", typeof(LoanCommands.ProposeReschedule), Json),
         new("loans.confirm-proposal", typeof(LoanCommands.ConfirmProposal), Json),
         new("loans.reject-proposal", typeof(LoanCommands.RejectProposal), Json),
-        new("loans.settle-reservation", typeof(LoanCommands.SettleReservation), Json),
-        new("loans.settle-funds", typeof(LoanCommands.SettleFunds), Json),
-        new("loans.settle-notice", typeof(LoanCommands.SettleNotice), Json),
         new("loans.application-received", typeof(LoanEvents.ApplicationReceived), Json),
         new("loans.imported", typeof(LoanEvents.LoanImported), Json),
         new("loans.reservation-granted", typeof(LoanEvents.ReservationGranted), Json),

@@ -39,4 +39,8 @@ public sealed record ScheduleLine(
     /// How many days late it is, or was when it was paid. Pauses and the days that the terms tolerate do not count.
     /// </summary>
     public int DaysPastDue { get; init; }
+
+    public Money Total() => Principal + Interest + Fee + Penalty;
+
+    public Money Unpaid() => Total() - PaidPrincipal - PaidInterest - PaidFee - PaidPenalty;
 }

@@ -64,15 +64,14 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
             : AlreadyDone<IPaymentEvent>(),
         ReversePayment reverse => Reverse(reverse, Facts, meta),
         ReallocatePayment reallocate => Reallocate(reallocate, Facts, meta),
-        SettleStep settle => PaymentSteps.Settle(this, Facts, settle, meta),
         _ => throw new UnreachableException(command.GetType().Name),
     };
 
     public Payment Apply(IPaymentEvent @event) => Applied(@event) with { Version = Version + 1 };
 
-    public ProcessStep? PendingStep => Facts is null ? null : PaymentSteps.Next(this, Facts);
+    public ProcessStep? PendingStep => Facts is null ? null : PaymentProcess.Next(this);
 
-    public IPaymentCommand? Outcome(ProcessStep step, object reply) => PaymentSteps.Outcome(this, Facts!, reply);
+    public Decision<IPaymentEvent> Settle(object reply, EventMeta meta) => PaymentProcess.Settle(this, reply, meta);
 
     public IWire Answer(IEntityQuery query) => query switch
     {
@@ -124,10 +123,10 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
             Stage = e.Stage, HasHeldLoan = HasHeldLoan || e.Stage == PaymentStage.LoanHold, Allocation = e.Allocation ?? Allocation, OutstandingAfter = e.OutstandingAfter ?? OutstandingAfter,
             EarliestOn = e.EarliestOn ?? EarliestOn,
         },
-        PaymentRefused => this with { Status = PaymentStatus.Failed, Stage = PaymentSteps.AfterFailure(this), Code = null },
+        PaymentRefused => this with { Status = PaymentStatus.Failed, Stage = PaymentProcess.AfterFailure(this), Code = null },
         CodeRejected => this with { WrongCodes = WrongCodes + 1 },
-        PaymentExpired => this with { Status = PaymentStatus.Expired, Stage = PaymentSteps.AfterFailure(this), Code = null },
-        PaymentFailed => this with { Status = PaymentStatus.Failed, Stage = PaymentSteps.AfterFailure(this), Code = null },
+        PaymentExpired => this with { Status = PaymentStatus.Expired, Stage = PaymentProcess.AfterFailure(this), Code = null },
+        PaymentFailed => this with { Status = PaymentStatus.Failed, Stage = PaymentProcess.AfterFailure(this), Code = null },
         ConfirmationBegun e => this with
         {
             ConfirmedBy = e.ConfirmedBy, Method = e.Method, Proof = e.Proof, Began = e.Meta.CommandId, Facts = Facts! with { On = e.On ?? Facts.On },
@@ -141,7 +140,7 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
         },
         ReversalBegun e => this with
         {
-            Began = e.Meta.CommandId, ReversalReason = e.Reason, Reversals = Reversals + 1, Stage = PaymentSteps.FirstBack(Facts!),
+            Began = e.Meta.CommandId, ReversalReason = e.Reason, Reversals = Reversals + 1, Stage = PaymentSteps.Of(Facts!.Direction).Reversal[0].Stage,
         },
         ReversalRefused => this with { ReversalReason = null, Stage = PaymentStage.Idle },
         PaymentReversed => this with { Status = PaymentStatus.Reversed, Stage = PaymentStage.Idle },

@@ -188,14 +188,6 @@ public static class PaymentCommands
     /// ILLEGAL_STATE while the payment is being worked on; changes nothing once it is taken back. Answered when the funds know.
     /// </summary>
     public sealed record ReallocatePayment(EntityId EntityId, CommandId CommandId, ActorId By, RepaymentAllocation Allocation) : IPaymentCommand;
-
-    /// <summary>How another entity answered a step; the payment says it to itself.</summary>
-    public sealed record SettleStep(EntityId EntityId, CommandId CommandId, ActorId By, PaymentStage Stage, Refusal? Refusal,
-        RepaymentAllocation? Allocation, Money? OutstandingAfter) : IPaymentCommand
-    {
-        /// <summary>The first value date that the loan takes; known from the loan's answer to the first step.</summary>
-        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? EarliestOn { get; init; }
-    }
 }
 
 /// <summary>What the node is doing about a payment.</summary>

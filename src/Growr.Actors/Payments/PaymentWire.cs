@@ -13,7 +13,6 @@ namespace Growr.Actors.Payments;
 [JsonSerializable(typeof(PaymentCommands.ExpirePayment))]
 [JsonSerializable(typeof(PaymentCommands.ReversePayment))]
 [JsonSerializable(typeof(PaymentCommands.ReallocatePayment))]
-[JsonSerializable(typeof(PaymentCommands.SettleStep))]
 [JsonSerializable(typeof(PaymentEvents.PaymentAdded))]
 [JsonSerializable(typeof(PaymentEvents.StepTaken))]
 [JsonSerializable(typeof(PaymentEvents.PaymentRefused))]
@@ -48,7 +47,6 @@ public static class PaymentWire
         new("payments.expire", typeof(PaymentCommands.ExpirePayment), Json),
         new("payments.reverse", typeof(PaymentCommands.ReversePayment), Json),
         new("payments.reallocate", typeof(PaymentCommands.ReallocatePayment), Json),
-        new("payments.settle-step", typeof(PaymentCommands.SettleStep), Json),
         new("payments.added", typeof(PaymentEvents.PaymentAdded), Json),
         new("payments.step-taken", typeof(PaymentEvents.StepTaken), Json),
         new("payments.refused", typeof(PaymentEvents.PaymentRefused), Json),

@@ -22,31 +22,31 @@ internal static class LoanChecks
                 + $"in {offer.Amount.Currency}, in steps "
                 + $"of {new Money(offer.LoanTerms.CurrencyMultiple, offer.Amount.Currency)}.") { Field = "amount" };
         var faults = Collect(project, offer, loan).ToImmutableArray();
-        if (faults.IsEmpty) return null;
-        return new Refusal(faults[0].Code, "The project does not allow this loan.")
-        {
-            Reasons = [.. faults.Select(fault => $"{fault.Code}: {fault.Text}")],
-        };
+        return faults.IsEmpty ? null : Refusal.Of("The project does not allow this loan.", faults);
     }
 
-    private static string NameOf(DisbursementTarget target) => target == DisbursementTarget.Borrower ? "the borrower" : "a third party";
-
-    private static IEnumerable<(string Code, string Text)> Collect(Project project, ProjectOffer offer, ProjectCommands.ReserveLoan loan)
+    private static IEnumerable<FailedCheck> Collect(
+        Project project, ProjectOffer offer, ProjectCommands.ReserveLoan loan)
     {
         if (loan.Amount < offer.LoanMinAmount)
-            yield return (Codes.LimitExceeded, $"the amount is below {offer.LoanMinAmount}, the smallest loan of this "
-                + "project.");
+            yield return Limit($"the amount is below {offer.LoanMinAmount}, the smallest loan of this project.");
         if (loan.Amount > offer.LoanMaxAmount)
-            yield return (Codes.LimitExceeded, $"the amount is above {offer.LoanMaxAmount}, the largest loan of this "
-                + "project.");
+            yield return Limit($"the amount is above {offer.LoanMaxAmount}, the largest loan of this project.");
         if (!offer.DisbursementTargets.Contains(loan.PaidTo ?? DisbursementTarget.Borrower))
-            yield return (Codes.LimitExceeded, $"the project pays out to {string.Join(" or ", offer.DisbursementTargets.Select(NameOf))} only.");
+            yield return Limit(
+                $"the project pays out to {string.Join(" or ", offer.DisbursementTargets.Select(NameOf))} only.");
         if (loan.Duration < offer.LoanMinDuration || loan.Duration > offer.LoanMaxDuration)
-            yield return (Codes.LimitExceeded, $"the duration is not within {offer.LoanMinDuration} "
-                + $"to {offer.LoanMaxDuration} instalments.");
+            yield return Limit(
+                $"the duration is not within {offer.LoanMinDuration} to {offer.LoanMaxDuration} instalments.");
         if (loan.Amount > offer.Amount - project.Loans.Used)
-            yield return (Codes.LimitExceeded, $"only {offer.Amount - project.Loans.Used} of the project's amount is "
-                + "left to lend.");
-        foreach (var fault in project.Loans.OpenOf(loan.SubjectDid).Faults(offer.OpenLoansPerBorrowerMax)) yield return (Codes.NotEligible, fault);
+            yield return new(Checks.Funds, Codes.LimitExceeded,
+                $"only {offer.Amount - project.Loans.Used} of the project's amount is left to lend.");
+        foreach (var fault in project.Loans.OpenOf(loan.SubjectDid).Faults(offer.OpenLoansPerBorrowerMax))
+            yield return new(Checks.OtherLoans, Codes.NotEligible, fault);
     }
+
+    private static FailedCheck Limit(string reason) => new(Checks.Limits, Codes.LimitExceeded, reason);
+
+    private static string NameOf(DisbursementTarget target) =>
+        target == DisbursementTarget.Borrower ? "the borrower" : "a third party";
 }

@@ -35,8 +35,6 @@ public sealed record Project(EntityId Id) : IAggregate<Project, IProjectCommand,
             ? Create(create, meta)
             : Refuse(Codes.Duplicate, $"There is already a project with the key {Key}. Send a new key."),
         _ when Offer is null => Refuse(Codes.NotFound, $"There is no project with the key {Key}."),
-        SettleFundingStep settle => SettleFunding(settle, meta),
-        SettleClosing settle => SettleClosed(settle, meta),
         ReserveLoan reserve => Reserve(reserve, meta),
         ReleaseLoan release => Release(release, meta),
         NoteLoanStanding note => Note(note, meta),
@@ -66,15 +64,17 @@ public sealed record Project(EntityId Id) : IAggregate<Project, IProjectCommand,
         : new ProcessStep("close the funding account",
             new FundingCommands.CloseAccount(Account, new CommandId($"{Id.Key}:close:{Sources.Steps}"), ActorId.System, Closing.AcceptLoss) { On = Closing.On }));
 
-    public IProjectCommand? Outcome(ProcessStep step, object reply)
+    public Decision<IProjectEvent> Settle(object reply, EventMeta meta) => (reply, Sources.Pending) switch
     {
-        if (reply is Replies.Refused { Refusal.Retryable: true } || reply is not CommandReply) return null;
-        var refusal = (reply as Replies.Refused)?.Refusal;
-        var settled = new CommandId($"{step.Id}:settled");
-        return step.Message is FundingCommands.CloseAccount
-            ? new SettleClosing(Id, settled, ActorId.System, refusal)
-            : new SettleFundingStep(Id, settled, ActorId.System, Sources.Pending[0].FundingId, refusal);
-    }
+        (Replies.Refused { Refusal.Retryable: true } or not CommandReply, _) => AskAgain<IProjectEvent>(),
+        (Replies.Refused no, [var change, ..]) =>
+            Accept<IProjectEvent>(new FundingChangeFailed(meta, Key, change.FundingId, no.Refusal)),
+        (_, [var change, ..]) =>
+            Accept<IProjectEvent>(new FundingStatusChanged(meta, Key, change.FundingId, change.Status)),
+        (Replies.Refused no, _) =>
+            Accept<IProjectEvent>(new ClosingFailed(meta, Key, Closing!.Meta.CommandId, no.Refusal)),
+        _ => Accept<IProjectEvent>(new ProjectClosed(meta, Key, Closing!.Reason)),
+    };
 
     public CommandReply Reply(IProjectCommand command, Replies.Done done)
     {
@@ -175,22 +175,6 @@ public sealed record Project(EntityId Id) : IAggregate<Project, IProjectCommand,
         return Sources.HaveAccount
             ? Accept<IProjectEvent>(new ClosingBegun(meta, Key, close.Reason, close.AcceptLoss) { On = close.On })
             : Accept<IProjectEvent>(new ProjectClosed(meta, Key, close.Reason));
-    }
-
-    private Decision<IProjectEvent> SettleFunding(SettleFundingStep settle, EventMeta meta)
-    {
-        if (Sources.Pending.IsEmpty || Sources.Pending[0].FundingId != settle.FundingId) return AlreadyDone<IProjectEvent>();
-        return settle.Refusal is { } refusal
-            ? Accept<IProjectEvent>(new FundingChangeFailed(meta, Key, settle.FundingId, refusal))
-            : Accept<IProjectEvent>(new FundingStatusChanged(meta, Key, settle.FundingId, Sources.Pending[0].Status));
-    }
-
-    private Decision<IProjectEvent> SettleClosed(SettleClosing settle, EventMeta meta)
-    {
-        if (Closing is null) return AlreadyDone<IProjectEvent>();
-        return settle.Refusal is { } refusal
-            ? Accept<IProjectEvent>(new ClosingFailed(meta, Key, Closing.Meta.CommandId, refusal))
-            : Accept<IProjectEvent>(new ProjectClosed(meta, Key, Closing.Reason));
     }
 
     private Decision<IProjectEvent> Reserve(ReserveLoan reserve, EventMeta meta)

@@ -115,13 +115,6 @@ public static class ProjectCommands
     /// <summary>The loan now stands elsewhere; the same standing again changes nothing.</summary>
     public sealed record NoteLoanStanding(EntityId EntityId, CommandId CommandId, ActorId By, LoanKey LoanKey, LoanStanding Standing)
         : IProjectCommand;
-
-    /// <summary>How Funding answered a registration; the project says it to itself.</summary>
-    public sealed record SettleFundingStep(EntityId EntityId, CommandId CommandId, ActorId By, string FundingId, Refusal? Refusal)
-        : IProjectCommand;
-
-    /// <summary>How Funding answered the closing of its account; the project says it to itself.</summary>
-    public sealed record SettleClosing(EntityId EntityId, CommandId CommandId, ActorId By, Refusal? Refusal) : IProjectCommand;
 }
 
 public interface IProjectEvent : IDomainEvent

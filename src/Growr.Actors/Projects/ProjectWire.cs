@@ -15,8 +15,6 @@ namespace Growr.Actors.Projects;
 [JsonSerializable(typeof(ProjectCommands.ReserveLoan))]
 [JsonSerializable(typeof(ProjectCommands.ReleaseLoan))]
 [JsonSerializable(typeof(ProjectCommands.NoteLoanStanding))]
-[JsonSerializable(typeof(ProjectCommands.SettleFundingStep))]
-[JsonSerializable(typeof(ProjectCommands.SettleClosing))]
 [JsonSerializable(typeof(ProjectEvents.ProjectCreated))]
 [JsonSerializable(typeof(ProjectEvents.ProjectUpdated))]
 [JsonSerializable(typeof(ProjectEvents.ProjectParamsModified))]
@@ -58,8 +56,6 @@ public static class ProjectWire
         new("projects.reserve-loan", typeof(ProjectCommands.ReserveLoan), Json),
         new("projects.release-loan", typeof(ProjectCommands.ReleaseLoan), Json),
         new("projects.note-loan-standing", typeof(ProjectCommands.NoteLoanStanding), Json),
-        new("projects.settle-funding-step", typeof(ProjectCommands.SettleFundingStep), Json),
-        new("projects.settle-closing", typeof(ProjectCommands.SettleClosing), Json),
         new("projects.created", typeof(ProjectEvents.ProjectCreated), Json),
         new("projects.updated", typeof(ProjectEvents.ProjectUpdated), Json),
         new("projects.params-modified", typeof(ProjectEvents.ProjectParamsModified), Json),

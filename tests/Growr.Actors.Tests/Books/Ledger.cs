@@ -6,6 +6,7 @@ using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Actors.Tests.Support;
 
 namespace Growr.Actors.Tests.Books;
 
@@ -151,9 +152,10 @@ internal sealed class Ledger
             for (var steps = 0; _state.PendingStep is { } step; steps++)
             {
                 Assert.True(steps < 50, $"The process does not end: {step.Name}");
-                var outcome = _state.Outcome(step, ledger.Route(step.Message));
-                Assert.NotNull(outcome);
-                Handle(outcome);
+                var meta = EventMeta.OfStep(id, _version, ledger.Now);
+                var events = Decisions.EventsOf(_state.Settle(ledger.Route(step.Message), meta));
+                Assert.NotEmpty(events);
+                foreach (var @event in events) Learn(@event);
             }
             _isStepping = false;
         }

@@ -22,7 +22,6 @@ public sealed record Tally(EntityId Id, int Count) : IAggregate<Tally, ITallyCom
         TallyCommands.AddOn add => Decision.Accept<ITallyEvent>(new TallyEvents.Added(meta, add.On.Day)),
         TallyCommands.Add add => Decision.Accept<ITallyEvent>([.. Enumerable.Range(0, add.Amount).Select(_ => new TallyEvents.Added(meta, 1))]),
         TallyCommands.Carry carry => Decision.Accept<ITallyEvent>(new TallyEvents.CarryBegun(meta, carry.To)),
-        TallyCommands.EndCarry end => Decision.Accept<ITallyEvent>(new TallyEvents.CarryEnded(meta, end.Began, end.Refusal)),
         _ => throw new System.Diagnostics.UnreachableException(command.GetType().Name),
     };
 
@@ -43,13 +42,11 @@ public sealed record Tally(EntityId Id, int Count) : IAggregate<Tally, ITallyCom
         ? new ProcessStep("carry", new TallyCommands.Add(to, new CommandId($"{Id.Key}:carry"), ActorId.System, Math.Min(Count, 12)))
         : null;
 
-    public ITallyCommand? Outcome(ProcessStep step, object reply) => reply switch
-    {
-        Replies.Done => new TallyCommands.EndCarry(Id, new CommandId($"{Id.Key}:carried"), ActorId.System, CarryCommand!.Value, null),
-        Replies.Refused { Refusal.Retryable: false } no =>
-            new TallyCommands.EndCarry(Id, new CommandId($"{Id.Key}:carried"), ActorId.System, CarryCommand!.Value, no.Refusal),
-        _ => null,
-    };
+    public Decision<ITallyEvent> Settle(object reply, EventMeta meta) =>
+        reply is Replies.Done or Replies.Refused { Refusal.Retryable: false }
+            ? Decision.Accept<ITallyEvent>(
+                new TallyEvents.CarryEnded(meta, CarryCommand!.Value, (reply as Replies.Refused)?.Refusal))
+            : Decision.AskAgain<ITallyEvent>();
 }
 
 public interface ITallyCommand : IEntityCommand;
@@ -68,8 +65,6 @@ public static class TallyCommands
     }
 
     public sealed record Carry(EntityId EntityId, CommandId CommandId, ActorId By, EntityId To) : ITallyCommand;
-
-    public sealed record EndCarry(EntityId EntityId, CommandId CommandId, ActorId By, CommandId Began, Refusal? Refusal) : ITallyCommand;
 }
 
 public interface ITallyEvent : IDomainEvent;

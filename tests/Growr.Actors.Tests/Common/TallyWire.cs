@@ -6,7 +6,6 @@ namespace Growr.Actors.Tests.Common;
 [JsonSerializable(typeof(TallyCommands.Add))]
 [JsonSerializable(typeof(TallyCommands.AddOn))]
 [JsonSerializable(typeof(TallyCommands.Carry))]
-[JsonSerializable(typeof(TallyCommands.EndCarry))]
 [JsonSerializable(typeof(TallyEvents.Added))]
 [JsonSerializable(typeof(TallyEvents.Frowned))]
 [JsonSerializable(typeof(TallyEvents.CarryBegun))]
@@ -24,7 +23,6 @@ internal static class TallyWire
         new("tallies.add", typeof(TallyCommands.Add), Json),
         new("tallies.add-on", typeof(TallyCommands.AddOn), Json),
         new("tallies.carry", typeof(TallyCommands.Carry), Json),
-        new("tallies.end-carry", typeof(TallyCommands.EndCarry), Json),
         new("tallies.added", typeof(TallyEvents.Added), Json),
         new("tallies.frowned", typeof(TallyEvents.Frowned), Json),
         new("tallies.carry-begun", typeof(TallyEvents.CarryBegun), Json),

@@ -52,8 +52,8 @@ public sealed class FundingAccountTests
     {
         var fund = Fund("j", 10_000);
         var announced = Open().After(fund);
-        var settle = announced.Outcome(announced.PendingStep!, new Replies.Refused(Next(), new Refusal(Codes.Duplicate, "Used.")))!;
-        var rejected = Assert.IsType<FundingEvents.FundingRejected>(Assert.Single(Decisions.EventsOf(Decide(announced, settle))));
+        var settled = announced.Hear(new Replies.Refused(Next(), new Refusal(Codes.Duplicate, "Used.")));
+        var rejected = Assert.IsType<FundingEvents.FundingRejected>(Assert.Single(Decisions.EventsOf(settled)));
         Assert.Equal(fund.CommandId, rejected.Verdict!.CommandId);
         Assert.Equal((Kes(0), FundingRowStatus.Reverted), (announced.Apply(rejected).Balance.Available, Row(announced.Apply(rejected), "j").Status));
     }

@@ -2,6 +2,7 @@ using CsCheck;
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Projects;
+using Growr.Actors.Tests.Support;
 using static Growr.Actors.Tests.Funding.FundingExamples;
 using static Growr.Actors.Tests.Projects.ProjectExamples;
 
@@ -17,7 +18,7 @@ public sealed class FundingInvariantTests
         var events = new List<IFundingEvent>();
         foreach (var move in moves)
         {
-            if (FundingAccountTests.Decide(account, CommandOf(move)) is not Decision<IFundingEvent>.Accepted yes) continue;
+            if (Decide(account, move) is not Decision<IFundingEvent>.Accepted yes) continue;
             foreach (var @event in yes.Events)
             {
                 account = account.Apply(@event);
@@ -53,16 +54,20 @@ public sealed class FundingInvariantTests
 
     private static readonly Gen<(int Kind, int A, int B, int Shillings)> Moves = Gen.Select(Gen.Int[0, 15], Gen.Int[0, 5], Gen.Int[0, 5], Gen.Int[50, 9_000]);
 
+    private static Decision<IFundingEvent>? Decide(FundingAccount account, (int Kind, int A, int B, int) move) =>
+        move.Kind is not (2 or 3) ? FundingAccountTests.Decide(account, CommandOf(move))
+        : account.PendingStep is null ? null
+        : account.Hear(move.B == 0
+            ? new Replies.Refused(Next(), new Refusal(Codes.Duplicate, "Used."))
+            : new Replies.Done(Next(), 1));
+
     private static IFundingCommand CommandOf((int Kind, int A, int B, int Shillings) move)
     {
         var (kind, a, b, shillings) = move;
-        var refusal = b == 0 ? new Refusal(Codes.Duplicate, "Used.") : null;
         return kind switch
         {
             0 => Fund($"f{a}", shillings),
             1 => Fund($"s{a}", shillings * 2, "senior"),
-            2 => new FundingCommands.SettleProof(Account, Next(), ActorId.System, new FundingKey(b % 2 == 0 ? $"f{a}" : $"s{a}"), refusal),
-            3 => new FundingCommands.SettleProof(Account, Next(), ActorId.System, new FundingKey($"r{a}"), refusal),
             4 => Refund($"r{a}", shillings, b % 2 == 0 ? "junior" : "senior", proof: b < 3 ? $"OUT-{a}" : null),
             5 => Refund($"y{a}", shillings / 10, kind: FundingKind.Yield),
             6 => Revert($"v{a}{b}", b % 2 == 0 ? $"f{a}" : $"r{a}"),

@@ -86,10 +86,11 @@ public sealed class LoanActorTests : IAsyncDisposable
     public async Task A_declined_application_is_refused_with_every_reason_also_after_a_restart()
     {
         _answer = message => message is ProjectCommands.ReserveLoan
-            ? new Replies.Refused(new CommandId("x"), new Refusal(Codes.LimitExceeded, "No.")
-            {
-                Reasons = ["LIMIT_EXCEEDED: amount above 500.00 KES.", "NOT_ELIGIBLE: the borrower has an open application here."],
-            })
+            ? new Replies.Refused(new CommandId("x"), Refusal.Of("No.",
+            [
+                new(Checks.Limits, Codes.LimitExceeded, "amount above 500.00 KES."),
+                new(Checks.OtherLoans, Codes.NotEligible, "the borrower has an open application here."),
+            ]))
             : Granted(message);
         var apply = Application1;
         var refused = await _entities.Ask<Replies.Refused>(apply);

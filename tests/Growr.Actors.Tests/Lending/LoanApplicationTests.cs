@@ -2,6 +2,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
+using Growr.Actors.Tests.Support;
 using static Growr.Actors.Lending.LoanCommands;
 using static Growr.Actors.Tests.Lending.LoanStories;
 
@@ -35,7 +36,7 @@ public sealed class LoanApplicationTests
         var begun = _stories.Do(_stories.Draft, new Approve(Id, _stories.NextId, Admin, AppliedOn));
         Assert.IsType<FundingCommands.ReserveForLoan>(begun.PendingStep!.Message);
         Assert.Equal(LoanStatus.Approved, _stories.Do(begun, _stories.Funded).Status);
-        var failed = _stories.Do(begun, new SettleFunds(Id, _stories.NextId, ActorId.System, new Refusal(Codes.InsufficientFunds, "Short.")));
+        var failed = _stories.Do(begun, _stories.No(new Refusal(Codes.InsufficientFunds, "Short.")));
         Assert.Equal((LoanStatus.Draft, (ProcessStep?)null), (failed.Status, failed.PendingStep));
     }
 
@@ -61,7 +62,7 @@ public sealed class LoanApplicationTests
         };
         var received = _stories.Do(Loan.Empty(Id), new Apply(Id, _stories.NextId, Borrower, Application with { Verification = failed }));
         Assert.True(Assert.IsType<ProjectCommands.ReserveLoan>(received.PendingStep!.Message).DryRun);
-        var project = new Refusal(Codes.LimitExceeded, "No.") { Reasons = ["LIMIT_EXCEEDED: amount above 500.00 KES."] };
+        var project = Refusal.Of("No.", [new(Checks.Limits, Codes.LimitExceeded, "amount above 500.00 KES.")]);
         var refusal = _stories.Do(received, Answer(project)).Declined!;
         Assert.Equal(Codes.VcMissing, refusal.Code);
         Assert.Equal(["VC_MISSING: kyc was not presented.", "LIMIT_EXCEEDED: amount above 500.00 KES.",
@@ -156,16 +157,16 @@ public sealed class LoanApplicationTests
     public void Funds_that_do_not_suffice_decline_and_free_the_amount()
     {
         var asking = _stories.Do(_stories.Received, _stories.Held(ApprovalMode.Auto));
-        var declined = _stories.Do(asking, new SettleFunds(Id, _stories.NextId, ActorId.System, new Refusal(Codes.InsufficientFunds, "Only 5.00 KES.")));
+        var declined = _stories.Do(asking, _stories.No(new Refusal(Codes.InsufficientFunds, "Only 5.00 KES.")));
         Assert.Equal(["INSUFFICIENT_FUNDS: Only 5.00 KES."], declined.Declined!.Reasons);
         Assert.Null(declined.Status);
         var funds = declined.PendingStep!;
         Assert.True(funds.InBackground);
         Assert.IsType<FundingCommands.ReleaseReservation>(funds.Message);
-        declined = _stories.Do(declined, declined.Outcome(funds, new Replies.Done(new CommandId("x"), 1))!);
+        declined = _stories.Do(declined, new Replies.Done(new CommandId("x"), 1));
         var release = declined.PendingStep!;
         Assert.IsType<ProjectCommands.ReleaseLoan>(release.Message);
-        Assert.Null(_stories.Do(declined, declined.Outcome(release, new Replies.Done(new CommandId("x"), 1))!).PendingStep);
+        Assert.Null(_stories.Do(declined, new Replies.Done(new CommandId("x"), 1)).PendingStep);
     }
 
     [Fact]
@@ -211,18 +212,11 @@ public sealed class LoanApplicationTests
     public void An_answer_that_time_can_mend_is_asked_again()
     {
         var loan = _stories.Received;
-        Assert.Null(loan.Outcome(loan.PendingStep!, new Replies.Refused(new CommandId("x"), new Refusal(Codes.Timeout, "Later.") { Retryable = true })));
-        Assert.Null(loan.Outcome(loan.PendingStep!, new Replies.NotUnderstood(Id, "ReserveLoan")));
+        Decisions.AsksAgain(loan.Hear(new Replies.Refused(new CommandId("x"), new Refusal(Codes.Timeout, "Later.") { Retryable = true })));
+        Decisions.AsksAgain(loan.Hear(new Replies.NotUnderstood(Id, "ReserveLoan")));
     }
 
-    [Fact]
-    public void A_late_answer_to_a_step_that_is_over_changes_nothing()
-    {
-        _stories.Unchanged(_stories.Approved, _stories.Held(ApprovalMode.Auto));
-        _stories.Unchanged(_stories.Approved, _stories.Funded);
-    }
-
-    private SettleReservation Answer(Refusal refusal) => new(Id, _stories.NextId, ActorId.System, 0, ApprovalMode.Manual, Refusal: refusal);
+    private Replies.Refused Answer(Refusal refusal) => _stories.No(refusal);
 
     private Refusal DeclinedWith(LoanApplication application)
     {

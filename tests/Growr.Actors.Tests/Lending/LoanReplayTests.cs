@@ -37,7 +37,7 @@ public sealed class LoanReplayTests
     public void A_command_without_its_optional_parts_survives_the_wire()
     {
         var stories = new LoanStories();
-        foreach (ILoanCommand command in new ILoanCommand[] { stories.Funded, stories.Held(Growr.Actors.Projects.ApprovalMode.Auto) })
+        foreach (ILoanCommand command in new ILoanCommand[] { stories.Deliver() with { EvidenceHash = null } })
             Assert.Equal(command, Wire.Of(command.GetType()).Read(Wire.Of(command.GetType()).Write(command)));
     }
 

@@ -21,7 +21,7 @@ public sealed class LoanSamples : IJournalSamples
     {
         var stories = new LoanStories();
         var loan = stories.Do(stories.WrittenOff, stories.Repay("rec", "100.00", new DateOnly(2026, 12, 1)));
-        _ = stories.Do(loan, loan.Outcome(loan.PendingStep!, new Replies.Done(new CommandId("x"), 1))!);
+        _ = stories.Do(loan, new Replies.Done(new CommandId("loan-1:notice:0:taken"), 1));
         return stories.Events;
     }
 
@@ -65,8 +65,8 @@ public sealed class LoanSamples : IJournalSamples
     private static List<ILoanEvent> Declined()
     {
         var stories = new LoanStories();
-        var refusal = new Refusal(Codes.LimitExceeded, "No.") { Reasons = ["LIMIT_EXCEEDED: amount above 500.00 KES."] };
-        _ = stories.Do(stories.Received, new SettleReservation(Id, stories.NextId, ActorId.System, 0, ApprovalMode.Manual, Refusal: refusal));
+        var refusal = Refusal.Of("No.", [new(Checks.Limits, Codes.LimitExceeded, "amount above 500.00 KES.")]);
+        _ = stories.Do(stories.Received, stories.No(refusal));
         return stories.Events;
     }
 
@@ -74,7 +74,7 @@ public sealed class LoanSamples : IJournalSamples
     {
         var stories = new LoanStories();
         var begun = stories.Do(stories.Draft, new Approve(Id, stories.NextId, Admin, AppliedOn));
-        _ = stories.Do(begun, new SettleFunds(Id, stories.NextId, ActorId.System, new Refusal(Codes.InsufficientFunds, "Short.")));
+        _ = stories.Do(begun, stories.No(new Refusal(Codes.InsufficientFunds, "Short.")));
         return stories.Events;
     }
 

@@ -49,13 +49,24 @@ internal sealed class LoanStories
         return events.Aggregate(loan, (one, @event) => one.Apply(@event));
     }
 
+    /// <summary>The loan after the answer to its open step.</summary>
+    public Loan Do(Loan loan, CommandReply answer, DateTimeOffset? at = null)
+    {
+        var meta = new EventMeta(Id.Tenant, answer.CommandId, "digest", ActorId.System, at ?? Now);
+        var events = Assert.IsType<Decision<ILoanEvent>.Accepted>(loan.Settle(answer, meta)).Events;
+        Assert.NotEmpty(events);
+        Events.AddRange(events);
+        return events.Aggregate(loan, (one, @event) => one.Apply(@event));
+    }
+
     public Refusal Refused(Loan loan, ILoanCommand command, DateTimeOffset? at = null) =>
         Assert.IsType<Decision<ILoanEvent>.Refused>(Decide(loan, command, at)).Refusal;
 
     public void Unchanged(Loan loan, ILoanCommand command) => Assert.IsType<Decision<ILoanEvent>.AlreadyDone>(Decide(loan, command));
 
-    public SettleReservation Held(ApprovalMode mode) => new(Id, NextId, ActorId.System, 1, mode, Terms);
-    public SettleFunds Funded => new(Id, NextId, ActorId.System);
+    public ProjectReplies.LoanReserved Held(ApprovalMode mode) => new(NextId, new(Id.Key), Terms, 1, "", mode);
+    public Replies.Done Funded => new(NextId, 1);
+    public Replies.Refused No(Refusal refusal) => new(NextId, refusal);
     public RegisterRepayment Repay(string payment, string amount, DateOnly on) => new(Id, NextId, Borrower, PaymentKey.From(payment), Kesh(amount), on);
     public RegisterReturn Return(string payment, PaymentDirection direction, string amount) =>
         new(Id, NextId, Admin, PaymentKey.From(payment), direction, Kesh(amount), new DateOnly(2026, 3, 1));

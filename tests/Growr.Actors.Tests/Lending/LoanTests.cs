@@ -2,6 +2,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Projects;
+using Growr.Actors.Tests.Support;
 using static Growr.Actors.Lending.LoanCommands;
 using static Growr.Actors.Tests.Lending.LoanStories;
 
@@ -160,8 +161,8 @@ public sealed class LoanTests
         var loan = _stories.Do(_stories.Disbursed, _stories.Repay("p1", "109.00", new DateOnly(2026, 2, 15))) with { Notices = [] };
         loan = _stories.Do(loan, _stories.Repay("p0", "9.00", new DateOnly(2026, 2, 1)));
         var busy = new Replies.Refused(new CommandId("x"), new Refusal(Codes.IllegalState, "Busy.") { Retryable = true });
-        Assert.Null(loan.Outcome(loan.PendingStep!, busy));
-        Assert.IsType<SettleNotice>(loan.Outcome(loan.PendingStep!, new Replies.Done(new CommandId("x"), 1)));
+        Decisions.AsksAgain(loan.Hear(busy));
+        Assert.IsType<LoanEvents.NoticeTaken>(Assert.Single(Decisions.EventsOf(loan.Hear(_stories.Funded))));
     }
 
     [Fact]
@@ -240,7 +241,7 @@ public sealed class LoanTests
     public void An_application_that_funds_declined_frees_whatever_a_late_question_may_hold()
     {
         var asking = _stories.Do(_stories.Received, _stories.Held(ApprovalMode.Auto));
-        var declined = _stories.Do(asking, new SettleFunds(Id, _stories.NextId, ActorId.System, new Refusal(Codes.InsufficientFunds, "Short.")));
+        var declined = _stories.Do(asking, _stories.No(new Refusal(Codes.InsufficientFunds, "Short.")));
         Assert.Equal([NoticeKind.ReleaseFunds, NoticeKind.ReleaseAmount], declined.Notices.Select(notice => notice.Kind));
     }
 
@@ -260,7 +261,7 @@ public sealed class LoanTests
         Assert.Equal([NoticeKind.Disbursed, NoticeKind.Defaulted, NoticeKind.Ended], loan.Notices.Select(notice => notice.Kind));
         var first = loan.PendingStep!;
         Assert.Equal(LoanStanding.Disbursed, Assert.IsType<ProjectCommands.NoteLoanStanding>(first.Message).Standing);
-        var next = _stories.Do(loan, loan.Outcome(first, new Replies.Done(new CommandId("x"), 1))!);
+        var next = _stories.Do(loan, new Replies.Done(new CommandId("x"), 1));
         Assert.Equal(LoanStanding.Defaulted, Assert.IsType<ProjectCommands.NoteLoanStanding>(next.PendingStep!.Message).Standing);
     }
 

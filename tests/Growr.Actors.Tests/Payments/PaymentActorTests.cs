@@ -1,3 +1,4 @@
+using Akka.Actor;
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Lending;
@@ -106,6 +107,46 @@ public sealed class PaymentActorTests : IAsyncDisposable
         await _entities.Ask<Replies.Done>(confirm);
         Assert.Equal(PaymentStatus.Confirmed, (await Payment(PaymentId)).Status);
         Assert.Single(_toLoan.OfType<LoanCommands.RegisterRepayment>().DistinctBy(repay => repay.CommandId));
+        Assert.Equal((Kes(900), Kes(100)), ((await Funds()).Available, (await Funds()).Income));
+    }
+
+    [Fact]
+    public async Task A_confirmed_repayment_stores_twice_and_its_funds_once()
+    {
+        await OpenProject();
+        await _entities.Ask<Replies.Done>(Request());
+        var commits = Inbox.Create(_entities.System);
+        _entities.System.EventStream.Subscribe(commits.Receiver, typeof(JournalGrew));
+        await _entities.Ask<Replies.Done>(Confirm());
+        _entities.System.EventStream.Publish(new JournalGrew(Id));
+        var kinds = new List<string>();
+        while (await commits.ReceiveAsync(Answers.Within) is JournalGrew { Entity: var stored } && stored != Id)
+            kinds.Add(stored.Kind);
+        Assert.Equal([EntityKinds.Payments, EntityKinds.Funding, EntityKinds.Payments], kinds);
+    }
+
+    [Fact]
+    public async Task What_is_not_stored_yet_is_shown_to_nobody_and_is_found_again_after_a_crash()
+    {
+        await OpenProject();
+        await _entities.Ask<Replies.Done>(Request());
+        var asked = new TaskCompletionSource<IEntityMessage>(TaskCreationOptions.RunContinuationsAsynchronously);
+        _entities.Intercept = message =>
+        {
+            if (message is not FundingCommands.RegisterCollection) return PlayLoan(message);
+            asked.TrySetResult(message);
+            return LocalEntities.Lost;
+        };
+        var confirm = Confirm();
+        _entities.Tell(confirm);
+        var collection = await asked.Task;
+        Assert.Equal(PaymentStage.LoanEntry, (await Payment(PaymentId)).Stage);
+        await _entities.RestartAsync(PaymentId);
+        // The funds have taken it, and the payment has not heard of that.
+        _entities.Intercept = PlayLoan;
+        await _entities.Ask<Replies.Done>(collection);
+        await _entities.Ask<Replies.Done>(confirm);
+        Assert.Equal(PaymentStatus.Confirmed, (await Payment(PaymentId)).Status);
         Assert.Equal((Kes(900), Kes(100)), ((await Funds()).Available, (await Funds()).Income));
     }
 

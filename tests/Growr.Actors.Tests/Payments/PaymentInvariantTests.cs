@@ -42,7 +42,7 @@ public sealed class PaymentInvariantTests
     private static Payment Take(Payment payment, ProcessStep step, Ledger ledger, int luck)
     {
         var answer = ledger.Answer(step, isRefusing: luck == 0);
-        return luck == 1 ? payment : payment.After(payment.Outcome(step, answer)!);   // 1: carried out, the answer lost
+        return luck == 1 ? payment : payment.AfterAnswer(answer);   // 1: carried out, the answer lost
     }
 
     private static IPaymentCommand CommandOf(int kind, int luck) => kind switch

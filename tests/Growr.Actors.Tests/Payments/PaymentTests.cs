@@ -57,19 +57,17 @@ public sealed class PaymentTests
         Payment[] ended =
         [
             PendingDisbursement().After(Fail()), PendingDisbursement().After(Expire(), Decisions.Now + Payment.CodeLifetime),
-            Payment.Empty(PaymentId).After(AddDisbursement()).After(Settled(PaymentStage.LoanCheck)).After(Settled(PaymentStage.LoanHold, "No.")),
+            Payment.Empty(PaymentId).After(AddDisbursement()).AfterAnswer(SignedLoan())
+                .AfterAnswer(new Replies.Refused(Next(), new Refusal(Codes.IllegalState, "No."))),
         ];
         foreach (var payment in ended)
         {
             Assert.IsType<LoanCommands.EndPayout>(payment.PendingStep!.Message);
-            Assert.Null(payment.Outcome(payment.PendingStep, new Replies.Refused(new CommandId("any"), new Refusal(Codes.IllegalState, "No."))));
+            Decisions.AsksAgain(payment.Hear(new Replies.Refused(new CommandId("any"), new Refusal(Codes.IllegalState, "No."))));
             Assert.Null(payment.Run(Agree).PendingStep);
         }
         Assert.Null(PendingRepayment().After(Fail()).PendingStep);
     }
-
-    private static PaymentCommands.SettleStep Settled(PaymentStage stage, string? refused = null) =>
-        new(PaymentId, Next(), ActorId.System, stage, refused is null ? null : new Refusal(Codes.IllegalState, refused), null, null);
 
     [Fact]
     public void A_rest_that_is_smaller_than_any_coin_is_paid_with_one()
@@ -128,7 +126,7 @@ public sealed class PaymentTests
     public void A_repayment_before_the_payout_is_refused_before_its_proof_is_used_up()
     {
         var payment = Payment.Empty(PaymentId).After(AddRepayment() with { On = Today.AddDays(-1) });
-        payment = payment.After(payment.Outcome(payment.PendingStep!, Agree(payment.PendingStep!))!);
+        payment = payment.AfterAnswer(Agree(payment.PendingStep!));
         Assert.Equal((PaymentStatus.Failed, (ProcessStep?)null), (payment.Status, payment.PendingStep));
     }
 
@@ -139,11 +137,11 @@ public sealed class PaymentTests
     public void What_the_loan_has_taken_in_is_no_longer_refused_by_the_funds()
     {
         var loanTook = Payment.Empty(PaymentId).After(AddRepayment());
-        while (loanTook.Stage != PaymentStage.FundsEntry) loanTook = loanTook.After(loanTook.Outcome(loanTook.PendingStep!, Agree(loanTook.PendingStep!))!);
-        Assert.Null(loanTook.Outcome(loanTook.PendingStep!, AllBut<FundingCommands.RegisterCollection>(Codes.IllegalState)(loanTook.PendingStep!)));
+        while (loanTook.Stage != PaymentStage.FundsEntry) loanTook = loanTook.AfterAnswer(Agree(loanTook.PendingStep!));
+        Decisions.AsksAgain(loanTook.Hear(AllBut<FundingCommands.RegisterCollection>(Codes.IllegalState)(loanTook.PendingStep!)));
         var fundsGave = Repaid().After(Reverse());
-        fundsGave = fundsGave.After(fundsGave.Outcome(fundsGave.PendingStep!, Agree(fundsGave.PendingStep!))!);
-        Assert.Null(fundsGave.Outcome(fundsGave.PendingStep!, AllBut<LoanCommands.ReverseRepayment>(Codes.IllegalState)(fundsGave.PendingStep!)));
+        fundsGave = fundsGave.AfterAnswer(Agree(fundsGave.PendingStep!));
+        Decisions.AsksAgain(fundsGave.Hear(AllBut<LoanCommands.ReverseRepayment>(Codes.IllegalState)(fundsGave.PendingStep!)));
     }
 
     public static TheoryData<IPaymentCommand> WrongPayments =>
@@ -289,8 +287,8 @@ public sealed class PaymentTests
     {
         var reverse = Reverse();
         var open = Repaid().After(reverse);
-        var settle = open.Outcome(open.PendingStep!, new Replies.Refused(new CommandId("any"), new Refusal(Codes.InsufficientFunds, "No.")))!;
-        Assert.Equal(reverse.CommandId, Assert.Single(Decisions.EventsOf(Decide(open, settle))).Verdict!.CommandId);
+        var settled = open.Hear(new Replies.Refused(new CommandId("any"), new Refusal(Codes.InsufficientFunds, "No.")));
+        Assert.Equal(reverse.CommandId, Assert.Single(Decisions.EventsOf(settled)).Verdict!.CommandId);
     }
 
     [Fact]
@@ -308,7 +306,7 @@ public sealed class PaymentTests
     public void The_funds_follow_however_often_they_must_be_told()
     {
         var payment = Repaid().After(Reallocate());
-        Assert.Null(payment.Outcome(payment.PendingStep!, AllBut<FundingCommands.ReallocateCollection>(Codes.IllegalState)(payment.PendingStep!)));
+        Decisions.AsksAgain(payment.Hear(AllBut<FundingCommands.ReallocateCollection>(Codes.IllegalState)(payment.PendingStep!)));
         Assert.NotEqual(payment.PendingStep!.Id, payment.Run(Agree).After(Reallocate(Allocate(Kes(1_000)))).PendingStep!.Id);
     }
 
@@ -327,7 +325,7 @@ public sealed class PaymentTests
     {
         Decisions.IsAlreadyDone(Decide(In(PaymentStatus.Reversed), Reallocate()));
         var leaving = Repaid().After(Reverse());
-        leaving = leaving.After(leaving.Outcome(leaving.PendingStep!, Agree(leaving.PendingStep!))!);
+        leaving = leaving.AfterAnswer(Agree(leaving.PendingStep!));
         Assert.Equal(PaymentStage.LoanReversal, leaving.Stage);
         Decisions.IsAlreadyDone(Decide(leaving, Reallocate()));
     }
@@ -336,12 +334,10 @@ public sealed class PaymentTests
     public void An_allocation_of_another_amount_is_refused() => IsRefused(Repaid(), Reallocate(Allocate(Kes(999))), Codes.Validation);
 
     [Fact]
-    public void A_step_answered_late_is_not_taken_twice()
+    public void A_refusal_that_time_can_heal_is_asked_again()
     {
         var open = Payment.Empty(PaymentId).After(Request());
-        var settle = open.Outcome(open.PendingStep!, Agree(open.PendingStep!))!;
-        Decisions.IsAlreadyDone(Decide(open.After(settle), settle));
-        Assert.Null(open.Outcome(open.PendingStep!, new Replies.Refused(new CommandId("any"), new Refusal(Codes.Timeout, "") { Retryable = true })));
+        Decisions.AsksAgain(open.Hear(new Replies.Refused(new CommandId("any"), new Refusal(Codes.Timeout, "") { Retryable = true })));
     }
 
     internal static Decision<IPaymentEvent> Decide(Payment payment, IPaymentCommand command) => payment.Decide(command, Decisions.Meta(command));
@@ -357,7 +353,7 @@ public sealed class PaymentTests
         var payment = Payment.Empty(PaymentId).After(command);
         while (payment.PendingStep is { } step)
         {
-            var events = Decisions.EventsOf(Decide(payment, payment.Outcome(step, answer(step))!));
+            var events = Decisions.EventsOf(payment.Hear(answer(step)));
             if (events is [{ Verdict: { } verdict } refused])
             {
                 Assert.Equal((command.CommandId, code), (verdict.CommandId, verdict.Refusal.Code));

@@ -63,7 +63,7 @@ public sealed class ReturnPaymentTests
     public void A_cash_back_the_loan_refuses_in_the_end_frees_what_is_held()
     {
         var payment = Pay(PaymentDirection.CashBack, 50).After(Confirm());
-        payment = payment.After(payment.Outcome(payment.PendingStep!, AllBut<LoanCommands.RegisterReturn>(Codes.AmountMismatch)(payment.PendingStep!))!);
+        payment = payment.AfterAnswer(AllBut<LoanCommands.RegisterReturn>(Codes.AmountMismatch)(payment.PendingStep!));
         Assert.Equal((PaymentStatus.Failed, PaymentStage.LoanRelease), (payment.Status, payment.Stage));
     }
 
@@ -101,7 +101,7 @@ public sealed class ReturnPaymentTests
         var payment = Payment.Empty(PaymentId).After(add);
         while (payment.Stage != PaymentStage.Idle && payment.Status == PaymentStatus.Pending)
         {
-            var events = Decisions.EventsOf(PaymentTests.Decide(payment, payment.Outcome(payment.PendingStep!, (answer ?? Agree)(payment.PendingStep!))!));
+            var events = Decisions.EventsOf(payment.Hear((answer ?? Agree)(payment.PendingStep!)));
             if (events.OfType<PaymentEvents.PaymentRefused>().FirstOrDefault() is { } refused) Assert.Equal(code, refused.Refusal.Code);
             payment = events.Aggregate(payment, (before, @event) => before.Apply(@event));
         }

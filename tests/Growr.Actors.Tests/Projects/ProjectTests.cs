@@ -289,16 +289,15 @@ public sealed class ProjectTests
         var close = Close();
         var closing = Activated().After(close);
         IsRefused(closing, Deactivate(), Codes.IllegalState);
-        var ended = closing.Decide(closing.Outcome(closing.PendingStep!, No(closing.PendingStep!, Codes.IllegalState))!, Decisions.Meta(close));
+        var ended = closing.Hear(No(closing.PendingStep!, Codes.IllegalState));
         var failed = Assert.IsType<ProjectEvents.ClosingFailed>(Assert.Single(Decisions.EventsOf(ended)));
         Assert.Equal(new CommandVerdict(close.CommandId, failed.Refusal), failed.Verdict);
         Assert.Equal(ProjectStatus.Activated, closing.Apply(failed).Status);
     }
 
     [Fact]
-    public void A_step_that_may_be_tried_again_has_no_outcome() => Assert.Null(Activated().After(Close()) is var closing
-        ? closing.Outcome(closing.PendingStep!, new Replies.Refused(Next(), new Refusal(Codes.Timeout, "") { Retryable = true }))
-        : null);
+    public void A_step_that_may_be_tried_again_has_no_outcome() => Decisions.AsksAgain(Activated().After(Close())
+        .Hear(new Replies.Refused(Next(), new Refusal(Codes.Timeout, "") { Retryable = true })));
 
     internal static void IsRefused(Project project, IProjectCommand command, string code) =>
         Assert.Equal(code, Decisions.RefusalOf(Decide(project, command)).Code);

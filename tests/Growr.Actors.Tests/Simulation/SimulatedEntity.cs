@@ -20,6 +20,9 @@ internal sealed class SimulatedEntity<TState, TCommand, TEvent>(EntityId id, Sim
     private CommandMemory _memory = new();
     private TState _state = TState.Empty(id);
     private (ProcessStep Step, int Question)? _flight;
+    private ImmutableArray<TEvent> _unstored = [];
+
+    private TState Ahead => _unstored.Aggregate(_state, (state, @event) => state.Apply(@event));
 
     public IReadOnlyList<IDomainEvent> Events => _events;
 
@@ -38,8 +41,14 @@ internal sealed class SimulatedEntity<TState, TCommand, TEvent>(EntityId id, Sim
     {
         if (_flight is not { } flight || flight.Question != question) return;
         _flight = null;
-        if (flight.Step.Id == _state.PendingStep?.Id && _state.Outcome(flight.Step, answer) is { } outcome && Handle(outcome, null)) RunProcess();
-        else if (flight.Step.Id != _state.PendingStep?.Id) RunProcess();
+        if (flight.Step.Id == Ahead.PendingStep?.Id)
+        {
+            var meta = EventMeta.OfStep(id, _journal.Count + _unstored.Length, node.Now);
+            if (Ahead.Settle(answer, meta) is not Decision<TEvent>.Accepted { Events.IsEmpty: false } settled) return;
+            _unstored = _unstored.AddRange(settled.Events);
+            if (!flight.Step.IsStoredWithNext || Ahead.PendingStep is not { InBackground: false }) Store(_unstored);
+        }
+        RunProcess();
     }
 
     public void TryAgain()
@@ -50,7 +59,7 @@ internal sealed class SimulatedEntity<TState, TCommand, TEvent>(EntityId id, Sim
 
     public void Restart()
     {
-        (_state, _memory, _flight) = (TState.Empty(id), new CommandMemory(), null);
+        (_state, _memory, _flight, _unstored) = (TState.Empty(id), new CommandMemory(), null, []);
         _waiting.Clear();
         for (var i = 0; i < _journal.Count; i++) Learn(Read(i), i + 1);
         RunProcess();
@@ -58,32 +67,33 @@ internal sealed class SimulatedEntity<TState, TCommand, TEvent>(EntityId id, Sim
 
     public object Replayed() => Enumerable.Range(0, _journal.Count).Aggregate(TState.Empty(id), (state, i) => state.Apply(Read(i)));
 
-    private bool Handle(TCommand command, Caller? caller)
+    private void Handle(TCommand command, Caller caller)
     {
         var digest = Encoding.UTF8.GetString(NodeTypes.All.Of(command.GetType()).Write(command));
         if (_memory.Find(command.CommandId, node.Now) is { } earlier)
         {
             if (earlier.Digest == digest) AnswerWhenReady(command, caller);
             else node.Answer(caller, new Replies.Refused(command.CommandId, new Refusal(Codes.Conflict, "Other content.")));
-            return false;
+            return;
         }
         switch (_state.Decide(command, new EventMeta(id.Tenant, command.CommandId, digest, command.By, node.Now)))
         {
             case Decision<TEvent>.Accepted { Events.IsEmpty: false } yes:
                 Store(yes.Events);
                 AnswerWhenReady(command, caller);
-                return true;
+                break;
             case Decision<TEvent>.Refused no:
                 node.Answer(caller, new Replies.Refused(command.CommandId, no.Refusal));
-                return false;
+                break;
             default:
                 AnswerWhenReady(command, caller);
-                return false;
+                break;
         }
     }
 
     private void Store(ImmutableArray<TEvent> events)
     {
+        _unstored = [];
         foreach (var @event in events)
         {
             var type = NodeTypes.All.Of(@event.GetType());
@@ -101,9 +111,8 @@ internal sealed class SimulatedEntity<TState, TCommand, TEvent>(EntityId id, Sim
 
     private TEvent Read(int i) => (TEvent)NodeTypes.All.Named(_journal[i].Manifest).Read(_journal[i].Bytes);
 
-    private void AnswerWhenReady(TCommand command, Caller? caller)
+    private void AnswerWhenReady(TCommand command, Caller caller)
     {
-        if (caller is null) return;
         if (_state.PendingStep is { InBackground: false }) _waiting.Add((command, caller));
         else node.Answer(caller, AnswerTo(command));
     }
@@ -116,7 +125,7 @@ internal sealed class SimulatedEntity<TState, TCommand, TEvent>(EntityId id, Sim
 
     private void RunProcess()
     {
-        var step = _state.PendingStep;
+        var step = Ahead.PendingStep;
         if (step is not { InBackground: false })
         {
             foreach (var (command, caller) in _waiting) node.Answer(caller, AnswerTo(command));

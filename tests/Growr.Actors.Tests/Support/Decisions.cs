@@ -30,6 +30,29 @@ internal static class Decisions
         where TEvent : class, IDomainEvent =>
         EventsOf(state.Decide(command, Meta(command, at))).Aggregate((TState)state, (before, @event) => before.Apply(@event));
 
+    /// <summary>What the answer to the open step means.</summary>
+    public static Decision<TEvent> Hear<TState, TCommand, TEvent>(
+        this IAggregate<TState, TCommand, TEvent> state, object reply)
+        where TState : class, IAggregate<TState, TCommand, TEvent>
+        where TCommand : class, IEntityCommand
+        where TEvent : class, IDomainEvent =>
+        state.Settle(reply, Meta(state.PendingStep!, reply));
+
+    /// <summary>The state after an answer that must settle the open step.</summary>
+    public static TState AfterAnswer<TState, TCommand, TEvent>(
+        this IAggregate<TState, TCommand, TEvent> state, object reply)
+        where TState : class, IAggregate<TState, TCommand, TEvent>
+        where TCommand : class, IEntityCommand
+        where TEvent : class, IDomainEvent =>
+        EventsOf(state.Hear(reply)) is [_, ..] events
+            ? events.Aggregate((TState)state, (before, @event) => before.Apply(@event))
+            : throw new InvalidOperationException($"{reply} has settled nothing.");
+
+    public static void AsksAgain<TEvent>(Decision<TEvent> decision) => Assert.Empty(EventsOf(decision));
+
+    private static EventMeta Meta(ProcessStep step, object reply) => new(
+        step.Message.EntityId.Tenant, (reply as CommandReply)?.CommandId ?? new("step"), "digest", ActorId.System, Now);
+
     /// <summary>Carries out a process as the shell does, every step answered by <paramref name="answer"/>.</summary>
     public static TState Run<TState, TCommand, TEvent>(this IAggregate<TState, TCommand, TEvent> state, Func<ProcessStep, object>? answer = null)
         where TState : class, IAggregate<TState, TCommand, TEvent>
@@ -40,7 +63,7 @@ internal static class Decisions
         for (var steps = 0; now.PendingStep is { } step; steps++)
         {
             Assert.True(steps < 20, $"The process does not end: {step.Name}");
-            now = now.After(now.Outcome(step, answer?.Invoke(step) ?? new Replies.Done(new CommandId(step.Id), 1))!);
+            now = now.AfterAnswer(answer?.Invoke(step) ?? new Replies.Done(new CommandId(step.Id), 1));
         }
         return now;
     }

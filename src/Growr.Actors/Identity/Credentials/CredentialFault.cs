@@ -36,23 +36,24 @@ public enum CredentialFault
 /// <summary>A fault, and for claims outside the schema the path at fault. Never holds a claim's value.</summary>
 public sealed record CredentialFailure(CredentialFault Fault, string? Path = null)
 {
-    /// <summary>The place of this failure in the eligibility check list (product text, 6.18).</summary>
+    /// <summary>Which of <see cref="Checks"/> has failed.</summary>
     public int Check => Fault switch
     {
-        CredentialFault.KeyBindingAudience or CredentialFault.KeyBindingNonce or CredentialFault.KeyBindingTime => 2,
+        CredentialFault.KeyBindingAudience or CredentialFault.KeyBindingNonce or CredentialFault.KeyBindingTime =>
+            Checks.Request,
         CredentialFault.Malformed or CredentialFault.TypeNotAllowed or CredentialFault.AlgorithmNotAllowed
-            or CredentialFault.UnknownCredentialType or CredentialFault.ClaimsOutsideSchema => 4,
+            or CredentialFault.UnknownCredentialType or CredentialFault.ClaimsOutsideSchema => Checks.Form,
         CredentialFault.KeyBindingMissing or CredentialFault.KeyBindingMalformed or CredentialFault.KeyBindingSignature
-            or CredentialFault.KeyBindingOtherPresentation => 5,
-        CredentialFault.Expired or CredentialFault.NotYetValid => 8,
-        _ => 6,
+            or CredentialFault.KeyBindingOtherPresentation => Checks.Holder,
+        CredentialFault.Expired or CredentialFault.NotYetValid => Checks.Age,
+        _ => Checks.Signature,
     };
 
     /// <summary>The code the caller sees.</summary>
     public string Code => Check switch
     {
-        5 => Codes.HolderMismatch,
-        8 => Codes.VcExpired,
+        Checks.Holder => Codes.HolderMismatch,
+        Checks.Age => Codes.VcExpired,
         _ => Codes.VcInvalid,
     };
 

@@ -35,7 +35,7 @@ public static class SdJwtVerifier
         CheckTimes(credential, terms.Now, Require);
         CheckSchema(credential, Require);
         CheckKeyBinding(parts, credential.Holder, terms, Require);
-        var isAuthentic = failures.All(failure => failure.Check == TimesCheck);
+        var isAuthentic = failures.All(failure => failure.Check == Checks.Age);
         return new CredentialVerification([.. failures], isAuthentic ? credential : null);
     }
 
@@ -87,6 +87,4 @@ public static class SdJwtVerifier
             && (terms.Now - madeAt).Duration() <= IdentityLimits.KeyBindingAgeMax, CredentialFault.KeyBindingTime, null);
         require(binding.Payload.Text("sd_hash") == KeyBinding.HashOf(parts), CredentialFault.KeyBindingOtherPresentation, null);
     }
-
-    private const int TimesCheck = 8;
 }

@@ -44,7 +44,7 @@ public sealed class EligibilityCheck
     public static VerificationResult Refused(VerificationResult result, Refusal why) => result with
     {
         IsEligible = false, PricingTier = null,
-        Checks = [.. result.Checks.Where(one => one.Check <= HolderCheck), new VerificationCheck(HolderCheck, IsOk: false, null, why.Code, why.Reasons[0]), .. result.Checks.Where(one => one.Check > HolderCheck)],
+        Checks = [.. result.Checks.Where(one => one.Check <= Checks.Holder), new VerificationCheck(Checks.Holder, IsOk: false, null, why.Code, why.Reasons[0]), .. result.Checks.Where(one => one.Check > Checks.Holder)],
     };
 
     private IEnumerable<ReliedOnCredential> ReliesOn() => from item in _shown.Items
@@ -53,7 +53,7 @@ public sealed class EligibilityCheck
 
     private bool CheckRequest()
     {
-        const int check = 2;
+        const int check = Checks.Request;
         if (Now >= _question.RequestExpiresAt) Fail(check, null, Codes.VcInvalid, "RequestExpired");
         if (_question.Presentations.Length > IdentityLimits.PresentationsMax) Fail(check, null, Codes.VcInvalid, "TooManyPresentations");
         foreach (var item in _shown.Items)
@@ -65,15 +65,15 @@ public sealed class EligibilityCheck
 
     private int? CheckAll()
     {
-        foreach (var (id, reason) in _shown.Missing()) Fail(3, id, Codes.VcMissing, reason);
-        Passed(3, null);
-        ForEach(4, CheckForm);
+        foreach (var (id, reason) in _shown.Missing()) Fail(Checks.Complete, id, Codes.VcMissing, reason);
+        Passed(Checks.Complete, null);
+        ForEach(Checks.Form, CheckForm);
         CheckSamePerson();
-        ForEach(5, CheckHolder);
-        ForEach(6, _ => { });
-        ForEach(7, CheckTrust);
-        ForEach(8, CheckAge);
-        ForEach(9, CheckStatus);
+        ForEach(Checks.Holder, CheckHolder);
+        ForEach(Checks.Signature, _ => { });
+        ForEach(Checks.Trust, CheckTrust);
+        ForEach(Checks.Age, CheckAge);
+        ForEach(Checks.Status, CheckStatus);
         var data = _shown.RuleData(_question);
         CheckRule(data);
         var tier = TierOf(data);
@@ -95,10 +95,10 @@ public sealed class EligibilityCheck
 
     private void CheckForm(PresentedSet.Item item)
     {
-        if (item.Wanted is null) Fail(4, null, Codes.VcInvalid, "NotRequested");
+        if (item.Wanted is null) Fail(Checks.Form, null, Codes.VcInvalid, "NotRequested");
         else if (_shown.Items.Any(other => other.Place < item.Place && other.CredentialId == item.CredentialId && (!item.Wanted.IsMultiple || IsSame(other, item))))
-            Fail(4, item.CredentialId, Codes.VcInvalid, "PresentedTwice");
-        else if (item.Verification.Credential is not null && !item.IsTypeWanted) Fail(4, item.CredentialId, Codes.VcInvalid, "TypeNotRequested");
+            Fail(Checks.Form, item.CredentialId, Codes.VcInvalid, "PresentedTwice");
+        else if (item.Verification.Credential is not null && !item.IsTypeWanted) Fail(Checks.Form, item.CredentialId, Codes.VcInvalid, "TypeNotRequested");
     }
 
     // Not by their text: the same credential may be shown with other claims, and under another signature of the same kind.
@@ -108,37 +108,37 @@ public sealed class EligibilityCheck
     private void CheckHolder(PresentedSet.Item item)
     {
         if (_question.Holder is { } holder && item.Verification.Credential is { } credential && credential.Holder != holder)
-            Fail(5, IdOf(item), Codes.HolderMismatch, "AnotherHolder");
+            Fail(Checks.Holder, IdOf(item), Codes.HolderMismatch, "AnotherHolder");
     }
 
     private void CheckSamePerson()
     {
         var holders = _shown.Items.Select(item => item.Verification.Credential?.Holder).OfType<VerificationKey>().Distinct();
-        if (holders.Count() > 1) Fail(5, null, Codes.HolderMismatch, "SeveralHolders");
+        if (holders.Count() > 1) Fail(Checks.Holder, null, Codes.HolderMismatch, "SeveralHolders");
     }
 
     private void CheckTrust(PresentedSet.Item item)
     {
         if (!item.IsTypeWanted) return;
-        if (!_environment.Trusts(item.Wanted!, item.Verification.Credential!, _question.Project, Now)) Fail(7, item.CredentialId, Codes.IssuerUntrusted, "IssuerNotTrusted");
+        if (!_environment.Trusts(item.Wanted!, item.Verification.Credential!, _question.Project, Now)) Fail(Checks.Trust, item.CredentialId, Codes.IssuerUntrusted, "IssuerNotTrusted");
     }
 
     private void CheckAge(PresentedSet.Item item)
     {
         if (item.IsTypeWanted && item.Wanted!.MaxAgeDays is { } days && Now - item.Verification.Credential!.IssuedAt > TimeSpan.FromDays(days))
-            Fail(8, item.CredentialId, Codes.VcExpired, "TooOld");
+            Fail(Checks.Age, item.CredentialId, Codes.VcExpired, "TooOld");
     }
 
     private void CheckStatus(PresentedSet.Item item)
     {
         if (!item.IsTypeWanted) return;
         var failure = CredentialStatus.FailureOf(item.Verification.Credential!, _environment.StatusLists, _environment.Dids, Now);
-        if (failure is var (code, reason)) Fail(9, item.CredentialId, code, reason);
+        if (failure is var (code, reason)) Fail(Checks.Status, item.CredentialId, code, reason);
     }
 
     private void CheckRule(JsonElement data)
     {
-        const int check = 10;
+        const int check = Checks.Rule;
         if (!Rule.TryParse(_question.Criteria.Rule, out var rule, out var error)) Fail(check, null, Codes.NotEligible, error!);
         else if (rule.Evaluate(data) is { IsTrue: false } outcome)
             foreach (var reason in outcome.Reasons.DefaultIfEmpty(RuleErrors.Type)) Fail(check, null, Codes.NotEligible, reason);
@@ -147,7 +147,7 @@ public sealed class EligibilityCheck
 
     private void CheckAffordability(JsonElement data, int? tier)
     {
-        const int check = 15;
+        const int check = Checks.Affordable;
         if (_question.Criteria.Affordability is not { } terms) return;
         RateE4? priced = tier is { } index && _question.Criteria.Pricing[index].InterestRate is { } rate ? RateE4.Parse(rate) : null;
         if (Affordability.FailureOf(terms, data, _question.MonthlyBurden(priced)) is { } reason) Fail(check, terms.CredentialId, Codes.NotEligible, reason);
@@ -176,6 +176,5 @@ public sealed class EligibilityCheck
     }
 
     // Made for this request, well-formed, of one holder, signed by their issuers.
-    private static readonly int[] OfHolders = [2, 4, HolderCheck, 6];
-    private const int HolderCheck = 5;
+    private static readonly int[] OfHolders = [Checks.Request, Checks.Form, Checks.Holder, Checks.Signature];
 }

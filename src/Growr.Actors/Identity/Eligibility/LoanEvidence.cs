@@ -29,5 +29,5 @@ public static class LoanEvidence
         Money.TryParse(amount, currency, out var limit) ? limit : Money.Zero(currency);
 
     private static FailedCheck Failed(VerificationCheck check) =>
-        new(check.Check, check.Code!, check.CredentialId is { } id ? $"{id}: {check.Reason}" : check.Reason!);
+        FailedCheck.Of(check.Check, check.Code!, check.CredentialId, check.Reason!);
 }

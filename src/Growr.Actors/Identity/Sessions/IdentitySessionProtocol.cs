@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 
@@ -8,7 +9,12 @@ namespace Growr.Actors.Identity.Sessions;
 /// <param name="Tenant">The organization.</param>
 /// <param name="Type">The role.</param>
 /// <param name="IsLimited">Whether the person must set up a second factor before anything else.</param>
-public sealed record SessionGrant(ActorId User, TenantId Tenant, UserType Type, bool IsLimited = false);
+public sealed record SessionGrant(ActorId User, TenantId Tenant, UserType Type, bool IsLimited = false)
+{
+    /// <summary>The person's language when the session was begun or renewed.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Locale { get; init; }
+}
 
 /// <summary>
 /// Entity: <c>tenant/logins/session id</c>, one person signed in on one device. It lives in memory and ends with its member; the

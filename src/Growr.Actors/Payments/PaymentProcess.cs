@@ -1,0 +1,109 @@
+using System.Diagnostics;
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using static Growr.Actors.Common.Decision;
+using static Growr.Actors.Payments.PaymentEvents;
+
+namespace Growr.Actors.Payments;
+
+/// <summary>Walks the lists of <see cref="PaymentSteps"/>, and reads the answers.</summary>
+internal static class PaymentProcess
+{
+    public static ProcessStep? Next(Payment payment)
+    {
+        if (payment.Stage == PaymentStage.Idle)
+            return null;
+        var (_, list, place) = PlaceOf(payment);
+        // The loan knows each payment by its key, and answers it with the same receipt for good.
+        return new ProcessStep(list[place].Name, list[place].Message(new(payment)))
+        {
+            IsStoredWithNext = payment.Stage == PaymentStage.LoanEntry,
+        };
+    }
+
+    public static Decision<IPaymentEvent> Settle(Payment payment, object reply, EventMeta meta)
+    {
+        var (facts, (steps, list, place)) = (payment.Facts!, PlaceOf(payment));
+        if (reply is Replies.Refused { Refusal.Retryable: true } or Replies.NotUnderstood
+            || (reply is Replies.Refused && list[place].MustFollow))
+            return AskAgain<IPaymentEvent>();
+        if (RefusalIn(reply, facts) is { } refusal)
+            return Accept(list == steps.Reversal ? new ReversalRefused(meta, payment.Key, payment.Began, refusal)
+                : Refused(payment, refusal, meta));
+        var taken = reply as LoanReplies.RepaymentTaken;
+        if (taken is not null && taken.Allocation.Total != facts.Amount)
+            throw new UnreachableException($"Loan {facts.LoanKey} took {taken.Allocation.Total} of {facts.Amount}.");
+        var hasArrived = facts is { Direction: PaymentDirection.Repayment, Proof: not null, NeedsChecker: false };
+        return Accept(
+            place + 1 < list.Length ? GoTo(list[place + 1].Stage)
+            : list == steps.Confirmation
+                ? new PaymentConfirmed(meta, payment.Key, facts, payment.Allocation, payment.OutstandingAfter)
+            : list == steps.Reversal ? new PaymentReversed(meta, payment.Key, facts, payment.ReversalReason!)
+            : GoTo(list == steps.Order && hasArrived ? steps.Confirmation[0].Stage : PaymentStage.Idle));
+
+        IPaymentEvent GoTo(PaymentStage next) =>
+            new StepTaken(meta, payment.Key, next, taken?.Allocation, taken?.OutstandingAfter)
+            {
+                EarliestOn = reply is LoanView loan ? loan.StartDate ?? loan.AppliedOn : null,
+            };
+    }
+
+    /// <summary>Where a payment goes on that has come to nothing. Payments of old journals held no loan.</summary>
+    public static PaymentStage AfterFailure(Payment payment) => payment.Stage == PaymentStage.LoanCheck
+        ? PaymentStage.Idle
+        : PaymentSteps.Of(payment.Facts!.Direction).Release.Select(step => step.Stage)
+            .FirstOrDefault(stage => payment.HasHeldLoan || stage != PaymentStage.LoanRelease, PaymentStage.Idle);
+
+    private static (PaymentSteps Steps, PaymentStep[] List, int Place) PlaceOf(Payment payment)
+    {
+        var steps = PaymentSteps.Of(payment.Facts!.Direction);
+        ReadOnlySpan<PaymentStep[]> lists =
+            [steps.Order, steps.Confirmation, steps.Reversal, steps.Release, steps.Reallocation];
+        foreach (var list in lists)
+            if (Array.FindIndex(list, step => step.Stage == payment.Stage) is >= 0 and var place)
+                return (steps, list, place);
+        throw new UnreachableException($"{payment.Stage} of {payment.Facts.Direction}");
+    }
+
+    // A proof that belongs to another payment does not spoil this one: it waits for the right proof.
+    private static IPaymentEvent Refused(Payment payment, Refusal refusal, EventMeta meta) =>
+        payment is { Stage: PaymentStage.ProofClaim, Proof: not null }
+            ? new ConfirmationRefused(meta, payment.Key, payment.Began, refusal)
+            : new PaymentRefused(meta, payment.Key, payment.Began, refusal);
+
+    private static Refusal? RefusalIn(object reply, PaymentFacts facts) => reply switch
+    {
+        Replies.Refused no => no.Refusal,
+        Replies.Absent => Refuse(Codes.IllegalState, "This loan does not exist yet, or it has not been paid out."),
+        LoanView loan when loan.ProjectKey != facts.ProjectKey => NoLoan(facts),
+        PayoffView payoff => RepaymentFault(payoff, facts),
+        _ => null,
+    };
+
+    private static Refusal? RepaymentFault(PayoffView payoff, PaymentFacts facts)
+    {
+        if (payoff.ProjectKey != facts.ProjectKey)
+            return NoLoan(facts);
+        if (payoff.Payoff.Currency != facts.Amount.Currency)
+            return Invalid($"{facts.Amount} cannot pay this loan. Give an amount in {payoff.Payoff.Currency}.");
+        if (payoff.DisbursedOn > facts.On)
+            return ValueDate.TooEarly(facts.On, payoff.DisbursedOn,
+                payoff.IsImported ? "the loan was imported with its balance" : "the loan was paid out");
+        // What has arrived already is taken, however much it is.
+        if (facts.Proof is not null)
+            return null;
+        if (!payoff.Payoff.IsPositive)
+            return Refuse(Codes.IllegalState, "This loan is repaid: nothing is owed any more.");
+        // A rest smaller than any coin is paid with one; what is too much of it is the borrower's credit.
+        var currency = payoff.Payoff.Currency;
+        var withCoins = payoff.Payoff.Exact().RoundTo(currency, RoundingMode.Up, CashUnit.Of(currency));
+        return facts.Amount > withCoins && (Int128)facts.Amount.MinorUnits * 10 > (Int128)payoff.Payoff.MinorUnits * 11
+            ? Invalid($"{facts.Amount} is too much: {payoff.Payoff} is owed, and at most 10 % more can be paid.")
+            : null;
+    }
+
+    private static Refusal NoLoan(PaymentFacts facts) =>
+        Refuse(Codes.NotFound, $"There is no loan {facts.LoanKey} in project {facts.ProjectKey}.");
+
+    private static Refusal Invalid(string message) => new(Codes.Validation, message) { Field = "amount" };
+}

@@ -1,0 +1,53 @@
+using Akka.Actor;
+using Growr.Actors.Books;
+
+namespace Growr.Actors.Tests.Books;
+
+public sealed class StateReadersTests
+{
+    private readonly StateReaders _readers = new();
+    private readonly JournalFold _fold = AllBooks.Fold();
+
+    [Fact]
+    public void A_read_that_began_before_the_question_does_not_answer_it()
+    {
+        _readers.BeginRead();
+        var asker = Asker(waitsForReplay: false);
+        _readers.EndRead(_fold, hasMore: false);
+        Assert.Empty(asker.Heard);
+        _readers.BeginRead();
+        _readers.EndRead(_fold, hasMore: false);
+        Assert.Equal([new BooksReplies.States(_fold)], asker.Heard);
+    }
+
+    [Fact]
+    public void During_a_replay_only_those_wait_who_want_to()
+    {
+        _readers.BeginReplay();
+        var (list, report) = (Asker(waitsForReplay: false), Asker(waitsForReplay: true));
+        _readers.BeginRead();
+        _readers.EndRead(_fold, hasMore: true);
+        Assert.Equal([new BooksReplies.States(null)], list.Heard);
+        Assert.Empty(report.Heard);
+        _readers.Fail();
+        Assert.Equal([new BooksReplies.Failing()], report.Heard);
+    }
+
+    private Listener Asker(bool waitsForReplay)
+    {
+        var asker = new Listener();
+        _readers.Add(asker, new(waitsForReplay));
+        return asker;
+    }
+
+    private sealed class Listener : MinimalActorRef
+    {
+        public List<object> Heard { get; } = [];
+
+        public override ActorPath Path { get; } = new RootActorPath(new Address("akka", "test"));
+
+        public override IActorRefProvider Provider => throw new NotSupportedException();
+
+        protected override void TellInternal(object message, IActorRef sender) => Heard.Add(message);
+    }
+}
