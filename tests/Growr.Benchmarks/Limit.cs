@@ -24,6 +24,8 @@ internal sealed record Limit(string Name, double Max)
         new("start-2000-loans", 6),
         new("start-500-organizations", 10),
         new("idle-500-organizations", 1),
+        new("list-100-loans-cpu", 5),
+        new("agent-lists-100-loans", 10),
         new("change-16-clients", double.MaxValue) { Min = 3 },
         new("three-members-cpu", 15),
         new("take-over-command", 5),

@@ -21,26 +21,26 @@ internal sealed class AccountServices : IAsyncDisposable
         (_store, Keys, Sessions) = (store, new AccountKeys(node.Keys, node.PersonKeys.Ring), node.Sessions);
         _hasher = new SecretHasher(Keys);
         Audit = new AuditLog(store, Keys, clock);
-        (Doors, var commands) = (new Doors(store, clock), new DoneCommands(Keys, clock));
-        Users = new UserAccounts(store, Keys, _hasher, Doors, codes, commands, node.IsSuspended, clock);
+        (Attempts, var commands) = (new AttemptLimits(store, clock), new DoneCommands(Keys, clock));
+        Users = new UserAccounts(store, Keys, _hasher, Attempts, codes, commands, node.IsSuspended, clock);
         Members = new Members(store, Keys, Users, commands, clock);
         MemberChanges = new MemberChanges(store, Users);
         Profiles = new Profiles(store, Keys, Users, Members, commands, clock);
         _outbox = new Outbox(store, Users, codes, Posts(node.Settings.Delivery), tenant => node.Organizations.FirstOrDefault(one => one.Id == tenant) is { } known ? Sender.Of(known) : "This node", clock, log);
-        Invitations = new Invitations(store, Keys, Users, Doors, _outbox, codes, clock);
+        Invitations = new Invitations(store, Keys, Users, Attempts, _outbox, codes, clock);
         MemberImports = new MemberImports(store, Keys, Users, _outbox, codes, clock);
         Identities = new Identities(store, Keys);
         Subjects = new Subjects(store, Keys);
         DataKeys = new DataKeys(store, Keys, node.PersonKeys);
-        Operators = new Operators(store, Keys, Users, Doors, store.IsShared ? new SharedRecoveryCode(node.Keys, store, clock) : new RecoveryCode(node.Settings.DataFolder, clock, log), clock);
-        ForgottenSecrets = new ForgottenSecrets(store, Users, Doors, _outbox, codes, clock);
-        ContactChanges = new ContactChanges(store, Keys, Users, Doors, _outbox, new OneTimeCodes(new TenantKeys(node.Keys), "contact"), commands, clock);
-        SecondFactors = new SecondFactors(store, Keys, Users, Doors, commands, clock);
-        var phones = new PhoneCodes(store, Users, Doors, _outbox, new OneTimeCodes(new TenantKeys(node.Keys), "sign-in"), clock);
-        Logins = new Logins(store, Keys, Users, SecondFactors, phones, _hasher, Doors, Sessions,
+        Operators = new Operators(store, Keys, Users, Attempts, store.IsShared ? new SharedRecoveryCode(node.Keys, store, clock) : new RecoveryCode(node.Settings.DataFolder, clock, log), clock);
+        ForgottenSecrets = new ForgottenSecrets(store, Users, Attempts, _outbox, codes, clock);
+        ContactChanges = new ContactChanges(store, Keys, Users, Attempts, _outbox, new OneTimeCodes(new TenantKeys(node.Keys), "contact"), commands, clock);
+        SecondFactors = new SecondFactors(store, Keys, Users, Attempts, commands, clock);
+        var phones = new PhoneCodes(store, Users, Attempts, _outbox, new OneTimeCodes(new TenantKeys(node.Keys), "sign-in"), clock);
+        Logins = new Logins(store, Keys, Users, SecondFactors, phones, _hasher, Attempts, Sessions,
             node.Gossip is { } gossip ? gossip.IsSuspendedNow : node.IsSuspended, clock);
         _retention = new Retention(store, Members, clock, log);
-        Social = new SocialLogins(store, Keys, Users, SecondFactors, Logins, Doors, commands, node.Settings.Social, node.IsSuspended, clock);
+        Social = new SocialLogins(store, Keys, Users, SecondFactors, Logins, Attempts, commands, node.Settings.Social, node.IsSuspended, clock);
     }
 
     /// <summary>ISO 3166-1 code of an organization's country; null for people who belong to none.</summary>
@@ -49,7 +49,7 @@ internal sealed class AccountServices : IAsyncDisposable
     public AccountsStore Store => _store;
     public AccountKeys Keys { get; }
     public AuditLog Audit { get; }
-    public Doors Doors { get; }
+    public AttemptLimits Attempts { get; }
     public UserAccounts Users { get; }
     public Members Members { get; }
     public MemberChanges MemberChanges { get; }

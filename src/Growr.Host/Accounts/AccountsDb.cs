@@ -3,6 +3,7 @@ using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Host.Accounts.Delivery;
 using Growr.Host.Accounts.Social;
+using Growr.Host.Integrations;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 using Microsoft.EntityFrameworkCore.Storage.ValueConversion;
@@ -28,6 +29,9 @@ internal sealed class AccountsDb(DbContextOptions<AccountsDb> options) : DbConte
     public DbSet<DispatchRow> Dispatches => Set<DispatchRow>();
     public DbSet<IdentityRow> Identities => Set<IdentityRow>();
     public DbSet<SubjectRow> Subjects => Set<SubjectRow>();
+    public DbSet<ApiKeyRow> ApiKeys => Set<ApiKeyRow>();
+    public DbSet<WebhookRow> Webhooks => Set<WebhookRow>();
+    public DbSet<WebhookMessageRow> WebhookMessages => Set<WebhookMessageRow>();
 
     public static DbContextOptions<AccountsDb> Sqlite(string connectionString) => Options(new DbContextOptionsBuilder<AccountsDb>().UseSqlite(connectionString));
 
@@ -150,6 +154,17 @@ internal sealed class AccountsDb(DbContextOptions<AccountsDb> options) : DbConte
             subject.ToTable("subjects").HasKey(row => row.Hash);
             subject.HasIndex(row => row.TenantId);
             subject.HasIndex(row => row.UserId);
+        });
+        modelBuilder.Entity<ApiKeyRow>().ToTable("api_keys").HasIndex(row => row.TenantId);
+        modelBuilder.Entity<WebhookRow>(webhook =>
+        {
+            webhook.ToTable("webhooks").HasIndex(row => row.TenantId);
+            webhook.Property(row => row.Version).IsConcurrencyToken();
+        });
+        modelBuilder.Entity<WebhookMessageRow>(message =>
+        {
+            message.ToTable("webhook_messages").HasKey(row => new { row.WebhookId, row.Offset });
+            message.HasIndex(row => new { row.WebhookId, row.LoanKey, row.Offset });
         });
         modelBuilder.Entity<DispatchRow>(dispatch =>
         {

@@ -10,7 +10,7 @@ namespace Growr.Host.Accounts;
 /// Another phone number or address for somebody who lost hers: a code that is sent there shows that she has it, and whoever still reads the old one hears of it before. Who may
 /// ask for whom is decided before.
 /// </summary>
-internal sealed class ContactChanges(AccountsStore store, AccountKeys keys, UserAccounts users, Doors doors, Outbox outbox, OneTimeCodes codes, DoneCommands commands, TimeProvider clock)
+internal sealed class ContactChanges(AccountsStore store, AccountKeys keys, UserAccounts users, AttemptLimits doors, Outbox outbox, OneTimeCodes codes, DoneCommands commands, TimeProvider clock)
 {
     public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(10);
 

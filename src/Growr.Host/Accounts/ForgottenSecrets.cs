@@ -11,7 +11,7 @@ namespace Growr.Host.Accounts;
 /// New secrets for people who forgot theirs. A PIN takes two: whoever serves them asks for a code, which goes to their phone, and with it they choose; who may ask for whom is
 /// decided before. Who has a password asks himself (<see cref="Invitations.AskAsync"/>). Until then the old secret opens, so that nobody is shut out by somebody else.
 /// </summary>
-internal sealed class ForgottenSecrets(AccountsStore store, UserAccounts users, Doors doors, Outbox outbox, OneTimeCodes codes, TimeProvider clock)
+internal sealed class ForgottenSecrets(AccountsStore store, UserAccounts users, AttemptLimits doors, Outbox outbox, OneTimeCodes codes, TimeProvider clock)
 {
     public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(10);
 

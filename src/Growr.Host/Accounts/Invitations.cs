@@ -9,7 +9,7 @@ namespace Growr.Host.Accounts;
 /// Makes accounts for people who then register with a code. Where this node has a way to the person it sends the code there, and nobody
 /// else learns it; elsewhere whoever invites hands it over. Who may invite whom is decided before.
 /// </summary>
-internal sealed class Invitations(AccountsStore store, AccountKeys keys, UserAccounts users, Doors doors, Outbox outbox, OneTimeCodes codes, TimeProvider clock)
+internal sealed class Invitations(AccountsStore store, AccountKeys keys, UserAccounts users, AttemptLimits doors, Outbox outbox, OneTimeCodes codes, TimeProvider clock)
 {
     /// <summary>
     /// Makes an account for somebody, who then is a borrower of the agent, if an agent invites. Who has an account with somebody else here is invited all the same, as far as
@@ -35,7 +35,7 @@ internal sealed class Invitations(AccountsStore store, AccountKeys keys, UserAcc
             var known = await db.Users.Where(row => row.ContactHash == hash || row.ContactHash == waiting).ToListAsync();
             if (known.Any(row => mayKnowAll || row.TenantId == tenant.Value || row.TenantId == from.Value)) return Known;
             var row = users.Row(id, type, tenant, name, contact, locale, UserStatus.Invited);
-            var shut = await Doors.LocksOf(db, users.Door("otp", contact)).ToListAsync();
+            var shut = await AttemptLimits.LocksOf(db, users.Door("otp", contact)).ToListAsync();
             if (known.Count > 0) row.ContactHash = waiting;
             else db.Locks.RemoveRange(shut);       // by wrong codes of an earlier invitation
             (row.InvitationHash, row.InvitationExpiresAt) = (codes.Hash(subject, code), clock.GetUtcNow() + Invitation.Lifetime);

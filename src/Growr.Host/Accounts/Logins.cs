@@ -9,7 +9,7 @@ namespace Growr.Host.Accounts;
 /// Signs people in, renews their tokens and signs them out. A session is an actor while it is used (<see cref="IdentitySession"/>) and a
 /// row that outlives it; refresh tokens are good once, and one that is shown again ends its session, unless it is the same command whose answer was lost.
 /// </summary>
-internal sealed class Logins(AccountsStore store, AccountKeys keys, UserAccounts users, SecondFactors factors, PhoneCodes phones, SecretHasher hasher, Doors doors, SessionGateway sessions, Func<TenantId, bool> isSuspended, TimeProvider clock)
+internal sealed class Logins(AccountsStore store, AccountKeys keys, UserAccounts users, SecondFactors factors, PhoneCodes phones, SecretHasher hasher, AttemptLimits doors, SessionGateway sessions, Func<TenantId, bool> isSuspended, TimeProvider clock)
 {
     public static readonly TimeSpan RefreshLifetime = TimeSpan.FromDays(30);
 
@@ -202,7 +202,8 @@ internal sealed class Logins(AccountsStore store, AccountKeys keys, UserAccounts
     private async Task<Answer<SignedIn>> LetInAsync(User user, SessionToken refresh, bool isLimited = false, bool isRepeat = false)
     {
         var access = SessionToken.Of(refresh.Session, keys.TokenSecret("access", refresh.Reveal()));
-        return await sessions.BeginAsync(access, new SessionGrant(user.Id, user.Tenant, user.Type, isLimited)) is { } endsAt
+        var grant = new SessionGrant(user.Id, user.Tenant, user.Type, isLimited) { Locale = user.Locale };
+        return await sessions.BeginAsync(access, grant) is { } endsAt
             ? new SignedIn(access, endsAt, refresh, clock.GetUtcNow() + RefreshLifetime, user, isLimited, isRepeat)
             : NotSignedIn;
     }

@@ -5,7 +5,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Host.Accounts;
 
 /// <summary>How people who run the node come in besides being invited by one another: the first by the setup code, and whoever has the data folder by a recovery code.</summary>
-internal sealed class Operators(AccountsStore store, AccountKeys keys, UserAccounts users, Doors doors, IRecoveryCode recovery, TimeProvider clock)
+internal sealed class Operators(AccountsStore store, AccountKeys keys, UserAccounts users, AttemptLimits doors, IRecoveryCode recovery, TimeProvider clock)
 {
     public Task<bool> AnyAsync() => store.DoAsync(db => db.Users.AnyAsync(row => row.Type == UserType.NodeOperator));
 

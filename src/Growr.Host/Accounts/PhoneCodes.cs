@@ -14,7 +14,7 @@ namespace Growr.Host.Accounts;
 /// <param name="outbox">Sends it.</param>
 /// <param name="codes">Of this purpose alone.</param>
 /// <param name="clock">Tells the time.</param>
-internal sealed class PhoneCodes(AccountsStore store, UserAccounts users, Doors doors, Outbox outbox, OneTimeCodes codes, TimeProvider clock)
+internal sealed class PhoneCodes(AccountsStore store, UserAccounts users, AttemptLimits doors, Outbox outbox, OneTimeCodes codes, TimeProvider clock)
 {
     public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(10);
 

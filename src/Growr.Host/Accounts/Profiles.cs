@@ -73,7 +73,7 @@ internal sealed class Profiles(AccountsStore store, AccountKeys keys, UserAccoun
             var contact = row.Status == UserStatus.Left ? null : users.ContactOf(row);
             // Of a contact that belongs to somebody else's account the doors stay as they are.
             foreach (var door in contact is not null && row.ContactHash == users.ContactHash(contact) ? users.DoorsOf(new TenantId(row.TenantId), contact) : [])
-                db.Locks.RemoveRange(await Doors.LocksOf(db, door).ToListAsync());
+                db.Locks.RemoveRange(await AttemptLimits.LocksOf(db, door).ToListAsync());
             (row.Status, row.ErasedAt, row.Name, row.AgentId, row.LastLoginAt, row.Locale) = (next, clock.GetUtcNow(), keys.Seal(row, "name", ""), null, null, "");
             await members.StripAsync(db, row);
         }

@@ -10,7 +10,7 @@ namespace Growr.Host.Accounts;
 /// Authenticators of people who sign in with an address: set up in two steps, so that nobody shuts himself out with one that does not work. Each code is
 /// taken once, and so is each of ten recovery codes. Wrong ones count here at doors that nobody shuts from outside; at sign-in <see cref="Logins"/> counts them with wrong passwords.
 /// </summary>
-internal sealed class SecondFactors(AccountsStore store, AccountKeys keys, UserAccounts users, Doors doors, DoneCommands commands, TimeProvider clock)
+internal sealed class SecondFactors(AccountsStore store, AccountKeys keys, UserAccounts users, AttemptLimits doors, DoneCommands commands, TimeProvider clock)
 {
     public const int RecoveryCodes = 10;
 

@@ -9,7 +9,7 @@ namespace Growr.Host.Accounts;
 /// Registers people with a code and a secret of their own, blocks them and lets them in again; <see cref="Invitations"/> come before. Who may do so to whom is
 /// decided before; what is possible decides <see cref="UserLifecycle"/>.
 /// </summary>
-internal sealed class UserAccounts(AccountsStore store, AccountKeys keys, SecretHasher hasher, Doors doors, OneTimeCodes codes, DoneCommands commands, Func<TenantId, bool> isSuspended, TimeProvider clock)
+internal sealed class UserAccounts(AccountsStore store, AccountKeys keys, SecretHasher hasher, AttemptLimits doors, OneTimeCodes codes, DoneCommands commands, Func<TenantId, bool> isSuspended, TimeProvider clock)
 {
     // Asked at most calls. Compiled for the one kind of database that the store has.
     private readonly Func<AccountsDb, string, Task<UserRow?>> _byId = EF.CompileAsyncQuery((AccountsDb db, string id) => db.Users.AsNoTracking().SingleOrDefault(row => row.Id == id));

@@ -25,7 +25,7 @@ internal sealed class ApiRequest(Caller caller) : Dictionary<string, object?>
     {
         if (Interlocked.Add(ref _characters, characters) <= AnswerLength.CharactersMax) return;
         _tooLong.Cancel();
-        throw new RefusedError(ToldError.TooLong);
+        throw new RefusedError(ApiError.TooLong);
     }
 
     /// <summary>The result of one value of a subscription was written: the next one is an answer of its own.</summary>

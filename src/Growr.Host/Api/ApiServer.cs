@@ -76,16 +76,14 @@ internal sealed class ApiServer : IAsyncDisposable
                 IsDeleted = node.Tenancy.Deletions.Has,
                 WhyStopped = node.WhyStopped,
                 Gossip = node.Gossip,
+                Keys = desks.ApiKeys,
             };
             var schema = new GrowrSchema(gate);
             var runner = new GraphQLRunner(schema, offered, metrics, log) { Quotas = node.Tenancy.Quotas };
             var graphQL = new GraphQLEndpoint(runner, callers, new EventStreams(runner, callers, live.Sessions, live.Stopping));
-            var front = new HttpFront(graphQL, new BrowserDoor(callers, accounts.Logins, node.Settings.PublicUrl), new OpenIdEndpoint(desks.OpenId), new IssuerEndpoint(node), new ExportEndpoint(callers, desks.Lending), new AddressLimit(offered.RequestsPerSecond),
-                offered.HasPage ? new GraphiQLPage() : null, metrics, log, new StatementEndpoint(node, accounts.Audit, callers),
-                new ImportEndpoint(new MemberImport(node, accounts), new LoanImport(desks.Lending), accounts.Audit, callers)
-                {
-                    Quotas = node.Tenancy.Quotas,
-                },
+            var front = new HttpFront(graphQL, new BrowserDoor(callers, accounts.Logins, node.Settings.PublicUrl), new OpenIdEndpoint(desks.OpenId), new IssuerEndpoint(node), new ExportEndpoint(callers, gate), new AddressLimit(offered.RequestsPerSecond),
+                offered.HasPage ? new GraphiQLPage() : null, metrics, log, new StatementEndpoint(gate, callers),
+                new ImportEndpoint(new MemberImport(node, accounts), new LoanImport(desks.Lending), gate, callers),
                 new HealthEndpoint(node.Readiness, log), homes)
             {
                 TakesClients = node.Settings.Has(Actors.Common.MemberRoles.Gateway),
@@ -94,10 +92,9 @@ internal sealed class ApiServer : IAsyncDisposable
             if (node.Homes is not null) await WarmUp.RunAsync(node.Actors, schema, accounts.Store);
             if (member is not null) door = await MemberDoor.OpenAsync(member.At, membersTls, RequestSpan.OfMembers(front.HandlePassedOnAsync));
             await app.StartAsync();
-            return new ApiServer(app, accounts, live, metrics, await accounts.Operators.AnyAsync() ? null : desks.Setup.Reveal(), homes, door)
-            {
-                Gate = gate,
-            };
+            var setupCode = await accounts.Operators.AnyAsync() ? null : desks.Setup.Reveal();
+            desks.Webhooks.Start();
+            return new ApiServer(app, accounts, live, metrics, setupCode, homes, door) { Gate = gate };
         }
         catch
         {
@@ -124,6 +121,7 @@ internal sealed class ApiServer : IAsyncDisposable
         await _app.DisposeAsync();
         if (_door is not null) await _door.DisposeAsync();
         _homes?.Dispose();
+        await Gate.Desks.Webhooks.DisposeAsync();
         await _accounts.DisposeAsync();
         Metrics.Dispose();
     }

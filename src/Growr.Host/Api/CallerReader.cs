@@ -1,6 +1,8 @@
 using System.Net;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Sessions;
+using Growr.Actors.Tenancy;
+using Growr.Host.Integrations;
 using Growr.Host.UseCases;
 using Microsoft.AspNetCore.Http;
 
@@ -18,27 +20,46 @@ internal sealed class CallerReader(SessionGateway sessions, Func<TenantId, bool>
     /// <inheritdoc cref="Node.GrowrNode.WhyStopped"/>
     public Func<TenantId, string?> WhyStopped { get; init; } = _ => null;
 
+    /// <summary>Of programs of others.</summary>
+    public ApiKeys? Keys { get; init; }
+
     /// <exception cref="HttpProblem">401: a token was shown that opens nothing. 403: a cookie came from another site's page. 429: too many requests of this user.</exception>
     public async Task<Caller> ReadAsync(HttpContext http)
     {
         var isBearer = http.Request.Headers.Authorization.Count > 0;
         var shown = isBearer ? TokenOf(http.Request) : BrowserDoor.TokenOf(http.Request, publicUrl);
-        var from = FromOf(http.Connection.RemoteIpAddress);
-        if (!isBearer && shown is null) return Caller.Public with { From = from };
-        if (SessionToken.TryParse(shown, out var token) && !IsDeleted(token.Session.Tenant)
-            && await sessions.UseAsync(token) is { } grant)
+        if (!isBearer && shown is null) return Completed(Caller.Public, http);
+        if (await FindAsync(http, shown, isBearer) is { } caller)
         {
-            users.Take(http, grant.User.Value);
-            if (WhyStopped(grant.Tenant) is { } why)
+            users.Take(http, caller.Actor.Value);
+            if (WhyStopped(caller.Tenant) is { } why)
                 throw new HttpProblem(StatusCodes.Status500InternalServerError, Codes.Internal, why);
-            if (Gossip is not null && grant.Tenant == Actors.Tenancy.MembershipRules.Node) await Gossip.CatchUpAsync();
-            return Caller.Of(grant, token.Session.Key) with { IsSuspended = isSuspended(grant.Tenant), From = from };
+            if (Gossip is not null && caller.Tenant == MembershipRules.Node) await Gossip.CatchUpAsync();
+            return Completed(caller with { IsSuspended = isSuspended(caller.Tenant) }, http);
         }
         if (isBearer) http.Response.Headers.WWWAuthenticate = "Bearer error=\"invalid_token\"";
         else BrowserDoor.Forget(http);
         throw new HttpProblem(StatusCodes.Status401Unauthorized, Codes.Unauthenticated,
-            "This token is wrong or has expired. Refresh it, or sign in again.");
+            ApiKeyToken.Read(shown) is null
+                ? "This token is wrong or has expired. Refresh it, or sign in again."
+                : "This API key is wrong or no longer works. Ask an admin for a new one.");
     }
+
+    private async Task<Caller?> FindAsync(HttpContext http, string? shown, bool isBearer)
+    {
+        if (ApiKeyToken.Read(shown) is { } key)
+            return isBearer && Keys is not null && !IsDeleted(key.Tenant) && await Keys.UseAsync(key) is { } granted
+                ? new Caller(Role.OriginatorAdmin, granted.Owner, key.Tenant, Session: null) { Key = granted }
+                : null;
+        if (!SessionToken.TryParse(shown, out var token) || IsDeleted(token.Session.Tenant)
+            || await sessions.UseAsync(token) is not { } grant)
+            return null;
+        RequestLanguage.NoteAccount(http, grant.Locale);
+        return Caller.Of(grant, token.Session.Key);
+    }
+
+    private static Caller Completed(Caller caller, HttpContext http) =>
+        caller with { From = FromOf(http.Connection.RemoteIpAddress), Language = RequestLanguage.Of(http) };
 
     internal static string? FromOf(IPAddress? address) => address is null || IPAddress.IsLoopback(address) ? null : AddressLimit.NetworkOf(address).ToString();
 

@@ -49,6 +49,7 @@ internal sealed class GraphQLEndpoint(GraphQLRunner runner, CallerReader callers
     public async Task TellTooLateAsync(HttpContext http)
     {
         http.Response.ContentType = $"{AnswerForm.Of(http.Request)}; charset=utf-8";
-        await runner.WriteAsync(http.Response.Body, runner.TooLate(http.TraceIdentifier), http.RequestAborted);
+        var late = runner.TooLate(http.TraceIdentifier, RequestLanguage.Of(http));
+        await runner.WriteAsync(http.Response.Body, late, http.RequestAborted);
     }
 }

@@ -1,6 +1,13 @@
 using System.Runtime.CompilerServices;
 using System.Text.Encodings.Web;
 using System.Threading.Channels;
+using Growr.Actors.Common;
+using Growr.Host.Api.Tenancy;
+using Growr.Host.Telemetry;
+using Growr.Host.Tenancy;
+using Growr.Host.UseCases;
+using Growr.Host.UseCases.Live;
+using Growr.Host.Wording;
 using GraphQL;
 using GraphQL.Execution;
 using GraphQL.SystemTextJson;
@@ -10,12 +17,6 @@ using GraphQL.Validation.Rules.Custom;
 using GraphQLParser;
 using GraphQLParser.AST;
 using GraphQLParser.Exceptions;
-using Growr.Actors.Common;
-using Growr.Host.Api.Tenancy;
-using Growr.Host.Telemetry;
-using Growr.Host.Tenancy;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Live;
 
 namespace Growr.Host.Api;
 
@@ -23,8 +24,12 @@ namespace Growr.Host.Api;
 internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMetrics metrics, TextWriter log)
 {
     private readonly DocumentExecuter _executer = new();
-    private readonly GraphQLSerializer _serializer = new(options => options.Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, new ToldErrors());
+    private readonly GraphQLSerializer _serializer = new(options => options.Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, new ApiErrorWriter());
     private readonly PersistedQueries _persisted = new(offered.Documents);
+    private readonly ValidDocuments _valid = new();
+
+    // What a document costs depends on its variables.
+    private readonly IValidationRule[] _rulesOfEachRun = [Cost.Rule()];
     private readonly IValidationRule[] _rules = offered.IsSchemaTold
         ? [.. DocumentValidator.CoreRules, Cost.Rule()]
         : [.. DocumentValidator.CoreRules, Cost.Rule(), NoIntrospectionValidationRule.Instance];
@@ -35,9 +40,10 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
     /// <summary>The one result of a query or a mutation.</summary>
     public async Task<ExecutionResult> OneAsync(GraphQLRequest asked, Caller caller, string traceId, CancellationToken stop)
     {
-        var result = await ExecuteAsync(asked, new ApiRequest(caller), traceId, stop);
+        var reader = new Reader(traceId, caller.Language);
+        var result = await ExecuteAsync(asked, new ApiRequest(caller), reader, stop);
         return result.Streams is null ? result : Refused(new Refusal(Codes.Validation,
-            $"Subscriptions are answered as {AnswerForm.EventStream}. Accept that media type."), traceId);
+            $"Subscriptions are answered as {AnswerForm.EventStream}. Accept that media type."), reader);
     }
 
     /// <summary>
@@ -46,8 +52,8 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
     /// </summary>
     public async IAsyncEnumerable<ExecutionResult> AllAsync(GraphQLRequest asked, Caller caller, string traceId, LivePlace place, [EnumeratorCancellation] CancellationToken stop)
     {
-        var request = new ApiRequest(caller);
-        var first = await ExecuteAsync(asked, request, traceId, stop);
+        var (request, reader) = (new ApiRequest(caller), new Reader(traceId, caller.Language));
+        var first = await ExecuteAsync(asked, request, reader, stop);
         if (first.Streams is not { Count: > 0 } streams)
         {
             yield return first;
@@ -58,10 +64,10 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
         var results = Channel.CreateUnbounded<ExecutionResult>();
         await using var over = place.Over.Register(() =>
         {
-            results.Writer.TryWrite(Refused(SessionOver, traceId));
+            results.Writer.TryWrite(Refused(SessionOver, reader));
             results.Writer.TryComplete();
         });
-        using var subscription = streams.Values.Single().Subscribe(new Taker(this, results.Writer, traceId));
+        using var subscription = streams.Values.Single().Subscribe(new Taker(this, results.Writer, reader));
         await foreach (var result in results.Reader.ReadAllAsync(stop))
         {
             yield return result;
@@ -70,44 +76,49 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
     }
 
     /// <summary>What a document gets that was not answered in time.</summary>
-    public ExecutionResult TooLate(string traceId) => Refused(ToldError.TooLate, traceId, isRun: true);
+    public ExecutionResult TooLate(string traceId, Translation language) =>
+        Refused(ApiError.TooLate, new Reader(traceId, language), isRun: true);
 
     public Task WriteAsync(Stream to, ExecutionResult result, CancellationToken stop) => _serializer.WriteAsync(to, result, stop);
 
-    private async Task<ExecutionResult> ExecuteAsync(GraphQLRequest asked, ApiRequest request, string traceId, CancellationToken stop)
+    private async Task<ExecutionResult> ExecuteAsync(GraphQLRequest asked, ApiRequest request, Reader reader, CancellationToken stop)
     {
         var began = TimeProvider.System.GetTimestamp();
-        var result = await RunAsync(asked, request, traceId, stop);
+        var result = await RunAsync(asked, request, reader, stop);
         metrics.Requested(result.Operation?.Operation switch { OperationType.Query => "query", OperationType.Mutation => "mutation", OperationType.Subscription => "subscription", _ => "none" },
             TimeProvider.System.GetElapsedTime(began));
         return result;
     }
 
-    private async Task<ExecutionResult> RunAsync(GraphQLRequest asked, ApiRequest request, string traceId, CancellationToken stop)
+    private async Task<ExecutionResult> RunAsync(GraphQLRequest asked, ApiRequest request, Reader reader, CancellationToken stop)
     {
         try { asked = asked with { Query = _persisted.DocumentOf(asked) }; }
-        catch (RefusedError refused) { return Refused(refused.Refusal, traceId); }
+        catch (RefusedError refused) { return Refused(refused.Refusal, reader); }
         if (asked.Query.Length > DocumentSize.CharactersMax)
             return Refused(DocumentSize.TooLarge($"at most {DocumentSize.CharactersMax} characters; "
-                + "put values into variables"), traceId);
-        var document = Parsed(asked.Query);
-        if (document is not null && DocumentSize.RefusalOf(document) is { } refusal) return Refused(refusal, traceId);
+                + "put values into variables"), reader);
+        var valid = _valid.Find(asked.Query);
+        var document = valid ?? Parsed(asked.Query);
+        if (valid is null && document is not null && DocumentSize.RefusalOf(document) is { } refusal) return Refused(refusal, reader);
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(stop, request.TooLong);
         deadline.CancelAfter(offered.AnswerWithin);
         try
         {
             using var turn = Quotas is null ? null : await Quotas.AdmitAsync(request.Caller, document, deadline.Token);
-            return Told(await _executer.ExecuteAsync(new ExecutionOptions
+            var result = await _executer.ExecuteAsync(new ExecutionOptions
             {
-                Schema = schema, Query = asked.Query, Document = document, OperationName = asked.OperationName, Variables = asked.Variables, UserContext = request,
-                ValidationRules = _rules, CancellationToken = deadline.Token,
-            }), traceId);
+                Schema = schema, Query = asked.Query, Document = document, OperationName = asked.OperationName,
+                Variables = asked.Variables, UserContext = request, CancellationToken = deadline.Token,
+                ValidationRules = valid is null ? _rules : _rulesOfEachRun,
+            });
+            if (valid is null && result.Executed && document is not null) _valid.Keep(asked.Query, document);
+            return Told(result, reader);
         }
-        catch (RefusedError full) { return Refused(full.Refusal, traceId, isRun: true); }
+        catch (RefusedError full) { return Refused(full.Refusal, reader, isRun: true); }
         catch (OperationCanceledException) when (!stop.IsCancellationRequested)
         {
-            var why = request.TooLong.IsCancellationRequested ? ToldError.TooLong : ToldError.TooLate;
-            return Refused(why, traceId, isRun: true);
+            var why = request.TooLong.IsCancellationRequested ? ApiError.TooLong : ApiError.TooLate;
+            return Refused(why, reader, isRun: true);
         }
     }
 
@@ -118,16 +129,16 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
         catch (GraphQLParserException) { return null; }
     }
 
-    private ExecutionResult Refused(Refusal why, string traceId, bool isRun = false) =>
-        Told(new ExecutionResult { Executed = isRun, Errors = [new(why.Message, new RefusedError(why))] }, traceId);
+    private ExecutionResult Refused(Refusal why, Reader reader, bool isRun = false) =>
+        Told(new ExecutionResult { Executed = isRun, Errors = [new(why.Message, new RefusedError(why))] }, reader);
 
-    private ExecutionResult Failed(ExecutionError error, string traceId) => Told(new ExecutionResult { Errors = [error] }, traceId);
+    private ExecutionResult Failed(ExecutionError error, Reader reader) => Told(new ExecutionResult { Errors = [error] }, reader);
 
-    private ExecutionResult Told(ExecutionResult result, string traceId)
+    private ExecutionResult Told(ExecutionResult result, Reader reader)
     {
         if (result.Errors is not { } errors) return result;
-        result.Errors = ToldError.Of(errors, traceId, log);
-        foreach (var told in result.Errors.Cast<ToldError>()) metrics.Failed(told.Refusal.Code);
+        result.Errors = ApiError.Of(errors, reader.TraceId, reader.Language, log);
+        foreach (var told in result.Errors.Cast<ApiError>()) metrics.Failed(told.Refusal.Code);
         return result;
     }
 
@@ -136,16 +147,19 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
     private static readonly Refusal SessionOver = new(Codes.Unauthenticated,
         "This session has ended. Refresh it, or sign in again.");
 
+    /// <summary>Who gets the errors of a request.</summary>
+    private sealed record Reader(string TraceId, Translation Language);
+
     /// <summary>Takes what a subscription says.</summary>
-    private sealed class Taker(GraphQLRunner runner, ChannelWriter<ExecutionResult> results, string traceId) : IObserver<ExecutionResult>
+    private sealed class Taker(GraphQLRunner runner, ChannelWriter<ExecutionResult> results, Reader reader) : IObserver<ExecutionResult>
     {
-        public void OnNext(ExecutionResult value) => results.TryWrite(runner.Told(value, traceId));
+        public void OnNext(ExecutionResult value) => results.TryWrite(runner.Told(value, reader));
 
         public void OnCompleted() => results.TryComplete();
 
         public void OnError(Exception error)
         {
-            results.TryWrite(runner.Failed(error as ExecutionError ?? new UnhandledError("A subscription failed.", error), traceId));
+            results.TryWrite(runner.Failed(error as ExecutionError ?? new UnhandledError("A subscription failed.", error), reader));
             results.TryComplete();
         }
     }

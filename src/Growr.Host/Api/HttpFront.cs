@@ -9,6 +9,7 @@ using Growr.Host.Api.Imports;
 using Growr.Host.Api.OpenId;
 using Growr.Host.Api.Statements;
 using Growr.Host.Telemetry;
+using Growr.Host.UseCases;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Host.Api;
@@ -72,6 +73,7 @@ internal sealed class HttpFront(GraphQLEndpoint graphQL, BrowserDoor browsers, O
                 Codes.NotFound, $"There is nothing at this address. The API is at {GraphQLPath}.");
         }
         catch (HttpProblem problem) { await TellAsync(http, problem); }
+        catch (RefusedError refused) { await TellAsync(http, HttpProblem.Of(refused.Refusal)); }
         catch (BadHttpRequestException wrong)
         {
             var isLarge = wrong.StatusCode == StatusCodes.Status413PayloadTooLarge;

@@ -1,13 +1,14 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
+using Growr.Host.UseCases;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.WebUtilities;
 
 namespace Growr.Host.Api;
 
 /// <summary>An error of a request as such, before any field was asked for: application/problem+json.</summary>
-internal sealed class HttpProblem(int status, string code, string message) : Exception(message)
+internal sealed class HttpProblem(int status, string code, string message) : Exception(message), INotBegun
 {
     public string Code => code;
 
@@ -30,9 +31,11 @@ internal sealed class HttpProblem(int status, string code, string message) : Exc
         if (http.Response.HasStarted) return;
         http.Response.StatusCode = status;
         http.Response.ContentType = "application/problem+json";
+        var said = RequestLanguage.Of(http).Say(Message);
         await JsonSerializer.SerializeAsync(http.Response.Body, new
         {
-            type = "about:blank", title = ReasonPhrases.GetReasonPhrase(status), status, detail = Message, code, field = Field, message = Message, traceId = http.TraceIdentifier,
+            type = "about:blank", title = ReasonPhrases.GetReasonPhrase(status), status, detail = said, code,
+            field = Field, message = said, traceId = http.TraceIdentifier,
             retryable = status is StatusCodes.Status429TooManyRequests or StatusCodes.Status503ServiceUnavailable,
         }, Options, http.RequestAborted);
     }

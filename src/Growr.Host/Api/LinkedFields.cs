@@ -1,14 +1,15 @@
-using GraphQL.Resolvers;
-using GraphQL.Types;
 using Growr.Actors.Books;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
+using Growr.Host.Integrations;
 using Growr.Host.UseCases;
 using Growr.Host.UseCases.Investing;
 using Growr.Host.UseCases.Loans;
 using Growr.Host.UseCases.Projects;
 using Growr.Host.UseCases.Registers;
+using GraphQL.Resolvers;
+using GraphQL.Types;
 
 namespace Growr.Host.Api;
 
@@ -21,18 +22,22 @@ internal sealed class LinkedFields(Gate gate, RecordTypes types)
     private const string Borrower = "The borrower, for admins of the organization and the agent who visits the "
         + "borrower. Null for everybody else, and once the borrower's record is erased.";
 
+    private static readonly Access ToProjects = Access.To(Act.ReadProjects) with { ForKeys = ApiRight.ReadProjects };
+    private static readonly Access ToLoans = Access.To(Act.ReadLoans) with { ForKeys = ApiRight.ReadLoans };
+    private static readonly Access ToNames = Access.To(Act.ReadLoans) with { ForKeys = ApiRight.ReadPeople };
+
     public void AddAll()
     {
         One<LoanView, ProjectShown>("project", "The project of the loan; null if you can no longer see it.",
-            Act.ReadProjects, loan => loan.ProjectKey.Value, async (call, key) =>
+            ToProjects, loan => loan.ProjectKey.Value, async (call, key) =>
                 await call.FindProjectAsync(new(key)) is { } own ? ProjectShown.Of(call.Node, call.Tenant, own) : null);
         One<IntentView, ProjectShown>("project", "The project; null if you can no longer see it.",
-            Act.ReadProjects, intent => intent.ProjectKey.Value, (call, key) => call.FindAnyProjectAsync(new(key)));
-        One<PaymentView, LoanView>("loan", "The loan that the payment is for.",
-            Act.ReadLoans, payment => payment.Facts.LoanKey.Value, (call, key) => call.FindLoanAsync(new(key)));
-        Many<LoanView, BorrowerName>("borrower", Borrower, Act.ReadLoans, loan => loan.UserDid,
+            ToProjects, intent => intent.ProjectKey.Value, (call, key) => call.FindAnyProjectAsync(new(key)));
+        Many<PaymentView, LoanView>("loan", "The loan that the payment is for.",
+            ToLoans, payment => payment.Facts.LoanKey.Value, LoanAccess.FindLoansAsync);
+        Many<LoanView, BorrowerName>("borrower", Borrower, ToNames, loan => loan.UserDid,
             BorrowerName.OfSubjectsAsync);
-        Many<PaymentView, BorrowerName>("borrower", Borrower, Act.ReadLoans,
+        Many<PaymentView, BorrowerName>("borrower", Borrower, ToNames,
             payment => BookKeys.Loan(payment.Facts.ProjectKey, payment.Facts.LoanKey.Value), BorrowerName.OfLoansAsync);
         types.Object<LoanView>().AddField(new FieldType
         {
@@ -49,18 +54,18 @@ internal sealed class LinkedFields(Gate gate, RecordTypes types)
     /// <summary>Where money is sent is encrypted in the record, and decrypted only for those who ask for it.</summary>
     private void Open<T>(Func<T, string?> target) =>
         types.Object<T>().Fields.Find("target")!.Resolver = new FuncFieldResolver<string?>(async context =>
-            target((T)context.Source!) is { } box
+            target((T)context.Source!) is { } box && ((ApiRequest)context.UserContext).Caller.KnowsPeople
                 ? await PayoutTargets.OpenedAsync(
                     gate.Desks.Lending, ((ApiRequest)context.UserContext).Caller.Tenant, box)
                 : null);
 
     private void One<TFrom, TTo>(
-        string name, string description, Act right, Func<TFrom, string> key, Func<Call, string, Task<TTo?>> find)
+        string name, string description, Access right, Func<TFrom, string> key, Func<Call, string, Task<TTo?>> find)
         where TTo : class =>
         Many(name, description, right, key, (call, keys) => ApiRequest.EachAsync(keys, one => find(call, one)));
 
     private void Many<TFrom, TTo>(
-        string name, string description, Act right, Func<TFrom, string> key,
+        string name, string description, Access right, Func<TFrom, string> key,
         Func<Call, IReadOnlyCollection<string>, Task<IReadOnlyDictionary<string, TTo>>> find) where TTo : class =>
         types.Object<TFrom>().AddField(new FieldType
         {
@@ -71,7 +76,7 @@ internal sealed class LinkedFields(Gate gate, RecordTypes types)
             {
                 var request = (ApiRequest)context.UserContext;
                 return request.Load($"{name} of {typeof(TFrom).Name}", key((TFrom)context.Source!),
-                    keys => find(gate.Admit(request.Caller, Access.To(right)), keys));
+                    keys => find(gate.Admit(request.Caller, right), keys));
             }),
         });
 }

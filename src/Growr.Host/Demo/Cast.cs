@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Growr.Actors.Identity.Jose;
+using Growr.Host.UseCases.Credentials;
 using Growr.Hypercore.Crypto;
 
 namespace Growr.Host.Demo;
@@ -16,16 +17,16 @@ internal sealed class Cast : IDisposable
     /// <param name="at">When the members got their credentials, or shortly after.</param>
     public Cast(ISigner cooperative, DateTimeOffset at)
     {
-        Cooperative = new Issuer(cooperative);
+        Cooperative = new DemoIssuer(cooperative);
         Registry = NewIssuer();
         MobileMoney = NewIssuer();
         Members = [.. Names.Select(name => Member(name, at))];
         Refused = Member("Otieno", at, standing: "PROBATION", inflow: "9000.00", provenDaysAgo: 181);
     }
 
-    public Issuer Cooperative { get; }
-    public Issuer Registry { get; }
-    public Issuer MobileMoney { get; }
+    public DemoIssuer Cooperative { get; }
+    public DemoIssuer Registry { get; }
+    public DemoIssuer MobileMoney { get; }
 
     /// <summary>Eligible borrowers, in the order in which they apply.</summary>
     public IReadOnlyList<Person> Members { get; }
@@ -54,6 +55,16 @@ internal sealed class Cast : IDisposable
             ["avg_monthly_inflow"] = inflow, ["avg_monthly_outflow"] = "8000.00", ["transactions_count"] = 214,
         }));
         return person;
+    }
+
+    /// <summary>The admin trusts the two other issuers. Status lists are handed over, so nothing is fetched.</summary>
+    public async Task BeTrustedAsync(Stage stage)
+    {
+        foreach (var issuer in (DemoIssuer[])[Cooperative, Registry, MobileMoney])
+            stage.Node.Verifiers.KeepStatusList(issuer.StatusUri, issuer.StatusToken(stage.Now.AddYears(-1)));
+        foreach (var (issuer, category) in new[] { (Registry, "kyc"), (MobileMoney, "financial-data") })
+            await stage.DoAsync(stage.Admin, new SetTrustedIssuer(
+                new IssuerToTrust { Did = issuer.Did, Categories = [category], Since = stage.Now.AddYears(-5) }));
     }
 
     /// <summary>What the project asks of a borrower.</summary>
@@ -87,11 +98,11 @@ internal sealed class Cast : IDisposable
         foreach (var keys in _issuerKeys) keys.Dispose();
     }
 
-    private Issuer NewIssuer()
+    private DemoIssuer NewIssuer()
     {
         var keys = KeyPair.FromSeed(System.Security.Cryptography.RandomNumberGenerator.GetBytes(KeyPair.SeedBytes));
         _issuerKeys.Add(keys);
-        return new Issuer(new Ed25519Signer(keys));
+        return new DemoIssuer(new Ed25519Signer(keys));
     }
 
     private static readonly string[] Names = ["Achieng", "Barasa", "Chebet", "Dalmas", "Esther", "Farida", "Gitau"];

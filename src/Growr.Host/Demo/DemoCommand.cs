@@ -80,17 +80,18 @@ public static class DemoCommand
         var elapsed = Stopwatch.StartNew();
         var clock = new DemoClock(FirstMorning);
         print.Progress("Starting a node ...");
-        await using var node = await GrowrNode.StartAsync(settings with { Clock = clock });
+        await using var node = await GrowrNode.StartAsync(settings with { Clock = clock, HasSessions = true });
         var tenant = new TenantId(Ids.NewOrdered());
         await node.AddOrganizationAsync(Cooperative(tenant, node.Organizations.Count));
         using var cast = new Cast(node.Verifiers.SignerOf(tenant), clock.GetUtcNow());
-        var stage = new Stage(node, clock, tenant) { Stop = stop };
+        await using var stage = await Stage.OpenAsync(node, clock, tenant);
+        stage.Stop = stop;
         var story = new Story(stage, cast, print);
         await story.TellAsync();
 
         var report = DemoReport.Read(node, stage.Books, story.Project, elapsed.ElapsedMilliseconds);
         if (print.IsJson) print.Json(report);
-        else report.Print(print, isKept ? settings.DataFolder : null, serve);
+        else report.Print(print, story.DeclineReasons, isKept ? settings.DataFolder : null, serve);
         if (serve) await ServeAsync(story, cast, stage, print, stop);
     }
 

@@ -5,7 +5,7 @@ using Growr.Host.Node;
 
 namespace Growr.Host.Demo;
 
-/// <summary>What the demo shows at the end. Every list is read from the books, none from the actors.</summary>
+/// <summary>What the demo shows at the end. Every list is read from the books.</summary>
 internal sealed record DemoReport(
     JsonObject Project, IReadOnlyList<JsonObject> Loans, IReadOnlyList<JsonObject> Declined, IReadOnlyList<JsonObject> Funding,
     IReadOnlyList<DemoBook> Books, string Tcp, long ElapsedMs,
@@ -21,9 +21,10 @@ internal sealed record DemoReport(
         node.Endpoint.ToString(), elapsedMs, SwarmView.Of(node));
 
     /// <param name="print">Where to.</param>
+    /// <param name="reasons">Of the declined application, in the project's words.</param>
     /// <param name="folder">Where the books stay; null when they go with the demo.</param>
     /// <param name="serve">Whether the node goes on.</param>
-    public void Print(Output print, string? folder, bool serve)
+    public void Print(Output print, IReadOnlyList<string> reasons, string? folder, bool serve)
     {
         print.Say($"Project {Text(Project, "name")}: {Text(Project, "status")}, up to {Text(Project, "amount")} {Text(Project, "currency")}");
         print.Table("Loans", ["loan", "status", ">amount", ">to repay", ">repaid", ">owed", "days late"], Loans.Select(loan => (string[])
@@ -33,7 +34,7 @@ internal sealed record DemoReport(
         ]));
         print.Table("Declined applications", ["application", ">amount", "reasons"], Declined.Select(application => (string[])
         [
-            Text(application, "key")[..8], Text(application, "amount"), string.Join("\n", application["reasons"]!.AsArray().Select(reason => InWords((string)reason!))),
+            Text(application, "key")[..8], Text(application, "amount"), string.Join("\n", reasons),
         ]));
         print.Table("Capital", ["direction", "tranche", ">amount", "status"], Funding.Select(row => (string[])
             [Text(row, "paymentType"), Text(row, "tranche"), Text(row, "amount"), Text(row, "status")]));
@@ -68,13 +69,6 @@ internal sealed record DemoReport(
                 "run --http 127.0.0.1:8080 --graphiql"),
         ],
     };
-
-    /// <summary>A reason as the project's criteria explain it to a borrower; the code stays in front.</summary>
-    private string InWords(string reason)
-    {
-        var parts = reason.Split(": ");
-        return Project["eligibilityCriteria"]?["declineTexts"]?[parts[^1]] is { } words ? $"{parts[0]}: {words}" : reason;
-    }
 
     private static string DaysLate(JsonObject loan) => Text(loan, "bucket") is var bucket && bucket == "CURRENT" ? "-" : bucket;
 

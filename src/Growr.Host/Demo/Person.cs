@@ -1,6 +1,4 @@
 using System.Security.Cryptography;
-using Growr.Actors.Common;
-using Growr.Actors.Identity.Dids;
 using Growr.Actors.Identity.Jose;
 using Growr.Hypercore.Crypto;
 
@@ -19,15 +17,12 @@ internal sealed class Person : IDisposable
         Signer = new Ed25519Signer(_keys);
     }
 
-    /// <summary>Stays in this process; no book, log line or message has it.</summary>
+    /// <summary>Their account has it encrypted; no book or log line has it.</summary>
     public string Name { get; }
 
     public ISigner Signer { get; }
 
     public List<string> Wallet { get; } = [];
-
-    /// <summary>The name this person has in one project, and nowhere else.</summary>
-    public string DidIn(TenantId tenant, ProjectKey project) => PairwiseDid.Of(_seed, tenant, project);
 
     public void Dispose()
     {

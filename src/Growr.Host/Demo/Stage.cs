@@ -1,59 +1,129 @@
+using System.Globalization;
+using System.Security.Cryptography;
 using Growr.Actors.Common;
-using Growr.Actors.Lending;
+using Growr.Actors.Tenancy;
+using Growr.Host.Accounts;
 using Growr.Host.Node;
+using Growr.Host.Telemetry;
+using Growr.Host.UseCases;
+using Growr.Host.UseCases.Accounts;
+using Growr.Host.UseCases.Live;
 
 namespace Growr.Host.Demo;
 
-/// <summary>Where the story plays: one organization on one node, with a calendar of its own. Carries commands out and waits for the books.</summary>
-internal sealed class Stage(GrowrNode node, DemoClock clock, TenantId tenant)
+/// <summary>
+/// Where the story plays: one organization on one node, with a calendar of its own. Whatever its people do goes through
+/// the gate, as it does for every other client.
+/// </summary>
+internal sealed class Stage : IAsyncDisposable
 {
-    private readonly EndOfDay _endOfDay = new(node, tenant);
-    private readonly HashSet<EntityId> _touched = [];
+    private readonly DemoClock _clock;
+    private readonly EndOfDay _endOfDay;
+    private readonly Gate _gate;
+    private int _phones;
 
-    public static readonly ActorId Admin = new("admin");
-    public static readonly ActorId Agent = new("agent");
-    public static readonly ActorId Borrower = new("borrower");
+    private Stage(Gate gate, DemoClock clock, TenantId tenant)
+    {
+        (_gate, _clock, Tenant, _endOfDay) = (gate, clock, tenant, new EndOfDay(gate.Desks.Node, tenant));
+        Admin = new Caller(Role.OriginatorAdmin, new ActorId("admin"), tenant, Session);
+    }
 
     /// <summary>Ends the story before its next step.</summary>
     public CancellationToken Stop { get; set; }
 
-    public GrowrNode Node => node;
-    public TenantId Tenant => tenant;
-    public DateOnly Today => clock.Today;
-    public DateTimeOffset Now => clock.GetUtcNow();
-    public TenantBooks Books => node.BooksOf(tenant);
+    public Caller Admin { get; }
 
-    public static CommandId NewCommand() => new(Ids.NewOrdered());
+    /// <summary>Visits all borrowers.</summary>
+    public Caller Agent { get; private set; } = null!;
 
-    /// <summary>Sends a command that must succeed.</summary>
-    public async Task<CommandReply> DoAsync(IEntityCommand command)
+    /// <summary>Of everybody here. It is printed nowhere, so data that is kept lets nobody in.</summary>
+    public string Pin { get; } = NewPin();
+
+    public GrowrNode Node => _gate.Desks.Node;
+    public TenantId Tenant { get; }
+    public DateOnly Today => _clock.Today;
+    public DateTimeOffset Now => _clock.GetUtcNow();
+    public TenantBooks Books => Node.BooksOf(Tenant);
+
+    /// <param name="node">With sessions.</param>
+    /// <param name="clock">The calendar.</param>
+    /// <param name="tenant">An organization of the node. Its first business day is opened, unless it has one.</param>
+    public static async Task<Stage> OpenAsync(GrowrNode node, DemoClock clock, TenantId tenant)
     {
-        Stop.ThrowIfCancellationRequested();
-        return Granted(await node.Entities.Send(command));
+        var news = new LiveNews(node, new LiveSessions(node.Sessions, node.Settings.Clock));
+        var desks = new Desks(node, await AccountServices.OpenAsync(node, Console.Error), new ApiMetrics(), news);
+        var stage = new Stage(new Gate(desks), clock, tenant);
+        try
+        {
+            if (await node.Dates.OfAsync(tenant) is null)
+                (await node.Dates.OpenAsync(node.FindOrganization(tenant)!, new("first-day"), ActorId.System)).OrThrow();
+            var (phone, code) = await stage.InviteAsync(UserType.OriginatorAgent, "Wanjiru");
+            var agent = await stage.DoAsync(Caller.Public, new RegisterOriginator(code, Phone: phone, Pin: stage.Pin));
+            stage.Agent = new Caller(Role.OriginatorAgent, agent.User.Id, tenant, Session);
+            return stage;
+        }
+        catch
+        {
+            await stage.DisposeAsync();
+            throw;
+        }
     }
 
-    public static CommandReply Granted(CommandReply reply) => reply is Replies.Refused refused
-        ? throw new InvalidOperationException($"The story went wrong: {refused.Refusal.Code} {refused.Refusal.Message} {string.Join("; ", refused.Refusal.Reasons)}")
-        : reply;
+    /// <summary>An admin invites somebody, who registers and is assigned to the agent.</summary>
+    public async Task<Caller> RegisterAsync(Person person)
+    {
+        var (phone, code) = await InviteAsync(UserType.Borrower, person.Name);
+        var borrower = (await DoAsync(Caller.Public, new RegisterBorrower(phone, code, Pin))).User.Id;
+        await DoAsync(Admin, new AssignBorrower(borrower, Agent.User));
+        return new Caller(Role.Borrower, borrower, Tenant, Session);
+    }
+
+    /// <exception cref="RefusedError">The answer is no.</exception>
+    public Task<T> DoAsync<T>(Caller caller, Command<T> command)
+    {
+        Stop.ThrowIfCancellationRequested();
+        return _gate.DoAsync(caller, Ids.NewOrdered(), command);
+    }
+
+    public Task<T> AskAsync<T>(Caller caller, Query<T> query) => _gate.AskAsync(caller, query);
 
     /// <summary>Closes all days before a day, with ageing at its eve, and goes on in that morning.</summary>
     public async Task TurnToAsync(DateOnly day)
     {
         Stop.ThrowIfCancellationRequested();
-        await ShowAsync();
-        clock.GoTo(day);
+        await Books.CaughtUpAsync();
+        _clock.GoTo(day);
         await _endOfDay.CloseAsync(day.AddDays(-1));
-        if (_endOfDay.Late.Count > 0) throw new InvalidOperationException($"The story went wrong: {_endOfDay.Late.First().Value.Message}");
-        _touched.Clear();
+        if (_endOfDay.Late.Count > 0)
+            throw new InvalidOperationException($"The story went wrong: {_endOfDay.Late.First().Value.Message}");
     }
 
-    /// <summary>Remembers that a loan changed, for <see cref="ShowAsync"/>.</summary>
-    public void Touch(LoanKey loan) => _touched.Add(LendingGateway.IdOf(tenant, loan));
-
-    /// <summary>Waits until the books show every loan as it is now.</summary>
-    public async Task ShowAsync()
+    public async ValueTask DisposeAsync()
     {
-        foreach (var loan in _touched)
-            if (await node.Entities.Query<LoanView>(new LoanQueries.GetLoan(loan)) is { } view) await Books.ShowAsync(loan, view.Version);
+        var desks = _gate.Desks;
+        desks.News.Dispose();
+        await desks.Webhooks.DisposeAsync();
+        await desks.Accounts.DisposeAsync();
+        desks.Lending.Metrics.Dispose();
     }
+
+    private async Task<(string Phone, string Code)> InviteAsync(UserType type, string name)
+    {
+        string phone;
+        // 555-0100 to 555-0199 are kept for fiction in North America, so no message ever reaches a stranger.
+        do
+        {
+            var (area, line) = Math.DivRem(Interlocked.Increment(ref _phones), 100);
+            phone = string.Create(CultureInfo.InvariantCulture, $"+1{201 + area}55501{line:D2}");
+        }
+        while (await _gate.Desks.Accounts.Users.FindAsync(Contact.Phone(phone)!) is not null);
+        var invited = await DoAsync(Admin, new AddMember(new NewMember { Type = type, Name = name, Phone = phone }));
+        return (phone, invited.Otp!);
+    }
+
+    // Without repeated or neighbouring digits at its beginning, it is never too easy.
+    private static string NewPin() => $"48{RandomNumberGenerator.GetString("0123456789", 4)}";
+
+    // People of the story are in this process, and need no token.
+    private const string Session = "demo";
 }

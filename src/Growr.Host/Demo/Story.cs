@@ -1,11 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
-using Growr.Actors.Identity.Eligibility;
-using Growr.Actors.Lending;
 using Growr.Actors.Projects;
-using Growr.Actors.Tenancy;
 using Growr.Host.Cli;
-using Growr.Host.UseCases.Loans;
+using Growr.Host.UseCases;
+using Growr.Host.UseCases.Funding;
+using Growr.Host.UseCases.Projects;
 
 namespace Growr.Host.Demo;
 
@@ -21,12 +20,14 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
     private static readonly Currency Kes = Currency.Parse("KES");
     private static readonly string[] Amounts = ["20000", "15000", "30000", "24000", "18000", "27000", "21000"];
 
-    private readonly ProjectKey _project = new(Ids.NewRandom());
-    private readonly List<LoanKey> _loans = [];
-    private readonly Queue<LoanKey> _newLoans = [];
-    private LoanDesk _desk = null!;
+    private readonly List<Borrowed> _loans = [];
+    private readonly Queue<Borrowed> _newLoans = [];
+    private Visits _visits = null!;
 
-    public ProjectKey Project => _project;
+    public ProjectKey Project { get; private set; }
+
+    /// <summary>As the one applicant who was declined has read them.</summary>
+    public IReadOnlyList<string> DeclineReasons { get; private set; } = [];
 
     public async Task TellAsync()
     {
@@ -35,16 +36,16 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
         print.Progress($"{stage.Today:yyyy-MM-dd}  Money arrives by bank: the cooperative's own, and an investor's.");
         await FundAsync("own", "200000", "RF18 AHERO 1");
         await FundAsync("investor", "400000", "RF18 INVEST 7");
-        _desk = new LoanDesk(stage, _project);
+        _visits = new Visits(stage, Project);
         await ApplyAllAsync();
-        foreach (var loan in _loans) await _desk.PayOutAsync(loan);
+        foreach (var loan in _loans) await _visits.PayOutAsync(loan);
         print.Progress($"{stage.Today:yyyy-MM-dd}  {_loans.Count} loans are signed and paid out in cash. Each borrower "
             + "confirms the money with a code.");
-        foreach (var loan in _loans) await _desk.DeliverAsync(loan, "Dairy goat", 2);
+        foreach (var loan in _loans) await _visits.DeliverAsync(loan, "Dairy goat", 2);
         print.Progress($"{stage.Today:yyyy-MM-dd}  The supplier brings the goats. Each borrower confirms them with a "
             + "code.");
         await RepayAllAsync();
-        await stage.ShowAsync();
+        await stage.Books.CaughtUpAsync();
     }
 
     /// <summary>
@@ -53,11 +54,10 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
     public async Task GoOnAsync(Person person)
     {
         await stage.TurnToAsync(stage.Today.AddDays(1));
-        foreach (var earlier in _newLoans) await PayDueAsync(earlier);
+        foreach (var earlier in _newLoans) await _visits.RepayAsync(earlier);
         if (_newLoans.Count == NewDuration) _newLoans.Dequeue();        // the oldest has paid its last instalment
-        var (loan, declined) = await _desk.ApplyAsync(person, Money.Parse("16000", Kes), NewDuration);
-        if (declined is not null) throw new InvalidOperationException($"The new loan was declined: {declined.Message} {string.Join("; ", declined.Reasons)}");
-        await _desk.PayOutAsync(loan);
+        var loan = await _visits.ApplyAsync(person, Money.Parse("16000", Kes), NewDuration);
+        await _visits.PayOutAsync(loan);
         _newLoans.Enqueue(loan);
         await stage.TurnToAsync(stage.Today.AddDays(31));
         print.Progress($"{stage.Today:yyyy-MM-dd}  A new loan was paid out; the public loan book has grown.");
@@ -65,38 +65,36 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
 
     private async Task OpenProjectAsync()
     {
-        var id = ProjectGateway.IdOf(stage.Tenant, _project);
-        stage.Node.Verifiers.Trust(stage.Tenant,
-            Trusted(cast.Cooperative, "community-membership", IssuerLevel.Self),
-            Trusted(cast.Registry, "kyc", IssuerLevel.Local),
-            Trusted(cast.MobileMoney, "financial-data", IssuerLevel.Local));
-        foreach (var issuer in (Issuer[])[cast.Cooperative, cast.Registry, cast.MobileMoney])
-            stage.Node.Verifiers.KeepStatusList(issuer.StatusUri, issuer.StatusToken(stage.Now.AddYears(-1)));
-        await stage.DoAsync(new BusinessDayCommands.OpenDays(BusinessDay.IdOf(stage.Tenant), Stage.NewCommand(), ActorId.System, stage.Today));
-        await stage.DoAsync(new ProjectCommands.CreateProject(id, Stage.NewCommand(), Stage.Admin, Offer()));
-        await stage.DoAsync(new ProjectCommands.AddProjectFunding(id, Stage.NewCommand(), Stage.Admin, Source("own", Tranche.Junior, null)));
-        await stage.DoAsync(new ProjectCommands.AddProjectFunding(id, Stage.NewCommand(), Stage.Admin, Source("investor", Tranche.Senior, FactorE4.Parse("3"))));
-        await stage.DoAsync(new ProjectCommands.ActivateProject(id, Stage.NewCommand(), Stage.Admin, stage.Today));
+        await cast.BeTrustedAsync(stage);
+        Project = (await stage.DoAsync(stage.Admin, new CreateProject(Offer()))).Key;
+        await stage.DoAsync(stage.Admin, new AddProjectFunding(Project, Source("own", Tranche.Junior, null)));
+        await stage.DoAsync(
+            stage.Admin, new AddProjectFunding(Project, Source("investor", Tranche.Senior, FactorE4.Parse("3"))));
+        await stage.DoAsync(stage.Admin, new ActivateProject(Project));
     }
 
     private async Task FundAsync(string source, string amount, string proof) =>
-        Stage.Granted((await stage.Node.Funding.Fund(new FundingCommands.Fund(
-            FundingGateway.IdOf(stage.Tenant, _project), Stage.NewCommand(), Stage.Admin, new FundingKey(Ids.NewRandom()), source,
-            Money.Parse(amount, Kes), FundingKind.Principal, InvestorRef: null, IntentId: null, $"{proof} {_project}", stage.Today))).Reply);
+        await stage.DoAsync(stage.Admin, new Fund(Project, new IncomingFunding
+        {
+            SourceId = source, Amount = Money.Parse(amount, Kes), Proof = $"{proof} {Project}", ValueDate = stage.Today,
+        }));
 
     private async Task ApplyAllAsync()
     {
         foreach (var (person, amount) in cast.Members.Zip(Amounts))
+            _loans.Add(await _visits.ApplyAsync(person, Money.Parse(amount, Kes), Duration));
+        print.Progress($"{stage.Today:yyyy-MM-dd}  {_loans.Count} members register, apply with their credentials and "
+            + "are approved.");
+        try
         {
-            var (loan, declined) = await _desk.ApplyAsync(person, Money.Parse(amount, Kes), Duration);
-            if (declined is not null) throw new InvalidOperationException($"{declined.Message} {string.Join("; ", declined.Reasons)}");
-            _loans.Add(loan);
+            await _visits.ApplyAsync(cast.Refused, Money.Parse("60000", Kes), Duration);
         }
-        print.Progress($"{stage.Today:yyyy-MM-dd}  {_loans.Count} members apply with their credentials and are approved.");
-        var (_, refusal) = await _desk.ApplyAsync(cast.Refused, Money.Parse("60000", Kes), Duration);
-        EligibilityCriteria.TryParse(Cast.Criteria, out var criteria, out _);
-        var why = PlainDecline.Of(refusal!, criteria).Reasons.Select(reason => reason[(reason.IndexOf(": ", StringComparison.Ordinal) + 2)..].TrimEnd('.'));
-        print.Progress($"{stage.Today:yyyy-MM-dd}  One application is declined: {string.Join("; ", why)}.");
+        catch (RefusedError declined) when (declined.Checks.Count > 0)
+        {
+            DeclineReasons = [.. declined.Checks.Select(check => check.Words.TrimEnd('.'))];
+            print.Progress(
+                $"{stage.Today:yyyy-MM-dd}  One application is declined: {string.Join("; ", DeclineReasons)}.");
+        }
     }
 
     private async Task RepayAllAsync()
@@ -106,15 +104,15 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
         {
             var due = start.AddMonths(month);
             await stage.TurnToAsync(due);
-            foreach (var loan in _loans.Where((_, borrower) => Pays(borrower, month))) await PayDueAsync(loan);
+            foreach (var loan in _loans.Where((_, borrower) => Pays(borrower, month))) await _visits.RepayAsync(loan);
             print.Progress($"{stage.Today:yyyy-MM-dd}  Instalment {month} is collected.");
             if (month != LateMonth) continue;
             await stage.TurnToAsync(due.AddDays(20));
-            await PayDueAsync(_loans[LateBorrower]);
+            await _visits.RepayAsync(_loans[LateBorrower]);
             print.Progress($"{stage.Today:yyyy-MM-dd}  A late instalment is paid, with its penalty.");
         }
         var thanked = 0;
-        foreach (var loan in _loans) thanked += await _desk.GiveCashBackAsync(loan) ? 1 : 0;
+        foreach (var loan in _loans) thanked += await _visits.GiveCashBackAsync(loan) ? 1 : 0;
         print.Progress($"{stage.Today:yyyy-MM-dd}  {thanked} borrowers paid everything on time and get their cash-back.");
         await stage.TurnToAsync(start.AddMonths(Duration).AddDays(40));
         print.Progress($"{stage.Today:yyyy-MM-dd}  All instalments are due; one borrower is behind.");
@@ -122,16 +120,6 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
 
     /// <summary>One borrower pays the second instalment late, another stops after the third.</summary>
     private static bool Pays(int borrower, int month) => !(borrower == LateBorrower && month == LateMonth) && !(borrower == StoppingBorrower && month > 3);
-
-    private async Task PayDueAsync(LoanKey key)
-    {
-        var loan = await _desk.FindAsync(key);
-        var due = loan.Schedule.Where(line => line.Due <= stage.Today).Select(Unpaid).Aggregate(Money.Zero(Kes), (sum, amount) => sum + amount);
-        await _desk.RepayAsync(key, due);
-    }
-
-    private static Money Unpaid(ScheduleLine line) =>
-        line.Principal + line.Interest + line.Fee + line.Penalty - line.PaidPrincipal - line.PaidInterest - line.PaidFee - line.PaidPenalty;
 
     private ProjectOffer Offer() => new()
     {
@@ -168,9 +156,6 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
         FundingMinAmount = Money.Parse("10000", Kes),
         FundingMaxAmount = Money.Parse("2000000", Kes),
     };
-
-    private TrustedIssuer Trusted(Issuer issuer, string category, IssuerLevel level) =>
-        new(issuer.Did, [category], level, stage.Now.AddYears(-5), ValidUntil: null, Projects: []);
 
     private const int LateBorrower = 4;
     private const int LateMonth = 2;

@@ -214,6 +214,8 @@ public sealed class GrowrNode : IAsyncDisposable
     /// <summary>What parties signed.</summary>
     internal IDocuments Documents => _folder.Documents;
 
+    internal JournalReader Journal => _journal;
+
     /// <summary>For actors beside the node's own.</summary>
     internal ActorSystem Actors => System;
 

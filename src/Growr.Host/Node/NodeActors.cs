@@ -44,7 +44,7 @@ internal static class NodeActors
             .Add<Behalf, IBehalfCommand, IBehalfEvent>(EntityKinds.Behalf, settings.Clock)
             .Add<HolderClaim, IHolderCommand, IHolderEvent>(EntityKinds.Holders, settings.Clock)
             .Add<TrustList, ITrustCommand, ITrustEvent>(EntityKinds.Trust, settings.Clock);
-        if (settings.Http is not null)
+        if (settings.Http is not null || settings.HasSessions)
             entities.Add(EntityKinds.Logins, (_, _) =>
                 Props.Create(() => new IdentitySessionActor(settings.Clock, folder.UnlockedKeys))
             );

@@ -30,6 +30,9 @@ public sealed record NodeSettings
     /// <summary>Where clients reach the API; null for a node without.</summary>
     public IPEndPoint? Http { get; init; }
 
+    /// <summary>Lets people sign in also without <see cref="Http"/>, for clients in this process.</summary>
+    internal bool HasSessions { get; init; }
+
     /// <summary>With TLS or without, and how much of it.</summary>
     public HttpSettings HttpSettings { get; init; } = HttpSettings.Plain;
 

@@ -43,6 +43,9 @@ internal sealed class DeletionFence(TenantTables tables)
         new("users", "NEW.\"TenantId\""),
         new("sessions", "NEW.\"TenantId\""),
         new("subjects", "NEW.\"TenantId\""),
+        new("api_keys", "NEW.\"TenantId\""),
+        new("webhooks", "NEW.\"TenantId\""),
+        new("webhook_messages", "NEW.\"TenantId\""),
         new("dispatches", "NEW.\"FromTenant\""),
         // Entries of all organizations are stored together, so a refusal would fail the requests of others.
         new("audit", "NEW.\"TenantId\"",

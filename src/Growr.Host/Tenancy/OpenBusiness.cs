@@ -25,13 +25,15 @@ internal sealed class OpenBusiness(TenantId tenant, JournalReader journal)
         var views = _states.Select(one => ViewOf(one.Key, one.Value)).ToList();
         var (loans, accounts) = (views.OfType<LoanView>(), views.OfType<FundingView>());
         var closed = accounts.Where(account => account.IsClosed).Select(account => account.ProjectKey).ToHashSet();
-        (string What, int Count)[] found =
+        var (running, owing) = (loans.Count(IsOpen), accounts.Count(account => OwesCapital(account, today)));
+        var returning = loans.Count(loan => OwesBorrower(loan, closed.Contains(loan.ProjectKey)));
+        (int Count, string Words)[] found =
         [
-            ("open loans", loans.Count(IsOpen)),
-            ("loans with money to return", loans.Count(loan => OwesBorrower(loan, closed.Contains(loan.ProjectKey)))),
-            ("projects that owe capital", accounts.Count(account => OwesCapital(account, today))),
+            (running, $"open loans: {running}"),
+            (returning, $"loans with money to return: {returning}"),
+            (owing, $"projects that owe capital: {owing}"),
         ];
-        var open = string.Join(", ", found.Where(one => one.Count > 0).Select(one => $"{one.What}: {one.Count}"));
+        var open = string.Join(", ", found.Where(one => one.Count > 0).Select(one => one.Words));
         return open.Length == 0
             ? null
             : new Refusal(Codes.IllegalState,

@@ -68,6 +68,9 @@ internal sealed class RowPurge(TenantTables tables)
         ("social_accounts", OfPeople),
         ("identities", OfPeople),
         ("subjects", OfTenant),
+        ("api_keys", OfTenant),
+        ("webhook_messages", OfTenant),
+        ("webhooks", OfTenant),
         ("users", OfTenant),
         ("audit", OfTenant),
     ];

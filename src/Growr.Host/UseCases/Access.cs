@@ -1,4 +1,5 @@
 using Growr.Actors.Tenancy;
+using Growr.Host.Integrations;
 
 namespace Growr.Host.UseCases;
 
@@ -14,12 +15,16 @@ internal sealed record Access(Act? Act, bool NeedsSession)
     public static readonly Access OwnAccount = new(null, NeedsSession: true);
 
     /// <summary>For taking and making repayments, which goes on while an organization is suspended.</summary>
-    public static readonly Access ToRepay = To(Actors.Tenancy.Act.CollectCash) with { IsForRepaying = true };
+    public static readonly Access ToRepay = To(Actors.Tenancy.Act.CollectCash) with { IsOpenInSuspension = true };
 
     /// <summary>Whether it is open to people of a suspended organization.</summary>
-    public bool StaysOpen => Act is not { } act || IsForRepaying || Suspension.LeavesOpen(act);
+    public bool StaysOpen => Act is not { } act || IsOpenInSuspension || Suspension.LeavesOpen(act);
 
-    private bool IsForRepaying { get; init; }
+    /// <summary>True to keep it open although its act is not.</summary>
+    public bool IsOpenInSuspension { get; init; }
+
+    /// <summary>What an API key needs for it; null for what no key may do.</summary>
+    public ApiRight? ForKeys { get; init; }
 
     public static Access To(Act act) => new(act, NeedsSession: true);
 

@@ -23,14 +23,14 @@ internal sealed class Audited(AuditLog log, UseCaseInfo info, Caller caller, Use
         {
             answer = await act();
         }
-        catch (Exception fault) when (caller.Session is not null)
+        catch (Exception fault) when (caller.IsSignedIn)
         {
             await (fault is RefusedError refused
-                ? log.RefuseAsync(caller.Tenant, caller.User, info.Name, refused.Refusal.Code, Reason)
-                : log.RefuseAsync(caller.Tenant, caller.User, info.Name, AuditLog.Failed));
+                ? log.RefuseAsync(caller.Tenant, caller.Actor, info.Name, refused.Refusal.Code, Reason)
+                : log.RefuseAsync(caller.Tenant, caller.Actor, info.Name, AuditLog.Failed));
             throw;
         }
-        if (caller.Session is not null)
+        if (caller.IsSignedIn)
             await NoteAsync(answer);
         else if (UserIn(answer) is { } user)
             await log.AppendAsync(user.Tenant, user.Id, info.Name, null, AuditLog.Done);
@@ -43,10 +43,10 @@ internal sealed class Audited(AuditLog log, UseCaseInfo info, Caller caller, Use
         var target = info.IdArguments.Select(argument => IdIn(argument.GetValue(asked))).OfType<string>()
             .FirstOrDefault()
             ?? IdIn(Member(answer, "Key")) ?? IdIn(Member(answer, "Id")) ?? UserIn(answer)?.Id.Value;
-        await log.AppendAsync(caller.Tenant, caller.User, info.Name, target, AuditLog.Done, Reason);
+        await log.AppendAsync(caller.Tenant, caller.Actor, info.Name, target, AuditLog.Done, Reason);
         // An operator belongs to no organization. The one that is concerned reads of it, too.
         if (caller.Role == Role.NodeOperator && OrganizationIn(answer) is { } concerned)
-            await log.AppendAsync(concerned, caller.User, info.Name, target, AuditLog.Done, Reason);
+            await log.AppendAsync(concerned, caller.Actor, info.Name, target, AuditLog.Done, Reason);
     }
 
     /// <summary>One of a few reasons that the command takes; never what somebody typed.</summary>

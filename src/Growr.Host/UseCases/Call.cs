@@ -4,6 +4,7 @@ using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Host.Accounts;
+using Growr.Host.Integrations;
 using Growr.Host.Node;
 using Growr.Host.UseCases.Loans;
 
@@ -78,6 +79,14 @@ internal sealed record Call(Desks Desks, Caller Caller, Scope Scope)
     {
         if (!scopes.Contains(Scope))
             throw new RefusedError(Codes.Forbidden, "Your kind of account may not do this.");
+    }
+
+    /// <summary>For searching and sorting by borrowers, which tells who they are.</summary>
+    /// <exception cref="RefusedError">FORBIDDEN.</exception>
+    public void NeedsPeople()
+    {
+        if (Caller.Key?.RefusalOf(ApiRight.ReadPeople) is { } refusal)
+            throw new RefusedError(refusal);
     }
 
     /// <summary>Whether the table of rights gives the caller something else, too.</summary>

@@ -1,6 +1,8 @@
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Sessions;
 using Growr.Actors.Tenancy;
+using Growr.Host.Integrations;
+using Growr.Host.Wording;
 
 namespace Growr.Host.UseCases;
 
@@ -19,6 +21,21 @@ internal sealed record Caller(Role Role, ActorId User, TenantId Tenant, string? 
 
     /// <summary>The network address of the client, for limits alone; null for this machine, where a proxy stands for many clients.</summary>
     public string? From { get; init; }
+
+    /// <summary>For a program of others. It acts as the key's owner, within the key's rights, without a session.
+    /// </summary>
+    public KeyGrant? Key { get; init; }
+
+    /// <summary>In which the caller reads.</summary>
+    public Translation Language { get; init; } = Translation.English;
+
+    public bool IsSignedIn => Session is not null || Key is not null;
+
+    /// <summary>Whom the audit log names.</summary>
+    public ActorId Actor => Key?.Id ?? User;
+
+    /// <summary>False for a key that is not to learn who borrowers are.</summary>
+    public bool KnowsPeople => Key?.Rights.Contains(ApiRight.ReadPeople) != false;
 
     /// <summary>The session's address.</summary>
     public EntityId? SessionId => Session is null ? null : SessionGateway.IdOf(Tenant, Session);

@@ -1,4 +1,5 @@
 using Growr.Host.Accounts;
+using Growr.Host.Integrations;
 using Growr.Host.Node;
 using Growr.Host.Telemetry;
 using Growr.Host.UseCases.Accounts;
@@ -21,6 +22,7 @@ internal sealed class Desks
         Lending = new LendingDesk(node, accounts, metrics, new OfficeRegisters(node, accounts, metrics));
         (Borrowers, Histories) = (new Borrowers(node, accounts), new CreditHistories(Lending));
         (Intents, OpenId) = (new IntentDesk(Lending), new OpenIdDesks(node, accounts));
+        (ApiKeys, Webhooks) = (new ApiKeys(accounts, node.Settings.Clock), new Webhooks(node, accounts));
         FundingAddresses = new FundingAddresses(node);
         Setup = new SetupCode(node.PersonKeys.Ring.IsShared ? node.Keys : null);
         SignIns = new SignInLimit(node.Settings.HttpSettings.RequestsPerSecond);
@@ -35,6 +37,8 @@ internal sealed class Desks
     public IntentDesk Intents { get; }
     public OpenIdDesks OpenId { get; }
     public FundingAddresses FundingAddresses { get; }
+    public ApiKeys ApiKeys { get; }
+    public Webhooks Webhooks { get; }
     public SetupCode Setup { get; }
     public SignInLimit SignIns { get; }
     public PassphraseWork Passphrases { get; } = new();

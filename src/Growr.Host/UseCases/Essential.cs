@@ -18,5 +18,6 @@ internal static class Essential
         "eraseUser", "eraseRecord", "deleteVC", "exportWallet", "leaveCustody", "revokeConsent", "removeMember",
         // Stopping harm.
         "blockUser", "revokeSession", "revokeVC", "suspendVC", "deactivateProject", "cancelLoan",
+        "revokeApiKey", "deleteWebhook",
     ];
 }

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Host.Accounts;
 
 namespace Growr.Host.UseCases;
 
@@ -44,6 +45,35 @@ internal sealed class Gate(Desks desks)
         return asked.EnterAsync(this, caller, commandId, stop);
     }
 
+    /// <summary>Runs work on a file that comes or leaves as a stream, and so is not a record of arguments.</summary>
+    /// <param name="caller">Who does it.</param>
+    /// <param name="use">What it is.</param>
+    /// <param name="work">When it has returned, it is in the audit log, and its answer may leave.</param>
+    /// <param name="isDone">False for an answer that only says what would happen.</param>
+    /// <exception cref="RefusedError">The answer is no.</exception>
+    public async Task<T> HandleFileAsync<T>(
+        Caller caller, FileUse use, Func<Call, Task<T>> work, Func<T, bool>? isDone = null)
+    {
+        if (use.IsChange)
+            await TakeQuotaAsync(caller);
+        var log = desks.Accounts.Audit;
+        T answer;
+        try
+        {
+            answer = await work(Admit(caller, use.Access));
+        }
+        catch (Exception fault) when (caller.IsSignedIn && fault is not INotBegun)
+        {
+            // What a repeat can fix is not a refusal: some rows may have been taken.
+            await log.RefuseAsync(caller.Tenant, caller.Actor, use.Name,
+                fault is RefusedError { Refusal: { Retryable: false } refusal } ? refusal.Code : AuditLog.Failed);
+            throw;
+        }
+        if (isDone?.Invoke(answer) != false)
+            await log.AppendAsync(caller.Tenant, caller.Actor, use.Name, use.Target, AuditLog.Done);
+        return answer;
+    }
+
     /// <summary>For reading what an answer leads to, with the right that its own query needs.</summary>
     /// <exception cref="RefusedError">The caller has none.</exception>
     public Call Admit(Caller caller, Access access) => new(desks, caller, ScopeOf(caller, access));
@@ -52,8 +82,10 @@ internal sealed class Gate(Desks desks)
     /// <exception cref="RefusedError">The caller has none.</exception>
     public static Scope ScopeOf(Caller caller, Access access)
     {
-        if (access.NeedsSession && caller.Session is null)
+        if (access.NeedsSession && !caller.IsSignedIn)
             throw new RefusedError(Codes.Unauthenticated, "Sign in first.");
+        if (caller.Key?.RefusalOf(access.ForKeys) is { } beyondKey)
+            throw new RefusedError(beyondKey);
         if (caller.IsLimited && access.Act is not null)
             throw new RefusedError(Codes.Forbidden, "Set up a second factor first, with `beginSecondFactor`.");
         if (access.Act is not { } act)
@@ -72,10 +104,8 @@ internal sealed class Gate(Desks desks)
         using var span = Tracing.Begin(info.Name);
         if (!info.IsCommand)
             return await AnswerAsync();
-        // What a quota refuses is not noted: the log would grow by it.
-        if (!Essential.Names.Contains(info.Name)
-            && await desks.Node.Tenancy.Quotas.TakeCommandAsync(caller.Tenant) is { } full)
-            throw new RefusedError(full);
+        if (!Essential.Names.Contains(info.Name))
+            await TakeQuotaAsync(caller);
         return await new Audited(desks.Accounts.Audit, info, caller, asked).RunAsync(AnswerAsync);
 
         Task<object?> AnswerAsync()
@@ -83,5 +113,12 @@ internal sealed class Gate(Desks desks)
             var call = Admit(caller, info.Access) with { Asked = asked, ClientId = commandId, Stop = stop };
             return info.TakesSecret ? desks.SignIns.ThroughAsync(caller.From, () => answer(call)) : answer(call);
         }
+    }
+
+    // What a quota refuses is not noted: the log would grow by it.
+    private async Task TakeQuotaAsync(Caller caller)
+    {
+        if (await desks.Node.Tenancy.Quotas.TakeCommandAsync(caller.Tenant) is { } full)
+            throw new RefusedError(full);
     }
 }

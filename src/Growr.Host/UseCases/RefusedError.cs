@@ -1,5 +1,6 @@
 using Growr.Actors.Common;
 using Growr.Host.Accounts;
+using Growr.Host.UseCases.Credentials;
 
 namespace Growr.Host.UseCases;
 
@@ -11,8 +12,14 @@ internal sealed class RefusedError(Refusal refusal) : Exception(refusal.Message)
 
     public Refusal Refusal { get; } = refusal;
 
+    /// <summary>Of an application that was declined.</summary>
+    public IReadOnlyList<ExplainedCheck> Checks { get; init; } = [];
+
     /// <summary>Said alike of what is not there and of what is somebody else's.</summary>
     public static RefusedError NotFound(string message) => new(Codes.NotFound, message);
+
+    public static RefusedError CommandReused =>
+        new(Codes.Conflict, "This commandId was already used for another request. Send a new one.");
 
     public static RefusedError Invalid(string field, string message) =>
         new(new Refusal(Codes.Validation, message) { Field = field, Reasons = [$"{field}: {message}"] });

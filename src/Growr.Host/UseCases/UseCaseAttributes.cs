@@ -1,4 +1,5 @@
 using Growr.Actors.Tenancy;
+using Growr.Host.Integrations;
 
 namespace Growr.Host.UseCases;
 
@@ -15,7 +16,18 @@ internal sealed class NeedsAttribute(Act act) : AccessAttribute
     /// <summary>Whether the public is asked in the table, too, instead of being sent to sign in.</summary>
     public bool WithoutSession { get; init; }
 
-    public override Access Access => WithoutSession ? Access.WithoutSessionTo(act) : Access.To(act);
+    /// <inheritdoc cref="Access.IsOpenInSuspension"/>
+    public bool InSuspension { get; init; }
+
+    public override Access Access =>
+        (WithoutSession ? Access.WithoutSessionTo(act) : Access.To(act)) with { IsOpenInSuspension = InSuspension };
+}
+
+/// <summary>Opens a use case to API keys with a right. Without this attribute no key can call it.</summary>
+[AttributeUsage(AttributeTargets.Class)]
+internal sealed class ForKeysAttribute(ApiRight right) : Attribute
+{
+    public ApiRight Right => right;
 }
 
 /// <inheritdoc cref="Access.ToRepay"/>

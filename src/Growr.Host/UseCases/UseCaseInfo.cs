@@ -14,8 +14,9 @@ internal sealed class UseCaseInfo
     {
         Type = type;
         Name = type.GetCustomAttribute<NamedAttribute>()?.Name ?? char.ToLowerInvariant(type.Name[0]) + type.Name[1..];
-        Access = type.GetCustomAttribute<AccessAttribute>()?.Access
+        var access = type.GetCustomAttribute<AccessAttribute>()?.Access
             ?? throw new InvalidOperationException($"{type.Name} does not say who may call it.");
+        Access = access with { ForKeys = type.GetCustomAttribute<ForKeysAttribute>()?.Right };
         (IsCommand, IsWayIn, IsSubscription) = (Is(typeof(Command<>)), Is(typeof(WayIn<>)), Is(typeof(Subscription<>)));
         TakesSecret = type.IsDefined(typeof(TakesSecretAttribute));
         Arguments = [.. type.GetProperties().Where(property => property.CanWrite)];

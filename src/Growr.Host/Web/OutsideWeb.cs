@@ -53,6 +53,33 @@ internal sealed class OutsideWeb(bool isLoopbackAllowed) : IPublished, IDisposab
         }
     }
 
+    /// <summary>Sends something, and reads only the head of the answer. A redirect is an answer like any other.
+    /// </summary>
+    /// <returns>Null when the place may not be asked, was not reached, or was slow.</returns>
+    public async Task<(HttpStatusCode Status, RetryConditionHeaderValue? RetryAfter)?> TellAsync(
+        HttpRequestMessage request, TimeSpan within, CancellationToken stop)
+    {
+        if ((request.RequestUri = PlaceOf(request.RequestUri!)) is null) return null;
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        deadline.CancelAfter(within);
+        try
+        {
+            using var answer = await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, deadline.Token);
+            return (answer.StatusCode, answer.Headers.RetryAfter);
+        }
+        catch (Exception fault) when (fault is HttpRequestException or IOException
+            || (fault is OperationCanceledException && !stop.IsCancellationRequested))
+        {
+            return null;
+        }
+    }
+
+    /// <summary>False for a place that is refused by its address alone. A name is looked at with each connection.
+    /// </summary>
+    public bool MayAsk(Uri place) => PlaceOf(place) is not null && (place.IsLoopback
+        ? isLoopbackAllowed
+        : !IPAddress.TryParse(place.IdnHost, out var address) || PublicAddress.Is(address));
+
     public void Dispose() => _http.Dispose();
 
     /// <summary>Where to ask: names of this machine without TLS where that is allowed, everything else with it.</summary>

@@ -49,6 +49,7 @@ internal static class Catalog
         new("bee-get-growth", ["bee-get-growth", "bee-get-growth-kept"], LimitWorkloads.BeeGrowth),
         new("start-2000-loans", ["start-2000-loans"], SizeWorkloads.StartWithLoans),
         new("start-500-organizations", ["start-500-organizations", "idle-500-organizations"], SizeWorkloads.StartWithOrganizations),
+        new("list-100-loans", ["list-100-loans-cpu", "agent-lists-100-loans"], SizeWorkloads.ListLoans),
         new("change-16-clients", ["change-16-clients"], SizeWorkloads.ChangeTogether),
     ];
 

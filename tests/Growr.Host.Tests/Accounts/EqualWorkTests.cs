@@ -41,7 +41,7 @@ public sealed class EqualWorkTests : IAsyncLifetime
         _store = new AccountsStore(file, new DbContextOptionsBuilder<AccountsDb>(AccountsDb.Sqlite(file)).AddInterceptors(_statements).Options);
         _keys = KeyStore.Open(_folder.Path, mayCreate: true);
         var (keys, clock, codes) = (_accountKeys = new AccountKeys(_keys, new KeyRing(_keys, Path.Combine(_folder.Path, "keyring.json"))), TimeProvider.System, _codes = new OneTimeCodes(new TenantKeys(_keys), "invitation"));
-        var (doors, commands) = (new Doors(_store, clock), new DoneCommands(keys, clock));
+        var (doors, commands) = (new AttemptLimits(_store, clock), new DoneCommands(keys, clock));
         _hasher = new SecretHasher(keys);
         _users = new UserAccounts(_store, keys, _hasher, doors, codes, commands, _ => false, clock);
         var outbox = new Outbox(_store, _users, codes, [], _ => "", clock, TextWriter.Null);
@@ -91,7 +91,7 @@ public sealed class EqualWorkTests : IAsyncLifetime
     [Fact]
     public async Task A_wrong_code_for_a_new_password_costs_the_same_whoever_shows_it()
     {
-        var secrets = new ForgottenSecrets(_store, _users, new Doors(_store, TimeProvider.System), null!, _codes, TimeProvider.System);
+        var secrets = new ForgottenSecrets(_store, _users, new AttemptLimits(_store, TimeProvider.System), null!, _codes, TimeProvider.System);
         var nobody = await TriedAsync("nobody");
         foreach (var who in (string[])["invited", "active", "blocked"]) Assert.Equal((who, nobody), (who, await TriedAsync(who)));
 
@@ -113,7 +113,7 @@ public sealed class EqualWorkTests : IAsyncLifetime
     public async Task Asking_for_a_code_costs_the_same_whoever_is_there(UserType type)
     {
         await using var outbox = new Outbox(_store, _users, _codes, [new FakePost(), new FakePost { Channel = Channel.Email }], _ => "", TimeProvider.System, TextWriter.Null);
-        var invitations = new Invitations(_store, _accountKeys, _users, new Doors(_store, TimeProvider.System), outbox, _codes, TimeProvider.System);
+        var invitations = new Invitations(_store, _accountKeys, _users, new AttemptLimits(_store, TimeProvider.System), outbox, _codes, TimeProvider.System);
         var nobody = await AskedAsync("nobody");
         foreach (var who in (string[])["invited", "active", "blocked"]) Assert.Equal((who, nobody), (who, await AskedAsync(who)));
 

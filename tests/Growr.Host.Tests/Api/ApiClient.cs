@@ -24,6 +24,9 @@ internal sealed partial class ApiClient(Uri endpoint, string? token = null, stri
 
     public string Refresh => refresh!;
 
+    /// <summary>Sent as Accept-Language.</summary>
+    public string? Language { get; init; }
+
     public ApiClient With(string? other) => new(endpoint, other);
 
     /// <summary>Sends a document and gives the whole answer. Ways in and out that say no id of their command get a new one.</summary>
@@ -51,6 +54,7 @@ internal sealed partial class ApiClient(Uri endpoint, string? token = null, stri
     {
         using var request = new HttpRequestMessage(method ?? HttpMethod.Post, to ?? endpoint) { Content = content };
         if (token is not null) request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token);
+        if (Language is not null) request.Headers.TryAddWithoutValidation("Accept-Language", Language);
         if (accept is not null) request.Headers.TryAddWithoutValidation("Accept", accept);
         return await Http.SendAsync(request);
     }

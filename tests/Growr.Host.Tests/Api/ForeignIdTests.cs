@@ -1,10 +1,11 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using GraphQL.Types;
 using Growr.Host.Api;
 using Growr.Host.Tests.Api.Investing;
 using Growr.Host.Tests.Api.Live;
 using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Integrations;
+using GraphQL.Types;
 
 namespace Growr.Host.Tests.Api;
 
@@ -16,16 +17,18 @@ public sealed class ForeignIdTests
     /// <summary>What takes more than ids to say anything, a wallet, an operator or ids of two kinds, or leaves nothing for others to reach.</summary>
     private static readonly string[] ReachedElsewhere = ["walletAnswer", "suspendOrganization", "resumeOrganization", "members", "eraseUser", "projectSummaries", "cashDeposits", "payments",
         "setOrganizationQuota", "deleteOrganization", "organizationDeletion",
-        "confirmReturn", "depositCash", "setTrustedIssuer", "createPairwiseDid", "requestInvitation"];
+        "confirmReturn", "depositCash", "setTrustedIssuer", "createPairwiseDid", "requestInvitation",
+        "deleteWebhook"];
 
     [Fact]
     public async Task Every_field_answers_an_id_of_another_organization_as_one_that_does_not_exist()
     {
-        await using var house = new LendingHouse();
+        await using var inbox = await WebhookInbox.OpenAsync();
+        await using var house = new LendingHouse { Changed = usual => usual with { AsksLoopback = true } };
         await house.InitializeAsync();
         var (schema, checks) = (new GrowrSchema(null!), 0);
         schema.Initialize();
-        var (ids, borrower, spare) = await IdsAsync(house);
+        var (ids, borrower, spare) = await IdsAsync(house, inbox.Url);
         var (strangers, before) = (await StrangersAsync(house), await StateAsync(house, ids));
         // By themselves, and beside what is the strangers' own: a project that takes capital, and a borrower.
         (string Name, string Id)[] beside = [default, ("projectKey", await house.ProjectAsync("Camels", by: house.Stranger)), ("borrowerId", await IdAsync(strangers[2]))];
@@ -95,7 +98,7 @@ public sealed class ForeignIdTests
     ];
 
     /// <summary>One of everything that has an id, the borrower with the loan, and the one with the credential.</summary>
-    private static async Task<(Dictionary<string, string> Ids, ApiClient Borrower, ApiClient Spare)> IdsAsync(LendingHouse house)
+    private static async Task<(Dictionary<string, string> Ids, ApiClient Borrower, ApiClient Spare)> IdsAsync(LendingHouse house, Uri receiver)
     {
         var (borrower, person) = await house.BorrowerAsync("+254761000001");
         var (other, another) = await house.BorrowerAsync("+254761000002");
@@ -115,6 +118,7 @@ public sealed class ForeignIdTests
         var book = (await house.Admin.DataAsync("{ books(isOwn: true) { edges { node { key isPublic } } } }")).GetProperty("books").Nodes().First(one => !one.GetProperty("isPublic").GetBoolean());
         var consent = (await spare.DataAsync("mutation($consent: NewConsentInput!) { grantConsent(commandId: \"foreign\", consent: $consent, pin: \"4829\") { consents { id } } }",
             new { consent = new { audience = "did:key:zSomebody", purpose = "loan", types = new[] { "kyc" }, until = "2026-12-31T00:00:00Z" } })).GetProperty("grantConsent").GetProperty("consents")[0];
+        var webhook = (await house.WebhookAsync(receiver)).Id;
         // What is public others may ask to be invited to.
         await house.Admin.DataAsync($$"""mutation { updateProject(commandId: "hide", key: "{{house.Project}}", changes: { isPublic: false }) { version } }""");
         var session = (await (await house.Public.SignedInAsync("loginByEmail", $"""email: "admin@kisumu.example", password: "{ApiClient.Password}" """)).DataAsync("{ sessions { id isThis } }"))
@@ -129,7 +133,7 @@ public sealed class ForeignIdTests
             ["result"] = LendingHouse.TextOf(answered, "requestId"),
             ["request"] = LendingHouse.TextOf(JsonSerializer.SerializeToElement(await house.ApplicationAsync(borrower, person, house.Project)), "requestId"),
             ["organization"] = house.Organization, ["intent"] = intent, ["book"] = LendingHouse.TextOf(book, "key"), ["consent"] = LendingHouse.TextOf(consent, "id"),
-            ["payout"] = payout,
+            ["payout"] = payout, ["api key"] = (await house.KeyAsync("READ_LOANS")).Id, ["webhook"] = webhook,
         }, borrower, spare);
     }
 
@@ -148,6 +152,7 @@ public sealed class ForeignIdTests
 
     private static async Task<string> StateAsync(LendingHouse house, Dictionary<string, string> ids) => (await house.Admin.DataAsync($$"""
         { project(key: "{{ids["project"]}}") { version } a: loan(key: "{{ids["loan"]}}") { version } b: loan(key: "{{ids["draft"]}}") { version }
-          payment(key: "{{ids["payment"]}}") { version } funding(projectKey: "{{ids["project"]}}") { version } listIssued { edges { node { state } } } }
+          payment(key: "{{ids["payment"]}}") { version } funding(projectKey: "{{ids["project"]}}") { version } listIssued { edges { node { state } } }
+          apiKeys { edges { node { status } } } webhooks { id } }
         """)).ToString();
 }

@@ -22,7 +22,7 @@ public sealed class GraphQLRunnerTests
         using var metrics = new ApiMetrics();
         var runner = new GraphQLRunner(schema, HttpSettings.Plain with { AnswerWithin = TimeSpan.FromMilliseconds(1) }, metrics, TextWriter.Null);
         var result = await runner.OneAsync(new GraphQLRequest("{ slow }", null, null, null), Caller.Public, "trace", TestContext.Current.CancellationToken);
-        var told = Assert.IsType<ToldError>(Assert.Single(result.Errors!));
+        var told = Assert.IsType<ApiError>(Assert.Single(result.Errors!));
         Assert.Equal((Codes.Timeout, true), (told.Refusal.Code, told.Refusal.Retryable));
     }
 }

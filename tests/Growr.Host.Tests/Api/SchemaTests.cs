@@ -22,8 +22,10 @@ public sealed class SchemaTests
         var schema = new GrowrSchema(null!);
         schema.Initialize();
         var whole = schema.Query.Fields.Where(field => field.ResolvedType is NonNullGraphType { ResolvedType: ListGraphType } or ListGraphType).Select(field => field.Name).Order(StringComparer.Ordinal);
-        // Each has a limit of its own: what was asked for, a few processes, 120 instalments a plan, 500 issuers, 64 credentials, what waits for one person, a user's organization, one person's sessions, 50 layouts, nine kinds.
-        Assert.Equal(["_entities", "clusterMembers", "getSchedule", "getTrustedIssuers", "listVC", "myCodes", "myOrganizations", "sessions", "statementLayouts", "vcOffers"], whole);
+        // Each has a limit of its own: what was asked for, a few processes, 120 instalments a plan, 500 issuers, 64 credentials, what waits for one person, a user's organization, one person's sessions, 50 layouts, nine kinds,
+        // 120 months, an organization's currencies, ten webhooks.
+        Assert.Equal(["_entities", "clusterMembers", "collectionsByMonth", "getSchedule", "getTrustedIssuers",
+            "lendingFigures", "listVC", "myCodes", "myOrganizations", "sessions", "statementLayouts", "vcOffers", "webhooks"], whole);
     }
 
     /// <summary>By which <see cref="ForeignIdTests"/> knows what to try.</summary>

@@ -1,6 +1,5 @@
 using Growr.Actors.Books;
 using Growr.Actors.Common;
-using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
@@ -21,11 +20,11 @@ public sealed class EndOfDaySchedulerTests(ToldFolder told)
         using var folder = told.Copy();
         using var log = new StringWriter();
         var clock = new DemoClock(Morning);
-        await using var node = await GrowrNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Clock = clock });
+        await using var node = await GrowrNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Clock = clock, HasSessions = true });
         var tenant = node.Organizations[0].Id;
         await (await CaughtUpAsync(node, log)).DisposeAsync();
         Assert.Equal(clock.Today, await node.Dates.OfAsync(tenant));
-        var loan = await BorrowAsync(new Stage(node, clock, tenant));
+        var loan = await BorrowAsync(node, clock, tenant);
         Assert.Equal(loan.ContractAmount, await PayoffAsync(node, loan));
 
         clock.GoTo(clock.Today.AddMonths(2));
@@ -116,19 +115,18 @@ public sealed class EndOfDaySchedulerTests(ToldFolder told)
     private static Task ClosedAsync(GrowrNode node, Organization organization, int days) =>
         node.BooksOf(organization.Id).ShowAsync(BusinessDay.IdOf(organization.Id), 1 + days);
 
-    private static async Task<LoanView> BorrowAsync(Stage stage)
+    private static async Task<LoanView> BorrowAsync(GrowrNode node, DemoClock clock, TenantId tenant)
     {
-        var (tenant, now) = (stage.Tenant, stage.Now);
-        using var cast = new Cast(stage.Node.Verifiers.SignerOf(tenant), now);
-        TrustedIssuer Trusted(Issuer issuer, string category, IssuerLevel level) => new(issuer.Did, [category], level, now.AddYears(-5), ValidUntil: null, Projects: []);
-        stage.Node.Verifiers.Trust(tenant, Trusted(cast.Cooperative, "community-membership", IssuerLevel.Self), Trusted(cast.Registry, "kyc", IssuerLevel.Local), Trusted(cast.MobileMoney, "financial-data", IssuerLevel.Local));
-        foreach (var issuer in (Issuer[])[cast.Cooperative, cast.Registry, cast.MobileMoney]) stage.Node.Verifiers.KeepStatusList(issuer.StatusUri, issuer.StatusToken(now.AddYears(-1)));
-        var desk = new LoanDesk(stage, new ProjectKey(stage.Books.Read("projects").Rows(BookKeys.AllProjects).Single().Key[BookKeys.AllProjects.Length..]));
-        var (key, declined) = await desk.ApplyAsync(cast.Members[0], Money.Parse("10000", Currency.Parse("KES")), duration: 3);
-        Assert.Null(declined);
-        await desk.PayOutAsync(key);
-        await stage.ShowAsync();
-        return await desk.FindAsync(key);
+        await using var stage = await Stage.OpenAsync(node, clock, tenant);
+        using var cast = new Cast(node.Verifiers.SignerOf(tenant), stage.Now);
+        await cast.BeTrustedAsync(stage);
+        var project = stage.Books.Read("projects").Rows(BookKeys.AllProjects).Single().Key[BookKeys.AllProjects.Length..];
+        var visits = new Visits(stage, new ProjectKey(project));
+        using var person = cast.Member("Halima", stage.Now);
+        var loan = await visits.ApplyAsync(person, Money.Parse("10000", Currency.Parse("KES")), duration: 3);
+        await visits.PayOutAsync(loan);
+        await stage.Books.CaughtUpAsync();
+        return (await node.Lending.Find(tenant, loan.Key))!;
     }
 
     private static async Task<Money> PayoffAsync(GrowrNode node, LoanView loan)

@@ -15,7 +15,8 @@ public sealed class JsonLogTests(ToldFolder told)
     {
         using var text = new StringWriter();
         using var log = TextWriter.Synchronized(new JsonLog(text, "node-1", new FakeTimeProvider()));
-        ToldError.Of([new UnhandledError("failed", new InvalidOperationException())], "t-1", log);
+        ApiError.Of([new UnhandledError("failed", new InvalidOperationException())], "t-1",
+            Growr.Host.Wording.Translation.English, log);
         Assert.StartsWith(
             """{"time":"2000-01-01T00:00:00Z","level":"error","member":"node-1","traceId":"t-1","message":"request""",
             text.ToString(),

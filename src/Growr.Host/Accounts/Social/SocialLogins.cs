@@ -13,7 +13,7 @@ namespace Growr.Host.Accounts.Social;
 /// in and is known by the account from then on; an address alone never opens an account somebody has. What must be
 /// known at the end is sealed into what the client keeps meanwhile, so that any member of a cluster can end it.
 /// </summary>
-internal sealed class SocialLogins(AccountsStore store, AccountKeys keys, UserAccounts users, SecondFactors factors, Logins logins, Doors doors, DoneCommands commands, IEnumerable<SocialProvider> providers, Func<TenantId, bool> isSuspended, TimeProvider clock) : IDisposable
+internal sealed class SocialLogins(AccountsStore store, AccountKeys keys, UserAccounts users, SecondFactors factors, Logins logins, AttemptLimits doors, DoneCommands commands, IEnumerable<SocialProvider> providers, Func<TenantId, bool> isSuspended, TimeProvider clock) : IDisposable
 {
     public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(10);
 

@@ -1,10 +1,8 @@
 using System.Globalization;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
 using Growr.Host.Api.Tenancy;
 using Growr.Host.UseCases;
-using Growr.Host.UseCases.Loans;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 
@@ -14,11 +12,11 @@ namespace Growr.Host.Api.Exports;
 /// Files for the accountant: <c>/export/payments.csv?from=2026-01-01&amp;until=2026-01-31</c>, by GET or POST, with the
 /// session of the API. For admins of an organization; each is in the audit log before its first byte leaves.
 /// </summary>
-internal sealed class ExportEndpoint(CallerReader callers, LendingDesk desk)
+internal sealed class ExportEndpoint(CallerReader callers, Gate gate)
 {
     private const string Path = "/export";
     private readonly SemaphoreSlim _atOnce = new(AtOnceMax);
-    private readonly OrganizationDownload _whole = new(desk);
+    private readonly OrganizationDownload _whole = new(gate);
 
     /// <returns>False for another place.</returns>
     public async Task<bool> TryHandleAsync(HttpContext http)
@@ -50,45 +48,37 @@ internal sealed class ExportEndpoint(CallerReader callers, LendingDesk desk)
                     $"There is no such export. There are {string.Join(", ", ExportTables.Names)}, "
                         + $"each as .csv and .xlsx, such as {Path}/payments.csv."
                 );
-        var audit = desk.Accounts.Audit;
-        if (RefusalOf(caller) is { } refusal)
-        {
-            if (caller.Session is not null)
-                await audit.RefuseAsync(caller.Tenant, caller.User, Action, refusal.Code);
-            throw new HttpProblem(
-                refusal.Code == Codes.Unauthenticated
-                    ? StatusCodes.Status401Unauthorized
-                    : StatusCodes.Status403Forbidden,
-                refusal.Code,
-                refusal.Message
-            );
-        }
-        var (from, until) = Period(http.Request.Query);
-        if (!await _atOnce.WaitAsync(0, http.RequestAborted))
-        {
-            http.Response.Headers.RetryAfter = "5";
-            throw new HttpProblem(
-                StatusCodes.Status429TooManyRequests,
-                Codes.RateLimited,
-                "Other exports are being written. Try again in a few seconds."
-            );
-        }
+        var hasTurn = false;
         try
         {
-            var organization = desk.Node.Organizations.First(one => one.Id == caller.Tenant);
-            var table = await new ExportTables(desk, organization).ReadAsync(name, from, until);
-            await audit.AppendAsync(caller.Tenant, caller.User, Action, name, AuditLog.Done);
+            var use = new FileUse("export", Access.To(Act.ReadLoans)) { Target = name };
+            var table = await gate.HandleFileAsync(caller, use, async call =>
+            {
+                RequireAdmin(call);
+                var (from, until) = Period(http.Request.Query);
+                if (!(hasTurn = await _atOnce.WaitAsync(0, http.RequestAborted)))
+                    throw Busy(http);
+                return await new ExportTables(call.Lending, call.Organization).ReadAsync(name, from, until);
+            });
             var ending = file.Value![file.Value!.LastIndexOf('.')..];
-            if (organization.IsSandbox)
+            if (gate.Desks.Node.IsSandbox(caller.Tenant))
                 await SendAsync(http, table.Marked(), $"{ExportTable.SandboxMark}-{name}{ending}");
             else
                 await SendAsync(http, table, $"{name}{ending}");
         }
         finally
         {
-            _atOnce.Release();
+            if (hasTurn)
+                _atOnce.Release();
         }
         return true;
+    }
+
+    private static HttpProblem Busy(HttpContext http)
+    {
+        http.Response.Headers.RetryAfter = "5";
+        return new(StatusCodes.Status429TooManyRequests, Codes.RateLimited,
+            "Other exports are being written. Try again in a few seconds.");
     }
 
     private static async Task SendAsync(HttpContext http, ExportTable table, string file)
@@ -106,20 +96,11 @@ internal sealed class ExportEndpoint(CallerReader callers, LendingDesk desk)
     }
 
     /// <summary>Loans, payments and capital of the whole organization: for who may read all of them.</summary>
-    private Refusal? RefusalOf(Caller caller)
+    private static void RequireAdmin(Call call)
     {
-        try
-        {
-            var isForAll =
-                Gate.ScopeOf(caller, Access.To(Act.ReadLoans)) == Scope.OwnOrganization
-                && Gate.ScopeOf(caller, Access.To(Act.HandleFunding)) == Scope.OwnOrganization
-                && desk.Node.Has(caller.Tenant);
-            return isForAll ? null : new Refusal(Codes.Forbidden, "Exports are for admins of an organization.");
-        }
-        catch (RefusedError refused)
-        {
-            return refused.Refusal;
-        }
+        if (call.Scope != Scope.OwnOrganization || !call.Node.Has(call.Tenant)
+            || Gate.ScopeOf(call.Caller, Access.To(Act.HandleFunding)) != Scope.OwnOrganization)
+            throw new RefusedError(Codes.Forbidden, "Exports are for admins of an organization.");
     }
 
     private static (DateOnly From, DateOnly Until) Period(IQueryCollection query)
@@ -143,8 +124,6 @@ internal sealed class ExportEndpoint(CallerReader callers, LendingDesk desk)
 
     private static HttpProblem Invalid(string message) =>
         new(StatusCodes.Status400BadRequest, Codes.Validation, message);
-
-    private const string Action = "export";
 
     // Each reads whole books.
     private const int AtOnceMax = 4;

@@ -2,6 +2,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity.Sessions;
 using Growr.Host.Api.Credentials;
 using Growr.Host.Api.OpenId;
+using Growr.Host.Integrations;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Host.Api.Forwarding;
@@ -16,7 +17,9 @@ internal static class RequestTenant
     {
         if ((OpenIdEndpoint.OwnerOf(request.HttpContext) ?? IssuerEndpoint.OwnerOf(request.Path)) is { } named)
             return Ids.IsValid(named) ? new TenantId(named) : null;
-        return SessionToken.TryParse(TokenIn(request), out var token) ? token.Session.Tenant : null;
+        var shown = TokenIn(request);
+        return ApiKeyToken.Read(shown)?.Tenant
+            ?? (SessionToken.TryParse(shown, out var token) ? token.Session.Tenant : null);
     }
 
     // As sessions are read: a cookie beside a bearer token does not count.

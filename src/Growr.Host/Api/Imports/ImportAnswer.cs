@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Statements;
+using Growr.Host.Wording;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Host.Api.Imports;
@@ -21,7 +22,7 @@ internal sealed record ImportAnswer(
 )
 {
     /// <summary>Sent as it is written: a long list is never in memory as text.</summary>
-    public async Task WriteAsync(HttpContext http)
+    public async Task WriteAsync(HttpContext http, Translation language)
     {
         http.Response.ContentType = "application/json; charset=utf-8";
         using var json = new Utf8JsonWriter(http.Response.BodyWriter);
@@ -34,7 +35,7 @@ internal sealed record ImportAnswer(
         json.WriteStartArray("rows");
         foreach (var row in Rows)
         {
-            JsonSerializer.Serialize(json, row, row.GetType(), Options);
+            JsonSerializer.Serialize(json, In(language, row), row.GetType(), Options);
             if (http.Response.BodyWriter.UnflushedBytes > BufferBytes)
                 await SendAsync();
         }
@@ -57,6 +58,17 @@ internal sealed record ImportAnswer(
                 outcome => JsonNamingPolicy.SnakeCaseUpper.ConvertName($"{outcome}"),
                 outcome => outcomes.Count(one => EqualityComparer<T>.Default.Equals(one, outcome))
             );
+
+    private static object In(Translation language, object row) => row switch
+    {
+        MemberImportRow member => member with { Reason = member.Reason?.In(language) },
+        LoanImportRow loan => loan with
+        {
+            Reason = loan.Reason?.In(language),
+            Warning = loan.Warning is null ? null : language.Say(loan.Warning),
+        },
+        _ => row,
+    };
 
     private static readonly JsonSerializerOptions Options = WireTypes.JsonOptions();
 

@@ -1,8 +1,5 @@
 using Growr.Actors.Common;
 using Growr.Actors.Statements;
-using Growr.Host.Accounts;
-using Growr.Host.Api.Tenancy;
-using Growr.Host.Tenancy;
 using Growr.Host.UseCases;
 using Microsoft.AspNetCore.Http;
 
@@ -12,14 +9,12 @@ namespace Growr.Host.Api.Imports;
 /// POST /imports/members and /imports/loans take what an organization has in a spreadsheet when it begins here, as the
 /// body or as the file of a form. They tell what would become of each row: only dryRun=false takes them.
 /// </summary>
-internal sealed class ImportEndpoint(MemberImport members, LoanImport loans, AuditLog audit, CallerReader callers)
+internal sealed class ImportEndpoint(MemberImport members, LoanImport loans, Gate gate, CallerReader callers)
 {
     // Each holds what it reads.
     private readonly SemaphoreSlim _turn = new(AtOnceMax);
 
     /// <summary>Answers a request to one of its places.</summary>
-    public required Quotas Quotas { get; init; }
-
     /// <returns>False for any other place.</returns>
     public async Task<bool> TryHandleAsync(HttpContext http)
     {
@@ -31,38 +26,14 @@ internal sealed class ImportEndpoint(MemberImport members, LoanImport loans, Aud
             http.Response.Headers.Allow = HttpMethods.Post;
             throw new HttpProblem(StatusCodes.Status405MethodNotAllowed, Codes.Validation, "POST a list here.");
         }
-        var (caller, action) = (await callers.ReadAsync(http), isOfLoans ? LoanImport.Action : MemberImport.Action);
-        ImportAnswer answer;
-        try
-        {
-            var scope = Gate.ScopeOf(caller, isOfLoans ? LoanImport.Access : MemberImport.Access);
-            await Quotas.AdmitImportAsync(caller);
-            answer = await AnswerAsync(http, (file, form) =>
-                isOfLoans ? loans.RunAsync(caller, file, form) : members.RunAsync(caller, scope, file, form)
-            );
-        }
-        catch (RefusedError refused)
-        {
-            // What a repeat can mend is no refusal: some rows may have been taken.
-            var outcome = refused.Refusal.Retryable ? AuditLog.Failed : refused.Refusal.Code;
-            if (caller.Session is not null)
-                await audit.RefuseAsync(caller.Tenant, caller.User, action, outcome);
-            throw HttpProblem.Of(refused.Refusal);
-        }
-        catch (BadHttpRequestException wrong) when (wrong.StatusCode == StatusCodes.Status413PayloadTooLarge)
-        {
-            throw TooLarge;
-        }
-        // Whatever else it was is told by who called; a problem with the request began nothing.
-        catch (Exception fault) when (fault is not HttpProblem)
-        {
-            if (caller.Session is not null)
-                await audit.RefuseAsync(caller.Tenant, caller.User, action, AuditLog.Failed);
-            throw;
-        }
-        if (answer.IsDone)
-            await audit.AppendAsync(caller.Tenant, caller.User, action, null, AuditLog.Done);
-        await answer.WriteAsync(http);
+        var caller = await callers.ReadAsync(http);
+        var answer = await gate.HandleFileAsync(
+            caller,
+            isOfLoans ? LoanImport.Use : MemberImport.Use,
+            call => AnswerAsync(http, (file, form) =>
+                isOfLoans ? loans.RunAsync(caller, file, form) : members.RunAsync(caller, call.Scope, file, form)),
+            done => done.IsDone);
+        await answer.WriteAsync(http, caller.Language);
         return true;
     }
 
@@ -85,6 +56,10 @@ internal sealed class ImportEndpoint(MemberImport members, LoanImport loans, Aud
         catch (StatementException wrong)
         {
             throw RefusedError.Invalid(wrong.Argument, wrong.Message);
+        }
+        catch (BadHttpRequestException wrong) when (wrong.StatusCode == StatusCodes.Status413PayloadTooLarge)
+        {
+            throw TooLarge;
         }
         finally
         {

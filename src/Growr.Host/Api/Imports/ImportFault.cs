@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Host.Wording;
 
 namespace Growr.Host.Api.Imports;
 
@@ -11,6 +12,8 @@ internal sealed record ImportFault(string Code, string Field, string Value, stri
 {
     public static ImportFault Invalid(string field, string value, string message) =>
         new(Codes.Validation, field, value, message);
+
+    public ImportFault In(Translation language) => this with { Message = language.Say(Message) };
 
     public override string ToString() => $"{Code} of {Field}";
 }

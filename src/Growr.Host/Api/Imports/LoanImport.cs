@@ -16,11 +16,9 @@ namespace Growr.Host.Api.Imports;
 /// <summary>An organization brings its running loans from a list.</summary>
 internal sealed class LoanImport(LendingDesk desk)
 {
-    public const string Action = "importLoans";
+    public static readonly FileUse Use = new("importLoans", Access.To(Act.MoveLoans)) { IsChange = true };
 
-    public static readonly Access Access = Access.To(Act.MoveLoans);
-
-    private readonly Turns _organizations = new();
+    private readonly KeyedLock _organizations = new();
 
     /// <exception cref="RefusedError">NOT_FOUND: no such project; ILLEGAL_STATE: it takes no loans; VALIDATION: the
     /// list cannot be read, or not before the caller says more.</exception>
@@ -69,7 +67,7 @@ internal sealed class LoanImport(LendingDesk desk)
             await EachBorrowerAsync(
                 rows,
                 // Whoever is erased in the meantime waits for this turn, or has ended before.
-                (borrower, loans) => desk.Turns.RunAsync([borrower.Id.Value], () => TakeAsync(run, borrower, loans))
+                (borrower, loans) => desk.Applicants.RunAsync([borrower.Id.Value], () => TakeAsync(run, borrower, loans))
             );
         return new ImportAnswer(
             isDone,

@@ -37,9 +37,7 @@ internal sealed record MemberImportRow(int Line, int Sheet, MemberOutcome Outcom
 /// <summary>An organization brings its members from a list.</summary>
 internal sealed class MemberImport(GrowrNode node, AccountServices accounts)
 {
-    public const string Action = "importMembers";
-
-    public static readonly Access Access = Access.To(Act.ManageUsers);
+    public static readonly FileUse Use = new("importMembers", Access.To(Act.ManageUsers)) { IsChange = true };
 
     /// <exception cref="RefusedError">FORBIDDEN for others than admins of an organization; VALIDATION: the list cannot
     /// be read, or not before the caller says more.</exception>

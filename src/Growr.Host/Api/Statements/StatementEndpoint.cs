@@ -1,7 +1,5 @@
 using Growr.Actors.Common;
 using Growr.Actors.Statements;
-using Growr.Host.Accounts;
-using Growr.Host.Node;
 using Growr.Host.UseCases;
 using Growr.Host.UseCases.Statements;
 using Microsoft.AspNetCore.Http;
@@ -13,7 +11,7 @@ namespace Growr.Host.Api.Statements;
 /// <c>reconcile</c>. The file waits in a temporary one that is deleted with the request; the answer is written entry by
 /// entry.
 /// </summary>
-internal sealed class StatementEndpoint(GrowrNode node, AuditLog audit, CallerReader callers)
+internal sealed class StatementEndpoint(Gate gate, CallerReader callers)
 {
     public const string Path = "/statements";
 
@@ -28,23 +26,8 @@ internal sealed class StatementEndpoint(GrowrNode node, AuditLog audit, CallerRe
             throw new HttpProblem(StatusCodes.Status405MethodNotAllowed, Codes.Validation, "POST a statement here.");
         }
         var caller = await callers.ReadAsync(http);
-        try
-        {
-            Gate.ScopeOf(caller, StatementDesk.Access);
-            var answer = await AnswerAsync(http, caller);
-            await audit.AppendAsync(caller.Tenant, caller.User, Action, null, AuditLog.Done);
-            await answer.WriteAsync(http);
-        }
-        catch (RefusedError refused)
-        {
-            if (caller.Session is not null)
-                await audit.RefuseAsync(caller.Tenant, caller.User, Action, refused.Refusal.Code);
-            throw HttpProblem.Of(refused.Refusal);
-        }
-        catch (BadHttpRequestException wrong) when (wrong.StatusCode == StatusCodes.Status413PayloadTooLarge)
-        {
-            throw TooLarge;
-        }
+        var answer = await gate.HandleFileAsync(caller, Use, _ => AnswerAsync(http, caller));
+        await answer.WriteAsync(http);
     }
 
     private async Task<StatementAnswer> AnswerAsync(HttpContext http, Caller caller)
@@ -63,7 +46,7 @@ internal sealed class StatementEndpoint(GrowrNode node, AuditLog audit, CallerRe
             var form = StatementForm.Of(file.Field);
             return new StatementAnswer(
                 await Task.Run(() =>
-                    new StatementDesk(node).ReconcileAsync(
+                    new StatementDesk(gate.Desks.Node).ReconcileAsync(
                         caller,
                         hints => StatementFile.Read(file.Content, hints),
                         form.Wishes
@@ -71,6 +54,10 @@ internal sealed class StatementEndpoint(GrowrNode node, AuditLog audit, CallerRe
                 ),
                 form
             );
+        }
+        catch (BadHttpRequestException wrong) when (wrong.StatusCode == StatusCodes.Status413PayloadTooLarge)
+        {
+            throw TooLarge;
         }
         finally
         {
@@ -86,7 +73,7 @@ internal sealed class StatementEndpoint(GrowrNode node, AuditLog audit, CallerRe
                 + "each, and send them one by one."
         );
 
-    private const string Action = "reconcile";
+    private static readonly FileUse Use = new("reconcile", StatementDesk.Access);
 
     /// <summary>50,000 entries of camt.053 with all their details.</summary>
     private const long BytesMax = 200L * 1024 * 1024;

@@ -2,11 +2,10 @@ using GraphQLParser.AST;
 using Growr.Actors.Common;
 using Growr.Host.Tenancy;
 using Growr.Host.UseCases;
-using Microsoft.AspNetCore.Http;
 
 namespace Growr.Host.Api.Tenancy;
 
-/// <summary>Applies quotas to whole documents and uploads.</summary>
+/// <summary>Applies quotas to whole documents.</summary>
 internal static class Admission
 {
     /// <summary>Waits for the turn of a document.</summary>
@@ -20,14 +19,6 @@ internal static class Admission
                 ?? throw new RefusedError(quotas.Refuse(caller.Tenant, Codes.RateLimited,
                     $"Your organization has used its quota of requests at a time ({limit}). Send the same request "
                         + "again in a few seconds."));
-
-    /// <summary>Counts an imported list as one change.</summary>
-    /// <exception cref="HttpProblem">429.</exception>
-    public static async ValueTask AdmitImportAsync(this Quotas quotas, Caller caller)
-    {
-        if (await quotas.TakeCommandAsync(caller.Tenant) is { } refusal)
-            throw new HttpProblem(StatusCodes.Status429TooManyRequests, refusal.Code, refusal.Message);
-    }
 
     private static bool IsEssential(GraphQLDocument? document) =>
         document is not null

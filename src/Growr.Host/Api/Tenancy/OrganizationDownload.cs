@@ -1,8 +1,6 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
 using Growr.Host.UseCases;
-using Growr.Host.UseCases.Loans;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 
@@ -12,7 +10,7 @@ namespace Growr.Host.Api.Tenancy;
 /// <c>/export/organization.zip</c>: the whole organization, for its admins. Operators may see neither its people nor
 /// its loans, so they cannot have it. It is in the audit log before its first byte leaves.
 /// </summary>
-internal sealed class OrganizationDownload(LendingDesk desk)
+internal sealed class OrganizationDownload(Gate gate)
 {
     public const string FileName = "organization.zip";
 
@@ -20,41 +18,31 @@ internal sealed class OrganizationDownload(LendingDesk desk)
 
     public async Task HandleAsync(HttpContext http, Caller caller)
     {
-        await RequireAdminAsync(caller);
+        var hasTurn = false;
+        try
+        {
+            await gate.HandleFileAsync(caller, Use, _ => Task.FromResult(hasTurn = TakeTurn(http, caller.Tenant)));
+            await SendAsync(http, await OrganizationExport.BeginAsync(gate.Desks.Lending, caller.Tenant));
+        }
+        finally
+        {
+            if (hasTurn)
+                lock (_running)
+                    _running.Remove(caller.Tenant);
+        }
+    }
+
+    private bool TakeTurn(HttpContext http, TenantId tenant)
+    {
         if (http.Request.Query.Count > 0)
             throw new HttpProblem(StatusCodes.Status400BadRequest, Codes.Validation,
                 $"{FileName} always contains everything. Leave out the parameters.");
         lock (_running)
-            if (_running.Count == AtOnceMax || !_running.Add(caller.Tenant))
-            {
-                http.Response.Headers.RetryAfter = "60";
-                throw new HttpProblem(StatusCodes.Status429TooManyRequests, Codes.RateLimited,
-                    "Another export is being written. Try again in a minute.");
-            }
-        try
-        {
-            await desk.Accounts.Audit.AppendAsync(caller.Tenant, caller.User, Action, null, AuditLog.Done);
-            await SendAsync(http, await OrganizationExport.BeginAsync(desk, caller.Tenant));
-        }
-        finally
-        {
-            lock (_running)
-                _running.Remove(caller.Tenant);
-        }
-    }
-
-    private async Task RequireAdminAsync(Caller caller)
-    {
-        try
-        {
-            Gate.ScopeOf(caller, Access.To(Act.ManageOrganization));
-        }
-        catch (RefusedError refused)
-        {
-            if (caller.Session is not null)
-                await desk.Accounts.Audit.RefuseAsync(caller.Tenant, caller.User, Action, refused.Refusal.Code);
-            throw HttpProblem.Of(refused.Refusal);
-        }
+            if (_running.Count < AtOnceMax && _running.Add(tenant))
+                return true;
+        http.Response.Headers.RetryAfter = "60";
+        throw new HttpProblem(StatusCodes.Status429TooManyRequests, Codes.RateLimited,
+            "Another export is being written. Try again in a minute.");
     }
 
     private static async Task SendAsync(HttpContext http, OrganizationExport export)
@@ -76,6 +64,6 @@ internal sealed class OrganizationDownload(LendingDesk desk)
         }
     }
 
-    private const string Action = "exportOrganization";
+    private static readonly FileUse Use = new("exportOrganization", Access.To(Act.ManageOrganization));
     private const int AtOnceMax = 4;
 }

@@ -5,7 +5,7 @@ namespace Growr.Host.UseCases.Accounts;
 /// <summary>Something that was done, or refused.</summary>
 /// <param name="Seq">Number of the entry, from 1 without gaps.</param>
 /// <param name="At">When it happened.</param>
-/// <param name="Actor">ID of the person who acted.</param>
+/// <param name="Actor">ID of the person who acted, or of the API key that was used.</param>
 /// <param name="Action">The field of the API that was called, such as approveLoan.</param>
 /// <param name="Target">ID of the person or record that was acted on; null if there is none.</param>
 /// <param name="Reason">Reason, if the action takes one of a few; otherwise null. REFUSALS_64 means that the person was

@@ -52,7 +52,7 @@ internal sealed record EraseUser(ActorId? UserId = null, string? Secret = null) 
     {
         (await call.Accounts.Profiles.RestrictAsync(borrower.Id, isRestricted: true)).OrThrow();
         // An application that had begun already is decided on first, and found here.
-        return await call.Lending.Turns.RunAsync([borrower.Id.Value], async () =>
+        return await call.Lending.Applicants.RunAsync([borrower.Id.Value], async () =>
         {
             if (await call.Accounts.Users.FindAsync(borrower.Id) is { IsRestricted: false })
                 throw new RefusedError(Codes.Conflict, "The request to be erased was taken back meanwhile.");

@@ -4,6 +4,7 @@ using System.Text;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Host.Accounts;
+using Growr.Host.Integrations;
 using Growr.Host.UseCases.Registers;
 
 namespace Growr.Host.UseCases.Accounts;
@@ -21,7 +22,7 @@ namespace Growr.Host.UseCases.Accounts;
 /// number.</param>
 /// <param name="OrderBy">What to sort by; by default CAME.</param>
 /// <param name="Descending">True to reverse the order.</param>
-[Named("members"), Needs(Act.ReadUsers)]
+[Named("members"), Needs(Act.ReadUsers), ForKeys(ApiRight.ReadPeople)]
 internal sealed record ListMembers(
     TenantId? OrganizationId = null, UserType? Type = null, UserStatus? Status = null, ActorId? AgentId = null,
     string? Contact = null, string? Search = null, MemberOrder? OrderBy = null, bool Descending = false)

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Growr.Actors.Tenancy;
 using Growr.Host.Accounts;
+using Growr.Host.Integrations;
 
 namespace Growr.Host.UseCases.Accounts;
 
@@ -14,7 +15,7 @@ namespace Growr.Host.UseCases.Accounts;
 /// <param name="Action">Only entries of this field of the API, such as approveLoan.</param>
 /// <param name="From">Only entries from this instant on.</param>
 /// <param name="Until">Only entries before this instant.</param>
-[Named("auditLog"), Needs(Act.ReadAuditLog), Costly]
+[Named("auditLog"), Needs(Act.ReadAuditLog), ForKeys(ApiRight.ReadAuditLog), Costly]
 internal sealed record ReadAuditLog(
     int First = Paging.SizeMax, string? After = null, string? Id = null, string? Action = null,
     DateTimeOffset? From = null, DateTimeOffset? Until = null) : Query<Page<AuditEntry>>, IPaging

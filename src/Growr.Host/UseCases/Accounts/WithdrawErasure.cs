@@ -16,7 +16,7 @@ internal sealed record WithdrawErasure(ActorId? UserId = null) : Command<User>
     {
         var id = (await call.SelfOrAsync(UserId)).Id;
         // In the borrower's turn: an erasure that has begun is finished first, and found here.
-        return await call.Lending.Turns.RunAsync([id.Value], async () =>
+        return await call.Lending.Applicants.RunAsync([id.Value], async () =>
             (await call.SelfOrAsync(id)).Status == UserStatus.Erased
                 ? throw new RefusedError(Codes.IllegalState,
                     "This person was erased already. To work with them again, invite them as a new member.")

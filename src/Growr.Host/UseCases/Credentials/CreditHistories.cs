@@ -78,7 +78,7 @@ internal sealed class CreditHistories(LendingDesk desk)
         // Made from the record as it is and what it will say, so that two who look at once get one.
         if (await node.Wallets.Find(record) is not { } kept) return;
         var made = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{record.Key}\0{kept.Version}\0{Jws.Compact(claims)}")).AsSpan(0, 16));
-        (await desk.Accounts.Doors.CountAsync<IssuedCredential>(desk.Accounts.Keys.Lookup("history door", record.Key), LockPolicy.Reissue, async () => await RecordIssuance.IssueAsync(node, record, new IssueOrder
+        (await desk.Accounts.Attempts.CountAsync<IssuedCredential>(desk.Accounts.Keys.Lookup("history door", record.Key), LockPolicy.Reissue, async () => await RecordIssuance.IssueAsync(node, record, new IssueOrder
         {
             Tenant = tenant, CommandId = new CommandId($"history:{made}"), By = ActorId.System, CredentialId = desk.Accounts.Keys.MadeBy(Category, new ActorId(record.Key), new CommandId(made)),
             Category = Category, Claims = claims, Person = new ActorId(record.Key), Holder = VerificationKey.Of(opened.Holder.PublicKey),

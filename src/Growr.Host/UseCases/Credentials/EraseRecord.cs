@@ -13,7 +13,7 @@ namespace Growr.Host.UseCases.Credentials;
 internal sealed record EraseRecord : Command<bool>
 {
     protected override Task<bool> RunAsync(Call call) =>
-        call.Lending.Turns.RunAsync([call.User.Value], () => EraseAsync(call));
+        call.Lending.Applicants.RunAsync([call.User.Value], () => EraseAsync(call));
 
     private static async Task<bool> EraseAsync(Call call)
     {

@@ -11,7 +11,7 @@ internal sealed record Explain(string ResultId) : Query<Explanation>
         // A result has the ID of its request.
         return await call.FindRequestAsync(Input.Id(ResultId)) is { Result: { } result } request
             && (call.Scope == Scope.ResultOnly || request.For == call.User)
-            ? Explanation.Of(result, request)
+            ? Explanation.Of(result, request, call.Caller.Language)
             : throw RefusedError.NotFound("No such result.");
     }
 }

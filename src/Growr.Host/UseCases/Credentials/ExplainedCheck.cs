@@ -1,3 +1,7 @@
+using Growr.Actors.Common;
+using Growr.Actors.Projects;
+using Growr.Host.Wording;
+
 namespace Growr.Host.UseCases.Credentials;
 
 /// <summary>A check that failed.</summary>
@@ -6,4 +10,11 @@ namespace Growr.Host.UseCases.Credentials;
 /// <param name="CredentialId">The credential that failed, by its `id` in the criteria; null if the check is about
 /// none.</param>
 /// <param name="Words">What is wrong, in the project's own words if it has some.</param>
-internal sealed record ExplainedCheck(int Check, string Code, string? CredentialId, string Words);
+internal sealed record ExplainedCheck(int Check, string Code, string? CredentialId, string Words)
+{
+    public static ExplainedCheck Of(FailedCheck failed, EligibilityCriteria criteria) => new(
+        failed.Check, failed.Code, failed.CredentialId,
+        criteria.DeclineTexts.GetValueOrDefault(failed.Cause) ?? PlainCheck.Of(failed));
+
+    public ExplainedCheck In(Translation language) => this with { Words = language.Say(Words) };
+}

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Identity;
+using Growr.Host.Wording;
 
 namespace Growr.Host.UseCases.Credentials;
 
@@ -13,11 +14,11 @@ namespace Growr.Host.UseCases.Credentials;
 internal sealed record Explanation(string ResultId, ProjectKey ProjectKey, bool IsEligible, DateTimeOffset CheckedAt,
     ImmutableArray<ExplainedCheck> Failures)
 {
-    public static Explanation Of(VerificationResult result, PresentationView request)
+    public static Explanation Of(VerificationResult result, PresentationView request, Translation language)
     {
-        var texts = Presenting.CriteriaOf(request.Criteria).DeclineTexts;
+        var criteria = Presenting.CriteriaOf(request.Criteria);
+        var failed = result.Failures.Select(one => FailedCheck.Of(one.Check, one.Code!, one.CredentialId, one.Reason!));
         return new Explanation(result.ResultId, result.Project, result.IsEligible, result.CheckedAt,
-            [.. result.Failures.Select(one => new ExplainedCheck(one.Check, one.Code!, one.CredentialId,
-                texts.TryGetValue(one.Reason!, out var words) ? words : PlainCheck.Of(one)))]);
+            [.. failed.Select(one => ExplainedCheck.Of(one, criteria).In(language))]);
     }
 }

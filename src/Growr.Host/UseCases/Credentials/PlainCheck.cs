@@ -1,14 +1,17 @@
 using System.Collections.Frozen;
 using Growr.Actors.Common;
-using Growr.Actors.Identity;
 
 namespace Growr.Host.UseCases.Credentials;
 
 /// <summary>What a failed check means, for who is not at home in credentials.</summary>
 internal static class PlainCheck
 {
-    public static string Of(VerificationCheck check) => Reasons.GetValueOrDefault(check.Reason ?? "")
-        ?? ByCode.GetValueOrDefault(check.Code ?? "") ?? "One of the project's checks was not passed.";
+    /// <summary>Checks of credentials fail with a name; the others with a sentence.</summary>
+    public static string Of(FailedCheck failed) => failed.Check is Checks.ProjectOpen
+        or (>= Checks.Result and not Checks.Affordable)
+        ? failed.Cause
+        : Reasons.GetValueOrDefault(failed.Cause) ?? ByCode.GetValueOrDefault(failed.Code)
+            ?? "One of the project's checks was not passed.";
 
     private static readonly FrozenDictionary<string, string> Reasons = new Dictionary<string, string>
     {

@@ -25,7 +25,7 @@ internal sealed record RotateHolderKey(bool GivesUp = false) : Command<RecordOve
         if (record.Moves.Contains(call.Command))
             await RotateAsync();
         else
-            (await call.Accounts.Doors.CountAsync(door, LockPolicy.Reissue, RotateAsync)).OrThrow();
+            (await call.Accounts.Attempts.CountAsync(door, LockPolicy.Reissue, RotateAsync)).OrThrow();
         using var opened = await call.Desks.Borrowers.OpenOwnAsync(call);
         foreach (var held in opened.Credentials.Where(held => IsOfOwnIssuer(call, held)))
             await EndReplacedAsync(call, held);

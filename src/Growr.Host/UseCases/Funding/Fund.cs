@@ -1,6 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Tenancy;
+using Growr.Host.Integrations;
 
 namespace Growr.Host.UseCases.Funding;
 
@@ -8,7 +9,7 @@ namespace Growr.Host.UseCases.Funding;
 /// Enters money that arrived by bank. What cannot be assigned is kept as UNMATCHED, never refused; what counts gets a
 /// signed receipt.
 /// </summary>
-[Needs(Act.HandleFunding)]
+[Needs(Act.HandleFunding), ForKeys(ApiRight.RecordFunding)]
 internal sealed record Fund(ProjectKey ProjectKey, IncomingFunding Funding) : Command<FundingRowView>
 {
     protected override async Task<FundingRowView> RunAsync(Call call)

@@ -49,7 +49,11 @@ internal static class FundingAccess
     /// </summary>
     public static Page<FundingRowView> EntriesOf(
         this IPaging paging, FundingView account, Func<FundingRowView, bool> isMeant) => paging.PageOf(
-        account.Rows.Index().Where(one => isMeant(one.Item)), "entry/", one => $"{one.Index:D10}", one => one.Item);
+        account.Entries().Index().Where(one => isMeant(one.Item)), "entry/", one => $"{one.Index:D10}",
+        one => one.Item);
+
+    public static IEnumerable<FundingRowView> Entries(this FundingView account) =>
+        account.Rows.Select(entry => entry with { ProjectKey = account.ProjectKey });
 
     /// <summary>The intent that money is for; null for none, and for a deal from before there were intents.</summary>
     /// <exception cref="RefusedError">NOT_FOUND: nobody here means to invest under this ID.</exception>
@@ -93,6 +97,6 @@ internal static class FundingAccess
             (await IntentMoney.TellAsync(call.Node, call.Tenant, project, new(intent!),
                 await call.TodayAsync()))?.OrThrow();
         await call.Books.ShowAsync(call.FundsOf(project), account.Version);
-        return account.Rows.First(row => row.Row.Key == key);
+        return account.Entries().First(row => row.Row.Key == key);
     }
 }

@@ -1,12 +1,13 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Host.Integrations;
 
 namespace Growr.Host.UseCases.Funding;
 
 /// <summary>
 /// The capital of a project; `fundingEntries` lists its movements. Null if there is none that you may see.
 /// </summary>
-[Named("funding"), Needs(Act.HandleFunding)]
+[Named("funding"), Needs(Act.HandleFunding), ForKeys(ApiRight.ReadFunding)]
 internal sealed record GetFunding(ProjectKey ProjectKey) : Query<CapitalView?>
 {
     protected override async Task<CapitalView?> RunAsync(Call call) =>

@@ -1,6 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Tenancy;
+using Growr.Host.Integrations;
 
 namespace Growr.Host.UseCases.Funding;
 
@@ -8,7 +9,7 @@ namespace Growr.Host.UseCases.Funding;
 /// How all cash of a project would be divided if it were paid back today, without the interest promised to senior
 /// capital.
 /// </summary>
-[Needs(Act.HandleFunding)]
+[Needs(Act.HandleFunding), ForKeys(ApiRight.ReadFunding)]
 internal sealed record GetWaterfall(ProjectKey ProjectKey) : Query<Waterfall?>
 {
     protected override async Task<Waterfall?> RunAsync(Call call)

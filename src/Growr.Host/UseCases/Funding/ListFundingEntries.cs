@@ -1,11 +1,12 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Tenancy;
+using Growr.Host.Integrations;
 
 namespace Growr.Host.UseCases.Funding;
 
 /// <summary>All movements of a project's capital, oldest first. Investors see those of their own money.</summary>
-[Named("fundingEntries"), Needs(Act.HandleFunding)]
+[Named("fundingEntries"), Needs(Act.HandleFunding), ForKeys(ApiRight.ReadFunding)]
 internal sealed record ListFundingEntries(ProjectKey ProjectKey) : ListQuery<Page<FundingRowView>>
 {
     protected override async Task<Page<FundingRowView>> RunAsync(Call call)

@@ -1,13 +1,26 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Tenancy;
+using Growr.Host.Integrations;
 
 namespace Growr.Host.UseCases.Funding;
 
 /// <summary>Money that arrived for a project and is not assigned to a source yet, oldest first.</summary>
-[Needs(Act.HandleFunding)]
-internal sealed record ListUnmatched(ProjectKey ProjectKey) : ListQuery<Page<FundingRowView>>
+/// <param name="ProjectKey">Key of the project; by default all projects of your organization.</param>
+[Needs(Act.HandleFunding), ForKeys(ApiRight.ReadFunding)]
+internal sealed record ListUnmatched(ProjectKey? ProjectKey = null) : ListQuery<Page<FundingRowView>>
 {
-    protected override async Task<Page<FundingRowView>> RunAsync(Call call) =>
-        this.EntriesOf(await call.AccountAsync(ProjectKey), one => one.Status == FundingRowStatus.Unmatched);
+    protected override async Task<Page<FundingRowView>> RunAsync(Call call)
+    {
+        if (ProjectKey is { } project)
+            return this.EntriesOf(await call.AccountAsync(project), IsUnmatched);
+        call.Needs(Scope.OwnOrganization);
+        await call.Books.CaughtUpAsync();
+        var accounts = await Task.WhenAll(call.Lending.ProjectKeys(call.Tenant).Select(call.FindAccountAsync));
+        return this.PageOf(
+            accounts.OfType<FundingView>().SelectMany(FundingAccess.Entries).Where(IsUnmatched), "unmatched/",
+            one => $"{one.RecordedAt.UtcTicks:D20}/{one.Row.Key}");
+    }
+
+    private static bool IsUnmatched(FundingRowView entry) => entry.Status == FundingRowStatus.Unmatched;
 }

@@ -1,19 +1,22 @@
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Host.UseCases.Registers;
 
 namespace Growr.Host.UseCases.Investing;
 
-/// <summary>The intents of investors in a project of your organization.</summary>
+/// <summary>The intents of investors in the projects of your organization.</summary>
+/// <param name="ProjectKey">Key of the project; by default all.</param>
 [Named("intents"), Needs(Act.HandleIntents)]
-internal sealed record ListIntents(ProjectKey ProjectKey) : ListQuery<Page<IntentView>>
+internal sealed record ListIntents(ProjectKey? ProjectKey = null) : ListQuery<Page<IntentView>>
 {
     protected override async Task<Page<IntentView>> RunAsync(Call call)
     {
         if (call.Scope != Scope.OwnProjects || !call.Node.Has(call.Tenant))
             return this.EmptyPage<IntentView>();
-        return await this.ReadAsync(call.Books, "funding", BookKeys.IntentsOf(ProjectKey), async (id, _) =>
-            await call.Node.Intents.Find(call.Tenant, new IntentId(id)) is { } found
+        var prefix = ProjectKey is { } project ? BookKeys.IntentsOf(project) : BookKeys.AllIntents;
+        return await this.ReadAsync(call.Books, "funding", prefix, async (_, row) =>
+            await call.Node.Intents.Find(call.Tenant, new IntentId(row.Text("intentId"))) is { } found
                 ? await call.Desks.Intents.ShownAsync(call, call.Tenant, found)
                 : null);
     }

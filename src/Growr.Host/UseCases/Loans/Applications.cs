@@ -27,7 +27,7 @@ internal sealed class Applications(LendingDesk desk)
         await borrower.NoteProjectAsync();
         // Hashes of who she is, as credentials say that the node keeps for her or that she shows.
         var identities = await new IdentityNotes(desk.Node, desk.Accounts.Identities).NoteAsync(tenant, borrower.Id, project.Key, shown, await borrower.CredentialsAsync());
-        var answer = await desk.Turns.RunAsync([borrower.Id.Value, .. identities], async () =>
+        var answer = await desk.Applicants.RunAsync([borrower.Id.Value, .. identities], async () =>
         {
             var reply = await ApplyAsync(With(application.Verification, [.. await FailuresAsync(tenant, borrower, project, application, identities)]));
             // A repeat finds other things by now. It says what was said first, so that it gets the first answer.
@@ -48,7 +48,7 @@ internal sealed class Applications(LendingDesk desk)
     }
 
     /// <summary>Whether what was shown is signed by who it says, and not only whether it is enough.</summary>
-    public static bool AreProven(VerificationResult result) => result.Failures.All(failure => failure.Check is 3 or >= 7);
+    public static bool AreProven(VerificationResult result) => result.Failures.All(failure => failure.Check is Checks.Complete or >= Checks.Trust);
 
     private static VerificationOutcome With(VerificationOutcome outcome, ImmutableArray<FailedCheck> failures) =>
         failures.IsEmpty ? outcome : outcome with { IsEligible = false, Failures = [.. outcome.Failures, .. failures] };
@@ -57,18 +57,18 @@ internal sealed class Applications(LendingDesk desk)
     {
         var failures = new List<FailedCheck>();
         if (project.Offer.ApprovalMode == ApprovalMode.Auto && await FreeAsync(tenant, project) is var free && new LoanContract(project.Offer.LoanTerms, application.Amount, application.Duration).Payout > free)
-            failures.Add(new FailedCheck(13, Codes.InsufficientFunds, $"Only {free} is free."));
+            failures.Add(new FailedCheck(Checks.Funds, Codes.InsufficientFunds, $"Only {free} is free."));
         // Read anew in her turn: applications that came first are noted now. Whoever erases her waits for this turn, or has ended before; then her name here leads
         // nowhere, whether or not she has begun another record.
         using var names = await NamesAsync(tenant, borrower.Id);
         if (names?.AreThose(borrower.Names) != true) throw Borrowers.Erased;
         var own = await LoansAsync(tenant, names);
-        failures.AddRange(own.Faults(project.Offer.OpenLoansPerBorrowerMax).Select(fault => new FailedCheck(14, Codes.NotEligible, fault)));
+        failures.AddRange(own.Faults(project.Offer.OpenLoansPerBorrowerMax).Select(fault => new FailedCheck(Checks.OtherLoans, Codes.NotEligible, fault)));
         foreach (var other in await desk.Accounts.Identities.OthersAsync(borrower.Id, identities))
         {
             using var others = await NamesAsync(tenant, other);
             if (others is null || !(await LoansAsync(tenant, others)).AreAny) continue;
-            failures.Add(new FailedCheck(16, Codes.NotEligible, "somebody with the same identity has a loan under another account."));
+            failures.Add(new FailedCheck(Checks.OtherAccounts, Codes.NotEligible, "somebody with the same identity has a loan under another account."));
             break;
         }
         return failures;

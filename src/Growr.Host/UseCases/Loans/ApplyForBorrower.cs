@@ -45,7 +45,7 @@ internal sealed record ApplyForBorrower(
         var reply = await new Applications(call.Lending)
             .SendAsync(call, applicant, loan, project, application, new ShownCredentials(shown.Criteria, []));
         return reply is Replies.Refused declined
-            ? throw new RefusedError(PlainDecline.Of(declined.Refusal, shown.Criteria))
+            ? throw Declines.ErrorOf(declined.Refusal, shown.Criteria)
             : await call.ShownAsync(loan);
     }
 }

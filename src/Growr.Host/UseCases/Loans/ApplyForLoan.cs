@@ -50,8 +50,7 @@ internal sealed record ApplyForLoan(LoanForm Application) : Command<LoanView>
         var shown = new ShownCredentials(criteria, Applications.AreProven(result) ? form.Presentations : []);
         var reply = await new Applications(call.Lending).SendAsync(call, applicant, key, project, application, shown);
         return reply is Replies.Refused { Refusal: var no }
-            ? throw new RefusedError(
-                no.Code == Codes.Duplicate ? PresentationRefusals.Used : PlainDecline.Of(no, criteria))
+            ? throw Declines.ErrorOf(no.Code == Codes.Duplicate ? PresentationRefusals.Used : no, criteria)
             : await call.ShownAsync(key);
     }
 

@@ -27,7 +27,7 @@ internal static class BorrowerCodes
     /// <summary>Makes a code, unless too many were made at this door. One that is refused does not count.</summary>
     public static async Task<CodeSent> CountAsync(
         this Call call, string door, LockPolicy policy, Func<Task<CodeSent>> make) =>
-        (await call.Accounts.Doors.CountAsync<CodeSent>(door, policy, async () =>
+        (await call.Accounts.Attempts.CountAsync<CodeSent>(door, policy, async () =>
             await make() is var made && made.Reply is Replies.Refused no ? no.Refusal : made)).OrThrow();
 
     private static Letter LetterOf(string locale, Sender organization, WaitingCode code) => code.Purpose switch

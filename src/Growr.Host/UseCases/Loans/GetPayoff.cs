@@ -1,12 +1,13 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Host.Integrations;
 
 namespace Growr.Host.UseCases.Loans;
 
 /// <summary>The amount that settles a loan on a day.</summary>
 /// <param name="Key">Key of the loan.</param>
 /// <param name="On">The day, such as 2026-01-15; by default today.</param>
-[Needs(Act.ReadLoans)]
+[Needs(Act.ReadLoans), ForKeys(ApiRight.ReadLoans)]
 internal sealed record GetPayoff(LoanKey Key, DateOnly? On = null) : Query<Payoff?>
 {
     protected override async Task<Payoff?> RunAsync(Call call)

@@ -1,12 +1,13 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
+using Growr.Host.Integrations;
 
 namespace Growr.Host.UseCases.Loans;
 
 /// <summary>The instalments of a loan. Until it is paid out, this is the plan.</summary>
 /// <param name="Key">Key of the loan.</param>
-[Needs(Act.ReadLoans)]
+[Needs(Act.ReadLoans), ForKeys(ApiRight.ReadLoans)]
 internal sealed record GetSchedule(LoanKey Key) : Query<IReadOnlyList<ScheduleLine>>
 {
     protected override async Task<IReadOnlyList<ScheduleLine>> RunAsync(Call call) =>

@@ -1,6 +1,7 @@
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Host.Integrations;
 using Growr.Host.UseCases.Payments;
 using Growr.Host.UseCases.Registers;
 
@@ -8,7 +9,7 @@ namespace Growr.Host.UseCases.Loans;
 
 /// <summary>Everything that happened to a loan, oldest first.</summary>
 /// <param name="Key">Key of the loan.</param>
-[Needs(Act.ReadLoans)]
+[Needs(Act.ReadLoans), ForKeys(ApiRight.ReadLoans)]
 internal sealed record GetStatement(LoanKey Key) : ListQuery<Page<LoanEventView>>
 {
     protected override async Task<Page<LoanEventView>> RunAsync(Call call)

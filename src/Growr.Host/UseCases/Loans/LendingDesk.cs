@@ -22,8 +22,8 @@ internal sealed class LendingDesk(
     public PendingCodes WaitingCodes { get; } = new();
     public Reversals Reversals { get; } = new();
 
-    /// <summary>Of applications.</summary>
-    public Turns Turns { get; } = new();
+    /// <summary>What is done for one person, by their ID or identity, is done one at a time.</summary>
+    public KeyedLock Applicants { get; } = new();
     public DateTimeOffset Now => node.Settings.Clock.GetUtcNow();
 
     /// <exception cref="RefusedError">ILLEGAL_STATE: no day was opened yet.</exception>

@@ -1,6 +1,10 @@
+using System.Collections.Concurrent;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
+using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Host.Integrations;
+using Growr.Host.UseCases.Credentials;
 using Growr.Host.UseCases.Registers;
 
 namespace Growr.Host.UseCases.Loans;
@@ -9,7 +13,7 @@ namespace Growr.Host.UseCases.Loans;
 /// <param name="ProjectKey">Key of the project.</param>
 /// <param name="Search">Words that must all fit: beginnings of the borrower's name, digits of the phone number, the
 /// amount, or the key.</param>
-[Named("declinedApplications"), Needs(Act.ReadLoans)]
+[Named("declinedApplications"), Needs(Act.ReadLoans), ForKeys(ApiRight.ReadLoans)]
 internal sealed record ListDeclinedApplications(ProjectKey? ProjectKey = null, string? Search = null)
     : ListQuery<CountedPage<DeclinedApplication>>
 {
@@ -22,15 +26,23 @@ internal sealed record ListDeclinedApplications(ProjectKey? ProjectKey = null, s
             .Select(one => new Listed<DeclinedEntry>("", one.Key, one.Value)).ToList();
         if (SearchText.Of(Search) is { } search)
         {
+            call.NeedsPeople();
             var people = await BorrowersAsync(call, register, found.Select(one => one.Item.Key));
             found.RemoveAll(one =>
                 !search.Fits(people.GetValueOrDefault(one.Item.Key), [one.Item.Amount], one.Item.Key.Value));
         }
+        var projects = new ConcurrentDictionary<ProjectKey, Task<ProjectView?>>();
         var page = await Listed<DeclinedEntry>.PageAsync(this, "DECLINED", isDown: false, found, async one =>
         {
             var borrower = (await BorrowersAsync(call, register, [one.Key])).Values.Select(BorrowerName.Of);
             var application = await ApplicationAsync(call, register, one.Key);
-            return DeclinedApplication.Of(one.Row, application, borrower.SingleOrDefault());
+            var project = await projects.GetOrAdd(one.ProjectKey, key => call.Node.Projects.Find(call.Tenant, key));
+            var failed = application?.Declined is { } why && project is not null
+                ? Declines.Explained(why, Presenting.CriteriaOf(project.Offer.EligibilityCriteria))
+                : [];
+            var shown = DeclinedApplication.Of(
+                one, application, call.Caller.KnowsPeople ? borrower.SingleOrDefault() : null);
+            return shown with { FailedChecks = [.. failed.Select(check => check.In(call.Caller.Language))] };
         });
         return new(page, found.Count);
     }
@@ -45,17 +57,17 @@ internal sealed record ListDeclinedApplications(ProjectKey? ProjectKey = null, s
             var applications = await Task.WhenAll(keys.Select(key => ApplicationAsync(call, register, key)));
             foreach (var (key, application) in keys.Zip(applications))
                 if (application is not null)
-                    names[key] = application.SubjectDid;
+                    names[key] = application.Application.SubjectDid;
         }
         var people = await register.BorrowersAsync(names.Values);
         return names.Where(one => people.ContainsKey(one.Value)).ToDictionary(one => one.Key, one => people[one.Value]);
     }
 
     /// <summary>An application does not change once it is declined.</summary>
-    private static async Task<LoanApplication?> ApplicationAsync(Call call, Register register, LoanKey key) =>
+    private static async Task<ApplicationView?> ApplicationAsync(Call call, Register register, LoanKey key) =>
         register.Applications.TryGetValue(key, out var known)
             ? known
-            : register.Applications[key] = (await call.FindApplicationAsync(key))?.Application;
+            : register.Applications[key] = await call.FindApplicationAsync(key);
 
     private const int AtOnce = 32;
 }

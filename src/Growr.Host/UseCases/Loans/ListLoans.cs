@@ -1,6 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
+using Growr.Host.Integrations;
 using Growr.Host.UseCases.Registers;
 
 namespace Growr.Host.UseCases.Loans;
@@ -19,11 +20,12 @@ namespace Growr.Host.UseCases.Loans;
 /// amount of the loan, or its key.</param>
 /// <param name="OrderBy">What to sort by; by default KEY.</param>
 /// <param name="Descending">True to reverse the order.</param>
-[Named("loans"), Needs(Act.ReadLoans), Costly]
+/// <param name="BorrowerName">Any part of the borrower's name; accents and capitals do not matter.</param>
+[Named("loans"), Needs(Act.ReadLoans), ForKeys(ApiRight.ReadLoans), Costly]
 internal sealed record ListLoans(
     ProjectKey? ProjectKey = null, LoanStatus? Status = null, ActorId? BorrowerId = null, ActorId? AgentId = null,
     int? LateByMoreThan = null, DateOnly? DueUntil = null, string? Search = null, LoanOrder? OrderBy = null,
-    bool Descending = false) : ListQuery<SummedPage<LoanView, LoanTotals>>
+    bool Descending = false, string? BorrowerName = null) : ListQuery<SummedPage<LoanView, LoanTotals>>
 {
     protected override async Task<SummedPage<LoanView, LoanTotals>> RunAsync(Call call)
     {
@@ -32,9 +34,12 @@ internal sealed record ListLoans(
         if (call.Scope is not (Scope.OwnOrganization or Scope.AssignedBorrowers or Scope.Self)
             || !call.Node.Has(call.Tenant))
             return new(this.EmptyPage<LoanView>(), 0, []);
+        if ((Search ?? BorrowerName) is not null || Order == LoanOrder.Borrower)
+            call.NeedsPeople();
+        var records = await ListedRecords.OfAsync(call);
         var found = await FindAsync(call, call.Lending.Registers.Of(call.Tenant));
         var page = await Listed<LoanEntry>.PageAsync(
-            this, $"{Order}", Descending, found, loan => call.FindAnyLoanAsync(loan.Key));
+            this, $"{Order}", Descending, found, loan => records.LoanAsync(loan.Key));
         return new(page, found.Count, LoanTotals.Of(found.Select(one => one.Item)));
     }
 
@@ -45,10 +50,10 @@ internal sealed record ListLoans(
         var loans = (await register.LoansAsync()).Where(one => IsWanted(one.Value)).ToList();
         if (BorrowerId is { } named)
             await CheckBorrowerAsync(call, register, named);
-        var search = SearchText.Of(Search);
+        var (search, name) = (SearchText.Of(Search), SearchText.Folded(BorrowerName ?? "").Trim());
         // Whose loans they are is looked up only where it matters.
         var isByName = call.Scope != Scope.OwnOrganization || (BorrowerId ?? AgentId) is not null
-            || search is not null || Order == LoanOrder.Borrower;
+            || search is not null || name.Length > 0 || Order == LoanOrder.Borrower;
         var people = await register.BorrowersAsync(isByName ? loans.Select(loan => loan.Value.UserDid) : []);
         // The number that an imported loan had before leads to its key, and is in no book.
         var numbered = Search is null ? null : call.Lending.ImportedKeyOf(call.Tenant, Search);
@@ -56,6 +61,8 @@ internal sealed record ListLoans(
         foreach (var (key, loan) in loans)
         {
             var borrower = people.GetValueOrDefault(loan.UserDid);
+            if (name.Length > 0 && borrower?.Sought.Contains(name, StringComparison.Ordinal) != true)
+                continue;
             if (IsShown(call, borrower) && (loan.Key == numbered
                 || search?.Fits(borrower, [loan.ContractAmount, loan.Outstanding], loan.Key.Value) != false))
                 found.Add(new Listed<LoanEntry>(PlaceOf(loan, borrower), key, loan));

@@ -6,6 +6,7 @@ using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Host.Documents;
 using Growr.Host.UseCases.Projects;
+using Growr.Host.UseCases.Registers;
 
 namespace Growr.Host.UseCases.Loans;
 
@@ -57,6 +58,29 @@ internal static class LoanAccess
     /// <exception cref="RefusedError">NOT_FOUND.</exception>
     public static async Task<LoanView> LoanAsync(this Call call, LoanKey key) =>
         await call.FindLoanAsync(key) ?? throw RefusedError.NotFound("No such loan.");
+
+    /// <summary>Those of several loans that the caller's right reaches, by their keys.</summary>
+    public static async Task<IReadOnlyDictionary<string, LoanView>> FindLoansAsync(
+        this Call call, IReadOnlyCollection<string> keys)
+    {
+        var isList = keys.Count > 1 && call.Scope is Scope.OwnOrganization or Scope.AssignedBorrowers;
+        var records = isList ? await ListedRecords.OfAsync(call) : null;
+        var found = await Task.WhenAll(keys.Select(key => records?.LoanAsync(new(key)) ?? call.FindLoanAsync(new(key))));
+        return (isList ? await call.InReachAsync(found.OfType<LoanView>()) : found.OfType<LoanView>())
+            .ToDictionary(loan => loan.Key.Value);
+    }
+
+    /// <summary>For admins all of these loans, for an agent those of the borrowers they visit.</summary>
+    /// <exception cref="RefusedError">FORBIDDEN for others.</exception>
+    public static async Task<List<LoanView>> InReachAsync(this Call call, IEnumerable<LoanView> loans)
+    {
+        call.Needs(Scope.OwnOrganization, Scope.AssignedBorrowers);
+        var all = loans.ToList();
+        if (call.Scope == Scope.OwnOrganization)
+            return all;
+        var people = await call.Lending.Registers.Of(call.Tenant).BorrowersAsync(all.Select(loan => loan.UserDid));
+        return all.FindAll(loan => people.GetValueOrDefault(loan.UserDid)?.AgentId == call.User);
+    }
 
     /// <summary>For a use case that has checked by itself that the caller may see the loan.</summary>
     public static async Task<LoanView?> FindAnyLoanAsync(this Call call, LoanKey key)

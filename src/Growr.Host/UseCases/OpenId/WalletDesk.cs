@@ -114,5 +114,5 @@ internal sealed class WalletDesk(GrowrNode node, IdentityNotes identities, strin
     private static OAuthProblem Gone => OAuthProblem.NotFound("There is no such request, or it has expired.");
 
     // Made for this request, well-formed, of one holder, signed: what a wallet can do right or wrong. The rest is between verifier and borrower.
-    private static readonly int[] OfPresentations = [2, 4, 5, 6];
+    private static readonly int[] OfPresentations = [Checks.Request, Checks.Form, Checks.Holder, Checks.Signature];
 }

@@ -1,6 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
+using Growr.Host.Integrations;
 using Growr.Host.UseCases.Funding;
 using Growr.Host.UseCases.Loans;
 using Growr.Host.UseCases.Tenancy;
@@ -19,7 +20,7 @@ namespace Growr.Host.UseCases.Payments;
 /// once.</param>
 /// <param name="ValueDate">The day the money moved, from which it counts; by default the business date. Not in the
 /// future, and not before the loan.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), ForKeys(ApiRight.RecordRepayments)]
 internal sealed record AddRepayment(
     LoanKey LoanKey, Money Amount, PaymentRail Rail, string Proof, DateOnly? ValueDate = null) : Command<PaymentView>
 {

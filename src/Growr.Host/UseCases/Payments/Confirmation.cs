@@ -27,7 +27,7 @@ internal sealed record Confirmation(PaymentKey Key, string? Code, string? Proof,
         call.Lending.WaitingCodes.Forget(Key.Value);
         // Once: a repeat confirms nothing, and must not give another five codes.
         if (payment is { Facts.Direction: PaymentDirection.Repayment, Status: PaymentStatus.Pending })
-            await call.Accounts.Doors.ForgiveAsync(call.CashDoorOf(loan.Key));
+            await call.Accounts.Attempts.ForgiveAsync(call.CashDoorOf(loan.Key));
         await call.ShownAsync(loan.Key);
         return await call.ShownAsync(Key);
     }

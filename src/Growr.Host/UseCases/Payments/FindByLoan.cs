@@ -2,13 +2,14 @@ using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
+using Growr.Host.Integrations;
 using Growr.Host.UseCases.Loans;
 using Growr.Host.UseCases.Registers;
 
 namespace Growr.Host.UseCases.Payments;
 
 /// <summary>The payments of a loan.</summary>
-[Needs(Act.ReadLoans)]
+[Needs(Act.ReadLoans), ForKeys(ApiRight.ReadPayments)]
 internal sealed record FindByLoan(LoanKey LoanKey, bool Waiting = false)
     : ListQuery<SummedPage<PaymentView, PaymentTotals>>
 {
@@ -16,8 +17,9 @@ internal sealed record FindByLoan(LoanKey LoanKey, bool Waiting = false)
     {
         if (await call.FindLoanAsync(LoanKey) is null)
             return new(this.EmptyPage<PaymentView>(), 0, []);
+        var records = await ListedRecords.OfAsync(call);
         var page = await this.ReadAsync(call.Books, "payments", BookKeys.PaymentsOf(LoanKey), async (key, _) =>
-            await call.Node.Payments.Find(call.Tenant, new(key)) is { } found && IsWanted(found.Status) ? found : null);
+            await records.PaymentAsync(new(key)) is { } found && IsWanted(found.Status) ? found : null);
         var all = call.PaymentsOf(LoanKey).Where(one => IsWanted(one.Status)).ToList();
         return new(page, all.Count, PaymentTotals.Of(all));
     }

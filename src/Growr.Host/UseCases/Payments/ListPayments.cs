@@ -1,6 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
+using Growr.Host.Integrations;
 using Growr.Host.UseCases.Registers;
 
 namespace Growr.Host.UseCases.Payments;
@@ -20,16 +21,23 @@ namespace Growr.Host.UseCases.Payments;
 /// amount, the reference, or the key.</param>
 /// <param name="OrderBy">What to sort by; by default KEY.</param>
 /// <param name="Descending">True to reverse the order.</param>
-[Named("payments"), Needs(Act.ReadLoans), Costly]
+/// <param name="NeedsChecker">True for only payments that a second person must confirm, false for only the
+/// others.</param>
+/// <param name="ProjectKey">Only payments of this project's loans.</param>
+[Named("payments"), Needs(Act.ReadLoans), ForKeys(ApiRight.ReadPayments), Costly]
 internal sealed record ListPayments(
     bool Waiting = false, DateOnly? FromOn = null, DateOnly? UntilOn = null, PaymentDirection? Direction = null,
     PaymentStatus? Status = null, PaymentRail? Rail = null, ActorId? CollectedBy = null, string? Search = null,
-    PaymentOrder? OrderBy = null, bool Descending = false) : ListQuery<SummedPage<PaymentView, PaymentTotals>>
+    PaymentOrder? OrderBy = null, bool Descending = false, bool? NeedsChecker = null, ProjectKey? ProjectKey = null)
+    : ListQuery<SummedPage<PaymentView, PaymentTotals>>
 {
     protected override async Task<SummedPage<PaymentView, PaymentTotals>> RunAsync(Call call)
     {
         if (call.Scope is not (Scope.OwnOrganization or Scope.AssignedBorrowers) || !call.Node.Has(call.Tenant))
             return new(this.EmptyPage<PaymentView>(), 0, []);
+        if (Search is not null || Order == PaymentOrder.Borrower)
+            call.NeedsPeople();
+        var records = await ListedRecords.OfAsync(call);
         var (register, search) = (call.Lending.Registers.Of(call.Tenant), SearchText.Of(Search));
         var payments = (await register.PaymentsAsync()).Where(one => IsWanted(one.Value)).ToList();
         // There are many payments: whose they are is looked up only where it matters.
@@ -44,7 +52,7 @@ internal sealed record ListPayments(
                 found.Add(new Listed<PaymentEntry>(PlaceOf(payment, borrower), key, payment));
         }
         var page = await Listed<PaymentEntry>.PageAsync(
-            this, $"{Order}", Descending, found, payment => call.Node.Payments.Find(call.Tenant, payment.Key));
+            this, $"{Order}", Descending, found, payment => records.PaymentAsync(payment.Key));
         return new(page, found.Count, PaymentTotals.Of(found.Select(one => one.Item)));
     }
 
@@ -57,6 +65,8 @@ internal sealed record ListPayments(
         && (Status is null || payment.Status == Status)
         && (Rail is null || payment.Rail == Rail)
         && (CollectedBy is null || payment.By == CollectedBy)
+        && (NeedsChecker is null || payment.NeedsChecker == NeedsChecker)
+        && (ProjectKey is null || payment.ProjectKey == ProjectKey)
         && (!Waiting || payment.Status == PaymentStatus.Pending);
 
     private static async Task<Dictionary<LoanKey, PersonEntry>> BorrowersAsync(Register register)

@@ -1,5 +1,6 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Host.Integrations;
 
 namespace Growr.Host.UseCases.Projects;
 
@@ -8,7 +9,7 @@ namespace Growr.Host.UseCases.Projects;
 /// that you may see.
 /// </summary>
 /// <param name="Key">Key of the project.</param>
-[Named("project"), Needs(Act.ReadProjects, WithoutSession = true)]
+[Named("project"), Needs(Act.ReadProjects, WithoutSession = true), ForKeys(ApiRight.ReadProjects)]
 internal sealed record GetProject(ProjectKey Key) : Query<ProjectShown?>
 {
     protected override Task<ProjectShown?> RunAsync(Call call) => call.FindAnyProjectAsync(Key);

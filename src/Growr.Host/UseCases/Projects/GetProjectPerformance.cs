@@ -1,6 +1,7 @@
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Host.Integrations;
 using Growr.Host.Node;
 using Growr.Host.UseCases.Loans;
 
@@ -11,7 +12,7 @@ namespace Growr.Host.UseCases.Projects;
 /// published last. Null if there is no project that you may see, or nothing was published yet.
 /// </summary>
 /// <param name="Key">Key of the project.</param>
-[Needs(Act.ReadProjects), Costly]
+[Needs(Act.ReadProjects), ForKeys(ApiRight.ReadProjects), Costly]
 internal sealed record GetProjectPerformance(ProjectKey Key) : Query<ProjectPerformance?>
 {
     protected override async Task<ProjectPerformance?> RunAsync(Call call)

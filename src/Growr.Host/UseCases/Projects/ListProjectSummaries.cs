@@ -1,11 +1,12 @@
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Host.Integrations;
 
 namespace Growr.Host.UseCases.Projects;
 
 /// <summary>Names and dates of the projects on this node, for its operators.</summary>
-[Named("projectSummaries"), Needs(Act.ReadProjects), Costly]
+[Named("projectSummaries"), Needs(Act.ReadProjects), ForKeys(ApiRight.ReadProjects), Costly]
 internal sealed record ListProjectSummaries(TenantId? OrganizationId = null) : ListQuery<Page<ProjectSummary>>
 {
     protected override Task<Page<ProjectSummary>> RunAsync(Call call)

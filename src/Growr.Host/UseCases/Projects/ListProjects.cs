@@ -1,12 +1,13 @@
 using Growr.Actors.Books;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Host.Integrations;
 using Growr.Host.UseCases.Registers;
 
 namespace Growr.Host.UseCases.Projects;
 
 /// <summary>The projects of your organization. Their order does not change.</summary>
-[Named("projects"), Needs(Act.ReadProjects)]
+[Named("projects"), Needs(Act.ReadProjects), ForKeys(ApiRight.ReadProjects)]
 internal sealed record ListProjects(ProjectStatus? Status = null) : ListQuery<Page<ProjectShown>>
 {
     protected override async Task<Page<ProjectShown>> RunAsync(Call call)

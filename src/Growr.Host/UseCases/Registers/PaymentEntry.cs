@@ -32,6 +32,9 @@ internal sealed record PaymentEntry(
     string? Proof
 )
 {
+    /// <summary>Whether a second person must confirm it.</summary>
+    public bool NeedsChecker { get; init; }
+
     /// <summary>The reference as searches compare it.</summary>
     public string? Sought { get; } = Proof is null ? null : Reference.Canonical(Proof);
 
@@ -50,5 +53,8 @@ internal sealed record PaymentEntry(
             row.TextOrNull("confirmedBy") is { } person ? new ActorId(person) : null,
             row["method"] is null ? null : row.Code<ConfirmationMethod>("method"),
             row.TextOrNull("proof")
-        );
+        )
+        {
+            NeedsChecker = row["needsChecker"]!.GetValue<bool>(),
+        };
 }

@@ -37,7 +37,7 @@ internal sealed class Register(GrowrNode node, AccountServices accounts, ApiMetr
     public TenantId Tenant => tenant;
 
     /// <summary>What was asked for in declined applications that were looked at.</summary>
-    public ConcurrentDictionary<LoanKey, LoanApplication?> Applications { get; } = [];
+    public ConcurrentDictionary<LoanKey, ApplicationView?> Applications { get; } = [];
 
     /// <summary>All loans, in the order of their book.</summary>
     public async Task<IReadOnlyDictionary<string, LoanEntry>> LoansAsync()

@@ -43,7 +43,8 @@ internal sealed class StatementDesk(GrowrNode node)
         try
         {
             var statement = read(hints);
-            return Reconciliation.Of(statement, await BookedAsync(caller.Tenant));
+            var skipped = statement.Skipped.Select(line => line with { Reason = caller.Language.Say(line.Reason) });
+            return Reconciliation.Of(statement with { Skipped = [.. skipped] }, await BookedAsync(caller.Tenant));
         }
         catch (StatementException wrong)
         {

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Net;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
@@ -8,11 +7,9 @@ using Growr.Host.UseCases;
 
 namespace Growr.Benchmarks.Workloads.Sizes;
 
-/// <summary>A data folder with organizations, loans, and an agent who is signed in.</summary>
+/// <summary>A data folder with organizations, loans, and an agent and an admin who are signed in.</summary>
 internal static class FilledFolder
 {
-    private const string TokenName = "refresh-token";
-
     /// <param name="folder">A new one.</param>
     /// <param name="loans">Of the first organization.</param>
     /// <param name="organizations">At least one.</param>
@@ -24,32 +21,29 @@ internal static class FilledFolder
         for (var i = 1; i <= organizations; i++)
             await node.AddOrganizationAsync(Cooperative.Named($"Cooperative {i}"));
         var tenant = node.Organizations[0].Id;
-        await new Cooperative(node, tenant).LendAsync(loans);
-        await File.WriteAllTextAsync(Path.Combine(folder, TokenName), await SignInAsync(node, tenant));
+        var agent = await new Cooperative(node, tenant).LendAsync(loans);
+        await using var accounts = await AccountServices.OpenAsync(node, Console.Error);
+        await SignInAsync(UserType.OriginatorAgent, agent);
+        await SignInAsync(UserType.OriginatorAdmin, await NewAdminAsync(accounts, tenant));
+
+        async Task SignInAsync(UserType type, ActorId person) => await File.WriteAllTextAsync(
+            PathOf(folder, type),
+            (await accounts.Logins.BeginAsync(person, Proof.Registration, Attempt.New())).OrThrow().Refresh.Reveal());
     }
 
-    /// <summary>What the agent comes in with, once.</summary>
-    public static string TokenOf(string folder) => File.ReadAllText(Path.Combine(folder, TokenName));
+    /// <summary>What the agent or the admin comes in with, once; the admin within a quarter of an hour.</summary>
+    public static string TokenOf(string folder, UserType type) => File.ReadAllText(PathOf(folder, type));
 
-    private static async Task<string> SignInAsync(GrowrNode node, TenantId tenant)
+    private static string PathOf(string folder, UserType type) =>
+        Path.Combine(folder, type == UserType.OriginatorAgent ? "refresh-token" : "refresh-token-of-admin");
+
+    private static async Task<ActorId> NewAdminAsync(AccountServices accounts, TenantId tenant)
     {
-        await using var accounts = await AccountServices.OpenAsync(node, Console.Error);
-        var phone = Contact.Phone(string.Create(CultureInfo.InvariantCulture, $"+2547{0:D8}"))!;
-        var invited = (
-            await accounts.Invitations.InviteAsync(
-                UserType.OriginatorAgent,
-                tenant,
-                "Agent",
-                phone,
-                "en",
-                ActorId.System,
-                tenant,
-                new CommandId("agent")
-            )
-        ).OrThrow();
-        var agent = (
-            await accounts.Users.RegisterAsync(phone, [UserType.OriginatorAgent], invited.Otp!, "482916", Attempt.New())
-        ).OrThrow();
-        return (await accounts.Logins.BeginAsync(agent.Id, Proof.Secret, Attempt.New())).OrThrow().Refresh.Reveal();
+        const UserType type = UserType.OriginatorAdmin;
+        var email = Contact.Stored("amina@ahero.example");
+        var invited = (await accounts.Invitations.InviteAsync(
+            type, tenant, "Amina", email, "en", ActorId.System, tenant, new CommandId("admin"))).OrThrow();
+        return (await accounts.Users.RegisterAsync(email, [type], invited.Otp!, Ids.NewRandom(), Attempt.New()))
+            .OrThrow().Id;
     }
 }

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Globalization;
+using Growr.Actors.Tenancy;
 
 namespace Growr.Benchmarks.Workloads.Sizes;
 
@@ -8,6 +9,12 @@ internal static class SizeWorkloads
 {
     private const string AddBorrower =
         "mutation($id: ID!, $phone: String!) { addMember(commandId: $id, member: { type: BORROWER, name: \"Some One\", phone: $phone }) { user { id } } }";
+
+    private const string List = """
+        { loans(first: 100) { totalCount pageInfo { hasNextPage endCursor } edges { node {
+            key status daysPastDue borrower { id name }
+            contractAmount { amount currency } outstandingAmount { amount currency } } } } }
+        """;
 
     private static readonly TimeSpan Settling = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan Idle = TimeSpan.FromMinutes(1);
@@ -49,6 +56,34 @@ internal static class SizeWorkloads
             );
             return [new Measurement("change-16-clients", many / one, "times")];
         });
+
+    /// <summary>The first page of an office's list, asked again and again by one client, among 500 loans.</summary>
+    public static IEnumerable<Measurement> ListLoans() => OnFolder(loans: 500, organizations: 1, async folder =>
+        {
+            var admin = await ListAsync(folder, UserType.OriginatorAdmin);
+            var agent = await ListAsync(folder, UserType.OriginatorAgent);
+            return [new("list-100-loans-cpu", admin.Processor, "ms"), new("agent-lists-100-loans", agent.Time, "ms")];
+        });
+
+    private static async Task<(double Processor, double Time)> ListAsync(string folder, UserType person)
+    {
+        using var node = await RunningNode.StartAsync(folder, person);
+        // Everything is compiled, and the journal is read.
+        await RepeatAsync(Settling);
+        var (before, began) = (node.Processor, Stopwatch.GetTimestamp());
+        var lists = await RepeatAsync(Changing);
+        var time = Stopwatch.GetElapsedTime(began);
+        return ((node.Processor - before).TotalMilliseconds / lists, time.TotalMilliseconds / lists);
+
+        async Task<int> RepeatAsync(TimeSpan how)
+        {
+            var (start, count) = (Stopwatch.GetTimestamp(), 0);
+            for (; Stopwatch.GetElapsedTime(start) < how; count++)
+                if ((await node.AskAsync(List, new { })).GetProperty("loans").GetProperty("edges").GetArrayLength() < 100)
+                    throw new InvalidOperationException("The page is not full.");
+            return count;
+        }
+    }
 
     private static async Task<double> RateAsync(RunningNode node, int clients)
     {

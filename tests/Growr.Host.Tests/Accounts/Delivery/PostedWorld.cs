@@ -29,7 +29,7 @@ internal sealed class PostedWorld : IAsyncDisposable
         Persons = persons ?? new PersonKeyFiles(_keys, CustodyFolder);
         var keys = Keys = new AccountKeys(_keys, Persons.Ring);
         (_hasher, _codes) = (new SecretHasher(keys), new OneTimeCodes(new TenantKeys(_keys), "invitation"));
-        var doors = new Doors(store, Clock);
+        var doors = new AttemptLimits(store, Clock);
         var commands = new DoneCommands(keys, Clock);
         Users = new UserAccounts(store, keys, _hasher, doors, _codes, commands, _ => false, Clock);
         Outbox = new Outbox(store, Users, _codes, sendsMail ? [Post, Mail] : [Post], _ => "Ahero", Clock, Log);

@@ -90,6 +90,15 @@ public sealed class LendingHouse : IAsyncLifetime
         _folder.Dispose();
     }
 
+    /// <summary>Ends the API with everything that it keeps in memory, and starts it again at the same address.</summary>
+    internal async Task RestartApiAsync(Func<Task> meanwhile)
+    {
+        var at = new IPEndPoint(IPAddress.Loopback, Public.Endpoint.Port);
+        await _api.DisposeAsync();
+        await meanwhile();
+        _api = await ApiServer.StartAsync(_node, at, Log);
+    }
+
     internal string NewCommand() => $"c-{Interlocked.Increment(ref _commands)}";
 
     /// <summary>Closes the days of a month; what the public may know of it is then in the public books.</summary>
@@ -261,11 +270,11 @@ public sealed class LendingHouse : IAsyncLifetime
         return (TextOf(invited, "user", "id"), Inbox is not null && contact.StartsWith('+') ? await Inbox.CodeAsync(contact) : Mail is not null && !contact.StartsWith('+') ? await Mail.CodeAsync() : TextOf(invited, "otp"));
     }
 
-    private void Trust(Issuer cooperative, string category, IssuerLevel level)
+    private void Trust(DemoIssuer cooperative, string category, IssuerLevel level)
     {
-        TrustedIssuer Of(Issuer issuer, string what, IssuerLevel how) => new(issuer.Did, [what], how, Clock.GetUtcNow().AddYears(-5), ValidUntil: null, Projects: []);
+        TrustedIssuer Of(DemoIssuer issuer, string what, IssuerLevel how) => new(issuer.Did, [what], how, Clock.GetUtcNow().AddYears(-5), ValidUntil: null, Projects: []);
         _node.Verifiers.Trust(new TenantId(Organization), Of(cooperative, category, level), Of(_cast.Registry, "kyc", IssuerLevel.Local), Of(_cast.MobileMoney, "financial-data", IssuerLevel.Local));
-        foreach (var issuer in (Issuer[])[cooperative, _cast.Registry, _cast.MobileMoney])
+        foreach (var issuer in (DemoIssuer[])[cooperative, _cast.Registry, _cast.MobileMoney])
             _node.Verifiers.KeepStatusList(issuer.StatusUri, issuer.StatusToken(Clock.GetUtcNow().AddYears(-1)));
     }
 

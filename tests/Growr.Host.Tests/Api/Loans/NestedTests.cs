@@ -26,12 +26,12 @@ public sealed class NestedTests
 
         var (loans, loanReads) = await ReadAsync(house, house.Admin, "{ loans { edges { node { key project { key } } } } }", "loans");
         Assert.Equal([house.Project, house.Project], loans.Select(one => LendingHouse.TextOf(one, "project", "key")));
-        Assert.Equal([("loans", 2), ("projects", 1)], loanReads);
+        Assert.Equal([("projects", 1)], loanReads);
 
         // Whose borrowers they are an agent learns without opening anybody's record.
         var (visited, visits) = await ReadAsync(house, house.Agent, "{ loans(status: DRAFT) { edges { node { key } } } }", "loans");
         Assert.Single(visited);
-        Assert.Equal([("loans", 1)], visits);
+        Assert.Empty(visits);
         await house.Agent.DataAsync($$"""{ loan(key: "{{loan}}") { status borrower { name } } }""");
         Assert.Equal([("loans", 1)], (await ReadAsync(house, house.Agent, $$"""{ findByLoan(loanKey: "{{loan}}") { edges { node { key } } } }""", "findByLoan")).Reads);
 

@@ -5,6 +5,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Lending;
 using Growr.Host.Documents;
+using Growr.Host.UseCases.Credentials;
 using Growr.Host.UseCases.Registers;
 
 namespace Growr.Host.UseCases.Loans;
@@ -139,11 +140,15 @@ internal sealed record LoanEventView(long Seq, DateTimeOffset At, string Type, A
 /// <param name="Borrower">The person who applied; null once their record has been erased.</param>
 internal sealed record DeclinedApplication(LoanKey Key, ProjectKey ProjectKey, Money Amount, int Duration, string Code, ImmutableArray<string> Reasons, DateTimeOffset At, string? ResultId, BorrowerName? Borrower)
 {
-    public static DeclinedApplication Of(JsonObject row, LoanApplication? application, BorrowerName? borrower) => new(
-        new LoanKey(row["key"]!.GetValue<string>()), new ProjectKey(row["projectKey"]!.GetValue<string>()),
-        Money.Parse(row["amount"]!.GetValue<string>(), Currency.Parse(row["currency"]!.GetValue<string>())), row["duration"]!.GetValue<int>(),
-        row["code"]!.GetValue<string>(), [.. row["reasons"]!.AsArray().Select(reason => reason!.GetValue<string>())], row["at"]!.GetValue<DateTimeOffset>(),
-        application?.Verification.ResultId, borrower);
+    /// <summary>
+    /// Every check that failed, in plain words; empty for applications that were declined before release 1.1.0.
+    /// </summary>
+    public ImmutableArray<ExplainedCheck> FailedChecks { get; init; } = [];
+
+    public static DeclinedApplication Of(DeclinedEntry entry, ApplicationView? application, BorrowerName? borrower) =>
+        new(entry.Key, entry.ProjectKey, entry.Amount, entry.Row["duration"]!.GetValue<int>(), entry.Row.Text("code"),
+            [.. entry.Row["reasons"]!.AsArray().Select(reason => reason!.GetValue<string>())],
+            entry.Row["at"]!.GetValue<DateTimeOffset>(), application?.Application.Verification.ResultId, borrower);
 }
 
 /// <summary>The amount that settles a loan on a day.</summary>

@@ -1,12 +1,14 @@
 using System.Diagnostics;
 using Akka.Actor;
-using GraphQL;
-using GraphQL.Execution;
-using GraphQLParser.Exceptions;
 using Growr.Actors.Common;
 using Growr.Host.Accounts;
 using Growr.Host.Telemetry;
 using Growr.Host.UseCases;
+using Growr.Host.UseCases.Credentials;
+using Growr.Host.Wording;
+using GraphQL;
+using GraphQL.Execution;
+using GraphQLParser.Exceptions;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Host.Api;
@@ -15,11 +17,13 @@ namespace Growr.Host.Api;
 /// An error as clients are told it: a stable code, whether a repeat can help, and the id under which the node has it. Of a fault of ours
 /// they learn that there was one; the node writes one line about it, without what anybody typed.
 /// </summary>
-internal sealed class ToldError : ExecutionError
+internal sealed class ApiError : ExecutionError
 {
-    private ToldError(ExecutionError cause, Refusal refusal, string traceId) : base(refusal.Message)
+    private ApiError(ExecutionError cause, Refusal refusal, string traceId, Translation language)
+        : base(language.Say(refusal.Message))
     {
-        (Path, Refusal, TraceId) = (cause.Path, refusal, traceId);
+        Checks = [.. (cause.InnerException as RefusedError)?.Checks.Select(check => check.In(language)) ?? []];
+        (Path, Refusal, TraceId) = (cause.Path, language.Say(refusal), traceId);
         foreach (var location in cause.Locations ?? []) AddLocation(location);
     }
 
@@ -32,7 +36,9 @@ internal sealed class ToldError : ExecutionError
 
     public string TraceId { get; }
 
-    public static ExecutionErrors Of(ExecutionErrors errors, string traceId, TextWriter log)
+    public IReadOnlyList<ExplainedCheck> Checks { get; }
+
+    public static ExecutionErrors Of(ExecutionErrors errors, string traceId, Translation language, TextWriter log)
     {
         var told = new ExecutionErrors();
         foreach (var error in errors)
@@ -40,7 +46,7 @@ internal sealed class ToldError : ExecutionError
             var refusal = RefusalOf(error);
             if (refusal.Code == Codes.Internal) LogLine.Failed(traceId, CauseOf(error.InnerException ?? error)).WriteTo(log);
             Activity.Current?.Refused(refusal.Code);
-            told.Add(new ToldError(error, refusal, traceId));
+            told.Add(new ApiError(error, refusal, traceId, language));
         }
         return told;
     }
@@ -61,15 +67,20 @@ internal sealed class ToldError : ExecutionError
     private static string CauseOf(Exception cause) => $"{cause.GetType().Name} {cause.StackTrace?.Split('\n')[0].Trim()}";
 }
 
-/// <summary>Writes <see cref="ToldError"/>s.</summary>
-internal sealed class ToldErrors : IErrorInfoProvider
+/// <summary>Writes <see cref="ApiError"/>s.</summary>
+internal sealed class ApiErrorWriter : IErrorInfoProvider
 {
     public ErrorInfo GetInfo(ExecutionError executionError)
     {
-        var told = (ToldError)executionError;
+        var told = (ApiError)executionError;
         var extensions = new Dictionary<string, object?> { ["code"] = told.Refusal.Code, ["retryable"] = told.Refusal.Retryable, ["traceId"] = told.TraceId };
         if (told.Refusal.Field is { } field) extensions["field"] = field;
         if (!told.Refusal.Reasons.IsEmpty) extensions["reasons"] = told.Refusal.Reasons;
+        if (told.Checks.Count > 0)
+            extensions["failedChecks"] = told.Checks.Select(one => new
+            {
+                check = one.Check, code = one.Code, credentialId = one.CredentialId, words = one.Words,
+            }).ToList();
         return new ErrorInfo { Message = told.Message, Extensions = extensions };
     }
 }

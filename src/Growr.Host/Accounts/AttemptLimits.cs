@@ -6,9 +6,9 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Host.Accounts;
 
 /// <summary>Keeps the locks of all doors. The rules are those of <see cref="SecretLock"/>.</summary>
-internal sealed class Doors(AccountsStore store, TimeProvider clock)
+internal sealed class AttemptLimits(AccountsStore store, TimeProvider clock)
 {
-    private readonly Turns _turns = new();
+    private readonly KeyedLock _turns = new();
 
     // Tries to be given back that could not be stored.
     private readonly ConcurrentDictionary<string, int> _owed = new();

@@ -1,7 +1,7 @@
 namespace Growr.Host.Accounts;
 
 /// <summary>Lets work under the same name go one after the other. Names share places, so that their number takes no memory; who shares one waits needlessly.</summary>
-internal sealed class Turns
+internal sealed class KeyedLock
 {
     private readonly SemaphoreSlim[] _places = [.. Enumerable.Range(0, Places).Select(_ => new SemaphoreSlim(1))];
 

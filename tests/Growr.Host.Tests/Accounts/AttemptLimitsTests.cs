@@ -7,7 +7,7 @@ using Growr.Host.Tests.Support;
 namespace Growr.Host.Tests.Accounts;
 
 /// <summary>What counts at a door: wrong secrets and things that were made, and nothing else.</summary>
-public sealed class DoorsTests : IAsyncLifetime
+public sealed class AttemptLimitsTests : IAsyncLifetime
 {
     private static readonly LockPolicy Three = new(
         3,
@@ -20,12 +20,12 @@ public sealed class DoorsTests : IAsyncLifetime
 
     private readonly TestFolder _folder = new();
     private AccountsStore _store = null!;
-    private Doors _doors = null!;
+    private AttemptLimits _doors = null!;
 
     public async ValueTask InitializeAsync()
     {
         _store = await AccountsStore.OpenAsync(_folder.Path);
-        _doors = new Doors(_store, new SetClock());
+        _doors = new AttemptLimits(_store, new SetClock());
     }
 
     public ValueTask DisposeAsync()

@@ -7,7 +7,7 @@ using Growr.Actors.Identity.Status;
 namespace Growr.Host.Demo;
 
 /// <summary>A party of the story that vouches for people: signs credentials, and the list that says which of them still hold.</summary>
-internal sealed class Issuer(ISigner signer)
+internal sealed class DemoIssuer(ISigner signer)
 {
     private const int BitsPerStatus = 2;
     private const int StatusesMax = 1024;

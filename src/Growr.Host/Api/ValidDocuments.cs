@@ -1,0 +1,28 @@
+using System.Collections.Concurrent;
+using GraphQLParser;
+using GraphQLParser.AST;
+
+namespace Growr.Host.Api;
+
+/// <summary>Documents that were parsed and found valid, so that neither is done again. Safe for many threads.</summary>
+internal sealed class ValidDocuments
+{
+    private readonly ConcurrentDictionary<string, GraphQLDocument> _known = [];
+
+    public GraphQLDocument? Find(string text) => _known.GetValueOrDefault(text);
+
+    public void Keep(string text, GraphQLDocument document)
+    {
+        // One with a text in it seldom comes twice, and may have a password. Of one with several operations only the
+        // one that was run has met all rules.
+        if (text.Length > LengthMax || text.Contains('"', StringComparison.Ordinal) || document.OperationsCount() != 1)
+            return;
+        if (_known.Count >= DocumentsMax)
+            _known.Clear();
+        _known[text] = document;
+    }
+
+    // An application has some hundred; together they take a few megabytes.
+    private const int DocumentsMax = 300;
+    private const int LengthMax = 4 * 1024;
+}

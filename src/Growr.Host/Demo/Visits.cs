@@ -1,0 +1,80 @@
+using Growr.Actors.Common;
+using Growr.Actors.Identity.Credentials;
+using Growr.Actors.Identity.Eligibility;
+using Growr.Actors.Lending;
+using Growr.Actors.Payments;
+using Growr.Host.UseCases;
+using Growr.Host.UseCases.Credentials;
+using Growr.Host.UseCases.Loans;
+using Growr.Host.UseCases.Payments;
+
+namespace Growr.Host.Demo;
+
+/// <summary>A loan of the story, and whose it is.</summary>
+internal sealed record Borrowed(LoanKey Key, Caller Borrower);
+
+/// <summary>What borrowers, their agent and the admin do about the loans of one project.</summary>
+internal sealed class Visits(Stage stage, ProjectKey project)
+{
+    /// <summary>Somebody registers, asks what the project wants, and applies with that from their own wallet.</summary>
+    /// <exception cref="RefusedError">The application was declined.</exception>
+    public async Task<Borrowed> ApplyAsync(Person person, Money amount, int duration)
+    {
+        var borrower = await stage.RegisterAsync(person);
+        var request = await stage.DoAsync(borrower, new CreatePresentationRequest(project));
+        WalletChoice.TryChoose(Presenting.CriteriaOf(Cast.Criteria), person.Wallet, stage.Now, out var chosen, out _);
+        var terms = new PresentationTerms(request.Audience, request.Nonce, stage.Now);
+        var loan = await stage.DoAsync(borrower, new ApplyForLoan(new LoanForm
+        {
+            ProjectKey = project,
+            Amount = amount,
+            Duration = duration,
+            RequestId = new RequestId(request.Id),
+            Presentations = WalletChoice.Present(chosen, terms, person.Signer),
+        }));
+        return new Borrowed(loan.Key, borrower);
+    }
+
+    /// <summary>The borrower signs, the admin orders the payout, and the agent hands it over for a code.</summary>
+    public async Task PayOutAsync(Borrowed loan)
+    {
+        var agreement = await stage.AskAsync(loan.Borrower, new GetLoanAgreement(loan.Key));
+        await stage.DoAsync(loan.Borrower, new SignLoan(loan.Key, agreement!.Hash, stage.Pin));
+        var payout = await stage.DoAsync(stage.Admin, new AddDisbursement(loan.Key));
+        await stage.DoAsync(stage.Agent, new ConfirmDisbursement(payout.Key, (await CodeAsync(loan)).Code));
+    }
+
+    /// <summary>The supplier's goods arrive, the agent says so, and the borrower confirms it with a code.</summary>
+    public async Task DeliverAsync(Borrowed loan, string service, int quantity)
+    {
+        await stage.DoAsync(stage.Agent, new RequestServiceOtp(loan.Key, service, quantity));
+        var sent = await CodeAsync(loan);
+        await stage.DoAsync(loan.Borrower, new ConfirmService(loan.Key, new ServiceKey(sent.Key), sent.Code));
+    }
+
+    /// <summary>The borrower brings cash, the agent asks for a code, and the borrower reads it out.</summary>
+    /// <param name="loan">Which.</param>
+    /// <param name="amount">By default what is due.</param>
+    public async Task RepayAsync(Borrowed loan, Money? amount = null)
+    {
+        var cash = amount ?? (await FindAsync(loan)).AmountDue!.Value;
+        var payment = await stage.DoAsync(stage.Agent, new RequestPaymentCode(loan.Key, cash));
+        await stage.DoAsync(stage.Agent, new ConfirmRepayment(payment.Key, (await CodeAsync(loan)).Code));
+    }
+
+    /// <summary>Hands out the cash-back of a borrower who has paid everything on time.</summary>
+    /// <returns>False when none is due.</returns>
+    public async Task<bool> GiveCashBackAsync(Borrowed loan)
+    {
+        if ((await FindAsync(loan)).CashBackDue is not { IsPositive: true } due)
+            return false;
+        var payment = await stage.DoAsync(stage.Admin, new AddReturn(loan.Key, PaymentDirection.CashBack, due));
+        await stage.DoAsync(stage.Agent, new ConfirmReturn(payment.Key, (await CodeAsync(loan)).Code));
+        return true;
+    }
+
+    private async Task<LoanView> FindAsync(Borrowed loan) => (await stage.AskAsync(stage.Admin, new GetLoan(loan.Key)))!;
+
+    private async Task<WaitingCode> CodeAsync(Borrowed loan) =>
+        (await stage.AskAsync(loan.Borrower, new ListMyCodes())).Single();
+}

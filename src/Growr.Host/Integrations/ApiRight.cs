@@ -1,0 +1,40 @@
+using System.Text.Json.Serialization;
+using Growr.Actors.Common;
+
+namespace Growr.Host.Integrations;
+
+/// <summary>Something that an API key may do. No key can pay money out, decide about loans, or change accounts.
+/// </summary>
+[JsonConverter(typeof(CodeEnumConverter<ApiRight>))]
+internal enum ApiRight
+{
+    /// <summary>`project`, `projects`, `projectSummaries` and `getProjectPerformance`.</summary>
+    ReadProjects,
+
+    /// <summary>
+    /// `loan`, `loans`, `declinedApplications`, `getSchedule`, `getPayoff`, `getStatement`, `lendingFigures` and
+    /// `collectionsByMonth`.
+    /// </summary>
+    ReadLoans,
+
+    /// <summary>`payment`, `payments` and `findByLoan`.</summary>
+    ReadPayments,
+
+    /// <summary>`funding`, `fundingEntries`, `listUnmatched` and `getWaterfall`.</summary>
+    ReadFunding,
+
+    /// <summary>
+    /// `members` and `user`; and in loans and payments the borrower, where money is sent, and searching and sorting by
+    /// borrowers.
+    /// </summary>
+    ReadPeople,
+
+    /// <summary>`auditLog`.</summary>
+    ReadAuditLog,
+
+    /// <summary>`addRepayment`.</summary>
+    RecordRepayments,
+
+    /// <summary>`fund`.</summary>
+    RecordFunding,
+}

@@ -1,0 +1,67 @@
+using System.Globalization;
+using System.Security.Cryptography;
+using System.Text;
+using Growr.Host.Accounts;
+using Growr.Host.Web;
+
+namespace Growr.Host.Integrations;
+
+/// <summary>Signs and sends one message as Standard Webhooks 1.0.0 has it, so that its libraries can check it.</summary>
+internal sealed class WebhookPost(OutsideWeb web, AccountKeys keys, TimeProvider clock)
+{
+    public static readonly TimeSpan AnswerWithin = TimeSpan.FromSeconds(10);
+
+    public string SecretOf(string secretId) => $"whsec_{Convert.ToBase64String(KeyOf(secretId))}";
+
+    public string Sealed(string webhook, string url) => keys.SealAlike(webhook, UrlField, url);
+
+    public string UrlOf(WebhookRow webhook) => keys.OpenAlike(webhook.Id, UrlField, webhook.SealedUrl);
+
+    public bool MayAsk(Uri place) => web.MayAsk(place);
+
+    /// <summary>Each try is signed with its own time, because receivers refuse old signatures.</summary>
+    public async Task<WebhookAnswer> SendAsync(WebhookRow webhook, string id, string body, CancellationToken stop)
+    {
+        var now = clock.GetUtcNow();
+        var time = now.ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture);
+        string?[] secrets = [webhook.SecretId, now < webhook.FormerSecretEndsAt ? webhook.FormerSecretId : null];
+        var signatures = secrets.OfType<string>().Select(secret => "v1," + Convert.ToBase64String(
+            HMACSHA256.HashData(KeyOf(secret), Encoding.UTF8.GetBytes($"{id}.{time}.{body}"))));
+        using var request = new HttpRequestMessage(HttpMethod.Post, UrlOf(webhook))
+        {
+            Content = new StringContent(body, Encoding.UTF8, "application/json"),
+            Headers =
+            {
+                { "webhook-id", id },
+                { "webhook-timestamp", time },
+                { "webhook-signature", string.Join(' ', signatures) },
+            },
+        };
+        return await web.TellAsync(request, AnswerWithin, stop) is var (status, retry)
+            ? new((int)status, retry?.Delta ?? retry?.Date - now)
+            : new(null, null);
+    }
+
+    private byte[] KeyOf(string secret) => keys.TokenSecret("webhook", secret);
+
+    private const string UrlField = "webhook-url";
+}
+
+/// <summary>What came of one try.</summary>
+/// <param name="Status">Of HTTP; null without an answer.</param>
+/// <param name="RetryAfter">How long the receiver wants to be left alone.</param>
+internal sealed record WebhookAnswer(int? Status, TimeSpan? RetryAfter)
+{
+    public bool IsTaken => Status is >= 200 and < 300;
+
+    /// <summary>The receiver wants no more messages.</summary>
+    public bool IsGone => Status == 410;
+
+    /// <summary>The pause before the next try.</summary>
+    /// <param name="tries">Made so far, all in vain.</param>
+    public TimeSpan PauseAfter(int tries) => TimeSpan.FromSeconds(Math.Max(
+        PauseSeconds[Math.Min(tries, PauseSeconds.Length) - 1],
+        Math.Min(RetryAfter?.TotalSeconds ?? 0, TimeSpan.SecondsPerDay)));
+
+    private static readonly int[] PauseSeconds = [5, 30, 2 * 60, 10 * 60, 30 * 60, 3600, 2 * 3600, 4 * 3600];
+}

@@ -1,0 +1,126 @@
+using Akka.Actor;
+using Growr.Actors.Common;
+using Growr.Host.Accounts;
+using Growr.Host.Node;
+using Growr.Host.Web;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Host.Integrations;
+
+/// <summary>The webhooks of all organizations: their tables, and the sending from <see cref="Start"/> on.</summary>
+internal sealed class Webhooks : IAsyncDisposable
+{
+    /// <summary>Of one organization.</summary>
+    public const int CountMax = 10;
+
+    private readonly GrowrNode _node;
+    private readonly AccountsStore _store;
+    private readonly WebhookCourier _courier;
+    private readonly CancellationTokenSource _stopping = new();
+
+    // With connections of its own, so that slow receivers do not hold up issuers and wallets.
+    private readonly OutsideWeb _web;
+    private IActorRef _sender = ActorRefs.Nobody;
+
+    public Webhooks(GrowrNode node, AccountServices accounts)
+    {
+        (_node, _store, _web) = (node, accounts.Store, new OutsideWeb(node.Settings.AsksLoopback));
+        Post = new WebhookPost(_web, accounts.Keys, node.Settings.Clock);
+        _courier = new WebhookCourier(node, accounts, Post);
+    }
+
+    public WebhookPost Post { get; }
+
+    public void Start()
+    {
+        var stop = _stopping.Token;
+        Func<string, Task<TimeSpan?>> round = id => _courier.RunAsync(id, stop);
+        Func<Task<WebhooksActor.Wake[]>> find = FindHereAsync;
+        Func<Task> nextArrival = () => _node.NextArrival;
+        _sender = _node.Actors.ActorOf(Props.Create(() => new WebhooksActor(round, find, nextArrival)));
+    }
+
+    public Task<List<WebhookRow>> ListAsync(TenantId tenant) => _store.DoAsync(db =>
+        db.Webhooks.AsNoTracking().Where(row => row.TenantId == tenant.Value).ToListAsync());
+
+    public Task<int> CountWaitingAsync(string id) =>
+        _store.DoAsync(db => db.WebhookMessages.CountAsync(row => row.WebhookId == id));
+
+    /// <summary>The oldest messages that wait, behind an offset.</summary>
+    public Task<List<WebhookMessageRow>> WaitingAsync(string id, long after, int countMax) => _store.DoAsync(db =>
+        db.WebhookMessages.AsNoTracking().Where(row => row.WebhookId == id && row.Offset > after)
+            .OrderBy(row => row.Offset).Take(countMax).ToListAsync());
+
+    /// <returns>The webhook, or an earlier one with its ID; null if the organization has too many.</returns>
+    public async Task<WebhookRow?> AddAsync(WebhookRow webhook) => Woken(await _store.DoAsync(async db =>
+    {
+        if (await db.Webhooks.FindAsync(webhook.Id) is { } earlier)
+            return earlier;
+        return await db.Webhooks.CountAsync(row => row.TenantId == webhook.TenantId) < CountMax
+            ? db.Webhooks.Add(webhook).Entity
+            : null;
+    }));
+
+    /// <summary>Makes all that waits due, and lets a webhook that has stopped go on.</summary>
+    /// <returns>Null if there is none.</returns>
+    public Task<WebhookRow?> RetryAsync(TenantId tenant, string id) => ChangeAsync(tenant, id, (db, webhook) =>
+    {
+        var now = _node.Settings.Clock.GetUtcNow();
+        (webhook.IsStopped, webhook.FailingSince) = (false, null);
+        db.AtStoring(() => db.WebhookMessages.Where(row => row.WebhookId == id && row.DueAt > now)
+            .ExecuteUpdateAsync(set => set.SetProperty(row => row.DueAt, now)));
+    });
+
+    /// <inheritdoc cref="RetryAsync" path="/returns"/>
+    public Task<WebhookRow?> RotateAsync(TenantId tenant, string id, string secretId, DateTimeOffset formerEndsAt) =>
+        ChangeAsync(tenant, id, (_, webhook) =>
+        {
+            // A repeat must not bring back a secret that was replaced since.
+            if (webhook.SecretId != secretId && webhook.FormerSecretId != secretId)
+                (webhook.FormerSecretId, webhook.FormerSecretEndsAt, webhook.SecretId) =
+                    (webhook.SecretId, formerEndsAt, secretId);
+        });
+
+    public Task DeleteAsync(TenantId tenant, string id) => ChangeAsync(tenant, id, (db, webhook) =>
+    {
+        db.AtStoring(() => db.WebhookMessages.Where(row => row.WebhookId == id).ExecuteDeleteAsync());
+        db.Webhooks.Remove(webhook);
+    });
+
+    public async ValueTask DisposeAsync()
+    {
+        await _stopping.CancelAsync();
+        // A member that was removed from its cluster has no actors any more.
+        if (!_sender.IsNobody())
+            await Task.WhenAny(_sender.Ask(new WebhooksActor.End(), EndWithin), _node.Actors.WhenTerminated);
+        _web.Dispose();
+        _stopping.Dispose();
+    }
+
+    private async Task<WebhookRow?> ChangeAsync(TenantId tenant, string id, Action<AccountsDb, WebhookRow> change) =>
+        Woken(await _store.DoAsync(async db =>
+        {
+            if (await db.Webhooks.FindAsync(id) is not { } webhook || webhook.TenantId != tenant.Value)
+                return null;
+            webhook.Version++;
+            change(db, webhook);
+            return webhook;
+        }));
+
+    private WebhookRow? Woken(WebhookRow? webhook)
+    {
+        if (webhook is not null)
+            _sender.Tell(new WebhooksActor.Wake(webhook.Id, new(webhook.TenantId)), ActorRefs.NoSender);
+        return webhook;
+    }
+
+    private async Task<WebhooksActor.Wake[]> FindHereAsync() =>
+    [
+        .. (await _store.DoAsync(db =>
+                db.Webhooks.Where(row => !row.IsStopped).Select(row => new { row.Id, row.TenantId }).ToListAsync()))
+            .Select(row => new WebhooksActor.Wake(row.Id, new(row.TenantId)))
+            .Where(found => _courier.IsHere(found.Tenant)),
+    ];
+
+    private static readonly TimeSpan EndWithin = TimeSpan.FromSeconds(10);
+}

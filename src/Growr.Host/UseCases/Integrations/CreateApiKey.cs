@@ -1,0 +1,59 @@
+using System.Collections.Immutable;
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.Integrations;
+
+namespace Growr.Host.UseCases.Integrations;
+
+/// <summary>
+/// Makes a key with which a program acts in your name, within the rights that you give it. It stops working when it
+/// expires, is revoked, or you are no longer an active admin.
+/// </summary>
+/// <param name="Name">What the key is for, such as "Accounting system".</param>
+/// <param name="Rights">All that it may do; at least one.</param>
+/// <param name="ExpiresAt">When it stops working; at most two years from now.</param>
+[Needs(Act.ManageOrganization)]
+internal sealed record CreateApiKey(string Name, ImmutableArray<ApiRight> Rights, DateTimeOffset ExpiresAt)
+    : Command<CreatedApiKey>
+{
+    protected override async Task<CreatedApiKey> RunAsync(Call call)
+    {
+        var keys = call.Desks.ApiKeys;
+        var wanted = new ApiKeyRow
+        {
+            Id = $"key-{call.NewId("api key")}",
+            TenantId = call.OwnTenant.Value,
+            OwnerId = call.User.Value,
+            Name = Input.Words(Name),
+            Rights = NameList.Write(Rights),
+            CreatedAt = call.Now,
+            ExpiresAt = DateTimeOffset.FromUnixTimeMilliseconds(ExpiresAt.ToUnixTimeMilliseconds()),
+        };
+        if (await keys.FindAsync(call.Tenant, wanted.Id) is null)
+            await AddAsync(call, wanted);
+        var made = (await keys.FindAsync(call.Tenant, wanted.Id))!;
+        return (made.Name, NameList.Write(made.Rights), made.ExpiresAt) == (wanted.Name, wanted.Rights, wanted.ExpiresAt)
+            ? new CreatedApiKey(made.Id, keys.TokenOf(call.Tenant, wanted.Id).Reveal(), made)
+            : throw RefusedError.CommandReused;
+    }
+
+    private async Task AddAsync(Call call, ApiKeyRow key)
+    {
+        if (Rights.IsEmpty)
+            throw RefusedError.Invalid("rights", "Give the key at least one right, such as READ_LOANS.");
+        if (ExpiresAt <= call.Now || ExpiresAt > call.Now.AddYears(2))
+            throw RefusedError.Invalid("expiresAt", "Give a time in the future, at most two years from now.");
+        if (!await call.Desks.ApiKeys.AddAsync(key))
+            throw new RefusedError(
+                Codes.LimitExceeded, $"An organization can have at most {ApiKeys.LiveMax} API keys. Revoke one first.");
+    }
+}
+
+/// <summary>An API key that was just made.</summary>
+/// <param name="Id">ID of the key.</param>
+/// <param name="Token">What the program sends as its bearer token. Keep it secret; no query shows it again.</param>
+/// <param name="ApiKey">The key.</param>
+internal sealed record CreatedApiKey(ActorId Id, string Token, ApiKey ApiKey)
+{
+    public override string ToString() => $"{Id}";
+}

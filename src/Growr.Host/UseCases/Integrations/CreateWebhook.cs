@@ -1,0 +1,45 @@
+using System.Collections.Immutable;
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.Integrations;
+
+namespace Growr.Host.UseCases.Integrations;
+
+/// <summary>
+/// Has the node send a signed message to an address for each change from now on, in order for each loan, and again
+/// until it is taken.
+/// </summary>
+/// <param name="Url">A public address that begins with https://. Redirects are not followed.</param>
+/// <param name="Topics">What it hears of; at least one.</param>
+[Needs(Act.ManageOrganization)]
+internal sealed record CreateWebhook(string Url, ImmutableArray<WebhookTopic> Topics) : Command<WebhookSecret>
+{
+    protected override async Task<WebhookSecret> RunAsync(Call call)
+    {
+        var (webhooks, id) = (call.Desks.Webhooks, call.NewId("webhook"));
+        if (Url.Length > UrlLengthMax || !Uri.TryCreate(Url.Trim(), UriKind.Absolute, out var place)
+            || !webhooks.Post.MayAsk(place))
+            throw RefusedError.Invalid("url", "Give a public address that begins with https:// and has no user name "
+                + "or password in it, such as https://example.com/growr.");
+        if (Topics.IsEmpty)
+            throw RefusedError.Invalid("topics", "Give at least one topic, such as LOANS.");
+        var wanted = new WebhookRow
+        {
+            Id = id,
+            TenantId = call.OwnTenant.Value,
+            SealedUrl = webhooks.Post.Sealed(id, place.AbsoluteUri),
+            Topics = NameList.Write(Topics),
+            CreatedBy = call.User.Value,
+            CreatedAt = call.Now,
+            SecretId = id,
+            Offset = call.Node.Journal.NewestOffset(),
+        };
+        var made = await webhooks.AddAsync(wanted) ?? throw new RefusedError(
+            Codes.LimitExceeded, $"An organization can have at most {Webhooks.CountMax} webhooks. Delete one first.");
+        return (made.SealedUrl, made.Topics) == (wanted.SealedUrl, wanted.Topics)
+            ? await WebhookSecret.OfAsync(call, made, wanted.SecretId)
+            : throw RefusedError.CommandReused;
+    }
+
+    private const int UrlLengthMax = 2_000;
+}

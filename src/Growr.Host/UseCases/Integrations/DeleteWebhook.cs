@@ -1,0 +1,15 @@
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Integrations;
+
+/// <summary>Deletes a webhook with all messages that wait. Answers true also if it is gone already.</summary>
+/// <param name="Id">ID of the webhook.</param>
+[Needs(Act.ManageOrganization, InSuspension = true)]
+internal sealed record DeleteWebhook(string Id) : Command<bool>
+{
+    protected override async Task<bool> RunAsync(Call call)
+    {
+        await call.Desks.Webhooks.DeleteAsync(call.OwnTenant, Input.Id(Id));
+        return true;
+    }
+}

@@ -1,0 +1,12 @@
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Integrations;
+
+/// <summary>The webhooks of your organization, oldest first.</summary>
+[Named("webhooks"), Needs(Act.ManageOrganization, InSuspension = true)]
+internal sealed record ListWebhooks : Query<IReadOnlyList<Webhook>>
+{
+    protected override async Task<IReadOnlyList<Webhook>> RunAsync(Call call) => await Task.WhenAll(
+        (await call.Desks.Webhooks.ListAsync(call.OwnTenant)).OrderBy(row => row.CreatedAt)
+        .Select(row => Webhook.OfAsync(call, row)));
+}

@@ -1,0 +1,12 @@
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Integrations;
+
+/// <summary>Tries all messages that wait now, without their pauses. A webhook that has stopped goes on.</summary>
+/// <param name="Id">ID of the webhook.</param>
+[Needs(Act.ManageOrganization)]
+internal sealed record RetryWebhook(string Id) : Command<Webhook>
+{
+    protected override async Task<Webhook> RunAsync(Call call) => await Webhook.OfAsync(
+        call, await call.Desks.Webhooks.RetryAsync(call.OwnTenant, Input.Id(Id)) ?? throw Webhook.NotFound());
+}

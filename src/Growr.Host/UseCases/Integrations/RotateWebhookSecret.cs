@@ -1,0 +1,19 @@
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Integrations;
+
+/// <summary>
+/// Gives a webhook a new secret. For 24 hours its messages are signed with the previous one too, so that the receiver
+/// can change without losing any.
+/// </summary>
+/// <param name="Id">ID of the webhook.</param>
+[Needs(Act.ManageOrganization)]
+internal sealed record RotateWebhookSecret(string Id) : Command<WebhookSecret>
+{
+    protected override async Task<WebhookSecret> RunAsync(Call call)
+    {
+        var secret = call.NewId($"secret of webhook {Input.Id(Id)}");
+        var webhook = await call.Desks.Webhooks.RotateAsync(call.OwnTenant, Id, secret, call.Now.AddHours(24));
+        return await WebhookSecret.OfAsync(call, webhook ?? throw Webhook.NotFound(), secret);
+    }
+}

@@ -1,0 +1,46 @@
+using System.Collections.Immutable;
+using Growr.Actors.Common;
+using Growr.Host.Integrations;
+
+namespace Growr.Host.UseCases.Integrations;
+
+/// <summary>A place to which the node sends signed messages about an organization's changes.</summary>
+/// <param name="Id">ID of the webhook.</param>
+/// <param name="Url">Where messages are sent.</param>
+/// <param name="Topics">What it hears of.</param>
+/// <param name="CreatedBy">ID of the admin who made it.</param>
+/// <param name="CreatedAt">When it was made. It hears of changes from then on.</param>
+/// <param name="IsStopped">True once the receiver has answered 410, or taken nothing for five days. Nothing is lost:
+/// `retryWebhook` goes on where it stopped.</param>
+/// <param name="LastDeliveredAt">When the receiver last took a message; null if it never did.</param>
+/// <param name="FailingSince">The first failed try since then; null if there was none.</param>
+/// <param name="Waiting">Number of messages that were made and not delivered yet.</param>
+internal sealed record Webhook(
+    [property: Id] string Id, string Url, ImmutableArray<WebhookTopic> Topics, ActorId CreatedBy,
+    DateTimeOffset CreatedAt, bool IsStopped, DateTimeOffset? LastDeliveredAt, DateTimeOffset? FailingSince, int Waiting)
+{
+    public static RefusedError NotFound() => RefusedError.NotFound("No such webhook.");
+
+    /// <exception cref="RefusedError">NOT_FOUND.</exception>
+    public static async Task<WebhookRow> RowAsync(Call call, string id) =>
+        (await call.Desks.Webhooks.ListAsync(call.OwnTenant)).Find(row => row.Id == id) ?? throw NotFound();
+
+    public static async Task<Webhook> OfAsync(Call call, WebhookRow row) => new(
+        row.Id, call.Desks.Webhooks.Post.UrlOf(row), NameList.Read<WebhookTopic>(row.Topics), new(row.CreatedBy),
+        row.CreatedAt, row.IsStopped, row.LastDeliveredAt, row.FailingSince,
+        await call.Desks.Webhooks.CountWaitingAsync(row.Id));
+
+    public override string ToString() => Id;
+}
+
+/// <summary>A webhook with a new secret.</summary>
+/// <param name="Id">ID of the webhook.</param>
+/// <param name="Secret">With which the receiver checks signatures. Keep it secret; no query shows it again.</param>
+/// <param name="Webhook">The webhook.</param>
+internal sealed record WebhookSecret([property: Id] string Id, string Secret, Webhook Webhook)
+{
+    public static async Task<WebhookSecret> OfAsync(Call call, WebhookRow row, string secretId) =>
+        new(row.Id, call.Desks.Webhooks.Post.SecretOf(secretId), await Webhook.OfAsync(call, row));
+
+    public override string ToString() => Id;
+}

@@ -1,0 +1,27 @@
+using System.Collections.Immutable;
+using Growr.Actors.Common;
+using Growr.Actors.Projects;
+using Growr.Host.UseCases.Credentials;
+
+namespace Growr.Host.UseCases.Loans;
+
+/// <summary>Says why an application was declined, in the project's own words where it has some.</summary>
+internal static class Declines
+{
+    public static RefusedError ErrorOf(Refusal refusal, EligibilityCriteria criteria) =>
+        refusal.FailedChecks is not { } failed
+            ? new(refusal)
+            : new(refusal with
+            {
+                Reasons =
+                [
+                    .. failed.Select(one =>
+                        $"{one.Code}: {criteria.DeclineTexts.GetValueOrDefault(one.Cause, one.Reason)}"),
+                ],
+            })
+            { Checks = Explained(refusal, criteria) };
+
+    /// <summary>Empty for an application that release 1.0.0 has declined.</summary>
+    public static ImmutableArray<ExplainedCheck> Explained(Refusal refusal, EligibilityCriteria criteria) =>
+        [.. (refusal.FailedChecks ?? []).Select(failed => ExplainedCheck.Of(failed, criteria))];
+}

@@ -1,0 +1,54 @@
+using System.Runtime.CompilerServices;
+using Akka.Actor;
+using Growr.Actors.Books;
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using Growr.Actors.Payments;
+using Growr.Actors.Tenancy;
+using Growr.Host.UseCases.Loans;
+
+namespace Growr.Host.UseCases.Registers;
+
+/// <summary>
+/// Loans and payments for lists, from the states that the books keep in memory. Entities are asked only while those
+/// states are not there: after a start, until a long journal has been read. The caller checks who may see what.
+/// </summary>
+internal sealed class ListedRecords(Call call, JournalFold? states)
+{
+    // A loan is computed once for each of its states and days, and forgotten with the state.
+    private static readonly ConditionalWeakTable<Loan, Tuple<DateOnly?, LoanView?>> Views = [];
+
+    private readonly DateOnly? _today = (states?.StateOf(BusinessDay.IdOf(call.Tenant)) as BusinessDay)?.On;
+
+    public static async Task<ListedRecords> OfAsync(Call call) =>
+        new(call, await call.Books.StatesAsync(waitsForReplay: false));
+
+    /// <summary>All loans of the caller's organization, in no order.</summary>
+    /// <exception cref="AskTimeoutException">The books are not up to date; ask again.</exception>
+    public static async Task<IEnumerable<LoanView>> AllLoansAsync(Call call)
+    {
+        var states = await call.Books.StatesAsync(waitsForReplay: true)
+            ?? throw new AskTimeoutException("The books cannot be brought up to date at the moment.");
+        return states.All<Loan>().Select(new ListedRecords(call, states).ViewOf).OfType<LoanView>();
+    }
+
+    public Task<LoanView?> LoanAsync(LoanKey key) => states is null
+        ? call.FindAnyLoanAsync(key)
+        : Task.FromResult(states.StateOf(LendingGateway.IdOf(call.Tenant, key)) is Loan loan ? ViewOf(loan) : null);
+
+    public Task<PaymentView?> PaymentAsync(PaymentKey key)
+    {
+        var id = PaymentGateway.IdOf(call.Tenant, key);
+        return states is null
+            ? call.Node.Payments.Find(call.Tenant, key)
+            : Task.FromResult((states.StateOf(id) as Payment)?.Answer(new PaymentQueries.GetPayment(id)) as PaymentView);
+    }
+
+    private LoanView? ViewOf(Loan loan)
+    {
+        if (!Views.TryGetValue(loan, out var known) || known.Item1 != _today)
+            Views.AddOrUpdate(
+                loan, known = new(_today, loan.Answer(new LoanQueries.GetLoan(loan.Id) { On = _today }) as LoanView));
+        return known.Item2 is { } view ? call.Seen(view) : null;
+    }
+}

@@ -1,0 +1,46 @@
+using Growr.Actors.Common;
+using Growr.Actors.Payments;
+using Growr.Actors.Tenancy;
+using Growr.Host.Integrations;
+
+namespace Growr.Host.UseCases.Reports;
+
+/// <summary>
+/// What an office needs to know in the morning: for admins of their whole organization, for agents of the borrowers
+/// they visit. One entry for each currency, that of the organization first.
+/// </summary>
+/// <param name="ProjectKey">Only this project.</param>
+/// <param name="DueUntil">The last day that `due` counts; by default today.</param>
+/// <param name="CollectedOn">The day that `collected` counts; by default today.</param>
+[Named("lendingFigures"), Needs(Act.ReadLoans), ForKeys(ApiRight.ReadLoans), Costly]
+internal sealed record GetLendingFigures(
+    ProjectKey? ProjectKey = null, DateOnly? DueUntil = null, DateOnly? CollectedOn = null)
+    : Query<IReadOnlyList<LendingFigures>>
+{
+    protected override async Task<IReadOnlyList<LendingFigures>> RunAsync(Call call)
+    {
+        var (portfolio, today) = (await ReportedLoans.ReadAsync(call, ProjectKey), await call.TodayAsync());
+        var free = call.Scope == Scope.OwnOrganization ? await FreeAsync(call) : null;
+        var waiting = (await call.Lending.Registers.Of(call.Tenant).PaymentsAsync()).Values
+            .Where(payment => payment is { Status: PaymentStatus.Pending, NeedsChecker: true })
+            .ToLookup(payment => payment.LoanKey);
+        return
+        [
+            .. portfolio.ByCurrency(free?.Select(some => some.Key) ?? []).Select(some =>
+                LendingFigures.Of(some.Currency, some.Loans, DueUntil ?? today, CollectedOn ?? today) with
+                {
+                    FreeToLend = free?[some.Currency].Aggregate(Money.Zero(some.Currency), (sum, one) => sum + one),
+                    WaitingForSecondPerson =
+                        some.Loans.Sum(loan => waiting[loan.Key].Count() + (loan.Proposal is null ? 0 : 1)),
+                }),
+        ];
+    }
+
+    private async Task<ILookup<Currency, Money>> FreeAsync(Call call)
+    {
+        var projects = ProjectKey is { } only ? [only] : call.Lending.ProjectKeys(call.Tenant);
+        var found = await Task.WhenAll(projects.Select(key => call.Node.Funding.Find(call.Tenant, key)));
+        return found.Where(funds => funds is { IsClosed: false })
+            .ToLookup(funds => funds!.Currency, funds => funds!.Available);
+    }
+}

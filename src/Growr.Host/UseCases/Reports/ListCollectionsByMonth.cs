@@ -1,0 +1,55 @@
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using Growr.Actors.Tenancy;
+using Growr.Host.Integrations;
+
+namespace Growr.Host.UseCases.Reports;
+
+/// <summary>
+/// What fell due and what was paid, for each whole month and each currency: for admins in their whole organization, for
+/// agents of the borrowers they visit. Months without either are listed, too.
+/// </summary>
+/// <param name="From">Any day of the first month.</param>
+/// <param name="Until">Any day of the last month; at most 120 months in all.</param>
+/// <param name="ProjectKey">Only this project.</param>
+[Named("collectionsByMonth"), Needs(Act.ReadLoans), ForKeys(ApiRight.ReadLoans), Costly]
+internal sealed record ListCollectionsByMonth(DateOnly From, DateOnly Until, ProjectKey? ProjectKey = null)
+    : Query<IReadOnlyList<MonthlyCollection>>
+{
+    protected override async Task<IReadOnlyList<MonthlyCollection>> RunAsync(Call call)
+    {
+        var months = MonthOf(Until) - MonthOf(From) + 1;
+        if (months is < 1 or > MonthsMax)
+            throw RefusedError.Invalid("until", $"Give a period of 1 to {MonthsMax} months that does not end before "
+                + "it begins.");
+        var portfolio = await ReportedLoans.ReadAsync(call, ProjectKey);
+        return [.. portfolio.ByCurrency([]).SelectMany(some => Of(some.Currency, some.Loans, months))];
+    }
+
+    private IEnumerable<MonthlyCollection> Of(Currency currency, IReadOnlyList<LoanView> loans, int months)
+    {
+        var due = (
+            from loan in loans
+            where loan.StartDate is not null
+            from line in loan.Schedule
+            where loan.WrittenOffOn is null || line.Due <= loan.WrittenOffOn
+            select line).ToLookup(line => MonthOf(line.Due), line => line.Total());
+        var paid = loans.SelectMany(loan => loan.Payments).Where(payment => !payment.IsReversed)
+            .ToLookup(payment => MonthOf(payment.On), payment => payment.Amount);
+        return Enumerable.Range(MonthOf(From), months).Select(month =>
+            new MonthlyCollection(new DateOnly(month / 12, month % 12 + 1, 1), Sum(due[month]), Sum(paid[month])));
+
+        Money Sum(IEnumerable<Money> amounts) => amounts.Aggregate(Money.Zero(currency), (sum, one) => sum + one);
+    }
+
+    private static int MonthOf(DateOnly day) => day.Year * 12 + day.Month - 1;
+
+    private const int MonthsMax = 120;
+}
+
+/// <summary>One month of collections in one currency.</summary>
+/// <param name="Month">First day of the month.</param>
+/// <param name="Due">Instalments that are due in it, paid or not, with their penalties. Those after a write-off do not
+/// count.</param>
+/// <param name="Paid">Repayments with a value date in it, without those that were taken back.</param>
+internal sealed record MonthlyCollection(DateOnly Month, Money Due, Money Paid);

@@ -1,0 +1,248 @@
+using System.Text.Json;
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using Growr.Host.Integrations;
+using Growr.Host.Tests.Api;
+using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Support;
+using Growr.Host.UseCases.Integrations;
+using Microsoft.AspNetCore.Http;
+using static Growr.Host.Tests.Api.Loans.LendingHouse;
+
+namespace Growr.Host.Tests.Integrations;
+
+public sealed class WebhookTests : IAsyncLifetime
+{
+    private LendingHouse _house = new() { Changed = usual => usual with { AsksLoopback = true } };
+    private WebhookInbox _inbox = null!;
+    private int _people;
+
+    public async ValueTask InitializeAsync() => _inbox = await WebhookInbox.OpenAsync();
+
+    public async ValueTask DisposeAsync()
+    {
+        await _house.DisposeAsync();
+        await _inbox.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task The_life_of_a_loan_comes_in_order_without_a_person_and_only_from_then_on()
+    {
+        await LoanAsync();
+        await _house.WebhookAsync(_inbox.Url);
+        await using var payments = await WebhookInbox.OpenAsync();
+        await _house.WebhookAsync(payments.Url, "PAYMENTS");
+        var (loan, borrower) = await LoanAsync();
+        var payout = await _house.PaidOutAsync(borrower, loan);
+        var heard = await _inbox.UntilAsync(one => one.Type == "payment.confirmed");
+        Assert.Equal(
+            ["application.accepted", "loan.approved", "loan.signed", "payment.added", "loan.disbursed", "payment.confirmed"],
+            heard.Select(one => one.Type));
+        Assert.All(heard, one => Assert.Equal(loan, one.Loan));
+        var version = heard[^1].Data.GetProperty("version");
+        Assert.Equal(
+            $$"""{"loanKey":"{{loan}}","paymentKey":"{{payout}}","direction":"DISBURSEMENT","amount":"""
+            + $$"""{"amount":"20000.00","currency":"KES"},"version":{{version}},"""
+            + $$"""
+                "organizationId":"{{_house.Organization}}","isSandbox":false}
+                """,
+            heard[^1].Data.GetRawText());
+        Assert.Equal(heard.Count, heard.DistinctBy(one => one.Id).Count());
+        Assert.Equal("payment.added", (await payments.NextAsync()).Type);
+    }
+
+    [Fact]
+    public async Task A_message_that_is_not_taken_holds_up_its_own_loan_only_and_is_signed_again_for_each_try()
+    {
+        var (stuck, other) = ((await LoanAsync()).Key, (await LoanAsync()).Key);
+        var (id, _) = await _house.WebhookAsync(_inbox.Url);
+        _inbox.AnswerWith(one => one.Loan == stuck ? 500 : 200);
+        await ApproveAsync(stuck);
+        await CancelAsync(stuck);
+        await ApproveAsync(other);
+        var first = Assert.Single(await _inbox.UntilAsync(one => one.Loan == other), one => one.Loan == stuck);
+        await WaitingAsync(id, waiting => waiting is [{ Tries: 1, LastStatus: 500 }, { Tries: 0 }]);
+        _house.Clock.Advance(TimeSpan.FromSeconds(5));
+        var second = await _inbox.NextAsync();
+        Assert.Equal((first.Id, first.Body), (second.Id, second.Body));
+        Assert.True(first.Timestamp != second.Timestamp && first.Signature != second.Signature);
+        var next = _house.Clock.GetUtcNow().AddSeconds(30);
+        await WaitingAsync(id, waiting => waiting is [{ Tries: 2 } oldest, _] && oldest.NextTryAt == next);
+
+        _inbox.AnswerWith(_ => 200);
+        await DoAsync("retryWebhook", id, "{ id }");
+        var rest = await _inbox.UntilAsync(one => one.Type == "loan.cancelled");
+        Assert.Equal(["loan.approved", "loan.cancelled"], rest.Select(one => one.Type));
+        await WaitingAsync(id, waiting => waiting is []);
+    }
+
+    [Fact]
+    public async Task Nothing_is_lost_over_a_restart_nor_while_a_webhook_is_stopped()
+    {
+        var (loan, _) = await LoanAsync();
+        var (id, _) = await _house.WebhookAsync(_inbox.Url);
+        _inbox.AnswerWith(_ => 410);
+        await _house.RestartApiAsync(meanwhile: () => _house.Node.Lending.Send(new LoanCommands.Approve(
+            LendingGateway.IdOf(new(_house.Organization), new(loan)), new("unheard"), new("admin"), _house.Clock.Today)));
+        Assert.Equal("loan.approved", (await _inbox.NextAsync()).Type);
+        await WaitingAsync(id, waiting => waiting is [{ LastStatus: 410 }]);
+        Assert.True((await AskAsync(new ListWebhooks())).Single().IsStopped);
+        await CancelAsync(loan);
+        _inbox.AnswerWith(_ => 204);
+        await DoAsync("retryWebhook", id, "{ id }");
+        var rest = await _inbox.UntilAsync(one => one.Type == "loan.cancelled");
+        Assert.Equal(["loan.approved", "loan.cancelled"], rest.Select(one => one.Type));
+    }
+
+    [Fact]
+    public async Task A_webhook_stops_after_five_days_without_a_delivery()
+    {
+        var (loan, _) = await LoanAsync();
+        var (id, _) = await _house.WebhookAsync(_inbox.Url);
+        _inbox.AnswerWith(_ => 503);
+        await ApproveAsync(loan);
+        await WaitingAsync(id, waiting => waiting is [{ Tries: 1 }]);
+        Assert.False((await AskAsync(new ListWebhooks())).Single().IsStopped);
+        _house.Clock.Advance(WebhookCourier.StoppedAfter);
+        await WaitingAsync(id, waiting => waiting is [{ Tries: 2 }]);
+        Assert.True((await AskAsync(new ListWebhooks())).Single() is { IsStopped: true, Waiting: 1 });
+    }
+
+    [Fact]
+    public async Task A_receiver_that_hangs_holds_up_no_other_and_one_that_answers_without_end_has_taken_it()
+    {
+        var (loan, _) = await LoanAsync();
+        await using var hanging = await WebhookInbox.OpenAsync();
+        hanging.Answer = (_, answer) => EndlessAsync(answer);
+        _inbox.Answer = async (_, answer) =>
+        {
+            await answer.WriteAsync(new string('x', 100_000));
+            await EndlessAsync(answer);
+        };
+        var (slow, (id, _)) = (await _house.WebhookAsync(hanging.Url), await _house.WebhookAsync(_inbox.Url));
+        await ApproveAsync(loan);
+        await hanging.NextAsync();
+        await _inbox.NextAsync();
+        await WaitingAsync(id, waiting => waiting is []);
+        await WaitingAsync(slow.Id, waiting => waiting is [{ Tries: 1, LastStatus: null }]);
+
+        static async Task EndlessAsync(HttpResponse answer) =>
+            await Task.Delay(Timeout.Infinite, answer.HttpContext.RequestAborted)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    [Fact]
+    public async Task A_test_says_what_the_receiver_answered_and_follows_no_redirect()
+    {
+        var (id, _) = await _house.WebhookAsync(_inbox.Url);
+        var taken = await DoAsync("testWebhook", id, "{ isDelivered status problem }");
+        Assert.Equal("""{"isDelivered":true,"status":200,"problem":null}""", taken.GetRawText());
+        Assert.Equal(WebhookEvents.TestType, (await _inbox.NextAsync()).Type);
+        _inbox.Answer = (_, answer) =>
+        {
+            answer.Redirect($"{_inbox.Url}", permanent: true, preserveMethod: true);
+            return Task.CompletedTask;
+        };
+        var moved = await DoAsync("testWebhook", id, "{ status problem }");
+        Assert.Equal(308, moved.GetProperty("status").GetInt32());
+        Assert.Contains("redirect", TextOf(moved, "problem"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Only_its_own_organization_deletes_a_webhook_and_no_message_stays()
+    {
+        var (loan, _) = await LoanAsync();
+        var (id, _) = await _house.WebhookAsync(_inbox.Url);
+        _inbox.AnswerWith(_ => 500);
+        await ApproveAsync(loan);
+        await WaitingAsync(id, waiting => waiting is [{ Tries: 1 }]);
+        await _house.Stranger.DataAsync($$"""mutation { deleteWebhook(commandId: "1", id: "{{id}}") }""");
+        Assert.Equal($"{_inbox.Url}", Assert.Single(await AskAsync(new ListWebhooks())).Url);
+        await DoAsync("deleteWebhook", id, "");
+        Assert.Empty(await AskAsync(new ListWebhooks()));
+        Assert.Equal(0, await _house.Gate.Desks.Webhooks.CountWaitingAsync(id));
+    }
+
+    [Fact]
+    public async Task A_repeat_makes_no_second_webhook_and_their_number_is_limited()
+    {
+        string[] topics = ["LOANS"];
+        var wanted = new { id = "once", url = $"{_inbox.Url}", topics };
+        var first = await _house.Admin.DataAsync(IntegrationCalls.CreateWebhook, wanted);
+        Assert.Equal($"{first}", $"{await _house.Admin.DataAsync(IntegrationCalls.CreateWebhook, wanted)}");
+        Assert.Equal(Codes.Conflict, await CodeAsync(wanted with { topics = ["PAYMENTS"] }));
+        Assert.Equal(Codes.Validation, await CodeAsync(wanted with { id = "none", topics = [] }));
+        for (var made = 1; made < Webhooks.CountMax; made++)
+            await _house.WebhookAsync(_inbox.Url);
+        Assert.Equal(Codes.LimitExceeded, await CodeAsync(wanted with { id = "more" }));
+
+        Task<string> CodeAsync(object variables) => _house.Admin.CodeAsync(IntegrationCalls.CreateWebhook, variables);
+    }
+
+    [Fact]
+    public async Task On_PostgreSQL_a_message_comes_again_when_the_database_was_away_at_its_delivery()
+    {
+        await using var server = new PostgresServer();
+        await _house.DisposeAsync();
+        _house = new() { Database = await server.NewDatabaseAsync(), Changed = _house.Changed };
+        try
+        {
+            var (loan, _) = await LoanAsync();
+            var (id, _) = await _house.WebhookAsync(_inbox.Url);
+            await (await _house.KeyAsync("READ_LOANS")).Program.DataAsync("{ loans { totalCount } }");
+            var isAway = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            _inbox.Answer = (_, _) => isAway.Task;
+            await ApproveAsync(loan);
+            var first = await _inbox.NextAsync();
+            await server.StopAsync();
+            isAway.SetResult();
+            // Longer than the tables wait for it.
+            await Task.Delay(Host.Accounts.AccountsStore.GapMax * 1.3, TestContext.Current.CancellationToken);
+            await server.ContinueAsync();
+            Assert.Equal(first.Id, (await _inbox.NextAsync()).Id);
+            await WaitingAsync(id, waiting => waiting is []);
+        }
+        finally
+        {
+            await _house.DisposeAsync();
+            _house = new();
+        }
+    }
+
+    [Fact]
+    public void The_manual_names_every_type_of_message() => Assert.All(
+        WebhookEvents.Kinds.Values, kind => Assert.Contains(
+            $"`{kind.Type}`", File.ReadAllText(Path.Combine(Sources.Root, "docs/integrations.md")),
+            StringComparison.Ordinal));
+
+    private async Task<(string Key, ApiClient Borrower)> LoanAsync()
+    {
+        var (borrower, person) = await _house.BorrowerAsync($"+25479600000{_people++}");
+        return (await _house.AppliedAsync(borrower, person), borrower);
+    }
+
+    private Task<JsonElement> ApproveAsync(string loan) =>
+        _house.Admin.DataAsync($$"""mutation { approveLoan(commandId: "a{{loan}}", key: "{{loan}}") { key } }""");
+
+    private Task<JsonElement> CancelAsync(string loan) => _house.Admin.DataAsync(
+        $$"""mutation { cancelLoan(commandId: "c{{loan}}", key: "{{loan}}", reason: "No.") { key } }""");
+
+    private async Task<JsonElement> DoAsync(string field, string id, string fields) => (await _house.Admin.DataAsync(
+        $$"""mutation { {{field}}(commandId: "{{_house.NewCommand()}}", id: "{{id}}") {{fields}} }""")).GetProperty(field);
+
+    // Without a session, which would end when the clock is turned.
+    private Task<T> AskAsync<T>(Host.UseCases.Query<T> query) => _house.Gate.AskAsync(
+        new(Actors.Tenancy.Role.OriginatorAdmin, new("admin"), new(_house.Organization), "s"), query);
+
+    private async Task WaitingAsync(string id, Func<List<WebhookMessage>, bool> isExpected)
+    {
+        for (var looks = 0; ; looks++)
+        {
+            var waiting = (await AskAsync(new ListWebhookMessages(id))).Edges.Select(edge => edge.Node).ToList();
+            if (isExpected(waiting))
+                return;
+            Assert.True(looks < 1_200, $"These wait: {string.Join("; ", waiting)}");
+            await Task.Delay(50, TestContext.Current.CancellationToken);
+        }
+    }
+}

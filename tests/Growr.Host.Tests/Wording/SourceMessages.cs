@@ -1,0 +1,123 @@
+using System.Text.RegularExpressions;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace Growr.Host.Tests.Wording;
+
+/// <summary>A text of the sources.</summary>
+/// <param name="File">Where it is written.</param>
+/// <param name="Template">Its text, with {0}, {1} and so on for what is filled in.</param>
+/// <param name="IsMessage">Whether it is a sentence, or known to be a part of one.</param>
+internal sealed record SourceMessage(string File, string Template, bool IsMessage);
+
+/// <summary>Finds what clients may be told: every sentence in the rooms that refuse, unless it is a fault.</summary>
+internal static partial class SourceMessages
+{
+    public static IEnumerable<SourceMessage> Under(string sources) =>
+        from room in Rooms
+        from path in Directory.EnumerateFiles(Path.Combine(sources, room), "*.cs", SearchOption.AllDirectories).Order()
+        let file = Path.GetRelativePath(sources, path).Replace('\\', '/')
+        where !NotForClients.Any(part => file.Contains(part, StringComparison.Ordinal))
+        from text in CSharpSyntaxTree.ParseText(File.ReadAllText(path)).GetRoot()
+            .DescendantNodes(node => !IsText(node) && !IsForOperators(node)).Where(IsText)
+        from parts in Variants((ExpressionSyntax)text)
+        let template = TemplateOf(parts)
+        let isMessage = text.FirstAncestorOrSelf<MethodDeclarationSyntax>()?.Identifier.Text != nameof(ToString)
+            && (Sentence().IsMatch(template) || IsPhrase(file, text, template))
+        select new SourceMessage(file, template, isMessage && !NoWords().IsMatch(template));
+
+    private static bool IsText(SyntaxNode node) => node switch
+    {
+        InterpolatedStringExpressionSyntax => true,
+        BinaryExpressionSyntax sum => sum.IsKind(SyntaxKind.AddExpression) && (IsText(sum.Left) || IsText(sum.Right)),
+        _ => node.IsKind(SyntaxKind.StringLiteralExpression),
+    };
+
+    /// <summary>Words that are put into a sentence elsewhere.</summary>
+    private static bool IsPhrase(string file, SyntaxNode text, string template) =>
+        TakesPhrase().IsMatch($"{text.FirstAncestorOrSelf<InvocationExpressionSyntax>()?.Expression}")
+        || (WithPhrases.Contains(Path.GetFileNameWithoutExtension(file)) && Words().IsMatch(template));
+
+    private static bool IsForOperators(SyntaxNode node) => node switch
+    {
+        AttributeSyntax => true,
+        ObjectCreationExpressionSyntax made => Fault().IsMatch(made.Type.ToString()),
+        InvocationExpressionSyntax call => Logging().IsMatch(call.Expression.ToString()),
+        _ => false,
+    };
+
+    /// <summary>Each way in which a text can come out, as words (strings) and holes (expressions).</summary>
+    private static IEnumerable<object[]> Variants(ExpressionSyntax text) => text switch
+    {
+        LiteralExpressionSyntax { Token.Value: string words } => [[words]],
+        ParenthesizedExpressionSyntax inner => Variants(inner.Expression),
+        ConditionalExpressionSyntax choice when IsText(choice.WhenTrue) || IsText(choice.WhenFalse) =>
+            [.. Variants(choice.WhenTrue), .. Variants(choice.WhenFalse)],
+        BinaryExpressionSyntax sum when IsText(sum) => Joined([Variants(sum.Left), Variants(sum.Right)]),
+        InterpolatedStringExpressionSyntax mixed => Joined(mixed.Contents.Select(part => part switch
+        {
+            InterpolationSyntax hole => Variants(hole.Expression),
+            _ => [[DoubledBrace().Replace(((InterpolatedStringTextSyntax)part).TextToken.ValueText, "$1")]],
+        })),
+        _ => [[text]],
+    };
+
+    private static IEnumerable<object[]> Joined(IEnumerable<IEnumerable<object[]>> parts) => parts.Aggregate(
+        (starts, ends) => from start in starts from end in ends select (object[])[.. start, .. end]);
+
+    private static string TemplateOf(object[] parts)
+    {
+        var holes = 0;
+        return string.Concat(parts.Select(part => part as string ?? $"{{{holes++}}}"));
+    }
+
+    [GeneratedRegex(@"^(?=.*[a-z]{2})(?=.* )[^\n]*([.?]|[.:] \{\d+\})$")]
+    private static partial Regex Sentence();
+
+    [GeneratedRegex(@"[a-z]{2} [a-z]|\} [a-z]{3}")]
+    private static partial Regex Words();
+
+    // A name in front of a message stays as it is.
+    [GeneratedRegex(@"^\w+: \{0\}$|^growr: ")]
+    private static partial Regex NoWords();
+
+    [GeneratedRegex(@"([{}])\1")]
+    private static partial Regex DoubledBrace();
+
+    [GeneratedRegex(@"(Illegal\w*|TooEarly|TooLarge)$")]
+    private static partial Regex TakesPhrase();
+
+    [GeneratedRegex(@"^(Unreachable|Invalid(Operation|Data)|Argument\w*|IO|Crypto\w+|AskTimeout|NotSupported)Ex|^UserError$")]
+    private static partial Regex Fault();
+
+    [GeneratedRegex(@"[lL]og\.\w+$|LogLine\.")]
+    private static partial Regex Logging();
+
+    private static readonly string[] Rooms =
+    [
+        "Growr.Actors/Common", "Growr.Actors/Funding", "Growr.Actors/Identity", "Growr.Actors/Investing",
+        "Growr.Actors/Lending", "Growr.Actors/Payments", "Growr.Actors/Projects", "Growr.Actors/Statements",
+        "Growr.Actors/Tenancy", "Growr.Host/Accounts", "Growr.Host/Api", "Growr.Host/Tenancy", "Growr.Host/UseCases",
+        "Growr.Host/Integrations",
+    ];
+
+    private static readonly string[] WithPhrases =
+    [
+        "CriteriaProblems", "CriteriaReader", "DocumentSize", "LoanChecks", "OpenBusiness", "SecretLock", "TypedAmount",
+        "UserLifecycle", "ValueDates",
+    ];
+
+    private static readonly string[] NotForClients =
+    [
+        // Letters have languages of their own.
+        "Accounts/Delivery/",
+        // Descriptions of the schema, and help of the command line.
+        "ArgumentWords", "FederationFields", "GrowrSchema", "JsonScalar", "LinkedFields", "TextScalar", "UseCaseFields",
+        "HttpOptions", "KnownDocuments", "OperatorCommand",
+        // For wallets' programmers, in ASCII as RFC 6749 demands.
+        "Api/OpenId/", "IssuanceDesk", "KeyProof",
+        // Between members of a cluster.
+        "Common/Reject", "EntityActors", "HomeFence", "WireTypes",
+    ];
+}

@@ -1,0 +1,72 @@
+using Growr.Actors.Common;
+using Growr.Host.Tests.Support;
+using Growr.Host.Wording;
+
+namespace Growr.Host.Tests.Wording;
+
+public sealed class TranslationTests
+{
+    private static readonly Lazy<List<SourceMessage>> Written =
+        new(() => [.. SourceMessages.Under(Path.Combine(Sources.Root, "src"))]);
+
+    public static TheoryData<string> Languages => [.. Translation.Others.Select(language => language.Code)];
+
+    [Theory]
+    [MemberData(nameof(Languages))]
+    public void Every_message_of_the_sources_is_translated(string code)
+    {
+        var known = Translation.Find(code)!.Read();
+        Assert.True(Written.Value.Count(text => text.IsMessage) > 800, "The sources were not found.");
+        var missing = Written.Value.Where(text => text.IsMessage && !known.ContainsKey(text.Template))
+            .Select(text => $"{text.File}: {text.Template}").ToList();
+        Assert.True(missing.Count == 0, $"Add to Wording/{code}.json:\n{string.Join('\n', missing)}");
+    }
+
+    [Theory]
+    [MemberData(nameof(Languages))]
+    public void Nothing_is_translated_that_the_sources_no_longer_say(string code) =>
+        Assert.Empty(Translation.Find(code)!.Read().Keys.Except(Written.Value.Select(text => text.Template)));
+
+    [Theory]
+    [MemberData(nameof(Languages))]
+    public void Each_message_is_recognized_as_itself_and_keeps_all_its_values(string code)
+    {
+        var language = Translation.Find(code)!;
+        var wrong =
+            from pair in language.Read()
+            let english = new Template(pair.Key)
+            let translated = new Template(pair.Value)
+            where !english.Holes.SequenceEqual(translated.Holes.Order())
+                || language.Say(english.Fill(ValueOf)) != translated.Fill(ValueOf)
+            select $"{pair.Key} became {language.Say(english.Fill(ValueOf))}";
+        Assert.False(wrong.Any(), string.Join('\n', wrong));
+
+        static string ValueOf(int hole) => $"<{hole}>";
+    }
+
+    [Theory]
+    [InlineData("A loan that is DRAFT cannot be signed.", "Un prêt à l'état DRAFT ne peut pas être signé.")]
+    [InlineData("amount: No such loan.", "amount: Prêt introuvable.")]
+    [InlineData("x: open loans: 2, projects that owe capital: 1",
+        "x: prêts en cours : 2, projets qui doivent du capital : 1")]
+    [InlineData("PersistedQueryNotFound", "PersistedQueryNotFound")]
+    [InlineData("Come back when the rains are over.", "Come back when the rains are over.")]
+    [InlineData("", "")]
+    public void Phrases_in_a_message_are_translated_and_names_and_strange_texts_stay(string english, string french) =>
+        Assert.Equal(french, French.Say(english));
+
+    [Theory]
+    [InlineData("1 000,5 and more")]
+    [InlineData("No such loan.")]
+    [InlineData("{0} {1}")]
+    [InlineData("x. Write the amount like y")]
+    public void What_somebody_has_typed_is_repeated_as_it_was(string typed)
+    {
+        Assert.False(TypedAmount.TryRead(typed, Currency.Parse("KES"), out _, out var fault));
+        var said = French.Say(fault);
+        Assert.Contains($"\"{typed}\"", said, StringComparison.Ordinal);
+        Assert.DoesNotContain("is not an amount", said, StringComparison.Ordinal);
+    }
+
+    private static Translation French => Translation.Find("fr-CI")!;
+}
