@@ -105,7 +105,6 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     private void Open()
     {
         (_fold, _offset, _events) = (_newFold(), 0, 0);
-        _readers.BeginReplay();
         foreach (var handle in _handles) UnlessOutOfService(() => _books.Add((handle, new BookWriter(handle.Kind, handle.Core, handle.Encryption))));
     }
 

@@ -29,8 +29,8 @@ public static class BooksQueries
     public sealed record AwaitEarlier;
 
     /// <summary>Answers <see cref="BooksReplies.States"/> once they show everything that was stored before.</summary>
-    /// <param name="WaitsForReplay">False to hear of none while a long journal is read from its start.</param>
-    public sealed record GetStates(bool WaitsForReplay);
+    /// <param name="WaitsForBacklog">False to hear of none while the books are far behind the journal.</param>
+    public sealed record GetStates(bool WaitsForBacklog);
 }
 
 /// <summary>What a tenant's books answer.</summary>

@@ -8,35 +8,30 @@ namespace Growr.Actors.Books;
 /// </summary>
 internal sealed class StateReaders
 {
-    private readonly List<(IActorRef Asker, bool WaitsForReplay, long ReadsBefore)> _waiting = [];
+    private readonly List<(IActorRef Asker, bool WaitsForBacklog, long ReadsBefore)> _waiting = [];
     private long _reads;
-    private bool _isReplaying;
 
     public bool AreWaiting => _waiting.Count > 0;
 
     public void Add(IActorRef asker, BooksQueries.GetStates query) =>
-        _waiting.Add((asker, query.WaitsForReplay, _reads));
-
-    /// <summary>The journal is read from its start.</summary>
-    public void BeginReplay() => _isReplaying = true;
+        _waiting.Add((asker, query.WaitsForBacklog, _reads));
 
     public void BeginRead() => _reads++;
 
     public void EndRead(JournalFold fold, bool hasMore)
     {
-        _isReplaying &= hasMore;
         if (!hasMore)
             Answer(new BooksReplies.States(fold), (_, readsBefore) => readsBefore < _reads);
-        else if (_isReplaying)
-            Answer(new BooksReplies.States(null), (waitsForReplay, _) => !waitsForReplay);
+        else
+            Answer(new BooksReplies.States(null), (waitsForBacklog, _) => !waitsForBacklog);
     }
 
     public void Fail() => Answer(new BooksReplies.Failing(), (_, _) => true);
 
     private void Answer(object reply, Func<bool, long, bool> isMeant)
     {
-        foreach (var (asker, _, _) in _waiting.Where(one => isMeant(one.WaitsForReplay, one.ReadsBefore)))
+        foreach (var (asker, _, _) in _waiting.Where(one => isMeant(one.WaitsForBacklog, one.ReadsBefore)))
             asker.Tell(reply);
-        _waiting.RemoveAll(one => isMeant(one.WaitsForReplay, one.ReadsBefore));
+        _waiting.RemoveAll(one => isMeant(one.WaitsForBacklog, one.ReadsBefore));
     }
 }

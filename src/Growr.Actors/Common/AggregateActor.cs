@@ -218,8 +218,7 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
         }
         if (!_waiting.TryGetValue(command.CommandId, out var callers)) _waiting[command.CommandId] = callers = [];
         if (callers.Count < WaitingPerCommandMax) callers.Add(new Waiting(command, caller));
-        else Refuse(caller, command, Codes.RateLimited, "This request is already being processed. Try again in a "
-            + "moment.");
+        else caller.Tell(new Replies.Refused(command.CommandId, UnderWay));
     }
 
     private CommandReply AnswerTo(TCommand command)
@@ -292,6 +291,10 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
 
     private static void Refuse(IActorRef caller, TCommand command, string code, string message) =>
         caller.Tell(new Replies.Refused(command.CommandId, new Refusal(code, message)));
+
+    // A process that took this for a no would give up what is stored here already.
+    private static Refusal UnderWay =>
+        new(Codes.RateLimited, "This request is already being processed. Try again in a moment.") { Retryable = true };
 
     private long Version { get; set; }
 

@@ -18,8 +18,7 @@ public static class LoanViews
             : null;
         return new LoanView
         {
-            AmountDue = unpaid?.Where(one => one.PayBy <= account!.AsOf)
-                .Aggregate(none, (sum, one) => sum + one.Outstanding),
+            AmountDue = unpaid is null ? null : DueToday(account!),
             NextDue = unpaid?.FirstOrDefault() is { } next ? new(next.Number, next.PayBy, next.Outstanding) : null,
             Key = loan.Key, LoanRef = application.LoanRef, ProjectKey = application.ProjectKey, OrganizationId = loan.Id.Tenant,
             UserDid = application.SubjectDid, VerifierDid = application.Verification.VerifierDid, Status = loan.Status!.Value,
@@ -54,6 +53,16 @@ public static class LoanViews
     }
 
     internal static string NameOf(LoanStatus? status) => JsonNamingPolicy.SnakeCaseUpper.ConvertName(status?.ToString() ?? "None");
+
+    private static Money DueToday(LoanAccount account)
+    {
+        var deposit = account.DepositDueOn(account.AsOf);
+        // A deposit that went back and then bounced is both unpaid and owed again.
+        var beside = account.OverdrawnDueOn is null
+            ? deposit
+            : Money.Max(account.Overdrawn, account.CreditOverdrawn + deposit);
+        return account.Sum(one => one.PayBy <= account.AsOf ? one.Outstanding : account.Zero) + beside;
+    }
 
     private static ScheduleLine Line(LoanAccount? account, Instalment one) => new(one.Number, one.PayBy, one.Principal, one.Interest, one.Fee, one.Penalty,
         one.PaidPrincipal, one.PaidInterest, one.PaidFee, one.PaidPenalty, one.SettledOn)

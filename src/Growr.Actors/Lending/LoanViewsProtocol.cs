@@ -93,8 +93,8 @@ public sealed record LoanView : IWire
     public required Money OutstandingAmount { get; init; }
 
     /// <summary>
-    /// What must be paid by today: everything unpaid of the instalments that are due, with penalties. Null unless the
-    /// loan is DISBURSED or DEFAULTED.
+    /// What must be paid by today: everything unpaid of the instalments that are due, with penalties, their part of a
+    /// risk deposit, and refunds that are owed again. Null unless the loan is DISBURSED or DEFAULTED.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Money? AmountDue { get; init; }

@@ -9,9 +9,15 @@ namespace Growr.Host.Accounts;
 /// </summary>
 internal sealed class Subjects(AccountsStore store, AccountKeys keys)
 {
+    private readonly Func<AccountsDb, string, Task<bool>> _isKnown =
+        EF.CompileAsyncQuery((AccountsDb db, string hash) => db.Subjects.Any(row => row.Hash == hash));
+
     /// <summary>Notes whose a name is, before anything is done under it.</summary>
-    public Task NoteAsync(TenantId tenant, string subjectDid, ActorId person) =>
-        NoteAsync(tenant, new Dictionary<string, ActorId?> { [subjectDid] = person });
+    public Task NoteAsync(TenantId tenant, string subjectDid, ActorId person) => store.DoAsync(async db =>
+    {
+        var row = new SubjectRow { Hash = HashOf(tenant, subjectDid), TenantId = tenant.Value, UserId = person.Value };
+        return await _isKnown(db, row.Hash) ? null : db.Subjects.Add(row);
+    });
 
     /// <summary>
     /// Notes whose several names are; null for nobody's. A name that was noted before stays as it was.

@@ -77,10 +77,8 @@ internal sealed class ApiErrorWriter : IErrorInfoProvider
         if (told.Refusal.Field is { } field) extensions["field"] = field;
         if (!told.Refusal.Reasons.IsEmpty) extensions["reasons"] = told.Refusal.Reasons;
         if (told.Checks.Count > 0)
-            extensions["failedChecks"] = told.Checks.Select(one => new
-            {
-                check = one.Check, code = one.Code, credentialId = one.CredentialId, words = one.Words,
-            }).ToList();
+            extensions["failedChecks"] = told.Checks.Select(one =>
+                new { check = one.Check, code = one.Code, credentialId = one.CredentialId, words = one.Words }).ToList();
         return new ErrorInfo { Message = told.Message, Extensions = extensions };
     }
 }

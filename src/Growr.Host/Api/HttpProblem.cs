@@ -22,6 +22,7 @@ internal sealed class HttpProblem(int status, string code, string message) : Exc
         Codes.Forbidden or Codes.OrgSuspended => StatusCodes.Status403Forbidden,
         Codes.NotFound => StatusCodes.Status404NotFound,
         Codes.RateLimited => StatusCodes.Status429TooManyRequests,
+        Codes.LimitExceeded when refusal.Retryable => StatusCodes.Status429TooManyRequests,
         Codes.Timeout => StatusCodes.Status503ServiceUnavailable,
         _ => StatusCodes.Status400BadRequest,
     }, refusal.Code, refusal.Message) { Field = refusal.Field };

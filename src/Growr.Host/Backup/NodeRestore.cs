@@ -1,8 +1,10 @@
 using System.Globalization;
 using System.Text;
 using Growr.Actors.Feeds;
+using Growr.Host.Accounts;
 using Growr.Host.Cli;
 using Growr.Host.Node;
+using Microsoft.Data.Sqlite;
 using Npgsql;
 
 namespace Growr.Host.Backup;
@@ -33,7 +35,7 @@ internal static class NodeRestore
             {
                 OperationCanceledException => new UserError("Nothing was restored, because the command was stopped."),
                 NpgsqlException refused => DatabaseClaim.Unusable(refused),
-                IOException or UnauthorizedAccessException => new UserError($"Nothing was restored: "
+                IOException or UnauthorizedAccessException or SqliteException => new UserError("Nothing was restored: "
                     + $"{fault.Message.TrimEnd('.')}. Free space, or choose another folder with --data."),
                 _ => fault,
             };
@@ -61,7 +63,10 @@ internal static class NodeRestore
         }
         FolderFlush.Flush(folder);
         // Last, because a database that is filled is not emptied again.
-        if (database is not null) PostgresCopy.Load(database, Path.Combine(folder, PostgresCopy.FolderName), stop);
+        if (database is not null)
+            PostgresCopy.Load(database, Path.Combine(folder, PostgresCopy.FolderName), note.Events, stop);
+        else if (Path.Combine(folder, AccountsStore.FileName) is var accounts && File.Exists(accounts))
+            SqliteCopy.Load(accounts, note.Events);
         File.Delete(mark);
         FolderFlush.Flush(folder);
     }

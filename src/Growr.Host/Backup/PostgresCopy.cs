@@ -72,7 +72,7 @@ internal static class PostgresCopy
 
     /// <summary>Fills an empty database, with everything or nothing, and removes the folder.</summary>
     /// <exception cref="NpgsqlException">The server refuses.</exception>
-    public static void Load(string database, string folder, CancellationToken stop)
+    public static void Load(string database, string folder, long events, CancellationToken stop)
     {
         using var connection = Open(database);
         using var whole = connection.BeginTransaction();
@@ -86,6 +86,8 @@ internal static class PostgresCopy
             Do(connection, $"ANALYZE {table}");
         }
         Do(connection, File.ReadAllText(Path.Combine(folder, AfterName)));
+        if (File.Exists(Path.Combine(folder, RestoredWebhooks.Table + RowsSuffix)))
+            RestoredWebhooks.Stop(connection, events);
         Directory.Delete(folder, recursive: true);
         whole.Commit();
     }

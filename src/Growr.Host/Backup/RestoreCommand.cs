@@ -47,6 +47,8 @@ internal static class RestoreCommand
         var database = note.IsPostgreSql ? $" --database ... (or {DatabaseOption.Variable})" : "";
         print.Say($"{folder} is the node as it was at {note.Moment}, with {BackupCommand.Count(note)}. Later changes "
             + "are not in it.");
+        print.Say("Webhooks are stopped until their admins call retryWebhook. API keys that were revoked later work "
+            + "again.");
         print.Say("Make sure that the old node never runs again. Then start this one with the same options: "
             + $"growr run --data {folder}{database}");
         print.Say(NodeFolder.IsOfCluster(folder)

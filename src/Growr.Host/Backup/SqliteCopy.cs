@@ -48,6 +48,14 @@ internal static class SqliteCopy
         }
     }
 
+    /// <summary>Prepares the copy of the accounts for a node that goes on from it.</summary>
+    public static void Load(string accounts, long events)
+    {
+        using var connection = Open(accounts, SqliteOpenMode.ReadWrite);
+        if (Ask(connection, $"SELECT 1 FROM sqlite_master WHERE name = '{RestoredWebhooks.Table}'") is not null)
+            RestoredWebhooks.Stop(connection, events);
+    }
+
     private static SqliteConnection Open(string path, SqliteOpenMode mode)
     {
         var text = new SqliteConnectionStringBuilder { DataSource = path, Mode = mode, Pooling = false };

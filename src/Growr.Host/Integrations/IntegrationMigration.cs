@@ -37,6 +37,7 @@ internal sealed class IntegrationMigration : Migration
             Offset = table.Column<long>(),
             LastDeliveredAt = table.Column<long>(nullable: true),
             FailingSince = table.Column<long>(nullable: true),
+            PausedUntil = table.Column<long>(nullable: true),
             IsStopped = table.Column<bool>(),
             Version = table.Column<long>(),
         }, constraints: table => table.PrimaryKey("PK_webhooks", row => row.Id));

@@ -25,6 +25,8 @@ internal sealed class WebhookCourier(GrowrNode node, AccountServices accounts, W
             db.Webhooks.AsNoTracking().SingleOrDefaultAsync(row => row.Id == id, stop));
         if (webhook is not { IsStopped: false } || !IsHere(new TenantId(webhook.TenantId)))
             return null;
+        if (webhook.PausedUntil is { } pausedUntil && pausedUntil > Now)
+            return Until(pausedUntil);
         var hasMore = await CollectAsync(webhook);
         var next = await accounts.Store.DoAsync(db => db.WebhookMessages.AsNoTracking()
             .Where(row => row.WebhookId == id && !db.WebhookMessages.Any(older =>
@@ -38,9 +40,9 @@ internal sealed class WebhookCourier(GrowrNode node, AccountServices accounts, W
         return TimeSpan.Zero;
     }
 
-    /// <summary>In a cluster an organization's home sends.</summary>
-    public bool IsHere(TenantId tenant) =>
-        node.Has(tenant) && node.Homes?.IsHome(tenant) != false && node.WhyStopped(tenant) is null;
+    /// <summary>In a cluster an organization's home sends; nobody does while it is suspended.</summary>
+    public bool IsHere(TenantId tenant) => node.Has(tenant) && node.Homes?.IsHome(tenant) != false
+        && node.WhyStopped(tenant) is null && !node.IsSuspended(tenant);
 
     /// <returns>Whether the journal may have more.</returns>
     private async Task<bool> CollectAsync(WebhookRow webhook)
@@ -112,6 +114,9 @@ internal sealed class WebhookCourier(GrowrNode node, AccountServices accounts, W
                 (webhook.LastDeliveredAt, webhook.FailingSince) = (now, null);
             else
                 webhook.FailingSince ??= now;
+            // Otherwise the messages of all other loans would follow at once.
+            if (answers.All(answer => answer.IsOverloaded))
+                webhook.PausedUntil = now + answers.Max(answer => answer.PauseAfter(tries: 1));
             webhook.IsStopped = answers.Any(answer => answer.IsGone) || now - webhook.FailingSince >= StoppedAfter;
             webhook.Version++;
             return true;

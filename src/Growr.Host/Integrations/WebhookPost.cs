@@ -57,6 +57,9 @@ internal sealed record WebhookAnswer(int? Status, TimeSpan? RetryAfter)
     /// <summary>The receiver wants no more messages.</summary>
     public bool IsGone => Status == 410;
 
+    /// <summary>The receiver takes nothing at the moment, whatever the message is.</summary>
+    public bool IsOverloaded => Status is null or 429 or 502 or 503 or 504;
+
     /// <summary>The pause before the next try.</summary>
     /// <param name="tries">Made so far, all in vain.</param>
     public TimeSpan PauseAfter(int tries) => TimeSpan.FromSeconds(Math.Max(

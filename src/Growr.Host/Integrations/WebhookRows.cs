@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+
 namespace Growr.Host.Integrations;
 
 /// <summary>A place that hears of an organization's changes, and how far it has heard.</summary>
@@ -31,10 +33,20 @@ internal sealed class WebhookRow
     /// <summary>The first failure since the last delivery.</summary>
     public DateTimeOffset? FailingSince { get; set; }
 
+    /// <summary>Nothing is sent before, because the receiver was overloaded or away.</summary>
+    public DateTimeOffset? PausedUntil { get; set; }
+
     public bool IsStopped { get; set; }
 
     /// <summary>Counts changes, so that of two at the same time one is made again.</summary>
     public long Version { get; set; }
+
+    /// <summary>With a random part, so that the same command never makes a leaked secret again.</summary>
+    public static string NewSecretId(string command) => $"{command}:{RandomNumberGenerator.GetHexString(32)}";
+
+    /// <summary>The ID of the secret that a command has made; null if it is not one of the last two.</summary>
+    public string? SecretMadeBy(string command) => ((string?[])[SecretId, FormerSecretId])
+        .FirstOrDefault(id => id?.StartsWith($"{command}:", StringComparison.Ordinal) == true);
 }
 
 /// <summary>A message that its receiver has not taken yet. It is deleted when it was delivered.</summary>

@@ -24,7 +24,9 @@ internal sealed class Webhooks : IAsyncDisposable
 
     public Webhooks(GrowrNode node, AccountServices accounts)
     {
-        (_node, _store, _web) = (node, accounts.Store, new OutsideWeb(node.Settings.AsksLoopback));
+        (_node, _store) = (node, accounts.Store);
+        // Each webhook limits itself. A limit for a server would let one hold up others at the same provider.
+        _web = new OutsideWeb(node.Settings.AsksLoopback, atOnceMax: int.MaxValue);
         Post = new WebhookPost(_web, accounts.Keys, node.Settings.Clock);
         _courier = new WebhookCourier(node, accounts, Post);
     }
@@ -66,19 +68,18 @@ internal sealed class Webhooks : IAsyncDisposable
     public Task<WebhookRow?> RetryAsync(TenantId tenant, string id) => ChangeAsync(tenant, id, (db, webhook) =>
     {
         var now = _node.Settings.Clock.GetUtcNow();
-        (webhook.IsStopped, webhook.FailingSince) = (false, null);
+        (webhook.IsStopped, webhook.FailingSince, webhook.PausedUntil) = (false, null, null);
         db.AtStoring(() => db.WebhookMessages.Where(row => row.WebhookId == id && row.DueAt > now)
             .ExecuteUpdateAsync(set => set.SetProperty(row => row.DueAt, now)));
     });
 
     /// <inheritdoc cref="RetryAsync" path="/returns"/>
-    public Task<WebhookRow?> RotateAsync(TenantId tenant, string id, string secretId, DateTimeOffset formerEndsAt) =>
+    public Task<WebhookRow?> RotateAsync(TenantId tenant, string id, string command, DateTimeOffset formerEndsAt) =>
         ChangeAsync(tenant, id, (_, webhook) =>
         {
-            // A repeat must not bring back a secret that was replaced since.
-            if (webhook.SecretId != secretId && webhook.FormerSecretId != secretId)
+            if (webhook.SecretMadeBy(command) is null)
                 (webhook.FormerSecretId, webhook.FormerSecretEndsAt, webhook.SecretId) =
-                    (webhook.SecretId, formerEndsAt, secretId);
+                    (webhook.SecretId, formerEndsAt, WebhookRow.NewSecretId(command));
         });
 
     public Task DeleteAsync(TenantId tenant, string id) => ChangeAsync(tenant, id, (db, webhook) =>

@@ -28,7 +28,11 @@ internal sealed class WebhooksActor : ReceiveActor, IWithTimers
             Self.Tell(new Look());
         });
         Receive<Look>(look => _ = find().PipeTo(Self));
-        Receive<Wake[]>(found => Array.ForEach(found, Run));
+        Receive<Wake[]>(found =>
+        {
+            Array.ForEach(found, Run);
+            Timers.StartSingleTimer(nameof(Look), new Look(), LookEvery);
+        });
         Receive<Status.Failure>(_ => Timers.StartSingleTimer(nameof(Look), new Look(), AfterFault));
         Receive<Wake>(Run);
         Receive<JournalGrew>(grew =>
@@ -107,4 +111,7 @@ internal sealed class WebhooksActor : ReceiveActor, IWithTimers
     private sealed record Line(TenantId Tenant, bool IsRunning = false, bool IsWoken = false);
 
     private static readonly TimeSpan AfterFault = TimeSpan.FromSeconds(5);
+
+    // For what nobody announces: an event whose commit was not acknowledged, a change on another member, a resumption.
+    private static readonly TimeSpan LookEvery = TimeSpan.FromMinutes(1);
 }

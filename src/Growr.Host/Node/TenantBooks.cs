@@ -96,10 +96,10 @@ public sealed class TenantBooks
     internal Task WholeAsync() => AwaitAsync(new BooksQueries.AwaitEarlier());
 
     /// <summary>The states of the organization's entities, with everything that was stored before.</summary>
-    /// <param name="waitsForReplay">False to get null at once while a long journal is read from its start.</param>
+    /// <param name="waitsForBacklog">False to get null at once while a long journal is read from its start.</param>
     /// <returns>Null also while the books fail, or are written elsewhere.</returns>
-    internal async Task<JournalFold?> StatesAsync(bool waitsForReplay) =>
-        (await AskAsync(new BooksQueries.GetStates(waitsForReplay), Deadline) as BooksReplies.States)?.Fold;
+    internal async Task<JournalFold?> StatesAsync(bool waitsForBacklog) =>
+        (await AskAsync(new BooksQueries.GetStates(waitsForBacklog), Deadline) as BooksReplies.States)?.Fold;
 
     private async Task AwaitAsync(object query)
     {

@@ -86,6 +86,9 @@ internal sealed class Gate(Desks desks)
             throw new RefusedError(Codes.Unauthenticated, "Sign in first.");
         if (caller.Key?.RefusalOf(access.ForKeys) is { } beyondKey)
             throw new RefusedError(beyondKey);
+        // Its owner cannot sign in then, and so cannot revoke it.
+        if (caller is { Key: not null, IsSuspended: true })
+            throw new RefusedError(Suspension.Refusal);
         if (caller.IsLimited && access.Act is not null)
             throw new RefusedError(Codes.Forbidden, "Set up a second factor first, with `beginSecondFactor`.");
         if (access.Act is not { } act)

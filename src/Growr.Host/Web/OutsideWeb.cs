@@ -11,11 +11,13 @@ namespace Growr.Host.Web;
 /// is made and not before, and takes a bounded answer within five seconds, or a little longer where something is done for it. Redirects are followed for what is published alone, and looked at like any other place. Nor is it a crowd: one place is asked by a few at a time, and the others wait.
 /// </summary>
 /// <param name="isLoopbackAllowed">For tests: this machine may be asked, too, and without TLS.</param>
-internal sealed class OutsideWeb(bool isLoopbackAllowed) : IPublished, IDisposable
+/// <param name="atOnceMax">Connections to one place.</param>
+internal sealed class OutsideWeb(bool isLoopbackAllowed, int atOnceMax = OutsideWeb.AtOnceMax) : IPublished, IDisposable
 {
     private readonly HttpClient _http = new(new SocketsHttpHandler
     {
-        AllowAutoRedirect = false, UseProxy = false, UseCookies = false, MaxResponseHeadersLength = HeadKilobytesMax, PooledConnectionIdleTimeout = TimeSpan.FromSeconds(20), MaxConnectionsPerServer = AtOnceMax,
+        AllowAutoRedirect = false, UseProxy = false, UseCookies = false, MaxResponseHeadersLength = HeadKilobytesMax,
+        PooledConnectionIdleTimeout = TimeSpan.FromSeconds(20), MaxConnectionsPerServer = atOnceMax,
         // Some places have only a compressed copy. What it unpacks to counts for the limit.
         AutomaticDecompression = DecompressionMethods.All,
         ConnectCallback = Connecting(isLoopbackAllowed),

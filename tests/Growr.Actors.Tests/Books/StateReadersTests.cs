@@ -12,7 +12,7 @@ public sealed class StateReadersTests
     public void A_read_that_began_before_the_question_does_not_answer_it()
     {
         _readers.BeginRead();
-        var asker = Asker(waitsForReplay: false);
+        var asker = Asker(waitsForBacklog: false);
         _readers.EndRead(_fold, hasMore: false);
         Assert.Empty(asker.Heard);
         _readers.BeginRead();
@@ -21,10 +21,9 @@ public sealed class StateReadersTests
     }
 
     [Fact]
-    public void During_a_replay_only_those_wait_who_want_to()
+    public void While_the_books_are_far_behind_only_those_wait_who_want_to()
     {
-        _readers.BeginReplay();
-        var (list, report) = (Asker(waitsForReplay: false), Asker(waitsForReplay: true));
+        var (list, report) = (Asker(waitsForBacklog: false), Asker(waitsForBacklog: true));
         _readers.BeginRead();
         _readers.EndRead(_fold, hasMore: true);
         Assert.Equal([new BooksReplies.States(null)], list.Heard);
@@ -33,10 +32,10 @@ public sealed class StateReadersTests
         Assert.Equal([new BooksReplies.Failing()], report.Heard);
     }
 
-    private Listener Asker(bool waitsForReplay)
+    private Listener Asker(bool waitsForBacklog)
     {
         var asker = new Listener();
-        _readers.Add(asker, new(waitsForReplay));
+        _readers.Add(asker, new(waitsForBacklog));
         return asker;
     }
 

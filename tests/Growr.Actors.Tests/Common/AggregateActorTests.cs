@@ -166,6 +166,17 @@ public sealed class AggregateActorTests : IAsyncDisposable
         Assert.Equal(3, (await _entities.Ask<TallyQueries.Counted>(new TallyQueries.Get(B))).Count);
     }
 
+    [Fact]
+    public async Task One_repeat_too_many_of_a_process_under_way_is_told_to_try_again()
+    {
+        await _entities.Ask<Replies.Done>(Add("c1", 3));
+        _entities.Intercept = message => message.EntityId == B ? LocalEntities.Lost : null;
+        var carry = new TallyCommands.Carry(A, new CommandId("c2"), User, B);
+        for (var waiting = 0; waiting < 16; waiting++)
+            _entities.Tell(carry);
+        Assert.True((await _entities.Ask<Replies.Refused>(carry)).Refusal is { Code: Codes.RateLimited, Retryable: true });
+    }
+
     public async ValueTask DisposeAsync() => await _entities.DisposeAsync();
 
     private static TallyCommands.Add Add(string id, int amount) => new(A, new CommandId(id), User, amount);

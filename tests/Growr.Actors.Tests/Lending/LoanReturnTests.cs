@@ -49,6 +49,15 @@ public sealed class LoanReturnTests
     }
 
     [Fact]
+    public void The_amount_due_has_the_deposit_and_what_is_owed_again()
+    {
+        var community = _stories.Do(Community(), _stories.End(new DateOnly(2026, 2, 16)));
+        Assert.Equal(Kesh("114.00"), View(community).AmountDue);
+        var bounced = _stories.Do(Overdrawn(_stories.Repaid, "more"), _stories.End(new DateOnly(2026, 3, 1)));
+        Assert.Equal(Kesh("3.00"), View(bounced).AmountDue);
+    }
+
+    [Fact]
     public void The_payoff_of_a_community_loan_completes_its_deposit()
     {
         var loan = Community();

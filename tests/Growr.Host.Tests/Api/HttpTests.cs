@@ -111,6 +111,16 @@ public sealed class HttpTests(ApiNode node)
     }
 
     [Fact]
+    public async Task A_document_that_was_cheap_once_is_refused_with_variables_that_make_it_costly()
+    {
+        var lists = Enumerable.Range(0, 20).Select(i => $"a{i}: projects(first: $n) {{ edges {{ node {{ ...all }} }} }}");
+        var document = $"query($n: Int) {{ {string.Join(' ', lists)} }} "
+            + $"fragment all on Project {{ {string.Join(' ', Enumerable.Range(0, 60).Select(i => $"k{i}: key"))} }}";
+        await node.Admin.DataAsync(document, new { n = 1 });
+        Assert.Equal("VALIDATION", await node.Admin.CodeAsync(document, new { n = 100 }));
+    }
+
+    [Fact]
     public async Task A_document_of_nothing_but_brackets_is_refused() =>
         Assert.Equal("VALIDATION", await node.Public.CodeAsync(string.Concat(Enumerable.Repeat("{a", 20_000)) + new string('}', 20_000)));
 

@@ -85,8 +85,17 @@ public sealed class ApiKeyTests(LendingHouse house) : IClassFixture<LendingHouse
         }
         foreach (var list in (string[])["loans(search: \"Hal\")", "loans(borrowerName: \"Hal\")",
             "loans(orderBy: BORROWER)", "payments(search: \"Hal\")", "payments(orderBy: BORROWER)",
-            "declinedApplications(search: \"Hal\")"])
+            "declinedApplications(search: \"Hal\")", "loans(borrowerId: \"a\")", "loans(agentId: \"a\")"])
             Assert.Equal(Codes.Forbidden, await narrow.CodeAsync($"{{ {list} {{ totalCount }} }}"));
+    }
+
+    [Fact]
+    public async Task The_figures_show_free_capital_only_with_the_right_to_funding()
+    {
+        const string Figures = "{ lendingFigures { freeToLend { currency } } }";
+        var (narrow, wide) = (await house.KeyAsync("READ_LOANS"), await house.KeyAsync("READ_LOANS", "READ_FUNDING"));
+        Assert.DoesNotContain("KES", $"{await narrow.Program.DataAsync(Figures)}", StringComparison.Ordinal);
+        Assert.Contains("KES", $"{await wide.Program.DataAsync(Figures)}", StringComparison.Ordinal);
     }
 
     [Fact]

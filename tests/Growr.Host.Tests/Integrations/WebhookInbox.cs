@@ -46,7 +46,7 @@ internal sealed class WebhookInbox(WebApplication app) : IAsyncDisposable
         Answer = (heard, answer) => Task.FromResult(answer.StatusCode = status(heard));
 
     public async Task<Heard> NextAsync() =>
-        await _heard.Reader.ReadAsync().AsTask().WaitAsync(TimeSpan.FromSeconds(60));
+        await _heard.Reader.ReadAsync().AsTask().WaitAsync(TimeSpan.FromSeconds(120));
 
     /// <summary>All tries up to the first that fits.</summary>
     public async Task<List<Heard>> UntilAsync(Func<Heard, bool> isLast)

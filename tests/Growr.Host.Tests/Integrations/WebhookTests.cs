@@ -1,11 +1,14 @@
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
+using Growr.Actors.Tenancy;
 using Growr.Host.Integrations;
 using Growr.Host.Tests.Api;
 using Growr.Host.Tests.Api.Loans;
 using Growr.Host.Tests.Support;
+using Growr.Host.UseCases;
 using Growr.Host.UseCases.Integrations;
+using Growr.Host.UseCases.Tenancy;
 using Microsoft.AspNetCore.Http;
 using static Growr.Host.Tests.Api.Loans.LendingHouse;
 
@@ -132,6 +135,63 @@ public sealed class WebhookTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_receiver_that_asks_for_a_pause_gets_no_message_of_another_loan_either()
+    {
+        var (first, second) = ((await LoanAsync()).Key, (await LoanAsync()).Key);
+        var (id, _) = await _house.WebhookAsync(_inbox.Url);
+        _inbox.Answer = (_, answer) =>
+        {
+            (answer.StatusCode, answer.Headers.RetryAfter) = (429, "600");
+            return Task.CompletedTask;
+        };
+        await ApproveAsync(first);
+        await WaitingAsync(id, waiting => waiting is [{ Tries: 1 }]);
+        await ApproveAsync(second);
+        await Task.Delay(1_000, TestContext.Current.CancellationToken);
+        Assert.Equal(1, (await AskAsync(new ListWebhookMessages(id))).Edges.Sum(edge => edge.Node.Tries));
+        _inbox.AnswerWith(_ => 200);
+        await DoAsync("retryWebhook", id, "{ id }");
+        await _inbox.UntilAsync(one => one.Loan == second);
+    }
+
+    [Fact]
+    public async Task A_secret_that_was_replaced_or_deleted_never_comes_back()
+    {
+        string[] topics = ["LOANS"];
+        var wanted = new { id = "hook-1", url = $"{_inbox.Url}", topics };
+        var made = await _house.Admin.DataAsync(IntegrationCalls.CreateWebhook, wanted);
+        var (id, secrets) = (TextOf(made, "createWebhook", "id"), new List<string>());
+        foreach (var command in (string[])["a", "b", "c", "a"])
+            secrets.Add(TextOf(
+                await _house.Admin.DataAsync(
+                    $$"""mutation { rotateWebhookSecret(commandId: "{{command}}", id: "{{id}}") { secret } }"""),
+                "rotateWebhookSecret", "secret"));
+        await DoAsync("deleteWebhook", id, "");
+        var again = await _house.Admin.DataAsync(IntegrationCalls.CreateWebhook, wanted);
+        Assert.Distinct([TextOf(made, "createWebhook", "secret"), TextOf(again, "createWebhook", "secret"), .. secrets]);
+    }
+
+    [Fact]
+    public async Task A_suspended_organization_has_no_keys_and_sends_nothing_until_it_is_resumed()
+    {
+        var (loan, _) = await LoanAsync();
+        var ((id, _), (_, program)) = (await _house.WebhookAsync(_inbox.Url), await _house.KeyAsync("READ_LOANS"));
+        var tenant = new TenantId(_house.Organization);
+        var chief = new Caller(Role.NodeOperator, new("operator"), MembershipRules.Node, "s");
+        await _house.Gate.DoAsync(chief, "suspend", new SuspendOrganization(tenant, "Unpaid."));
+        Assert.Equal(Codes.OrgSuspended, await program.CodeAsync("{ loans { totalCount } }"));
+        await _house.Node.Lending.Send(
+            new LoanCommands.Cancel(LendingGateway.IdOf(tenant, new(loan)), new("unheard"), new("admin"), "No."));
+        await Task.Delay(1_000, TestContext.Current.CancellationToken);
+        Assert.Null((await AskAsync(new ListWebhooks())).Single().LastDeliveredAt);
+        await _house.Gate.DoAsync(chief, "resume", new ResumeOrganization(tenant, "Paid."));
+        await program.DataAsync("{ loans { totalCount } }");
+        // Nothing announces a resumption: the regular look finds it.
+        Assert.Equal("loan.cancelled", (await _inbox.NextAsync()).Type);
+        await WaitingAsync(id, waiting => waiting is []);
+    }
+
+    [Fact]
     public async Task A_test_says_what_the_receiver_answered_and_follows_no_redirect()
     {
         var (id, _) = await _house.WebhookAsync(_inbox.Url);
@@ -231,8 +291,8 @@ public sealed class WebhookTests : IAsyncLifetime
         $$"""mutation { {{field}}(commandId: "{{_house.NewCommand()}}", id: "{{id}}") {{fields}} }""")).GetProperty(field);
 
     // Without a session, which would end when the clock is turned.
-    private Task<T> AskAsync<T>(Host.UseCases.Query<T> query) => _house.Gate.AskAsync(
-        new(Actors.Tenancy.Role.OriginatorAdmin, new("admin"), new(_house.Organization), "s"), query);
+    private Task<T> AskAsync<T>(Query<T> query) => _house.Gate.AskAsync(
+        new(Role.OriginatorAdmin, new("admin"), new(_house.Organization), "s"), query);
 
     private async Task WaitingAsync(string id, Func<List<WebhookMessage>, bool> isExpected)
     {

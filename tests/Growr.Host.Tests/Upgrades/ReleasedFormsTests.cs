@@ -31,7 +31,9 @@ public sealed class ReleasedFormsTests
                 return [];
             if (type.Assembly != Ours)
                 return type.GenericTypeArguments.SelectMany(Unmarked);
-            if (released.GetType(type.FullName!) is not { } known)
+            // Namespaces are not stored, so a type may have moved.
+            if ((released.GetType(type.FullName!) ?? released.GetTypes().SingleOrDefault(one => one.Name == type.Name))
+                is not { } known)
                 return [type.Name];
             IEnumerable<MemberInfo> parts = type.IsEnum ? type.GetFields() : SinceAttribute.FieldsOf(type);
             return parts.Where(part => !part.IsDefined(typeof(SinceAttribute)))

@@ -41,7 +41,9 @@ public sealed class ForeignIssuers(IPublished published, TimeProvider clock) : I
         if (jws.Payload.Text("iss") is not { } issuer || jws.KeyOf(issuer) is not { } keyId || !isWanted(issuer)) return;
         await LearnKeyAsync(keyId);
         // The address of the list is the issuer's word, not that of whoever shows something.
-        if (SdJwtVerifier.IssuerFaultOf(jws, this) is null && jws.Payload.Member("status")?.Member("status_list")?.Text("uri") is { } uri && !isKnown(uri)) await LearnListAsync(uri, issuer);
+        if (jws.Payload.Member("status")?.Member("status_list")?.Text("uri") is { } uri && !isKnown(uri)
+            && SdJwtVerifier.IssuerFaultOf(jws, this) is null)
+            await LearnListAsync(uri, issuer);
     }
 
     /// <summary>Reads the list of an address that an issuer has named in a credential.</summary>

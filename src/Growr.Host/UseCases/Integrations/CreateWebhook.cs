@@ -31,13 +31,13 @@ internal sealed record CreateWebhook(string Url, ImmutableArray<WebhookTopic> To
             Topics = NameList.Write(Topics),
             CreatedBy = call.User.Value,
             CreatedAt = call.Now,
-            SecretId = id,
+            SecretId = WebhookRow.NewSecretId(id),
             Offset = call.Node.Journal.NewestOffset(),
         };
         var made = await webhooks.AddAsync(wanted) ?? throw new RefusedError(
             Codes.LimitExceeded, $"An organization can have at most {Webhooks.CountMax} webhooks. Delete one first.");
         return (made.SealedUrl, made.Topics) == (wanted.SealedUrl, wanted.Topics)
-            ? await WebhookSecret.OfAsync(call, made, wanted.SecretId)
+            ? await WebhookSecret.OfAsync(call, made, id)
             : throw RefusedError.CommandReused;
     }
 

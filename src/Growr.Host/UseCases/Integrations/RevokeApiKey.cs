@@ -6,7 +6,7 @@ namespace Growr.Host.UseCases.Integrations;
 
 /// <summary>Ends an API key of your organization at once and for good, whoever has made it.</summary>
 /// <param name="Id">ID of the key.</param>
-[Needs(Act.ManageOrganization, InSuspension = true)]
+[Needs(Act.ManageOrganization)]
 internal sealed record RevokeApiKey(ActorId Id) : Command<ApiKey>
 {
     protected override async Task<ApiKey> RunAsync(Call call)

@@ -12,8 +12,8 @@ internal sealed record RotateWebhookSecret(string Id) : Command<WebhookSecret>
 {
     protected override async Task<WebhookSecret> RunAsync(Call call)
     {
-        var secret = call.NewId($"secret of webhook {Input.Id(Id)}");
-        var webhook = await call.Desks.Webhooks.RotateAsync(call.OwnTenant, Id, secret, call.Now.AddHours(24));
-        return await WebhookSecret.OfAsync(call, webhook ?? throw Webhook.NotFound(), secret);
+        var command = call.NewId($"secret of webhook {Input.Id(Id)}");
+        var webhook = await call.Desks.Webhooks.RotateAsync(call.OwnTenant, Id, command, call.Now.AddHours(24));
+        return await WebhookSecret.OfAsync(call, webhook ?? throw Webhook.NotFound(), command);
     }
 }

@@ -10,7 +10,7 @@ namespace Growr.Host.UseCases.Integrations;
 /// <param name="Topics">What it hears of.</param>
 /// <param name="CreatedBy">ID of the admin who made it.</param>
 /// <param name="CreatedAt">When it was made. It hears of changes from then on.</param>
-/// <param name="IsStopped">True once the receiver has answered 410, or taken nothing for five days. Nothing is lost:
+/// <param name="IsStopped">True once the receiver has answered 410 or taken nothing for five days, and after a restore.
 /// `retryWebhook` goes on where it stopped.</param>
 /// <param name="LastDeliveredAt">When the receiver last took a message; null if it never did.</param>
 /// <param name="FailingSince">The first failed try since then; null if there was none.</param>
@@ -39,8 +39,10 @@ internal sealed record Webhook(
 /// <param name="Webhook">The webhook.</param>
 internal sealed record WebhookSecret([property: Id] string Id, string Secret, Webhook Webhook)
 {
-    public static async Task<WebhookSecret> OfAsync(Call call, WebhookRow row, string secretId) =>
-        new(row.Id, call.Desks.Webhooks.Post.SecretOf(secretId), await Webhook.OfAsync(call, row));
+    /// <exception cref="RefusedError">CONFLICT if the command's secret has been replaced twice since.</exception>
+    public static async Task<WebhookSecret> OfAsync(Call call, WebhookRow row, string command) => new(
+        row.Id, call.Desks.Webhooks.Post.SecretOf(row.SecretMadeBy(command) ?? throw RefusedError.CommandReused),
+        await Webhook.OfAsync(call, row));
 
     public override string ToString() => Id;
 }

@@ -10,7 +10,7 @@ internal static class Declines
 {
     public static RefusedError ErrorOf(Refusal refusal, EligibilityCriteria criteria) =>
         refusal.FailedChecks is not { } failed
-            ? new(refusal)
+            ? new(refusal with { Reasons = [.. refusal.Reasons.Select(reason => OfRelease100(reason, criteria))] })
             : new(refusal with
             {
                 Reasons =
@@ -24,4 +24,10 @@ internal static class Declines
     /// <summary>Empty for an application that release 1.0.0 has declined.</summary>
     public static ImmutableArray<ExplainedCheck> Explained(Refusal refusal, EligibilityCriteria criteria) =>
         [.. (refusal.FailedChecks ?? []).Select(failed => ExplainedCheck.Of(failed, criteria))];
+
+    // Release 1.0.0 has stored only texts, which end with the cause.
+    private static string OfRelease100(string reason, EligibilityCriteria criteria) =>
+        reason.Split(": ") is var parts && criteria.DeclineTexts.TryGetValue(parts[^1], out var words)
+            ? $"{parts[0]}: {words}"
+            : reason;
 }

@@ -34,7 +34,7 @@ internal sealed record ListLoans(
         if (call.Scope is not (Scope.OwnOrganization or Scope.AssignedBorrowers or Scope.Self)
             || !call.Node.Has(call.Tenant))
             return new(this.EmptyPage<LoanView>(), 0, []);
-        if ((Search ?? BorrowerName) is not null || Order == LoanOrder.Borrower)
+        if ((Search ?? BorrowerName) is not null || (BorrowerId ?? AgentId) is not null || Order == LoanOrder.Borrower)
             call.NeedsPeople();
         var records = await ListedRecords.OfAsync(call);
         var found = await FindAsync(call, call.Lending.Registers.Of(call.Tenant));

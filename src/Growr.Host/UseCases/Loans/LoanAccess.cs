@@ -115,8 +115,13 @@ internal static class LoanAccess
     }
 
     /// <summary>A loan as the caller may read it: a proposed change is for admins alone.</summary>
-    public static LoanView Seen(this Call call, LoanView loan) =>
-        loan.Proposal is null || call.May(Act.MoveLoans) ? loan : loan with { Proposal = null };
+    public static LoanView Seen(this Call call, LoanView loan)
+    {
+        // The number that an imported loan had before can lead to a person.
+        if (loan.Reference is not null && !call.Caller.KnowsPeople)
+            loan = loan with { Reference = null };
+        return loan.Proposal is null || call.May(Act.MoveLoans) ? loan : loan with { Proposal = null };
+    }
 
     /// <summary>
     /// The caller as journal and books name them. A borrower has their name in the loan's project there, so that nobody

@@ -11,7 +11,7 @@ namespace Growr.Host.UseCases.Registers;
 
 /// <summary>
 /// Loans and payments for lists, from the states that the books keep in memory. Entities are asked only while those
-/// states are not there: after a start, until a long journal has been read. The caller checks who may see what.
+/// states are far behind: after a start or a large import. The caller checks who may see what.
 /// </summary>
 internal sealed class ListedRecords(Call call, JournalFold? states)
 {
@@ -21,13 +21,13 @@ internal sealed class ListedRecords(Call call, JournalFold? states)
     private readonly DateOnly? _today = (states?.StateOf(BusinessDay.IdOf(call.Tenant)) as BusinessDay)?.On;
 
     public static async Task<ListedRecords> OfAsync(Call call) =>
-        new(call, await call.Books.StatesAsync(waitsForReplay: false));
+        new(call, await call.Books.StatesAsync(waitsForBacklog: false));
 
     /// <summary>All loans of the caller's organization, in no order.</summary>
     /// <exception cref="AskTimeoutException">The books are not up to date; ask again.</exception>
     public static async Task<IEnumerable<LoanView>> AllLoansAsync(Call call)
     {
-        var states = await call.Books.StatesAsync(waitsForReplay: true)
+        var states = await call.Books.StatesAsync(waitsForBacklog: true)
             ?? throw new AskTimeoutException("The books cannot be brought up to date at the moment.");
         return states.All<Loan>().Select(new ListedRecords(call, states).ViewOf).OfType<LoanView>();
     }

@@ -20,7 +20,8 @@ internal sealed record GetLendingFigures(
     protected override async Task<IReadOnlyList<LendingFigures>> RunAsync(Call call)
     {
         var (portfolio, today) = (await ReportedLoans.ReadAsync(call, ProjectKey), await call.TodayAsync());
-        var free = call.Scope == Scope.OwnOrganization ? await FreeAsync(call) : null;
+        var seesFunds = call.Scope == Scope.OwnOrganization && call.Caller.Key?.RefusalOf(ApiRight.ReadFunding) is null;
+        var free = seesFunds ? await FreeAsync(call) : null;
         var waiting = (await call.Lending.Registers.Of(call.Tenant).PaymentsAsync()).Values
             .Where(payment => payment is { Status: PaymentStatus.Pending, NeedsChecker: true })
             .ToLookup(payment => payment.LoanKey);

@@ -31,7 +31,8 @@ internal sealed record ListCollectionsByMonth(DateOnly From, DateOnly Until, Pro
         var due = (
             from loan in loans
             where loan.StartDate is not null
-            from line in loan.Schedule
+            // The first line of an imported loan is what was repaid before it came here.
+            from line in loan.Schedule.Skip(loan.Opening is { } rest && loan.ContractAmount > rest.Principal ? 1 : 0)
             where loan.WrittenOffOn is null || line.Due <= loan.WrittenOffOn
             select line).ToLookup(line => MonthOf(line.Due), line => line.Total());
         var paid = loans.SelectMany(loan => loan.Payments).Where(payment => !payment.IsReversed)
@@ -49,7 +50,7 @@ internal sealed record ListCollectionsByMonth(DateOnly From, DateOnly Until, Pro
 
 /// <summary>One month of collections in one currency.</summary>
 /// <param name="Month">First day of the month.</param>
-/// <param name="Due">Instalments that are due in it, paid or not, with their penalties. Those after a write-off do not
-/// count.</param>
+/// <param name="Due">Instalments that are due in it, paid or not, with their penalties. Not counted: those after a
+/// write-off, what was paid before an import, and what a new plan has moved to later months.</param>
 /// <param name="Paid">Repayments with a value date in it, without those that were taken back.</param>
 internal sealed record MonthlyCollection(DateOnly Month, Money Due, Money Paid);

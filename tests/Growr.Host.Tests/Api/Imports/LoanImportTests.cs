@@ -5,6 +5,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Integrations;
 
 namespace Growr.Host.Tests.Api.Imports;
 
@@ -108,6 +109,19 @@ public sealed class LoanImportTests(LendingHouse house)
         var key = LendingHouse.TextOf(
             Rows(await SendAsync(admin, list, $"?projectKey={project}&on=2026-01-12&dryRun=false"), "NEW").Single(),
             "loanKey"
+        );
+
+        // What was repaid before is no missed collection, and its old number is for those who may know people.
+        var seen = $$"""
+            { collectionsByMonth(from: "2025-08-01", until: "2025-12-31", projectKey: "{{project}}") { due { amount } }
+              loan(key: "{{key}}") { reference } }
+            """;
+        Assert.Contains("RUN 7", $"{await admin.DataAsync(seen)}", StringComparison.Ordinal);
+        var byKey = await (await house.KeyAsync(admin, TimeSpan.FromDays(1), "READ_LOANS")).Program.DataAsync(seen);
+        Assert.DoesNotContain("RUN 7", $"{byKey}", StringComparison.Ordinal);
+        Assert.All(
+            byKey.GetProperty("collectionsByMonth").EnumerateArray(),
+            month => Assert.Equal("0.00", LendingHouse.TextOf(month, "due", "amount"))
         );
 
         // Payments of before are in the balance; others count.

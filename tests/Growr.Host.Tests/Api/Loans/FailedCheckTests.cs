@@ -23,8 +23,9 @@ public sealed class FailedCheckTests(LendingHouse house)
     {
         var project = await house.ProjectAsync("Checked goats");
         var (borrower, person) = await house.BorrowerAsync("+254799000121", standing: "PROBATION");
-        person.Wallet.RemoveAt(2);
-        var application = await house.ApplicationAsync(borrower, person, project, "60000");
+        var application =
+            JsonSerializer.SerializeToNode(await house.ApplicationAsync(borrower, person, project, "60000"))!;
+        application["presentations"]!.AsArray().RemoveAll(shown => $"{shown!["credentialId"]}" == "fin");
         var answer = await borrower.AskAsync(Apply, new { id = house.NewCommand(), application });
         var told = Of(answer.GetProperty("errors")[0].GetProperty("extensions"));
         Assert.Equal(
