@@ -9,16 +9,14 @@ namespace Growr.Host.Accounts;
 /// </summary>
 internal sealed class MemberChanges(AccountsStore store, UserAccounts users)
 {
+    // Grouped by what the index is sorted by; SQLite would sort all rows for any other group.
+    private readonly Func<AccountsDb, string, Task<MemberStamp?>> _stamp = EF.CompileAsyncQuery(
+        (AccountsDb db, string tenant) => db.Users.Where(row => row.TenantId == tenant).GroupBy(row => row.TenantId)
+            .Select(all => new MemberStamp(all.Count(), all.Sum(row => row.Version))).SingleOrDefault());
+
     /// <summary>How many people there are, and the sum of their versions: another pair after any change.</summary>
     public Task<MemberStamp> StampAsync(TenantId organization) =>
-        store.DoAsync(async db =>
-            await db
-                .Users.Where(row => row.TenantId == organization.Value)
-                .GroupBy(row => 1)
-                .Select(all => new MemberStamp(all.Count(), all.Sum(row => row.Version)))
-                .SingleOrDefaultAsync()
-            ?? MemberStamp.Nobody
-        );
+        store.DoAsync(async db => await _stamp(db, organization.Value) ?? MemberStamp.Nobody);
 
     /// <summary>The people whose rows have another version than the ones known.</summary>
     public Task<List<MemberRow>> SinceAsync(TenantId organization, IReadOnlyDictionary<string, long> known) =>

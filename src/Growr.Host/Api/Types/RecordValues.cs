@@ -1,4 +1,5 @@
 using System.Collections;
+using System.Collections.Concurrent;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
@@ -18,7 +19,8 @@ internal static class RecordValues
         JsonObject json => new GivenJson(json),
         Money money => new MoneyText(money.ToDecimalString(), money.Currency.Code),
         IEnumerable items => items.Cast<object?>().Select(Shown).ToList(),
-        Enum or DateOnly or DateTimeOffset or RateE4 or FactorE4 or Currency => OnTheWire(value),
+        Enum name => Names.GetOrAdd(name, OnTheWire),
+        DateOnly or DateTimeOffset or RateE4 or FactorE4 or Currency => OnTheWire(value),
         ValueType id when IdAttribute.IsTyped(id.GetType()) => OnTheWire(id),
         _ => value,
     };
@@ -26,6 +28,7 @@ internal static class RecordValues
     private static string? OnTheWire(object value) =>
         JsonSerializer.SerializeToElement(value, value.GetType(), Wire).GetString();
 
+    private static readonly ConcurrentDictionary<Enum, string?> Names = [];
     private static readonly JsonSerializerOptions Wire = WireTypes.JsonOptions();
 }
 

@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Growr.Actors.Tenancy;
 
 namespace Growr.Benchmarks.Workloads.Sizes;
 
@@ -30,7 +29,7 @@ internal sealed class RunningNode : IDisposable
         }
     }
 
-    public static async Task<RunningNode> StartAsync(string folder, UserType person = UserType.OriginatorAgent)
+    public static async Task<RunningNode> StartAsync(string folder)
     {
         var began = Stopwatch.GetTimestamp();
         var process = Process.Start(
@@ -59,7 +58,7 @@ internal sealed class RunningNode : IDisposable
             var ready = await process.StandardOutput.ReadLineAsync()
                 ?? throw new InvalidOperationException("The node ended before it was ready.");
             http.BaseAddress = new Uri(JsonElement.Parse(ready).GetProperty("http").GetString()!);
-            var signedIn = await AskAsync(http, SignIn, new { token = FilledFolder.TokenOf(folder, person) });
+            var signedIn = await AskAsync(http, SignIn, new { token = FilledFolder.TokenOf(folder) });
             http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue(
                 "Bearer",
                 signedIn.GetProperty("refreshToken").GetProperty("accessToken").GetString()

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using Growr.Actors.Tenancy;
 
 namespace Growr.Benchmarks.Workloads.Sizes;
 
@@ -57,23 +56,22 @@ internal static class SizeWorkloads
             return [new Measurement("change-16-clients", many / one, "times")];
         });
 
-    /// <summary>The first page of an office's list, asked again and again by one client, among 500 loans.</summary>
-    public static IEnumerable<Measurement> ListLoans() => OnFolder(loans: 500, organizations: 1, async folder =>
-        {
-            var admin = await ListAsync(folder, UserType.OriginatorAdmin);
-            var agent = await ListAsync(folder, UserType.OriginatorAgent);
-            return [new("list-100-loans-cpu", admin.Processor, "ms"), new("agent-lists-100-loans", agent.Time, "ms")];
-        });
+    /// <summary>The first page of an agent's list, asked again and again, among 500 loans of 500 borrowers.</summary>
+    public static IEnumerable<Measurement> ListLoans() => OnFolder(loans: 500, organizations: 1, ListAsync);
 
-    private static async Task<(double Processor, double Time)> ListAsync(string folder, UserType person)
+    private static async Task<IReadOnlyList<Measurement>> ListAsync(string folder)
     {
-        using var node = await RunningNode.StartAsync(folder, person);
+        using var node = await RunningNode.StartAsync(folder);
         // Everything is compiled, and the journal is read.
         await RepeatAsync(Settling);
         var (before, began) = (node.Processor, Stopwatch.GetTimestamp());
         var lists = await RepeatAsync(Changing);
         var time = Stopwatch.GetElapsedTime(began);
-        return ((node.Processor - before).TotalMilliseconds / lists, time.TotalMilliseconds / lists);
+        return
+        [
+            new("list-100-loans-cpu", (node.Processor - before).TotalMilliseconds / lists, "ms"),
+            new("agent-lists-100-loans", time.TotalMilliseconds / lists, "ms"),
+        ];
 
         async Task<int> RepeatAsync(TimeSpan how)
         {
