@@ -8,10 +8,10 @@ using Growr.Hypercore.Crypto;
 namespace Growr.Actors.Books;
 
 /// <summary>
-/// Owns all books of one tenant: follows the tenant's journal, lets every book say its rows, and has the feeds append them.
-/// Talks to the journal and to the catalog of feeds. A restart loses nothing: it reads the journal from the start to know the states
-/// again, and every book skips what its core has already committed. While the journal or the feeds fail, whoever waits is told so at once, and what was promised
-/// is remembered.
+/// Owns all books of one tenant: follows the tenant's journal, lets every book say its rows, and has the feeds append
+/// them. Talks to the journal and to the catalog of feeds. A restart loses nothing: it reads the journal from the start
+/// to know the states again, and every book skips what its core has already committed. While the journal or the feeds
+/// fail, whoever waits is told so at once, and what was promised is remembered.
 /// </summary>
 /// <remarks>
 /// LIMIT: every entity's state is held in memory while the tenant works. Its whole journal is read at start, and
@@ -105,7 +105,8 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     private void Open()
     {
         (_fold, _offset, _events) = (_newFold(), 0, 0);
-        foreach (var handle in _handles) UnlessOutOfService(() => _books.Add((handle, new BookWriter(handle.Kind, handle.Core, handle.Encryption))));
+        foreach (var handle in _handles)
+            UnlessOutOfService(() => _books.Add((handle, new BookWriter(handle.Kind, handle.Core, handle.Encryption))));
     }
 
     /// <summary>Forgets the states; the next drain reads the journal from its start.</summary>
@@ -164,12 +165,14 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         AnswerWaiting();
         _readers.EndRead(_fold!, drained.HasMore);
         if (drained.HasMore || _readers.AreWaiting) Drain();
-        // The journal shows an event a moment after it is stored; whoever waits for one should not wait for the slow look.
+        // The journal shows an event a moment after it is stored. Callers should not wait for the slow look.
         else if (_isWoken || _waiting.Count > 0) DrainSoon();
         else RestLater();
     }
 
-    /// <summary>Reads the next events, has every book take them, and appends. Runs alone: nothing else touches the writers.</summary>
+    /// <summary>
+    /// Reads the next events, has every book take them, and appends. Runs alone: nothing else touches the writers.
+    /// </summary>
     private async Task<Drained> DrainOnceAsync(long from)
     {
         IReadOnlyList<StoredEvent> events;
@@ -215,7 +218,8 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         if (!IsFailing)
             _log.Error(cause, "The books of {Tenant} could not be written and will be tried again: "
                 + "{Cause}", _tenant, cause.Message);
-        Timers.StartSingleTimer(nameof(Poll), new Poll(), TimeSpan.FromTicks(Math.Min(BackoffMax.Ticks, BackoffMin.Ticks << Math.Min(_failedTries++, 10))));
+        Timers.StartSingleTimer(nameof(Poll), new Poll(),
+            TimeSpan.FromTicks(Math.Min(BackoffMax.Ticks, BackoffMin.Ticks << Math.Min(_failedTries++, 10))));
         AnswerWaiting();
         _readers.Fail();
     }
@@ -226,7 +230,8 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         var (handle, writer) = book;
         var append = new FeedCommands.Append(handle.Key, writer.PendingBlocks, writer.UserData, writer.Expected);
         var reply = await _feeds.Ask<object>(append, AppendDeadline);
-        if (reply is FeedReplies.InQuarantine or FeedReplies.AppendRefused { Reason: AppendRefusal.InConflict or AppendRefusal.AnotherHeadExists })
+        if (reply is FeedReplies.InQuarantine
+            or FeedReplies.AppendRefused { Reason: AppendRefusal.InConflict or AppendRefusal.AnotherHeadExists })
             return handle.Key;
         if (reply is not FeedReplies.Appended) throw new InvalidOperationException($"book {handle.Kind.Name}: {reply}");
         writer.Committed();

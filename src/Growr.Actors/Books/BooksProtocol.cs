@@ -7,7 +7,9 @@ namespace Growr.Actors.Books;
 /// <summary>What a tenant's books are told.</summary>
 public static class BooksCommands
 {
-    /// <summary>Somebody was answered that an entity has this version: lists read from now on show it. No answer.</summary>
+    /// <summary>
+    /// Somebody was answered that an entity has this version: lists read from now on show it. No answer.
+    /// </summary>
     public sealed record Promise(EntityId EntityId, long Version);
 }
 
@@ -17,10 +19,14 @@ public static class BooksQueries
     /// <summary>Which books there are. Answer: <see cref="BooksReplies.Books"/>.</summary>
     public sealed record GetBooks;
 
-    /// <summary>Answers <see cref="BooksReplies.CaughtUp"/> once the books hold an entity's events up to a version.</summary>
+    /// <summary>
+    /// Answers <see cref="BooksReplies.CaughtUp"/> once the books hold an entity's events up to a version.
+    /// </summary>
     public sealed record AwaitEntry(EntityId EntityId, long Version);
 
-    /// <summary>Answers <see cref="BooksReplies.Kept"/> once the books hold everything that was promised before.</summary>
+    /// <summary>
+    /// Answers <see cref="BooksReplies.Kept"/> once the books hold everything that was promised before.
+    /// </summary>
     public sealed record AwaitPromised;
 
     /// <summary>
@@ -45,7 +51,9 @@ public static class BooksReplies
     /// <param name="Fold">It goes on following the journal; null while that is read from its start.</param>
     public sealed record States(JournalFold? Fold);
 
-    /// <summary>The journal or the feeds fail at the moment, and nobody should wait. What was promised will be kept.</summary>
+    /// <summary>
+    /// The journal or the feeds fail at the moment, and nobody should wait. What was promised will be kept.
+    /// </summary>
     public sealed record Failing;
 }
 
@@ -64,7 +72,8 @@ public sealed record BookOutOfService(BookKind Kind, CoreKey Key, string Message
 /// <param name="Core">Its committed blocks, readable from any thread; of a full book encrypted.</param>
 /// <param name="Encryption">What hides the blocks of a full book; null for a public one.</param>
 /// <param name="IsShared">Whether peers who know its key are given it.</param>
-public sealed record BookHandle(BookKind Kind, CoreKey Key, ICoreReader Core, BlockEncryption? Encryption, bool IsShared)
+public sealed record BookHandle(
+    BookKind Kind, CoreKey Key, ICoreReader Core, BlockEncryption? Encryption, bool IsShared)
 {
     public BookReader Read() => new(Core, Encryption);
 }

@@ -4,8 +4,8 @@ using Growr.Actors.Common;
 namespace Growr.Actors.Books;
 
 /// <summary>
-/// Follows the state of every entity of a tenant by the entities' own rules, so that a book shows exactly the record the
-/// entity decided on. One thread gives it events; any thread may read.
+/// Follows the state of every entity of a tenant by the entities' own rules, so that a book shows exactly the record
+/// the entity decided on. One thread gives it events; any thread may read.
 /// </summary>
 public sealed class JournalFold(IReadOnlyDictionary<string, JournalFold.Kind> kinds)
 {
@@ -13,7 +13,8 @@ public sealed class JournalFold(IReadOnlyDictionary<string, JournalFold.Kind> ki
 
     /// <summary>Takes the next event of an entity.</summary>
     /// <returns>Null for kinds no book cares about.</returns>
-    /// <exception cref="InvalidDataException">An event is missing or repeated: the journal was tampered with.</exception>
+    /// <exception cref="InvalidDataException">An event is missing or repeated: the journal was tampered
+    /// with.</exception>
     public JournalEntry? Next(EntityId id, long seq, IDomainEvent @event, long offset)
     {
         if (!kinds.TryGetValue(id.Kind, out var kind)) return null;

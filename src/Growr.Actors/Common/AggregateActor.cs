@@ -11,7 +11,8 @@ namespace Growr.Actors.Common;
 /// <summary>
 /// The shell around one aggregate: recovers it from its events, decides one command at a time, stores, then answers.
 /// What the node is doing for it survives a restart: events, remembered commands and the pending step all come back.
-/// A journal that fails stops the actor, as nobody knows what it stored; the caller asks again with the same command id.
+/// A journal that fails stops the actor, as nobody knows what it stored; the caller asks again with the same command
+/// id.
 /// </summary>
 public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistentActor, IWithTimers
     where TState : class, IAggregate<TState, TCommand, TEvent>
@@ -70,7 +71,11 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
             case TCommand command when command.EntityId == _id: Handle(command, Sender); break;
             case TCommand command: Refuse(Sender, command, Codes.NotFound,
                 "This command was sent to the wrong record."); break;
-            case FindCommand find: Sender.Tell(_memory.Find(find.CommandId, _settings.Clock.GetUtcNow()) is { } known ? new Replies.Done(find.CommandId, known.Version) : new Replies.Absent(_id)); break;
+            case FindCommand find:
+                Sender.Tell(_memory.Find(find.CommandId, _settings.Clock.GetUtcNow()) is { } known
+                    ? new Replies.Done(find.CommandId, known.Version)
+                    : new Replies.Absent(_id));
+                break;
             case IEntityQuery query: Sender.Tell(_state.Answer(query)); break;
             case WakeEntity: break;   // recovery has taken up what was open
             case StepAnswered answered: OnStepAnswered(answered); break;
@@ -83,7 +88,8 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
         }
     }
 
-    protected override void OnPersistFailure(Exception cause, object @event, long sequenceNr) => Leave(cause, sequenceNr);
+    protected override void OnPersistFailure(Exception cause, object @event, long sequenceNr) =>
+        Leave(cause, sequenceNr);
 
     protected override void OnPersistRejected(Exception cause, object @event, long sequenceNr)
     {
@@ -91,7 +97,9 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
         Context.Stop(Self);
     }
 
-    /// <summary>Tells everybody who waits. Whoever comes next finds an entity that knows what the journal has.</summary>
+    /// <summary>
+    /// Tells everybody who waits. Whoever comes next finds an entity that knows what the journal has.
+    /// </summary>
     private void Leave(Exception cause, long sequenceNr)
     {
         _log.Error(cause, "{Entity}: event {SequenceNr} could not be stored", PersistenceId, sequenceNr);
@@ -99,11 +107,14 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
         _storingSpan?.Stop();
         // The shard holds back what comes until this actor is gone: who asks again at once must be heard.
         Context.Parent.Tell(new Passivate(Stop.Instance));
-        if (_storing is { } storing) _waiting[storing.Command.CommandId] = [.. _waiting.GetValueOrDefault(storing.Command.CommandId) ?? [], storing];
+        if (_storing is { } storing)
+            _waiting[storing.Command.CommandId] =
+                [.. _waiting.GetValueOrDefault(storing.Command.CommandId) ?? [], storing];
         foreach (var waiting in _waiting.Values.SelectMany(callers => callers))
             waiting.Caller.Tell(new Replies.Refused(waiting.Command.CommandId, UndeliveredCommands.OutOfService));
         // A process that was under way goes on, whether or not anybody asks.
-        Context.System.Scheduler.ScheduleTellOnce(_settings.StepBackoffMax, Context.Parent, new WakeEntity(_id), ActorRefs.NoSender);
+        Context.System.Scheduler.ScheduleTellOnce(_settings.StepBackoffMax, Context.Parent, new WakeEntity(_id),
+            ActorRefs.NoSender);
     }
 
     private void Handle(TCommand command, IActorRef caller)
@@ -244,7 +255,8 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
 
     private void AnswerWaiting()
     {
-        foreach (var waiting in _waiting.Values.SelectMany(callers => callers)) waiting.Caller.Tell(AnswerTo(waiting.Command));
+        foreach (var waiting in _waiting.Values.SelectMany(callers => callers))
+            waiting.Caller.Tell(AnswerTo(waiting.Command));
         _waiting.Clear();
     }
 

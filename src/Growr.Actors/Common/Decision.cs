@@ -2,7 +2,9 @@ using System.Collections.Immutable;
 
 namespace Growr.Actors.Common;
 
-/// <summary>What pure rules answer to a command: events that became true, a refusal, or nothing because it was done before.</summary>
+/// <summary>
+/// What pure rules answer to a command: events that became true, a refusal, or nothing because it was done before.
+/// </summary>
 public abstract record Decision<TEvent>
 {
     private Decision() { }
@@ -29,5 +31,6 @@ public static class Decision
     /// <summary>The answer to a step settles nothing: the step is asked again later.</summary>
     public static Decision<TEvent> AskAgain<TEvent>() => new Decision<TEvent>.Accepted([]);
 
-    public static Refusal Refuse(string code, string message, params string[] reasons) => new(code, message) { Reasons = [.. reasons] };
+    public static Refusal Refuse(string code, string message, params string[] reasons) =>
+        new(code, message) { Reasons = [.. reasons] };
 }

@@ -8,8 +8,10 @@ using static Growr.Actors.Lending.LoanEvents;
 
 namespace Growr.Actors.Lending;
 
-/// <summary>From an application to a loan: the project is asked to hold the amount, in AUTO mode its funds to hold the payout.
-/// A failed verification is completed by a dry run at the project, so that the borrower hears of every failure at once.</summary>
+/// <summary>
+/// From an application to a loan: the project is asked to hold the amount, in AUTO mode its funds to hold the payout. A
+/// failed verification is completed by a dry run at the project, so that the borrower hears of every failure at once.
+/// </summary>
 internal static class Applying
 {
     public static Decision<ILoanEvent> Receive(Loan loan, Apply apply, EventMeta meta)
@@ -23,8 +25,10 @@ internal static class Applying
     public static ProcessStep AskProject(Loan loan)
     {
         var application = loan.Application!;
-        return new("reserve the amount", new ProjectCommands.ReserveLoan(loan.ProjectId, StepId(loan), ActorId.System, loan.Key,
-            application.Amount, application.Duration, application.SubjectDid, application.On, DryRun: IsDryRun(loan)) { PaidTo = application.PayoutTo.Receiver });
+        var reserve = new ProjectCommands.ReserveLoan(
+            loan.ProjectId, StepId(loan), ActorId.System, loan.Key, application.Amount, application.Duration,
+            application.SubjectDid, application.On, DryRun: IsDryRun(loan));
+        return new("reserve the amount", reserve with { PaidTo = application.PayoutTo.Receiver });
     }
 
     /// <summary>Whether the project is asked for its faults only and holds nothing.</summary>
@@ -34,7 +38,8 @@ internal static class Applying
     public static bool WasAsked(Loan loan, ApplicationDeclined declined) => declined.WasAsked ?? Failures(loan).IsEmpty;
 
     public static ProcessStep AskFunds(Loan loan) => new("reserve the payout",
-        new FundingCommands.ReserveForLoan(loan.FundsId, StepId(loan), ActorId.System, loan.Key, loan.Contract!.Payout));
+        new FundingCommands.ReserveForLoan(loan.FundsId, StepId(loan), ActorId.System, loan.Key,
+            loan.Contract!.Payout));
 
     /// <summary>The project holds the amount, or has refused to.</summary>
     public static Decision<ILoanEvent> SettleProject(Loan loan, CommandReply answer, EventMeta meta)
@@ -70,12 +75,14 @@ internal static class Applying
                 Approved(loan, loan.Application!.On, meta));
     }
 
-    private static LoanApproved Approved(Loan loan, DateOnly on, EventMeta meta) => new(meta, loan.Key, on) { PlannedOn = loan.Application!.On };
+    private static LoanApproved Approved(Loan loan, DateOnly on, EventMeta meta) =>
+        new(meta, loan.Key, on) { PlannedOn = loan.Application!.On };
 
     private static LoanApplied Applied(Loan loan, LoanTerms terms, int criteriaVersion, EventMeta meta)
     {
         var application = loan.Application!;
-        return new(meta, loan.Key, application.ProjectKey, terms, application.Amount, application.Duration, criteriaVersion, application.On)
+        return new(meta, loan.Key, application.ProjectKey, terms, application.Amount, application.Duration,
+            criteriaVersion, application.On)
         {
             AgreementVersion = AgreementVersion,
         };
@@ -99,7 +106,10 @@ internal static class Applying
             : Decline(failures.OrderBy(failure => failure.Check).DistinctBy(failure => (failure.Code, failure.Reason)));
     }
 
-    /// <summary>Where a person decides, it is for him whether to lend although an issuer could not be asked if a credential still stands.</summary>
+    /// <summary>
+    /// Where a person decides, it is for him whether to lend although an issuer could not be asked if a credential
+    /// still stands.
+    /// </summary>
     private static bool MayBeDecided(FailedCheck failure) => failure.Code == Codes.StatusUnavailable;
 
     /// <summary>What verification found, and what its result cannot be used for.</summary>
@@ -112,7 +122,8 @@ internal static class Applying
         if (loan.ReceivedAt >= result.ExpiresAt)
             failures = failures.Add(new(Checks.Result, Codes.VcExpired,
                 "the verification is too old; present the credentials again."));
-        if (result.PricedAmountMax is { } max && application.Amount.Currency == max.Currency && application.Amount > max)
+        if (result.PricedAmountMax is { } max && application.Amount.Currency == max.Currency
+            && application.Amount > max)
             failures = failures.Add(new(Checks.Limits, Codes.LimitExceeded,
                 $"the amount is above {max}, the largest loan at the borrower's price."));
         return failures;
@@ -130,7 +141,8 @@ internal static class Applying
             yield return $"duration: {application.Duration} is not possible. Give 1 to {LoanTerms.DurationMax} "
                 + "instalments.";
         if (!Ids.IsValid(application.LoanRef)) yield return $"loanRef: {Ids.Form}";
-        if (!application.SubjectDid.StartsWith("did:", StringComparison.Ordinal) || application.SubjectDid.Length > DidLengthMax)
+        if (!application.SubjectDid.StartsWith("did:", StringComparison.Ordinal)
+            || application.SubjectDid.Length > DidLengthMax)
             yield return $"subjectDid: {TypedText.Quoted(application.SubjectDid)} is not a DID, such as "
                 + $"did:key:z6Mk…, of at most {DidLengthMax} characters.";
         if (!Agreeing.IsHash(application.Verification.ResultHash))

@@ -20,27 +20,56 @@ public static class LoanViews
         {
             AmountDue = unpaid is null ? null : DueToday(account!),
             NextDue = unpaid?.FirstOrDefault() is { } next ? new(next.Number, next.PayBy, next.Outstanding) : null,
-            Key = loan.Key, LoanRef = application.LoanRef, ProjectKey = application.ProjectKey, OrganizationId = loan.Id.Tenant,
-            UserDid = application.SubjectDid, VerifierDid = application.Verification.VerifierDid, Status = loan.Status!.Value,
-            Terms = contract.Terms, DueDates = account?.Facts.OfType<AccountFact.Rescheduled>().LastOrDefault() is { } newPlan ? newPlan.DueDates : contract.DueDates,
-            Opening = contract.Opening, Reference = application.Reference, ContractAmount = contract.Amount, Duration = contract.DurationPeriods,
+            Key = loan.Key,
+            LoanRef = application.LoanRef,
+            ProjectKey = application.ProjectKey,
+            OrganizationId = loan.Id.Tenant,
+            UserDid = application.SubjectDid,
+            VerifierDid = application.Verification.VerifierDid,
+            Status = loan.Status!.Value,
+            Terms = contract.Terms,
+            DueDates = account?.Facts.OfType<AccountFact.Rescheduled>().LastOrDefault() is { } newPlan
+                ? newPlan.DueDates
+                : contract.DueDates,
+            Opening = contract.Opening,
+            Reference = application.Reference,
+            ContractAmount = contract.Amount,
+            Duration = contract.DurationPeriods,
             DisbursementFee = contract.DisbursementFee, PayoutAmount = contract.Payout, PayoutTo = application.PayoutTo,
-            AppliedOn = application.On, StartDate = account?.DisbursedOn, EndDate = account?.EndsOn, PlannedOn = plannedOn,
-            InterestAmount = account?.Sum(one => one.Interest) ?? plan?.Interest, CommitmentAmount = account?.Commitment ?? plan?.Total,
+            AppliedOn = application.On,
+            StartDate = account?.DisbursedOn,
+            EndDate = account?.EndsOn,
+            PlannedOn = plannedOn,
+            InterestAmount = account?.Sum(one => one.Interest) ?? plan?.Interest,
+            CommitmentAmount = account?.Commitment ?? plan?.Total,
             RepaidAmount = account?.Repaid ?? none, OutstandingAmount = account?.Outstanding ?? none,
             OutstandingPrincipal = account?.OutstandingPrincipal ?? none, Penalties = account?.Penalties ?? none,
-            CreditBalance = account?.CreditBalance ?? none, RecoveredAfterWriteOff = Recovered(loan, none), CashBack = loan.CashBack ?? none,
+            CreditBalance = account?.CreditBalance ?? none,
+            RecoveredAfterWriteOff = Recovered(loan, none),
+            CashBack = loan.CashBack ?? none,
             CashBackDue = Returning.CashBackDue(loan, none), RiskDeposit = account?.RiskDeposit ?? none,
-            Schedule = [.. (account?.Instalments ?? plan?.Rows.Select(row => Instalment.Of(row)) ?? []).Select(one => Line(account, one))], ScheduleVersion = account?.ScheduleVersion ?? 1,
-            CriteriaVersion = loan.CriteriaVersion, Unproven = application.Verification.Failures, VerificationResultHash = application.Verification.ResultHash, ResultId = application.Verification.ResultId,
-            ApprovedBy = loan.Status == LoanStatus.Draft ? null : loan.ApprovedBy, AgreementVersion = loan.AgreementVersion, Signature = loan.Signature, Disbursement = loan.Disbursement, PayoutUnderWay = loan.PayoutUnderWay,
+            Schedule = [.. (account?.Instalments ?? plan?.Rows.Select(row => Instalment.Of(row)) ?? [])
+                .Select(one => Line(account, one))],
+            ScheduleVersion = account?.ScheduleVersion ?? 1,
+            CriteriaVersion = loan.CriteriaVersion,
+            Unproven = application.Verification.Failures,
+            VerificationResultHash = application.Verification.ResultHash,
+            ResultId = application.Verification.ResultId,
+            ApprovedBy = loan.Status == LoanStatus.Draft ? null : loan.ApprovedBy,
+            AgreementVersion = loan.AgreementVersion,
+            Signature = loan.Signature,
+            Disbursement = loan.Disbursement,
+            PayoutUnderWay = loan.PayoutUnderWay,
             Payments = [.. loan.Receipts.Values.Select(receipt => receipt.Payment)
                 .OrderBy(payment => payment.On).ThenBy(payment => payment.PaymentKey.Value, StringComparer.Ordinal)],
             Services = [.. loan.Services.Select(request => request.Service)],
-            Returns = [.. loan.Returns.Values.OrderBy(one => one.On).ThenBy(one => one.PaymentKey.Value, StringComparer.Ordinal)],
+            Returns = [.. loan.Returns.Values.OrderBy(one => one.On)
+                .ThenBy(one => one.PaymentKey.Value, StringComparer.Ordinal)],
             DaysPastDue = loan.DaysPastDue, Bucket = Arrears.BucketOf(loan.DaysPastDue), DefaultedOn = loan.DefaultedOn,
             WrittenOffOn = loan.WrittenOffOn, RescheduledCount = loan.RescheduledCount,
-            IsRescheduledNotCured = loan.RescheduledCount > 0 && account is not null && !HasRecoveredTrust(account), Proposal = loan.Proposal, Version = loan.Version,
+            IsRescheduledNotCured = loan.RescheduledCount > 0 && account is not null && !HasRecoveredTrust(account),
+            Proposal = loan.Proposal,
+            Version = loan.Version,
         };
     }
 
@@ -48,11 +77,14 @@ public static class LoanViews
     public static LoanOutcome OutcomeOf(Loan loan, LoanAccount account)
     {
         var settled = account.Instalments.Where(one => one.Total.IsPositive && one.SettledOn is not null).ToArray();
-        return new LoanOutcome(loan.Status!.Value, account.IsRepaid && account.IsOnTime, loan.DefaultedOn is not null, Arrears.DaysPastDueMax(account), account.Sum(one => one.PaidPrincipal),
+        return new LoanOutcome(
+            loan.Status!.Value, account.IsRepaid && account.IsOnTime, loan.DefaultedOn is not null,
+            Arrears.DaysPastDueMax(account), account.Sum(one => one.PaidPrincipal),
             loan.Status == LoanStatus.Repaid ? settled.Max(one => one.SettledOn) : null);
     }
 
-    internal static string NameOf(LoanStatus? status) => JsonNamingPolicy.SnakeCaseUpper.ConvertName(status?.ToString() ?? "None");
+    internal static string NameOf(LoanStatus? status) =>
+        JsonNamingPolicy.SnakeCaseUpper.ConvertName(status?.ToString() ?? "None");
 
     private static Money DueToday(LoanAccount account)
     {
@@ -64,10 +96,12 @@ public static class LoanViews
         return account.Sum(one => one.PayBy <= account.AsOf ? one.Outstanding : account.Zero) + beside;
     }
 
-    private static ScheduleLine Line(LoanAccount? account, Instalment one) => new(one.Number, one.PayBy, one.Principal, one.Interest, one.Fee, one.Penalty,
-        one.PaidPrincipal, one.PaidInterest, one.PaidFee, one.PaidPenalty, one.SettledOn)
+    private static ScheduleLine Line(LoanAccount? account, Instalment one) =>
+        new(one.Number, one.PayBy, one.Principal, one.Interest, one.Fee, one.Penalty, one.PaidPrincipal,
+            one.PaidInterest, one.PaidFee, one.PaidPenalty, one.SettledOn)
     {
-        DaysPastDue = account?.DaysPastDue(one, account.AsOf) ?? 0, MovedFrom = one.Period.MovedTo is null ? null : one.DueOn,
+        DaysPastDue = account?.DaysPastDue(one, account.AsOf) ?? 0,
+        MovedFrom = one.Period.MovedTo is null ? null : one.DueOn,
     };
 
     private static Money Recovered(Loan loan, Money none) => loan.Receipts.Values

@@ -8,8 +8,9 @@ using static Growr.Actors.Payments.PaymentEvents;
 namespace Growr.Actors.Payments;
 
 /// <summary>
-/// One payment to or from a borrower, from its announcement to its confirmation or end. The API talks to it; it is the durable
-/// process that brings the money into the loan and the project's funds, each once, and takes it back. Rebuilt from its events.
+/// One payment to or from a borrower, from its announcement to its confirmation or end. The API talks to it; it is the
+/// durable process that brings the money into the loan and the project's funds, each once, and takes it back. Rebuilt
+/// from its events.
 /// </summary>
 public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand, IPaymentEvent>
 {
@@ -54,7 +55,8 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
 
     public Decision<IPaymentEvent> Decide(IPaymentCommand command, EventMeta meta) => command switch
     {
-        AddDisbursement or AddReturn or RequestPaymentCode or AddRepayment => PaymentAddition.Decide(this, command, meta),
+        AddDisbursement or AddReturn or RequestPaymentCode or AddRepayment =>
+            PaymentAddition.Decide(this, command, meta),
         _ when Facts is null => Refuse(Codes.NotFound, $"There is no payment with the key {Key}."),
         ConfirmByCode confirm => PaymentConfirmation.ByCode(this, Facts, confirm, meta),
         ConfirmByProof confirm => PaymentConfirmation.ByProof(this, Facts, confirm, meta),
@@ -76,15 +78,17 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
     public IWire Answer(IEntityQuery query) => query switch
     {
         PaymentQueries.GetPayment when Facts is null => new Replies.Absent(Id),
-        PaymentQueries.GetPayment => new PaymentView(Key, Facts, Status, Stage, Code?.ExpiresAt, WrongCodes, ConfirmedBy, Method,
-            Proof ?? Facts.Proof, Allocation, OutstandingAfter, AddedAt, Version),
+        PaymentQueries.GetPayment => new PaymentView(
+            Key, Facts, Status, Stage, Code?.ExpiresAt, WrongCodes, ConfirmedBy, Method, Proof ?? Facts.Proof,
+            Allocation, OutstandingAfter, AddedAt, Version),
         _ => new Replies.NotUnderstood(Id, query.GetType().Name),
     };
 
     private Decision<IPaymentEvent> Fail(FailPayment fail, EventMeta meta) => Status switch
     {
         PaymentStatus.Failed => AlreadyDone<IPaymentEvent>(),
-        PaymentStatus.Pending when Stage == PaymentStage.Idle => Accept<IPaymentEvent>(new PaymentFailed(meta, Key, fail.Reason)),
+        PaymentStatus.Pending when Stage == PaymentStage.Idle =>
+            Accept<IPaymentEvent>(new PaymentFailed(meta, Key, fail.Reason)),
         _ => IllegalIn("ended"),
     };
 
@@ -115,24 +119,46 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
     {
         PaymentAdded e => this with
         {
-            Facts = e.Facts, OrderedOn = e.Facts.On, IsDated = e.IsDated, Stage = PaymentStage.LoanCheck, Began = e.Meta.CommandId, AddedAt = e.Meta.At,
+            Facts = e.Facts,
+            OrderedOn = e.Facts.On,
+            IsDated = e.IsDated,
+            Stage = PaymentStage.LoanCheck,
+            Began = e.Meta.CommandId,
+            AddedAt = e.Meta.At,
             Code = e.CodeHash is null ? null : new PaymentCode(e.CodeHash, e.CodeExpiresAt!.Value),
         },
         StepTaken e => this with
         {
-            Stage = e.Stage, HasHeldLoan = HasHeldLoan || e.Stage == PaymentStage.LoanHold, Allocation = e.Allocation ?? Allocation, OutstandingAfter = e.OutstandingAfter ?? OutstandingAfter,
+            Stage = e.Stage,
+            HasHeldLoan = HasHeldLoan || e.Stage == PaymentStage.LoanHold,
+            Allocation = e.Allocation ?? Allocation,
+            OutstandingAfter = e.OutstandingAfter ?? OutstandingAfter,
             EarliestOn = e.EarliestOn ?? EarliestOn,
         },
-        PaymentRefused => this with { Status = PaymentStatus.Failed, Stage = PaymentProcess.AfterFailure(this), Code = null },
+        PaymentRefused =>
+            this with { Status = PaymentStatus.Failed, Stage = PaymentProcess.AfterFailure(this), Code = null },
         CodeRejected => this with { WrongCodes = WrongCodes + 1 },
-        PaymentExpired => this with { Status = PaymentStatus.Expired, Stage = PaymentProcess.AfterFailure(this), Code = null },
-        PaymentFailed => this with { Status = PaymentStatus.Failed, Stage = PaymentProcess.AfterFailure(this), Code = null },
+        PaymentExpired =>
+            this with { Status = PaymentStatus.Expired, Stage = PaymentProcess.AfterFailure(this), Code = null },
+        PaymentFailed =>
+            this with { Status = PaymentStatus.Failed, Stage = PaymentProcess.AfterFailure(this), Code = null },
         ConfirmationBegun e => this with
         {
-            ConfirmedBy = e.ConfirmedBy, Method = e.Method, Proof = e.Proof, Began = e.Meta.CommandId, Facts = Facts! with { On = e.On ?? Facts.On },
+            ConfirmedBy = e.ConfirmedBy,
+            Method = e.Method,
+            Proof = e.Proof,
+            Began = e.Meta.CommandId,
+            Facts = Facts! with { On = e.On ?? Facts.On },
             Stage = e.Proof is null ? PaymentStage.LoanEntry : PaymentStage.ProofClaim,
         },
-        ConfirmationRefused => this with { ConfirmedBy = null, Method = null, Proof = null, Stage = PaymentStage.Idle, Facts = Facts! with { On = OrderedOn } },
+        ConfirmationRefused => this with
+        {
+            ConfirmedBy = null,
+            Method = null,
+            Proof = null,
+            Stage = PaymentStage.Idle,
+            Facts = Facts! with { On = OrderedOn },
+        },
         PaymentConfirmed => this with { Status = PaymentStatus.Confirmed, Stage = PaymentStage.Idle, Code = null },
         PaymentReallocated e => this with
         {
@@ -140,7 +166,10 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
         },
         ReversalBegun e => this with
         {
-            Began = e.Meta.CommandId, ReversalReason = e.Reason, Reversals = Reversals + 1, Stage = PaymentSteps.Of(Facts!.Direction).Reversal[0].Stage,
+            Began = e.Meta.CommandId,
+            ReversalReason = e.Reason,
+            Reversals = Reversals + 1,
+            Stage = PaymentSteps.Of(Facts!.Direction).Reversal[0].Stage,
         },
         ReversalRefused => this with { ReversalReason = null, Stage = PaymentStage.Idle },
         PaymentReversed => this with { Status = PaymentStatus.Reversed, Stage = PaymentStage.Idle },

@@ -3,10 +3,14 @@ using Growr.Actors.Common;
 
 namespace Growr.Actors.Projects;
 
-/// <summary>The checks of a loan application that a project can make: 1, 12, 13 (amount) and 14 of the eligibility list.</summary>
+/// <summary>
+/// The checks of a loan application that a project can make: 1, 12, 13 (amount) and 14 of the eligibility list.
+/// </summary>
 internal static class LoanChecks
 {
-    /// <summary>Null when the loan may go on. Check 1 stops; of the others all failures are collected, each with its own code.</summary>
+    /// <summary>
+    /// Null when the loan may go on. Check 1 stops; of the others all failures are collected, each with its own code.
+    /// </summary>
     public static Refusal? Fault(Project project, ProjectCommands.ReserveLoan loan)
     {
         var offer = project.Offer!;
@@ -14,10 +18,12 @@ internal static class LoanChecks
             return project.Status != ProjectStatus.Closed && loan.Amount.Currency == offer.Amount.Currency ? null
                 : new Refusal(Codes.IllegalState,
                     $"Loans in {offer.Amount.Currency} can be imported until the project is closed.");
-        if (project.Status != ProjectStatus.Activated || project.Closing is not null || loan.On < offer.StartDate || loan.On > offer.EndDate)
+        if (project.Status != ProjectStatus.Activated || project.Closing is not null || loan.On < offer.StartDate
+            || loan.On > offer.EndDate)
             return new Refusal(Codes.ProjectClosedForLoans, "This project gives loans "
                 + $"from {offer.StartDate:yyyy-MM-dd} to {offer.EndDate:yyyy-MM-dd}, and only while it is ACTIVATED.");
-        if (loan.Amount.Currency != offer.Amount.Currency || !loan.Amount.IsPositive || loan.Amount.MinorUnits % offer.LoanTerms.CurrencyMultiple != 0)
+        if (loan.Amount.Currency != offer.Amount.Currency || !loan.Amount.IsPositive
+            || loan.Amount.MinorUnits % offer.LoanTerms.CurrencyMultiple != 0)
             return new Refusal(Codes.Validation, $"{loan.Amount} cannot be lent. Give an amount above zero "
                 + $"in {offer.Amount.Currency}, in steps "
                 + $"of {new Money(offer.LoanTerms.CurrencyMultiple, offer.Amount.Currency)}.") { Field = "amount" };

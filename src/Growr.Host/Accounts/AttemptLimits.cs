@@ -23,7 +23,8 @@ internal sealed class AttemptLimits(AccountsStore store, TimeProvider clock)
     /// <param name="guess">Looks at the secret: null says that it was wrong.</param>
     /// <param name="wrong">What is said of a wrong one; null for the words of the policy, which say how many tries are
     /// left.</param>
-    public async Task<Answer<T>> GuessAsync<T>(string door, LockPolicy policy, Func<Task<Answer<T>?>> guess, Refusal? wrong = null)
+    public async Task<Answer<T>> GuessAsync<T>(
+        string door, LockPolicy policy, Func<Task<Answer<T>?>> guess, Refusal? wrong = null)
     {
         var tried = await TryAsync(door, policy);
         if (tried is not Answer<SecretLock>.Granted charged) return ((Answer<SecretLock>.Refused)tried).Refusal;
@@ -44,7 +45,8 @@ internal sealed class AttemptLimits(AccountsStore store, TimeProvider clock)
     /// Makes something of which only so many may be made, such as messages with codes. What was refused, or could not
     /// be stored, does not count.
     /// </summary>
-    public Task<Answer<T>> CountAsync<T>(string door, LockPolicy policy, Func<Task<Answer<T>>> make) => _turns.RunAsync([door], async () =>
+    public Task<Answer<T>> CountAsync<T>(string door, LockPolicy policy, Func<Task<Answer<T>>> make) =>
+        _turns.RunAsync([door], async () =>
     {
         if (await LookAsync(door, policy) is { } often) return often;
         var made = await make();
@@ -62,11 +64,14 @@ internal sealed class AttemptLimits(AccountsStore store, TimeProvider clock)
         return tried;
     }
 
-    private Task<Answer<SecretLock>> TryAsync(string door, LockPolicy policy, int owed) => store.DoAsync<Answer<SecretLock>>(async db =>
+    private Task<Answer<SecretLock>> TryAsync(string door, LockPolicy policy, int owed) =>
+        store.DoAsync<Answer<SecretLock>>(async db =>
     {
         var now = clock.GetUtcNow();
         var row = await db.Locks.FindAsync(door);
-        var before = row is null || now >= row.ForgottenAt ? SecretLock.Open : new SecretLock(row.Tries, row.Locks, row.ShutUntil);
+        var before = row is null || now >= row.ForgottenAt
+            ? SecretLock.Open
+            : new SecretLock(row.Tries, row.Locks, row.ShutUntil);
         for (var i = 0; i < owed; i++) before = before.GiveBack(policy);
         if (before.RefusalAt(policy, now) is { } refusal) return refusal;
         if (row is null)
@@ -75,14 +80,17 @@ internal sealed class AttemptLimits(AccountsStore store, TimeProvider clock)
             db.Locks.Add(row = new LockRow { Door = door });
         }
         var charged = before.Charge(policy, now);
-        (row.Tries, row.Locks, row.ShutUntil, row.ForgottenAt) = (charged.Tries, charged.Locks, charged.Until, now + policy.WaitMax + policy.WaitMax);
+        (row.Tries, row.Locks, row.ShutUntil, row.ForgottenAt) =
+            (charged.Tries, charged.Locks, charged.Until, now + policy.WaitMax + policy.WaitMax);
         row.Version++;
         return charged;
     });
 
     /// <summary>The refusal of a door that is shut, without a try; null for one that is open.</summary>
     public Task<Refusal?> LookAsync(string door, LockPolicy policy) => store.DoAsync(async db =>
-        await db.Locks.AsNoTracking().SingleOrDefaultAsync(row => row.Door == door) is { } row ? new SecretLock(row.Tries, row.Locks, row.ShutUntil).RefusalAt(policy, clock.GetUtcNow()) : null);
+        await db.Locks.AsNoTracking().SingleOrDefaultAsync(row => row.Door == door) is { } row
+            ? new SecretLock(row.Tries, row.Locks, row.ShutUntil).RefusalAt(policy, clock.GetUtcNow())
+            : null);
 
     /// <summary>The try came to nothing by no fault of who made it: it does not count.</summary>
     public async Task GiveBackAsync(string door, LockPolicy policy)
@@ -98,7 +106,8 @@ internal sealed class AttemptLimits(AccountsStore store, TimeProvider clock)
                 return true;
             });
         }
-        catch (StorageException) { _owed.AddOrUpdate(door, 1, (_, owed) => owed + 1); }      // the next try takes it into account
+        // The next try takes it into account.
+        catch (StorageException) { _owed.AddOrUpdate(door, 1, (_, owed) => owed + 1); }
     }
 
     /// <summary>The try was right: the door has a clean slate, for all networks.</summary>

@@ -14,8 +14,8 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Host.Api;
 
 /// <summary>
-/// An error as clients are told it: a stable code, whether a repeat can help, and the id under which the node has it. Of a fault of ours
-/// they learn that there was one; the node writes one line about it, without what anybody typed.
+/// An error as clients are told it: a stable code, whether a repeat can help, and the id under which the node has it.
+/// Of a fault of ours they learn that there was one; the node writes one line about it, without what anybody typed.
 /// </summary>
 internal sealed class ApiError : ExecutionError
 {
@@ -28,9 +28,11 @@ internal sealed class ApiError : ExecutionError
     }
 
     public static Refusal TooLate { get; } = new(Codes.Timeout,
-        "There was no answer in time. Send the same request again.") { Retryable = true };
+        "There was no answer in time. Send the same request again.")
+    { Retryable = true };
 
-    public static Refusal TooLong { get; } = new(Codes.Validation, $"The answer is too long: at most {AnswerLength.CharactersMax} characters. Ask for less at once.");
+    public static Refusal TooLong { get; } = new(Codes.Validation,
+        $"The answer is too long: at most {AnswerLength.CharactersMax} characters. Ask for less at once.");
 
     public Refusal Refusal { get; }
 
@@ -44,7 +46,8 @@ internal sealed class ApiError : ExecutionError
         foreach (var error in errors)
         {
             var refusal = RefusalOf(error);
-            if (refusal.Code == Codes.Internal) LogLine.Failed(traceId, CauseOf(error.InnerException ?? error)).WriteTo(log);
+            if (refusal.Code == Codes.Internal)
+                LogLine.Failed(traceId, CauseOf(error.InnerException ?? error)).WriteTo(log);
             Activity.Current?.Refused(refusal.Code);
             told.Add(new ApiError(error, refusal, traceId, language));
         }
@@ -56,15 +59,18 @@ internal sealed class ApiError : ExecutionError
         { InnerException: RefusedError refused } => refused.Refusal,
         // The document, its variables or its operation: faults of whoever wrote them, told as they are.
         DocumentError or RequestError => new Refusal(Codes.Validation, error.Message),
-        { InnerException: GraphQLParserException or GraphQLMaxDepthExceededException } => new Refusal(Codes.Validation, "The document is nested too deeply."),
+        { InnerException: GraphQLParserException or GraphQLMaxDepthExceededException } =>
+            new Refusal(Codes.Validation, "The document is nested too deeply."),
         { InnerException: StorageException } => StorageException.Told,
         { InnerException: DbUpdateException } => new Refusal(Codes.RateLimited,
-            "Too many changes at once. Send the same request again.") { Retryable = true },
+            "Too many changes at once. Send the same request again.")
+        { Retryable = true },
         { InnerException: AskTimeoutException } => TooLate,
         _ => new Refusal(Codes.Internal, "Something went wrong. Send this trace ID to the operator of the node."),
     };
 
-    private static string CauseOf(Exception cause) => $"{cause.GetType().Name} {cause.StackTrace?.Split('\n')[0].Trim()}";
+    private static string CauseOf(Exception cause) =>
+        $"{cause.GetType().Name} {cause.StackTrace?.Split('\n')[0].Trim()}";
 }
 
 /// <summary>Writes <see cref="ApiError"/>s.</summary>
@@ -73,12 +79,22 @@ internal sealed class ApiErrorWriter : IErrorInfoProvider
     public ErrorInfo GetInfo(ExecutionError executionError)
     {
         var told = (ApiError)executionError;
-        var extensions = new Dictionary<string, object?> { ["code"] = told.Refusal.Code, ["retryable"] = told.Refusal.Retryable, ["traceId"] = told.TraceId };
+        var extensions = new Dictionary<string, object?>
+        {
+            ["code"] = told.Refusal.Code,
+            ["retryable"] = told.Refusal.Retryable,
+            ["traceId"] = told.TraceId,
+        };
         if (told.Refusal.Field is { } field) extensions["field"] = field;
         if (!told.Refusal.Reasons.IsEmpty) extensions["reasons"] = told.Refusal.Reasons;
         if (told.Checks.Count > 0)
-            extensions["failedChecks"] = told.Checks.Select(one =>
-                new { check = one.Check, code = one.Code, credentialId = one.CredentialId, words = one.Words }).ToList();
+            extensions["failedChecks"] = told.Checks.Select(one => new
+            {
+                check = one.Check,
+                code = one.Code,
+                credentialId = one.CredentialId,
+                words = one.Words,
+            }).ToList();
         return new ErrorInfo { Message = told.Message, Extensions = extensions };
     }
 }

@@ -35,7 +35,9 @@ internal sealed class ApiRequest(Caller caller) : Dictionary<string, object?>
         Turn.Release();
     }
 
-    /// <summary>One of a kind of things, asked for with the others of its kind that the same level of the answer leads to.</summary>
+    /// <summary>
+    /// One of a kind of things, asked for with the others of its kind that the same level of the answer leads to.
+    /// </summary>
     /// <param name="kind">The kind, and as whom it is seen.</param>
     /// <param name="key">Which one.</param>
     /// <param name="find">Asks for all of them, and leaves out those that the caller may not see.</param>

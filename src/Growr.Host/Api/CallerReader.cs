@@ -8,8 +8,12 @@ using Microsoft.AspNetCore.Http;
 
 namespace Growr.Host.Api;
 
-/// <summary>Finds out who asks: the live session of the bearer token, or of a browser's cookie, or nobody in particular when there is neither.</summary>
-internal sealed class CallerReader(SessionGateway sessions, Func<TenantId, bool> isSuspended, RequestLimit users, string publicUrl)
+/// <summary>
+/// Finds out who asks: the live session of the bearer token, or of a browser's cookie, or nobody in particular when
+/// there is neither.
+/// </summary>
+internal sealed class CallerReader(
+    SessionGateway sessions, Func<TenantId, bool> isSuspended, RequestLimit users, string publicUrl)
 {
     /// <summary>In a cluster: investors and operators read organizations that live on other members.</summary>
     public Clustering.MemberGossip? Gossip { get; init; }
@@ -23,7 +27,8 @@ internal sealed class CallerReader(SessionGateway sessions, Func<TenantId, bool>
     /// <summary>Of programs of others.</summary>
     public ApiKeys? Keys { get; init; }
 
-    /// <exception cref="HttpProblem">401: a token was shown that opens nothing. 403: a cookie came from another site's page. 429: too many requests of this user.</exception>
+    /// <exception cref="HttpProblem">401: a token was shown that opens nothing. 403: a cookie came from another site's
+    /// page. 429: too many requests of this user.</exception>
     public async Task<Caller> ReadAsync(HttpContext http)
     {
         var isBearer = http.Request.Headers.Authorization.Count > 0;
@@ -61,10 +66,12 @@ internal sealed class CallerReader(SessionGateway sessions, Func<TenantId, bool>
     private static Caller Completed(Caller caller, HttpContext http) =>
         caller with { From = FromOf(http.Connection.RemoteIpAddress), Language = RequestLanguage.Of(http) };
 
-    internal static string? FromOf(IPAddress? address) => address is null || IPAddress.IsLoopback(address) ? null : AddressLimit.NetworkOf(address).ToString();
+    internal static string? FromOf(IPAddress? address) =>
+        address is null || IPAddress.IsLoopback(address) ? null : AddressLimit.NetworkOf(address).ToString();
 
     /// <summary>The bearer token; null when there is none, or something else.</summary>
-    public static string? TokenOf(HttpRequest request) => request.Headers.Authorization is [{ } text] && text.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase)
+    public static string? TokenOf(HttpRequest request) =>
+        request.Headers.Authorization is [{ } text] && text.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase)
         ? text[Scheme.Length..].Trim()
         : null;
 

@@ -5,9 +5,10 @@ using Microsoft.AspNetCore.Http;
 namespace Growr.Host.Api;
 
 /// <summary>
-/// /graphql as the GraphQL-over-HTTP specification has it, by POST; event streams, of subscriptions above all, are <see cref="EventStreams"/>'. A
-/// body that is no GraphQL request is answered with a problem; a document that cannot be run with 400 where the client takes
-/// <c>application/graphql-response+json</c>, and with 200 where it takes plain JSON.
+/// /graphql as the GraphQL-over-HTTP specification has it, by POST; event streams, of subscriptions above all, are
+/// <see cref="EventStreams"/>'. A body that is no GraphQL request is answered with a problem; a document that cannot be
+/// run with 400 where the client takes <c>application/graphql-response+json</c>, and with 200 where it takes plain
+/// JSON.
 /// </summary>
 internal sealed class GraphQLEndpoint(GraphQLRunner runner, CallerReader callers, EventStreams streams)
 {
@@ -21,7 +22,8 @@ internal sealed class GraphQLEndpoint(GraphQLRunner runner, CallerReader callers
         if (!HttpMethods.IsPost(http.Request.Method))
         {
             http.Response.Headers.Allow = HttpMethods.Post;
-            throw new HttpProblem(StatusCodes.Status405MethodNotAllowed, Codes.Validation, "Send GraphQL requests with POST.");
+            throw new HttpProblem(StatusCodes.Status405MethodNotAllowed, Codes.Validation,
+                "Send GraphQL requests with POST.");
         }
         AnswerForm.RequireJsonIn(http.Request);
         var form = AnswerForm.Of(http.Request);
@@ -34,7 +36,8 @@ internal sealed class GraphQLEndpoint(GraphQLRunner runner, CallerReader callers
         }
         var result = await runner.OneAsync(asked, caller, http.TraceIdentifier, http.RequestAborted);
         http.Response.ContentType = $"{form}; charset=utf-8";
-        if (!result.Executed && form == AnswerForm.ResponseJson) http.Response.StatusCode = StatusCodes.Status400BadRequest;
+        if (!result.Executed && form == AnswerForm.ResponseJson)
+            http.Response.StatusCode = StatusCodes.Status400BadRequest;
         await runner.WriteAsync(http.Response.Body, result, http.RequestAborted);
     }
 

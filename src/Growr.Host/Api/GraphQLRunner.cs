@@ -20,11 +20,14 @@ using GraphQLParser.Exceptions;
 
 namespace Growr.Host.Api;
 
-/// <summary>Runs documents, within what they may cost and how long they may take, and tells errors as clients hear them.</summary>
+/// <summary>
+/// Runs documents, within what they may cost and how long they may take, and tells errors as clients hear them.
+/// </summary>
 internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMetrics metrics, TextWriter log)
 {
     private readonly DocumentExecuter _executer = new();
-    private readonly GraphQLSerializer _serializer = new(options => options.Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, new ApiErrorWriter());
+    private readonly GraphQLSerializer _serializer =
+        new(options => options.Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, new ApiErrorWriter());
     private readonly PersistedQueries _persisted = new(offered.Documents);
     private readonly ValidDocuments _valid = new();
 
@@ -38,7 +41,8 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
     public Quotas? Quotas { get; init; }
 
     /// <summary>The one result of a query or a mutation.</summary>
-    public async Task<ExecutionResult> OneAsync(GraphQLRequest asked, Caller caller, string traceId, CancellationToken stop)
+    public async Task<ExecutionResult> OneAsync(
+        GraphQLRequest asked, Caller caller, string traceId, CancellationToken stop)
     {
         var reader = new Reader(traceId, caller.Language);
         var result = await ExecuteAsync(asked, new ApiRequest(caller), reader, stop);
@@ -47,10 +51,11 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
     }
 
     /// <summary>
-    /// The results of a document of any kind. The next one of a subscription is made when the one before is done with. When the place's session
-    /// is over the last one says so.
+    /// The results of a document of any kind. The next one of a subscription is made when the one before is done with.
+    /// When the place's session is over the last one says so.
     /// </summary>
-    public async IAsyncEnumerable<ExecutionResult> AllAsync(GraphQLRequest asked, Caller caller, string traceId, LivePlace place, [EnumeratorCancellation] CancellationToken stop)
+    public async IAsyncEnumerable<ExecutionResult> AllAsync(GraphQLRequest asked, Caller caller, string traceId,
+        LivePlace place, [EnumeratorCancellation] CancellationToken stop)
     {
         var (request, reader) = (new ApiRequest(caller), new Reader(traceId, caller.Language));
         var first = await ExecuteAsync(asked, request, reader, stop);
@@ -79,18 +84,27 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
     public ExecutionResult TooLate(string traceId, Translation language) =>
         Refused(ApiError.TooLate, new Reader(traceId, language), isRun: true);
 
-    public Task WriteAsync(Stream to, ExecutionResult result, CancellationToken stop) => _serializer.WriteAsync(to, result, stop);
+    public Task WriteAsync(Stream to, ExecutionResult result, CancellationToken stop) =>
+        _serializer.WriteAsync(to, result, stop);
 
-    private async Task<ExecutionResult> ExecuteAsync(GraphQLRequest asked, ApiRequest request, Reader reader, CancellationToken stop)
+    private async Task<ExecutionResult> ExecuteAsync(
+        GraphQLRequest asked, ApiRequest request, Reader reader, CancellationToken stop)
     {
         var began = TimeProvider.System.GetTimestamp();
         var result = await RunAsync(asked, request, reader, stop);
-        metrics.Requested(result.Operation?.Operation switch { OperationType.Query => "query", OperationType.Mutation => "mutation", OperationType.Subscription => "subscription", _ => "none" },
-            TimeProvider.System.GetElapsedTime(began));
+        var kind = result.Operation?.Operation switch
+        {
+            OperationType.Query => "query",
+            OperationType.Mutation => "mutation",
+            OperationType.Subscription => "subscription",
+            _ => "none",
+        };
+        metrics.Requested(kind, TimeProvider.System.GetElapsedTime(began));
         return result;
     }
 
-    private async Task<ExecutionResult> RunAsync(GraphQLRequest asked, ApiRequest request, Reader reader, CancellationToken stop)
+    private async Task<ExecutionResult> RunAsync(
+        GraphQLRequest asked, ApiRequest request, Reader reader, CancellationToken stop)
     {
         try { asked = asked with { Query = _persisted.DocumentOf(asked) }; }
         catch (RefusedError refused) { return Refused(refused.Refusal, reader); }
@@ -99,7 +113,8 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
                 + "put values into variables"), reader);
         var valid = _valid.Find(asked.Query);
         var document = valid ?? Parsed(asked.Query);
-        if (valid is null && document is not null && DocumentSize.RefusalOf(document) is { } refusal) return Refused(refusal, reader);
+        if (valid is null && document is not null && DocumentSize.RefusalOf(document) is { } refusal)
+            return Refused(refusal, reader);
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(stop, request.TooLong);
         deadline.CancelAfter(offered.AnswerWithin);
         try
@@ -132,7 +147,8 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
     private ExecutionResult Refused(Refusal why, Reader reader, bool isRun = false) =>
         Told(new ExecutionResult { Executed = isRun, Errors = [new(why.Message, new RefusedError(why))] }, reader);
 
-    private ExecutionResult Failed(ExecutionError error, Reader reader) => Told(new ExecutionResult { Errors = [error] }, reader);
+    private ExecutionResult Failed(ExecutionError error, Reader reader) =>
+        Told(new ExecutionResult { Errors = [error] }, reader);
 
     private ExecutionResult Told(ExecutionResult result, Reader reader)
     {
@@ -151,7 +167,8 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
     private sealed record Reader(string TraceId, Translation Language);
 
     /// <summary>Takes what a subscription says.</summary>
-    private sealed class Taker(GraphQLRunner runner, ChannelWriter<ExecutionResult> results, Reader reader) : IObserver<ExecutionResult>
+    private sealed class Taker(GraphQLRunner runner, ChannelWriter<ExecutionResult> results, Reader reader)
+        : IObserver<ExecutionResult>
     {
         public void OnNext(ExecutionResult value) => results.TryWrite(runner.Told(value, reader));
 
@@ -159,7 +176,8 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
 
         public void OnError(Exception error)
         {
-            results.TryWrite(runner.Failed(error as ExecutionError ?? new UnhandledError("A subscription failed.", error), reader));
+            results.TryWrite(
+                runner.Failed(error as ExecutionError ?? new UnhandledError("A subscription failed.", error), reader));
             results.TryComplete();
         }
     }

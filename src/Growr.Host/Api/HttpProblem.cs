@@ -41,5 +41,8 @@ internal sealed class HttpProblem(int status, string code, string message) : Exc
         }, Options, http.RequestAborted);
     }
 
-    private static readonly JsonSerializerOptions Options = new() { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };
+    private static readonly JsonSerializerOptions Options = new()
+    {
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    };
 }

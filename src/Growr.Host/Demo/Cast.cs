@@ -6,8 +6,8 @@ using Growr.Hypercore.Crypto;
 namespace Growr.Host.Demo;
 
 /// <summary>
-/// Everybody in the story: the cooperative that knows its members, the registry that knows identities, the mobile-money company
-/// that knows cash flows, and eight members who ask for loans. Seven may have one; the eighth may not.
+/// Everybody in the story: the cooperative that knows its members, the registry that knows identities, the mobile-money
+/// company that knows cash flows, and eight members who ask for loans. Seven may have one; the eighth may not.
 /// </summary>
 internal sealed class Cast : IDisposable
 {
@@ -34,8 +34,12 @@ internal sealed class Cast : IDisposable
     /// <summary>On probation, with a thin and outdated cash flow.</summary>
     public Person Refused { get; }
 
-    /// <summary>A person the cooperative, the registry and the mobile-money company know, with credentials that are fresh on a day.</summary>
-    public Person Member(string name, DateTimeOffset at, string standing = "GOOD", string inflow = "42000.00", int provenDaysAgo = 10)
+    /// <summary>
+    /// A person the cooperative, the registry and the mobile-money company know, with credentials that are fresh on a
+    /// day.
+    /// </summary>
+    public Person Member(
+        string name, DateTimeOffset at, string standing = "GOOD", string inflow = "42000.00", int provenDaysAgo = 10)
     {
         var person = new Person(name);
         var key = person.Signer.Key;
@@ -43,15 +47,23 @@ internal sealed class Cast : IDisposable
         person.Wallet.Add(Registry.Issue("kyc", key, at.AddDays(-90), new JsonObject
         {
             ["given_name"] = name, ["family_name"] = "Demo", ["birthdate"] = "1990-04-02", ["kyc_level"] = "STANDARD",
-            ["aml_clear"] = true, ["checked_at"] = "2025-09-01", ["address"] = new JsonObject { ["country"] = "KE", ["region"] = "Kisumu" },
+            ["aml_clear"] = true,
+            ["checked_at"] = "2025-09-01",
+            ["address"] = new JsonObject { ["country"] = "KE", ["region"] = "Kisumu" },
         }));
         person.Wallet.Add(Cooperative.Issue("community-membership", key, at.AddDays(-60), new JsonObject
         {
-            ["organization_did"] = Cooperative.Did, ["role"] = "MEMBER", ["member_since"] = "2021-05-20", ["standing"] = standing,
+            ["organization_did"] = Cooperative.Did,
+            ["role"] = "MEMBER",
+            ["member_since"] = "2021-05-20",
+            ["standing"] = standing,
         }));
         person.Wallet.Add(MobileMoney.Issue("financial-data", key, proven, new JsonObject
         {
-            ["provider_type"] = "MOBILE_MONEY", ["period_start"] = "2025-03-01", ["period_end"] = "2025-05-31", ["currency"] = "KES",
+            ["provider_type"] = "MOBILE_MONEY",
+            ["period_start"] = "2025-03-01",
+            ["period_end"] = "2025-05-31",
+            ["currency"] = "KES",
             ["avg_monthly_inflow"] = inflow, ["avg_monthly_outflow"] = "8000.00", ["transactions_count"] = 214,
         }));
         return person;

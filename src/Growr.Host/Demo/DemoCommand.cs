@@ -39,12 +39,14 @@ public static class DemoCommand
             if (discovery is not null && !arguments.GetValue(serve))
                 throw new UserError("--swarm works only with --serve. Add --serve, or leave out --swarm.",
                     UserError.Usage);
-            return await RunAsync(arguments.GetValue(data), database.Read(arguments), discovery, arguments.GetValue(serve), print, stop);
+            return await RunAsync(arguments.GetValue(data), database.Read(arguments), discovery,
+                arguments.GetValue(serve), print, stop);
         });
         return command;
     }
 
-    private static async Task<int> RunAsync(string? folder, string? database, DiscoverySettings? discovery, bool serve, Output print, CancellationToken stop)
+    private static async Task<int> RunAsync(string? folder, string? database, DiscoverySettings? discovery, bool serve,
+        Output print, CancellationToken stop)
     {
         if (folder is not null) RequireNobodyElse(folder);
         print.Progress("This demo shows the loans of an invented cooperative, from the first application to the last "
@@ -53,7 +55,14 @@ public static class DemoCommand
         try
         {
             await TellAsync(
-                new NodeSettings { DataFolder = folder ?? scratch!.FullName, Discovery = discovery, Database = database, SendsAgain = true }, folder is not null, serve, print, stop);
+                new NodeSettings
+                {
+                    DataFolder = folder ?? scratch!.FullName,
+                    Discovery = discovery,
+                    Database = database,
+                    SendsAgain = true,
+                },
+                folder is not null, serve, print, stop);
             return 0;
         }
         catch (OperationCanceledException)
@@ -75,7 +84,8 @@ public static class DemoCommand
                 + "another folder for it.", UserError.Usage);
     }
 
-    private static async Task TellAsync(NodeSettings settings, bool isKept, bool serve, Output print, CancellationToken stop)
+    private static async Task TellAsync(
+        NodeSettings settings, bool isKept, bool serve, Output print, CancellationToken stop)
     {
         var elapsed = Stopwatch.StartNew();
         var clock = new DemoClock(FirstMorning);

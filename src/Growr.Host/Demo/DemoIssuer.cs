@@ -6,7 +6,9 @@ using Growr.Actors.Identity.Status;
 
 namespace Growr.Host.Demo;
 
-/// <summary>A party of the story that vouches for people: signs credentials, and the list that says which of them still hold.</summary>
+/// <summary>
+/// A party of the story that vouches for people: signs credentials, and the list that says which of them still hold.
+/// </summary>
 internal sealed class DemoIssuer(ISigner signer)
 {
     private const int BitsPerStatus = 2;
@@ -27,7 +29,8 @@ internal sealed class DemoIssuer(ISigner signer)
     public string Issue(string category, VerificationKey holder, DateTimeOffset at, JsonObject claims)
     {
         var kind = CredentialCategory.Named(category)!;
-        var order = new CredentialOrder(kind, claims, holder, at, at.AddMonths(kind.ValidityMonths), new StatusReference(StatusUri, _issued++ % StatusesMax));
+        var order = new CredentialOrder(kind, claims, holder, at, at.AddMonths(kind.ValidityMonths),
+            new StatusReference(StatusUri, _issued++ % StatusesMax));
         return SdJwtIssuer.TryIssue(order, signer, Salts, out var credential, out var refusal)
             ? credential
             : throw new InvalidOperationException($"{category}: {string.Join(", ", refusal.Reasons)}");

@@ -7,17 +7,20 @@ namespace Growr.Host.Demo;
 
 /// <summary>What the demo shows at the end. Every list is read from the books.</summary>
 internal sealed record DemoReport(
-    JsonObject Project, IReadOnlyList<JsonObject> Loans, IReadOnlyList<JsonObject> Declined, IReadOnlyList<JsonObject> Funding,
+    JsonObject Project, IReadOnlyList<JsonObject> Loans, IReadOnlyList<JsonObject> Declined,
+    IReadOnlyList<JsonObject> Funding,
     IReadOnlyList<DemoBook> Books, string Tcp, long ElapsedMs,
     SwarmView? Swarm)
 {
     public static DemoReport Read(GrowrNode node, TenantBooks books, ProjectKey project, long elapsedMs) => new(
-        books.Read("projects").Row($"p/{project}") ?? throw new InvalidOperationException("The project is not in its book."),
+        books.Read("projects").Row($"p/{project}")
+            ?? throw new InvalidOperationException("The project is not in its book."),
         [.. books.Read("loans").Rows($"l/{project}/").Select(row => row.Value)],
         [.. books.Read("loans").Rows($"a/{project}/").Select(row => row.Value)],
         [.. books.Read("funding").Rows($"f/{project}/").Select(row => row.Value)],
         [.. books.Handles.Select(handle => new DemoBook(
-            handle.Kind.Name, handle.Key.ToId(), handle.Key.ToHex(), handle.Core.Head.LengthBlocks, handle.Kind.IsPublic))],
+            handle.Kind.Name, handle.Key.ToId(), handle.Key.ToHex(), handle.Core.Head.LengthBlocks,
+                handle.Kind.IsPublic))],
         node.Endpoint.ToString(), elapsedMs, SwarmView.Of(node));
 
     /// <param name="print">Where to.</param>
@@ -26,20 +29,24 @@ internal sealed record DemoReport(
     /// <param name="serve">Whether the node goes on.</param>
     public void Print(Output print, IReadOnlyList<string> reasons, string? folder, bool serve)
     {
-        print.Say($"Project {Text(Project, "name")}: {Text(Project, "status")}, up to {Text(Project, "amount")} {Text(Project, "currency")}");
-        print.Table("Loans", ["loan", "status", ">amount", ">to repay", ">repaid", ">owed", "days late"], Loans.Select(loan => (string[])
+        print.Say($"Project {Text(Project, "name")}: {Text(Project, "status")}, "
+            + $"up to {Text(Project, "amount")} {Text(Project, "currency")}");
+        print.Table("Loans", ["loan", "status", ">amount", ">to repay", ">repaid", ">owed", "days late"],
+            Loans.Select(loan => (string[])
         [
-            Text(loan, "key")[..8], Text(loan, "status"), Text(loan, "contractAmount"), Text(loan, "commitmentAmount"), Text(loan, "repaidAmount"),
+            Text(loan, "key")[..8], Text(loan, "status"), Text(loan, "contractAmount"), Text(loan, "commitmentAmount"),
+            Text(loan, "repaidAmount"),
             Text(loan, "outstandingAmount"), DaysLate(loan),
         ]));
-        print.Table("Declined applications", ["application", ">amount", "reasons"], Declined.Select(application => (string[])
+        print.Table("Declined applications", ["application", ">amount", "reasons"],
+            Declined.Select(application => (string[])
         [
             Text(application, "key")[..8], Text(application, "amount"), string.Join("\n", reasons),
         ]));
         print.Table("Capital", ["direction", "tranche", ">amount", "status"], Funding.Select(row => (string[])
             [Text(row, "paymentType"), Text(row, "tranche"), Text(row, "amount"), Text(row, "status")]));
         print.Table("Books", ["book", "for", ">blocks", "key"], Books.Select(book => (string[])
-            [book.Name, book.Public ? "public" : "local", book.Length.ToString(System.Globalization.CultureInfo.InvariantCulture), book.Key]));
+            [book.Name, book.Public ? "public" : "local", $"{book.Length}", book.Key]));
         var loans = Books.First(book => book is { Name: "loans", Public: true });
         print.Say($"Done in {ElapsedMs / 1000.0:0.0} s. What to do next:");
         foreach (var (what, command) in Next(loans, folder, serve))
@@ -54,7 +61,8 @@ internal sealed record DemoReport(
     {
         (true, _) =>
         [
-            ("In another terminal, check every block of the public loan book:", $"book verify {loans.Key} --peer {Tcp}"),
+            ("In another terminal, check every block of the public loan book:",
+                $"book verify {loans.Key} --peer {Tcp}"),
             ("Or follow the book as it grows:", $"book follow {loans.Key} --peer {Tcp}"),
         ],
         (_, { } kept) =>
@@ -70,7 +78,8 @@ internal sealed record DemoReport(
         ],
     };
 
-    private static string DaysLate(JsonObject loan) => Text(loan, "bucket") is var bucket && bucket == "CURRENT" ? "-" : bucket;
+    private static string DaysLate(JsonObject loan) =>
+        Text(loan, "bucket") is var bucket && bucket == "CURRENT" ? "-" : bucket;
 
     private static string Text(JsonObject row, string name) => row[name]?.ToString() ?? "-";
 }

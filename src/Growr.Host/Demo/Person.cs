@@ -4,7 +4,9 @@ using Growr.Hypercore.Crypto;
 
 namespace Growr.Host.Demo;
 
-/// <summary>A borrower of the story: a key that only this process knows, and a wallet of credentials bound to it.</summary>
+/// <summary>
+/// A borrower of the story: a key that only this process knows, and a wallet of credentials bound to it.
+/// </summary>
 internal sealed class Person : IDisposable
 {
     private readonly byte[] _seed = RandomNumberGenerator.GetBytes(KeyPair.SeedBytes);

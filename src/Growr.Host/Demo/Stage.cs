@@ -56,7 +56,8 @@ internal sealed class Stage : IAsyncDisposable
         try
         {
             if (await node.Dates.OfAsync(tenant) is null)
-                (await node.Dates.OpenAsync(node.FindOrganization(tenant)!, new("first-day"), ActorId.System)).OrThrow();
+                (await node.Dates.OpenAsync(node.FindOrganization(tenant)!, new("first-day"), ActorId.System))
+                    .OrThrow();
             var (phone, code) = await stage.InviteAsync(UserType.OriginatorAgent, "Wanjiru");
             var agent = await stage.DoAsync(Caller.Public, new RegisterOriginator(code, Phone: phone, Pin: stage.Pin));
             stage.Agent = new Caller(Role.OriginatorAgent, agent.User.Id, tenant, Session);

@@ -1,5 +1,4 @@
 using Growr.Actors.Common;
-using Growr.Actors.Funding;
 using Growr.Actors.Projects;
 using Growr.Host.Cli;
 using Growr.Host.UseCases;
@@ -9,8 +8,8 @@ using Growr.Host.UseCases.Projects;
 namespace Growr.Host.Demo;
 
 /// <summary>
-/// The lending story: a project with funds, eight applications of which one is declined, seven loans paid out and repaid over
-/// seven months, one of them late and one not to the end.
+/// The lending story: a project with funds, eight applications of which one is declined, seven loans paid out and
+/// repaid over seven months, one of them late and one not to the end.
 /// </summary>
 internal sealed class Story(Stage stage, Cast cast, Output print)
 {
@@ -49,7 +48,8 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
     }
 
     /// <summary>
-    /// What is due of earlier new loans is paid, one more member borrows, and a month goes by, so that the public book may tell of it.
+    /// What is due of earlier new loans is paid, one more member borrows, and a month goes by, so that the public book
+    /// may tell of it.
     /// </summary>
     public async Task GoOnAsync(Person person)
     {
@@ -113,13 +113,15 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
         }
         var thanked = 0;
         foreach (var loan in _loans) thanked += await _visits.GiveCashBackAsync(loan) ? 1 : 0;
-        print.Progress($"{stage.Today:yyyy-MM-dd}  {thanked} borrowers paid everything on time and get their cash-back.");
+        print.Progress($"{stage.Today:yyyy-MM-dd}  {thanked} borrowers paid everything on time and get their "
+            + "cash-back.");
         await stage.TurnToAsync(start.AddMonths(Duration).AddDays(40));
         print.Progress($"{stage.Today:yyyy-MM-dd}  All instalments are due; one borrower is behind.");
     }
 
     /// <summary>One borrower pays the second instalment late, another stops after the third.</summary>
-    private static bool Pays(int borrower, int month) => !(borrower == LateBorrower && month == LateMonth) && !(borrower == StoppingBorrower && month > 3);
+    private static bool Pays(int borrower, int month) =>
+        !(borrower == LateBorrower && month == LateMonth) && !(borrower == StoppingBorrower && month > 3);
 
     private ProjectOffer Offer() => new()
     {

@@ -73,7 +73,8 @@ internal sealed class Visits(Stage stage, ProjectKey project)
         return true;
     }
 
-    private async Task<LoanView> FindAsync(Borrowed loan) => (await stage.AskAsync(stage.Admin, new GetLoan(loan.Key)))!;
+    private async Task<LoanView> FindAsync(Borrowed loan) =>
+        (await stage.AskAsync(stage.Admin, new GetLoan(loan.Key)))!;
 
     private async Task<WaitingCode> CodeAsync(Borrowed loan) =>
         (await stage.AskAsync(loan.Borrower, new ListMyCodes())).Single();

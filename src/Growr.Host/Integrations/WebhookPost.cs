@@ -6,7 +6,9 @@ using Growr.Host.Web;
 
 namespace Growr.Host.Integrations;
 
-/// <summary>Signs and sends one message as Standard Webhooks 1.0.0 has it, so that its libraries can check it.</summary>
+/// <summary>
+/// Signs and sends one message as Standard Webhooks 1.0.0 has it, so that its libraries can check it.
+/// </summary>
 internal sealed class WebhookPost(OutsideWeb web, AccountKeys keys, TimeProvider clock)
 {
     public static readonly TimeSpan AnswerWithin = TimeSpan.FromSeconds(10);

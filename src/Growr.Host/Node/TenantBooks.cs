@@ -16,7 +16,8 @@ public sealed class TenantBooks
     private readonly Signal _writerEnded = new();
     private Task _takingOver = Task.CompletedTask;
 
-    private TenantBooks(TenantId tenant, OpenedBooks opened) => (_tenant, Handles, OutOfService) = (tenant, opened.Handles, opened.OutOfService);
+    private TenantBooks(TenantId tenant, OpenedBooks opened) =>
+        (_tenant, Handles, OutOfService) = (tenant, opened.Handles, opened.OutOfService);
 
     /// <summary>The journal's offset up to which its books were written when they were opened.</summary>
     public long WrittenTo { get; private init; }
@@ -29,9 +30,12 @@ public sealed class TenantBooks
     /// <summary>Books that are neither read nor written until somebody mends them.</summary>
     public IReadOnlyList<BookOutOfService> OutOfService { get; }
 
-    /// <summary>Opens the books of an organization, to be read. A sandbox has no public ones, and shares none.</summary>
+    /// <summary>
+    /// Opens the books of an organization, to be read. A sandbox has no public ones, and shares none.
+    /// </summary>
     /// <exception cref="IOException">A core cannot be opened; the message says how to mend it.</exception>
-    public static async Task<TenantBooks> OpenAsync(IActorRef feeds, TenantId tenant, bool sharesFull, bool isSandbox = false)
+    public static async Task<TenantBooks> OpenAsync(
+        IActorRef feeds, TenantId tenant, bool sharesFull, bool isSandbox = false)
     {
         var kinds = AllBooks.Kinds.Where(kind => !(kind.IsPublic && isSandbox));
         var opened = await BookCores.OpenAsync(feeds, tenant, kinds, sharesFull && !isSandbox);
@@ -40,7 +44,8 @@ public sealed class TenantBooks
     }
 
     /// <summary>From now on they follow the organization's journal, until <see cref="OnlyRead"/>.</summary>
-    public TenantBooks Write(IActorRefFactory place, IActorRef feeds, JournalReader journal, PublicationPause? pause = null)
+    public TenantBooks Write(
+        IActorRefFactory place, IActorRef feeds, JournalReader journal, PublicationPause? pause = null)
     {
         // In a cluster the previous writer may still be ending.
         var name = IsTakenOver ? null : $"books-{_tenant}";
@@ -69,14 +74,19 @@ public sealed class TenantBooks
         return Handles.First(handle => handle.Kind.Name == name && handle.Kind.IsPublic == isPublic).Read();
     }
 
-    /// <summary>What a book says, or nothing while it is out of service: for who looks through the books of all organizations, whom one must not keep from the others.</summary>
+    /// <summary>
+    /// What a book says, or nothing while it is out of service: for who looks through the books of all organizations,
+    /// whom one must not keep from the others.
+    /// </summary>
     public IReadOnlyList<T> ReadIfSound<T>(string name, Func<BookReader, IEnumerable<T>> read, bool isPublic = false)
     {
         try { return [.. read(Read(name, isPublic))]; }
         catch (CoreOutOfServiceException) { return []; }
     }
 
-    /// <summary>Who reads after <see cref="CaughtUpAsync"/> from now on sees an entity's events up to a version.</summary>
+    /// <summary>
+    /// Who reads after <see cref="CaughtUpAsync"/> from now on sees an entity's events up to a version.
+    /// </summary>
     public void Promise(EntityId entity, long version) => _writer.Tell(new BooksCommands.Promise(entity, version));
 
     /// <summary>Waits until the books show everything that was promised.</summary>
@@ -119,7 +129,10 @@ public sealed class TenantBooks
     /// <exception cref="AskTimeoutException">There is no answer.</exception>
     internal Task AnswerAsync() => AskAsync(new BooksQueries.GetBooks(), Deadline);
 
-    /// <summary>Waits until the books show what a command's answer promised. It is stored, so nobody waits for long: where they are late, the next <see cref="CaughtUpAsync"/> waits for it.</summary>
+    /// <summary>
+    /// Waits until the books show what a command's answer promised. It is stored, so nobody waits for long: where they
+    /// are late, the next <see cref="CaughtUpAsync"/> waits for it.
+    /// </summary>
     public async Task ShowAsync(EntityId entity, long version)
     {
         if (!IsWritten) return;

@@ -19,7 +19,10 @@ internal sealed record Caller(Role Role, ActorId User, TenantId Tenant, string? 
     /// <summary>Whether the caller's organization is suspended.</summary>
     public bool IsSuspended { get; init; }
 
-    /// <summary>The network address of the client, for limits alone; null for this machine, where a proxy stands for many clients.</summary>
+    /// <summary>
+    /// The network address of the client, for limits alone; null for this machine, where a proxy stands for many
+    /// clients.
+    /// </summary>
     public string? From { get; init; }
 
     /// <summary>For a program of others. It acts as the key's owner, within the key's rights, without a session.
@@ -40,5 +43,6 @@ internal sealed record Caller(Role Role, ActorId User, TenantId Tenant, string? 
     /// <summary>The session's address.</summary>
     public EntityId? SessionId => Session is null ? null : SessionGateway.IdOf(Tenant, Session);
 
-    public static Caller Of(SessionGrant grant, string session) => new(UserLifecycle.RoleOf(grant.Type), grant.User, grant.Tenant, session, grant.IsLimited);
+    public static Caller Of(SessionGrant grant, string session) =>
+        new(UserLifecycle.RoleOf(grant.Type), grant.User, grant.Tenant, session, grant.IsLimited);
 }

@@ -13,7 +13,8 @@ internal sealed partial class Template
     public Template(string text)
     {
         _words = Hole().Split(text);
-        _holes = [.. Hole().Matches(text).Select(hole => int.Parse(hole.ValueSpan[1..^1], CultureInfo.InvariantCulture))];
+        _holes = [.. Hole().Matches(text)
+            .Select(hole => int.Parse(hole.ValueSpan[1..^1], CultureInfo.InvariantCulture))];
     }
 
     public bool HasHoles => _holes.Length > 0;

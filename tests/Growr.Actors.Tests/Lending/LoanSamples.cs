@@ -1,7 +1,6 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
-using Growr.Actors.Projects;
 using Growr.Actors.Tests.Support;
 using static Growr.Actors.Lending.LoanCommands;
 using static Growr.Actors.Tests.Lending.LoanStories;

@@ -13,15 +13,18 @@ public sealed class GraphQLRunnerTests
     public async Task A_document_that_takes_too_long_is_answered_so_and_may_be_sent_again()
     {
         var query = new ObjectGraphType { Name = "Query" };
-        query.AddField(new FieldType { Name = "slow", ResolvedType = new StringGraphType(), Resolver = new FuncFieldResolver<object?>(async context =>
+        query.AddField(new FieldType { Name = "slow", ResolvedType = new StringGraphType(),
+            Resolver = new FuncFieldResolver<object?>(async context =>
         {
             await Task.Delay(Timeout.Infinite, context.CancellationToken);
             return null;
         }) });
         using var schema = new Schema { Query = query };
         using var metrics = new ApiMetrics();
-        var runner = new GraphQLRunner(schema, HttpSettings.Plain with { AnswerWithin = TimeSpan.FromMilliseconds(1) }, metrics, TextWriter.Null);
-        var result = await runner.OneAsync(new GraphQLRequest("{ slow }", null, null, null), Caller.Public, "trace", TestContext.Current.CancellationToken);
+        var runner = new GraphQLRunner(schema, HttpSettings.Plain with { AnswerWithin = TimeSpan.FromMilliseconds(1) },
+            metrics, TextWriter.Null);
+        var result = await runner.OneAsync(new GraphQLRequest("{ slow }", null, null, null), Caller.Public, "trace",
+            TestContext.Current.CancellationToken);
         var told = Assert.IsType<ApiError>(Assert.Single(result.Errors!));
         Assert.Equal((Codes.Timeout, true), (told.Refusal.Code, told.Refusal.Retryable));
     }

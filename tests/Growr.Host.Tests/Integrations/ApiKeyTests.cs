@@ -68,7 +68,11 @@ public sealed class ApiKeyTests(LendingHouse house) : IClassFixture<LendingHouse
         });
         var form = System.Text.Json.JsonSerializer.SerializeToNode(
             await house.ApplicationAsync(borrower, person, house.Project))!;
-        form["payoutTo"] = new System.Text.Json.Nodes.JsonObject { ["rail"] = "MOBILE_MONEY", ["target"] = "+254797000001" };
+        form["payoutTo"] = new System.Text.Json.Nodes.JsonObject
+        {
+            ["rail"] = "MOBILE_MONEY",
+            ["target"] = "+254797000001",
+        };
         await borrower.DataAsync(Apply, new { id = house.NewCommand(), application = form });
         var (_, narrow) = await house.KeyAsync("READ_LOANS", "READ_PAYMENTS");
         var (_, wide) = await house.KeyAsync("READ_LOANS", "READ_PEOPLE");
@@ -109,12 +113,14 @@ public sealed class ApiKeyTests(LendingHouse house) : IClassFixture<LendingHouse
             mutation { addRepayment(commandId: "r-1", loanKey: "{{loan}}", amount: { amount: "100", currency: "KES" },
               rail: BITCOIN, proof: "tx-1") { key } }
             """), "addRepayment", "key");
-        var confirm = $$"""mutation { confirmRepayment(commandId: "r-2", key: "{{payment}}", proof: "tx-1") { key } }""";
+        var confirm =
+            $$"""mutation { confirmRepayment(commandId: "r-2", key: "{{payment}}", proof: "tx-1") { key } }""";
         Assert.Equal(Codes.Forbidden, await program.CodeAsync(confirm));
         Assert.Equal(Codes.Forbidden, await house.Admin.CodeAsync(confirm));
         await house.SecondAdmin.DataAsync(confirm);
         var owner = TextOf(await house.Admin.DataAsync("{ me { id } }"), "me", "id");
-        var log = await house.Admin.DataAsync($$"""{ auditLog(id: "{{id}}") { edges { node { actor action outcome } } } }""");
+        var log = await house.Admin.DataAsync(
+            $$"""{ auditLog(id: "{{id}}") { edges { node { actor action outcome } } } }""");
         Assert.Equal(
             [(owner, "createApiKey", "DONE"), (id, "addRepayment", "DONE"), (id, "confirmRepayment", "FORBIDDEN")],
             log.GetProperty("auditLog").Nodes()
@@ -139,9 +145,11 @@ public sealed class ApiKeyTests(LendingHouse house) : IClassFixture<LendingHouse
         house.Clock.Advance(TimeSpan.FromSeconds(1));
         await IsShutAsync(expired.Program);
         var ownerId = TextOf(await owner.DataAsync("{ me { id } }"), "me", "id");
-        await house.Admin.DataAsync($$"""mutation { blockUser(commandId: "b", userId: "{{ownerId}}", reason: "Left.") { id } }""");
+        await house.Admin.DataAsync(
+            $$"""mutation { blockUser(commandId: "b", userId: "{{ownerId}}", reason: "Left.") { id } }""");
         await IsShutAsync(orphan.Program);
-        var listed = await house.Admin.DataAsync("{ apiKeys(first: 100) { edges { node { ownerId status lastUsedAt } } } }");
+        var listed = await house.Admin.DataAsync(
+            "{ apiKeys(first: 100) { edges { node { ownerId status lastUsedAt } } } }");
         var keys = listed.GetProperty("apiKeys").Nodes().Where(key => TextOf(key, "ownerId") == ownerId).ToList();
         Assert.Equal(["EXPIRED", "OWNER_INACTIVE", "REVOKED"], keys.Select(key => TextOf(key, "status")).Order());
         Assert.All(keys, key => Assert.NotNull(TextOf(key, "lastUsedAt")));
@@ -152,7 +160,8 @@ public sealed class ApiKeyTests(LendingHouse house) : IClassFixture<LendingHouse
     {
         var token = ApiKeyToken.Read((await house.KeyAsync("READ_LOANS")).Program.Token)!;
         var other = house.Node.Organizations.First(one => one.Id != token.Tenant).Id;
-        foreach (var forged in new[] { token with { Secret = "" }, token with { Tenant = other }, token with { Id = "k" } })
+        foreach (var forged in new[] { token with { Secret = "" }, token with { Tenant = other },
+            token with { Id = "k" } })
             await IsShutAsync(house.Public.With(forged.Reveal()));
     }
 

@@ -27,7 +27,8 @@ public sealed class WebhookAddressTests(LendingHouse house)
         string[] topics = ["LOANS"];
         var answer = await house.Admin.AskAsync(CreateWebhook, new { id = house.NewCommand(), url, topics });
         var told = answer.GetProperty("errors")[0].GetProperty("extensions");
-        Assert.Equal((Codes.Validation, "url"), (LendingHouse.TextOf(told, "code"), LendingHouse.TextOf(told, "field")));
+        Assert.Equal((Codes.Validation, "url"),
+            (LendingHouse.TextOf(told, "code"), LendingHouse.TextOf(told, "field")));
     }
 
     [Fact]
@@ -44,7 +45,8 @@ public sealed class WebhookAddressTests(LendingHouse house)
     [Fact]
     public void Pauses_grow_up_to_four_hours_and_a_receiver_can_ask_for_a_day()
     {
-        var pauses = Enumerable.Range(1, 10).Select(tries => new WebhookAnswer(500, null).PauseAfter(tries).TotalSeconds);
+        var pauses = Enumerable.Range(1, 10)
+            .Select(tries => new WebhookAnswer(500, null).PauseAfter(tries).TotalSeconds);
         Assert.Equal([5, 30, 120, 600, 1800, 3600, 7200, 14400, 14400, 14400], pauses);
         Assert.Equal(TimeSpan.FromDays(1), new WebhookAnswer(429, TimeSpan.FromDays(400)).PauseAfter(1));
         Assert.Equal(TimeSpan.FromSeconds(5), new WebhookAnswer(429, TimeSpan.FromDays(-1)).PauseAfter(1));

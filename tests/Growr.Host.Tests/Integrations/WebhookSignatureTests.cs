@@ -41,7 +41,8 @@ public sealed class WebhookSignatureTests
 
             async Task<int> StatusAsync(string secret)
             {
-                using var told = await house.Public.SendAsync(new StringContent(secret), method: HttpMethod.Put, to: url);
+                using var told = await house.Public.SendAsync(new StringContent(secret), method: HttpMethod.Put,
+                    to: url);
                 var tried = await house.Admin.DataAsync(
                     $$"""mutation { testWebhook(commandId: "{{house.NewCommand()}}", id: "{{id}}") { status } }""");
                 return tried.GetProperty("testWebhook").GetProperty("status").GetInt32();

@@ -39,7 +39,8 @@ public sealed class WebhookTests : IAsyncLifetime
         var payout = await _house.PaidOutAsync(borrower, loan);
         var heard = await _inbox.UntilAsync(one => one.Type == "payment.confirmed");
         Assert.Equal(
-            ["application.accepted", "loan.approved", "loan.signed", "payment.added", "loan.disbursed", "payment.confirmed"],
+            ["application.accepted", "loan.approved", "loan.signed", "payment.added", "loan.disbursed",
+                "payment.confirmed"],
             heard.Select(one => one.Type));
         Assert.All(heard, one => Assert.Equal(loan, one.Loan));
         var version = heard[^1].Data.GetProperty("version");
@@ -86,7 +87,8 @@ public sealed class WebhookTests : IAsyncLifetime
         var (id, _) = await _house.WebhookAsync(_inbox.Url);
         _inbox.AnswerWith(_ => 410);
         await _house.RestartApiAsync(meanwhile: () => _house.Node.Lending.Send(new LoanCommands.Approve(
-            LendingGateway.IdOf(new(_house.Organization), new(loan)), new("unheard"), new("admin"), _house.Clock.Today)));
+            LendingGateway.IdOf(new(_house.Organization), new(loan)), new("unheard"), new("admin"),
+                _house.Clock.Today)));
         Assert.Equal("loan.approved", (await _inbox.NextAsync()).Type);
         await WaitingAsync(id, waiting => waiting is [{ LastStatus: 410 }]);
         Assert.True((await AskAsync(new ListWebhooks())).Single().IsStopped);
@@ -168,7 +170,8 @@ public sealed class WebhookTests : IAsyncLifetime
                 "rotateWebhookSecret", "secret"));
         await DoAsync("deleteWebhook", id, "");
         var again = await _house.Admin.DataAsync(IntegrationCalls.CreateWebhook, wanted);
-        Assert.Distinct([TextOf(made, "createWebhook", "secret"), TextOf(again, "createWebhook", "secret"), .. secrets]);
+        Assert.Distinct([TextOf(made, "createWebhook", "secret"), TextOf(again, "createWebhook", "secret"),
+            .. secrets]);
     }
 
     [Fact]
@@ -288,7 +291,8 @@ public sealed class WebhookTests : IAsyncLifetime
         $$"""mutation { cancelLoan(commandId: "c{{loan}}", key: "{{loan}}", reason: "No.") { key } }""");
 
     private async Task<JsonElement> DoAsync(string field, string id, string fields) => (await _house.Admin.DataAsync(
-        $$"""mutation { {{field}}(commandId: "{{_house.NewCommand()}}", id: "{{id}}") {{fields}} }""")).GetProperty(field);
+        $$"""mutation { {{field}}(commandId: "{{_house.NewCommand()}}", id: "{{id}}") {{fields}} }"""))
+            .GetProperty(field);
 
     // Without a session, which would end when the clock is turned.
     private Task<T> AskAsync<T>(Query<T> query) => _house.Gate.AskAsync(

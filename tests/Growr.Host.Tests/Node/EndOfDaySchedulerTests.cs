@@ -1,7 +1,6 @@
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
-using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Host.Demo;
 using Growr.Host.Node;

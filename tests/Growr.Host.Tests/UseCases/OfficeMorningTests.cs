@@ -1,7 +1,6 @@
 using System.Diagnostics.Metrics;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
-using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Host.Tests.Api;
 using Growr.Host.Tests.Api.Investing;

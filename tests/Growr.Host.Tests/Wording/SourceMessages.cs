@@ -88,7 +88,8 @@ internal static partial class SourceMessages
     [GeneratedRegex(@"(Illegal\w*|TooEarly|TooLarge)$")]
     private static partial Regex TakesPhrase();
 
-    [GeneratedRegex(@"^(Unreachable|Invalid(Operation|Data)|Argument\w*|IO|Crypto\w+|AskTimeout|NotSupported)Ex|^UserError$")]
+    [GeneratedRegex(
+        @"^(Unreachable|Invalid(Operation|Data)|Argument\w*|IO|Crypto\w+|AskTimeout|NotSupported)Ex|^UserError$")]
     private static partial Regex Fault();
 
     [GeneratedRegex(@"[lL]og\.\w+$|LogLine\.")]

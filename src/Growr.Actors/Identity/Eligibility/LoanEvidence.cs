@@ -13,10 +13,11 @@ public static class LoanEvidence
     /// <exception cref="ArgumentException">The criteria are of another version.</exception>
     public static VerificationOutcome Of(VerificationResult result, EligibilityCriteria criteria)
     {
-        if (result.CriteriaVersion != criteria.Version) throw new ArgumentException("These are other criteria.", nameof(criteria));
+        if (result.CriteriaVersion != criteria.Version)
+            throw new ArgumentException("These are other criteria.", nameof(criteria));
         var tier = result.PricingTier is { } index ? criteria.Pricing[index] : null;
-        return new VerificationOutcome(result.IsEligible, [.. result.Failures.Select(Failed)], result.CriteriaVersion, result.VerifierDid,
-            SignedResult.HashOf(result), result.ExpiresAt)
+        return new VerificationOutcome(result.IsEligible, [.. result.Failures.Select(Failed)], result.CriteriaVersion,
+            result.VerifierDid, SignedResult.HashOf(result), result.ExpiresAt)
         {
             ResultId = result.ResultId,
             PricedRate = tier?.InterestRate is { } rate ? RateE4.Parse(rate) : null,

@@ -6,8 +6,8 @@ using Growr.Actors.Identity.Jose;
 namespace Growr.Actors.Identity.Elsewhere;
 
 /// <summary>
-/// Keys and status lists of issuers that are not of this node, read before their credentials are checked. Checks themselves never wait: what could not be had is
-/// missing there, and nothing is believed without it.
+/// Keys and status lists of issuers that are not of this node, read before their credentials are checked. Checks
+/// themselves never wait: what could not be had is missing there, and nothing is believed without it.
 /// </summary>
 public sealed class ForeignIssuers(IPublished published, TimeProvider clock) : IDidResolver
 {
@@ -27,18 +27,24 @@ public sealed class ForeignIssuers(IPublished published, TimeProvider clock) : I
     {
         var did = keyId.Split('#')[0];
         return DidWeb.TryPlace(did, out var place)
-            ? _documents.EnsureAsync(did, document => document.Methods.Any(method => method.Id == keyId), () => ReadDocumentAsync(did, place))
+            ? _documents.EnsureAsync(did, document => document.Methods.Any(method => method.Id == keyId),
+                () => ReadDocumentAsync(did, place))
             : Task.CompletedTask;
     }
 
-    /// <summary>Reads what a check of a credential takes: its issuer's key, and the whole list in which its status is.</summary>
+    /// <summary>
+    /// Reads what a check of a credential takes: its issuer's key, and the whole list in which its status is.
+    /// </summary>
     /// <param name="credential">With or without key binding; anything else leads to nothing.</param>
     /// <param name="isWanted">Whether credentials of an issuer may count: nobody is asked for the others.</param>
     /// <param name="isKnown">Whether the list of an address is here already.</param>
     public async Task LearnAsync(string credential, Func<string, bool> isWanted, Func<string, bool> isKnown)
     {
-        if (!SdJwtText.TrySplit(credential, out var parts) || !Jws.TryParse(parts.IssuerJwt, IdentityLimits.PresentationCharsMax, out var jws)) return;
-        if (jws.Payload.Text("iss") is not { } issuer || jws.KeyOf(issuer) is not { } keyId || !isWanted(issuer)) return;
+        if (!SdJwtText.TrySplit(credential, out var parts)
+            || !Jws.TryParse(parts.IssuerJwt, IdentityLimits.PresentationCharsMax, out var jws))
+            return;
+        if (jws.Payload.Text("iss") is not { } issuer || jws.KeyOf(issuer) is not { } keyId || !isWanted(issuer))
+            return;
         await LearnKeyAsync(keyId);
         // The address of the list is the issuer's word, not that of whoever shows something.
         if (jws.Payload.Member("status")?.Member("status_list")?.Text("uri") is { } uri && !isKnown(uri)
@@ -52,22 +58,31 @@ public sealed class ForeignIssuers(IPublished published, TimeProvider clock) : I
         if (uri.Length > UriCharsMax || !Uri.TryCreate(uri, UriKind.Absolute, out var place)) return;
         await _lists.EnsureAsync(uri, _ => true, () => ReadListAsync(uri, place));
         // The issuer may sign its list with a later key than the credential.
-        if (_lists.Find(uri) is { } token && Jws.TryParse(token, IdentityLimits.StatusTokenCharsMax, out var jws) && jws.KeyOf(issuer) is { } keyId) await LearnKeyAsync(keyId);
+        if (_lists.Find(uri) is { } token && Jws.TryParse(token, IdentityLimits.StatusTokenCharsMax, out var jws)
+            && jws.KeyOf(issuer) is { } keyId)
+            await LearnKeyAsync(keyId);
     }
 
     private async Task<(DidDocument, TimeSpan, TimeSpan)?> ReadDocumentAsync(string did, Uri place)
     {
-        if (await published.ReadAsync(place, IdentityLimits.DidDocumentBytesMax) is not { } found || !DidDocument.TryParse(did, found.Text, out var document)) return null;
+        if (await published.ReadAsync(place, IdentityLimits.DidDocumentBytesMax) is not { } found
+            || !DidDocument.TryParse(did, found.Text, out var document))
+            return null;
         var fresh = found.MaxAge ?? DocumentFresh;
         if (fresh > Day) fresh = Day;
         return (document, fresh, fresh + Day);
     }
 
-    /// <summary>A list is used no longer than it says itself, and read again earlier where its place says so: a revocation is seen the sooner.</summary>
+    /// <summary>
+    /// A list is used no longer than it says itself, and read again earlier where its place says so: a revocation is
+    /// seen the sooner.
+    /// </summary>
     private async Task<(string, TimeSpan, TimeSpan)?> ReadListAsync(string uri, Uri place)
     {
         if (await published.ReadAsync(place, IdentityLimits.StatusTokenCharsMax) is not { } found) return null;
-        if (!Jws.TryParse(found.Text, IdentityLimits.StatusTokenCharsMax, out var jws) || jws.Payload.Text("sub") != uri) return null;
+        if (!Jws.TryParse(found.Text, IdentityLimits.StatusTokenCharsMax, out var jws)
+            || jws.Payload.Text("sub") != uri)
+            return null;
         var usable = jws.Payload.Seconds("ttl") is { } ttl && ttl > TimeSpan.Zero && ttl < Day ? ttl : Day;
         return (found.Text, found.MaxAge is { } age && age < usable ? age : usable, usable);
     }

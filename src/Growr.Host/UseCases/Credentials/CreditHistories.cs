@@ -17,14 +17,18 @@ using Growr.Host.UseCases.Loans;
 namespace Growr.Host.UseCases.Credentials;
 
 /// <summary>
-/// How a borrower's loans went, as a credential of her organization in her record. It is written when the record is looked into or shown, if loans have ended since:
-/// nothing has to find out whose a loan was, and nobody shows a history from before a default.
+/// How a borrower's loans went, as a credential of her organization in her record. It is written when the record is
+/// looked into or shown, if loans have ended since: nothing has to find out whose a loan was, and nobody shows a
+/// history from before a default.
 /// </summary>
 internal sealed class CreditHistories(LendingDesk desk)
 {
     public const string Category = "credit-history";
 
-    /// <summary>Shows what a request asks for out of a record, the best that is known to count, after its history was brought up to date where the request asks for that.</summary>
+    /// <summary>
+    /// Shows what a request asks for out of a record, the best that is known to count, after its history was brought up
+    /// to date where the request asks for that.
+    /// </summary>
     public async Task<PresentOutcome> PresentAsync(PresentOrder order)
     {
         await UpdateForAsync(order.EntityId, order.Criteria);
@@ -32,17 +36,22 @@ internal sealed class CreditHistories(LendingDesk desk)
         var environment = verifiers.Of(order.EntityId.Tenant).Environment;
         return await desk.Node.Wallets.PresentAsync(order with
         {
-            Counts = (wanted, held) => verifiers.StatusOf(held, now) is null or CredentialStatus.Valid && (order.Project is not { } project || environment.Trusts(wanted, held, project, now)),
+            Counts = (wanted, held) =>
+                verifiers.StatusOf(held, now) is null or CredentialStatus.Valid
+                    && (order.Project is not { } project || environment.Trusts(wanted, held, project, now)),
         });
     }
 
     /// <summary>Ends a history that is not true any more before somebody is asked for one.</summary>
     public Task UpdateForAsync(EntityId record, EligibilityCriteria criteria) =>
-        criteria.Credentials.Any(one => one.Types.Contains(CredentialCategory.VctOf(Category))) ? UpdateAsync(record) : Task.CompletedTask;
+        criteria.Credentials.Any(one => one.Types.Contains(CredentialCategory.VctOf(Category)))
+            ? UpdateAsync(record)
+            : Task.CompletedTask;
 
     /// <summary>The same where nobody is shown anything: what cannot be issued now is the next time.</summary>
     /// <param name="record">Whose.</param>
-    /// <param name="isLook">For who only looks the days of arrears that grow are not told anew, as each history takes a place in the status list for good.</param>
+    /// <param name="isLook">For who only looks the days of arrears that grow are not told anew, as each history takes a
+    /// place in the status list for good.</param>
     /// <returns>Whether the record is up to date.</returns>
     public async Task<bool> TryUpdateAsync(EntityId record, bool isLook)
     {
@@ -52,14 +61,20 @@ internal sealed class CreditHistories(LendingDesk desk)
     }
 
     /// <summary>
-    /// Ends every history of a record that is to go. Its person may have kept a copy, and nothing would lead from her next record to the loans of this one.
+    /// Ends every history of a record that is to go. Its person may have kept a copy, and nothing would lead from her
+    /// next record to the loans of this one.
     /// </summary>
     /// <exception cref="RefusedError">They stand yet, so nothing may be erased; the same again goes on.</exception>
     public async Task EndAsync(EntityId record, CommandId command, ActorId by) => (await desk.Node.Issuing.EndAllAsync(
-        record.Tenant, new CommandId($"{command}:histories"), by, new ActorId(record.Key), Category, new JsonObject { ["source"] = Source })).OrThrow();
+        record.Tenant, new CommandId($"{command}:histories"), by, new ActorId(record.Key), Category,
+            new JsonObject { ["source"] = Source })).OrThrow();
 
-    /// <summary>Issues the history once more if it says something else by now. Nothing happens for who has ended no loan, or keeps her credentials herself.</summary>
-    /// <exception cref="RefusedError">It says what was before. RATE_LIMITED: who deletes hers time and again waits for the next, and shows none until then.</exception>
+    /// <summary>
+    /// Issues the history once more if it says something else by now. Nothing happens for who has ended no loan, or
+    /// keeps her credentials herself.
+    /// </summary>
+    /// <exception cref="RefusedError">It says what was before. RATE_LIMITED: who deletes hers time and again waits for
+    /// the next, and shows none until then.</exception>
     public Task UpdateAsync(EntityId record) => UpdateAsync(record, Exact);
 
     private async Task UpdateAsync(EntityId record, ImmutableArray<string> told)
@@ -67,21 +82,34 @@ internal sealed class CreditHistories(LendingDesk desk)
         var (node, tenant) = (desk.Node, record.Tenant);
         using var names = await node.Wallets.NamesAsync(record);
         if (names is null || !node.Has(tenant)) return;
-        var loans = (await Task.WhenAll((await desk.LoanKeysAsync(tenant, names)).Select(key => node.Lending.OutcomeOf(tenant, key)))).OfType<LoanOutcome>().ToList();
+        var loans = (await Task.WhenAll((await desk.LoanKeysAsync(tenant, names))
+            .Select(key => node.Lending.OutcomeOf(tenant, key)))).OfType<LoanOutcome>().ToList();
         using var opened = loans.Any(HasEnded) ? await node.Wallets.OpenAsync(record) : null;
         if (opened is null) return;
         var now = node.Settings.Clock.GetUtcNow();
-        var known = opened.Credentials.LastOrDefault(held => held.Category == Category && node.Identities.OrganizationOf(held.Content.Issuer) == tenant && held.IsIssued(node.Verifiers)
+        var known = opened.Credentials.LastOrDefault(held => held.Category == Category
+            && node.Identities.OrganizationOf(held.Content.Issuer) == tenant && held.IsIssued(node.Verifiers)
             && held.Content.ExpiresAt > now && held.Content.CategoryClaims()["source"]?.GetValue<string>() == Source);
         var claims = ClaimsOf(loans, node.Organizations.First(one => one.Id == tenant).Currency);
-        if (known is not null && told.All(name => known.Content.CategoryClaims()[name]?.ToJsonString() == claims[name]!.ToJsonString())) return;
+        if (known is not null
+            && told.All(name => known.Content.CategoryClaims()[name]?.ToJsonString() == claims[name]!.ToJsonString()))
+            return;
         // Made from the record as it is and what it will say, so that two who look at once get one.
         if (await node.Wallets.Find(record) is not { } kept) return;
-        var made = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{record.Key}\0{kept.Version}\0{Jws.Compact(claims)}")).AsSpan(0, 16));
-        (await desk.Accounts.Attempts.CountAsync<IssuedCredential>(desk.Accounts.Keys.Lookup("history door", record.Key), LockPolicy.Reissue, async () => await RecordIssuance.IssueAsync(node, record, new IssueOrder
+        var made = Convert.ToHexStringLower(SHA256.HashData(
+            Encoding.UTF8.GetBytes($"{record.Key}\0{kept.Version}\0{Jws.Compact(claims)}")).AsSpan(0, 16));
+        var door = desk.Accounts.Keys.Lookup("history door", record.Key);
+        (await desk.Accounts.Attempts.CountAsync<IssuedCredential>(door, LockPolicy.Reissue, async () =>
+            await RecordIssuance.IssueAsync(node, record, new IssueOrder
         {
-            Tenant = tenant, CommandId = new CommandId($"history:{made}"), By = ActorId.System, CredentialId = desk.Accounts.Keys.MadeBy(Category, new ActorId(record.Key), new CommandId(made)),
-            Category = Category, Claims = claims, Person = new ActorId(record.Key), Holder = VerificationKey.Of(opened.Holder.PublicKey),
+            Tenant = tenant,
+            CommandId = new CommandId($"history:{made}"),
+            By = ActorId.System,
+            CredentialId = desk.Accounts.Keys.MadeBy(Category, new ActorId(record.Key), new CommandId(made)),
+            Category = Category,
+            Claims = claims,
+            Person = new ActorId(record.Key),
+            Holder = VerificationKey.Of(opened.Holder.PublicKey),
         }))).OrThrow();
     }
 
@@ -97,19 +125,23 @@ internal sealed class CreditHistories(LendingDesk desk)
             ["loans_defaulted"] = loans.Count(loan => loan.HasDefaulted),
             ["loans_active"] = loans.Count(loan => loan.Status is LoanStatus.Disbursed or LoanStatus.Defaulted),
             ["currency"] = currency.Code,
-            ["principal_repaid_total"] = loans.Where(loan => loan.PrincipalRepaid.Currency == currency).Aggregate(Money.Zero(currency), (sum, loan) => sum + loan.PrincipalRepaid).ToDecimalString(),
+            ["principal_repaid_total"] = loans.Where(loan => loan.PrincipalRepaid.Currency == currency)
+                .Aggregate(Money.Zero(currency), (sum, loan) => sum + loan.PrincipalRepaid).ToDecimalString(),
             ["max_days_past_due"] = loans.Max(loan => loan.DaysPastDueMax),
             ["source"] = Source,
         };
-        if (repaid.Max(loan => loan.RepaidOn) is { } last) claims["last_repaid_at"] = last.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+        if (repaid.Max(loan => loan.RepaidOn) is { } last)
+            claims["last_repaid_at"] = last.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
         return claims;
     }
 
-    private static bool HasEnded(LoanOutcome loan) => loan.HasDefaulted || loan.Status is LoanStatus.Repaid or LoanStatus.WrittenOff;
+    private static bool HasEnded(LoanOutcome loan) =>
+        loan.HasDefaulted || loan.Status is LoanStatus.Repaid or LoanStatus.WrittenOff;
 
     private const string Source = "GROWR";
 
     // What a new history is written for; the rest changes with every day.
-    private static readonly ImmutableArray<string> Told = ["loans_repaid_on_time", "loans_repaid_late", "loans_defaulted", "loans_active"];
+    private static readonly ImmutableArray<string> Told =
+        ["loans_repaid_on_time", "loans_repaid_late", "loans_defaulted", "loans_active"];
     private static readonly ImmutableArray<string> Exact = [.. Told, "max_days_past_due"];
 }

@@ -32,7 +32,8 @@ internal sealed record CreateApiKey(string Name, ImmutableArray<ApiRight> Rights
         if (await keys.FindAsync(call.Tenant, wanted.Id) is null)
             await AddAsync(call, wanted);
         var made = (await keys.FindAsync(call.Tenant, wanted.Id))!;
-        return (made.Name, NameList.Write(made.Rights), made.ExpiresAt) == (wanted.Name, wanted.Rights, wanted.ExpiresAt)
+        return (made.Name, NameList.Write(made.Rights), made.ExpiresAt)
+            == (wanted.Name, wanted.Rights, wanted.ExpiresAt)
             ? new CreatedApiKey(made.Id, keys.TokenOf(call.Tenant, wanted.Id).Reveal(), made)
             : throw RefusedError.CommandReused;
     }

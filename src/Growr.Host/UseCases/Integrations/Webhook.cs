@@ -17,7 +17,8 @@ namespace Growr.Host.UseCases.Integrations;
 /// <param name="Waiting">Number of messages that were made and not delivered yet.</param>
 internal sealed record Webhook(
     [property: Id] string Id, string Url, ImmutableArray<WebhookTopic> Topics, ActorId CreatedBy,
-    DateTimeOffset CreatedAt, bool IsStopped, DateTimeOffset? LastDeliveredAt, DateTimeOffset? FailingSince, int Waiting)
+    DateTimeOffset CreatedAt, bool IsStopped, DateTimeOffset? LastDeliveredAt, DateTimeOffset? FailingSince,
+    int Waiting)
 {
     public static RefusedError NotFound() => RefusedError.NotFound("No such webhook.");
 

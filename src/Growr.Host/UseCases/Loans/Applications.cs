@@ -9,9 +9,10 @@ using Growr.Host.UseCases.Credentials;
 namespace Growr.Host.UseCases.Loans;
 
 /// <summary>
-/// Sends applications to where they are decided, each with the checks that need more than credentials and one project: whether the money is there (13), what
-/// the borrower has in all projects of the organization (14), and whether she borrows under another account (16). Those of one person go one after the other,
-/// so that two at once do not both find nothing.
+/// Sends applications to where they are decided, each with the checks that need more than credentials and one project:
+/// whether the money is there (13), what the borrower has in all projects of the organization (14), and whether she
+/// borrows under another account (16). Those of one person go one after the other, so that two at once do not both find
+/// nothing.
 /// </summary>
 internal sealed class Applications(LendingDesk desk)
 {
@@ -21,17 +22,22 @@ internal sealed class Applications(LendingDesk desk)
     /// <param name="project">From which.</param>
     /// <param name="application">With what verification said.</param>
     /// <param name="shown">What was shown here for it.</param>
-    public async Task<CommandReply> SendAsync(Call call, Applicant borrower, LoanKey key, ProjectView project, LoanApplication application, ShownCredentials shown)
+    public async Task<CommandReply> SendAsync(Call call, Applicant borrower, LoanKey key, ProjectView project,
+        LoanApplication application, ShownCredentials shown)
     {
         var (tenant, id) = (call.OwnTenant, call.IdOf(key));
         await borrower.NoteProjectAsync();
         // Hashes of who she is, as credentials say that the node keeps for her or that she shows.
-        var identities = await new IdentityNotes(desk.Node, desk.Accounts.Identities).NoteAsync(tenant, borrower.Id, project.Key, shown, await borrower.CredentialsAsync());
+        var identities = await new IdentityNotes(desk.Node, desk.Accounts.Identities)
+            .NoteAsync(tenant, borrower.Id, project.Key, shown, await borrower.CredentialsAsync());
         var answer = await desk.Applicants.RunAsync([borrower.Id.Value, .. identities], async () =>
         {
-            var reply = await ApplyAsync(With(application.Verification, [.. await FailuresAsync(tenant, borrower, project, application, identities)]));
+            var reply = await ApplyAsync(With(application.Verification,
+                [.. await FailuresAsync(tenant, borrower, project, application, identities)]));
             // A repeat finds other things by now. It says what was said first, so that it gets the first answer.
-            return reply is Replies.Refused { Refusal.Code: Codes.Conflict } && await desk.Node.Lending.FindApplication(id) is { Application.Verification: var first } && first.ResultHash == application.Verification.ResultHash
+            return reply is Replies.Refused { Refusal.Code: Codes.Conflict }
+                && await desk.Node.Lending.FindApplication(id) is { Application.Verification: var first }
+                && first.ResultHash == application.Verification.ResultHash
                 ? await ApplyAsync(first)
                 : reply;
         });
@@ -43,48 +49,60 @@ internal sealed class Applications(LendingDesk desk)
         async Task<CommandReply> ApplyAsync(VerificationOutcome verification)
         {
             await desk.Accounts.Subjects.NoteAsync(tenant, borrower.Subject, borrower.Id);
-            return await desk.Node.Lending.Send(new LoanCommands.Apply(id, call.Command, call.ActorAs(application.SubjectDid), application with { Verification = verification }));
+            return await desk.Node.Lending.Send(new LoanCommands.Apply(id, call.Command,
+                call.ActorAs(application.SubjectDid), application with { Verification = verification }));
         }
     }
 
     /// <summary>Whether what was shown is signed by who it says, and not only whether it is enough.</summary>
-    public static bool AreProven(VerificationResult result) => result.Failures.All(failure => failure.Check is Checks.Complete or >= Checks.Trust);
+    public static bool AreProven(VerificationResult result) =>
+        result.Failures.All(failure => failure.Check is Checks.Complete or >= Checks.Trust);
 
     private static VerificationOutcome With(VerificationOutcome outcome, ImmutableArray<FailedCheck> failures) =>
         failures.IsEmpty ? outcome : outcome with { IsEligible = false, Failures = [.. outcome.Failures, .. failures] };
 
-    private async Task<IEnumerable<FailedCheck>> FailuresAsync(TenantId tenant, Applicant borrower, ProjectView project, LoanApplication application, List<string> identities)
+    private async Task<IEnumerable<FailedCheck>> FailuresAsync(TenantId tenant, Applicant borrower, ProjectView project,
+        LoanApplication application, List<string> identities)
     {
         var failures = new List<FailedCheck>();
-        if (project.Offer.ApprovalMode == ApprovalMode.Auto && await FreeAsync(tenant, project) is var free && new LoanContract(project.Offer.LoanTerms, application.Amount, application.Duration).Payout > free)
+        if (project.Offer.ApprovalMode == ApprovalMode.Auto && await FreeAsync(tenant, project) is var free
+            && new LoanContract(project.Offer.LoanTerms, application.Amount, application.Duration).Payout > free)
             failures.Add(new FailedCheck(Checks.Funds, Codes.InsufficientFunds, $"Only {free} is free."));
-        // Read anew in her turn: applications that came first are noted now. Whoever erases her waits for this turn, or has ended before; then her name here leads
-        // nowhere, whether or not she has begun another record.
+        // Read anew in her turn: applications that came first are noted now. Whoever erases her waits for this turn, or
+        // has ended before; then her name here leads nowhere, whether or not she has begun another record.
         using var names = await NamesAsync(tenant, borrower.Id);
         if (names?.AreThose(borrower.Names) != true) throw Borrowers.Erased;
         var own = await LoansAsync(tenant, names);
-        failures.AddRange(own.Faults(project.Offer.OpenLoansPerBorrowerMax).Select(fault => new FailedCheck(Checks.OtherLoans, Codes.NotEligible, fault)));
+        failures.AddRange(own.Faults(project.Offer.OpenLoansPerBorrowerMax)
+            .Select(fault => new FailedCheck(Checks.OtherLoans, Codes.NotEligible, fault)));
         foreach (var other in await desk.Accounts.Identities.OthersAsync(borrower.Id, identities))
         {
             using var others = await NamesAsync(tenant, other);
             if (others is null || !(await LoansAsync(tenant, others)).AreAny) continue;
-            failures.Add(new FailedCheck(Checks.OtherAccounts, Codes.NotEligible, "somebody with the same identity has a loan under another account."));
+            failures.Add(new FailedCheck(Checks.OtherAccounts, Codes.NotEligible,
+                "somebody with the same identity has a loan under another account."));
             break;
         }
         return failures;
     }
 
     private async Task<Money> FreeAsync(TenantId tenant, ProjectView project) =>
-        await desk.Node.Funding.Find(tenant, project.Key) is { } funds ? funds.Available : Money.Zero(project.Offer.Amount.Currency);
+        await desk.Node.Funding.Find(tenant, project.Key) is { } funds
+            ? funds.Available
+            : Money.Zero(project.Offer.Amount.Currency);
 
-    private Task<PersonNames?> NamesAsync(TenantId tenant, ActorId person) => desk.Node.Wallets.NamesAsync(WalletGateway.IdOf(tenant, person));
+    private Task<PersonNames?> NamesAsync(TenantId tenant, ActorId person) =>
+        desk.Node.Wallets.NamesAsync(WalletGateway.IdOf(tenant, person));
 
     /// <summary>What a person has in all projects, applications that are still decided on included.</summary>
     private async Task<BorrowerLoans> LoansAsync(TenantId tenant, PersonNames names)
     {
-        var found = await Task.WhenAll((await desk.LoanKeysAsync(tenant, names)).Select(key => desk.Node.Lending.FindApplication(LendingGateway.IdOf(tenant, key))));
-        var standing = found.OfType<ApplicationView>().Where(one => one.Declined is null).ToLookup(one => one.Status ?? LoanStatus.Draft);
-        return new BorrowerLoans(standing[LoanStatus.Draft].Count() + standing[LoanStatus.Approved].Count(), standing[LoanStatus.Disbursed].Count(),
-            standing[LoanStatus.Defaulted].Count(), standing[LoanStatus.WrittenOff].Count());
+        var found = await Task.WhenAll((await desk.LoanKeysAsync(tenant, names))
+            .Select(key => desk.Node.Lending.FindApplication(LendingGateway.IdOf(tenant, key))));
+        var standing = found.OfType<ApplicationView>().Where(one => one.Declined is null)
+            .ToLookup(one => one.Status ?? LoanStatus.Draft);
+        return new BorrowerLoans(standing[LoanStatus.Draft].Count() + standing[LoanStatus.Approved].Count(),
+            standing[LoanStatus.Disbursed].Count(), standing[LoanStatus.Defaulted].Count(),
+            standing[LoanStatus.WrittenOff].Count());
     }
 }

@@ -6,18 +6,25 @@ using Growr.Host.Accounts.Delivery;
 
 namespace Growr.Host.UseCases.Loans;
 
-/// <summary>Gives codes to the borrower of a loan: where she looks, and by text message, as who cannot sign in must still be able to pay.</summary>
+/// <summary>
+/// Gives codes to the borrower of a loan: where she looks, and by text message, as who cannot sign in must still be
+/// able to pay.
+/// </summary>
 internal static class BorrowerCodes
 {
-    /// <summary>Puts a code where its borrower finds it, and sends it to her phone where this node has a way there.</summary>
-    /// <exception cref="RefusedError">RAIL_UNAVAILABLE: the message was not taken; the code is good and waits under myCodes.</exception>
+    /// <summary>
+    /// Puts a code where its borrower finds it, and sends it to her phone where this node has a way there.
+    /// </summary>
+    /// <exception cref="RefusedError">RAIL_UNAVAILABLE: the message was not taken; the code is good and waits under
+    /// myCodes.</exception>
     public static async Task GiveAsync(Call call, LoanView loan, WaitingCode code)
     {
         var desk = call.Lending;
         desk.WaitingCodes.Put(loan.UserDid, code, desk.Now);
         if (!desk.Accounts.SendsSms || await desk.BorrowerOfAsync(call.Caller.Tenant, loan) is not { } borrower) return;
         var organization = Sender.Of(call.Organization);
-        if (await desk.Accounts.TellAsync(borrower, LetterOf(borrower.Locale, organization, code), code.Key) is Answer<bool>.Refused)
+        if (await desk.Accounts.TellAsync(borrower, LetterOf(borrower.Locale, organization, code), code.Key)
+            is Answer<bool>.Refused)
             throw new RefusedError(new Refusal(Codes.RailUnavailable,
                 "The code could not be sent by text message. The borrower finds it under `myCodes`; send the same "
                     + "request again to try once more.")
@@ -35,6 +42,7 @@ internal static class BorrowerCodes
         CodePurpose.MoneyPaid => Letter.CashPaid(locale, organization, $"{code.Amount}", code.Code),
         CodePurpose.MoneyReceived => Letter.CashReceived(locale, organization, $"{code.Amount}", code.Code),
         CodePurpose.ServiceReceived => Letter.Service(locale, organization, code.Service!, code.Code),
-        _ => throw new ArgumentOutOfRangeException(nameof(code), code.Purpose, "What this confirms is asked for in words of its own."),
+        _ => throw new ArgumentOutOfRangeException(
+            nameof(code), code.Purpose, "What this confirms is asked for in words of its own."),
     };
 }

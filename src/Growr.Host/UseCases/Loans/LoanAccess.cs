@@ -65,7 +65,8 @@ internal static class LoanAccess
     {
         var isList = keys.Count > 1 && call.Scope is Scope.OwnOrganization or Scope.AssignedBorrowers;
         var records = isList ? await ListedRecords.OfAsync(call) : null;
-        var found = await Task.WhenAll(keys.Select(key => records?.LoanAsync(new(key)) ?? call.FindLoanAsync(new(key))));
+        var found = await Task.WhenAll(
+            keys.Select(key => records?.LoanAsync(new(key)) ?? call.FindLoanAsync(new(key))));
         return (isList ? await call.InReachAsync(found.OfType<LoanView>()) : found.OfType<LoanView>())
             .ToDictionary(loan => loan.Key.Value);
     }

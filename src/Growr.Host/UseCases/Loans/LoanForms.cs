@@ -81,19 +81,23 @@ internal sealed record LoanWish
 /// <param name="Total">Everything that the borrower pays.</param>
 /// <param name="Cost">The cost figures that must be shown to the borrower.</param>
 /// <param name="Schedule">The instalments, if the loan were paid out today.</param>
-internal sealed record LoanQuote(ProjectKey ProjectKey, Money Amount, int Duration, Money Payout, Money DisbursementFee, Money Instalment, Money Interest, Money Total,
-    CostDisclosure Cost, ImmutableArray<QuotedInstalment> Schedule)
+internal sealed record LoanQuote(ProjectKey ProjectKey, Money Amount, int Duration, Money Payout, Money DisbursementFee,
+    Money Instalment, Money Interest, Money Total, CostDisclosure Cost, ImmutableArray<QuotedInstalment> Schedule)
 {
     public static LoanQuote Of(ProjectKey project, LoanContract contract, DateOnly on)
     {
         var schedule = RepaymentSchedule.Of(contract, on);
         var back = contract.Amount.Share(contract.Terms.CashBackRate, RoundingMode.Down);
-        return new LoanQuote(project, contract.Amount, contract.DurationPeriods, contract.Payout, contract.DisbursementFee, Largest(schedule), schedule.Interest, schedule.Total,
+        return new LoanQuote(project, contract.Amount, contract.DurationPeriods, contract.Payout,
+            contract.DisbursementFee, Largest(schedule), schedule.Interest, schedule.Total,
             CostDisclosure.Of(schedule, back, contract.RiskDeposit),
-            [.. schedule.Rows.Select(row => new QuotedInstalment(row.Number, row.PayBy, row.Principal, row.Interest, row.Fee, row.Total, row.BalanceAfter, row.Period.MovedTo is null ? null : row.DueOn))]);
+            [.. schedule.Rows.Select(row => new QuotedInstalment(
+                row.Number, row.PayBy, row.Principal, row.Interest, row.Fee, row.Total, row.BalanceAfter,
+                row.Period.MovedTo is null ? null : row.DueOn))]);
     }
 
-    public static Money Largest(RepaymentSchedule schedule) => schedule.Rows.Select(row => row.Total).Aggregate(Money.Max);
+    public static Money Largest(RepaymentSchedule schedule) =>
+        schedule.Rows.Select(row => row.Total).Aggregate(Money.Max);
 }
 
 /// <summary>An instalment of a possible loan.</summary>
@@ -105,7 +109,8 @@ internal sealed record LoanQuote(ProjectKey ProjectKey, Money Amount, int Durati
 /// <param name="Total">The whole instalment.</param>
 /// <param name="BalanceAfter">Principal that is still owed after this instalment.</param>
 /// <param name="MovedFrom">The day off from which the due date was moved; null if it was not moved.</param>
-internal sealed record QuotedInstalment(int N, DateOnly Due, Money Principal, Money Interest, Money Fee, Money Total, Money BalanceAfter, DateOnly? MovedFrom);
+internal sealed record QuotedInstalment(int N, DateOnly Due, Money Principal, Money Interest, Money Fee, Money Total,
+    Money BalanceAfter, DateOnly? MovedFrom);
 
 /// <summary>Something that happened to a loan.</summary>
 /// <param name="Seq">Number of the event among those of this loan.</param>
@@ -123,8 +128,11 @@ internal sealed record LoanEventView(long Seq, DateTimeOffset At, string Type, A
         var (type, actor) = (row.Text("type"), new ActorId(row.Text("actor")));
         // The node itself finishes what people begin: who approved the loan or confirmed the payment has done it.
         if (actor == ActorId.System && type == "APPROVED") actor = loan.ApprovedBy ?? actor;
-        else if (actor == ActorId.System && type != "REVERSAL" && row["data"]!["paymentKey"] is { } key && payment(key.GetValue<string>()) is { } paid) actor = paid.ConfirmedBy ?? paid.By;
-        return new(row["seq"]!.GetValue<long>(), row["at"]!.GetValue<DateTimeOffset>(), type, actor, row["data"]!.ToJsonString());
+        else if (actor == ActorId.System && type != "REVERSAL" && row["data"]!["paymentKey"] is { } key
+            && payment(key.GetValue<string>()) is { } paid)
+            actor = paid.ConfirmedBy ?? paid.By;
+        return new(row["seq"]!.GetValue<long>(), row["at"]!.GetValue<DateTimeOffset>(), type, actor,
+            row["data"]!.ToJsonString());
     }
 }
 
@@ -138,7 +146,8 @@ internal sealed record LoanEventView(long Seq, DateTimeOffset At, string Type, A
 /// <param name="At">When it was declined.</param>
 /// <param name="ResultId">ID of the verification result, to send with `explain`; null for older applications.</param>
 /// <param name="Borrower">The person who applied; null once their record has been erased.</param>
-internal sealed record DeclinedApplication(LoanKey Key, ProjectKey ProjectKey, Money Amount, int Duration, string Code, ImmutableArray<string> Reasons, DateTimeOffset At, string? ResultId, BorrowerName? Borrower)
+internal sealed record DeclinedApplication(LoanKey Key, ProjectKey ProjectKey, Money Amount, int Duration, string Code,
+    ImmutableArray<string> Reasons, DateTimeOffset At, string? ResultId, BorrowerName? Borrower)
 {
     /// <summary>
     /// Every check that failed, in plain words; empty for applications that were declined before release 1.1.0.
@@ -164,12 +173,15 @@ internal sealed record Payoff(LoanKey LoanKey, DateOnly On, Money Amount);
 /// <param name="Hash">SHA-256 of the content in lower-case hex. Send it to sign the document.</param>
 /// <param name="Signatures">The parties' signatures, apart from the content (JWS, RFC 7515 appendix F); empty until
 /// somebody has signed.</param>
-internal sealed record DocumentView(string Title, string MediaType, string Content, string Hash, ImmutableArray<string> Signatures)
+internal sealed record DocumentView(
+    string Title, string MediaType, string Content, string Hash, ImmutableArray<string> Signatures)
 {
-    public static DocumentView Of(SignableDocument document) => Of(new SignedDocument(document.Title, document.Content, []));
+    public static DocumentView Of(SignableDocument document) =>
+        Of(new SignedDocument(document.Title, document.Content, []));
 
     public static DocumentView Of(SignedDocument document) =>
-        new(document.Title, SignableDocument.MediaType, Convert.ToBase64String(document.Content), SignableDocument.HashOf(document.Content), document.Signatures);
+        new(document.Title, SignableDocument.MediaType, Convert.ToBase64String(document.Content),
+            SignableDocument.HashOf(document.Content), document.Signatures);
 }
 
 /// <summary>A presentation request.</summary>

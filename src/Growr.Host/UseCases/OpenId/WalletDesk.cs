@@ -22,8 +22,8 @@ namespace Growr.Host.UseCases.OpenId;
 /// <param name="SubjectDid">Her name in the project.</param>
 /// <param name="Loan">What she wants.</param>
 /// <param name="Planned">What the project would make of it.</param>
-internal sealed record WalletOrder(TenantId Tenant, CommandId CommandId, ActorId By, string RequestId, ProjectKey Project, string Criteria,
-    string SubjectDid, LoanFacts Loan, LoanContract Planned);
+internal sealed record WalletOrder(TenantId Tenant, CommandId CommandId, ActorId By, string RequestId,
+    ProjectKey Project, string Criteria, string SubjectDid, LoanFacts Loan, LoanContract Planned);
 
 /// <summary>A request to your own wallet.</summary>
 /// <param name="RequestId">ID of the request, to send with `walletAnswer`.</param>
@@ -34,7 +34,8 @@ internal sealed record WalletLink(string RequestId, string Link, DateTimeOffset 
 /// <summary>Asks wallets that are not the node's for presentations (OpenID4VP 1.0) and takes their answers.</summary>
 /// <param name="node">Whose organizations verify.</param>
 /// <param name="identities">Hears who answered.</param>
-/// <param name="origin">Where wallets reach this node, without a slash at the end. Never what a request says of itself: it stands in what is signed.</param>
+/// <param name="origin">Where wallets reach this node, without a slash at the end. Never what a request says of itself:
+/// it stands in what is signed.</param>
 internal sealed class WalletDesk(GrowrNode node, IdentityNotes identities, string origin)
 {
     private readonly AskedWallets _asked = new(node.Settings.Clock);
@@ -45,18 +46,23 @@ internal sealed class WalletDesk(GrowrNode node, IdentityNotes identities, strin
     {
         var id = PresentationGateway.IdOf(order.Tenant, order.RequestId);
         if (await node.Presentations.Find(id) is null)
-            (await node.Presentations.Open(id, order.CommandId, order.By, PresentationNonce.New(), order.Project, order.Criteria)).OrThrow();
+            (await node.Presentations.Open(id, order.CommandId, order.By, PresentationNonce.New(), order.Project,
+                order.Criteria)).OrThrow();
         var request = (await node.Presentations.Find(id))!;
-        var asked = new AskedWallet(id, PresentationNonce.New(), order.By, order.SubjectDid, order.Loan, order.Planned, request.ExpiresAt);
+        var asked = new AskedWallet(id, PresentationNonce.New(), order.By, order.SubjectDid, order.Loan, order.Planned,
+            request.ExpiresAt);
         if (_asked.Keep(asked) is { } refusal) throw new RefusedError(refusal);
-        return new WalletLink(order.RequestId, WalletRequest.LinkTo(request.Audience, $"{PlaceOf(id)}/request"), request.ExpiresAt);
+        return new WalletLink(order.RequestId, WalletRequest.LinkTo(request.Audience, $"{PlaceOf(id)}/request"),
+            request.ExpiresAt);
     }
 
     /// <summary>What came of a request of this borrower's; null until it was answered, and once it is over.</summary>
     public async Task<VerificationResult?> ResultAsync(EntityId id, ActorId by) =>
         _asked.Find(id) is { } asked && asked.By == by ? (await node.Presentations.Find(id))?.Result : null;
 
-    /// <summary>The command by which a wallet's answer uses a request up: nobody who is signed in can send it.</summary>
+    /// <summary>
+    /// The command by which a wallet's answer uses a request up: nobody who is signed in can send it.
+    /// </summary>
     public static CommandId CommandOf(string requestId) => new($"wallet:{requestId}");
 
     /// <summary>The signed request object.</summary>
@@ -66,46 +72,65 @@ internal sealed class WalletDesk(GrowrNode node, IdentityNotes identities, strin
         var (asked, request) = await FindAsync(id);
         if (request.UsedBy is not null) throw Gone;
         var signer = node.Verifiers.SignerOf(id.Tenant);
-        return new WalletRequest(request.Audience, $"{PlaceOf(id)}/response", request.Nonce, asked.State, PresentationRequest.ToDcql(CriteriaOf(id, request)))
+        return new WalletRequest(request.Audience, $"{PlaceOf(id)}/response", request.Nonce, asked.State,
+            PresentationRequest.ToDcql(CriteriaOf(id, request)))
             .Sign(node.Settings.Clock.GetUtcNow(), request.ExpiresAt, signer);
     }
 
-    /// <summary>Checks an answer and uses the request up. The same answer again changes nothing; another one is refused.</summary>
-    /// <exception cref="OAuthProblem">It is no answer to this request, or what it shows was not made for it, is forged or broken.</exception>
+    /// <summary>
+    /// Checks an answer and uses the request up. The same answer again changes nothing; another one is refused.
+    /// </summary>
+    /// <exception cref="OAuthProblem">It is no answer to this request, or what it shows was not made for it, is forged
+    /// or broken.</exception>
     public async Task AnswerAsync(EntityId id, WalletAnswer answer)
     {
         var (asked, request) = await FindAsync(id);
-        if (!CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(answer.State), Encoding.UTF8.GetBytes(asked.State)))
+        if (!CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(answer.State),
+            Encoding.UTF8.GetBytes(asked.State)))
             throw OAuthProblem.BadRequest(OAuthFault.InvalidRequest("This state belongs to another request."));
         if (answer.Error is not null)
         {
             _asked.Forget(id);
             return;
         }
-        var today = await node.Dates.TodayAsync(id.Tenant) ?? throw new InvalidOperationException("Requests are opened by organizations with a business day.");
+        var today = await node.Dates.TodayAsync(id.Tenant)
+            ?? throw new InvalidOperationException("Requests are opened by organizations with a business day.");
         var reply = await node.Presentations.Submit(new SubmitPresentation
         {
-            EntityId = id, Request = request, CommandId = CommandOf(id.Key), By = asked.By, ResultId = id.Key, Presentations = answer.Presentations,
+            EntityId = id,
+            Request = request,
+            CommandId = CommandOf(id.Key),
+            By = asked.By,
+            ResultId = id.Key,
+            Presentations = answer.Presentations,
             SubjectDid = asked.SubjectDid, IsFromForeignWallet = true, Loan = asked.Loan, Today = today,
             Bind = async holder =>
             {
-                if (await node.Holders.BindAsync(WalletGateway.IdOf(id.Tenant, asked.By), asked.By, holder, besideCredentials: true) is { } taken) return taken;
+                if (await node.Holders.BindAsync(WalletGateway.IdOf(id.Tenant, asked.By), asked.By, holder,
+                    besideCredentials: true) is { } taken)
+                    return taken;
                 // Before there is a result: who borrows with it is looked for among others by what is noted here.
-                await identities.NoteAsync(id.Tenant, asked.By, request.ProjectKey, new ShownCredentials(CriteriaOf(id, request), answer.Presentations), []);
+                await identities.NoteAsync(id.Tenant, asked.By, request.ProjectKey,
+                    new ShownCredentials(CriteriaOf(id, request), answer.Presentations), []);
                 return null;
             },
             MonthlyBurden = priced => MonthlyBurden.Of(asked.Planned, today, priced),
         });
-        if (reply is Replies.Refused { Refusal: var refused }) throw OAuthProblem.BadRequest(OAuthFault.InvalidRequest(refused.Message));
+        if (reply is Replies.Refused { Refusal: var refused })
+            throw OAuthProblem.BadRequest(OAuthFault.InvalidRequest(refused.Message));
         var result = ((PresentationReplies.Verified)reply).Result;
         if (result.Failures.FirstOrDefault(failure => OfPresentations.Contains(failure.Check)) is { } failure)
-            throw OAuthProblem.BadRequest(OAuthFault.InvalidRequest($"A presentation was not accepted ({failure.Reason})."));
+            throw OAuthProblem.BadRequest(
+                OAuthFault.InvalidRequest($"A presentation was not accepted ({failure.Reason})."));
     }
 
     private async Task<(AskedWallet Asked, PresentationView Request)> FindAsync(EntityId id) =>
-        _asked.Find(id) is { } asked && await node.Presentations.Find(id) is { } request ? (asked, request) : throw Gone;
+        _asked.Find(id) is { } asked && await node.Presentations.Find(id) is { } request
+            ? (asked, request)
+            : throw Gone;
 
-    private static EligibilityCriteria CriteriaOf(EntityId id, PresentationView request) => EligibilityCriteria.TryParse(request.Criteria, out var criteria, out _)
+    private static EligibilityCriteria CriteriaOf(EntityId id, PresentationView request) =>
+        EligibilityCriteria.TryParse(request.Criteria, out var criteria, out _)
         ? criteria
         : throw new InvalidOperationException($"The criteria of {id} cannot be read any more.");
 
@@ -113,6 +138,7 @@ internal sealed class WalletDesk(GrowrNode node, IdentityNotes identities, strin
 
     private static OAuthProblem Gone => OAuthProblem.NotFound("There is no such request, or it has expired.");
 
-    // Made for this request, well-formed, of one holder, signed: what a wallet can do right or wrong. The rest is between verifier and borrower.
+    // Made for this request, well-formed, of one holder, signed: what a wallet can do right or wrong. The rest is
+    // between verifier and borrower.
     private static readonly int[] OfPresentations = [Checks.Request, Checks.Form, Checks.Holder, Checks.Signature];
 }

@@ -41,7 +41,8 @@ internal sealed class ListedRecords(Call call, JournalFold? states)
         var id = PaymentGateway.IdOf(call.Tenant, key);
         return states is null
             ? call.Node.Payments.Find(call.Tenant, key)
-            : Task.FromResult((states.StateOf(id) as Payment)?.Answer(new PaymentQueries.GetPayment(id)) as PaymentView);
+            : Task.FromResult(
+                (states.StateOf(id) as Payment)?.Answer(new PaymentQueries.GetPayment(id)) as PaymentView);
     }
 
     private LoanView? ViewOf(Loan loan)

@@ -28,7 +28,9 @@ internal sealed record LendingFigures
     /// <summary>Repayments with the value date `collectedOn`, without those that were taken back.</summary>
     public required Money Collected { get; init; }
 
-    /// <summary>Capital that is neither lent nor reserved; null for agents, and for keys without READ_FUNDING.</summary>
+    /// <summary>
+    /// Capital that is neither lent nor reserved; null for agents, and for keys without READ_FUNDING.
+    /// </summary>
     public Money? FreeToLend { get; init; }
 
     /// <summary>Number of applications that wait for an admin's decision.</summary>

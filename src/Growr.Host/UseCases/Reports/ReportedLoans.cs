@@ -16,7 +16,9 @@ internal sealed class ReportedLoans(Currency own, IReadOnlyList<LoanView> loans)
     public static async Task<ReportedLoans> ReadAsync(Call call, ProjectKey? project)
     {
         call.Needs(Scope.OwnOrganization, Scope.AssignedBorrowers);
-        var own = project is { } key ? (await call.ProjectAsync(key)).Offer.Amount.Currency : call.Organization.Currency;
+        var own = project is { } key
+            ? (await call.ProjectAsync(key)).Offer.Amount.Currency
+            : call.Organization.Currency;
         var all = await ListedRecords.AllLoansAsync(call);
         return new(own, await call.InReachAsync(all.Where(loan => project is null || loan.ProjectKey == project)));
     }
