@@ -40,9 +40,9 @@ internal sealed class JournalSession : IDisposable
         _homes?.EnsureStored(rows.Select(row => EntityId.Parse(row.PersistenceId).Tenant));
         // Whoever asks for the newest event is about to read them all: from here on nobody else adds any.
         _homes?.Take(_connection, Slots(persistenceIds.OfType<string>()));
-        // Does nothing after the first time.
+        // Does nothing after the first time. The query is not prepared: PostgreSQL would keep the plan that it made for
+        // an empty journal, which reads all rows.
         _insert.Prepare();
-        _highest.Prepare();
         _asked?.Prepare();
         using var transaction = _connection.BeginTransaction();
         (_insert.Transaction, _highest.Transaction) = (transaction, transaction);
