@@ -1,0 +1,13 @@
+using Growr.Host.Node;
+
+namespace Growr.Host.Tests.Support;
+
+/// <summary>Starts a node. That costs as much as ten tests on a shared one, so the run counts them.</summary>
+internal static class OwnNode
+{
+    public static Task<GrowrNode> StartAsync(NodeSettings settings)
+    {
+        TestRun.CountNode();
+        return GrowrNode.StartAsync(settings);
+    }
+}

@@ -1,0 +1,23 @@
+namespace Growr.Testing;
+
+/// <summary>What a test needs beside the .NET SDK. <c>tests/setup</c> installs all of it.</summary>
+public enum Need
+{
+    /// <summary>The server, its tools and PgBouncer.</summary>
+    PostgreSql,
+
+    /// <summary>Node.js and the packages of tests/peers.</summary>
+    Node,
+
+    /// <summary>Chromium.</summary>
+    Browser,
+
+    /// <summary>Namespaces and mounts.</summary>
+    Root,
+
+    /// <summary>Git with the whole history, and another build of the sources.</summary>
+    Build,
+
+    /// <summary>curl, OpenSSL, and the programs that read the files of deploy/.</summary>
+    Tools,
+}
