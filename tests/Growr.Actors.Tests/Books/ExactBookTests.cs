@@ -74,7 +74,7 @@ public sealed class ExactBookTests
         }
     }
 
-    private static void ForAny(Action<Coop> check) => History.Steps.Sample(steps => check(History.Of(steps)), iter: 12, threads: 1);
+    private static void ForAny(Action<Coop> check) => History.Steps.ForAll(steps => check(History.Of(steps)), count: 12);
 
     private static IEnumerable<JsonObject> Book(Coop coop, string name, string prefix) =>
         coop.Ledger.Book(name).Where(row => row.Key.StartsWith(prefix, StringComparison.Ordinal)).Select(row => row.Value);

@@ -16,7 +16,7 @@ public sealed partial class LeakTests
 
     [Fact]
     public void Public_rows_of_any_history_say_only_what_is_allowed_and_name_nobody() =>
-        History.Steps.Sample(steps => Check(History.Of(steps)), iter: 25, threads: 1);
+        History.Steps.ForAll(steps => Check(History.Of(steps)), count: 25);
 
     [Fact]
     public void The_example_history_fills_every_public_book()

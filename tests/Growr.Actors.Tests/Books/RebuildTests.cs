@@ -24,7 +24,7 @@ public sealed class RebuildTests
             AssertUnique(kind, one, entries);
         }
         var inOneGo = AllBooks.Kinds.Select(kind => (kind, Core: Write(kind, entries, at => at == entries.Count - 1 ? Step.Append : Step.Wait))).ToList();
-        Gen.Int[0, 199].Array[211].Sample(choices =>
+        Gen.Int[0, 199].Array[211].ForAll(choices =>
         {
             // Some events are appended at once, some wait, some are lost in a crash before they are appended, and read again.
             foreach (var (kind, core) in inOneGo)
@@ -35,7 +35,7 @@ public sealed class RebuildTests
                     61 => Step.AppendAndCrash,
                     _ => Step.Wait,
                 }));
-        }, iter: 3, threads: 1);
+        }, count: 3);
     }
 
     private enum Step { Wait, Append, Crash, AppendAndCrash }

@@ -80,16 +80,16 @@ public sealed class MoneyTests
 
     [Fact]
     public void Any_text_is_read_or_refused_without_a_fault() => Gen.Select(Gen.OneOf(Gen.String, Gen.String[Gen.Char["0123456789.-+eE, "], 0, 40]),
-        Gen.OneOf(Codes)).Sample((text, code) =>
+        Gen.OneOf(Codes)).ForAll((text, code) =>
     {
         if (Money.TryParse(text, Currency.Parse(code), out var money)) Assert.True(Money.TryParse(money.ToDecimalString(), money.Currency, out var again) && again == money);
         Currency.TryParse(text, out _);
         FactorE4.TryParse(text, out _);
         EntityId.TryParse(text, out _);
-    }, iter: 5_000);
+    }, count: 5_000);
 
     [Fact]
-    public void Every_amount_is_read_back_as_it_was_written() => Gen.Select(Gen.Long, Gen.OneOf(Codes)).Sample((units, code) =>
+    public void Every_amount_is_read_back_as_it_was_written() => Gen.Select(Gen.Long, Gen.OneOf(Codes)).ForAll((units, code) =>
     {
         var money = new Money(units, Currency.Parse(code));
         Assert.Equal(money, Money.Parse(money.ToDecimalString(), money.Currency));

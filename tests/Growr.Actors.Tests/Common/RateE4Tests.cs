@@ -32,7 +32,7 @@ public sealed class RateE4Tests
     public void Anything_else_is_refused(string? text) => Assert.False(RateE4.TryParse(text, out _));
 
     [Fact]
-    public void Any_text_is_read_or_refused_without_a_fault() => Gen.String.Sample(text => { _ = RateE4.TryParse(text, out _); });
+    public void Any_text_is_read_or_refused_without_a_fault() => Gen.String.ForAll(text => { _ = RateE4.TryParse(text, out _); });
 
     [Fact]
     public void Terms_survive_json_with_the_names_of_the_product()
@@ -58,7 +58,7 @@ public sealed class RateE4Tests
     }
 
     [Fact]
-    public void Shares_add_up_and_the_rest_goes_to_the_largest() => Gen.Select(Gen.Long[0, 1_000_000], Gen.Long[0, 1000].Array[1, 8]).Sample((amount, weights) =>
+    public void Shares_add_up_and_the_rest_goes_to_the_largest() => Gen.Select(Gen.Long[0, 1_000_000], Gen.Long[0, 1000].Array[1, 8]).ForAll((amount, weights) =>
     {
         var whole = new Money(amount, Currency.Parse("KES"));
         var parts = Shares.Split(whole, weights);

@@ -14,7 +14,7 @@ public sealed class RationalTests
     public void A_fraction_without_denominator_is_a_fault() => Assert.Throws<DivideByZeroException>(() => new Rational(1, 0));
 
     [Fact]
-    public void Arithmetic_is_exact_both_ways() => Gen.Select(Fractions, Fractions).Sample((one, other) =>
+    public void Arithmetic_is_exact_both_ways() => Gen.Select(Fractions, Fractions).ForAll((one, other) =>
     {
         Assert.Equal(one, one + other - other);
         if (other.Sign != 0) Assert.Equal(one, one * other / other);

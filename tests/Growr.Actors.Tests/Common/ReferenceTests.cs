@@ -49,9 +49,8 @@ public sealed class ReferenceTests
 
     [Fact]
     public void The_canonical_form_of_any_text_is_its_own() =>
-        Gen.String.Sample(
+        Gen.String.ForAll(
             text => Reference.Canonical(Reference.Canonical(text)) == Reference.Canonical(text),
-            iter: 5000,
-            seed: "0000000000001"
+            count: 5000
         );
 }

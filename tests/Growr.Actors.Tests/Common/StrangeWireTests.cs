@@ -20,27 +20,27 @@ public sealed class StrangeWireTests
     [Fact]
     public void Any_bytes_under_any_name_are_read_or_refused() =>
         Gen.Select(Gen.OneOf(Types), Gen.OneOf(Gen.Byte.Array[0, 60], AnyValue.Select(Encoding.UTF8.GetBytes)))
-            .Sample((type, bytes) => ReadOrRefuse(type, bytes), iter: 5_000);
+            .ForAll((type, bytes) => ReadOrRefuse(type, bytes), count: 5_000);
 
     [Fact]
     public void An_event_with_any_byte_changed_is_read_or_refused() =>
-        Gen.Select(Gen.OneOf(Written), Gen.Int[0, 100_000], Gen.Byte).Sample((written, at, value) =>
+        Gen.Select(Gen.OneOf(Written), Gen.Int[0, 100_000], Gen.Byte).ForAll((written, at, value) =>
         {
             var bytes = Encoding.UTF8.GetBytes(written.Json);
             bytes[at % bytes.Length] = value;
             ReadOrRefuse(written.Type, bytes);
-        }, iter: 5_000);
+        }, count: 5_000);
 
     [Fact]
     public void An_event_with_any_value_changed_is_read_or_refused() =>
-        Gen.Select(Gen.OneOf(Written), Gen.Int[0, 100_000], AnyValue).Sample((written, at, value) =>
+        Gen.Select(Gen.OneOf(Written), Gen.Int[0, 100_000], AnyValue).ForAll((written, at, value) =>
         {
             var starts = written.Json.Select((c, i) => (c, i)).Where(one => one.c == ':' && written.Json[one.i - 1] == '"').Select(one => one.i).ToList();
             var from = starts[at % starts.Count] + 1;
             var reader = new Utf8JsonReader(Encoding.UTF8.GetBytes(written.Json[from..]));
             Assert.True(reader.Read() && reader.TrySkip());
             ReadOrRefuse(written.Type, Encoding.UTF8.GetBytes(written.Json[..from] + value + written.Json[(from + (int)reader.BytesConsumed)..]));
-        }, iter: 5_000);
+        }, count: 5_000);
 
     [Fact]
     public void A_field_nobody_knows_is_refused_at_every_depth()

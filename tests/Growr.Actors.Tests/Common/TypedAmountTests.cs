@@ -68,14 +68,13 @@ public sealed class TypedAmountTests
     [Fact]
     public void What_programs_write_means_the_same_as_before() =>
         Gen.Select(Gen.Long, Gen.Int[0, 3].Select(index => Codes[index]))
-            .Sample(
+            .ForAll(
                 (minor, code) =>
                 {
                     var amount = new Money(minor, Currency.Parse(code));
                     return TypedAmount.TryRead(amount.ToDecimalString(), amount.Currency, out var read, out _)
                         && read == amount;
                 },
-                iter: 2000,
-                seed: "0000000000001"
+                count: 2000
             );
 }

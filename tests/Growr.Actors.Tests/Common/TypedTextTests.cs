@@ -14,12 +14,11 @@ public sealed class TypedTextTests
 
     [Fact]
     public void Any_text_can_be_composed_and_taken_apart_again() =>
-        Gen.String.Sample(
+        Gen.String.ForAll(
             text =>
                 TypedText.Composed(TypedText.Decomposed(text)) == TypedText.Composed(text)
                 && TypedText.WithPlainDigits(text).Length > 0 == text.Length > 0,
-            iter: 5000,
-            seed: "0000000000001"
+            count: 5000
         );
 
     [Theory]

@@ -17,7 +17,7 @@ public sealed class CoreRecordTests
         select new CoreRecord(new LogHead(fork, length, size, hash, signature), manifest, contiguous);
 
     [Fact]
-    public void A_record_reads_back_as_it_was_written() => Records.Sample(record =>
+    public void A_record_reads_back_as_it_was_written() => Records.ForAll(record =>
     {
         Assert.True(CoreRecord.TryDecode(record.Encode(), out var again));
         Assert.Equal(record.Encode(), again.Encode());
@@ -25,7 +25,7 @@ public sealed class CoreRecordTests
     });
 
     [Fact]
-    public void A_record_cut_short_or_made_longer_is_refused() => Records.Sample(record =>
+    public void A_record_cut_short_or_made_longer_is_refused() => Records.ForAll(record =>
     {
         var bytes = record.Encode();
         for (var length = 0; length < bytes.Length; length++) Assert.False(CoreRecord.TryDecode(bytes.AsSpan(0, length), out _));
@@ -34,7 +34,7 @@ public sealed class CoreRecordTests
 
     [Fact]
     public void Any_bytes_are_read_without_throwing() =>
-        Gen.Byte.Array[0, 200].Sample(bytes => CoreRecord.TryDecode(bytes, out _) || true);
+        Gen.Byte.Array[0, 200].ForAll(bytes => CoreRecord.TryDecode(bytes, out _) || true);
 
     [Fact]
     public void A_record_that_holds_more_blocks_than_it_has_is_refused()

@@ -33,7 +33,7 @@ public sealed class PageTests
         Assert.Equal((level, page, position), NodePage.PlaceOf(index));
 
     [Fact]
-    public void What_is_put_into_a_page_of_nodes_is_read_from_its_row() => NodesOfPage.Sample(nodes =>
+    public void What_is_put_into_a_page_of_nodes_is_read_from_its_row() => NodesOfPage.ForAll(nodes =>
     {
         var row = Row(nodes);
         var read = new NodePage();
@@ -49,7 +49,7 @@ public sealed class PageTests
 
     [Fact]
     public void A_cut_page_keeps_the_nodes_that_lie_before_the_cut_alone() =>
-        Gen.Select(NodesOfPage, Gen.Int[0, 1], Gen.Int[0, 33 * 64]).Sample((nodes, level, block) =>
+        Gen.Select(NodesOfPage, Gen.Int[0, 1], Gen.Int[0, 33 * 64]).ForAll((nodes, level, block) =>
         {
             var page = new NodePage();
             Assert.True(page.TryLoad(Row(nodes)));
@@ -59,7 +59,7 @@ public sealed class PageTests
         });
 
     [Fact]
-    public void What_is_put_into_a_page_of_blocks_is_read_from_its_row() => BlocksOfPage.Sample(blocks =>
+    public void What_is_put_into_a_page_of_blocks_is_read_from_its_row() => BlocksOfPage.ForAll(blocks =>
     {
         var row = Row(blocks, out var refused);
         Assert.Equal(blocks.Keys.Except(refused).Aggregate(0U, (bits, position) => bits | 1U << position), BlockPage.Held(row));
@@ -90,7 +90,7 @@ public sealed class PageTests
     }
 
     [Fact]
-    public void Any_bytes_are_a_page_or_damaged() => Gen.OneOf(Gen.Byte.Array[0, 200], Mutated).Sample(row =>
+    public void Any_bytes_are_a_page_or_damaged() => Gen.OneOf(Gen.Byte.Array[0, 200], Mutated).ForAll(row =>
     {
         for (var position = 0; position < BlockPage.Blocks; position++)
             if (BlockPage.Read(row, position, out var place) == PageRead.Held) _ = row[place];

@@ -45,7 +45,7 @@ public sealed class RecentBlocksTests
 
     [Fact]
     public void What_is_found_is_what_was_kept_last() =>
-        Gen.Select(Gen.UInt[1, 3], Gen.ULong[0, 5000], Gen.Int[0, 20_000]).Array[1, 3000].Sample(blocks =>
+        Gen.Select(Gen.UInt[1, 3], Gen.ULong[0, 5000], Gen.Int[0, 20_000]).Array[1, 3000].ForAll(blocks =>
         {
             var (recent, kept) = (new RecentBlocks(), new Dictionary<(uint, ulong), byte[]>());
             foreach (var (owner, index, length) in blocks)
@@ -57,7 +57,7 @@ public sealed class RecentBlocksTests
             }
             foreach (var ((owner, index), block) in kept)
                 if (recent.Find(owner, index) is { } found) Assert.Equal(block, found);
-        }, iter: 20);
+        }, count: 20);
 
     private const ulong Blocks = 100_000;
 

@@ -26,7 +26,7 @@ public sealed class RocksLogTests : IDisposable
     public void A_log_as_it_was_written_is_whole() => Assert.Equal(RocksLog.Finding.Whole, RocksLog.Inspect(_log));
 
     [Fact]
-    public void Any_changed_byte_is_damage() => Gen.Int[0, _log.Length - 1].Sample(at =>
+    public void Any_changed_byte_is_damage() => Gen.Int[0, _log.Length - 1].ForAll(at =>
     {
         var log = _log.ToArray();
         log[at] ^= 0x40;
@@ -35,7 +35,7 @@ public sealed class RocksLogTests : IDisposable
 
     [Fact]
     public void Any_bytes_are_looked_at_without_throwing() =>
-        Gen.Byte.Array[0, 70_000].Sample(log => Enum.IsDefined(RocksLog.Inspect(log)), iter: 20);
+        Gen.Byte.Array[0, 70_000].ForAll(log => Enum.IsDefined(RocksLog.Inspect(log)), count: 20);
 
     // The last bytes of a page hold no record when a header does not fit any more; nobody reads them.
     private bool IsPadding(int at)

@@ -12,7 +12,7 @@ public sealed class FundingInvariantTests
 {
     /// <summary>I2, I5 and the ledger: whatever is asked in whatever order, and however proofs are answered.</summary>
     [Fact]
-    public void Money_is_never_lent_twice_lost_or_levered_too_far() => Moves.Array[1, 80].Sample(moves =>
+    public void Money_is_never_lent_twice_lost_or_levered_too_far() => Moves.Array[1, 80].ForAll(moves =>
     {
         var account = Open();
         var events = new List<IFundingEvent>();
@@ -29,7 +29,7 @@ public sealed class FundingInvariantTests
             Holds(account, events);
         }
         Assert.Equal(account.Balance, events.Aggregate(Open(), (before, e) => before.Apply(e)).Balance);
-    }, iter: 300);
+    }, count: 300);
 
     private static void Holds(FundingAccount account, List<IFundingEvent> events)
     {

@@ -36,7 +36,7 @@ public sealed class StrangeInputTests
             inner)).Select(text => JsonElement.Parse(text));
 
     [Fact]
-    public void Any_text_is_refused_quietly_by_every_reader() => AnyText.Sample(text =>
+    public void Any_text_is_refused_quietly_by_every_reader() => AnyText.ForAll(text =>
     {
         Assert.False(SdJwtVerifier.Verify(text, Samples.Terms(), Vectors.Dids).IsValid && text != Good);
         SdJwtPresenter.TryPresent(text, [ClaimPath.Whole], Samples.Terms(), Vectors.Holder, out _);
@@ -54,43 +54,43 @@ public sealed class StrangeInputTests
         Envelope.TryOpen(new byte[Envelope.KeyBytes], text, new SealedBox(1, text, text, text, text), out _);
         StatusListToken.TryVerify(text, "u", "did:web:a", Samples.Now, Vectors.Dids, out _);
         ExactDecimal.TryParse(text, out _);
-    }, iter: 3_000);
+    }, count: 3_000);
 
     [Fact]
-    public void Any_bytes_are_refused_quietly() => Gen.Byte.Array[0, 200].Sample(bytes =>
+    public void Any_bytes_are_refused_quietly() => Gen.Byte.Array[0, 200].ForAll(bytes =>
     {
         StrictJson.TryParse(bytes, 100, out _);
         StatusList.TryDecode(1, Base64UrlText.Encode(bytes), out _);
         Disclosure.TryParse(Base64UrlText.Encode(bytes), out _);
-    }, iter: 3_000);
+    }, count: 3_000);
 
     [Fact]
-    public void Any_json_is_evaluated_or_refused_as_a_rule_and_checked_by_every_schema() => AnyJson.Sample(json =>
+    public void Any_json_is_evaluated_or_refused_as_a_rule_and_checked_by_every_schema() => AnyJson.ForAll(json =>
     {
         if (Rule.TryParse(json, out var rule, out _)) { rule.Evaluate(json); rule.Reads(); }
         foreach (var category in CredentialCategory.All) _ = category.FaultsOfComplete(json).Length + category.FaultsOfShown(json).Length;
         DisclosedPayload.Rebuild(json.ValueKind == JsonValueKind.Object ? json : JsonElement.Parse("{}"), []);
         VerificationKey.TryFromJwk(json, out _);
-    }, iter: 2_000);
+    }, count: 2_000);
 
     [Fact]
     public void A_presentation_with_any_character_changed_never_verifies()
     {
         Assert.True(SdJwtVerifier.Verify(Good, Samples.Terms(), Vectors.Dids).IsValid);
-        Gen.Select(Gen.Int[0, Good.Length - 1], Gen.OneOf(Gen.OneOf([.. "ABZaz059-_.~= "]), Gen.Char)).Sample((index, character) =>
+        Gen.Select(Gen.Int[0, Good.Length - 1], Gen.OneOf(Gen.OneOf([.. "ABZaz059-_.~= "]), Gen.Char)).ForAll((index, character) =>
         {
             if (Good[index] == character) return;
             var changed = string.Concat(Good.AsSpan(0, index), [character], Good.AsSpan(index + 1));
             Assert.False(SdJwtVerifier.Verify(changed, Samples.Terms(), Vectors.Dids).IsValid);
-        }, iter: 2_000);
+        }, count: 2_000);
     }
 
     [Fact]
     public void A_presentation_with_pieces_cut_repeated_or_moved_never_verifies() =>
-        Gen.Int[0, Good.Split('~').Length - 1].Array[1, 9].Sample(order =>
+        Gen.Int[0, Good.Split('~').Length - 1].Array[1, 9].ForAll(order =>
         {
             var pieces = Good.Split('~');
             var text = string.Join('~', order.Select(index => pieces[index]));
             Assert.Equal(text == Good, SdJwtVerifier.Verify(text, Samples.Terms(), Vectors.Dids).IsValid);
-        }, iter: 1_000);
+        }, count: 1_000);
 }

@@ -107,7 +107,7 @@ public sealed class DueDatesTests
     [Fact]
     public void Working_days_move_due_dates_and_no_money() =>
         Gen.Select(Gen.Int[0, 3000], Gen.Int[1, 24], Gen.Int[0, 3], Gen.Int[0, 2], Gen.Int[1, 127])
-            .Sample(
+            .ForAll(
                 (start, count, type, rule, week) =>
                 {
                     var terms = Monthly with
@@ -136,7 +136,7 @@ public sealed class DueDatesTests
                         Assert.True(row.PayBy > on && (rule == 0 || days.IsWorking(row.PayBy)))
                     );
                 },
-                iter: 300
+                count: 300
             );
 
     [Fact]

@@ -200,7 +200,7 @@ public sealed class ImportedLoanTests
 
     [Fact]
     public void What_is_owed_is_what_was_said_to_the_cent_for_every_kind_of_loan() =>
-        Imports.Sample(import =>
+        Imports.ForAll(import =>
         {
             var (account, opening) = (Opened(import), import.Opening);
             // Interest that the plan will add to the balance is not owed yet, as with any loan.
@@ -229,7 +229,7 @@ public sealed class ImportedLoanTests
     [Fact]
     public void It_goes_on_like_a_loan_that_began_here() =>
         Gen.Select(Imports, Gen.Select(Gen.Int[0, 500], Gen.Long[1, 900_000]).Array[0, 6])
-            .Sample(
+            .ForAll(
                 (import, payments) =>
                 {
                     var account = payments

@@ -33,7 +33,7 @@ public sealed class LoanAccountPropertyTests
         Gen.Select(Contracts, Payments, (contract, payments) => (LoanAccount.Open(contract, StartOn), payments));
 
     [Fact]
-    public void Principal_of_a_schedule_is_the_contract_amount_and_what_was_added_to_it() => Contracts.Sample(contract =>
+    public void Principal_of_a_schedule_is_the_contract_amount_and_what_was_added_to_it() => Contracts.ForAll(contract =>
     {
         var schedule = RepaymentSchedule.Of(contract, StartOn);
         var capitalised = schedule.Rows.Aggregate(Money.Zero(Kes), (sum, row) => sum + row.CapitalisedInterest);
@@ -45,7 +45,7 @@ public sealed class LoanAccountPropertyTests
     });
 
     [Fact]
-    public void Money_in_is_money_allocated_and_credit() => Accounts.Sample(one =>
+    public void Money_in_is_money_allocated_and_credit() => Accounts.ForAll(one =>
     {
         var account = Pay(one.Account, one.Facts);
         var paid = one.Facts.OfType<AccountFact.Repaid>().Aggregate(Money.Zero(Kes), (sum, fact) => sum + fact.Amount);
@@ -58,7 +58,7 @@ public sealed class LoanAccountPropertyTests
     });
 
     [Fact]
-    public void Repaid_and_outstanding_are_the_commitment_and_penalties() => Accounts.Sample(one =>
+    public void Repaid_and_outstanding_are_the_commitment_and_penalties() => Accounts.ForAll(one =>
     {
         var account = Pay(one.Account, one.Facts);
         Assert.Equal(account.Commitment + account.Penalties, account.Repaid + account.Outstanding);
@@ -69,7 +69,7 @@ public sealed class LoanAccountPropertyTests
     });
 
     [Fact]
-    public void A_fixed_plan_without_rebate_keeps_its_commitment() => Gen.Select(Contracts, Payments).Sample((contract, payments) =>
+    public void A_fixed_plan_without_rebate_keeps_its_commitment() => Gen.Select(Contracts, Payments).ForAll((contract, payments) =>
     {
         var terms = contract.Terms with
         {
@@ -80,14 +80,14 @@ public sealed class LoanAccountPropertyTests
     });
 
     [Fact]
-    public void Principal_asked_for_never_changes() => Accounts.Sample(one =>
+    public void Principal_asked_for_never_changes() => Accounts.ForAll(one =>
     {
         if (one.Account.Terms.GraceMode == GraceMode.Capitalise) return;
         Assert.Equal(one.Account.Contract.Principal, Pay(one.Account, one.Facts).Sum(row => row.Principal));
     });
 
     [Fact]
-    public void The_order_of_arrival_does_not_matter() => Accounts.Sample(one =>
+    public void The_order_of_arrival_does_not_matter() => Accounts.ForAll(one =>
     {
         var inOrder = Pay(one.Account, [.. one.Facts.OrderBy(fact => fact.On)]);
         // Payments of one day count in order of arrival, so only different days may be shuffled.
@@ -96,7 +96,7 @@ public sealed class LoanAccountPropertyTests
     });
 
     [Fact]
-    public void Taking_a_payment_back_leaves_the_account_without_it() => Accounts.Sample(one =>
+    public void Taking_a_payment_back_leaves_the_account_without_it() => Accounts.ForAll(one =>
     {
         if (one.Facts.Length == 0) return;
         var end = StartOn.AddDays(600);
@@ -105,16 +105,16 @@ public sealed class LoanAccountPropertyTests
     });
 
     [Fact]
-    public void Advancing_day_by_day_or_at_once_gives_the_same() => Gen.Select(Contracts, Gen.Int[0, 120], Gen.Int[0, 60], Gen.Long[0, 20_000], Gen.Int[0, 10]).Sample((contract, from, days, tolerance, cap) =>
+    public void Advancing_day_by_day_or_at_once_gives_the_same() => Gen.Select(Contracts, Gen.Int[0, 120], Gen.Int[0, 60], Gen.Long[0, 20_000], Gen.Int[0, 10]).ForAll((contract, from, days, tolerance, cap) =>
     {
         var terms = contract.Terms with { ToleranceMinorUnits = tolerance, Penalty = contract.Terms.Penalty with { Cap = RateE4.FromPercent(cap) } };
         var account = LoanAccount.Open(contract with { Terms = terms }, StartOn).Pause(new DelinquencyPause(StartOn.AddDays(from), StartOn.AddDays(from + days)));
         var stepped = Enumerable.Range(1, 200).Aggregate(account, (one, day) => one.AdvanceTo(StartOn.AddDays(day)));
         Assert.Equal(Print(account.AdvanceTo(StartOn.AddDays(200))), Print(stepped));
-    }, iter: 100);
+    }, count: 100);
 
     [Fact]
-    public void Paying_the_payoff_settles_the_loan_without_credit() => Gen.Select(Accounts, Gen.Int[0, 700]).Sample((one, day) =>
+    public void Paying_the_payoff_settles_the_loan_without_credit() => Gen.Select(Accounts, Gen.Int[0, 700]).ForAll((one, day) =>
     {
         var account = Pay(one.Account, one.Facts);
         var on = account.AsOf.AddDays(day);
@@ -129,7 +129,7 @@ public sealed class LoanAccountPropertyTests
     });
 
     [Fact]
-    public void What_went_back_and_is_no_longer_the_borrowers_is_owed_again_and_the_payoff_settles_it() => Accounts.Sample(one =>
+    public void What_went_back_and_is_no_longer_the_borrowers_is_owed_again_and_the_payoff_settles_it() => Accounts.ForAll(one =>
     {
         if (one.Facts.Length == 0) return;
         var account = Pay(one.Account, one.Facts);
@@ -149,7 +149,7 @@ public sealed class LoanAccountPropertyTests
     });
 
     [Fact]
-    public void Rescheduling_keeps_principal_and_what_was_paid() => Gen.Select(Accounts, Gen.Int[0, 100], Contracts).Sample((one, day, other) =>
+    public void Rescheduling_keeps_principal_and_what_was_paid() => Gen.Select(Accounts, Gen.Int[0, 100], Contracts).ForAll((one, day, other) =>
     {
         var account = Pay(one.Account, one.Facts);
         if (account.IsRepaid || account.Terms.GraceMode == GraceMode.Capitalise || other.Terms.GraceMode == GraceMode.Capitalise) return;
@@ -164,7 +164,7 @@ public sealed class LoanAccountPropertyTests
     });
 
     [Fact]
-    public void What_comes_after_an_early_payoff_is_credit() => Gen.Select(Contracts, Gen.Int[0, 60], Gen.Int[0, 60]).Sample((contract, day, later) =>
+    public void What_comes_after_an_early_payoff_is_credit() => Gen.Select(Contracts, Gen.Int[0, 60], Gen.Int[0, 60]).ForAll((contract, day, later) =>
     {
         var (account, on) = (LoanAccount.Open(contract, StartOn), StartOn.AddDays(day));
         account = account.Add(new AccountFact.Repaid(on, PaymentKey.From("all"), account.PayoffOn(on)));

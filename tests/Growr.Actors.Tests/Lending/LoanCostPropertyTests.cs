@@ -94,7 +94,7 @@ public sealed class LoanCostPropertyTests
     [Fact]
     public void A_sum_costs_the_same_in_one_payment_and_in_many() =>
         Gen.Select(Accounts, Gen.Int[1, 110], Gen.Int[2, 5])
-            .Sample(
+            .ForAll(
                 (one, percent, parts) =>
                 {
                     var payoff = one.Account.PayoffOn(one.On);
@@ -121,7 +121,7 @@ public sealed class LoanCostPropertyTests
 
     [Fact]
     public void A_payoff_leaves_nothing_and_a_cent_less_leaves_a_cent() =>
-        Accounts.Sample(one =>
+        Accounts.ForAll(one =>
         {
             var payoff = one.Account.PayoffOn(one.On);
             if (payoff.MinorUnits < 2)
@@ -143,7 +143,7 @@ public sealed class LoanCostPropertyTests
 
     [Fact]
     public void Paying_what_each_instalment_still_asks_for_when_it_is_due_settles_the_loan() =>
-        Accounts.Sample(one =>
+        Accounts.ForAll(one =>
         {
             if (one.Account.IsRepaid)
                 return;
@@ -175,12 +175,12 @@ public sealed class LoanCostPropertyTests
                 Assert.True(account.Repaid <= planned + one.Account.Repaid);
             else
                 Assert.Equal(planned + one.Account.Repaid, account.Repaid);
-        }, seed: "26-rHnj03av2");
+        }, first: "26-rHnj03av2");
 
     [Fact]
     public void Nothing_is_earned_twice_when_a_plan_is_replaced() =>
         Gen.Select(Accounts, Terms, Gen.Int[4, 9])
-            .Sample(
+            .ForAll(
                 (one, terms, count) =>
                 {
                     if (one.Account.IsRepaid)

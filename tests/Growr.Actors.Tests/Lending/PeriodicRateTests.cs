@@ -27,13 +27,13 @@ public sealed class PeriodicRateTests
     }
 
     [Fact]
-    public void It_is_the_rate_that_is_shown() => Gen.Select(Gen.Long[1_000, 1_000_000_000], Gen.Long[0, 1_000_000].Array[1, 120]).Sample((principal, interest) =>
+    public void It_is_the_rate_that_is_shown() => Gen.Select(Gen.Long[1_000, 1_000_000_000], Gen.Long[0, 1_000_000].Array[1, 120]).ForAll((principal, interest) =>
     {
         long[] payments = [.. interest.Select(one => one + principal / interest.Length + 1)];
         var shown = EffectiveRate.Solve([new(0, -principal), .. payments.Select((one, at) => new CashFlow(at + 1, one))])!.Value;
         var rate = Rate(principal, payments)!.Value;
         Assert.Equal(shown, (double)rate.Numerator / (double)rate.Denominator, 1e-10 * (1 + shown));
-    }, iter: 200);
+    }, count: 200);
 
     private static Rational? Rate(long principal, params long[] payments) => PeriodicRate.Of(new Money(principal, Kes), [.. payments.Select(one => new Money(one, Kes))]);
 }

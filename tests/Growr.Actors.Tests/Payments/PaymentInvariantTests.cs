@@ -16,7 +16,7 @@ public sealed class PaymentInvariantTests
     /// </summary>
     [Fact]
     public void Loan_and_funds_hold_the_money_exactly_while_the_payment_is_confirmed() =>
-        Gen.Select(Gen.Int[0, 8], Gen.Int[0, 9]).Array[1, 40].Sample(moves =>
+        Gen.Select(Gen.Int[0, 8], Gen.Int[0, 9]).Array[1, 40].ForAll(moves =>
         {
             var payment = Payment.Empty(PaymentId);
             var ledger = new Ledger();
@@ -37,7 +37,7 @@ public sealed class PaymentInvariantTests
             if (!isIn) return;
             Assert.Equal(payment.Facts!.Amount, payment.Allocation!.Allocated + payment.Allocation.Credited);
             Assert.Equal(payment.Allocation.Allocated, ledger.Funds!.Principal + ledger.Funds.Interest + ledger.Funds.Fee + ledger.Funds.Penalty);
-        }, iter: 500);
+        }, count: 500);
 
     private static Payment Take(Payment payment, ProcessStep step, Ledger ledger, int luck)
     {

@@ -133,7 +133,7 @@ public sealed class ProjectLoanTests
 
     [Fact]
     public void Loans_never_use_up_more_than_the_project_has() => Gen.Select(Gen.Int[0, 2], Gen.Int[1, 8], Gen.Int[500, 25_000], Gen.Enum<LoanStanding>())
-        .Array[1, 60].Sample(moves =>
+        .Array[1, 60].ForAll(moves =>
         {
             var project = Activated();
             foreach (var (kind, loan, shillings, standing) in moves)
@@ -152,7 +152,7 @@ public sealed class ProjectLoanTests
                 Assert.Equal(sum, project.Loans.Used);
                 Assert.True(sum <= project.Offer!.Amount);
             }
-        }, iter: 200);
+        }, count: 200);
 
     private static Project Standing(LoanStanding standing)
     {

@@ -83,7 +83,7 @@ public sealed class StatementFileTests
             "<Document><BkToCstmrStmt><Stmt><Ntry><Amt Ccy=\"KES\">1</Amt>",
         ];
         Gen.Select(Gen.Int[0, starts.Length - 1], Gen.String[Gen.Char["\",;\n\r\t-./:<>=|0129aCDéK\0 "], 0, 120])
-            .Sample(
+            .ForAll(
                 (start, rest) =>
                 {
                     try

@@ -12,7 +12,7 @@ public sealed class RedialDelayTests
         Assert.Equal(TimeSpan.FromMilliseconds(500), RedialDelay.After(0, 1));
         Assert.Equal(TimeSpan.FromSeconds(4), RedialDelay.After(3, 1));
         Assert.Equal(TimeSpan.FromSeconds(30), RedialDelay.After(7, 0));
-        Gen.Select(Gen.Int[0, int.MaxValue], Gen.Double[0, 1]).Sample((failures, chance) =>
+        Gen.Select(Gen.Int[0, int.MaxValue], Gen.Double[0, 1]).ForAll((failures, chance) =>
         {
             var delay = RedialDelay.After(failures, chance);
             Assert.InRange(delay, RedialDelay.First / 2, RedialDelay.Longest);

@@ -62,7 +62,7 @@ public sealed class SecretLockTests
 
     [Fact]
     public void However_a_guesser_spaces_his_tries_he_gets_no_more_than_three_between_two_waits() =>
-        Gen.Int[0, 100_000].Array[1, 60].Sample(pauses =>
+        Gen.Int[0, 100_000].Array[1, 60].ForAll(pauses =>
         {
             var (door, at, since) = (SecretLock.Open, Now, 0);
             foreach (var seconds in pauses)

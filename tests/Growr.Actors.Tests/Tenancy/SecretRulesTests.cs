@@ -34,7 +34,7 @@ public sealed class SecretRulesTests
     public void Other_pins_are_good(string pin) => Assert.Null(SecretRules.PinFault(pin));
 
     [Fact]
-    public void Any_text_can_be_asked_about() => Gen.String.Sample(text =>
+    public void Any_text_can_be_asked_about() => Gen.String.ForAll(text =>
     {
         SecretRules.PinFault(text);
         SecretRules.PasswordFault(text, text);

@@ -125,12 +125,12 @@ public sealed class HttpTests(ApiNode node)
         Assert.Equal("VALIDATION", await node.Public.CodeAsync(string.Concat(Enumerable.Repeat("{a", 20_000)) + new string('}', 20_000)));
 
     [Fact]
-    public async Task Whatever_the_body_the_node_answers_and_has_no_fault_of_its_own() => await Gen.String.Array[0, 3].SampleAsync(async parts =>
+    public async Task Whatever_the_body_the_node_answers_and_has_no_fault_of_its_own() => await Gen.String.Array[0, 3].ForAllAsync(async parts =>
     {
         using var answer = await node.Public.SendAsync(JsonContent.Create(new { query = "{" + string.Join(" ", parts) + "}", variables = new { x = parts } }));
         Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
         Assert.DoesNotContain("INTERNAL", await answer.Content.ReadAsStringAsync(), StringComparison.Ordinal);
-    }, iter: 50, threads: 1);
+    }, count: 50);
 
     private static async Task ProblemAsync(HttpStatusCode status, HttpResponseMessage answer)
     {

@@ -15,7 +15,7 @@ public sealed class BeeBlockTests
         (key, value, hasValue, levels) => (new BeeEntry(0, key, hasValue ? value : [], hasValue), levels));
 
     [Fact]
-    public void A_block_reads_back_as_it_was_written() => Blocks.Sample(block =>
+    public void A_block_reads_back_as_it_was_written() => Blocks.ForAll(block =>
     {
         var read = Read(HandmadeBlock.Encode(block.Entry, block.Levels), out var levels);
         Assert.Equal(block.Levels.Length, levels.Length);
@@ -28,20 +28,20 @@ public sealed class BeeBlockTests
     });
 
     [Fact]
-    public void Arbitrary_bytes_never_throw() => Gen.Byte.Array[0, 200].Sample(bytes =>
+    public void Arbitrary_bytes_never_throw() => Gen.Byte.Array[0, 200].ForAll(bytes =>
     {
         Read(bytes, out _);
         BeeHeader.TryDecode(bytes, out _);
-    }, iter: 20_000);
+    }, count: 20_000);
 
     [Fact]
     public void A_damaged_block_never_throws() =>
-        Gen.Select(Blocks, Gen.Int[0, 1000], Gen.Byte, Gen.Int[0, 400]).Sample((block, place, value, length) =>
+        Gen.Select(Blocks, Gen.Int[0, 1000], Gen.Byte, Gen.Int[0, 400]).ForAll((block, place, value, length) =>
         {
             var bytes = HandmadeBlock.Encode(block.Entry, block.Levels);
             bytes[place % bytes.Length] = value;
             Read(bytes.AsMemory(0, Math.Min(length, bytes.Length)), out _);
-        }, iter: 20_000);
+        }, count: 20_000);
 
     [Fact]
     public void Unknown_fields_are_passed_over()

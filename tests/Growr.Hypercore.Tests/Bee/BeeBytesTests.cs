@@ -7,7 +7,7 @@ public sealed class BeeBytesTests
 {
     [Fact]
     public void Every_string_is_at_its_place_until_all_are_forgotten() =>
-        Gen.OneOf(Gen.Int[0, 40], Gen.Int[0, 50_000]).Array[0, 200].Array[1, 3].Sample(rounds =>
+        Gen.OneOf(Gen.Int[0, 40], Gen.Int[0, 50_000]).Array[0, 200].Array[1, 3].ForAll(rounds =>
         {
             var bytes = new BeeBytes();
             foreach (var lengths in rounds)
@@ -19,7 +19,7 @@ public sealed class BeeBytesTests
                 bytes.Clear();
                 Assert.InRange(bytes.SizeBytes, 0, 16 * 1024);
             }
-        }, iter: 100);
+        }, count: 100);
 
     private static byte[] Content(int seed, int length)
     {

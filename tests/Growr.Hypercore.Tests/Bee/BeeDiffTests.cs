@@ -20,14 +20,14 @@ public sealed class BeeDiffTests
 
     [Fact]
     public void A_diff_lists_what_comparing_both_versions_entry_by_entry_would() =>
-        Gen.Select(BeeModelTests.Batches, Gen.Int[0, 12], Gen.Int[0, 12], Ranges).Sample((batches, left, right, range) =>
+        Gen.Select(BeeModelTests.Batches, Gen.Int[0, 12], Gen.Int[0, 12], Ranges).ForAll((batches, left, right, range) =>
         {
             var (core, versions) = Written(batches);
             var (newer, older) = (versions[left % versions.Count], versions[right % versions.Count]);
             var tree = BeeTree.At(core, newer);
             var expected = Compared(tree, tree.Checkout(older), range).Take((int)(range.LimitEntries ?? 1000));
             Assert.Equal(expected, tree.Diff(older, range).Select(Numbers));
-        }, iter: 400);
+        }, count: 400);
 
     [Fact]
     public void A_sub_database_compares_its_own_keys_and_names_them_without_prefix()

@@ -12,7 +12,7 @@ public sealed class BeeDraftTests
         Gen.Select(Gen.Enum<Kind>(), Gen.Int[0, 255]).Array[1, 40].Array[1, 8];
 
     [Fact]
-    public void A_writer_that_goes_on_writes_what_a_new_one_would() => Batches.Sample(batches =>
+    public void A_writer_that_goes_on_writes_what_a_new_one_would() => Batches.ForAll(batches =>
     {
         var (core, other) = (new MemoryBlocks(), new MemoryBlocks());
         var writer = new BeeWriter(core);
@@ -23,7 +23,7 @@ public sealed class BeeDraftTests
             other.Apply(new BeeWriter(other), batch => Run(batch, operations));
         }
         Assert.Equal(other.Blocks.Select(Hex), core.Blocks.Select(Hex));
-    }, iter: 500);
+    }, count: 500);
 
     [Fact]
     public void A_writer_whose_keys_outgrow_what_it_keeps_writes_what_a_new_one_would()

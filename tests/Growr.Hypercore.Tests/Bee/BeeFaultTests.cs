@@ -97,7 +97,7 @@ public sealed class BeeFaultTests
 
     [Fact]
     public void Arbitrary_nodes_give_entries_or_a_corrupt_bee_and_nothing_else() =>
-        Gen.Select(Levels.Array[1, 3].Array[1, 6], Gen.Int[0, 6], Gen.Bool).Sample((nodes, other, isReverse) =>
+        Gen.Select(Levels.Array[1, 3].Array[1, 6], Gen.Int[0, 6], Gen.Bool).ForAll((nodes, other, isReverse) =>
         {
             var core = new MemoryBlocks();
             core.Blocks.Add(new BeeHeader().Encode());
@@ -114,7 +114,7 @@ public sealed class BeeFaultTests
                 () => tree.History(new BeeHistoryRange { IsReverse = isReverse }).Count(),
             })
                 if (Record.Exception(() => { read(); }) is { } fault) Assert.IsType<BeeCorruptException>(fault);
-        }, iter: 3000);
+        }, count: 3000);
 
     [Fact]
     public void Keys_out_of_order_end_a_range() =>

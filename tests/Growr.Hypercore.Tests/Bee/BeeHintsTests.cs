@@ -94,19 +94,19 @@ public sealed class BeeHintsTests
     }
 
     [Fact]
-    public void Arbitrary_bytes_never_throw() => Gen.Byte.Array[0, 200].Sample(bytes => { BeeHints.TryDecode(bytes, out _); }, iter: 20_000);
+    public void Arbitrary_bytes_never_throw() => Gen.Byte.Array[0, 200].ForAll(bytes => { BeeHints.TryDecode(bytes, out _); }, count: 20_000);
 
     [Fact]
     public void Changed_questions_never_throw_and_are_answered_within_the_limit()
     {
         var questions = Golden.GetProperty("questions").EnumerateArray().Select(asked => asked.Hex("question")).ToArray();
         var bee = Bee();
-        Gen.Select(Gen.Int[0, questions.Length - 1], Gen.Int[0, 99], Gen.Byte).Sample((which, at, value) =>
+        Gen.Select(Gen.Int[0, questions.Length - 1], Gen.Int[0, 99], Gen.Byte).ForAll((which, at, value) =>
         {
             var body = questions[which].ToArray();
             body[at % body.Length] = value;
             if (BeeHints.TryDecode(body, out var question)) Assert.True(Named(bee, question).Count <= (int)bee.LengthBlocks);
-        }, iter: 5_000);
+        }, count: 5_000);
     }
 
     private static List<ulong> Named(IBeeBlocks held, BeeHints question) => [.. BeeHintAnswers.To(held, question).SelectMany(answer => answer.Blocks)];

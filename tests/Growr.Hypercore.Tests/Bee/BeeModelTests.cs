@@ -12,17 +12,17 @@ public sealed class BeeModelTests
         Gen.Select(Gen.Int[0, 9], Gen.Byte, Gen.Byte, (kind, key, value) => new Step(kind < 6, key, value)).Array[0, 60].Array[0, 12];
 
     [Fact]
-    public void A_bee_holds_what_a_sorted_dictionary_holds() => Batches.Sample(batches =>
+    public void A_bee_holds_what_a_sorted_dictionary_holds() => Batches.ForAll(batches =>
     {
         var (core, model) = (new MemoryBlocks(), new SortedDictionary<byte, byte>());
         var writer = new BeeWriter(core);
         foreach (var steps in batches) core.Apply(writer, batch => Run(batch, steps, model));
         AssertSame(model, BeeTree.Newest(core));
         AssertShape(core);
-    }, iter: 300);
+    }, count: 300);
 
     [Fact]
-    public void Batches_over_pending_blocks_write_what_batches_over_appended_blocks_write() => Batches.Sample(batches =>
+    public void Batches_over_pending_blocks_write_what_batches_over_appended_blocks_write() => Batches.ForAll(batches =>
     {
         var (appended, pending) = (new MemoryBlocks(), new MemoryBlocks());
         var (each, once) = (new BeeWriter(appended), new BeeWriter(pending));
@@ -36,10 +36,10 @@ public sealed class BeeModelTests
         Assert.Empty(pending.Blocks);
         pending.Append(once);
         Assert.Equal(appended.Blocks.Select(Hex), pending.Blocks.Select(Hex));
-    }, iter: 100);
+    }, count: 100);
 
     [Fact]
-    public void Every_version_stays_readable() => Batches.Sample(batches =>
+    public void Every_version_stays_readable() => Batches.ForAll(batches =>
     {
         var (core, model) = (new MemoryBlocks(), new SortedDictionary<byte, byte>());
         var writer = new BeeWriter(core);
@@ -51,12 +51,12 @@ public sealed class BeeModelTests
         }
         var tree = BeeTree.Newest(core);
         foreach (var (version, then) in versions) AssertSame(then, tree.Checkout(version));
-    }, iter: 50);
+    }, count: 50);
 
     [Fact]
     public void A_range_lists_what_its_bounds_let_through() =>
         Gen.Select(Batches, Gen.Byte.Nullable(), Gen.Byte.Nullable(), Gen.Int[0, 3], Gen.Bool, Gen.ULong[0, 40].Nullable())
-            .Sample((batches, lower, upper, exclusive, isReverse, limit) =>
+            .ForAll((batches, lower, upper, exclusive, isReverse, limit) =>
             {
                 var (core, model) = (new MemoryBlocks(), new SortedDictionary<byte, byte>());
                 var writer = new BeeWriter(core);
@@ -75,7 +75,7 @@ public sealed class BeeModelTests
                     (lower is null || key > lower || (key == lower && !isGt)) && (upper is null || key < upper || (key == upper && !isLt)));
                 if (isReverse) expected = expected.Reverse();
                 Assert.Equal(expected.Take((int)(limit ?? 1000)), BeeTree.Newest(core).Range(range).Select(entry => entry.Key.Span[0]));
-            }, iter: 300);
+            }, count: 300);
 
     [Fact]
     public void A_batch_of_ten_thousand_puts_reads_each_block_at_most_once()

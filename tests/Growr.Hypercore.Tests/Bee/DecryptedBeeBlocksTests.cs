@@ -18,7 +18,7 @@ public sealed class DecryptedBeeBlocksTests : IDisposable
 
     [Fact]
     public void A_bee_has_the_same_plain_blocks_whether_its_core_is_encrypted_or_not() =>
-        Gen.Byte.Array[0, 20].Array[1, 8].Sample(batches =>
+        Gen.Byte.Array[0, 20].Array[1, 8].ForAll(batches =>
         {
             var plain = new MemoryBlocks();
             var core = TestCores.Written(_writer, 0);
@@ -33,7 +33,7 @@ public sealed class DecryptedBeeBlocksTests : IDisposable
             Assert.Equal(
                 BeeTree.Newest(plain).Range().Select(entry => Hex(entry.Key)),
                 BeeTree.Newest(Decrypted(core)).Range().Select(entry => Hex(entry.Key)));
-        }, iter: 100);
+        }, count: 100);
 
     [Fact]
     public void Pending_blocks_are_read_plain_before_they_are_appended()

@@ -7,12 +7,12 @@ public sealed class Blake2bLanesTests
 {
     [Fact]
     public void Four_digests_made_together_are_those_made_one_by_one() =>
-        Gen.Select(Gen.Int[0, 128], Gen.Byte.Array[0, 700].Array[4]).Sample((startBytes, rests) =>
+        Gen.Select(Gen.Int[0, 128], Gen.Byte.Array[0, 700].Array[4]).ForAll((startBytes, rests) =>
         {
             var starts = new byte[4 * startBytes];
             for (var i = 0; i < starts.Length; i++) starts[i] = (byte)(7 * i + rests[0].Length);
             AssertSame(starts, rests);
-        }, iter: 3000);
+        }, count: 3000);
 
     [Fact]
     public void Inputs_that_end_at_or_beside_a_chunk_have_their_digests()

@@ -11,12 +11,12 @@ public sealed class CoreKeyTests
 
     [Fact]
     public void Any_text_is_a_key_or_refused_and_a_key_is_written_back_to_itself() =>
-        Gen.Select(Lengthy, Gen.OneOf(Gen.Const(""), Gen.Const("pear://"))).Sample((text, scheme) =>
+        Gen.Select(Lengthy, Gen.OneOf(Gen.Const(""), Gen.Const("pear://"))).ForAll((text, scheme) =>
         {
             if (!CoreKey.TryParse(scheme + text, out var key)) return;
             Assert.True(CoreKey.TryParse(key.ToId(), out var again) && again == key);
             Assert.True(CoreKey.TryParse(key.ToHex(), out again) && again == key);
-        }, iter: 5_000);
+        }, count: 5_000);
 
     [Theory]
     [InlineData(null)]

@@ -11,16 +11,16 @@ public sealed class PublicKeyTests
     private static readonly BigInteger D = BigInteger.Parse("052036cee2b6ffe738cc740797779e89800700a4d4141d8ab75eb4dca135978a3", NumberStyles.HexNumber, CultureInfo.InvariantCulture);
 
     [Fact]
-    public void Every_pair_has_a_point() => Gen.Byte.Array[32].Sample(seed =>
+    public void Every_pair_has_a_point() => Gen.Byte.Array[32].ForAll(seed =>
     {
         using var pair = KeyPair.FromSeed(seed);
         Assert.True(pair.PublicKey.IsPoint);
         Assert.Equal(pair.PublicKey, PublicKey.FromSeed(seed));
-    }, iter: 200);
+    }, count: 200);
 
     [Fact]
-    public void Bytes_are_a_point_exactly_when_their_first_coordinate_has_a_root() => Gen.Byte.Array[32].Sample(
-        bytes => Assert.Equal(HasRoot(bytes), new PublicKey(bytes).IsPoint), iter: 2_000);
+    public void Bytes_are_a_point_exactly_when_their_first_coordinate_has_a_root() => Gen.Byte.Array[32].ForAll(
+        bytes => Assert.Equal(HasRoot(bytes), new PublicKey(bytes).IsPoint), count: 2_000);
 
     [Fact]
     public void A_second_spelling_of_a_point_is_refused()

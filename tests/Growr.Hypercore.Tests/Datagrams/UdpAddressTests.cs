@@ -29,7 +29,7 @@ public sealed class UdpAddressTests
     public void What_is_no_IPv4_address_is_not_read(string text) => Assert.False(UdpAddress.TryParse(text, out _));
 
     [Fact]
-    public void Every_address_survives_bytes_and_text() => Gen.Select(Gen.UInt, Gen.UShort).Sample((host, port) =>
+    public void Every_address_survives_bytes_and_text() => Gen.Select(Gen.UInt, Gen.UShort).ForAll((host, port) =>
     {
         var address = new UdpAddress(host, port);
         var bytes = new byte[UdpAddress.Size];

@@ -18,7 +18,7 @@ public sealed class RoutingTableTests
 
     [Fact]
     public void The_nearest_nodes_are_those_with_the_smallest_xor_in_order() =>
-        Gen.Select(Ids, Ids, Ids.Array[0, 120], Gen.Int[1, 20]).Sample((own, target, ids, count) =>
+        Gen.Select(Ids, Ids, Ids.Array[0, 120], Gen.Int[1, 20]).ForAll((own, target, ids, count) =>
         {
             var table = Filled(own, ids);
             var expected = table.Peers.OrderBy(peer => peer.Id, Comparer<Bytes32>.Create((one, other) => RpcNodeId.CompareDistance(target, one, other)))
@@ -26,11 +26,11 @@ public sealed class RoutingTableTests
             var found = new TablePeer?[count];
             var length = table.Closest(target, found);
             Assert.Equal(expected, found.Take(length).Select(peer => peer!.Id));
-        }, iter: 3000);
+        }, count: 3000);
 
     [Fact]
     public void No_row_holds_more_than_twenty_and_none_holds_ourselves() =>
-        Gen.Select(Ids, Ids, Ids.Array[0, 200]).Sample((own, other, ids) =>
+        Gen.Select(Ids, Ids, Ids.Array[0, 200]).ForAll((own, other, ids) =>
         {
             var table = Filled(own, ids);
             table.ChangeId(other);
@@ -43,7 +43,7 @@ public sealed class RoutingTableTests
             }
             Assert.Equal(table.Count, peers);
             Assert.DoesNotContain(other, table.Peers.Select(peer => peer.Id));
-        }, iter: 500);
+        }, count: 500);
 
     [Fact]
     public void A_node_that_is_removed_is_gone_everywhere()

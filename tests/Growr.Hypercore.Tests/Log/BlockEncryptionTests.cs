@@ -27,7 +27,7 @@ public sealed class BlockEncryptionTests
 
     [Fact]
     public void Any_block_comes_back_at_any_index_and_fork() =>
-        Gen.Select(Keys, Gen.ULong, Gen.ULong, Gen.Byte.Array[0, 300]).Sample((key, index, fork, plain) =>
+        Gen.Select(Keys, Gen.ULong, Gen.ULong, Gen.Byte.Array[0, 300]).ForAll((key, index, fork, plain) =>
         {
             using var encryption = BlockEncryption.WithBlockKey(key);
             var stored = Encrypted(encryption, index, fork, plain);
@@ -47,7 +47,7 @@ public sealed class BlockEncryptionTests
 
     [Fact]
     public void Whatever_bytes_a_writer_stored_are_read_or_refused_by_their_length() =>
-        Gen.Select(Keys, Gen.ULong, Gen.Byte.Array[0, 64]).Sample((key, index, stored) =>
+        Gen.Select(Keys, Gen.ULong, Gen.Byte.Array[0, 64]).ForAll((key, index, stored) =>
         {
             using var encryption = BlockEncryption.WithBlockKey(key);
             Assert.Equal(stored.Length >= BlockEncryption.PaddingBytes, encryption.TryDecrypt(index, stored, out var plain));

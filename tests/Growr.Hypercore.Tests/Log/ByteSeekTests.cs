@@ -12,7 +12,7 @@ public sealed class ByteSeekTests : IDisposable
 
     [Fact]
     public void Every_position_of_a_log_is_found_where_counting_finds_it() =>
-        Gen.Select(Gen.Int[0, 40], Gen.Int[0, 1]).Sample((lengthBlocks, padding) =>
+        Gen.Select(Gen.Int[0, 40], Gen.Int[0, 1]).ForAll((lengthBlocks, padding) =>
         {
             var core = TestCores.Written(_writer, lengthBlocks);
             var end = core.Head.SizeBytes - (ulong)(lengthBlocks * padding);
@@ -22,7 +22,7 @@ public sealed class ByteSeekTests : IDisposable
                 AssertAt(bytes, padding, block, offset);
             }
             Assert.False(ByteSeek.TryLocate(core, end + 1, (ulong)padding, out _, out _));
-        }, iter: 60);
+        }, count: 60);
 
     [Theory]
     [InlineData(1UL, (1UL << 53) - 1)]

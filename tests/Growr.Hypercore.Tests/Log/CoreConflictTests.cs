@@ -116,8 +116,8 @@ public sealed class CoreConflictTests : IDisposable
         var genuine = Found(core, TestCores.WrittenElsewhere(_writer, 7))!;
         var (bytes, held, shown) = (genuine.Encode(), genuine.Held.TreeHash, genuine.Shown.TreeHash);
         var manifest = Manifest.ForWriter(_writer.PublicKey);
-        Gen.Byte.Array[0, 400].Sample(input => { CoreConflict.TryDecode(input, out _); });
-        Gen.Select(Gen.Int[0, bytes.Length - 1], Gen.Byte).Sample(change =>
+        Gen.Byte.Array[0, 400].ForAll(input => { CoreConflict.TryDecode(input, out _); });
+        Gen.Select(Gen.Int[0, bytes.Length - 1], Gen.Byte).ForAll(change =>
         {
             byte[] mutated = [.. bytes];
             mutated[change.Item1] ^= change.Item2;

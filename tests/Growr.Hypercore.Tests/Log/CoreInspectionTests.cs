@@ -13,7 +13,7 @@ public sealed class CoreInspectionTests : IDisposable
 
     [Fact]
     public void A_core_as_it_was_written_has_no_findings_whatever_its_length_and_its_gaps() =>
-        Gen.Select(Gen.Int[0, 130], Gen.Int[0, 1000]).Sample((length, seed) =>
+        Gen.Select(Gen.Int[0, 130], Gen.Int[0, 1000]).ForAll((length, seed) =>
         {
             var random = new Random(seed);
             var whole = TestCores.Written(_writer, length);
@@ -23,11 +23,11 @@ public sealed class CoreInspectionTests : IDisposable
             report = CoreInspection.Run(TestCores.Sparse(whole, length, kept.Contains));
             Assert.Equal((0UL, (ulong)kept.Count), (report.FindingsTotal, report.HeldBlocks));
             foreach (var i in Enumerable.Range(0, length)) Assert.Null(BlockCheck.WithNodes(whole, (ulong)i));
-        }, iter: 60);
+        }, count: 60);
 
     [Fact]
     public void A_single_damage_is_found_and_named() =>
-        Gen.Select(Gen.Int[1, 130], Gen.Int[0, 6], Gen.Int[0, 1_000_000]).Sample((length, kind, seed) =>
+        Gen.Select(Gen.Int[1, 130], Gen.Int[0, 6], Gen.Int[0, 1_000_000]).ForAll((length, kind, seed) =>
         {
             var random = new Random(seed);
             var core = new DamagedCore(TestCores.Written(_writer, length));
@@ -38,7 +38,7 @@ public sealed class CoreInspectionTests : IDisposable
             Assert.Equal([expected], report.Findings);
             Assert.True(report.IsSigned);
             Assert.Contains(Enumerable.Range(0, length), i => BlockCheck.WithNodes(core, (ulong)i) is not null);
-        }, iter: 2000);
+        }, count: 2000);
 
     [Fact]
     public void A_node_that_a_held_block_is_proven_with_may_not_be_missing_from_a_core_with_gaps()

@@ -34,7 +34,7 @@ public sealed class FlatTreeTests
 
     [Fact]
     public void Roots_cover_every_block_once_for_any_length() =>
-        Gen.ULong[0, ProtocolLimits.LogLengthBlocksMax].Sample(length =>
+        Gen.ULong[0, ProtocolLimits.LogLengthBlocksMax].ForAll(length =>
         {
             var next = 0UL;
             foreach (var root in FlatTree.FullRoots(length))
@@ -47,7 +47,7 @@ public sealed class FlatTreeTests
 
     [Fact]
     public void A_parent_contains_its_children_at_any_depth() =>
-        Gen.ULong[0, (1UL << 52) - 1].Sample(index =>
+        Gen.ULong[0, (1UL << 52) - 1].ForAll(index =>
         {
             var parent = FlatTree.Parent(index);
             Assert.Equal(index, FlatTree.Index(FlatTree.Depth(index), FlatTree.Offset(index)));

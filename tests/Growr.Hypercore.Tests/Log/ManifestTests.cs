@@ -55,7 +55,7 @@ public sealed class ManifestTests
 
     [Fact]
     public void Any_bytes_are_read_or_refused_and_what_is_read_is_written_back_to_the_same_manifest() =>
-        Gen.Byte.Array[0, 200].Sample(bytes =>
+        Gen.Byte.Array[0, 200].ForAll(bytes =>
         {
             bytes = [(byte)(bytes.Length % 4), .. bytes];
             if (!Manifest.TryDecode(bytes, out var manifest)) return;

@@ -35,7 +35,7 @@ public sealed class MemoryCoreStorageTests : IDisposable
 
     [Fact]
     public void Blocks_held_are_read_in_bulk_as_they_are_one_by_one() =>
-        Gen.Select(Gen.Int[0, 200], Gen.Int[0, 6], Gen.Int[0, 8], Gen.Int[0, 1000]).Sample((length, start, count, seed) =>
+        Gen.Select(Gen.Int[0, 200], Gen.Int[0, 6], Gen.Int[0, 8], Gen.Int[0, 1000]).ForAll((length, start, count, seed) =>
         {
             var random = new Random(seed);
             var gaps = Enumerable.Range(0, length).Where(_ => random.Next(30) == 0).ToHashSet();
@@ -47,7 +47,7 @@ public sealed class MemoryCoreStorageTests : IDisposable
                 for (var i = 0; i < 32 * count; i++)
                     Assert.Equal(core.HasBlock((ulong)(32 * start + i)), (words[i / 32] >> (i % 32) & 1) == 1);
             }
-        }, iter: 300);
+        }, count: 300);
 
     /// <summary>A reader that knows no faster way.</summary>
     private sealed class BlockByBlock(ICoreReader inner) : ICoreReader

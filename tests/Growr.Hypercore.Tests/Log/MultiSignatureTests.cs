@@ -40,7 +40,7 @@ public sealed class MultiSignatureTests
 
     [Fact]
     public void Any_quorum_signs_whatever_each_of_them_signed_and_one_signature_less_does_not() =>
-        Gen.Select(Gen.Int[1, 5], Gen.Int[1, 40], Gen.ULong[0, 2], Gen.Int[0, 1000]).Sample((signers, length, version, seed) =>
+        Gen.Select(Gen.Int[1, 5], Gen.Int[1, 40], Gen.ULong[0, 2], Gen.Int[0, 1000]).ForAll((signers, length, version, seed) =>
         {
             var random = new Random(seed);
             var quorum = random.Next(1, signers + 1);
@@ -58,7 +58,7 @@ public sealed class MultiSignatureTests
             var place = random.Next(quorum);
             signatures[place] = signatures[place] with { Signature = SignAs(0, manifest, Written(length + 50).Head).Signature };
             Assert.Equal(Violation.WrongSignature, Verify(manifest, length, MultiSignature.Assemble(version, signatures)));
-        }, iter: 100);
+        }, count: 100);
 
     [Theory]
     [InlineData(0UL)]
@@ -84,11 +84,11 @@ public sealed class MultiSignatureTests
 
     [Fact]
     public void Any_bytes_are_refused_and_never_fail() =>
-        Gen.Select(Gen.Byte.Array[0, 300], Gen.ULong[0, 2]).Sample((bytes, version) =>
+        Gen.Select(Gen.Byte.Array[0, 300], Gen.ULong[0, 2]).ForAll((bytes, version) =>
         {
             if (bytes.Length > 0) bytes[0] %= 5;
             Assert.NotNull(Verify(Quorum(2, 3, version, allowPatch: true), 6, bytes));
-        }, iter: 5000);
+        }, count: 5000);
 
     [Fact]
     public void No_changed_byte_of_a_patched_container_is_accepted()

@@ -14,7 +14,7 @@ public sealed class TreeSignatureTests
         var manifest = Manifest.ForWriter(writer.PublicKey);
         var valid = core.Head.Signature.ToArray();
         Gen.OneOf(Gen.Byte.Array[0, 200], Gen.Select(Gen.Int[0, 67], Gen.Byte[1, 255]).Select((place, change) => Changed(valid, place, change)))
-            .Sample(container =>
+            .ForAll(container =>
             {
                 var violation = TreeSignature.Verify(manifest, core.Key, core.Head with { Signature = container });
                 // The last two bytes count a patch that this manifest does not allow, and nodes that belong to it.

@@ -188,13 +188,13 @@ public sealed class MuxSessionTests
 
     [Fact]
     public void Arbitrary_frames_never_throw() =>
-        Gen.Byte.Array[0, 60].Array[1, 20].Sample(frames => FeedAll(frames), iter: 2_000);
+        Gen.Byte.Array[0, 60].Array[1, 20].ForAll(frames => FeedAll(frames), count: 2_000);
 
     [Fact]
     public void Arbitrary_control_items_never_throw() =>
         Gen.Select(Gen.Byte[0, 4], Gen.Byte[0, 5], Gen.Byte[0, 3], Gen.Byte[0, 3]).Array[1, 40]
-            .Sample(items => FeedAll(items.Select(item => new[] { (byte)0, item.Item1, item.Item2, (byte)1, item.Item3, (byte)1, item.Item4 })),
-                iter: 2_000);
+            .ForAll(items => FeedAll(items.Select(item => new[] { (byte)0, item.Item1, item.Item2, (byte)1, item.Item3, (byte)1, item.Item4 })),
+                count: 2_000);
 
     private static void FeedAll(IEnumerable<byte[]> frames)
     {

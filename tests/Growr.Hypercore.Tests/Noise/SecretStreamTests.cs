@@ -73,7 +73,7 @@ public sealed class SecretStreamTests
 
     [Fact]
     public void Any_split_of_the_bytes_gives_the_same_messages() =>
-        Gen.Select(Gen.Int[1, 300].Array[1, 40], Gen.Int[0, 700].Array[1, 8]).Sample((pieces, sizes) =>
+        Gen.Select(Gen.Int[1, 300].Array[1, 40], Gen.Int[0, 700].Array[1, 8]).ForAll((pieces, sizes) =>
         {
             using var pair = new StreamPair(Start);
             pair.Exchange(Start);
@@ -88,7 +88,7 @@ public sealed class SecretStreamTests
                 at += piece;
             }
             Assert.Equal(messages.Where(message => message.Length > 0), pair.ReceivedByResponder);
-        }, iter: 200);
+        }, count: 200);
 
     [Fact]
     public void A_large_message_arrives_whole_and_its_memory_is_given_back()
@@ -105,7 +105,7 @@ public sealed class SecretStreamTests
 
     [Fact]
     public void An_altered_byte_in_any_frame_ends_in_a_violation() =>
-        Gen.Select(Gen.Int[0, 400], Gen.Int[1, 255]).Sample((place, change) =>
+        Gen.Select(Gen.Int[0, 400], Gen.Int[1, 255]).ForAll((place, change) =>
         {
             using var pair = new StreamPair(Start);
             pair.Exchange(Start);
@@ -119,11 +119,11 @@ public sealed class SecretStreamTests
             pair.Responder.HandleTimeout(Start + ProtocolLimits.SilenceTime);
             Assert.IsType<SecretStreamState.Closed>(pair.Responder.State);
             Assert.Null(pair.Responder.NextTimeout);
-        }, iter: 300);
+        }, count: 300);
 
     [Fact]
     public void An_altered_handshake_never_opens_the_altered_side() =>
-        Gen.Select(Gen.Int[0, 98], Gen.Int[1, 255]).Sample((place, change) =>
+        Gen.Select(Gen.Int[0, 98], Gen.Int[1, 255]).ForAll((place, change) =>
         {
             using var pair = new StreamPair(Start);
             pair.Responder.Receive(StreamPair.Drain(pair.Initiator), Start);
@@ -134,11 +134,11 @@ public sealed class SecretStreamTests
             pair.CollectInitiator();
             pair.Initiator.HandleTimeout(Start + ProtocolLimits.HandshakeTime);
             Assert.IsType<SecretStreamState.Closed>(pair.Initiator.State);
-        }, iter: 100);
+        }, count: 100);
 
     [Fact]
     public void Arbitrary_bytes_never_throw() =>
-        Gen.Select(Gen.Bool, Gen.Bool, Gen.Byte.Array[0, 300]).Sample((isInitiator, open, bytes) =>
+        Gen.Select(Gen.Bool, Gen.Bool, Gen.Byte.Array[0, 300]).ForAll((isInitiator, open, bytes) =>
         {
             using var pair = new StreamPair(Start);
             if (open) pair.Exchange(Start);
@@ -146,7 +146,7 @@ public sealed class SecretStreamTests
             stream.Receive(bytes, Start);
             while (stream.TryPollMessage(out _)) { }
             StreamPair.Drain(stream);
-        }, iter: 500);
+        }, count: 500);
 
     [Fact]
     public void A_stranger_cannot_announce_a_large_frame()

@@ -123,7 +123,7 @@ public sealed class ClearTests : IDisposable
 
     [Fact]
     public void Cleared_regions_are_those_of_the_blocks_cleared_one_by_one() =>
-        Gen.Int[0, 60].Array[0, 40].Select(Gen.Int[1, 9].Array[40], (starts, lengths) => (starts, lengths)).Sample(cleared =>
+        Gen.Int[0, 60].Array[0, 40].Select(Gen.Int[1, 9].Array[40], (starts, lengths) => (starts, lengths)).ForAll(cleared =>
         {
             var core = TestCores.Written(_writer, 70);
             var expected = new HashSet<ulong>();
@@ -136,7 +136,7 @@ public sealed class ClearTests : IDisposable
             for (var block = 0UL; block < 70; block++) Assert.Equal(expected.Contains(block), regions.Contains(block));
             Assert.True(ClearedRegions.TryDecode(regions.Encode(), out var again));
             Assert.Equal(regions.Encode(), again!.Encode());
-        }, iter: 200);
+        }, count: 200);
 
     /// <summary>A core as a new process finds it: how far back its forks reached is forgotten.</summary>
     private static ICoreStore Restarted(ICoreReader core)

@@ -199,7 +199,7 @@ public sealed class HostilePeerTests : IDisposable
 
     [Fact]
     public void Any_messages_in_any_order_neither_throw_nor_store_anything_unproven() =>
-        Gen.Select(Gen.Int[0, 10], Gen.OneOf(Gen.Byte.Array[0, 40], Gen.Byte[0, 40].Array[0, 12])).List[1, 60].Sample(messages =>
+        Gen.Select(Gen.Int[0, 10], Gen.OneOf(Gen.Byte.Array[0, 40], Gen.Byte[0, 40].Array[0, 12])).List[1, 60].ForAll(messages =>
         {
             var server = Server(5);
             foreach (var peer in new[] { server, Client(server), new SessionPeer(TestCores.Sparse(server.Core, 5, i => i == 3), new()) })
@@ -213,7 +213,7 @@ public sealed class HostilePeerTests : IDisposable
                 peer.Session.HandleTimeout(Now + TimeSpan.FromMinutes(1));
                 Assert.True(peer.Core.Head.LengthBlocks == 0 || peer.Core.Head.IsSameAs(server.Core.Head));
             }
-        }, iter: 500);
+        }, count: 500);
 
     private SessionPeer Server(int lengthBlocks)
     {

@@ -158,7 +158,7 @@ public sealed class PeerSessionTests : IDisposable
 
     [Fact]
     public void Bytes_altered_on_the_way_end_the_connection_and_store_nothing_wrong() =>
-        Gen.Select(Gen.Int[1, 40], Gen.Int[0, 100_000], Gen.Int[1, 255]).Sample((turn, place, change) =>
+        Gen.Select(Gen.Int[1, 40], Gen.Int[0, 100_000], Gen.Int[1, 255]).ForAll((turn, place, change) =>
         {
             using PeerNode reader = new(isInitiator: true), server = new(isInitiator: false);
             var written = server.Publish(_writer, 20);
@@ -172,11 +172,11 @@ public sealed class PeerSessionTests : IDisposable
             }
             for (ulong i = 0; i < copy.Head.LengthBlocks; i++)
                 if (copy.TryGetBlock(i, out var block)) Assert.Equal(TestCores.Block((int)i), block.ToArray());
-        }, iter: 150);
+        }, count: 150);
 
     [Fact]
     public void Arbitrary_messages_on_an_open_channel_never_throw() =>
-        Gen.Select(Gen.Bool, Gen.Select(Gen.Int[0, 10], Gen.Byte.Array[0, 40]).Array[1, 20]).Sample((isFollowing, messages) =>
+        Gen.Select(Gen.Bool, Gen.Select(Gen.Int[0, 10], Gen.Byte.Array[0, 40]).Array[1, 20]).ForAll((isFollowing, messages) =>
         {
             using var server = new PeerNode(isInitiator: false);
             var written = server.Publish(_writer, 5);
@@ -188,7 +188,7 @@ public sealed class PeerSessionTests : IDisposable
                 peer.Mux.Send(channel, type, body);
                 peer.Exchange(server);
             }
-        }, iter: 300);
+        }, count: 300);
 
     [Fact]
     public void A_malformed_message_names_its_violation()

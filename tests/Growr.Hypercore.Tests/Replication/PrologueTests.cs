@@ -45,7 +45,7 @@ public sealed class PrologueTests : IDisposable
 
     [Fact]
     public void A_signed_log_grows_from_its_prologue_on_whatever_part_of_it_is_asked_for() =>
-        Gen.Select(Gen.Int[1, 20], Gen.Int[0, 20], Gen.Int[1, 40]).Sample((prologue, beyond, asked) =>
+        Gen.Select(Gen.Int[1, 20], Gen.Int[0, 20], Gen.Int[1, 40]).ForAll((prologue, beyond, asked) =>
         {
             var server = Signed(prologue, prologue + beyond);
             var replica = TestCores.EmptyReplicaOf(server);
@@ -54,7 +54,7 @@ public sealed class PrologueTests : IDisposable
             Assert.Null(Add(replica, data));
             Assert.True(replica.Head.IsSameAs(server.Head));
             if (beyond > 0) Assert.Null(Add(replica, Prove(Signed(prologue, prologue + beyond + 3), (ulong)(prologue + beyond), 3)));
-        }, iter: 200);
+        }, count: 200);
 
     [Theory]
     [InlineData(0UL, 5UL)]

@@ -16,7 +16,7 @@ public sealed class ProofCheckTests : IDisposable
 
     [Fact]
     public void No_proof_with_a_damaged_block_or_node_leaves_and_the_damage_is_on_the_suspected_path() =>
-        Gen.Select(Gen.Int[1, 70], Gen.Int[0, 70], Gen.Bool, Gen.Int[0, 1_000_000]).Sample((length, start, isBlock, seed) =>
+        Gen.Select(Gen.Int[1, 70], Gen.Int[0, 70], Gen.Bool, Gen.Int[0, 1_000_000]).ForAll((length, start, isBlock, seed) =>
         {
             var random = new Random(seed);
             var whole = TestCores.Written(_writer, length);
@@ -39,7 +39,7 @@ public sealed class ProofCheckTests : IDisposable
             if (core.Suspected.Count > 0)
                 Assert.Contains(core.Suspected, suspected => BlockCheck.Path(core, suspected) is not null || !IsRootSound(core));
             if (isBlock && reader.Head.LengthBlocks > damaged / 2) Assert.NotEmpty(core.Suspected);
-        }, iter: 2000);
+        }, count: 2000);
 
     private static bool IsRootSound(ICoreReader core) =>
         MerkleTree.TryReadRoots(core, core.Head.LengthBlocks, out var roots) && MerkleTree.TreeHash(roots) == core.Head.TreeHash;

@@ -14,7 +14,7 @@ public sealed class PushTests : IDisposable
 
     [Fact]
     public void A_pushed_block_of_any_log_is_verified_stored_and_acknowledged() =>
-        Gen.Select(Gen.Int[1, 100], Gen.Int[0, 100], Gen.Int[0, 99], Gen.Int[0, 99]).Sample((length, known, first, second) =>
+        Gen.Select(Gen.Int[1, 100], Gen.Int[0, 100], Gen.Int[0, 99], Gen.Int[0, 99]).ForAll((length, known, first, second) =>
         {
             var source = TestCores.Written(_writer, length);
             var (server, client, network) = Pair(source, Math.Min(known, length));
@@ -26,7 +26,7 @@ public sealed class PushTests : IDisposable
             }
             Assert.Empty(client.Rejected);
             Assert.Equal(0, client.CountSent(MessageType.Request));
-        }, iter: 300);
+        }, count: 300);
 
     [Fact]
     public void Blocks_pushed_one_after_another_build_on_each_other()

@@ -18,7 +18,7 @@ public sealed class RemoteBlocksTests
 
     [Fact]
     public void What_is_known_equals_a_list_of_bits_for_any_sequence_of_messages() =>
-        Messages.List[1, 12].Sample(messages =>
+        Messages.List[1, 12].ForAll(messages =>
         {
             var known = new RemoteBlocks(new PeerBudget());
             var model = new BitModel(ModelBlocks);
@@ -43,7 +43,7 @@ public sealed class RemoteBlocksTests
                 for (var skipped = next; skipped < found; skipped++) Assert.False(model.Has(skipped));
                 next = found + 1;
             }
-        }, iter: 60);
+        }, count: 60);
 
     [Fact]
     public void A_range_of_any_size_is_remembered_within_the_limit()

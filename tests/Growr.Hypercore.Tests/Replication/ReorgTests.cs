@@ -71,7 +71,7 @@ public sealed class ReorgTests : IDisposable
 
     [Fact]
     public void Whatever_was_written_cut_and_fetched_readers_end_with_the_writers_log() =>
-        Gen.Select(Gen.Int[1, 70], Gen.Int[0, 70], Gen.Int[1, 70], Gen.Int[0, 70], Gen.Int[0, 1000]).Sample((length, kept, appended, keptAgain, sparse) =>
+        Gen.Select(Gen.Int[1, 70], Gen.Int[0, 70], Gen.Int[1, 70], Gen.Int[0, 70], Gen.Int[0, 1000]).ForAll((length, kept, appended, keptAgain, sparse) =>
         {
             var full = TestCores.Written(_writer, length);
             var held = TestCores.EmptyReplicaOf(full);
@@ -85,7 +85,7 @@ public sealed class ReorgTests : IDisposable
             AssertSame(full, held);
             Assert.Empty(reader.Rejected);
             Assert.Null(reader.Violated);
-        }, iter: 300);
+        }, count: 300);
 
     [Fact]
     public void A_fork_nobody_signed_is_a_violation_and_changes_nothing()

@@ -61,7 +61,7 @@ public sealed class ReplicaBatchTests : IDisposable
 
     [Fact]
     public void A_log_grows_by_upgrades_from_any_length_to_any_length() =>
-        Gen.Select(Gen.Int[0, 40], Gen.Int[1, 40], Gen.Int[0, 80]).Sample((start, growth, beyond) =>
+        Gen.Select(Gen.Int[0, 40], Gen.Int[1, 40], Gen.Int[0, 80]).ForAll((start, growth, beyond) =>
         {
             var server = TestCores.Written(_writer, start);
             var replica = Replicate(server, start);
@@ -71,7 +71,7 @@ public sealed class ReplicaBatchTests : IDisposable
             Assert.True(batch.Head.IsSameAs(server.Head));
             Assert.Equal(server.Head.SizeBytes, batch.Head.SizeBytes);
             Assert.Equal(CommitOutcome.Committed, replica.Commit(batch.ToCommit()));
-        }, iter: 200);
+        }, count: 200);
 
     [Fact]
     public void A_changed_block_is_refused_as_wrong_hash()
@@ -218,7 +218,7 @@ public sealed class ReplicaBatchTests : IDisposable
 
     [Fact]
     public void No_changed_byte_of_an_answer_can_change_what_is_stored() =>
-        Gen.Select(Gen.Int[0, 10_000], Gen.Byte[1, 255]).Sample((place, change) =>
+        Gen.Select(Gen.Int[0, 10_000], Gen.Byte[1, 255]).ForAll((place, change) =>
         {
             var server = TestCores.Written(_writer, 12);
             var output = new System.Buffers.ArrayBufferWriter<byte>();
@@ -232,7 +232,7 @@ public sealed class ReplicaBatchTests : IDisposable
             Assert.True(replica.Head.LengthBlocks == 0 || replica.Head.IsSameAs(server.Head));
             for (var i = 0; i < 12; i++)
                 if (replica.TryGetBlock((ulong)i, out var block)) Assert.Equal(TestCores.Block(i), block.ToArray());
-        }, iter: 2000);
+        }, count: 2000);
 
     private static ICoreStore Replicate(ICoreReader server, int lengthBlocks)
     {

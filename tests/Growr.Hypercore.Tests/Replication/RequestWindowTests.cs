@@ -56,7 +56,7 @@ public sealed class RequestWindowTests
 
     [Fact]
     public void Whatever_happens_it_stays_between_one_and_what_is_allowed() =>
-        Gen.Select(Gen.Int[1, 300], Gen.Select(Gen.Int[0, 3], Gen.Int[0, 5000], Gen.Bool).Array[0, 200]).Sample((max, steps) =>
+        Gen.Select(Gen.Int[1, 300], Gen.Select(Gen.Int[0, 3], Gen.Int[0, 5000], Gen.Bool).Array[0, 200]).ForAll((max, steps) =>
         {
             var window = new RequestWindow(max);
             var now = new Instant(0);

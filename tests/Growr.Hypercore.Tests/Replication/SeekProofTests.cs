@@ -18,7 +18,7 @@ public sealed class SeekProofTests : IDisposable
 
     [Fact]
     public void One_answer_to_a_seek_and_an_upgrade_tells_the_position() =>
-        Gen.Select(Gen.Int[0, 40], Gen.Int[1, 40], Gen.Int[0, 40], Gen.Int[0, 1], Gen.Double[0, 1]).Sample((start, growth, beyond, padding, part) =>
+        Gen.Select(Gen.Int[0, 40], Gen.Int[1, 40], Gen.Int[0, 40], Gen.Int[0, 1], Gen.Double[0, 1]).ForAll((start, growth, beyond, padding, part) =>
         {
             var server = TestCores.Written(_writer, start);
             var replica = Replica(server);
@@ -33,11 +33,11 @@ public sealed class SeekProofTests : IDisposable
                 WantsManifest = true,
             }));
             AssertLocated(replica, bytes, padding);
-        }, iter: 300);
+        }, count: 300);
 
     [Fact]
     public void One_answer_to_a_seek_and_a_block_or_node_tells_the_position() =>
-        Gen.Select(Gen.Int[1, 60], Gen.Int[0, 1], Gen.Double[0, 0.999], Gen.Int[0, 1000]).Sample((length, padding, part, seed) =>
+        Gen.Select(Gen.Int[1, 60], Gen.Int[0, 1], Gen.Double[0, 0.999], Gen.Int[0, 1000]).ForAll((length, padding, part, seed) =>
         {
             var random = new Random(seed);
             var server = TestCores.Written(_writer, length);
@@ -57,11 +57,11 @@ public sealed class SeekProofTests : IDisposable
                 Block = isHash ? null : new NodeRequest(block, levels),
             }));
             AssertLocated(replica, bytes, padding);
-        }, iter: 300);
+        }, count: 300);
 
     [Fact]
     public void Any_request_is_proven_for_a_reader_of_every_node_or_refused_and_never_fails() =>
-        Gen.Select(Gen.Int[0, 40], Gen.Int[0, 40], Numbers.Array[9], Gen.Int[0, 31]).Sample((held, more, numbers, parts) =>
+        Gen.Select(Gen.Int[0, 40], Gen.Int[0, 40], Numbers.Array[9], Gen.Int[0, 31]).ForAll((held, more, numbers, parts) =>
         {
             var server = TestCores.Written(_writer, held);
             var replica = TestCores.Resigned(server, server.Key, Manifest.ForWriter(_writer.PublicKey), server.Head.Signature);
@@ -83,11 +83,11 @@ public sealed class SeekProofTests : IDisposable
             Assert.True(violation is null || (violation == Violation.UnanchoredProof && (parts & 3) != 0));
             var commit = batch.ToCommit();
             foreach (var node in commit.Nodes) Assert.Equal(node, server.TryGetNode(node.Index, out var own) ? own : default);
-        }, iter: 5000);
+        }, count: 5000);
 
     [Fact]
     public void Extreme_numbers_in_a_request_are_refused_or_answered() =>
-        Numbers.Array[8].Sample(numbers =>
+        Numbers.Array[8].ForAll(numbers =>
         {
             var server = TestCores.Written(_writer, 21);
             foreach (var parts in Enumerable.Range(0, 16))
@@ -98,7 +98,7 @@ public sealed class SeekProofTests : IDisposable
                     Seek = (parts & 4) != 0 ? new SeekRequest(numbers[4], numbers[5]) : null,
                     Upgrade = (parts & 8) != 0 ? new UpgradeRequest(numbers[6], numbers[7]) : null,
                 }, out _, out _);
-        }, iter: 500);
+        }, count: 500);
 
     [Theory]
     [InlineData(null, false)]
@@ -159,7 +159,7 @@ public sealed class SeekProofTests : IDisposable
             new() { Seek = new SeekRequest(40, 0), Hash = new NodeRequest(20, 4) },
             new() { Seek = new SeekRequest(140, 0), Block = new NodeRequest(6, 4) },
         ];
-        Gen.Select(Gen.Int[0, 2], Gen.Int[0, 10_000], Gen.Byte[1, 255]).Sample((which, place, change) =>
+        Gen.Select(Gen.Int[0, 2], Gen.Int[0, 10_000], Gen.Byte[1, 255]).ForAll((which, place, change) =>
         {
             var replica = which == 0 ? TestCores.EmptyReplicaOf(server) : Replica(server);
             var output = new ArrayBufferWriter<byte>();
@@ -171,7 +171,7 @@ public sealed class SeekProofTests : IDisposable
             var commit = batch.ToCommit();
             foreach (var node in commit.Nodes) Assert.Equal(node, server.TryGetNode(node.Index, out var own) ? own : default);
             foreach (var block in commit.Blocks) Assert.Equal(TestCores.Block((int)block.Index), block.Bytes.ToArray());
-        }, iter: 3000);
+        }, count: 3000);
     }
 
     private static void AssertLocated(ICoreReader replica, ulong bytes, int padding)

@@ -14,7 +14,7 @@ public sealed class SeekTests : IDisposable
 
     [Fact]
     public void A_position_anywhere_in_any_log_is_found_without_a_block() =>
-        Gen.Select(Gen.Int[1, 200], Gen.ULong[0, 4000], Gen.ULong[0, 9], Gen.Bool, Gen.Bool).Sample((length, bytes, padding, isKnown, isSeekable) =>
+        Gen.Select(Gen.Int[1, 200], Gen.ULong[0, 4000], Gen.ULong[0, 9], Gen.Bool, Gen.Bool).ForAll((length, bytes, padding, isKnown, isSeekable) =>
         {
             var source = TestCores.Written(_writer, length);
             var fed = new FedReplica(source);
@@ -26,7 +26,7 @@ public sealed class SeekTests : IDisposable
             if (!ByteSeek.TryLocate(source, bytes, padding, out var block, out var offset)) Assert.Empty(fed.News);
             else Assert.Equal([new ReplicaEvent.Found(id, block, offset)], fed.News);
             Assert.Empty(fed.Held);
-        }, iter: 500);
+        }, count: 500);
 
     [Fact]
     public void A_position_in_the_known_part_costs_one_request_of_a_peer_that_looks_up()

@@ -196,7 +196,7 @@ public sealed class SeveralPeersTests : IDisposable
 
     [Fact]
     public void Whatever_peers_lose_lack_and_leave_every_block_arrives_in_the_end() =>
-        Gen.Select(Gen.Int[1, 250], Gen.Int[1, 4], Gen.Int[0, 1_000_000], Gen.Int[2, 20]).Sample((length, peers, seed, losing) =>
+        Gen.Select(Gen.Int[1, 250], Gen.Int[1, 4], Gen.Int[0, 1_000_000], Gen.Int[2, 20]).ForAll((length, peers, seed, losing) =>
         {
             var random = new Random(seed);
             var source = TestCores.Written(_writer, length);
@@ -219,7 +219,7 @@ public sealed class SeveralPeersTests : IDisposable
             for (var i = 0; i < 1000 && fed.Core.ContiguousLengthBlocks < (ulong)length; i++) Assert.True(fed.PassTimeout());
             Assert.Equal((ulong)length, fed.Core.ContiguousLengthBlocks);
             Assert.All(fed.Links, link => Assert.DoesNotContain(link.Client.Rejected, violation => violation != Violation.UnanchoredProof && violation != Violation.StaleUpgrade));
-        }, iter: 200);
+        }, count: 200);
 
     // Ten blocks of the peer that joined last, each answered after the given time.
     private static void Measure(FedReplica fed, FedReplica.Link link, TimeSpan pace, ulong first)

@@ -164,7 +164,7 @@ public sealed class SparseDownloadTests : IDisposable
 
     [Fact]
     public void Whatever_is_wanted_and_cancelled_the_rest_is_held_in_the_end() =>
-        Gen.Select(Gen.Int[1, 300], Gen.Select(Gen.Int[0, 300], Gen.Int[0, 80], Gen.Bool, Gen.Bool, Gen.Int[0, 20]).Array[1, 10]).Sample((length, wants) =>
+        Gen.Select(Gen.Int[1, 300], Gen.Select(Gen.Int[0, 300], Gen.Int[0, 80], Gen.Bool, Gen.Bool, Gen.Int[0, 20]).Array[1, 10]).ForAll((length, wants) =>
         {
             var (fed, link) = Fed(length);
             var wanted = new HashSet<ulong>();
@@ -181,7 +181,7 @@ public sealed class SparseDownloadTests : IDisposable
             fed.Run();
             Assert.Superset(wanted, fed.Held.ToHashSet());
             Assert.DoesNotContain(link.Client.Rejected, violation => violation != Violation.UnanchoredProof);
-        }, iter: 300);
+        }, count: 300);
 
     private (FedReplica, FedReplica.Link) Fed(int lengthBlocks)
     {

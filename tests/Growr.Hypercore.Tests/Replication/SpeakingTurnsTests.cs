@@ -11,7 +11,7 @@ public sealed class SpeakingTurnsTests
 
     [Fact]
     public void Cores_with_much_to_send_differ_by_no_more_than_a_turn_and_a_message_each() =>
-        Gen.Select(Gen.Int[2, 5], Gen.Int[1, 500_000].Array[1, 20], Gen.Int[1, 400]).Sample((cores, sizes, messages) =>
+        Gen.Select(Gen.Int[2, 5], Gen.Int[1, 500_000].Array[1, 20], Gen.Int[1, 400]).ForAll((cores, sizes, messages) =>
         {
             var turns = new SpeakingTurns();
             var line = Cores(cores);
@@ -27,7 +27,7 @@ public sealed class SpeakingTurnsTests
                     sent.GetValueOrDefault(one) - sent.GetValueOrDefault(other), long.MinValue,
                     2 * ProtocolLimits.TurnBytes + largest[one] + largest[other])));
             }
-        }, iter: 100);
+        }, count: 100);
 
     [Fact]
     public void A_core_that_sent_a_large_message_and_left_still_owes_it_when_it_comes_back()

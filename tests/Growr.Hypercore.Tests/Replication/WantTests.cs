@@ -17,7 +17,7 @@ public sealed class WantTests : IDisposable
 
     [Fact]
     public void A_want_is_answered_with_what_is_held_in_its_words() =>
-        Gen.Select(Gen.Int[1, 200], Gen.ULong[0, 220], Gen.ULong[0, 220], Gen.Int[0, 1000]).Sample((length, start, count, seed) =>
+        Gen.Select(Gen.Int[1, 200], Gen.ULong[0, 220], Gen.ULong[0, 220], Gen.Int[0, 1000]).ForAll((length, start, count, seed) =>
         {
             var core = WithGaps(length, seed);
             var server = Opened(core);
@@ -35,11 +35,11 @@ public sealed class WantTests : IDisposable
             Assert.Equal((end + 31) / 32 * 32, bits.Start + (ulong)bits.Words.Length * 32);
             for (var i = 0UL; i < (ulong)bits.Words.Length * 32; i++)
                 Assert.Equal(core.HasBlock(bits.Start + i), (bits.Words.Span[(int)i / 32] >> (int)(i % 32) & 1) == 1);
-        }, iter: 500);
+        }, count: 500);
 
     [Fact]
     public void A_want_of_any_block_is_answered_with_the_first_one_held() =>
-        Gen.Select(Gen.Int[1, 200], Gen.ULong[0, 220], Gen.ULong[0, 220], Gen.Int[0, 1000]).Sample((length, start, count, seed) =>
+        Gen.Select(Gen.Int[1, 200], Gen.ULong[0, 220], Gen.ULong[0, 220], Gen.Int[0, 1000]).ForAll((length, start, count, seed) =>
         {
             var core = WithGaps(length, seed);
             var server = Opened(core);
@@ -49,7 +49,7 @@ public sealed class WantTests : IDisposable
             var held = Enumerable.Range(0, length).Select(i => (ulong)i).Where(i => i >= start && i < end && core.HasBlock(i)).Take(1);
             var told = Answers(server).Select(answer => RangeMessage.TryDecode(answer.Body, out var range) ? range : default);
             Assert.Equal(held.Select(i => new RangeMessage(i, 1)), told);
-        }, iter: 500);
+        }, count: 500);
 
     [Theory]
     [InlineData(5_000, 10_000UL)]

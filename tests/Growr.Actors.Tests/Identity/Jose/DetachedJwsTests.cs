@@ -75,7 +75,7 @@ public sealed class DetachedJwsTests
 
     [Fact]
     public void Whatever_the_text_reading_it_ends_well() =>
-        Gen.OneOf(Gen.String, Gen.Byte.Array[0, 60].Select(bytes => Base64UrlText.Encode(bytes) + "..AA")).Sample(text => { DetachedJws.TryParse(text, out _); });
+        Gen.OneOf(Gen.String, Gen.Byte.Array[0, 60].Select(bytes => Base64UrlText.Encode(bytes) + "..AA")).ForAll(text => { DetachedJws.TryParse(text, out _); });
 
     private static string Signed(string header, byte[] document)
     {

@@ -69,7 +69,7 @@ public sealed class KeyProofTests
 
     [Fact]
     public void Whatever_the_text_reading_it_ends_well() => Gen.OneOf(Gen.String, Gen.String.Select(text => $"{Base64UrlText.Encode(Encoding.UTF8.GetBytes(text))}.e30.AA"))
-        .Sample(text => { KeyProof.TryVerify(text, Issuer, Now, out _, out _); });
+        .ForAll(text => { KeyProof.TryVerify(text, Issuer, Now, out _, out _); });
 
     private static KeyProof Verified(string text)
     {

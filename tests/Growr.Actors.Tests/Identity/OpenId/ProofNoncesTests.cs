@@ -36,7 +36,7 @@ public sealed class ProofNoncesTests
     }
 
     [Fact]
-    public void Whatever_the_text_it_is_no_nonce() => Gen.String.Sample(text => !_nonces.IsFresh(text, Now));
+    public void Whatever_the_text_it_is_no_nonce() => Gen.String.ForAll(text => !_nonces.IsFresh(text, Now));
 
     private string Make(byte random) => _nonces.Make([.. Enumerable.Repeat(random, ProofNonces.RandomBytes)], Now);
 }

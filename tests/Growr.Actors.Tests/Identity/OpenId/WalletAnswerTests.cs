@@ -30,7 +30,7 @@ public sealed class WalletAnswerTests
 
     [Fact]
     public void Whatever_the_token_reading_it_ends_well() => Gen.OneOf(Gen.String, Gen.String.Select(text => "{\"kyc\":[\"" + text + "\"]}"))
-        .Sample(text => { WalletAnswer.TryParse(Form(text), out _, out _); });
+        .ForAll(text => { WalletAnswer.TryParse(Form(text), out _, out _); });
 
     private static Dictionary<string, string> Form(string token) => new() { ["state"] = "s", ["vp_token"] = token };
 }

@@ -35,5 +35,5 @@ public sealed class SessionTokenTests
     public void What_is_no_token_is_not_read(string text) => Assert.False(SessionToken.TryParse(text, out _));
 
     [Fact]
-    public void Any_text_may_come() => Gen.String.Sample(text => { SessionToken.TryParse(text, out _); });
+    public void Any_text_may_come() => Gen.String.ForAll(text => { SessionToken.TryParse(text, out _); });
 }

@@ -18,7 +18,7 @@ public sealed class MessagePropertyTests
 
     [Fact]
     public void Any_bytes_are_read_or_refused_and_what_is_read_is_written_back_to_an_equal_message() =>
-        Bodies.Sample(body =>
+        Bodies.ForAll(body =>
         {
             Check(SyncMessage.TryDecode(body, out var sync), sync.Encode, b => SyncMessage.TryDecode(b, out var again) && again == sync);
             Check(RequestMessage.TryDecode(body, out var request), request.Encode,
@@ -43,7 +43,7 @@ public sealed class MessagePropertyTests
 
     [Fact]
     public void Refused_bytes_allocate_next_to_nothing() =>
-        Bodies.Sample(body =>
+        Bodies.ForAll(body =>
         {
             var before = GC.GetAllocatedBytesForCurrentThread();
             DataMessage.TryDecode(body, out _);
