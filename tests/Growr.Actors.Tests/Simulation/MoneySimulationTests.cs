@@ -1,4 +1,3 @@
-using System.Globalization;
 using Growr.Actors.Payments;
 
 namespace Growr.Actors.Tests.Simulation;
@@ -6,29 +5,16 @@ namespace Growr.Actors.Tests.Simulation;
 /// <summary>Answers: does any order of commands, losses, repeats and crashes lose, invent or lock up money?</summary>
 public sealed class MoneySimulationTests
 {
-    /// <summary>Runs one seed alone when set.</summary>
-    private const string SeedVariable = "GROWR_SEED";
-
-    /// <summary>How many seeds, from 1 on.</summary>
-    private const string SeedsVariable = "GROWR_SEEDS";
-
     [Fact]
     public void No_order_of_commands_losses_and_crashes_moves_money_wrongly()
     {
-        var seeds = Number(SeedVariable) is { } one ? [one] : Enumerable.Range(1, Number(SeedsVariable) ?? 300);
-        var failures = new List<string>();
-        var happened = new Dictionary<PaymentDirection, int>();
-        foreach (var seed in seeds)
-        {
-            if (Record.Exception(() => Play(seed, happened)) is { } wrong) failures.Add($"{SeedVariable}={seed}: {wrong}");
-        }
-        Assert.True(failures.Count == 0, $"{failures.Count} seeds failed. {string.Join('\n', failures.Take(3))}");
-        TestContext.Current.TestOutputHelper!.WriteLine(string.Join(", ", happened.Select(one => $"{one.Value} {one.Key}")));
-        if (seeds.Count() > 1) Assert.All(Enum.GetValues<PaymentDirection>(), direction => Assert.True(happened.GetValueOrDefault(direction) > 10));
+        var (count, happened) = (Depth.Pick(30, 60, 300), new Dictionary<PaymentDirection, int>());
+        Worlds.Play(count, seed => Play(seed, happened));
+        var payments = string.Join(", ", happened.Select(one => $"{one.Value} {one.Key}"));
+        TestContext.Current.TestOutputHelper!.WriteLine($"simulation of money: {count} seeds: {payments}");
+        Assert.All(Enum.GetValues<PaymentDirection>(), direction =>
+            Assert.True(happened.GetValueOrDefault(direction) > count / 30, $"too little happened: {payments}"));
     }
-
-    private static int? Number(string variable) =>
-        int.TryParse(Environment.GetEnvironmentVariable(variable), CultureInfo.InvariantCulture, out var number) ? number : null;
 
     private static void Play(int seed, Dictionary<PaymentDirection, int> happened)
     {

@@ -8,6 +8,7 @@ namespace Growr.Chaos.Tests.Cluster;
 /// </summary>
 [Collection(nameof(ClusterChaosTests))]
 [CollectionDefinition(nameof(ClusterChaosTests), DisableParallelization = true)]
+[Requires(Need.PostgreSql, Need.Node, Need.Root, Need.Tools)]
 public sealed class ClusterChaosTests(ITestOutputHelper output)
 {
     [Fact]

@@ -2,10 +2,7 @@ using System.Globalization;
 
 namespace Growr.Chaos.Tests.Feeds;
 
-/// <summary>
-/// Processes killed with SIGKILL while they append; with <see cref="KillDuringCutTests"/> 100 times. GROWR_CHAOS_ROUNDS sets how often each test does it,
-/// GROWR_CHAOS_SEED repeats a run.
-/// </summary>
+/// <summary>Processes killed with SIGKILL while they append.</summary>
 public sealed class KillDuringAppendTests : IDisposable
 {
     private const int Cores = 3;
@@ -20,7 +17,7 @@ public sealed class KillDuringAppendTests : IDisposable
     [Fact]
     public void Every_acknowledged_block_survives_a_kill_at_any_instant_and_no_core_forks()
     {
-        var (rounds, seed) = (Setting("GROWR_CHAOS_ROUNDS", 50), Setting("GROWR_CHAOS_SEED", Random.Shared.Next()));
+        var (rounds, seed) = (Depth.Pick(5, 20, 50), Depth.Seed);
         Console.WriteLine($"kill -9 during appends: {rounds} rounds, {Cores} cores in one database, seed {seed}");
         var (random, audit) = (new Random(seed), new Audit());
         var (folder, acknowledged) = ("", new List<Acknowledged>());
@@ -42,7 +39,7 @@ public sealed class KillDuringAppendTests : IDisposable
     [Fact]
     public void A_kill_during_the_very_first_commit_leaves_a_storage_that_opens_and_goes_on()
     {
-        var (rounds, seed) = (Setting("GROWR_CHAOS_ROUNDS", 30), Setting("GROWR_CHAOS_SEED", Random.Shared.Next()));
+        var (rounds, seed) = (Depth.Pick(3, 10, 30), Depth.Seed);
         Console.WriteLine($"kill -9 during the first commit: {rounds} rounds, seed {seed}");
         var (random, audit) = (new Random(seed), new Audit());
         for (var round = 1; round <= rounds; round++)
@@ -64,7 +61,4 @@ public sealed class KillDuringAppendTests : IDisposable
             + $"forks {audit.Forks}, failed reopens {audit.FailedReopens}");
         Assert.Equal((0UL, 0, 0), (audit.LostBlocks, audit.Forks, audit.FailedReopens));
     }
-
-    private static int Setting(string name, int otherwise) =>
-        int.TryParse(Environment.GetEnvironmentVariable(name), CultureInfo.InvariantCulture, out var value) ? value : otherwise;
 }

@@ -15,7 +15,7 @@ public sealed class KillDuringCutTests : IDisposable
     [Fact]
     public void A_kill_while_a_log_is_cut_or_cleared_leaves_the_log_before_or_the_one_after_and_nothing_between()
     {
-        var (rounds, seed) = (Setting("GROWR_CHAOS_ROUNDS", 20), Setting("GROWR_CHAOS_SEED", Random.Shared.Next()));
+        var (rounds, seed) = (Depth.Pick(2, 10, 20), Depth.Seed);
         Console.WriteLine($"kill -9 during cuts and clears: {rounds} rounds, seed {seed}");
         var random = new Random(seed);
         var (lost, forks, failedReopens, cuts) = (0UL, 0, 0, 0);
@@ -68,7 +68,4 @@ public sealed class KillDuringCutTests : IDisposable
 
     private static Hash TreeHash(ICoreStore core, ulong lengthBlocks) =>
         MerkleTree.TryReadRoots(core, lengthBlocks, out var roots) ? MerkleTree.TreeHash(roots) : default;
-
-    private static int Setting(string name, int otherwise) =>
-        int.TryParse(Environment.GetEnvironmentVariable(name), CultureInfo.InvariantCulture, out var value) ? value : otherwise;
 }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Net;
 using Growr.Host.Api;
 using Growr.Host.Node;
@@ -7,34 +6,39 @@ using Growr.Host.Tests.Support;
 namespace Growr.Host.Tests.Node;
 
 /// <summary>
-/// Nodes killed at any moment of a start. GROWR_CHAOS_ROUNDS sets how often, GROWR_CHAOS_SEED repeats the moments of a
-/// run. Of files most kills are images of the folder, taken while the process stands still: what kill -9 leaves,
-/// without a process for each.
+/// Nodes killed at any moment of a start. Of files most kills are images of the folder, taken while the process stands
+/// still: what kill -9 leaves, without a process for each.
 /// </summary>
 public sealed class KilledStartTests(PostgresServer server, ToldFolder told)
 {
     private static readonly TimeSpan StartTimeMax = TimeSpan.FromMinutes(2);
 
-    private readonly int _rounds = Setting("GROWR_CHAOS_ROUNDS", 50);
-    private readonly int _seed = Setting("GROWR_CHAOS_SEED", Random.Shared.Next());
     private readonly List<string> _failed = [];
 
     [Fact]
     public async Task A_kill_at_any_moment_of_a_start_keeps_no_later_start_from_working()
     {
-        var (random, onServer) = (new Random(_seed), Math.Max(1, _rounds / 8));
+        var (random, first, later) = (new Random(Depth.Seed), Depth.Pick(2, 5, 29), Depth.Pick(1, 3, 15));
         using (var empty = new TestFolder())
-            await OnFilesAsync(empty, random, (_rounds - onServer) * 2 / 3);
+            await OnFilesAsync(empty, random, first);
         using (var old = told.Copy())
-            await OnFilesAsync(old, random, _rounds - onServer - (_rounds - onServer) * 2 / 3);
-        for (var round = 0; round < onServer; round++)
-            await OnServerAsync(random, (round + random.NextDouble()) / onServer);
+            await OnFilesAsync(old, random, later);
+        Report("files", first + later);
+    }
+
+    [Fact, Requires(Need.PostgreSql)]
+    public async Task Nor_does_a_kill_of_a_first_start_on_PostgreSQL()
+    {
+        var (random, rounds) = (new Random(Depth.Seed), Depth.Pick(1, 2, 6));
+        for (var round = 0; round < rounds; round++)
+            await OnServerAsync(random, (round + random.NextDouble()) / rounds);
+        Report("PostgreSQL", rounds);
+    }
+
+    private void Report(string storage, int kills)
+    {
         TestContext.Current.TestOutputHelper!.WriteLine(
-            string.Create(
-                CultureInfo.InvariantCulture,
-                $"simulation of killed starts: {_rounds} kills, {onServer} of them on PostgreSQL, {_failed.Count} failed starts, seed {_seed}"
-            )
-        );
+            $"simulation of killed starts on {storage}: {kills} kills, {_failed.Count} failed starts");
         Assert.Empty(_failed);
     }
 
@@ -100,7 +104,7 @@ public sealed class KilledStartTests(PostgresServer server, ToldFolder told)
     private static async Task StartAsync(string folder, string? database)
     {
         var http = new IPEndPoint(IPAddress.Loopback, 0);
-        await using var node = await GrowrNode.StartAsync(
+        await using var node = await OwnNode.StartAsync(
             new NodeSettings
             {
                 DataFolder = folder,
@@ -141,9 +145,4 @@ public sealed class KilledStartTests(PostgresServer server, ToldFolder told)
 
         string Target(string path) => Path.Combine(to, Path.GetRelativePath(folder, path));
     }
-
-    private static int Setting(string name, int otherwise) =>
-        int.TryParse(Environment.GetEnvironmentVariable(name), CultureInfo.InvariantCulture, out var value)
-            ? value
-            : otherwise;
 }

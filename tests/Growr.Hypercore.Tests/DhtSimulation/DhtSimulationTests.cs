@@ -6,31 +6,20 @@ namespace Growr.Hypercore.Tests.DhtSimulation;
 
 public sealed class DhtSimulationTests
 {
-    private const string CountVariable = "GROWR_SIMULATION_SEEDS";
-    private const string SeedVariable = "GROWR_SIMULATION_SEED";
-#if DEBUG
-    // The slow build is for the loop of every day.
-    private const int SeedsByDefault = 40;
-#else
-    private const int SeedsByDefault = 1000;
-#endif
-
     [Fact]
     public void Whoever_comes_and_goes_and_lies_what_is_announced_is_found()
     {
-        if (Number(SeedVariable) is { } only)
+        var (count, tally, watch) = (Depth.Pick(10, 50, 1000), new DhtTally(), Stopwatch.StartNew());
+        Worlds.Play(count, seed =>
         {
-            if (Failure(only, new DhtTally(), isTraced: true) is { } failure) Assert.Fail($"Seed {only}: {failure}");
-            return;
-        }
-        var count = Number(CountVariable) ?? SeedsByDefault;
-        var (tally, watch) = (new DhtTally(), Stopwatch.StartNew());
-        for (var seed = 1UL; seed <= count; seed++)
-            if (Failure(seed, tally, isTraced: false) is not null)
-                Assert.Fail($"Seed {seed}: {Failure(seed, new DhtTally(), isTraced: true)}\n{Rerun.Line<DhtSimulationTests>($"{SeedVariable}={seed}")}");
+            if (Failure((ulong)seed, tally, isTraced: false) is { } failure)
+                Assert.Fail(Failure((ulong)seed, new DhtTally(), isTraced: true) ?? failure);
+        });
         TestContext.Current.TestOutputHelper!.WriteLine(string.Create(CultureInfo.InvariantCulture,
             $"simulation of the hash table: {count} seeds of 200 nodes, {watch.Elapsed.TotalSeconds:0} s: {tally}"));
-        Assert.True(count < 100 || (tally is { NodesMost: >= 190, Liars: > 0, Cuts: > 0, Left: > 0, ReflectedMost: > 0, CameLate: > 0, Slept: > 0 } && tally.LookedUp >= 2 * (int)count), $"too little happened: {tally}");
+        Assert.True(
+            tally is { NodesMost: >= 190, Liars: > 0, Cuts: > 0, Left: > 0, ReflectedMost: > 0, CameLate: > 0 }
+            && tally.Slept > 0 && tally.LookedUp >= 2 * count, $"too little happened: {tally}");
     }
 
     private static string? Failure(ulong seed, DhtTally tally, bool isTraced)
@@ -46,7 +35,4 @@ public sealed class DhtSimulationTests
             return $"{(failure is SimulationException ? failure.Message : failure)}\n{world.Told}";
         }
     }
-
-    private static ulong? Number(string variable) =>
-        ulong.TryParse(Environment.GetEnvironmentVariable(variable), CultureInfo.InvariantCulture, out var number) ? number : null;
 }

@@ -3,7 +3,7 @@ namespace Growr.Hypercore.Tests.Fuzz;
 /// <summary>Tries a decoder, each input by itself.</summary>
 internal sealed class DecoderWorker(FuzzTarget target, int worker, bool isMutated) : FuzzWorker
 {
-    private readonly FuzzInput _input = new(new SeededRandom((ulong)(worker + (isMutated ? 100 : 0))), target.Samples);
+    private readonly FuzzInput _input = new(FuzzRun.Random(worker + (isMutated ? 100 : 0)), target.Samples);
 
     public override ReadOnlyMemory<byte> Last => _input.Bytes;
 

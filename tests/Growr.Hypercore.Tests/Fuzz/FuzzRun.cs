@@ -6,20 +6,14 @@ namespace Growr.Hypercore.Tests.Fuzz;
 /// <summary>Throws inputs at something, on two threads, and watches for exceptions, for memory and for loops without end.</summary>
 internal static class FuzzRun
 {
-    /// <summary>Inputs of each kind, in place of what each target has by default.</summary>
-    public const string CountVariable = "GROWR_FUZZ_INPUTS";
-
-#if DEBUG
-    // The slow build is for the loop of every day.
-    private const int Share = 20;
-#else
-    private const int Share = 1;
-#endif
     private const int Workers = 2;
     private static readonly TimeSpan TimeMax = TimeSpan.FromMinutes(10);
 
-    public static int Count(int byDefault) =>
-        int.TryParse(Environment.GetEnvironmentVariable(CountVariable), CultureInfo.InvariantCulture, out var count) ? count : byDefault / Share;
+    /// <summary>This run's share of the inputs that a deep run has.</summary>
+    public static int Count(int whenDeep) => whenDeep / Depth.Pick(100, 10, 1);
+
+    /// <summary>One of the streams of random numbers that the run's seed decides.</summary>
+    public static SeededRandom Random(int stream) => new((ulong)Depth.Seed << 32 | (uint)stream);
 
     public static void Run(FuzzTarget target)
     {

@@ -32,8 +32,8 @@ internal sealed class RpcNodeWorker : FuzzWorker, IDatagramSender, IRpcCommands
     public RpcNodeWorker(int worker, bool isMutated)
     {
         _isMutated = isMutated;
-        _random = new SeededRandom((ulong)(worker + (isMutated ? 100 : 0)));
-        _input = new FuzzInput(new SeededRandom((ulong)(worker + 1000)), [.. RecordedNetwork.All.Select(packet => packet.Bytes)]);
+        _random = FuzzRun.Random(worker + (isMutated ? 100 : 0));
+        _input = new FuzzInput(FuzzRun.Random(worker + 1000), [.. RecordedNetwork.All.Select(packet => packet.Bytes)]);
     }
 
     public override ReadOnlyMemory<byte> Last => _last;

@@ -15,8 +15,8 @@ internal sealed class SessionWorker(IReadOnlyList<SessionTape> tapes, int worker
 
     private static readonly Instant Now = new(0);
 
-    private readonly SeededRandom _random = new((ulong)(worker + (isMutated ? 100 : 0)));
-    private readonly FuzzInput _input = new(new SeededRandom((ulong)(worker + 1000)), [.. tapes.SelectMany(tape => tape.Frames)]);
+    private readonly SeededRandom _random = FuzzRun.Random(worker + (isMutated ? 100 : 0));
+    private readonly FuzzInput _input = new(FuzzRun.Random(worker + 1000), [.. tapes.SelectMany(tape => tape.Frames)]);
     private readonly ArrayBufferWriter<byte> _wire = new();
     private byte[] _last = [];
 

@@ -16,8 +16,8 @@ internal sealed class UdxWorker(IReadOnlyList<byte[]> samples, int worker, bool 
     /// <summary>What one datagram may make a stream set up: its tables at full size.</summary>
     private const long BytesMax = 256 * 1024;
 
-    private readonly SeededRandom _random = new((ulong)(worker + (isMutated ? 100 : 0)));
-    private readonly FuzzInput _input = new(new SeededRandom((ulong)(worker + 1000)), samples);
+    private readonly SeededRandom _random = FuzzRun.Random(worker + (isMutated ? 100 : 0));
+    private readonly FuzzInput _input = new(FuzzRun.Random(worker + 1000), samples);
     private byte[] _last = [];
     private long _now;
     private int _sent;

@@ -9,32 +9,14 @@ namespace Growr.Hypercore.Tests.HyperDht;
 public sealed class DhtWorldTests
 {
     private const int StepsPerWorld = 25;
-#if DEBUG
-    private const int WorldsByDefault = 10;
-#else
-    private const int WorldsByDefault = 100;
-#endif
-    private static readonly int Worlds =
-        int.TryParse(Environment.GetEnvironmentVariable("GROWR_DHT_WORLDS"), out var worlds) ? worlds : WorldsByDefault;
 
     [Fact]
     public void Whatever_happens_every_attempt_ends_nothing_is_left_behind_and_peers_meet_again()
     {
-        var first = ulong.TryParse(Environment.GetEnvironmentVariable("GROWR_DHT_SEED"), out var seed) ? seed : 1;
-        var meetings = 0;
-        for (var world = first; world < first + (ulong)Worlds; world++)
-        {
-            try
-            {
-                meetings += new World(world).Run();
-            }
-            catch (Exception cause)
-            {
-                throw new InvalidOperationException(Rerun.Line<DhtWorldTests>($"GROWR_DHT_SEED={world} GROWR_DHT_WORLDS=1"), cause);
-            }
-        }
-        TestContext.Current.TestOutputHelper!.WriteLine($"{Worlds} worlds, {meetings} connections");
-        Assert.True(meetings > Worlds);
+        var (count, meetings) = (Depth.Pick(10, 20, 100), 0);
+        Worlds.Play(count, seed => meetings += new World((ulong)seed).Run());
+        TestContext.Current.TestOutputHelper!.WriteLine($"simulation of NATs: {count} worlds, {meetings} connections");
+        Assert.True(meetings > count);
     }
 
     private sealed class World

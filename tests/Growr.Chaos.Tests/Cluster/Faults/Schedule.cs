@@ -19,13 +19,13 @@ internal sealed record Schedule(int Seed, int Members, int Count, TimeSpan Durat
     {
         var kinds = variables("GROWR_CHAOS_KINDS") switch
         {
-            null or "" => Short,
+            null or "" => Usual,
             "all" => Enum.GetValues<FaultKind>(),
             var list => [.. list.Split(',').Select(Kind)],
         };
         var minutes = Number("GROWR_CHAOS_MINUTES", 1, 100_000);
         return new Schedule(
-            Number("GROWR_CHAOS_SEED", 0, int.MaxValue) ?? 1,
+            Number("GROWR_SEED", 0, int.MaxValue) ?? Depth.Seed,
             Number("GROWR_CHAOS_MEMBERS", 3, 5) ?? 3,
             Number("GROWR_CHAOS_FAULTS", 1, int.MaxValue) ?? (minutes is null ? kinds.Length : int.MaxValue),
             minutes is null ? TimeSpan.MaxValue : TimeSpan.FromMinutes(minutes.Value),
@@ -51,8 +51,8 @@ internal sealed record Schedule(int Seed, int Members, int Count, TimeSpan Durat
 
     /// <summary>The variables that repeat the first faults of this schedule.</summary>
     public string Again(int faults) =>
-        $"GROWR_CHAOS_SEED={Seed} GROWR_CHAOS_MEMBERS={Members} GROWR_CHAOS_FAULTS={faults}"
-        + (Kinds.SequenceEqual(Short) ? "" : $" GROWR_CHAOS_KINDS={string.Join(',', Kinds)}");
+        $"GROWR_SEED={Seed} GROWR_CHAOS_MEMBERS={Members} GROWR_CHAOS_FAULTS={faults}"
+        + $" GROWR_CHAOS_KINDS={string.Join(',', Kinds)}";
 
     private static FaultKind Kind(string name) =>
         Enum.TryParse<FaultKind>(name, ignoreCase: true, out var kind) && Enum.IsDefined(kind)
@@ -60,12 +60,8 @@ internal sealed record Schedule(int Seed, int Members, int Count, TimeSpan Durat
             : throw new FormatException(
                 $"GROWR_CHAOS_KINDS has \"{name}\". Write all, or of {string.Join(',', Enum.GetNames<FaultKind>())}.");
 
-    // Without the variants of other kinds, to fit into five minutes.
-    private static readonly FaultKind[] Short =
-    [
-        .. Enum.GetValues<FaultKind>().Except([
-            FaultKind.OneWayCut, FaultKind.Replace, FaultKind.RollingRestart,
-            FaultKind.Pause, FaultKind.Freeze, FaultKind.OneLinkCut, FaultKind.Unplug,
-            FaultKind.DatabaseCut, FaultKind.DatabaseRestart, FaultKind.WrongClock]),
-    ];
+    private static FaultKind[] Usual => Depth.Pick(Few, Few, Enum.GetValues<FaultKind>());
+
+    private static readonly FaultKind[] Few =
+        [FaultKind.Kill, FaultKind.KillInPayout, FaultKind.Cut, FaultKind.FreezeInWrite];
 }

@@ -5,7 +5,7 @@ public sealed class ScheduleTests
     [Fact]
     public void The_line_of_a_failed_run_repeats_its_faults()
     {
-        var failed = Read("GROWR_CHAOS_SEED=7 GROWR_CHAOS_MINUTES=120 GROWR_CHAOS_KINDS=all");
+        var failed = Read("GROWR_SEED=7 GROWR_CHAOS_MINUTES=120 GROWR_CHAOS_KINDS=all");
         Assert.Equal(failed.Faults().Take(50), Read(failed.Again(50)).Faults());
         Assert.NotEqual(failed.Faults().Take(50), (failed with { Seed = 8 }).Faults().Take(50));
     }
