@@ -24,6 +24,7 @@ public sealed class EqualWorkTests : IAsyncLifetime
 
     private readonly TestFolder _folder = new();
     private readonly Statements _statements = new();
+    private readonly List<string?> _given = [];
     private KeyStore _keys = null!;
     private AccountKeys _accountKeys = null!;
     private OneTimeCodes _codes = null!;
@@ -49,7 +50,7 @@ public sealed class EqualWorkTests : IAsyncLifetime
         _invitations = new Invitations(_store, keys, _users, doors, outbox, codes, clock);
         foreach (var type in (UserType[])[UserType.Borrower, UserType.OriginatorAdmin])
         {
-            await InviteAsync(type, "invited");
+            _given.Add((await InviteAsync(type, "invited")).Otp);
             await RegisteredAsync(type, "active");
             var blocked = await RegisteredAsync(type, "blocked");
             await _users.StepAsync(blocked.Id, UserStep.Block, "A test", NextCommand());
@@ -81,11 +82,11 @@ public sealed class EqualWorkTests : IAsyncLifetime
     [InlineData(UserType.OriginatorAdmin)]
     public async Task A_wrong_code_costs_the_same_whoever_registers(UserType type)
     {
-        var secret = type == UserType.Borrower ? "4829" : Password;
-        var nobody = await WorkOfAsync(() => _users.RegisterAsync(ContactOf(type, "nobody"), [type], "000000", secret, Attempt.New()));
+        var (secret, wrong) = (type == UserType.Borrower ? "4829" : Password, Guess.Wrong(_given));
+        var nobody = await WorkOfAsync(() => _users.RegisterAsync(ContactOf(type, "nobody"), [type], wrong, secret, Attempt.New()));
         Assert.Equal(0, nobody.Derived);
         foreach (var who in (string[])["invited", "active", "blocked"])
-            Assert.Equal((who, nobody), (who, await WorkOfAsync(() => _users.RegisterAsync(ContactOf(type, who), [type], "000000", secret, Attempt.New()))));
+            Assert.Equal((who, nobody), (who, await WorkOfAsync(() => _users.RegisterAsync(ContactOf(type, who), [type], wrong, secret, Attempt.New()))));
     }
 
     [Fact]
@@ -137,6 +138,7 @@ public sealed class EqualWorkTests : IAsyncLifetime
     private async Task<User> RegisteredAsync(UserType type, string who)
     {
         var invited = await InviteAsync(type, who);
+        _given.Add(invited.Otp);
         return ((Answer<User>.Granted)await _users.RegisterAsync(ContactOf(type, who), [type], invited.Otp!, type == UserType.Borrower ? "4829" : Password, Attempt.New())).Value;
     }
 

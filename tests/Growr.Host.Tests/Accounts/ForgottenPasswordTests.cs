@@ -21,7 +21,8 @@ public sealed class ForgottenPasswordTests
             await world.Outbox.DeliverDueAsync(Channel.Email, default);
         }
         var letters = world.Mail.Sent[^3..];
-        for (var i = 0; i < 20; i++) Assert.Equal(Codes.OtpInvalid, await ChooseAsync(world, "000000"));
+        var wrong = Guess.Wrong([.. letters.Select(CodeIn)]);
+        for (var i = 0; i < 20; i++) Assert.Equal(Codes.OtpInvalid, await ChooseAsync(world, wrong));
         Assert.Equal(Codes.OtpInvalid, await ChooseAsync(world, CodeIn(letters[0])));
         world.Clock.Now += LockPolicy.Resend.FirstWait - TimeSpan.FromTicks(1);
         Assert.Null(await ChooseAsync(world, CodeIn(letters[2])));

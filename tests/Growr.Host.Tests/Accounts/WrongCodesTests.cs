@@ -18,12 +18,14 @@ public sealed class WrongCodesTests
     {
         await using var world = await PostedWorld.OpenAsync();
         var user = (await world.InviteAsync("i1")).User;
-        foreach (var said in (string[])[Codes.OtpInvalid, Codes.OtpInvalid, Codes.OtpLocked]) Assert.Equal(said, await RegisterAsync(world, "000000", "203.0.113.1"));
+        var wrong = Guess.Wrong(world.Code(user, "i1"));
+        foreach (var said in (string[])[Codes.OtpInvalid, Codes.OtpInvalid, Codes.OtpLocked]) Assert.Equal(said, await RegisterAsync(world, wrong, "203.0.113.1"));
         Assert.Equal(Codes.OtpLocked, await RegisterAsync(world, world.Code(user, "i1"), "203.0.113.1"));
         Assert.Null(await RegisterAsync(world, world.Code(user, "i1"), Home));
         await world.Secrets.AskAsync((await world.Users.FindAsync(user.Id))!, PostedWorld.Coop, new CommandId("r1"));
         await world.Outbox.DeliverDueAsync(Channel.Sms, default);
-        for (var i = 0; i < LockPolicy.Invitation.TriesMax; i++) await ChooseAsync(world, "000000", "203.0.113.1");
+        wrong = Guess.Wrong(TextInbox.CodeIn(world.Post.Sent[^1].Text));
+        for (var i = 0; i < LockPolicy.Invitation.TriesMax; i++) await ChooseAsync(world, wrong, "203.0.113.1");
         Assert.Null(await ChooseAsync(world, TextInbox.CodeIn(world.Post.Sent[^1].Text), Home));
     }
 
@@ -32,7 +34,8 @@ public sealed class WrongCodesTests
     {
         await using var world = await PostedWorld.OpenAsync();
         var user = (await world.InviteAsync("i1")).User;
-        for (var i = 0; i < LockPolicy.InvitationEverywhere.TriesMax; i++) await RegisterAsync(world, "000000", $"203.0.113.{i / LockPolicy.Invitation.TriesMax}");
+        var wrong = Guess.Wrong(world.Code(user, "i1"));
+        for (var i = 0; i < LockPolicy.InvitationEverywhere.TriesMax; i++) await RegisterAsync(world, wrong, $"203.0.113.{i / LockPolicy.Invitation.TriesMax}");
         Assert.Equal(Codes.OtpLocked, await RegisterAsync(world, world.Code(user, "i1"), Home));
         Assert.IsType<Answer<Invited>.Granted>(await world.Invitations.ResendAsync(user, PostedWorld.Coop, new CommandId("i2")));
         Assert.Null(await RegisterAsync(world, world.Code(user, "i2"), "203.0.113.0"));

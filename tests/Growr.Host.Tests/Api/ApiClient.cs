@@ -76,6 +76,10 @@ internal sealed partial class ApiClient(Uri endpoint, string? token = null, stri
             [.. confirmed.GetProperty("recoveryCodes").EnumerateArray().Select(code => code.GetString()!)]);
     }
 
+    /// <summary>A code that the authenticator with this secret does not show at about this time.</summary>
+    public static string WrongSecondFactor(byte[] secret, TimeProvider clock) => Guess.Wrong(
+        [.. Enumerable.Range(-2, 5).Select(steps => Totp.Code(secret, Totp.StepAt(clock.GetUtcNow()) + steps))]);
+
     public static string WithCommand(string query) =>
         WithoutCommand().Replace(query, field => $"{field.Groups["name"].Value}(commandId: \"{Ids.NewRandom()}\"{(field.Groups["open"].Success ? ", " : ")")}");
 

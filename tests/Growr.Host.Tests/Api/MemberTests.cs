@@ -118,12 +118,14 @@ public abstract class MemberStories(ApiNode node)
     [Fact]
     public async Task Who_lost_the_authenticator_gets_in_again_by_the_operator_if_he_belongs_to_no_organization()
     {
-        var (investor, _, _) = await (await node.InvestorAsync("lost@funds.example")).WithSecondFactorAsync(node.Clock);
+        var (investor, secret, _) = await (await node.InvestorAsync("lost@funds.example")).WithSecondFactorAsync(node.Clock);
         var id = (await investor.DataAsync("{ me { id } }")).GetProperty("me").GetProperty("id").GetString();
         var reset = $$"""mutation { resetSecondFactor(commandId: "lost-factor", userId: "{{id}}") { id } }""";
         Assert.Equal("NOT_FOUND", await node.Admin.CodeAsync(reset));
         Assert.Equal("UNAUTHENTICATED", await node.Public.CodeAsync($$"""mutation { loginByEmail({{Email("lost@funds.example")}}) { accessToken } }"""));
-        for (var i = 0; i < LockPolicy.Password.TriesMax; i++) await investor.CodeAsync("""mutation { beginSecondFactor(secondFactor: "000000") { secret } }""");
+        var wrong = ApiClient.WrongSecondFactor(secret, node.Clock);
+        for (var i = 0; i < LockPolicy.Password.TriesMax; i++)
+            await investor.CodeAsync($$"""mutation { beginSecondFactor(secondFactor: "{{wrong}}") { secret } }""");
         await node.Operator.DataAsync(reset);
         Assert.False(await investor.IsInAsync());
         var (again, _, _) = await (await node.Public.SignedInAsync("loginByEmail", Email("lost@funds.example"))).WithSecondFactorAsync(node.Clock);

@@ -11,7 +11,7 @@ public sealed class NewContactTests(ApiNode node)
         var id = await IdAsync(before);
         var code = await AskedAsync(node.Admin, id, "+254728500002");
         Assert.True(await before.IsInAsync());
-        Assert.Equal("OTP_INVALID", await node.Admin.CodeAsync(Change(id, "+254728500002", code == "000000" ? "000001" : "000000")));
+        Assert.Equal("OTP_INVALID", await node.Admin.CodeAsync(Change(id, "+254728500002", Guess.Wrong(code))));
         await node.Admin.DataAsync(Change(id, "+254728500002", code));
         Assert.False(await before.IsInAsync());
         Assert.Equal("PIN_INVALID", await node.Public.CodeAsync($$"""mutation { loginByPhone(phone: "+254728500001", pin: "{{ApiClient.Pin}}") { accessToken } }"""));

@@ -19,7 +19,7 @@ public sealed class OperatorTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         var at = new IPEndPoint(IPAddress.Loopback, 0);
-        _node = await GrowrNode.StartAsync(new NodeSettings { DataFolder = _folder.Path, Http = at });
+        _node = await OwnNode.StartAsync(new NodeSettings { DataFolder = _folder.Path, Http = at });
         _api = await ApiServer.StartAsync(_node, at, TextWriter.Null);
         _public = new ApiClient(_api.Endpoint);
         _first = await _public.SignedInAsync("registerOperator", With(_api.SetupCode!, "first@node.example"));
@@ -36,7 +36,7 @@ public sealed class OperatorTests : IAsyncLifetime
     public async Task Operators_invite_and_block_one_another_but_nobody_himself()
     {
         var (id, otp) = await ApiNode.InviteAsync(_first, "NODE_OPERATOR", "second@node.example", null);
-        Assert.Equal("OTP_INVALID", await RegisterCodeAsync("000000", "second@node.example"));
+        Assert.Equal("OTP_INVALID", await RegisterCodeAsync(Guess.Wrong(otp), "second@node.example"));
         var second = await _public.SignedInAsync("registerOperator", With(otp, "second@node.example"));
         Assert.Equal("NODE_OPERATOR", (await second.DataAsync("{ me { type } }")).GetProperty("me").GetProperty("type").GetString());
         Assert.Equal("ILLEGAL_STATE", await second.CodeAsync($$"""mutation { blockUser(commandId: "b1", userId: "{{id}}", reason: "A test") { status } }"""));
@@ -47,9 +47,11 @@ public sealed class OperatorTests : IAsyncLifetime
     [Fact]
     public async Task Who_lost_password_and_authenticator_comes_back_by_the_data_folder()
     {
-        var (before, _, _) = await _first.WithSecondFactorAsync(TimeProvider.System);
+        var (before, secret, _) = await _first.WithSecondFactorAsync(TimeProvider.System);
         Assert.Equal("OTP_INVALID", await RegisterCodeAsync(_api.SetupCode + "x", "first@node.example"));
-        for (var i = 0; i < LockPolicy.Password.TriesMax; i++) await before.CodeAsync("""mutation { beginSecondFactor(secondFactor: "000000") { secret } }""");
+        var wrong = ApiClient.WrongSecondFactor(secret, TimeProvider.System);
+        for (var i = 0; i < LockPolicy.Password.TriesMax; i++)
+            await before.CodeAsync($$"""mutation { beginSecondFactor(secondFactor: "{{wrong}}") { secret } }""");
         var code = await RecoveryCodeAsync();
         Assert.Equal("VALIDATION", await _public.CodeAsync($$"""mutation { registerOperator(setupCode: "{{code}}", name: "x", email: "first@node.example", password: "short") { accessToken } }"""));
         var back = await _public.SignedInAsync("registerOperator", With(code, "first@node.example", "eleven hens on the roof"));

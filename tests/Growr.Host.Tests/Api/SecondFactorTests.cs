@@ -9,6 +9,7 @@ namespace Growr.Host.Tests.Api;
 
 public sealed class SecondFactorTests() : SecondFactorStories(() => Task.FromResult<string?>(null));
 
+[Requires(Need.PostgreSql)]
 public sealed class PostgreSqlSecondFactorTests(PostgresServer server) : SecondFactorStories(async () => await server.NewDatabaseAsync());
 
 public abstract class SecondFactorStories(Func<Task<string?>> database) : IAsyncLifetime
@@ -26,7 +27,7 @@ public abstract class SecondFactorStories(Func<Task<string?>> database) : IAsync
     public async ValueTask InitializeAsync()
     {
         var at = new IPEndPoint(IPAddress.Loopback, 0);
-        _node = await GrowrNode.StartAsync(new NodeSettings { DataFolder = _folder.Path, Http = at, Clock = _clock, Database = await database() });
+        _node = await OwnNode.StartAsync(new NodeSettings { DataFolder = _folder.Path, Http = at, Clock = _clock, Database = await database() });
         _api = await ApiServer.StartAsync(_node, at, TextWriter.Null);
         _public = new ApiClient(_api.Endpoint);
         _registration = $"""commandId: "first", setupCode: "{_api.SetupCode}", name: "Operator", email: "{Email}", password: "{ApiClient.Password}" """;
@@ -89,7 +90,7 @@ public abstract class SecondFactorStories(Func<Task<string?>> database) : IAsync
         var (_, secret, _) = await _registered.WithSecondFactorAsync(_clock);
         _clock.Advance(Totp.StepLength);
         var codes = new List<string>();
-        for (var i = 0; i < 6; i++) codes.Add(await _public.CodeAsync(Login("000000")));
+        for (var i = 0; i < 6; i++) codes.Add(await _public.CodeAsync(Login(Wrong(secret))));
         Assert.Equal(["UNAUTHENTICATED", "UNAUTHENTICATED", "UNAUTHENTICATED", "UNAUTHENTICATED", "RATE_LIMITED", "RATE_LIMITED"], codes);
         Assert.Equal("RATE_LIMITED", await _public.CodeAsync(Login(Code(secret))));
         _clock.Advance(TimeSpan.FromMinutes(15));
@@ -113,7 +114,7 @@ public abstract class SecondFactorStories(Func<Task<string?>> database) : IAsync
         Assert.Equal("OTP_INVALID", await first.CodeAsync("mutation { beginSecondFactor { secret } }"));
         _clock.Advance(Totp.StepLength);
         var next = (await first.DataAsync($$"""mutation { beginSecondFactor(secondFactor: "{{Code(secret)}}") { secret } }""")).GetProperty("beginSecondFactor").GetProperty("secret").GetString()!;
-        Assert.Equal("OTP_INVALID", await first.CodeAsync("""mutation { confirmSecondFactor(code: "000000") { recoveryCodes } }"""));
+        Assert.Equal("OTP_INVALID", await first.CodeAsync(ConfirmWrongly(next)));
         await first.DataAsync($$"""mutation { confirmSecondFactor(code: "{{Code(Totp.Secret(next))}}") { recoveryCodes } }""");
         Assert.Equal("UNAUTHENTICATED", await _public.CodeAsync(Login(recovery[1])));
         Assert.Equal("UNAUTHENTICATED", await _public.CodeAsync(Login(Code(secret))));
@@ -134,7 +135,8 @@ public abstract class SecondFactorStories(Func<Task<string?>> database) : IAsync
         var (first, secret, _) = await _registered.WithSecondFactorAsync(_clock);
         _clock.Advance(Totp.StepLength);
         var codes = new List<string>();
-        for (var i = 0; i < 6; i++) codes.Add(await first.CodeAsync("mutation { beginSecondFactor(secondFactor: \"000000\") { secret } }"));
+        var guess = $$"""mutation { beginSecondFactor(secondFactor: "{{Wrong(secret)}}") { secret } }""";
+        for (var i = 0; i < 6; i++) codes.Add(await first.CodeAsync(guess));
         Assert.Equal("OTP_INVALID", codes[0]);
         Assert.Equal("RATE_LIMITED", codes[^1]);
         Assert.Equal("RATE_LIMITED", await first.CodeAsync($$"""mutation { beginSecondFactor(secondFactor: "{{Code(secret)}}") { secret } }"""));
@@ -152,14 +154,20 @@ public abstract class SecondFactorStories(Func<Task<string?>> database) : IAsync
     [Fact]
     public async Task Codes_that_are_to_confirm_an_authenticator_are_counted_too()
     {
-        await _registered.DataAsync("mutation { beginSecondFactor { secret } }");
+        var secret = (await _registered.DataAsync("mutation { beginSecondFactor { secret } }"))
+            .GetProperty("beginSecondFactor").GetProperty("secret").GetString()!;
         var codes = new List<string>();
-        for (var i = 0; i < 6; i++) codes.Add(await _registered.CodeAsync("""mutation { confirmSecondFactor(code: "000000") { recoveryCodes } }"""));
+        for (var i = 0; i < 6; i++) codes.Add(await _registered.CodeAsync(ConfirmWrongly(secret)));
         Assert.Equal(("OTP_INVALID", "RATE_LIMITED"), (codes[0], codes[^1]));
         Assert.Equal("UNAUTHENTICATED", await _public.CodeAsync(Login().Replace(ApiClient.Password, "seven goats under a tree", StringComparison.Ordinal)));
     }
 
     private string Code(byte[] secret) => Totp.Code(secret, Totp.StepAt(_clock.GetUtcNow()));
+
+    private string Wrong(byte[] secret) => ApiClient.WrongSecondFactor(secret, _clock);
+
+    private string ConfirmWrongly(string secret) =>
+        $$"""mutation { confirmSecondFactor(code: "{{Wrong(Totp.Secret(secret))}}") { recoveryCodes } }""";
 
     private static string Login(string? code = null) => $$"""mutation { loginByEmail({{Credentials(code)}}) {{ApiClient.SignedIn}} }""";
 

@@ -14,7 +14,7 @@ using static Growr.Host.Tests.Support.Lender;
 namespace Growr.Host.Tests.Ussd;
 
 /// <summary>The menus of borrowers and agents.</summary>
-public sealed class MenuTests(PhoneHouse house) : IClassFixture<PhoneHouse>
+public sealed class MenuTests(CashPhoneHouse house) : IClassFixture<CashPhoneHouse>
 {
     private Lender Lender => house.Lender;
 
@@ -26,7 +26,7 @@ public sealed class MenuTests(PhoneHouse house) : IClassFixture<PhoneHouse>
         Assert.Equal("CON Welcome to Ahero Growers.\nEnter the code from the SMS:", await phone.TypeAsync());
         Assert.StartsWith("CON A code has 6 digits.", await phone.TypeAsync("12"));
         Assert.StartsWith(
-            "CON Wrong code. 2 tries left.", await phone.TypeAsync(code == "000000" ? "000001" : "000000"));
+            "CON Wrong code. 2 tries left.", await phone.TypeAsync(Guess.Wrong(code)));
         Assert.StartsWith("CON Choose a PIN", await phone.TypeAsync(code));
         phone = house.Phone(member);
         Assert.StartsWith("CON That PIN is too easy", await phone.TypeAsync("1234"));
@@ -71,14 +71,16 @@ public sealed class MenuTests(PhoneHouse house) : IClassFixture<PhoneHouse>
         Assert.Contains("is not registered", await new Handset(house.Portal.Pages, "+254799000001").TypeAsync());
     }
 
-    [Fact]
+    [Fact, Requires(Need.Node)]
     public async Task An_application_that_was_cut_goes_on_and_a_signed_loan_can_be_cancelled()
     {
-        var member = await Lender.BorrowerAsync();
-        var phone = await house.DialAsync(member, "3", "1");
+        await using var own = await PhoneHouse.StartAsync();
+        var lender = own.Lender;
+        var member = await lender.BorrowerAsync();
+        var phone = await own.DialAsync(member, "3", "1");
         Assert.StartsWith("CON Amount must be KES 1,000.00 to KES 50,000.00.", await phone.TypeAsync("999"));
         Assert.Equal("CON How many payments (3 to 12)?", await phone.TypeAsync("9,000"));
-        phone = await house.DialAsync(member);
+        phone = await own.DialAsync(member);
         Assert.StartsWith("CON You did not finish last time.", phone.Screen);
         Assert.Matches(@"^CON You get KES 9,000.00, pay 4 x KES 2,33\d.\d\d, total KES 9,3.* Cost 19.\d% a year",
             await phone.TypeAsync("1", "4"));
@@ -86,32 +88,34 @@ public sealed class MenuTests(PhoneHouse house) : IClassFixture<PhoneHouse>
         Assert.StartsWith("CON Wrong PIN.", await phone.TypeAsync("1", "5938"));
         var approved = await phone.TypeAsync(Pin);
         Assert.Equal(approved, await phone.RepeatAsync());
-        var loan = Assert.Single((await Lender.AskAsync(new ListLoans(BorrowerId: member.Id))).Items());
-        var number = (await Lender.AskAsync(new GetLoanAgreement(loan.Key)))!.Hash[..8];
+        var loan = Assert.Single((await lender.AskAsync(new ListLoans(BorrowerId: member.Id))).Items());
+        var number = (await lender.AskAsync(new GetLoanAgreement(loan.Key)))!.Hash[..8];
         Assert.StartsWith($"END Approved: KES 9,000.00 from Dairy goats. Contract no. {number}.", approved);
-        Assert.Contains($"Ref {number}", await house.TextAsync(member, "approved"));
+        Assert.Contains($"Ref {number}", await own.TextAsync(member, "approved"));
         Assert.Equal(PaymentRail.Cash, loan.PayoutTo.Rail);
-        Assert.StartsWith("END Signed.", (await house.DialAsync(member, "1", Pin)).Screen);
-        Assert.StartsWith("END The loan is cancelled.", (await house.DialAsync(member, "1", "2", Pin)).Screen);
-        Assert.Equal(LoanStatus.Cancelled, (await Lender.LoanAsync(loan.Key)).Status);
+        Assert.StartsWith("END Signed.", (await own.DialAsync(member, "1", Pin)).Screen);
+        Assert.StartsWith("END The loan is cancelled.", (await own.DialAsync(member, "1", "2", Pin)).Screen);
+        Assert.Equal(LoanStatus.Cancelled, (await lender.LoanAsync(loan.Key)).Status);
     }
 
-    [Fact]
+    [Fact, Requires(Need.Node)]
     public async Task Who_cannot_borrow_is_told_why_and_can_ask_for_a_credential()
     {
-        var member = await Lender.BorrowerAsync(standing: "SUSPENDED");
-        var phone = await house.DialAsync(member, "3", "1", "2000", "3", "1", "2", "1", Pin);
+        await using var own = await PhoneHouse.StartAsync();
+        var lender = own.Lender;
+        var member = await lender.BorrowerAsync(standing: "SUSPENDED");
+        var phone = await own.DialAsync(member, "3", "1", "2000", "3", "1", "2", "1", Pin);
         Assert.StartsWith("CON Not possible now: a rule of the loan is not met.", phone.Screen);
-        await house.TextAsync(member, "no loan now. Reason: a rule of the loan is not met. Dial *384*77# and choose 4");
+        await own.TextAsync(member, "no loan now. Reason: a rule of the loan is not met. Dial *384*77# and choose 4");
         Assert.Contains("Ahero Growers", await phone.TypeAsync("0", "4", "3"));
         Assert.StartsWith("CON Membership\nValid until", await phone.TypeAsync("0", "1", "1"));
         Assert.StartsWith("CON There is nothing here now.", await phone.TypeAsync("1", Pin));
         Assert.StartsWith("CON No loan is open for you now. You miss: Membership.", await phone.TypeAsync("00", "3"));
-        await Lender.DoAsync(
-            new SetVCOffer((await Lender.AskAsync(new ListVCOffers()))[0].Category, IsOpen: true, Kes("50")));
+        await lender.DoAsync(
+            new SetVCOffer((await lender.AskAsync(new ListVCOffers()))[0].Category, IsOpen: true, Kes("50")));
         Assert.Contains(" costs KES 50.00.", await phone.TypeAsync("1", "1"));
         Assert.StartsWith("END We ask Ahero Growers", await phone.TypeAsync("2"));
-        Assert.Contains((await Lender.AskAsync(new ListVCRequests())).Items(), wish => wish.Borrower == member.Id);
+        Assert.Contains((await lender.AskAsync(new ListVCRequests())).Items(), wish => wish.Borrower == member.Id);
     }
 
     [Fact]
@@ -169,7 +173,7 @@ public sealed class MenuTests(PhoneHouse house) : IClassFixture<PhoneHouse>
         await phone.TypeAsync("1");
         var code = TextInbox.CodeIn(await house.TextAsync(member, "PAID 1500.00 KES"));
         Assert.StartsWith(
-            "CON Wrong code. 2 tries left.", await phone.TypeAsync(code == "000000" ? "000001" : "000000"));
+            "CON Wrong code. 2 tries left.", await phone.TypeAsync(Guess.Wrong(code)));
         Assert.EndsWith("Your cash: KES 1,500.00.", (await house.DialAsync(agent, "2", national, code)).Screen);
 
         await house.DialAsync(agent, "1", national, "700", "1");

@@ -31,7 +31,7 @@ public sealed class WalletTests(LendingNode node) : IClassFixture<LendingNode>
         await using var wallet = new JsWallet(node.Endpoint, 32);
         var borrower = await node.BorrowerAsync();
         var (link, code) = await node.OfferAsync(borrower);
-        Assert.Contains("invalid_grant", (await wallet.TakeAsync(link, code == "000000" ? "000001" : "000000")).GetProperty("error").GetString(), StringComparison.Ordinal);
+        Assert.Contains("invalid_grant", (await wallet.TakeAsync(link, Guess.Wrong(code))).GetProperty("error").GetString(), StringComparison.Ordinal);
         Assert.True((await wallet.TakeAsync(link, code)).TryGetProperty("credential", out _));
         Assert.Contains("404", (await wallet.TakeAsync(link, code)).GetProperty("error").GetString(), StringComparison.Ordinal);
     }

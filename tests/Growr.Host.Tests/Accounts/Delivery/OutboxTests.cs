@@ -116,7 +116,10 @@ public sealed class OutboxTests
         var user = (await world.InviteAsync("i1")).User;
         foreach (var command in (string[])["1", "2", "3"]) Assert.Null(await AskAsync(world, command));
         await world.Outbox.DeliverDueAsync(Channel.Sms, default);
-        foreach (var code in (string[])[Codes.OtpInvalid, Codes.OtpInvalid, Codes.OtpLocked]) Assert.Equal(code, await RegisterAsync(world, "000000"));
+        var wrong = Guess.Wrong(
+            [world.Code(user, "i1"), .. world.Post.Sent.Select(sent => TextInbox.CodeIn(sent.Text))]);
+        foreach (var code in (string[])[Codes.OtpInvalid, Codes.OtpInvalid, Codes.OtpLocked])
+            Assert.Equal(code, await RegisterAsync(world, wrong));
         world.Clock.Now += TimeSpan.FromDays(1);
         Assert.Null(await AskAsync(world, "4"));
         await world.Outbox.DeliverDueAsync(Channel.Sms, default);

@@ -31,7 +31,7 @@ public sealed class BehalfApiTests(LendingHouse house)
         var (borrower, id) = await BorrowerAsync("+254747000002");
         var key = await AskedAsync(house.Admin, id);
         var code = await LendingHouse.CodeAsync(borrower, key);
-        var wrong = code == "000000" ? "000001" : "000000";
+        var wrong = Guess.Wrong(code);
         Assert.Equal("OTP_INVALID", await house.Admin.CodeAsync(Apply, new { id = house.NewCommand(), borrower = id, key, otp = wrong }));
         Assert.Equal("OTP_INVALID", await house.Admin.CodeAsync(Apply, new { id = house.NewCommand(), borrower = id, key, otp = wrong }));
         Assert.Equal("OTP_LOCKED", await house.Admin.CodeAsync(Apply, new { id = house.NewCommand(), borrower = id, key, otp = wrong }));

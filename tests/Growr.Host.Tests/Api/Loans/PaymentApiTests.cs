@@ -27,7 +27,7 @@ public sealed class PaymentApiTests(LendingHouse house)
         Assert.Equal("NOT_FOUND", await other.CodeAsync(Confirm("confirmDisbursement", payment, code)));
         Assert.Equal("NOT_FOUND", await borrower.CodeAsync(Confirm("confirmRepayment", payment, code)));
         Assert.Equal("FORBIDDEN", await house.Admin.CodeAsync(Confirm("confirmDisbursement", payment, code)));
-        Assert.Equal("CODE_INVALID", await house.Agent.CodeAsync(Confirm("confirmDisbursement", payment, code == "000000" ? "000001" : "000000")));
+        Assert.Equal("CODE_INVALID", await house.Agent.CodeAsync(Confirm("confirmDisbursement", payment, Guess.Wrong(code))));
         var confirm = Confirm("confirmDisbursement", payment, code);
         Assert.Equal("CONFIRMED", LendingHouse.TextOf(await house.Agent.DataAsync(confirm), "confirmDisbursement", "status"));
         Assert.Equal("CONFIRMED", LendingHouse.TextOf(await house.Agent.DataAsync(confirm), "confirmDisbursement", "status"));       // sent again

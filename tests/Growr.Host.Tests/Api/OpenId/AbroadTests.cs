@@ -28,7 +28,7 @@ public sealed class AbroadTests(TwoNodes nodes) : IClassFixture<TwoNodes>
         var borrower = await nodes.Lender.MemberAsync("BORROWER", "+254750000001");
         var (link, code) = await OfferAsync(await nodes.Issuer.MemberAsync("BORROWER", "+254750000002"));
         Assert.Equal("VALIDATION", await borrower.CodeAsync(Get, new { id = "no-code", offer = link, code = (string?)null }));
-        Assert.Equal("CODE_INVALID", await borrower.CodeAsync(Get, new { id = "wrong", offer = link, code = code == "000000" ? "000001" : "000000" }));
+        Assert.Equal("CODE_INVALID", await borrower.CodeAsync(Get, new { id = "wrong", offer = link, code = Guess.Wrong(code) }));
         var got = (await borrower.DataAsync(Get, new { id = "get", offer = link, code })).GetProperty("getVC");
         Assert.Equal(("kyc", nodes.Issuer.Issuer), (got.GetProperty("category").GetString(), got.GetProperty("issuer").GetString()));
         Assert.Equal(got.ToString(), (await borrower.DataAsync(Get, new { id = "get", offer = link, code })).GetProperty("getVC").ToString());
