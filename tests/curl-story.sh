@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # A loan from the first sign-in to the last repayment, with curl alone, on a node nobody uses yet:
 #   tests/curl-story.sh http://127.0.0.1:8080/graphql SETUP_CODE
+# TIME_ZONE names the organization's zone, if it is not Africa/Nairobi.
 # Prints every request's name and its answer; ends with an error as soon as an answer is not the one expected.
 set -euo pipefail
 endpoint=$1 setup=$2 token='' answer=''
@@ -54,7 +55,7 @@ token=$(value accessToken)
 second_factor
 ask 'The operator makes an organization' \
   'mutation($o: NewOrganizationInput!) { createOrganization(commandId: \"org\", organization: $o) { id name } }' \
-  '{"o":{"name":"Ahero Growers","legalName":"Ahero Growers Cooperative","kind":"COOPERATIVE","country":"KE","timeZone":"Africa/Nairobi","currency":"KES"}}'
+  '{"o":{"name":"Ahero Growers","legalName":"Ahero Growers Cooperative","kind":"COOPERATIVE","country":"KE","timeZone":"'"${TIME_ZONE:-Africa/Nairobi}"'","currency":"KES"}}'
 organization=$(value id)
 invite='mutation($id: ID!, $m: NewMemberInput!) { addMember(commandId: $id, member: $m) { otp user { id } } }'
 ask 'The operator invites its admin' "$invite" "{\"id\":\"admin\",\"m\":{\"type\":\"ORIGINATOR_ADMIN\",\"organizationId\":\"$organization\",\"name\":\"Amina\",\"email\":\"amina@ahero.example\"}}" >/dev/null

@@ -35,6 +35,9 @@ internal sealed class Webhooks : IAsyncDisposable
 
     public WebhookPost Post { get; }
 
+    /// <inheritdoc cref="Rounds.RestAsync"/>
+    public Task RestAsync(string id, TenantId tenant) => _rounds.RestAsync(id, tenant);
+
     public void Start() => _rounds.Start();
 
     public Task<List<WebhookRow>> ListAsync(TenantId tenant) => _store.DoAsync(db =>

@@ -10,6 +10,7 @@ using Growr.Host.Tests.Support;
 namespace Growr.Host.Tests.Clustering;
 
 /// <summary>Two whole members on one database: each organization has one home, and goes on when that is gone.</summary>
+[Requires(Need.PostgreSql)]
 public sealed class MemberNodeTests(PostgresServer server) : IAsyncDisposable
 {
     private static readonly Currency Kes = Currency.Parse("KES");
@@ -167,7 +168,7 @@ public sealed class MemberNodeTests(PostgresServer server) : IAsyncDisposable
             using (KeyStore.Open(_folder.Path, mayCreate: true)) { }
             File.Move(Path.Combine(_folder.Path, "primary.key"), key);
         }
-        var node = await GrowrNode.StartAsync(
+        var node = await OwnNode.StartAsync(
             new NodeSettings
             {
                 DataFolder = Path.Combine(_folder.Path, name),
@@ -197,7 +198,7 @@ public sealed class MemberNodeTests(PostgresServer server) : IAsyncDisposable
             Kind = OrganizationKind.Cooperative,
             Country = "KE",
             Locale = "en",
-            TimeZone = NoonZone.Now(),
+            TimeZone = NoonZone.Name,
             Currency = Kes,
         }).ToList();
         foreach (var organization in made)

@@ -149,7 +149,7 @@ public sealed class WebhookTests : IAsyncLifetime
         await ApproveAsync(first);
         await WaitingAsync(id, waiting => waiting is [{ Tries: 1 }]);
         await ApproveAsync(second);
-        await Task.Delay(1_000, TestContext.Current.CancellationToken);
+        await RestAsync(id);
         Assert.Equal(1, (await AskAsync(new ListWebhookMessages(id))).Edges.Sum(edge => edge.Node.Tries));
         _inbox.AnswerWith(_ => 200);
         await DoAsync("retryWebhook", id, "{ id }");
@@ -185,7 +185,7 @@ public sealed class WebhookTests : IAsyncLifetime
         Assert.Equal(Codes.OrgSuspended, await program.CodeAsync("{ loans { totalCount } }"));
         await _house.Node.Lending.Send(
             new LoanCommands.Cancel(LendingGateway.IdOf(tenant, new(loan)), new("unheard"), new("admin"), "No."));
-        await Task.Delay(1_000, TestContext.Current.CancellationToken);
+        await RestAsync(id);
         Assert.Null((await AskAsync(new ListWebhooks())).Single().LastDeliveredAt);
         await _house.Gate.DoAsync(chief, "resume", new ResumeOrganization(tenant, "Paid."));
         await program.DataAsync("{ loans { totalCount } }");
@@ -242,7 +242,7 @@ public sealed class WebhookTests : IAsyncLifetime
         Task<string> CodeAsync(object variables) => _house.Admin.CodeAsync(IntegrationCalls.CreateWebhook, variables);
     }
 
-    [Fact]
+    [Fact, Requires(Need.PostgreSql)]
     public async Task On_PostgreSQL_a_message_comes_again_when_the_database_was_away_at_its_delivery()
     {
         await using var server = new PostgresServer();
@@ -283,6 +283,8 @@ public sealed class WebhookTests : IAsyncLifetime
         var (borrower, person) = await _house.BorrowerAsync($"+25479600000{_people++}");
         return (await _house.AppliedAsync(borrower, person), borrower);
     }
+
+    private Task RestAsync(string id) => _house.Gate.Desks.Webhooks.RestAsync(id, new(_house.Organization));
 
     private Task<JsonElement> ApproveAsync(string loan) =>
         _house.Admin.DataAsync($$"""mutation { approveLoan(commandId: "a{{loan}}", key: "{{loan}}") { key } }""");

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text.RegularExpressions;
 
 namespace Growr.Host.Tests.Support;
 
@@ -13,11 +14,15 @@ internal static class Bash
         params (string Name, string Value)[] variables
     )
     {
+        foreach (var (programs, need) in Programs)
+            if (Regex.IsMatch(script, $@"(^|[\s(/])({programs})\s"))
+                RequiresAttribute.Check(need);
         var start = new ProcessStartInfo("bash", ["-c", $"set -euo pipefail\n{script}"])
         {
             WorkingDirectory = folder,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
+            Environment = { ["TIME_ZONE"] = NoonZone.Name },
         };
         foreach (var (name, value) in variables)
             start.Environment[name] = value;
@@ -39,4 +44,9 @@ internal static class Bash
                 shell.Kill(entireProcessTree: true);
         }
     }
+
+    private static readonly (string Programs, Need Need)[] Programs =
+    [
+        ("node", Need.Node), ("git|dotnet", Need.Build), (@"curl|curl-story\.sh|openssl|systemd-analyze", Need.Tools),
+    ];
 }

@@ -1,8 +1,15 @@
 namespace Growr.Host.Tests.Support;
 
-/// <summary>For organizations that go by the real clock.</summary>
+/// <summary>
+/// For organizations on a node that cannot be given a clock: a process, or a member of a cluster. In their time zone it
+/// is about noon when the tests start, so no business day ends during a test.
+/// </summary>
 internal static class NoonZone
 {
-    /// <summary>A time zone where it is about noon, so that no business day ends during a test.</summary>
-    public static string Now() => $"Etc/GMT{TimeProvider.System.GetUtcNow().Hour - 12:+0;-0}";
+    private static readonly DateTime Start = TimeProvider.System.GetUtcNow().UtcDateTime;
+
+    public static string Name { get; } = $"Etc/GMT{Start.Hour - 12:+0;-0}";
+
+    /// <summary>The business day there.</summary>
+    public static DateOnly Today { get; } = DateOnly.FromDateTime(Start);
 }

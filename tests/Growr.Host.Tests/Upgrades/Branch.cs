@@ -97,7 +97,7 @@ internal sealed class Branch
         var @operator = await anybody.SignedInAsync(
             "registerOperator",
             $"setupCode: \"{setupCode}\", name: \"Olive\", email: \"olive@node.example\", {Password}");
-        var zone = NoonZone.Now();
+        var zone = NoonZone.Name;
         var organization = await DoAsync(@operator, "createOrganization", $$"""
             organization: { name: "Ahero", legalName: "Ahero Growers", kind: COOPERATIVE, country: "KE",
               timeZone: "{{zone}}", currency: "KES" }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using Growr.Host.Demo;
@@ -15,14 +14,15 @@ public sealed class ImportKillTests
     public async Task A_node_that_was_killed_in_the_middle_finishes_with_the_same_files()
     {
         using var folder = new TestFolder();
-        var today = TimeProvider.System.GetUtcNow().UtcDateTime.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+        var (today, paidOut, due) =
+            ($"{NoonZone.Today:O}", $"{NoonZone.Today.AddMonths(-4):O}", $"{NoonZone.Today.AddDays(4):O}");
         var members = Text([
             "name,phone,member no",
             .. Enumerable.Range(1, Count).Select(i => $"Member {i},07{14_000_000 + i},{i}"),
         ]);
         var loans = Text([
             "member no,loan no,loan amount,paid out on,instalments,principal owed,interest owed,next due date",
-            .. Enumerable.Range(1, Count).Select(i => $"{i},L-{i},20000,2026-08-15,12,{10_000 + i},150.25,2026-12-31"),
+            .. Enumerable.Range(1, Count).Select(i => $"{i},L-{i},20000,{paidOut},12,{10_000 + i},150.25,{due}"),
         ]);
         string refresh,
             project;
@@ -111,8 +111,8 @@ public sealed class ImportKillTests
         );
         var id = LendingHouse.TextOf(
             await owner.DataAsync(
-                """
-                mutation { createOrganization(commandId: "make", organization: { name: "Ahero", legalName: "Ahero Cooperative", kind: COOPERATIVE, country: "KE", timeZone: "Africa/Nairobi", currency: "KES" }) { id } }
+                $$"""
+                mutation { createOrganization(commandId: "make", organization: { name: "Ahero", legalName: "Ahero Cooperative", kind: COOPERATIVE, country: "KE", timeZone: "{{NoonZone.Name}}", currency: "KES" }) { id } }
                 """
             ),
             "createOrganization",
