@@ -19,7 +19,7 @@ public sealed class FundingBook : IBook
     // Its rows depend on the entry alone.
     public void Replay(JournalEntry entry) { }
 
-    /// <summary>The record of product definition 4.8.</summary>
+    /// <summary>A movement of capital as the full book stores it.</summary>
     private static JsonObject Record(ProjectKey project, TouchedRow touched)
     {
         var (seq, view, source) = touched;

@@ -38,7 +38,7 @@ public sealed class LoanBook : IBook
     internal static LoanView? View(JournalEntry entry) =>
         (entry.View ??= ((Loan)entry.State).Answer(new LoanQueries.GetLoan(entry.EntityId))) as LoanView;
 
-    /// <summary>The record of product definition 4.7.</summary>
+    /// <summary>A loan as the full book stores it.</summary>
     private static BookRow Record(LoanView loan)
     {
         var record = Rows.Of(loan).With(new JsonObject

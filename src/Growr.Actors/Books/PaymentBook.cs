@@ -31,7 +31,7 @@ public sealed class PaymentBook : IBook
     public static IEnumerable<PaymentKey> Waiting(BookReader book) =>
         StatusIndex.KeysWith(book, Rows.Value(PaymentStatus.Pending)).Select(PaymentKey.From);
 
-    /// <summary>The record of product definition 4.9.</summary>
+    /// <summary>A payment as the full book stores it.</summary>
     private static JsonObject Record(PaymentView payment, JournalEntry entry)
     {
         var facts = payment.Facts;

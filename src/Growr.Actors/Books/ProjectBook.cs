@@ -16,7 +16,7 @@ public sealed class ProjectBook : IBook
     // Its rows depend on the entry alone.
     public void Replay(JournalEntry entry) { }
 
-    /// <summary>The record of product definition 4.5.</summary>
+    /// <summary>A project as the full book stores it.</summary>
     internal static JsonObject Record(JournalEntry entry)
     {
         var view = View(entry);

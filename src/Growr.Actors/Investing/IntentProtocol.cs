@@ -183,7 +183,7 @@ public sealed record IntentMessage(DateTimeOffset At, ActorId By, string Text);
 /// <param name="Status">Status of the intent after this step.</param>
 public sealed record IntentStep(DateTimeOffset At, ActorId By, IntentStatus Status);
 
-/// <summary>The record of product definition 4.10.</summary>
+/// <summary>Everything between one investor and one project, from the request to the last repayment.</summary>
 public sealed record Intent(IntentId Id, ProjectKey ProjectKey, ActorId Investor, IntentStatus Status)
 {
     /// <summary>What the investor thought of when asking.</summary>

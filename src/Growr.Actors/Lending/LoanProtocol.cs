@@ -208,7 +208,7 @@ public sealed record LoanOpening(DateOnly On, Money Principal, Money Interest, M
 
 public interface ILoanCommand : IEntityCommand;
 
-/// <summary>Entity: <c>tenant/loans/loanKey</c>. A transition that product definition 5.3 does not name is ILLEGAL_STATE.</summary>
+/// <summary>Entity: <c>tenant/loans/loanKey</c>. A command that does not fit the loan's status is ILLEGAL_STATE.</summary>
 public static class LoanCommands
 {
     /// <summary>Answered when the project, and in AUTO mode its funds, have answered. Refused with every failed check in

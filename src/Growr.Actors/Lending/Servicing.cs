@@ -12,7 +12,7 @@ namespace Growr.Actors.Lending;
 /// </summary>
 internal static class Servicing
 {
-    /// <summary>That of every password by SMS, product definition 3.2.</summary>
+    /// <summary>How long the code is valid that confirms a delivery, or an application by somebody else.</summary>
     public static readonly TimeSpan CodeLifetime = TimeSpan.FromMinutes(10);
 
     public static Decision<ILoanEvent> Decide(Loan loan, ILoanCommand command, EventMeta meta) => command switch
