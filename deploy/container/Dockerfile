@@ -1,5 +1,5 @@
 # One node as an image. Build it in the root of the repository:
-#   docker build -f deploy/container/Dockerfile -t growr:1.1.0 .
+#   docker build -f deploy/container/Dockerfile -t growr:1.2.0 .
 FROM --platform=$BUILDPLATFORM mcr.microsoft.com/dotnet/sdk:10.0 AS build
 ARG TARGETARCH
 # Compiling ahead of time takes two minutes here, and shortens every start.
@@ -7,7 +7,7 @@ ARG READY_TO_RUN=true
 WORKDIR /source
 COPY .editorconfig BannedSymbols.txt Directory.Build.props Directory.Packages.props README.md global.json ./
 COPY src src
-RUN dotnet publish src/Growr.Host -c Release -a $TARGETARCH --self-contained false -p:PublishReadyToRun=$READY_TO_RUN -p:RunAnalyzers=false -o /program
+RUN dotnet publish src/Growr.Host -c Release -a $TARGETARCH --self-contained false -p:PublishReadyToRun=$READY_TO_RUN -o /program
 
 # With the .NET of the base image: its security fixes come with a new base, without a change of the program.
 FROM mcr.microsoft.com/dotnet/aspnet:10.0

@@ -18,7 +18,7 @@ services:
       - certificates:/data
 
   node:
-    image: growr:1.1.0
+    image: growr:1.2.0
     build:
       context: ../../..
       dockerfile: deploy/container/Dockerfile
@@ -52,7 +52,7 @@ services:
 
   # Prints each entry as JSON once its signature is verified. Copy this service for each further book.
   follower:
-    image: growr:1.1.0
+    image: growr:1.2.0
     # The service "node" builds it.
     pull_policy: never
     command: [book, follow, "${BOOK_KEY:?is missing in .env}", --peer, "${BOOK_PEER:?is missing in .env}", --json]

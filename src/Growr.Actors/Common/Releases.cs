@@ -10,7 +10,7 @@ public static class Releases
     public static Version First { get; } = new(1, 0, 0);
 
     /// <summary>This program.</summary>
-    public static Version Present { get; } = Version.Parse(Second);
+    public static Version Present { get; } = new(1, 2, 0);
 
     /// <summary>The oldest release that reads everything this program can store.</summary>
     public static Version NewestForms { get; } = Version.Parse(Second);
