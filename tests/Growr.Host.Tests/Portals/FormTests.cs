@@ -1,3 +1,4 @@
+using Growr.Host.Tests.Api;
 using Growr.Host.Tests.Api.Loans;
 
 namespace Growr.Host.Tests.Portals;
@@ -5,6 +6,32 @@ namespace Growr.Host.Tests.Portals;
 /// <summary>What people do to forms: press twice, go back, wait too long, and type what they like.</summary>
 public sealed class FormTests(LendingHouse house) : IClassFixture<LendingHouse>
 {
+    [Fact]
+    public async Task A_whole_loan_takes_nothing_but_forms()
+    {
+        var borrower = PageClient.Of(await house.KeptBorrowerAsync("+254761000099", "Zawadi"));
+        var (admin, agent) = (PageClient.Of(house.Admin), PageClient.Of(house.Agent));
+        var offer = $"my/offers/{house.Project}";
+        var quote = await borrower.PostAsync(offer, "quote", "amount=20000", "duration=6");
+        var own = (await borrower.PostAsync(offer, quote.Form("apply", "consent=yes"))).Location!.Split('?')[0];
+        var key = own.Split('/')[^1];
+        var loan = $"office/loans/{key}";
+        await DoneAsync(admin.PostAsync(loan, "approve"));
+        await DoneAsync(borrower.PostAsync($"my/sign/{key}", "sign", "read=yes", $"pin={ApiClient.Pin}"));
+        await DoneAsync(admin.PostAsync(loan, "payout"));
+        await ConfirmAsync();
+        (await admin.GetAsync(loan)).Says("On time");
+        await DoneAsync(agent.PostAsync(loan, "cash", "amount=20000"));
+        await ConfirmAsync();
+        (await borrower.GetAsync(own)).Says("Repaid");
+
+        async Task ConfirmAsync() =>
+            await DoneAsync(agent.PostAsync(loan, "confirm:", $"code={(await borrower.GetAsync("my")).Code}"));
+
+        static async Task DoneAsync(Task<PageClient.Shown> sent) =>
+            Assert.True((await sent).Status == 303, (await sent).Text);
+    }
+
     [Fact]
     public async Task A_transfer_that_is_sent_twice_at_once_and_again_later_is_booked_once()
     {

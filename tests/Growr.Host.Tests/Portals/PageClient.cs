@@ -62,6 +62,9 @@ internal sealed partial class PageClient(Uri node)
     {
         public string Text => WebUtility.HtmlDecode(Tag().Replace(Html, "")).Replace('\u00a0', ' ');
 
+        /// <summary>The one-time code that the page shows.</summary>
+        public string Code => Assert.Single(ShownCode().Matches(Html)).Groups[1].Value;
+
         public Dictionary<string, string> Form(string name, params string[] fields)
         {
             var start = Html.IndexOf($"data-name=\"{name}{(name.EndsWith(':') ? "" : "\"")}", StringComparison.Ordinal);
@@ -76,6 +79,9 @@ internal sealed partial class PageClient(Uri node)
         public void Says(string text) =>
             Assert.True(Text.Contains(text, StringComparison.Ordinal), $"No \"{text}\" in {Status} {Text}");
     }
+
+    [GeneratedRegex(" data-code[^>]*>([^<]+)<")]
+    private static partial Regex ShownCode();
 
     [GeneratedRegex("<[^>]*>")]
     private static partial Regex Tag();

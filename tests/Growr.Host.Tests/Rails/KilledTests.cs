@@ -3,6 +3,7 @@ using Growr.Host.Api;
 using Growr.Host.Node;
 using Growr.Host.Rails.Providers;
 using Growr.Host.Tests.Support;
+using Growr.Host.UseCases.Payments;
 using Growr.Host.UseCases.Rails;
 using Microsoft.Data.Sqlite;
 using static Growr.Host.Tests.Support.Lender;
@@ -15,19 +16,12 @@ namespace Growr.Host.Tests.Rails;
 /// </summary>
 public sealed class KilledTests
 {
-    [Fact]
+    [Fact, Requires(Need.Node)]
     public async Task Killed_between_all_steps_a_payout_is_paid_once_and_an_arrival_is_booked_once()
     {
         using var folder = new TestFolder();
         await using var sim = await MomoSim.StartAsync();
-        var port = FreePort.Find();
-        var settings = new NodeSettings
-        {
-            DataFolder = folder.Path,
-            Http = new(System.Net.IPAddress.Loopback, port),
-            PublicUrl = $"http://127.0.0.1:{port}",
-            AsksLoopback = true,
-        };
+        var settings = SettingsIn(folder);
         var (member, payment, tenant) = await WithAsync(settings, async api =>
         {
             var lender = await FoundAsync(api.Gate);
@@ -61,6 +55,46 @@ public sealed class KilledTests
         Assert.InRange(kills, 18, 60);
     }
 
+    [Fact]
+    public async Task Killed_between_all_steps_a_payout_by_hand_is_booked_once()
+    {
+        using var folder = new TestFolder();
+        var settings = SettingsIn(folder);
+        var (payment, tenant) = await WithAsync(settings, async api =>
+        {
+            var lender = await FoundAsync(api.Gate);
+            var waiting = await lender.WaitingPayoutAsync(await lender.BorrowerAsync());
+            var before = Events(folder).Count;
+            Limit(folder, before + 1);
+            _ = lender.DoAsync(new ConfirmDisbursement(waiting.Key, Proof: "SLIP 1"), lender.SecondAdmin)
+                .ContinueWith(ended => ended.Exception, TaskScheduler.Default);
+            while (Events(folder).Count == before)
+                await Task.Delay(50);
+            return (waiting, lender.Tenant);
+        });
+
+        var kills = await KillUntilAsync(settings, folder, "payments.confirmed");
+
+        Limit(folder, int.MaxValue);
+        var loan = await WithAsync(settings, api => new Lender(api.Gate, tenant).LoanAsync(payment.Facts.LoanKey));
+        Assert.Equal(LoanStatus.Disbursed, loan.Status);
+        Assert.All(["loans.disbursed", "funding.funds-disbursed", "payments.confirmed"], once =>
+            Assert.Single(Events(folder), once));
+        Assert.InRange(kills, 3, 10);
+    }
+
+    private static NodeSettings SettingsIn(TestFolder folder)
+    {
+        var port = FreePort.Find();
+        return new NodeSettings
+        {
+            DataFolder = folder.Path,
+            Http = new(System.Net.IPAddress.Loopback, port),
+            PublicUrl = $"http://127.0.0.1:{port}",
+            AsksLoopback = true,
+        };
+    }
+
     private static async Task<int> KillUntilAsync(NodeSettings settings, TestFolder folder, string last)
     {
         var (kills, room) = (0, 1);
@@ -70,28 +104,38 @@ public sealed class KilledTests
             Limit(folder, before.Count + room);
             // As if the pauses between questions had passed.
             Run(folder, "accounts.db", """UPDATE rail_items SET "TriedAt" = NULL, "DueAt" = 0 WHERE "DueAt" > 0""");
+            var isRefused = false;
             await using (var growr = GrowrProcess.Start(
                 "run", "--data", folder.Path, "--listen", "127.0.0.1:0", "--http", $"{settings.Http}", "--public-url",
                 settings.PublicUrl, "--ask-loopback"))
             {
                 var refused = growr.SaysAsync("could not be stored");
-                while (!refused.IsCompleted && !Events(folder).Contains(last))
+                // An answer of the provider that came before the node listened is asked for by the next start.
+                var silent = SilenceAsync(growr);
+                while (!refused.IsCompleted && !silent.IsCompleted && !Events(folder).Contains(last))
                     await Task.Delay(100);
-                if (refused.IsCompleted)
+                isRefused = refused.IsCompleted;
+                if (isRefused)
                     await refused;
                 await growr.SignalAsync("KILL");
                 await refused.ContinueWith(ended => ended.Exception, TaskScheduler.Default);
             }
             // Some commits have several events.
             var after = Events(folder);
-            (room, before) = (after.Count == before.Count ? room + 1 : 1, after);
+            (room, before) = (after.Count > before.Count ? 1 : isRefused ? room + 1 : room, after);
         }
         return kills;
     }
 
+    private static async Task SilenceAsync(GrowrProcess growr)
+    {
+        await growr.LineAsync();
+        await Task.Delay(TimeSpan.FromSeconds(20));
+    }
+
     private static async Task<T> WithAsync<T>(NodeSettings settings, Func<ApiServer, Task<T>> work)
     {
-        await using var node = await GrowrNode.StartAsync(settings);
+        await using var node = await OwnNode.StartAsync(settings);
         await using var api = await ApiServer.StartAsync(node, settings.Http!, TextWriter.Null);
         return await work(api);
     }

@@ -15,7 +15,7 @@ namespace Growr.Host.Tests.Support;
 /// <summary>
 /// A cooperative with USSD, text messages and M-Pesa, on a clock that stands until the test turns it.
 /// </summary>
-public sealed class PhoneHouse : IAsyncLifetime
+public class PhoneHouse : IAsyncLifetime
 {
     internal PortalNode Portal { get; private set; } = null!;
     internal TextInbox Inbox { get; private set; } = null!;
@@ -23,12 +23,15 @@ public sealed class PhoneHouse : IAsyncLifetime
     internal Lender Lender { get; private set; } = null!;
     internal RailView Rail { get; private set; } = null!;
     internal Func<NodeSettings, NodeSettings> Changed { get; init; } = usual => usual;
-    internal ProviderKind Provider { get; init; } = Daraja.Kind;
+    
+    /// <summary>Null for a cooperative that has only cash, and so needs no simulator.</summary>
+    internal ProviderKind? Provider { get; init; } = Daraja.Kind;
+
     internal Desks Desks => Portal.Api.Gate.Desks;
 
     public async ValueTask InitializeAsync()
     {
-        (Inbox, Sim) = (await TextInbox.OpenAsync(), await MomoSim.StartAsync());
+        Inbox = await TextInbox.OpenAsync();
         Portal = await PortalNode.StartAsync(usual => Changed(usual with
         {
             AsksLoopback = true,
@@ -41,6 +44,9 @@ public sealed class PhoneHouse : IAsyncLifetime
             },
         }));
         Lender = await Lender.FoundAsync(Portal.Api.Gate, Inbox.CodeAsync);
+        if (Provider is null)
+            return;
+        Sim = await MomoSim.StartAsync();
         Rail = await Lender.ConnectAsync(
             Provider, Sim.Url, Provider == Daraja.Kind ? MomoSim.MpesaSettings : MomoSim.MomoSettings);
     }
@@ -100,7 +106,7 @@ public sealed class PhoneHouse : IAsyncLifetime
     }
 
     internal Task<ArrivedMoney> ArrivalAsync(string proof, ArrivalStatus status, int seconds = 0) =>
-        UntilAsync(() => Lender.AskAsync(new FindArrival(Provider.Name, proof)), one => one.Status == status, seconds);
+        UntilAsync(() => Lender.AskAsync(new FindArrival(Provider!.Name, proof)), one => one.Status == status, seconds);
 
     internal Task<SentMoney> PayoutAsync(PaymentKey key, Func<SentMoney, bool> holds, int seconds = 0) =>
         UntilAsync(() => Lender.AskAsync(new FindPayout(key)), holds, seconds);
@@ -119,4 +125,10 @@ public sealed class PhoneHouse : IAsyncLifetime
             if (await Inbox.NextAsync(member.Phone) is var text && text.Contains(words, StringComparison.Ordinal))
                 return text;
     }
+}
+
+/// <summary>The same cooperative without mobile money.</summary>
+public sealed class CashPhoneHouse : PhoneHouse
+{
+    public CashPhoneHouse() => Provider = null;
 }

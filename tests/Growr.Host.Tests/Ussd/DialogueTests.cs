@@ -13,6 +13,7 @@ using static Growr.Host.Tests.Support.Lender;
 namespace Growr.Host.Tests.Ussd;
 
 /// <summary>What is the same on every screen: gateways, repeats, time, secrets.</summary>
+[Requires(Need.Node)]
 public sealed class DialogueTests(PhoneHouse house) : IClassFixture<PhoneHouse>
 {
     private static readonly HttpClient Http = new();

@@ -13,6 +13,7 @@ namespace Growr.Host.Tests.Ussd;
 
 /// <summary>A whole loan by <c>growr ussd</c> and M-Pesa. With SCREENSHOTS its transcript is kept in that folder.
 /// </summary>
+[Requires(Need.Node)]
 public sealed partial class PhoneStoryTests(PhoneHouse house) : IClassFixture<PhoneHouse>
 {
     private readonly StringBuilder _told = new();
