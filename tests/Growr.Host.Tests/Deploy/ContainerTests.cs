@@ -10,7 +10,7 @@ using Npgsql;
 namespace Growr.Host.Tests.Deploy;
 
 /// <summary>The image and the files that start containers from it, checked without an engine for containers.</summary>
-public sealed partial class ContainerTests(ServedStory originator) : IDisposable
+public sealed partial class ContainerTests(ServedStory originator, ImageBuild image) : IDisposable
 {
     private const string SelfHosted = "compose/self-hosted/compose.yml";
     private const string Cloud = "compose/cloud-investor/compose.yml";
@@ -24,7 +24,7 @@ public sealed partial class ContainerTests(ServedStory originator) : IDisposable
 
     public static TheoryData<string> Files => [SelfHosted, Cloud];
 
-    [Theory, MemberData(nameof(Files))]
+    [Theory, MemberData(nameof(Files)), Requires(Need.PostgreSql)]
     public async Task The_program_is_ready_with_the_settings_of_its_container(string file)
     {
         await using var server = new PostgresServer();
@@ -50,7 +50,7 @@ public sealed partial class ContainerTests(ServedStory originator) : IDisposable
         Assert.Contains(Path.GetDirectoryName(settings["GROWR_DATA"]), mounted);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task The_investors_follower_prints_the_book_of_an_originator()
     {
         var given = Given(Cloud);
@@ -85,38 +85,16 @@ public sealed partial class ContainerTests(ServedStory originator) : IDisposable
         Assert.Equal(ours, Text(DeployFile.Yaml("kubernetes/kustomization.yaml")["images"]![0]!["newTag"]));
     }
 
-    [Fact]
+    [Fact, Requires(Need.Build)]
     public async Task The_image_copies_all_that_its_program_is_built_from() =>
-        Assert.Contains(
-            Version(),
-            await Bash.RunAsync(
-                """
-                git clone --quiet --depth 1 "file://$root" context
-                export READY_TO_RUN=false
-                mkdir source
-                cd context
-                sed '/^FROM .*aspnet/,$d' deploy/container/Dockerfile >../steps
-                eval "$(sed -nE 's#^COPY (.*) ([^ ]+)$#cp -r \1 ../source/\2#p' ../steps)"
-                cd ../source
-                export TARGETARCH=$(uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/') CI=
-                eval "$(sed -nE 's#^RUN (.*) /program$#\1 ../program#p' ../steps)"
-                ../program/growr --version
-                """,
-                _folder.Path,
-                ("root", Sources.Root),
-                ("DOTNET_NOLOGO", "1")
-            ),
-            StringComparison.Ordinal
-        );
+        Assert.Contains(Version(), await image.RunAsync("program/growr --version"), StringComparison.Ordinal);
 
-    [Theory, MemberData(nameof(Files)), InlineData(Cluster)]
+    [Theory, MemberData(nameof(Files)), InlineData(Cluster), Requires(Need.Tools)]
     public async Task Docker_compose_takes_the_file(string file)
     {
-        if (DeployFile.Tools is not { } tools)
-            return; // the tests above remain
         (string, string)[] names =
         [
-            ("tools", tools),
+            ("tools", DeployFile.Tools),
             ("file", DeployFile.PathOf(file)),
         ];
         await Bash.RunAsync(
@@ -129,7 +107,7 @@ public sealed partial class ContainerTests(ServedStory originator) : IDisposable
         );
     }
 
-    [Fact]
+    [Fact, Requires(Need.Node)]
     public async Task A_linter_takes_the_image_and_refuses_it_with_a_misspelt_instruction()
     {
         var said = await Bash.RunAsync(

@@ -1,9 +1,11 @@
+using Growr.Host.Tests.Deploy;
 using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Manual;
 
 /// <summary>The program and the library, installed outside the checkout as their users install them.</summary>
-public sealed class InstallTests
+[Requires(Need.Build)]
+public sealed class InstallTests(ImageBuild image)
 {
     [Fact]
     public Task The_tool_is_installed_from_its_package_and_tells_its_story() =>
@@ -35,14 +37,16 @@ public sealed class InstallTests
         );
 
     [Fact]
-    public Task The_program_is_built_from_a_clone_with_the_runtime_it_needs() =>
-        RunAsync(
-            """
-            git clone --quiet --depth 1 "file://$root" growr
-            dotnet publish growr/src/Growr.Host -c Release --use-current-runtime --self-contained -o program -p:RunAnalyzers=false
-            DOTNET_ROOT=/nowhere program/growr demo --json
-            """,
-            "\"books\""
+    public async Task The_program_is_built_from_a_clone_with_the_runtime_it_needs() =>
+        Assert.Contains(
+            "\"books\"",
+            await image.RunAsync(
+                """
+                dotnet publish source/src/Growr.Host -c Release --use-current-runtime --self-contained -o alone
+                DOTNET_ROOT=/nowhere alone/growr demo --json
+                """
+            ),
+            StringComparison.Ordinal
         );
 
     private static async Task RunAsync(string script, string said)
