@@ -3,7 +3,7 @@ using Growr.Actors.Books;
 
 namespace Growr.Actors.Tests.Books;
 
-/// <summary>The allow-lists of product definition 4.14, written down a second time, apart from the books.</summary>
+/// <summary>The allow-lists of the public books, written down a second time, apart from the books.</summary>
 internal static class PublicSchema
 {
     private static readonly Dictionary<string, string[]> Allowed = new()

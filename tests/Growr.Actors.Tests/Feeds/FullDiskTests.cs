@@ -9,11 +9,13 @@ namespace Growr.Actors.Tests.Feeds;
 /// <summary>
 /// On a file system of 12 MiB that lives as long as the test. Mounting takes root; others get it in a namespace of their own.
 /// </summary>
+[Requires(Need.Root)]
 public sealed class FullDiskTests
 {
     [Fact]
     public void A_full_disk_refuses_the_commit_loses_nothing_and_works_again_when_there_is_space()
     {
+        RequiresAttribute.Check(Need.Root);
         if (!Environment.IsPrivilegedProcess)
         {
             string[] again = [Environment.ProcessPath!, "-noLogo", "-class", typeof(FullDiskTests).FullName!];

@@ -10,6 +10,7 @@ namespace Growr.Actors.Tests.Feeds;
 /// Whatever is committed, the rows on the disk say what dictionaries in memory say: appends of all sizes, blocks and nodes that come
 /// in any order, clears, cuts, restarts.
 /// </summary>
+[Slow]
 public sealed class RocksModelTests : IDisposable
 {
     private readonly TempFolder _folder = new();

@@ -9,7 +9,7 @@ namespace Growr.Actors.Tests.Investing;
 
 public sealed class ProjectInvestorTests
 {
-    /// <summary>Product definition 5.4: where each step leads from each status; every other cell is refused.</summary>
+    /// <summary>Where each step leads from each status; every other cell is refused.</summary>
     private static readonly Dictionary<string, (Func<IIntentCommand> Command, Dictionary<IntentStatus, IntentStatus> Leads)> Table = new()
     {
         ["approveInvestor"] = (Approve, new() { [Requested] = Invited }),

@@ -75,7 +75,7 @@ public sealed class DiscoveryTests
         await server.DisposeAsync().AsTask().WaitAsync(SwarmNode.Within);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task Nodes_that_begin_before_their_bootstrap_node_find_each_other_once_it_is_there_and_they_look_again()
     {
         // Silent, and nobody else gets the port until there is a node.

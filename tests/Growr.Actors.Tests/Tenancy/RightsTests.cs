@@ -4,7 +4,7 @@ using Growr.Actors.Tenancy;
 
 namespace Growr.Actors.Tests.Tenancy;
 
-/// <summary>Golden/tenancy/rights.md is the table of the product definition, section 2.1, as it stands there.</summary>
+/// <summary>Golden/tenancy/rights.md is the table of who may do what, written apart from the rules.</summary>
 public sealed class RightsTests
 {
     /// <summary>How the document says each scope. A word it does not have here fails, so a change of the table is noticed.</summary>

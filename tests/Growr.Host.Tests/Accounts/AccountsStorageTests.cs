@@ -10,7 +10,7 @@ namespace Growr.Host.Tests.Accounts;
 /// <summary>Units of work when others write too, and when the database is full or away.</summary>
 public sealed class AccountsStorageTests(PostgresServer server)
 {
-    [Theory]
+    [Theory, Requires(Need.PostgreSql)]
     [InlineData(false)]
     [InlineData(true)]
     public async Task Many_who_change_one_row_at_once_all_succeed(bool isServer)
@@ -49,7 +49,7 @@ public sealed class AccountsStorageTests(PostgresServer server)
         Assert.Equal(2, await store.DoAsync(async db => (await db.Locks.SingleAsync()).Tries));
     }
 
-    [Fact]
+    [Fact, Requires(Need.PostgreSql)]
     public async Task A_unit_waits_for_a_server_that_is_restarted()
     {
         await using var own = new PostgresServer();
@@ -62,7 +62,7 @@ public sealed class AccountsStorageTests(PostgresServer server)
         Assert.Equal(9, await store.DoAsync(async db => (await db.Locks.SingleAsync()).Tries));
     }
 
-    [Fact]
+    [Fact, Requires(Need.PostgreSql)]
     public async Task A_server_that_stays_away_is_reported_as_a_fault_of_storage()
     {
         await using var own = new PostgresServer();

@@ -49,7 +49,7 @@ public sealed class AccountsStoreTests(PostgresServer server)
         Assert.Equal(0, await store.DoAsync(db => db.Users.CountAsync()));
     }
 
-    [Fact]
+    [Fact, Requires(Need.PostgreSql)]
     public async Task Migrations_make_exactly_the_tables_of_the_model_in_PostgreSQL()
     {
         var (one, other) = (await server.NewDatabaseAsync(), await server.NewDatabaseAsync());

@@ -14,7 +14,7 @@ public sealed class DataKeysTests(PostgresServer server)
 {
     private const string Phone = "+254700000001";
 
-    [Theory]
+    [Theory, Requires(Need.PostgreSql)]
     [InlineData(false)]
     [InlineData(true)]
     public async Task After_a_rotation_all_of_a_user_is_sealed_with_the_new_key_and_the_old_one_is_gone(bool isPostgreSql)

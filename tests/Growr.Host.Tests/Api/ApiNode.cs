@@ -41,7 +41,7 @@ public class ApiNode : IAsyncLifetime
 
     private async Task StartAsync()
     {
-        _node = await GrowrNode.StartAsync(Changed(new NodeSettings { DataFolder = Path.Combine(_folder.Path, "data"), Http = new IPEndPoint(IPAddress.Loopback, 0), HttpSettings = Patient, Clock = Clock, Database = await DatabaseAsync() }));
+        _node = await OwnNode.StartAsync(Changed(new NodeSettings { DataFolder = Path.Combine(_folder.Path, "data"), Http = new IPEndPoint(IPAddress.Loopback, 0), HttpSettings = Patient, Clock = Clock, Database = await DatabaseAsync() }));
         _api = await StartApiAsync(_node);
         Public = new ApiClient(_api.Endpoint);
         Operator = await Public.SignedInAsync("registerOperator",

@@ -9,6 +9,7 @@ using Growr.Host.Tests.Api.Loans;
 namespace Growr.Host.Tests.Api;
 
 /// <summary>One borrower and one investor with values of their own in every field go through the whole story; then everybody else is searched for these values.</summary>
+[Slow]
 public sealed class CanaryTests
 {
     private const string Name = "Zubenelgenubi Canary";

@@ -10,6 +10,7 @@ using GraphQL.Types;
 namespace Growr.Host.Tests.Api;
 
 /// <summary>Made from the schema, so that a field that is new is covered without a word here.</summary>
+[Slow]
 public sealed class ForeignIdTests
 {
     private const string Unknown = "00000000-0000-4000-8000-000000000000";

@@ -19,7 +19,7 @@ public sealed class HealthTests(ApiNode node)
         Assert.Equal(HttpStatusCode.NotFound, (await AskAsync(client, "/health/else")).Status);
     }
 
-    [Fact]
+    [Fact, Requires(Need.PostgreSql)]
     public async Task A_node_whose_database_is_away_is_alive_and_says_what_it_waits_for()
     {
         using var folder = new TestFolder();

@@ -56,7 +56,7 @@ public sealed class KnownProxiesTests
     }
 
     /// <summary>In a network of its own, where addresses are nobody else's.</summary>
-    [Fact]
+    [Fact, Requires(Need.Root, Need.Tools)]
     public async Task A_node_without_tls_answers_its_proxy_and_nobody_else()
     {
         using var folder = new TestFolder();

@@ -5,7 +5,7 @@ namespace Growr.Host.Tests.Api;
 
 public sealed class MetricsTests
 {
-    [Fact]
+    [Fact, Slow]
     public async Task Figures_are_told_where_the_operator_wants_them_and_nowhere_else()
     {
         using var folder = new TestFolder();

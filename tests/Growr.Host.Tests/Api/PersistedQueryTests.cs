@@ -104,7 +104,7 @@ public sealed class PersistedQueryTests(ApiNode node)
     {
         using var folder = new TestFolder();
         var at = new IPEndPoint(IPAddress.Loopback, 0);
-        await using var quiet = await GrowrNode.StartAsync(new NodeSettings
+        await using var quiet = await OwnNode.StartAsync(new NodeSettings
         {
             DataFolder = Path.Combine(folder.Path, "data"), Http = at, HttpSettings = HttpSettings.Plain with { IsSchemaTold = false },
         });

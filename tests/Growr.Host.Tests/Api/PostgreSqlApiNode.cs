@@ -11,5 +11,5 @@ public sealed class PostgreSqlApiNode(PostgresServer server) : ApiNode
 }
 
 /// <summary>Classes of tests that share one, which is started for them alone.</summary>
-[CollectionDefinition]
+[CollectionDefinition, Requires(Need.PostgreSql)]
 public sealed class PostgreSqlNodes : ICollectionFixture<PostgreSqlApiNode>;

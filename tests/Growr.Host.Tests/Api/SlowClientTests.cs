@@ -18,7 +18,7 @@ public sealed class SlowClientTests
     public async Task A_client_that_drips_is_dropped_while_others_are_answered(string begun, string drop)
     {
         using var folder = new TestFolder();
-        await using var node = await GrowrNode.StartAsync(new NodeSettings
+        await using var node = await OwnNode.StartAsync(new NodeSettings
         {
             DataFolder = Path.Combine(folder.Path, "data"), Http = At, HttpSettings = HttpSettings.Plain with { HeadWithin = TimeSpan.FromSeconds(1), SlowFor = TimeSpan.FromSeconds(1.5) },
         });

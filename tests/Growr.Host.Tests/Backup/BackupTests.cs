@@ -49,7 +49,7 @@ public sealed class BackupTests : IDisposable
         ToldFolder.Contradict(folder, "loans", isPublic: true);
         await BackupAsync(folder.Path, In("coop.tar.gz"));
         await RestoreAsync("coop.tar.gz", "restored");
-        await using var node = await GrowrNode.StartAsync(new NodeSettings { DataFolder = In("restored") });
+        await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = In("restored") });
         var stopped = Assert.Single(node.BooksOf(node.Organizations.Single().Id).OutOfService);
         Assert.Equal(_told.Key("loans", isPublic: true), stopped.Key);
         Assert.Contains("is in conflict", stopped.Message, StringComparison.Ordinal);
@@ -170,7 +170,7 @@ public sealed class BackupTests : IDisposable
     public async Task Two_nodes_that_write_to_one_place_at_the_same_moment_do_not_mix()
     {
         using var folder = _told.Copy();
-        await using (await GrowrNode.StartAsync(new NodeSettings { DataFolder = In("other") })) { }
+        await using (await OwnNode.StartAsync(new NodeSettings { DataFolder = In("other") })) { }
         var left = 0;
         var clock = new CopyClock(() =>
         {

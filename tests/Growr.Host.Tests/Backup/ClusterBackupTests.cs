@@ -7,6 +7,7 @@ using Growr.Host.Tests.Support;
 namespace Growr.Host.Tests.Backup;
 
 /// <summary>A cluster that never was a single node comes back from the backup of one member.</summary>
+[Requires(Need.PostgreSql)]
 public sealed class ClusterBackupTests(PostgresServer server)
 {
     private static readonly ActorId Amina = new("amina");

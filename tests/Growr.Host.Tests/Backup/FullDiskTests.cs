@@ -4,6 +4,7 @@ using Growr.Host.Tests.Support;
 namespace Growr.Host.Tests.Backup;
 
 /// <summary>On a disk of 300 kB, in a namespace that ends with the command.</summary>
+[Requires(Need.Root)]
 public sealed class FullDiskTests(ToldFolder told) : IDisposable
 {
     private readonly TestFolder _place = new();

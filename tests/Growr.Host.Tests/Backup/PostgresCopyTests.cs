@@ -8,6 +8,7 @@ using Npgsql;
 namespace Growr.Host.Tests.Backup;
 
 /// <summary>The same with events and accounts in a PostgreSQL.</summary>
+[Requires(Need.PostgreSql)]
 public sealed class PostgresCopyTests(PostgresServer server) : IDisposable
 {
     private const string Passphrase = "four random words here";
@@ -46,7 +47,7 @@ public sealed class PostgresCopyTests(PostgresServer server) : IDisposable
         async Task StartAsync()
         {
             var settings = new NodeSettings { DataFolder = In("data"), Database = database };
-            await using var node = await GrowrNode.StartAsync(settings);
+            await using var node = await OwnNode.StartAsync(settings);
             using var accounts = await AccountsStore.OpenAsync("", database, node.DatabaseHolder);
         }
     }

@@ -96,7 +96,7 @@ public sealed class RestoredBooksTests : IDisposable
             Clock = clock,
             PauseAfterRestore = pause,
         };
-        await using var node = await GrowrNode.StartAsync(settings);
+        await using var node = await OwnNode.StartAsync(settings);
         var books = node.BooksOf(node.Organizations.Single().Id).Handles.Where(book => book.Kind.IsPublic).ToList();
         while (books.All(book => book.Core.Head.LengthBlocks == signed[book.Key].Length))
             await Task.Delay(100, deadline.Token);
@@ -114,7 +114,7 @@ public sealed class RestoredBooksTests : IDisposable
         var settings = new NodeSettings { DataFolder = folder, Clock = clock };
         if (pause is { } time)
             settings = settings with { PauseAfterRestore = time };
-        await using var node = await GrowrNode.StartAsync(settings);
+        await using var node = await OwnNode.StartAsync(settings);
         var tenant = node.Organizations.Single().Id;
         during?.Invoke(node);
         var today = (await node.Dates.OfAsync(tenant))!.Value;

@@ -12,13 +12,13 @@ public sealed class RestoredWebhooksTests(PostgresServer server) : IDisposable
 
     public void Dispose() => _place.Dispose();
 
-    [Theory]
+    [Theory, Requires(Need.PostgreSql)]
     [InlineData(false)]
     [InlineData(true)]
     public async Task A_restored_webhook_is_stopped_and_not_ahead_of_the_journal(bool isPostgreSql)
     {
         var (from, to) = isPostgreSql ? (await server.NewDatabaseAsync(), await server.NewDatabaseAsync()) : default;
-        await using (await GrowrNode.StartAsync(new NodeSettings { DataFolder = In("data"), Database = from }))
+        await using (await OwnNode.StartAsync(new NodeSettings { DataFolder = In("data"), Database = from }))
         {
             using var accounts = await AccountsStore.OpenAsync(In("data"), from);
             await accounts.DoAsync(db => Task.FromResult(db.Webhooks.Add(new WebhookRow

@@ -18,7 +18,7 @@ public sealed class RunningNodeTests(PostgresServer server) : IDisposable
     private const string Phone = "+254745000001";
     private readonly TestFolder _place = new();
 
-    [Theory]
+    [Theory, Requires(Need.PostgreSql)]
     [InlineData(false)]
     [InlineData(true)]
     public async Task People_balances_papers_and_books_come_back_from_a_backup_under_load(bool isPostgreSql)
@@ -43,7 +43,7 @@ public sealed class RunningNodeTests(PostgresServer server) : IDisposable
             Http = at,
             Clock = house.Clock,
         };
-        await using var node = await GrowrNode.StartAsync(settings);
+        await using var node = await OwnNode.StartAsync(settings);
         await using var api = await ApiServer.StartAsync(node, at, TextWriter.Null);
         var way = $"""phone: "{Phone}", pin: "{ApiClient.Pin}" """;
         var again = await new ApiClient(api.Endpoint).SignedInAsync("loginByPhone", way);

@@ -67,7 +67,7 @@ public sealed class AuditCommandTests(ToldFolder told)
         Assert.Equal(["headUnreadable"], Faults(audit, told.Key("payments", isPublic: true).ToId()));
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task Bits_that_flip_in_the_files_are_found_and_do_not_keep_the_node_from_serving_the_other_books()
     {
         using var folder = told.Copy();
@@ -95,7 +95,7 @@ public sealed class AuditCommandTests(ToldFolder told)
         static string Key(JsonElement book) => book.GetProperty("key").GetString()!;
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_node_starts_without_its_damaged_book_says_so_and_the_audit_knows_it()
     {
         using var folder = told.Copy();
@@ -116,7 +116,7 @@ public sealed class AuditCommandTests(ToldFolder told)
         Assert.Contains("damaged", Book(audit, key.ToId()).GetProperty("quarantine").GetString(), StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_book_in_conflict_is_told_with_both_logs_and_the_node_starts_without_it()
     {
         using var folder = told.Copy();
@@ -144,7 +144,7 @@ public sealed class AuditCommandTests(ToldFolder told)
         Assert.Equal(0, (await node.EndAsync()).ExitCode);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_running_node_finds_damage_that_nobody_asks_for_and_the_next_start_knows_it()
     {
         using var folder = told.Copy();
@@ -164,7 +164,7 @@ public sealed class AuditCommandTests(ToldFolder told)
         await again.EndAsync();
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_folder_that_is_in_use_or_none_and_a_book_that_is_not_there_are_refused()
     {
         using var folder = told.Copy();

@@ -42,7 +42,7 @@ public sealed class EncryptedBookTests(ToldFolder told)
         }
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_node_that_shares_its_full_books_gives_them_to_who_was_handed_the_key_and_shows_nothing_to_others()
     {
         using var folder = told.Copy();

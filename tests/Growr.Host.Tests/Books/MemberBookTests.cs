@@ -9,6 +9,7 @@ using Growr.Hypercore.Log;
 namespace Growr.Host.Tests.Books;
 
 /// <summary><c>growr book</c> on the folder of a member, which has neither organizations nor a key.</summary>
+[Requires(Need.PostgreSql)]
 public sealed class MemberBookTests(PostgresServer server) : IAsyncLifetime
 {
     private MemberGroup _cluster = null!;

@@ -19,7 +19,7 @@ public sealed class RebuildCommandTests(ToldFolder told)
         var before = AuditedBooks.Of((await AuditedBooks.AuditAsync(folder.Path)).Json);
         var key = told.Key("loans", isPublic);
         ToldFolder.Change(folder, key, kind, index, bytes => [.. bytes.Select(value => (byte)~value)]);
-        await using (var node = await GrowrNode.StartAsync(new NodeSettings { DataFolder = folder.Path }))
+        await using (var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path }))
             await node.BooksOf(node.Organizations.Single().Id).ShowAsync(BusinessDay.IdOf(node.Organizations.Single().Id), 1);
         Assert.Equal(UserError.Failure, (await AuditedBooks.AuditAsync(folder.Path)).ExitCode);
 
@@ -32,7 +32,7 @@ public sealed class RebuildCommandTests(ToldFolder told)
         Assert.Equal(before, AuditedBooks.Of((await AuditedBooks.AuditAsync(folder.Path)).Json));
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task Books_hurt_by_bits_that_flip_in_the_files_are_rebuilt_together()
     {
         using var folder = told.Copy();

@@ -34,7 +34,7 @@ public sealed class FailureTests : IDisposable
         Assert.Contains("Choose another port", line, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_folder_that_another_process_uses()
     {
         await using var first = GrowrProcess.Start("run", "--data", _folder.Path, "--listen", "127.0.0.1:0", "--json");

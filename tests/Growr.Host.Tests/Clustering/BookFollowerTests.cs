@@ -8,6 +8,7 @@ using Npgsql;
 namespace Growr.Host.Tests.Clustering;
 
 /// <summary>What a member does with books that another one writes, through its feeds.</summary>
+[Requires(Need.PostgreSql)]
 public sealed class BookFollowerTests(PostgresServer server) : IAsyncLifetime
 {
     private readonly TestFolder _folder = new();

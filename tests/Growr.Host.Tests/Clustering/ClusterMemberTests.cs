@@ -11,6 +11,7 @@ using Npgsql;
 namespace Growr.Host.Tests.Clustering;
 
 /// <summary>Members that find each other through their database, and notice that one is gone.</summary>
+[Requires(Need.PostgreSql)]
 public sealed class ClusterMemberTests(PostgresServer server)
 {
     [Fact]

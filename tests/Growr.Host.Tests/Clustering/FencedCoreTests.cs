@@ -7,6 +7,7 @@ using Npgsql;
 namespace Growr.Host.Tests.Clustering;
 
 /// <summary>Members of a cluster with a disk each, and one database: what a book says on each of them.</summary>
+[Requires(Need.PostgreSql)]
 public sealed class FencedCoreTests(PostgresServer server) : IDisposable
 {
     private readonly TestFolder _folder = new();

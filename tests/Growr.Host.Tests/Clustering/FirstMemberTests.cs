@@ -10,6 +10,7 @@ using Growr.Host.Tests.Support;
 namespace Growr.Host.Tests.Clustering;
 
 /// <summary>Whole nodes that were one process, are members, and come back from backups.</summary>
+[Requires(Need.PostgreSql)]
 public sealed class FirstMemberTests(PostgresServer server) : IDisposable
 {
     private static readonly TenantId Coop = new("coop");
@@ -73,7 +74,7 @@ public sealed class FirstMemberTests(PostgresServer server) : IDisposable
 
     private async Task<GrowrNode> StartAsync(string folder, string database, string? member = null)
     {
-        var node = await GrowrNode.StartAsync(new NodeSettings
+        var node = await OwnNode.StartAsync(new NodeSettings
         {
             DataFolder = In(folder),
             Database = database,

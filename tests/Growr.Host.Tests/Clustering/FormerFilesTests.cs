@@ -12,6 +12,7 @@ using Growr.Host.Tests.Support;
 namespace Growr.Host.Tests.Clustering;
 
 /// <summary>A node of one process becomes the first member of a cluster, and brings what it has in files.</summary>
+[Requires(Need.PostgreSql)]
 public sealed class FormerFilesTests : IAsyncDisposable
 {
     private static readonly TenantId Coop = new("coop");

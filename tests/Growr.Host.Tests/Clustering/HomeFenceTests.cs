@@ -6,6 +6,7 @@ using Npgsql;
 namespace Growr.Host.Tests.Clustering;
 
 /// <summary>Two members and one database: what the former home of a slot stores, and what the next one sees.</summary>
+[Requires(Need.PostgreSql)]
 public sealed class HomeFenceTests(PostgresServer server)
 {
     private const int Slot = 17;

@@ -6,7 +6,7 @@ namespace Growr.Host.Tests.Clustering;
 
 public sealed class IdleMemberTests(PostgresServer server)
 {
-    [Fact]
+    [Fact, Requires(Need.PostgreSql)]
     public async Task A_thousand_idle_organizations_cost_fewer_than_twenty_statements_a_second()
     {
         await using var cluster = new TestCluster(await server.NewDatabaseAsync());

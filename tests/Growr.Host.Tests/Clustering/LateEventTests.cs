@@ -5,6 +5,7 @@ using Npgsql;
 namespace Growr.Host.Tests.Clustering;
 
 /// <summary>Every stored event reaches its book, however late it or the book is.</summary>
+[Requires(Need.PostgreSql)]
 public sealed class LateEventTests(PostgresServer server)
 {
     [Fact]

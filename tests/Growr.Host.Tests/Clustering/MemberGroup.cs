@@ -38,7 +38,7 @@ internal sealed class MemberGroup : IAsyncDisposable
     public async Task<GrowrNode> StartAsync(string name, Version? release = null)
     {
         var member = TestMember.Settings(name) with { KeyFile = KeyFile, OldestBeside = Oldest };
-        var node = await GrowrNode.StartAsync(new NodeSettings
+        var node = await OwnNode.StartAsync(new NodeSettings
         {
             DataFolder = In(name),
             Database = Database,

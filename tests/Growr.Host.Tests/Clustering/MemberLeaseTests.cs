@@ -8,6 +8,7 @@ using Npgsql;
 namespace Growr.Host.Tests.Clustering;
 
 /// <summary>When a member may answer from memory, and when it must end.</summary>
+[Requires(Need.PostgreSql)]
 public sealed class MemberLeaseTests(PostgresServer server) : IAsyncLifetime
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);

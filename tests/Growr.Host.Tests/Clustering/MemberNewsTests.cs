@@ -19,6 +19,7 @@ using static Growr.Host.Tests.Clustering.TestCluster;
 namespace Growr.Host.Tests.Clustering;
 
 /// <summary>What is done on one member counts on the other.</summary>
+[Requires(Need.PostgreSql)]
 public sealed class MemberNewsTests(TwoMembers members) : IClassFixture<TwoMembers>
 {
     private static readonly ActorId Admin = new("admin");

@@ -16,7 +16,7 @@ namespace Growr.Host.Tests.Clustering;
 
 public sealed class MemberRoleTests(PostgresServer server)
 {
-    [Fact]
+    [Fact, Requires(Need.PostgreSql)]
     public async Task Each_member_does_what_its_roles_name_and_operators_see_them_come_and_go()
     {
         await using var cluster = new TestCluster(await server.NewDatabaseAsync());

@@ -17,7 +17,7 @@ public sealed class MemberTrustTests(PostgresServer server) : IDisposable
 {
     private readonly TestFolder _folder = new();
 
-    [Fact]
+    [Fact, Requires(Need.PostgreSql)]
     public async Task Only_whoever_shows_a_certificate_of_the_authority_gets_anywhere()
     {
         var database = await server.NewDatabaseAsync();
@@ -47,7 +47,7 @@ public sealed class MemberTrustTests(PostgresServer server) : IDisposable
         Says(log, "TLS handshake failed");
     }
 
-    [Fact]
+    [Fact, Requires(Need.PostgreSql)]
     public async Task A_member_goes_on_when_another_one_dies_in_the_middle_of_a_handshake()
     {
         var (database, tls) = (await server.NewDatabaseAsync(), await MakeAsync("ours", "kisumu"));
@@ -68,7 +68,7 @@ public sealed class MemberTrustTests(PostgresServer server) : IDisposable
         await kisumu.SeesAsync(2);
     }
 
-    [Fact]
+    [Fact, Requires(Need.PostgreSql)]
     public async Task Nobody_can_name_a_type_or_start_an_actor_in_another_member()
     {
         var database = await server.NewDatabaseAsync();

@@ -6,7 +6,7 @@ namespace Growr.Host.Tests.Clustering;
 
 public sealed class MissedNewsTests(PostgresServer server)
 {
-    [Fact]
+    [Fact, Requires(Need.PostgreSql)]
     public async Task An_event_that_is_committed_after_later_ones_is_found_once()
     {
         var database = new SharedDatabase(await server.NewDatabaseAsync());

@@ -9,6 +9,7 @@ using Growr.Host.Tests.Support;
 namespace Growr.Host.Tests.Clustering;
 
 /// <summary>A member starts on last week's database.</summary>
+[Requires(Need.PostgreSql)]
 public sealed class OldDatabaseTests(PostgresServer server)
 {
     [Fact]
@@ -62,7 +63,7 @@ public sealed class OldDatabaseTests(PostgresServer server)
 
         async Task<IReadOnlyList<string>> LossesAsync(NodeSettings with)
         {
-            await using var node = await GrowrNode.StartAsync(with);
+            await using var node = await OwnNode.StartAsync(with);
             return node.Homes!.Losses;
         }
     }

@@ -13,6 +13,7 @@ using Npgsql;
 namespace Growr.Host.Tests.Clustering;
 
 /// <summary>Two members and the accounts in one database.</summary>
+[Requires(Need.PostgreSql)]
 public sealed class SharedAccountsTests(PostgresServer server) : IAsyncLifetime
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);

@@ -8,6 +8,7 @@ using Npgsql;
 namespace Growr.Host.Tests.Clustering;
 
 /// <summary>Two members and the documents in one database.</summary>
+[Requires(Need.PostgreSql)]
 public sealed class SharedDocumentTests(PostgresServer server)
 {
     private static readonly TenantId Tenant = new("ahero");

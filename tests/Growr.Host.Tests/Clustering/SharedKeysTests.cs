@@ -15,6 +15,7 @@ using Npgsql;
 namespace Growr.Host.Tests.Clustering;
 
 /// <summary>Two members that seal with the same keys, while one of them replaces these.</summary>
+[Requires(Need.PostgreSql)]
 public sealed class SharedKeysTests(PostgresServer server)
 {
     private static readonly TenantId Coop = PostedWorld.Coop;

@@ -10,6 +10,7 @@ using Npgsql;
 namespace Growr.Host.Tests.Clustering;
 
 /// <summary>Two members, each with its own view of the organizations in one database.</summary>
+[Requires(Need.PostgreSql)]
 public sealed class SharedOrganizationTests(PostgresServer server)
 {
     private static readonly DateTimeOffset Now = new(2026, 1, 12, 9, 0, 0, TimeSpan.Zero);

@@ -8,7 +8,7 @@ namespace Growr.Host.Tests.Clustering;
 
 public sealed class SharedSignInTests(PostgresServer server)
 {
-    [Fact]
+    [Fact, Requires(Need.PostgreSql)]
     public async Task A_sign_in_elsewhere_that_one_member_began_is_ended_by_another_and_only_once()
     {
         await using var provider = await FakeProvider.OpenAsync();

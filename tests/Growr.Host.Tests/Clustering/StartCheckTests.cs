@@ -7,6 +7,7 @@ using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Clustering;
 
+[Requires(Need.PostgreSql)]
 public sealed class StartCheckTests(PostgresServer server)
 {
     private readonly List<string> _warnings = [];

@@ -8,7 +8,7 @@ public sealed class TwoWritersTests(PostgresServer server)
 {
     private const int Steps = 150;
 
-    [Theory]
+    [Theory, Requires(Need.PostgreSql)]
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]

@@ -51,7 +51,7 @@ public sealed class ErasureTests
         }
     }
 
-    private static Task<GrowrNode> StartAsync(string data) => GrowrNode.StartAsync(new NodeSettings { DataFolder = data });
+    private static Task<GrowrNode> StartAsync(string data) => OwnNode.StartAsync(new NodeSettings { DataFolder = data });
 
     private static async Task IssueAsync(GrowrNode node)
     {

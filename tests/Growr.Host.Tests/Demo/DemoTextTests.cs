@@ -5,6 +5,7 @@ using Growr.Host.Tests.Support;
 namespace Growr.Host.Tests.Demo;
 
 /// <summary>What somebody reads who starts <c>growr demo</c> for the first time.</summary>
+[Slow]
 public sealed partial class DemoTextTests
 {
     [Fact]

@@ -3,6 +3,7 @@ using Growr.Host.Tests.Support;
 namespace Growr.Host.Tests.Demo;
 
 /// <summary>What a demo without a folder leaves behind.</summary>
+[Slow]
 public sealed class ScratchTests
 {
     [Fact]

@@ -24,7 +24,7 @@ public sealed class CloudOriginatorTests(ITestOutputHelper output) : IAsyncDispo
     );
     private Process? _proxy;
 
-    [Fact]
+    [Fact, Requires(Need.PostgreSql, Need.Tools)]
     public async Task A_loan_is_repaid_through_the_proxy_and_the_next_request_survives_the_death_of_its_member()
     {
         await MakeKeysAsync();
@@ -32,14 +32,13 @@ public sealed class CloudOriginatorTests(ITestOutputHelper output) : IAsyncDispo
         await Task.WhenAll(Names.Select(name => _members[name].StartAsync(Settings(name, database), "run")));
         await Task.WhenAll(_members.Values.Select(member => member.AnswersAsync("/health/ready")));
         var first = _members[Names[0]];
-        var client = new ApiClient(await StartProxyAsync() ?? first.Api);
+        var client = new ApiClient(await StartProxyAsync());
         var asked = await MemberOfAsync(client);
         var organization = await LoanStory.TellAsync(client.Endpoint, first.SetupCode);
-        output.WriteLine($"A loan was repaid through {(_proxy is null ? asked : "Caddy")}.");
 
         await _members[asked].KillAsync();
         var survivors = Names.Except([asked]).Select(name => _members[name]).ToList();
-        await (_proxy is null ? new ApiClient(survivors[0].Api) : client).DataAsync("{ __typename }");
+        await client.DataAsync("{ __typename }");
         await Task.WhenAll(survivors.Select(member => member.AnswersAsync($"/status-lists/{organization}/1")));
         output.WriteLine($"{asked} was killed. The next request was answered, and both others serve the organization.");
 
@@ -51,7 +50,7 @@ public sealed class CloudOriginatorTests(ITestOutputHelper output) : IAsyncDispo
         output.WriteLine(log[0].ToJsonString());
     }
 
-    [Fact]
+    [Fact, Requires(Need.Tools)]
     public async Task Making_keys_again_renews_certificates_and_keeps_the_shared_key_and_the_authority()
     {
         const string sums = "cd /keys; [ ! -e members-ca.key ]; sha256sum shared.key members-ca.pem node-1.pem";
@@ -103,11 +102,9 @@ public sealed class CloudOriginatorTests(ITestOutputHelper output) : IAsyncDispo
         return settings;
     }
 
-    /// <returns>The address of the API; null where Caddy cannot be installed.</returns>
-    private async Task<Uri?> StartProxyAsync()
+    /// <returns>The address of the API.</returns>
+    private async Task<Uri> StartProxyAsync()
     {
-        if (DeployFile.Tools is not { } tools)
-            return null;
         var (home, at) = (_keys.Here("/data"), $"http://127.0.0.1:{FreePort.Find()}");
         var text = DeployFile.Text($"{Folder}/Caddyfile");
         Replace("admin off", "admin off\n\tdefault_bind 127.0.0.1\n\tlog {\n\t\toutput discard\n\t}");
@@ -119,7 +116,7 @@ public sealed class CloudOriginatorTests(ITestOutputHelper output) : IAsyncDispo
         Assert.DoesNotContain("10.73.", text, StringComparison.Ordinal);
         await File.WriteAllTextAsync(Path.Combine(home, "Caddyfile"), text);
         _proxy = Process.Start(
-            new ProcessStartInfo(Path.Combine(tools, "caddy"), "run")
+            new ProcessStartInfo(Path.Combine(DeployFile.Tools, "caddy"), "run")
             {
                 WorkingDirectory = home,
                 RedirectStandardError = true,

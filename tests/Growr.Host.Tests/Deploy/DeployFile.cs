@@ -31,14 +31,14 @@ internal static partial class DeployFile
     /// <summary>The port of HOST:PORT.</summary>
     public static string Port(string place) => place[(place.LastIndexOf(':') + 1)..];
 
-    /// <summary>Where <c>tests/run</c> installs the programs that read these files; null where it cannot.</summary>
-    public static string? Tools => Installed(Path.Combine(Sources.Root, "tests", ".deploy", "bin"));
-
-    /// <summary>Null for a program that this machine lacks. In CI that is a failure.</summary>
-    public static string? Installed(string path)
+    /// <summary>Where <c>tests/setup</c> installs the programs that read these files.</summary>
+    public static string Tools
     {
-        Assert.True(Path.Exists(path) || Environment.GetEnvironmentVariable("CI") != "true", $"{path} is missing.");
-        return Path.Exists(path) ? path : null;
+        get
+        {
+            RequiresAttribute.Check(Need.Tools);
+            return Path.Combine(Sources.Root, "tests", ".deploy", "bin");
+        }
     }
 
     [GeneratedRegex(@"\$\{(\w+)[^}]*\}")]

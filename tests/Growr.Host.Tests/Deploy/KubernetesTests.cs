@@ -12,7 +12,7 @@ public sealed class KubernetesTests(ITestOutputHelper output) : IDisposable
     private static readonly JsonNode Container = Node["spec"]!["template"]!["spec"]!["containers"]![0]!;
     private readonly TestFolder _folder = new();
 
-    [Fact]
+    [Fact, Requires(Need.Tools)]
     public async Task The_program_is_ready_with_the_settings_of_its_pod_and_answers_every_probe()
     {
         await Bash.RunAsync(DeployedMachine.MakeCertificate, _folder.Path);
@@ -38,15 +38,13 @@ public sealed class KubernetesTests(ITestOutputHelper output) : IDisposable
         Assert.Equal(ports.Keys.Except(["metrics"]), offered.Select(port => Text(port!["targetPort"])));
     }
 
-    [Fact]
+    [Fact, Requires(Need.Tools)]
     public async Task An_api_server_takes_them_without_a_warning()
     {
-        if (DeployFile.Tools is not { } tools)
-            return; // the tests above remain
         var told = await Bash.RunAsync(
             Server,
             _folder.Path,
-            ("tools", tools),
+            ("tools", DeployFile.Tools),
             ("files", DeployFile.PathOf("kubernetes")),
             ("etcd", Port()),
             ("peer", Port()),

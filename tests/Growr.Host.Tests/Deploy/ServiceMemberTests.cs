@@ -6,7 +6,7 @@ namespace Growr.Host.Tests.Deploy;
 /// <summary>The service of systemd as a member of a cluster.</summary>
 public sealed class ServiceMemberTests(PostgresServer server)
 {
-    [Fact]
+    [Fact, Requires(Need.PostgreSql, Need.Tools)]
     public async Task A_member_is_ready_and_reports_when_the_certificates_in_use_expire()
     {
         await using var machine = new DeployedMachine();

@@ -9,14 +9,14 @@ public sealed partial class ServiceTests : IDisposable
     private static readonly string Unit = DeployFile.Text("systemd/growr.service");
     private readonly TestFolder _state = new();
 
-    [Fact]
+    [Fact, Slow]
     public async Task The_program_is_ready_with_the_settings_of_the_service()
     {
         var arguments = Start().Match(Unit).Groups[1].Value.Replace("%S", _state.Path, StringComparison.Ordinal);
         await DeployedNode.RunAsync(DeployFile.Variables("systemd/growr.env"), arguments.Split(' '));
     }
 
-    [Fact]
+    [Fact, Requires(Need.PostgreSql)]
     public async Task Settings_that_are_proposed_are_understood()
     {
         var proposed = Proposed()
@@ -29,11 +29,9 @@ public sealed partial class ServiceTests : IDisposable
         await DeployedNode.RunAsync(proposed, ["run", "--data", _state.Path, "--listen", "127.0.0.1:0"]);
     }
 
-    [Fact]
+    [Fact, Requires(Need.Tools)]
     public async Task Systemd_takes_the_service()
     {
-        if (DeployFile.Installed("/usr/bin/systemd-analyze") is null)
-            return; // not a Linux with systemd
         var program = Path.Combine(AppContext.BaseDirectory, "growr");
         var unit = _state.Write("growr.service", Unit.Replace("/opt/growr/growr", program, StringComparison.Ordinal));
         await Bash.RunAsync(

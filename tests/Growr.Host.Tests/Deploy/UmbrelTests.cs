@@ -14,7 +14,7 @@ public sealed class UmbrelTests : IAsyncDisposable
 
     private readonly DeployedMachine _device = new();
 
-    [Fact]
+    [Fact, Requires(Need.Tools)]
     public async Task A_client_that_trusts_the_certificate_of_the_page_reaches_the_node()
     {
         await InstallAsync();
@@ -64,18 +64,16 @@ public sealed class UmbrelTests : IAsyncDisposable
         Assert.Equal($"growr:{Manifest["version"]}", (string?)Services["node"]!["image"]);
     }
 
-    [Fact]
+    [Fact, Requires(Need.Tools)]
     public async Task Docker_compose_takes_the_file_with_the_proxy_that_umbrel_adds()
     {
-        if (DeployFile.Tools is not { } tools)
-            return; // the tests above remain
         await InstallAsync();
         var said = await _device.RunAsync(
             """
             echo 'services: { app_proxy: { image: proxy } }' >proxy.yml
             APP_DATA_DIR=$PWD "$tools/docker-compose" -p growr -f proxy.yml -f docker-compose.yml config -q 2>&1
             """,
-            ("tools", tools)
+            ("tools", DeployFile.Tools)
         );
         Assert.Empty(said);
     }

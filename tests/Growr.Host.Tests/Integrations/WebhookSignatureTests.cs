@@ -11,7 +11,7 @@ namespace Growr.Host.Tests.Integrations;
 /// </summary>
 public sealed class WebhookSignatureTests
 {
-    [Fact]
+    [Fact, Requires(Need.Node)]
     public async Task A_receiver_takes_messages_with_its_secret_and_with_the_one_before_but_with_no_other()
     {
         var now = new DemoClock(TimeProvider.System.GetUtcNow());

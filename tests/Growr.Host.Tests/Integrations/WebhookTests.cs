@@ -113,7 +113,7 @@ public sealed class WebhookTests : IAsyncLifetime
         Assert.True((await AskAsync(new ListWebhooks())).Single() is { IsStopped: true, Waiting: 1 });
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_receiver_that_hangs_holds_up_no_other_and_one_that_answers_without_end_has_taken_it()
     {
         var (loan, _) = await LoanAsync();
@@ -174,7 +174,7 @@ public sealed class WebhookTests : IAsyncLifetime
             .. secrets]);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_suspended_organization_has_no_keys_and_sends_nothing_until_it_is_resumed()
     {
         var (loan, _) = await LoanAsync();

@@ -9,7 +9,7 @@ namespace Growr.Host.Tests.Manual;
 /// <summary>What the manual says is what the program does.</summary>
 public sealed partial class ManualTests(ApiNode node)
 {
-    [Theory]
+    [Theory, Requires(Need.Tools)]
     [InlineData("README.md", "accessToken")]
     [InlineData("docs/api.md", "The loan is repaid.")]
     [InlineData("docs/books.md", "signed by its writer")]

@@ -12,7 +12,7 @@ namespace Growr.Host.Tests.Node;
 
 public sealed class DatabaseTests(PostgresServer server, ToldFolder told)
 {
-    [Fact]
+    [Fact, Requires(Need.PostgreSql)]
     public async Task The_lending_story_is_told_from_a_PostgreSQL_as_from_a_file()
     {
         using var folder = new TestFolder();
@@ -30,7 +30,7 @@ public sealed class DatabaseTests(PostgresServer server, ToldFolder told)
         Assert.Equal(0, (await again.EndAsync()).ExitCode);
     }
 
-    [Fact]
+    [Fact, Requires(Need.PostgreSql)]
     public async Task A_database_serves_one_process_of_one_node()
     {
         using var folder = new TestFolder();
@@ -47,37 +47,37 @@ public sealed class DatabaseTests(PostgresServer server, ToldFolder told)
         Assert.Contains("journal.db", (await Assert.ThrowsAsync<UserError>(() => StartAsync("file", database))).Message, StringComparison.Ordinal);
         await using (await StartAsync("mine", database)) { }
 
-        Task<GrowrNode> StartAsync(string name, string? at) => GrowrNode.StartAsync(new NodeSettings { DataFolder = Path.Combine(folder.Path, name), Database = at });
+        Task<GrowrNode> StartAsync(string name, string? at) => OwnNode.StartAsync(new NodeSettings { DataFolder = Path.Combine(folder.Path, name), Database = at });
     }
 
-    [Theory]
+    [Theory, Requires(Need.PostgreSql)]
     [InlineData("transaction")]
     [InlineData("statement")]
     public async Task A_pool_that_mixes_sessions_is_refused_with_what_to_do(string mode)
     {
         using var folder = new TestFolder();
         await using var pool = await PgBouncer.StartAsync(await server.NewDatabaseAsync(), mode);
-        var refused = await Assert.ThrowsAsync<UserError>(() => GrowrNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Database = pool.Database }));
+        var refused = await Assert.ThrowsAsync<UserError>(() => OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Database = pool.Database }));
         Assert.Contains("set pool_mode = session", refused.Message, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Requires(Need.PostgreSql)]
     public async Task A_node_works_through_a_pool_that_keeps_sessions()
     {
         using var folder = new TestFolder();
         await using var pool = await PgBouncer.StartAsync(await server.NewDatabaseAsync(), "session");
-        await using var node = await GrowrNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Database = pool.Database });
+        await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Database = pool.Database });
         Assert.NotNull(await BeginAsync(node, "amina"));
         Assert.Contains("used by another process", (await Assert.ThrowsAsync<UserError>(async () => DatabaseClaim.Take(pool.Database, "key"))).Message, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Requires(Need.PostgreSql)]
     public async Task A_node_keeps_its_database_when_the_server_is_restarted()
     {
         using var folder = new TestFolder();
         await using var own = new PostgresServer();
         var database = await own.NewDatabaseAsync();
-        await using var node = await GrowrNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Database = database });
+        await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Database = database });
         Assert.NotNull(await BeginAsync(node, "amina"));
         await own.StopAsync();
         await own.ContinueAsync();
@@ -96,7 +96,7 @@ public sealed class DatabaseTests(PostgresServer server, ToldFolder told)
         }
     }
 
-    [Fact]
+    [Fact, Requires(Need.PostgreSql)]
     public async Task Who_lost_the_database_writes_nothing_more()
     {
         var database = await server.NewDatabaseAsync();
@@ -119,12 +119,12 @@ public sealed class DatabaseTests(PostgresServer server, ToldFolder told)
         }
     }
 
-    [Fact]
+    [Fact, Requires(Need.PostgreSql)]
     public async Task A_node_writes_on_when_its_connections_were_cut()
     {
         using var folder = new TestFolder();
         var database = await server.NewDatabaseAsync();
-        await using var node = await GrowrNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Database = database });
+        await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Database = database });
         Assert.NotNull(await BeginAsync("amina"));
         await using (var connection = new NpgsqlConnection($"{database};Pooling=False"))
         {
@@ -142,7 +142,7 @@ public sealed class DatabaseTests(PostgresServer server, ToldFolder told)
             node.Wallets.EnsureAsync(WalletGateway.IdOf(new TenantId("coop"), new ActorId(person)), new CommandId(person), new ActorId(person));
     }
 
-    [Fact]
+    [Fact, Requires(Need.PostgreSql)]
     public async Task What_is_acknowledged_is_stored_although_the_server_answers_others_before()
     {
         using var folder = new TestFolder();
@@ -166,7 +166,7 @@ public sealed class DatabaseTests(PostgresServer server, ToldFolder told)
             await using var half = new SqliteCommand("DELETE FROM journal WHERE ordering > (SELECT MAX(ordering) / 2 FROM journal)", journal);
             Assert.InRange(await half.ExecuteNonQueryAsync(TestContext.Current.CancellationToken), 1, int.MaxValue);
         }
-        var refused = await Assert.ThrowsAsync<UserError>(() => GrowrNode.StartAsync(new NodeSettings { DataFolder = folder.Path }));
+        var refused = await Assert.ThrowsAsync<UserError>(() => OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path }));
         Assert.Contains("It is an old copy", refused.Message, StringComparison.Ordinal);
     }
 

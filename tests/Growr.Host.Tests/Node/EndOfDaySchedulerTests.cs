@@ -19,7 +19,7 @@ public sealed class EndOfDaySchedulerTests(ToldFolder told)
         using var folder = told.Copy();
         using var log = new StringWriter();
         var clock = new DemoClock(Morning);
-        await using var node = await GrowrNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Clock = clock, HasSessions = true });
+        await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Clock = clock, HasSessions = true });
         var tenant = node.Organizations[0].Id;
         await (await CaughtUpAsync(node, log)).DisposeAsync();
         Assert.Equal(clock.Today, await node.Dates.OfAsync(tenant));
@@ -41,7 +41,7 @@ public sealed class EndOfDaySchedulerTests(ToldFolder told)
     {
         using var folder = told.Copy();
         var clock = new DemoClock(Morning);
-        await using var node = await GrowrNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Clock = clock });
+        await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Clock = clock });
         var tenant = node.Organizations[0].Id;
         Assert.True(await node.Dates.OfAsync(tenant) < clock.Today);
         await using var days = EndOfDayScheduler.Start(node, TextWriter.Null);
@@ -53,7 +53,7 @@ public sealed class EndOfDaySchedulerTests(ToldFolder told)
     {
         using var folder = new TestFolder();
         var clock = new FakeTimeProvider(new DateTimeOffset(2026, 1, 12, 20, 59, 0, TimeSpan.Zero));
-        await using var node = await GrowrNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Clock = clock });
+        await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Clock = clock });
         var (lima, nairobi) = (Organization("Lima", "America/Lima"), Organization("Nairobi", "Africa/Nairobi"));
         foreach (var organization in (Organization[])[lima, nairobi]) await node.AddOrganizationAsync(organization);
         await using var days = await CaughtUpAsync(node, TextWriter.Null);
@@ -73,7 +73,7 @@ public sealed class EndOfDaySchedulerTests(ToldFolder told)
         using var folder = told.Copy();
         using var log = new StringWriter();
         var clock = new DemoClock(Morning);
-        await using var node = await GrowrNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Clock = clock });
+        await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Clock = clock });
         var tenant = node.Organizations[0].Id;
         var id = LendingGateway.IdOf(tenant, LoanBook.WithStatus(node.BooksOf(tenant).Read("loans"), LoanStatus.Defaulted).First());
         var (first, before) = ((await node.Dates.OfAsync(tenant))!.Value, (await node.Lending.Find(tenant, new LoanKey(id.Key)))!.DaysPastDue);
@@ -91,7 +91,7 @@ public sealed class EndOfDaySchedulerTests(ToldFolder told)
     public async Task A_day_whose_closing_was_cut_short_is_closed_once()
     {
         using var folder = told.Copy();
-        await using var node = await GrowrNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Clock = new DemoClock(Morning) });
+        await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Clock = new DemoClock(Morning) });
         var tenant = node.Organizations[0].Id;
         var (id, on) = (LendingGateway.IdOf(tenant, LoanBook.WithStatus(node.BooksOf(tenant).Read("loans"), LoanStatus.Defaulted).First()), (await node.Dates.OfAsync(tenant))!.Value);
         await node.Lending.Send(new LoanCommands.EndDay(id, new CommandId($"end-of-day:{on:yyyy-MM-dd}"), ActorId.System, on));

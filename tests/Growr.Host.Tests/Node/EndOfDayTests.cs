@@ -15,7 +15,7 @@ public sealed class EndOfDayTests(ToldFolder told)
     {
         using var folder = told.Copy();
         var clock = new DemoClock(new DateTimeOffset(2026, 9, 1, 9, 0, 0, TimeSpan.Zero));
-        await using var node = await GrowrNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Clock = clock });
+        await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Clock = clock });
         var tenant = node.Organizations[0].Id;
         var books = node.BooksOf(tenant);
         var loan = await LateLoanAsync(node, tenant);
@@ -41,7 +41,7 @@ public sealed class EndOfDayTests(ToldFolder told)
         using var folder = told.Copy();
         ToldFolder.Contradict(folder, "loans", isPublic: false);
         var clock = new DemoClock(new DateTimeOffset(2026, 9, 1, 9, 0, 0, TimeSpan.Zero));
-        await using var node = await GrowrNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Clock = clock });
+        await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Clock = clock });
         var tenant = node.Organizations[0].Id;
         var day = new EndOfDay(node, tenant);
         await day.CloseAsync(clock.Today);

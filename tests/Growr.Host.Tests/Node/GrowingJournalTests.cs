@@ -9,13 +9,13 @@ public sealed class GrowingJournalTests(PostgresServer server)
 {
     private const int Events = 20_000;
 
-    [Fact]
+    [Fact, Requires(Need.PostgreSql)]
     public async Task An_entity_is_found_by_the_index_although_the_journal_was_empty_at_the_start()
     {
         using var folder = new TestFolder();
         await using var database = NpgsqlDataSource.Create(await server.NewDatabaseAsync());
         var settings = new NodeSettings { DataFolder = folder.Path, Database = database.ConnectionString };
-        await using (var node = await GrowrNode.StartAsync(settings))
+        await using (var node = await OwnNode.StartAsync(settings))
         {
             await AskAsync("ANALYZE journal");
             // PostgreSQL settles on one plan for a prepared statement after five runs.

@@ -25,7 +25,7 @@ public sealed class IssuerNameTests
         using var folder = new TestFolder();
         using var keys = KeyPair.FromSeed(new byte[KeyPair.SeedBytes]);
         var (holder, issued) = (new Ed25519Signer(keys), new List<string>());
-        await using (var node = await GrowrNode.StartAsync(new NodeSettings { DataFolder = folder.Path }))
+        await using (var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path }))
         {
             await node.AddOrganizationAsync(new Organization
             {
@@ -34,14 +34,14 @@ public sealed class IssuerNameTests
             issued.Add(await IssueAsync(node, holder, "first"));
             Assert.StartsWith("did:key:", Shown(node, holder, issued[0]).Issuer, StringComparison.Ordinal);
         }
-        await using (var node = await GrowrNode.StartAsync(new NodeSettings { DataFolder = folder.Path, PublicUrl = "https://node.example.org" }))
+        await using (var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path, PublicUrl = "https://node.example.org" }))
         {
             issued.Add(await IssueAsync(node, holder, "second"));
             Assert.IsNotType<Replies.Refused>(await node.Issuers.RotateKeyAsync(Coop, new CommandId("rotate"), new ActorId("admin")));
             issued.Add(await IssueAsync(node, holder, "third"));
             Assert.Equal(issued[1], await IssueAsync(node, holder, "second"));
         }
-        await using (var node = await GrowrNode.StartAsync(new NodeSettings { DataFolder = folder.Path, PublicUrl = "https://node.example.org" }))
+        await using (var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path, PublicUrl = "https://node.example.org" }))
         {
             var awake = await new EntityRouter(node.Actors).Region
                 .Ask<ShardRegionStats>(GetShardRegionStats.Instance, TimeSpan.FromMinutes(1));

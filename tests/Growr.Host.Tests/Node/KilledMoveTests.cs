@@ -9,6 +9,7 @@ namespace Growr.Host.Tests.Node;
 
 /// <summary>A node that is killed while the date of a sandbox moves: after the next start each day is closed, and
 /// once.</summary>
+[Slow]
 public sealed class KilledMoveTests
 {
     [Fact]
@@ -46,7 +47,7 @@ public sealed class KilledMoveTests
             await Assert.ThrowsAnyAsync<HttpRequestException>(() => moving);
             await growr.EndAsync();
         }
-        await using var again = await GrowrNode.StartAsync(new NodeSettings { DataFolder = folder.Path });
+        await using var again = await OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path });
         var sandbox = Assert.Single(again.Organizations);
         Assert.InRange((await again.Dates.OfAsync(sandbox.Id))!.Value, first.AddDays(20), to.AddDays(-1));
         await using var days = EndOfDayScheduler.Start(again, TextWriter.Null);

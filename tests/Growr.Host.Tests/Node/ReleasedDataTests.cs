@@ -22,7 +22,7 @@ public sealed class ReleasedDataTests
     {
         using var folder = Unpacked("story");
         var at = new IPEndPoint(IPAddress.Loopback, 0);
-        await using var node = await GrowrNode.StartAsync(
+        await using var node = await OwnNode.StartAsync(
             Settings(folder, new DateTimeOffset(2026, 12, 23, 6, 0, 0, TimeSpan.Zero)) with
             {
                 Http = at,
@@ -48,7 +48,7 @@ public sealed class ReleasedDataTests
     {
         using var folder = Unpacked("demo");
         var (entity, version) = NewestEvent(Path.Combine(folder.Path, "journal.db"));
-        await using var node = await GrowrNode.StartAsync(
+        await using var node = await OwnNode.StartAsync(
             Settings(folder, new DateTimeOffset(2026, 8, 21, 9, 0, 0, TimeSpan.Zero))
         );
         var books = node.BooksOf(entity.Tenant);

@@ -6,6 +6,7 @@ using Growr.Host.Tests.Support;
 namespace Growr.Host.Tests.Node;
 
 /// <summary>A data folder outlives the process that wrote it, however that ended.</summary>
+[Slow]
 public sealed class RestartTests : IDisposable
 {
     private readonly TestFolder _folder = new();
@@ -82,7 +83,7 @@ public sealed class RestartTests : IDisposable
     /// <summary>Every payment a loan names is in the book of payments with the same amount, and there are no others but the payouts.</summary>
     private async Task PaymentsAgreeAsync(JsonElement told)
     {
-        await using var node = await GrowrNode.StartAsync(new NodeSettings { DataFolder = _folder.Path });
+        await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = _folder.Path });
         var payments = node.BooksOf(node.Organizations.Single().Id).Read("payments");
         foreach (var loan in told.GetProperty("loans").EnumerateArray())
         {

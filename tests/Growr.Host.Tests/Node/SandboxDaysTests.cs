@@ -102,7 +102,7 @@ public sealed class SandboxDaysTests
     public async Task A_sandbox_has_no_public_book_and_shares_none_where_others_share_all()
     {
         using var folder = new TestFolder();
-        await using var node = await GrowrNode.StartAsync(
+        await using var node = await OwnNode.StartAsync(
             new NodeSettings
             {
                 DataFolder = folder.Path,
@@ -155,7 +155,7 @@ public sealed class SandboxDaysTests
     }
 
     private static Task<GrowrNode> StartAsync(TestFolder folder, TimeProvider clock) =>
-        GrowrNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Clock = clock });
+        OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Clock = clock });
 
     private static async Task<Organization> OpenAsync(GrowrNode node, string timeZone, string name = "Trial")
     {

@@ -11,6 +11,7 @@ public sealed class Chromium : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
+        RequiresAttribute.Check(Need.Browser);
         var program = (
             from folder in Environment.GetEnvironmentVariable("PATH")!.Split(Path.PathSeparator)
             from name in (string[])["chromium", "chromium-browser", "google-chrome"]
@@ -36,5 +37,5 @@ public sealed class Chromium : IAsyncLifetime
     }
 }
 
-[CollectionDefinition(DisableParallelization = true)]
+[CollectionDefinition(DisableParallelization = true), Requires(Need.Browser)]
 public sealed class InBrowser : ICollectionFixture<Chromium>;

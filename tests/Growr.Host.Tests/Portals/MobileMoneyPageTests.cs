@@ -10,6 +10,7 @@ namespace Growr.Host.Tests.Portals;
 
 /// <summary>Mobile money in the office's and the borrower's pages, looked at in Swahili.</summary>
 [Collection(typeof(InBrowser))]
+[Requires(Need.Node)]
 public sealed class MobileMoneyPageTests(Chromium chromium)
 {
     private const string Mobile = "office/money/mobile";

@@ -35,7 +35,7 @@ internal sealed class PortalNode : IAsyncDisposable
             Http = new IPEndPoint(IPAddress.Loopback, 0),
             Clock = made.Clock,
         };
-        made.Node = await GrowrNode.StartAsync(changed?.Invoke(settings) ?? settings);
+        made.Node = await OwnNode.StartAsync(changed?.Invoke(settings) ?? settings);
         made.Api = await ApiServer.StartAsync(made.Node, made.Node.Settings.Http!, made.Log);
         made.Pages = made.Api.Pages;
         return made;

@@ -15,6 +15,7 @@ using static Growr.Host.Tests.Support.Lender;
 namespace Growr.Host.Tests.Rails;
 
 /// <summary>Money that comes by M-Pesa.</summary>
+[Requires(Need.Node)]
 public sealed class ArrivalTests(PhoneHouse house) : IClassFixture<PhoneHouse>
 {
     private static readonly HttpClient Http = new();

@@ -19,7 +19,7 @@ public sealed class DarajaTests : IAsyncLifetime
 
     public ValueTask DisposeAsync() => _bench.DisposeAsync();
 
-    [Fact]
+    [Fact, Requires(Need.Node)]
     public async Task A_prompt_is_reported_with_one_receipt_which_a_query_does_not_have()
     {
         var (mpesa, order) = (await ConnectedAsync(), _bench.Order(OrderKind.Prompt));
@@ -39,7 +39,7 @@ public sealed class DarajaTests : IAsyncLifetime
         Assert.Equal(new RailNews(RailOutcome.Done) { Ticket = sent.Ticket }, asked);
     }
 
-    [Fact]
+    [Fact, Requires(Need.Node)]
     public async Task An_open_prompt_is_waiting_and_unknown_without_its_ticket()
     {
         var (mpesa, order) = (await ConnectedAsync(), _bench.Order(OrderKind.Prompt));
@@ -49,7 +49,7 @@ public sealed class DarajaTests : IAsyncLifetime
         Assert.Equal(RailOutcome.Unknown, (await mpesa.AskAsync(order, Never)).Outcome);
     }
 
-    [Fact]
+    [Fact, Requires(Need.Node)]
     public async Task A_payout_that_times_out_and_is_sent_again_with_an_expired_token_is_paid_once()
     {
         var (mpesa, order) = (await ConnectedAsync(), _bench.Order(OrderKind.Payout));
@@ -66,7 +66,7 @@ public sealed class DarajaTests : IAsyncLifetime
         Assert.Equal("OTHER_PAYEE", (await AskedAsync(mpesa, _bench.Order(OrderKind.Check, done.Proof!))).Why);
     }
 
-    [Fact]
+    [Fact, Requires(Need.Node)]
     public async Task A_return_waits_while_the_payment_stands_and_is_done_however_often_it_is_sent()
     {
         var mpesa = await ConnectedAsync();
@@ -84,7 +84,7 @@ public sealed class DarajaTests : IAsyncLifetime
         Assert.Equal(RailOutcome.Reversed, (await AskedAsync(mpesa, order)).Outcome);
     }
 
-    [Fact]
+    [Fact, Requires(Need.Node)]
     public async Task Lost_payments_are_listed_from_all_pages()
     {
         var mpesa = await ConnectedAsync();
@@ -95,7 +95,7 @@ public sealed class DarajaTests : IAsyncLifetime
         Assert.All(listed, payment => Assert.Equal(Morning, payment.At));
     }
 
-    [Fact]
+    [Fact, Requires(Need.Node)]
     public async Task Without_a_token_nothing_is_sent_and_nothing_is_listed()
     {
         var mpesa = await _bench.SimulatedAsync(Daraja.Kind, MomoSim.MpesaSettings);

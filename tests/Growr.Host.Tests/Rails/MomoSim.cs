@@ -40,6 +40,7 @@ internal sealed class MomoSim : IAsyncDisposable
 
     public static async Task<MomoSim> StartAsync()
     {
+        RequiresAttribute.Check(Need.Node);
         var start = new ProcessStartInfo("node") { ArgumentList = { Script(), "0" }, RedirectStandardOutput = true };
         var process = Process.Start(start) ?? throw new InvalidOperationException("node did not start.");
         try

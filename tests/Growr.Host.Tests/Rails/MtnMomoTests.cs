@@ -12,7 +12,7 @@ public sealed class MtnMomoTests : IAsyncLifetime
 
     public ValueTask DisposeAsync() => _bench.DisposeAsync();
 
-    [Fact]
+    [Fact, Requires(Need.Node)]
     public async Task A_prompt_is_paid_checked_and_refunded_in_the_currency_of_the_account()
     {
         var momo = await ConnectedAsync();
@@ -24,7 +24,7 @@ public sealed class MtnMomoTests : IAsyncLifetime
         Assert.Equal(RailOutcome.Done, refund.Outcome);
     }
 
-    [Fact]
+    [Fact, Requires(Need.Node)]
     public async Task A_payout_that_is_sent_again_with_an_expired_token_is_paid_once()
     {
         var (momo, order) = (await ConnectedAsync(), _bench.Order(OrderKind.Payout));
@@ -36,7 +36,7 @@ public sealed class MtnMomoTests : IAsyncLifetime
         Assert.Equal(2, payout.GetProperty("requests").GetInt32());
     }
 
-    [Theory]
+    [Theory, Requires(Need.Node)]
     [InlineData("collectionSecret", "wrong")]
     [InlineData("disbursementKey", "wrong")]
     [InlineData("environment", "two\nlines")]

@@ -15,6 +15,7 @@ using static Growr.Host.Tests.Support.Lender;
 namespace Growr.Host.Tests.Rails;
 
 /// <summary>Phones and mobile money while the database is gone, after a restore, and in a cluster.</summary>
+[Requires(Need.Node)]
 public sealed class OutageTests(PostgresServer server) : IDisposable
 {
     private static readonly HttpClient Http = new();
@@ -23,7 +24,7 @@ public sealed class OutageTests(PostgresServer server) : IDisposable
 
     public void Dispose() => _place.Dispose();
 
-    [Fact]
+    [Fact, Requires(Need.PostgreSql)]
     public async Task Without_the_database_no_report_is_granted_and_the_money_is_found_afterwards()
     {
         await using var own = new PostgresServer();
@@ -53,7 +54,7 @@ public sealed class OutageTests(PostgresServer server) : IDisposable
         await house.TextAsync(member, "received KES 700.00");
     }
 
-    [Theory]
+    [Theory, Requires(Need.PostgreSql)]
     [InlineData(false)]
     [InlineData(true)]
     public async Task A_restored_node_sends_neither_money_nor_the_messages_that_waited(bool isPostgreSql)
@@ -81,7 +82,7 @@ public sealed class OutageTests(PostgresServer server) : IDisposable
         Assert.Equal(0, await restored.Api.Gate.Desks.Accounts.Store.DoAsync(db => db.Texts.CountAsync()));
     }
 
-    [Fact]
+    [Fact, Requires(Need.PostgreSql)]
     public async Task Dialogues_and_reports_reach_their_organization_through_any_member()
     {
         await using var sim = await MomoSim.StartAsync();

@@ -15,6 +15,7 @@ using static Growr.Host.Tests.Support.Lender;
 namespace Growr.Host.Tests.Rails;
 
 /// <summary>Money that the node sends, by both providers.</summary>
+[Requires(Need.Node)]
 public sealed class PayoutTests
 {
     [Theory]

@@ -20,7 +20,7 @@ internal static class AuditedBooks
         string folder, Dictionary<string, (ulong Length, string TreeHash)> books, string? database = null)
     {
         var settings = new NodeSettings { DataFolder = folder, Database = database };
-        await using var node = await GrowrNode.StartAsync(settings);
+        await using var node = await OwnNode.StartAsync(settings);
         var written = node.BooksOf(node.Organizations.Single().Id).Handles;
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         patience.CancelAfter(TimeSpan.FromSeconds(90));

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
 using System.Text.Json;
 using System.Threading.Channels;
 
@@ -40,6 +39,7 @@ public sealed class GrowrProcess : IAsyncDisposable
 
     private GrowrProcess Begin()
     {
+        TestRun.CountProcess();
         _process.Start();
         _process.BeginOutputReadLine();
         _process.BeginErrorReadLine();
@@ -97,7 +97,8 @@ public sealed class GrowrProcess : IAsyncDisposable
     /// <summary>Sends a signal by its name, such as TERM.</summary>
     public async Task SignalAsync(string name)
     {
-        using var kill = Process.Start("kill", [$"-{name}", _process.Id.ToString(CultureInfo.InvariantCulture)]);
+        // The shell's own command: small systems have no program kill.
+        using var kill = Process.Start("sh", ["-c", $"kill -{name} {_process.Id}"]);
         await kill.WaitForExitAsync();
     }
 

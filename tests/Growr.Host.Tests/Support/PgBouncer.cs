@@ -62,7 +62,7 @@ public sealed class PgBouncer : IAsyncDisposable
             _ = pool._shell.StandardError.ReadToEndAsync(CancellationToken.None);
             return pool;
         }
-        throw new InvalidOperationException("PgBouncer did not start; ./tests/run installs it.");
+        throw new InvalidOperationException("PgBouncer did not start; tests/setup installs it.");
     }
 
     public async ValueTask DisposeAsync()

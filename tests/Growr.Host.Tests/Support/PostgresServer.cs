@@ -27,6 +27,7 @@ public sealed class PostgresServer : IAsyncDisposable
     /// <summary>The connection string of a new, empty database. Starts the server when it is asked for the first time.</summary>
     public async Task<string> NewDatabaseAsync()
     {
+        RequiresAttribute.Check(Need.PostgreSql);
         await _turn.WaitAsync();
         try
         {
@@ -139,7 +140,7 @@ public sealed class PostgresServer : IAsyncDisposable
 
     internal static string Programs => Directory.Exists("/usr/lib/postgresql")
         ? Directory.GetDirectories("/usr/lib/postgresql").Order(StringComparer.Ordinal).Last() + "/bin"
-        : throw new InvalidOperationException("PostgreSQL is needed; ./tests/run installs it.");
+        : throw new InvalidOperationException("PostgreSQL is needed; tests/setup installs it.");
 
     // The server ends when this shell's input does.
     private const string Script = """

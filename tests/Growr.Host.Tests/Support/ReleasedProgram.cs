@@ -10,6 +10,7 @@ internal static class ReleasedProgram
     /// <returns>The path of the executable.</returns>
     public static async Task<string> FindAsync()
     {
+        RequiresAttribute.Check(Need.Build);
         var start = new ProcessStartInfo("bash", [Path.Combine(Sources.Root, "tests/build-release"), Commit])
         {
             RedirectStandardOutput = true,

@@ -49,7 +49,7 @@ public sealed class JsonLogTests(ToldFolder told)
     public async Task Another_format_is_refused() =>
         (await InProcess.RunAsync("run", "--log-format=xml", "--listen=no")).Fails("text or json", UserError.Usage);
 
-    [Fact]
+    [Fact, Slow]
     public async Task Everything_that_a_node_prints_is_in_the_log()
     {
         using var folder = told.Copy();

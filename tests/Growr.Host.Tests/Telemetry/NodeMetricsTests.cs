@@ -19,7 +19,7 @@ public sealed class NodeMetricsTests(ToldFolder told)
         Assert.Equal(2, (await Scrape.OfAsync(node.Metrics))["growr_books_out_of_service"]);
     }
 
-    [Fact]
+    [Fact, Requires(Need.PostgreSql, Need.Tools)]
     public async Task Books_that_cannot_follow_the_journal_and_a_database_that_is_away_are_shown()
     {
         await using var server = new PostgresServer();
@@ -59,7 +59,7 @@ public sealed class NodeMetricsTests(ToldFolder told)
         }
     }
 
-    [Fact]
+    [Fact, Requires(Need.Root, Need.Tools)]
     public async Task Metrics_are_read_by_the_named_collector_and_not_by_its_neighbour()
     {
         await using var machine = new DeployedMachine();

@@ -40,7 +40,7 @@ public sealed class TraceExportTests
         Assert.Empty(Directory.GetFileSystemEntries(folder.Path));
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_collector_of_grpc_that_was_away_is_named_in_the_log_and_gets_traces_again()
     {
         await using var collector = new Collector(isGrpc: true) { IsAway = true };

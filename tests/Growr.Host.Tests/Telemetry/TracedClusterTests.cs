@@ -5,6 +5,7 @@ using Growr.Host.Tests.Support;
 namespace Growr.Host.Tests.Telemetry;
 
 /// <summary>What two members show of a loan from the first sign-in to the last repayment.</summary>
+[Requires(Need.PostgreSql, Need.Tools)]
 public sealed class TracedClusterTests(TracedClusterTests.Cluster cluster, ITestOutputHelper output)
     : IClassFixture<TracedClusterTests.Cluster>
 {

@@ -20,7 +20,7 @@ public sealed class ClusterTenancyTests(PostgresServer server) : IAsyncDisposabl
     private readonly Dictionary<string, (GrowrNode Node, ApiServer Api)> _members = [];
     private string _database = "";
 
-    [Fact]
+    [Fact, Requires(Need.PostgreSql)]
     public async Task An_organization_is_limited_exported_and_deleted_through_any_member_also_one_that_was_down()
     {
         // The first member ran alone before, and keeps the files of that time.
@@ -93,7 +93,7 @@ public sealed class ClusterTenancyTests(PostgresServer server) : IAsyncDisposabl
     private async Task<(GrowrNode Node, ApiServer Api)> StartAsync(string name, bool isMember = true)
     {
         var (at, key) = (new IPEndPoint(IPAddress.Loopback, 0), Path.Combine(_folder.Path, "first", "primary.key"));
-        var node = await GrowrNode.StartAsync(new NodeSettings
+        var node = await OwnNode.StartAsync(new NodeSettings
         {
             DataFolder = Path.Combine(_folder.Path, name),
             Database = _database,

@@ -18,7 +18,7 @@ namespace Growr.Host.Tests.Tenancy;
 
 public sealed class DeletionTests(LendingHouse shared, PostgresServer server) : IClassFixture<LendingHouse>
 {
-    [Theory]
+    [Theory, Requires(Need.PostgreSql)]
     [InlineData(false)]
     [InlineData(true)]
     public async Task Nothing_of_a_deleted_organization_is_left_or_stored_again_while_another_works(bool isPostgreSql)
@@ -101,7 +101,7 @@ public sealed class DeletionTests(LendingHouse shared, PostgresServer server) : 
         var data = Path.Combine(folder.Path, "data");
         NodeRestore.Run(before, Backup("after") + KeysFile.Suffix, Passphrase, data, null, CancellationToken.None);
 
-        await using var node = await GrowrNode.StartAsync(new NodeSettings { DataFolder = data });
+        await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = data });
         Assert.DoesNotContain(node.Organizations, one => one.Name == "Restored");
         await UntilAsync(() => node.Tenancy.Deletions.Find(new TenantId(id))!.FinishedAt is not null);
         Assert.Empty(new Remains(data, null).Tables($"{id}/"));

@@ -9,7 +9,7 @@ public sealed class KilledDeletionTests : IDisposable
 {
     private readonly TestFolder _folder = new();
 
-    [Fact]
+    [Fact, Requires(Need.Build)]
     public async Task A_deletion_goes_on_after_a_kill_and_one_that_was_only_prepared_does_not()
     {
         await using var released = GrowrProcess.StartOf(await ReleasedProgram.FindAsync(), Arguments);

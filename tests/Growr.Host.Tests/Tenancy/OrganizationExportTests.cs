@@ -19,7 +19,7 @@ public sealed class OrganizationExportTests(LendingHouse shared, PostgresServer 
 {
     private readonly TestFolder _folder = new();
 
-    [Theory]
+    [Theory, Requires(Need.PostgreSql)]
     [InlineData(false)]
     [InlineData(true)]
     public async Task An_export_has_all_of_one_organization_and_can_be_checked_without_the_node(bool isPostgreSql)

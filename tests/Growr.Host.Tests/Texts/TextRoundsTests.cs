@@ -13,6 +13,7 @@ using static Growr.Host.Tests.Support.Lender;
 namespace Growr.Host.Tests.Texts;
 
 /// <summary>Text messages about loans. The cooperative is in Nairobi, where the clock begins at noon.</summary>
+[Requires(Need.Node)]
 public sealed class TextRoundsTests
 {
     private static readonly HttpClient Http = new();

@@ -6,6 +6,7 @@ using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Web;
 
+[Slow]
 public sealed class OperatorHttpTests
 {
     [Fact]

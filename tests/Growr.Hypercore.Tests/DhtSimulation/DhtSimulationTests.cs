@@ -4,6 +4,7 @@ using Growr.Hypercore.Tests.Simulation;
 
 namespace Growr.Hypercore.Tests.DhtSimulation;
 
+[Sized]
 public sealed class DhtSimulationTests
 {
     [Fact]

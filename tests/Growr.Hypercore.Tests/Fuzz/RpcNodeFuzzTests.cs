@@ -1,5 +1,6 @@
 namespace Growr.Hypercore.Tests.Fuzz;
 
+[Sized]
 public sealed class RpcNodeFuzzTests
 {
     [Fact]

@@ -2,6 +2,7 @@ using Growr.Hypercore.Tests.Udx;
 
 namespace Growr.Hypercore.Tests.Fuzz;
 
+[Sized]
 public sealed class UdxFuzzTests
 {
     [Fact]

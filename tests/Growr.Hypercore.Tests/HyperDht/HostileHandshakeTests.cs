@@ -122,7 +122,7 @@ public sealed class HostileHandshakeTests
         Assert.Equal(new SwarmLimits().ServerConnectionsPerHostMax, server.Swarm!.Status.Connections);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Calls_that_are_answered_and_over_do_not_keep_others_out()
     {
         _network.AddFullNodes(3);

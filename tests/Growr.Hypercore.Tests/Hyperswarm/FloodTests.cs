@@ -28,7 +28,7 @@ public sealed class FloodTests
         _network.Loses = (_, to, _) => to.Host >> 16 == Stranger.Host >> 16;
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("arbitrary bytes", 100)]
     [InlineData("pings of hole punchers", 100)]
     [InlineData("packets of no stream", 100)]

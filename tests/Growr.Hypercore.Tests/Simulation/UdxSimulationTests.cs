@@ -2,6 +2,7 @@ using System.Diagnostics;
 
 namespace Growr.Hypercore.Tests.Simulation;
 
+[Sized]
 public sealed class UdxSimulationTests
 {
     [Fact]

@@ -146,7 +146,7 @@ internal sealed class NatLab : IDisposable
     public static void Run(string script)
     {
         const string needs = "The NATs of this test are network namespaces: they need Linux, root, and the programs ip (package iproute2) and nft " +
-            "(package nftables), which tests/run installs where it can. ";
+            "(package nftables), which tests/setup installs. ";
         if (!OperatingSystem.IsLinux()) throw new PlatformNotSupportedException(needs);
         using var shell = Process.Start(new ProcessStartInfo("sh", ["-ex"]) { RedirectStandardInput = true, RedirectStandardError = true })!;
         shell.StandardInput.Write($"PATH=$PATH:/usr/sbin:/sbin\n{script}");

@@ -4,6 +4,7 @@ using Growr.Interop.Tests.Support;
 namespace Growr.Interop.Tests.Nat;
 
 /// <summary>Peers behind NATs of every kind, in network namespaces; see <see cref="NatLab"/>.</summary>
+[Requires(Need.Root)]
 public sealed class NatMatrixTests(NatMatrix matrix) : IClassFixture<NatMatrix>
 {
     public static IEnumerable<TheoryDataRow<NatKind, NatKind, bool, bool>> Direct =>

@@ -5,6 +5,7 @@ using Growr.Hypercore.Datagrams;
 namespace Growr.Interop.Tests.Nat;
 
 /// <summary>A link that carries less than usual, in a network namespace of its own.</summary>
+[Requires(Need.Root)]
 public sealed class PathSizeTests
 {
     private const int LinkMtu = 1300;

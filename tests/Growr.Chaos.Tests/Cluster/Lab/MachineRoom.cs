@@ -30,7 +30,7 @@ internal sealed class MachineRoom : IAsyncDisposable
     {
         if (await _shell.StandardOutput.ReadLineAsync() is null)
             throw new InvalidOperationException(
-                "This test needs Linux, root, and the packages iproute2 and nftables, which tests/run installs: "
+                "This test needs Linux, root, and the packages iproute2 and nftables, which tests/setup installs: "
                     + await _shell.StandardError.ReadToEndAsync());
     }
 

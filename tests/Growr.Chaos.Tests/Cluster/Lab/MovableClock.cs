@@ -34,5 +34,5 @@ internal sealed class MovableClock
     private static string Library =>
         Directory.GetDirectories("/usr/lib").Select(folder => $"{folder}/faketime/libfaketimeMT.so.1")
             .FirstOrDefault(File.Exists)
-        ?? throw new InvalidOperationException("Install the package libfaketime, as tests/run does.");
+        ?? throw new InvalidOperationException("Install the package libfaketime, as tests/setup does.");
 }

@@ -56,7 +56,7 @@ public sealed class AwayHomeTests(AwayHomeTests.Member member) : IClassFixture<A
         Assert.Equal(1, _homes.Forgotten);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_frozen_home_is_given_up_and_the_next_one_gets_the_whole_request()
     {
         // The system still takes connections and bytes for a process that has stopped.
@@ -360,7 +360,7 @@ public sealed class AwayHomeTests(AwayHomeTests.Member member) : IClassFixture<A
         internal GrowrNode Node { get; private set; } = null!;
 
         public async ValueTask InitializeAsync() =>
-            Node = await GrowrNode.StartAsync(
+            Node = await OwnNode.StartAsync(
                 new NodeSettings { DataFolder = Path.Combine(_folder.Path, "data"), Http = Any }
             );
 

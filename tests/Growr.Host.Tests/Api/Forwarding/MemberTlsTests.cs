@@ -28,7 +28,7 @@ public sealed class MemberTlsTests : IDisposable
             http => http.Response.WriteAsync(http.Request.Protocol)
         );
         Assert.Equal("https", home.Address.Scheme);
-        await using var node = await GrowrNode.StartAsync(
+        await using var node = await OwnNode.StartAsync(
             new NodeSettings { DataFolder = Path.Combine(_folder.Path, "data"), Http = Any }
         );
         Assert.Equal("HTTP/2", await AskAsync(node, home.Address, Member(ours, "first"), TextWriter.Null));

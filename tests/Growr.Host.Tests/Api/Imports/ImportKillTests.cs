@@ -6,6 +6,7 @@ using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Api.Imports;
 
+[Slow]
 public sealed class ImportKillTests
 {
     private const int Count = 400;

@@ -62,7 +62,7 @@ public sealed class LendingHouse : IAsyncLifetime
     private async Task StartAsync()
     {
         var at = new IPEndPoint(IPAddress.Loopback, 0);
-        _node = await GrowrNode.StartAsync(Changed(new NodeSettings { DataFolder = Path.Combine(_folder.Path, "data"), Http = at, Clock = Clock, Database = Database, Delivery = new DeliverySettings(Mail?.Settings, Inbox is null ? null : new SmsSettings(Inbox.Url, null)) }));
+        _node = await OwnNode.StartAsync(Changed(new NodeSettings { DataFolder = Path.Combine(_folder.Path, "data"), Http = at, Clock = Clock, Database = Database, Delivery = new DeliverySettings(Mail?.Settings, Inbox is null ? null : new SmsSettings(Inbox.Url, null)) }));
         _api = await ApiServer.StartAsync(_node, at, Log, await Host.Api.Forwarding.MemberHttp.OfAsync(_node));
         if (_api.MemberAddress is { } door) _node.Homes!.TakeRequestsAt(door);
         Public = new ApiClient(_api.Endpoint);
