@@ -4,7 +4,6 @@ using Akka.Cluster;
 using Akka.Hosting;
 using Growr.Actors.Common;
 using Growr.Host.Clustering;
-using Growr.Host.Tests.Support;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;

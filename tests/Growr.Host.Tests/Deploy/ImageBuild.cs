@@ -12,15 +12,16 @@ namespace Growr.Host.Tests.Deploy;
 public sealed class ImageBuild : IDisposable
 {
     private readonly TestFolder _folder = new();
-    private readonly Lazy<Task> _built;
-
-    public ImageBuild() => _built = new(() => RunHereAsync(Steps));
+    private readonly Lock _turn = new();
+    private Task? _built;
 
     /// <summary>Runs a script in the folder that has the copied <c>source</c> and the built <c>program</c>.</summary>
     public async Task<string> RunAsync(string script)
     {
         RequiresAttribute.Check(Need.Build);
-        await _built.Value;
+        lock (_turn)
+            _built ??= RunHereAsync(Steps);
+        await _built;
         return await RunHereAsync(script);
     }
 

@@ -1,7 +1,6 @@
 using Growr.Actors.Common;
 using Growr.Host.Integrations;
 using Growr.Host.Tests.Api.Loans;
-using Growr.Host.Tests.Support;
 using Growr.Host.Web;
 using static Growr.Host.Tests.Integrations.IntegrationCalls;
 

@@ -6,7 +6,6 @@ using Growr.Host.Portals;
 using Growr.Host.Tests.Accounts.Social;
 using Growr.Host.Tests.Api;
 using Growr.Host.Tests.Api.Loans;
-using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Portals;
 

@@ -23,7 +23,7 @@ public class PhoneHouse : IAsyncLifetime
     internal Lender Lender { get; private set; } = null!;
     internal RailView Rail { get; private set; } = null!;
     internal Func<NodeSettings, NodeSettings> Changed { get; init; } = usual => usual;
-    
+
     /// <summary>Null for a cooperative that has only cash, and so needs no simulator.</summary>
     internal ProviderKind? Provider { get; init; } = Daraja.Kind;
 

@@ -9,7 +9,6 @@ using Growr.Actors.Identity.Schemas;
 using Growr.Actors.Identity.Status;
 using Growr.Actors.Projects;
 using Growr.Host.Tests.Api.OpenId;
-using Growr.Host.Tests.Support;
 using Growr.Hypercore.Crypto;
 
 namespace Growr.Host.Tests.Api.Loans;

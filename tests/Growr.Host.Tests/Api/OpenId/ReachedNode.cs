@@ -1,6 +1,5 @@
 using System.Net;
 using Growr.Host.Node;
-using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Api.OpenId;
 
