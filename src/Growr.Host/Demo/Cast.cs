@@ -20,8 +20,8 @@ internal sealed class Cast : IDisposable
         Cooperative = new DemoIssuer(cooperative);
         Registry = NewIssuer();
         MobileMoney = NewIssuer();
-        Members = [.. Names.Select(name => Member(name, at))];
-        Refused = Member("Otieno", at, standing: "PROBATION", inflow: "9000.00", provenDaysAgo: 181);
+        Members = [.. Borrowers.Select(name => Member(name, at))];
+        Refused = Member("Otieno Ogola", at, standing: "PROBATION", inflow: "9000.00", provenDaysAgo: 181);
     }
 
     public DemoIssuer Cooperative { get; }
@@ -117,5 +117,9 @@ internal sealed class Cast : IDisposable
         return new DemoIssuer(new Ed25519Signer(keys));
     }
 
-    private static readonly string[] Names = ["Achieng", "Barasa", "Chebet", "Dalmas", "Esther", "Farida", "Gitau"];
+    private static readonly string[] Borrowers =
+    [
+        "Achieng Odhiambo", "Barasa Wanyama", "Chebet Korir", "Dalmas Owuor", "Esther Mumbi", "Farida Omar",
+        "Gitau Kariuki",
+    ];
 }

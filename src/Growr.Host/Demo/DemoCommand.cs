@@ -13,10 +13,10 @@ namespace Growr.Host.Demo;
 /// <summary><c>growr demo</c>: a whole lending story on an embedded node.</summary>
 public static class DemoCommand
 {
-    private const int NewLoansMax = 500;
+    private const int WeeksMax = 500;
     private const string LegalName = "Ahero Growers Cooperative Society Ltd";
 
-    private static readonly TimeSpan TimeBetweenLoans = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan TimeOfWeek = TimeSpan.FromSeconds(5);
     private static readonly DateTimeOffset FirstMorning = new(2026, 1, 12, 9, 0, 0, TimeSpan.Zero);
 
     public static Command Build(TextWriter output, TextWriter errors)
@@ -26,8 +26,9 @@ public static class DemoCommand
         var json = new Option<bool>("--json") { Description = "Print one JSON object at the end, for programs." };
         var serve = new Option<bool>("--serve")
         {
-            Description = "Go on until Ctrl-C, with the portals and the public books. A loan is added every "
-                + $"{TimeBetweenLoans.TotalSeconds:0} s (at most {NewLoansMax}) until somebody signs in.",
+            Description = "Play a whole year with some fifty loans, and go on until Ctrl-C, with the portals and the "
+                + $"public books. A week with two new loans passes every {TimeOfWeek.TotalSeconds:0} s (at most "
+                + $"{WeeksMax}) until somebody signs in.",
         };
         var http = new Option<string?>("--http")
         {
@@ -61,7 +62,7 @@ public static class DemoCommand
     {
         if (folder is not null) RequireNobodyElse(folder);
         print.Progress("This demo shows the loans of an invented cooperative, from the first application to the last "
-            + "repayment. It takes about ten seconds.");
+            + $"repayment. It takes about {(pages is null ? "ten" : "twenty")} seconds.");
         var scratch = folder is null ? Directory.CreateTempSubdirectory("growr-demo-") : null;
         try
         {
@@ -111,35 +112,40 @@ public static class DemoCommand
         stage.Stop = stop;
         var story = new Story(stage, cast, print);
         await story.TellAsync();
-        using var guests = new Guests(stage, story.Project);
+        using var guests = new Guests(stage, cast, story);
         if (api is not null)
-            api.Portals.Demo = await guests.MakeAsync(isKept ? null : api.SetupCode);
+        {
+            print.Progress($"{stage.Today:yyyy-MM-dd}  That borrower catches up. For the rest of the year, two more "
+                + "members borrow each week ...");
+            api.Portals.Demo = await guests.MakeAsync(api.SetupCode);
+        }
 
-        var report = DemoReport.Read(node, stage.Books, story.Project, elapsed.ElapsedMilliseconds) with
+        var report = DemoReport.Read(node, stage.Books, story, elapsed.ElapsedMilliseconds) with
         {
             Pages = api?.Pages,
         };
         if (print.IsJson) print.Json(report);
         else report.Print(print, story.DeclineReasons, isKept ? settings.DataFolder : null, api is not null);
-        if (api is not null) await ServeAsync(story, cast, stage, guests, print, stop);
+        if (api is not null) await ServeAsync(stage, guests, print, stop);
     }
 
-    private static async Task ServeAsync(
-        Story story, Cast cast, Stage stage, Guests guests, Output print, CancellationToken stop)
+    private static async Task ServeAsync(Stage stage, Guests guests, Output print, CancellationToken stop)
     {
         print.Progress($"Serving the public books on {stage.Node.Endpoint} until Ctrl-C.");
-        stage.Stop = CancellationToken.None;        // a loan that is being made is finished
+        stage.Stop = CancellationToken.None;        // a week that has begun is finished
         var announcing = AnnouncementReport.TellAsync(stage.Node, print, stop);
-        using var tick = new PeriodicTimer(TimeBetweenLoans);
+        using var tick = new PeriodicTimer(TimeOfWeek);
         try
         {
-            for (var loans = 0; loans < NewLoansMax && await tick.WaitForNextTickAsync(stop); loans++)
+            for (var weeks = 0; weeks < WeeksMax && await tick.WaitForNextTickAsync(stop); weeks++)
             {
-                using var person = cast.Member($"Member {loans + 1}", stage.Now);
-                if (await guests.GoOnAsync(() => story.GoOnAsync(person)))
-                    continue;
-                print.Progress($"{stage.Today:yyyy-MM-dd}  Somebody has signed in, so the calendar stays at this day.");
-                break;
+                if (!await guests.GoOnAsync())
+                {
+                    print.Progress(
+                        $"{stage.Today:yyyy-MM-dd}  Somebody has signed in, so the calendar stays at this day.");
+                    break;
+                }
+                print.Progress($"{stage.Today:yyyy-MM-dd}  Instalments are collected, and two more members borrow.");
             }
             await Task.Delay(Timeout.InfiniteTimeSpan, stop);
         }
@@ -159,6 +165,6 @@ public static class DemoCommand
         Country = "KE",
         TimeZone = "Africa/Nairobi",
         Locale = "en",
-        Currency = Currency.Parse("KES"),
+        Currency = Shillings.Currency,
     };
 }

@@ -1,11 +1,10 @@
 using System.Text.Json.Nodes;
-using Growr.Actors.Common;
 using Growr.Host.Cli;
 using Growr.Host.Node;
 
 namespace Growr.Host.Demo;
 
-/// <summary>What the demo shows at the end. Every list is read from the books.</summary>
+/// <summary>What the demo shows of its story. Every list is read from the books.</summary>
 internal sealed record DemoReport(
     JsonObject Project, IReadOnlyList<JsonObject> Loans, IReadOnlyList<JsonObject> Declined,
     IReadOnlyList<JsonObject> Funding,
@@ -15,12 +14,13 @@ internal sealed record DemoReport(
     /// <summary>Where the portals are; null unless the demo is served.</summary>
     public Uri? Pages { get; init; }
 
-    public static DemoReport Read(GrowrNode node, TenantBooks books, ProjectKey project, long elapsedMs) => new(
-        books.Read("projects").Row($"p/{project}")
+    public static DemoReport Read(GrowrNode node, TenantBooks books, Story story, long elapsedMs) => new(
+        books.Read("projects").Row($"p/{story.Project}")
             ?? throw new InvalidOperationException("The project is not in its book."),
-        [.. books.Read("loans").Rows($"l/{project}/").Select(row => row.Value)],
-        [.. books.Read("loans").Rows($"a/{project}/").Select(row => row.Value)],
-        [.. books.Read("funding").Rows($"f/{project}/").Select(row => row.Value)],
+        [.. books.Read("loans").Rows($"l/{story.Project}/").Select(row => row.Value)
+            .Where(loan => story.Loans.Contains(new(Text(loan, "key"))))],
+        [.. books.Read("loans").Rows($"a/{story.Project}/").Select(row => row.Value)],
+        [.. books.Read("funding").Rows($"f/{story.Project}/").Select(row => row.Value)],
         [.. books.Handles.Select(handle => new DemoBook(
             handle.Kind.Name, handle.Key.ToId(), handle.Key.ToHex(), handle.Core.Head.LengthBlocks,
                 handle.Kind.IsPublic))],
@@ -55,6 +55,12 @@ internal sealed record DemoReport(
         if (Pages is not null)
             print.Say($"Open {Pages} in a browser, and choose who you want to be.");
         foreach (var (what, command) in Next(loans, folder, serve))
+            Suggest(what, command);
+        if (serve && folder is not null)
+            Suggest("The data keeps the demo's operator. To become an operator yourself later, get a setup code:",
+                $"operator recover --data {ProgramName.Argument(folder)}");
+
+        void Suggest(string what, string command)
         {
             print.Say(what);
             print.Say($"  {ProgramName.Typed} {command}");

@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Host.Accounts;
 using Growr.Host.Portals;
@@ -9,27 +8,28 @@ using Growr.Host.UseCases.Accounts;
 namespace Growr.Host.Demo;
 
 /// <summary>
-/// The accounts that visitors of a served demo look through. The story passes a month in seconds, which would end their
-/// sessions, so it stands still from the first visitor on, in a <see cref="Morning"/> with work to do.
+/// The accounts that visitors of a served demo look through. The <see cref="Routine"/> passes a week in seconds, which
+/// would end their sessions, so it stands still from the first visitor on, in a <see cref="Morning"/> with work to do.
 /// </summary>
-internal sealed class Guests(Stage stage, ProjectKey project) : IDisposable
+internal sealed class Guests(Stage stage, Cast cast, Story story) : IDisposable
 {
     private readonly SemaphoreSlim _turn = new(1);
     private readonly string _password = $"goats-{RandomNumberGenerator.GetString("abcdefghkmnpqrstuvwxyz", 12)}";
+    private Routine _routine = null!;
     private Morning _morning = null!;
     private bool _hasVisitor;
 
-    /// <param name="setupCode">Null to leave the node without an operator, for whoever keeps its data.</param>
+    /// <summary>Makes the accounts, and lets their people lend and borrow until the story's year is over.</summary>
+    /// <param name="setupCode">Null if the node has an operator already.</param>
     public async Task<ReadyAccounts> MakeAsync(string? setupCode)
     {
-        var (admin, investor) = (await JoinAsync("Grace Atieno"), await JoinAsync("Lakeside Fund", UserType.Investor));
+        var admin = await JoinAsync("Grace Atieno");
+        stage.Admin = stage.Admin with { User = admin.Id };
+        var investor = await JoinAsync("Lakeside Fund", UserType.Investor);
         var (borrower, newcomer) =
             (await stage.RegisterAsync("Halima Njeri"), await stage.RegisterAsync("Juma Omondi"));
-        _morning = new Morning(stage, project, borrower, newcomer, admin.Id)
-        {
-            Investor = new Caller(Role.Investor, investor.Id, investor.Tenant, stage.Admin.Session),
-            Password = _password,
-        };
+        await PlayYearAsync(
+            new Caller(Role.Investor, investor.Id, investor.Tenant, stage.Admin.Session), borrower, newcomer);
         List<User> people = [admin];
         foreach (var one in (Caller[])[stage.Agent, borrower, newcomer])
             people.Add((await stage.Accounts.Users.FindAsync(one.User))!);
@@ -40,14 +40,31 @@ internal sealed class Guests(Stage stage, ProjectKey project) : IDisposable
         return new ReadyAccounts(people, stage.Pin, _password, SignInAsync);
     }
 
+    /// <summary>Lets a week go by.</summary>
     /// <returns>False once somebody has signed in.</returns>
-    public async Task<bool> GoOnAsync(Func<Task> story)
+    public Task<bool> GoOnAsync() => UnlessVisitedAsync(_routine.MeetAsync);
+
+    public void Dispose() => _turn.Dispose();
+
+    private async Task PlayYearAsync(Caller investor, Caller borrower, Caller newcomer)
+    {
+        await story.CatchUpAsync();
+        var investment = await Investment.MakeAsync(stage, story.Project, investor, _password);
+        var seeds = await SeedProject.OpenAsync(stage, like: story.Project);
+        _routine = new Routine(stage, cast, new Visits(stage, story.Project), seeds, investment, borrower);
+        _morning = new Morning(stage, _routine, seeds, borrower, newcomer);
+        for (var meetings = 0; meetings < MeetingsOfFirstYear; meetings++)
+            await _routine.MeetAsync();
+        await stage.Books.CaughtUpAsync();
+    }
+
+    private async Task<bool> UnlessVisitedAsync(Func<Task> play)
     {
         await _turn.WaitAsync();
         try
         {
             if (!_hasVisitor)
-                await story();
+                await play();
             return !_hasVisitor;
         }
         finally
@@ -56,11 +73,9 @@ internal sealed class Guests(Stage stage, ProjectKey project) : IDisposable
         }
     }
 
-    public void Dispose() => _turn.Dispose();
-
     private async Task<SignedInView> SignInAsync(User person)
     {
-        await GoOnAsync(() =>
+        await UnlessVisitedAsync(() =>
         {
             _hasVisitor = true;
             return _morning.PlayAsync();
@@ -79,4 +94,7 @@ internal sealed class Guests(Stage stage, ProjectKey project) : IDisposable
 
     private static string NewAddress() =>
         $"guest-{RandomNumberGenerator.GetHexString(8, lowercase: true)}@demo.example";
+
+    // From the end of the story in August to the middle of January.
+    private const int MeetingsOfFirstYear = 20;
 }

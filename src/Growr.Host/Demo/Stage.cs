@@ -33,7 +33,8 @@ internal sealed class Stage : IAsyncDisposable
     /// <summary>Ends the story before its next step.</summary>
     public CancellationToken Stop { get; set; }
 
-    public Caller Admin { get; }
+    /// <summary>Has no account, unless a served demo has made one.</summary>
+    public Caller Admin { get; set; }
 
     /// <summary>Visits all borrowers.</summary>
     public Caller Agent { get; private set; } = null!;
@@ -60,7 +61,7 @@ internal sealed class Stage : IAsyncDisposable
             if (await node.Dates.OfAsync(tenant) is null)
                 (await node.Dates.OpenAsync(node.FindOrganization(tenant)!, new("first-day"), ActorId.System))
                     .OrThrow();
-            var (phone, code) = await stage.InviteAsync(UserType.OriginatorAgent, "Wanjiru");
+            var (phone, code) = await stage.InviteAsync(UserType.OriginatorAgent, "Wanjiru Kamau");
             var agent = await stage.DoAsync(Caller.Public, new RegisterOriginator(code, Phone: phone, Pin: stage.Pin));
             stage.Agent = new Caller(Role.OriginatorAgent, agent.User.Id, tenant, Session);
             return stage;

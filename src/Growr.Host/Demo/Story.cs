@@ -14,16 +14,15 @@ namespace Growr.Host.Demo;
 internal sealed class Story(Stage stage, Cast cast, Output print)
 {
     private const int Duration = 6;
-    private const int NewDuration = 3;
 
-    private static readonly Currency Kes = Currency.Parse("KES");
-    private static readonly string[] Amounts = ["20000", "15000", "30000", "24000", "18000", "27000", "21000"];
+    private static readonly int[] Amounts = [20_000, 15_000, 30_000, 24_000, 18_000, 27_000, 21_000];
 
     private readonly List<Borrowed> _loans = [];
-    private readonly Queue<Borrowed> _newLoans = [];
     private Visits _visits = null!;
 
     public ProjectKey Project { get; private set; }
+
+    public IEnumerable<LoanKey> Loans => _loans.Select(loan => loan.Key);
 
     /// <summary>As the one applicant who was declined has read them.</summary>
     public IReadOnlyList<string> DeclineReasons { get; private set; } = [];
@@ -33,8 +32,8 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
         print.Progress($"{stage.Today:yyyy-MM-dd}  The cooperative opens a project and activates it.");
         await OpenProjectAsync();
         print.Progress($"{stage.Today:yyyy-MM-dd}  Money arrives by bank: the cooperative's own, and an investor's.");
-        await FundAsync("own", "200000", "RF18 AHERO 1");
-        await FundAsync("investor", "400000", "RF18 INVEST 7");
+        await FundAsync("own", 200_000, "RF18 AHERO 1");
+        await FundAsync("investor", 400_000, "RF18 INVEST 7");
         _visits = new Visits(stage, Project);
         await ApplyAllAsync();
         foreach (var loan in _loans) await _visits.PayOutAsync(loan);
@@ -47,21 +46,8 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
         await stage.Books.CaughtUpAsync();
     }
 
-    /// <summary>
-    /// What is due of earlier new loans is paid, one more member borrows, and a month goes by, so that the public book
-    /// may tell of it.
-    /// </summary>
-    public async Task GoOnAsync(Person person)
-    {
-        await stage.TurnToAsync(stage.Today.AddDays(1));
-        foreach (var earlier in _newLoans) await _visits.RepayAsync(earlier);
-        if (_newLoans.Count == NewDuration) _newLoans.Dequeue();        // the oldest has paid its last instalment
-        var loan = await _visits.ApplyAsync(person, Money.Parse("16000", Kes), NewDuration);
-        await _visits.PayOutAsync(loan);
-        _newLoans.Enqueue(loan);
-        await stage.TurnToAsync(stage.Today.AddDays(31));
-        print.Progress($"{stage.Today:yyyy-MM-dd}  A new loan was paid out; the public loan book has grown.");
-    }
+    /// <summary>The borrower who was behind at the end of the story pays all arrears.</summary>
+    public Task CatchUpAsync() => _visits.RepayAsync(_loans[StoppingBorrower]);
 
     private async Task OpenProjectAsync()
     {
@@ -73,21 +59,21 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
         await stage.DoAsync(stage.Admin, new ActivateProject(Project));
     }
 
-    private async Task FundAsync(string source, string amount, string proof) =>
+    private async Task FundAsync(string source, int amount, string proof) =>
         await stage.DoAsync(stage.Admin, new Fund(Project, new IncomingFunding
         {
-            SourceId = source, Amount = Money.Parse(amount, Kes), Proof = $"{proof} {Project}", ValueDate = stage.Today,
+            SourceId = source, Amount = Shillings.Of(amount), Proof = $"{proof} {Project}", ValueDate = stage.Today,
         }));
 
     private async Task ApplyAllAsync()
     {
         foreach (var (person, amount) in cast.Members.Zip(Amounts))
-            _loans.Add(await _visits.ApplyAsync(person, Money.Parse(amount, Kes), Duration));
+            _loans.Add(await _visits.ApplyAsync(person, Shillings.Of(amount), Duration));
         print.Progress($"{stage.Today:yyyy-MM-dd}  {_loans.Count} members register, apply with their credentials and "
             + "are approved.");
         try
         {
-            await _visits.ApplyAsync(cast.Refused, Money.Parse("60000", Kes), Duration);
+            await _visits.ApplyAsync(cast.Refused, Shillings.Of(60_000), Duration);
         }
         catch (RefusedError declined) when (declined.Checks.Count > 0)
         {
@@ -130,18 +116,18 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
         IsPublic = true,
         StartDate = stage.Today,
         EndDate = stage.Today.AddYears(60),
-        Amount = Money.Parse("9000000", Kes),
+        Amount = Shillings.Of(9_000_000),
         EligibilityCriteria = Cast.Criteria,
         LoanMinDuration = 3,
         LoanMaxDuration = 12,
-        LoanMinAmount = Money.Parse("5000", Kes),
-        LoanMaxAmount = Money.Parse("50000", Kes),
+        LoanMinAmount = Shillings.Of(5_000),
+        LoanMaxAmount = Shillings.Of(50_000),
         LoanTerms = new LoanTerms
         {
             Type = LoanType.Declining,
             InterestRate = RateE4.FromPercent(18),
             CashBackRate = RateE4.FromPercent(1),
-            Penalty = new PenaltyTerms { LateFee = Money.Parse("100", Kes), AfterDays = 7 },
+            Penalty = new PenaltyTerms { LateFee = Shillings.Of(100), AfterDays = 7 },
         },
         Impact = new ProjectImpact { Sdg = [1, 2], Sector = "Dairy", Region = "Kisumu" },
     };
@@ -155,8 +141,8 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
         Tranche = tranche,
         InterestRate = tranche == Tranche.Senior ? RateE4.FromPercent(9) : RateE4.Zero,
         LeverageFactor = leverage,
-        FundingMinAmount = Money.Parse("10000", Kes),
-        FundingMaxAmount = Money.Parse("2000000", Kes),
+        FundingMinAmount = Shillings.Of(10_000),
+        FundingMaxAmount = Shillings.Of(2_000_000),
     };
 
     private const int LateBorrower = 4;

@@ -76,6 +76,16 @@ internal sealed class Visits(Stage stage, ProjectKey project)
         return true;
     }
 
+    /// <summary>The agent brings all their cash to the bank.</summary>
+    public async Task BankCashAsync()
+    {
+        var held = (await stage.AskAsync(stage.Agent, new ListCashFloats())).Edges.Single().Node.Held;
+        if (held.IsPositive)
+            await stage.DoAsync(stage.Agent, new DepositCash(held, $"SLIP {stage.Today:yyyy-MM-dd}"));
+    }
+
+    public async Task<bool> IsRepaidAsync(Borrowed loan) => (await FindAsync(loan)).Status == LoanStatus.Repaid;
+
     private async Task<Borrowed> ApplyAsync(
         Caller borrower, Money amount, int duration, string request, ImmutableArray<Presentation> shown)
     {

@@ -1,0 +1,76 @@
+using System.Text.Json.Nodes;
+using Growr.Actors.Common;
+using Growr.Actors.Identity.Jose;
+using Growr.Actors.Projects;
+using Growr.Host.UseCases;
+using Growr.Host.UseCases.Credentials;
+using Growr.Host.UseCases.Funding;
+using Growr.Host.UseCases.Loans;
+using Growr.Host.UseCases.Projects;
+
+namespace Growr.Host.Demo;
+
+/// <summary>
+/// The second project of a served demo. It asks only for a membership, which the office issues and the node keeps, and
+/// an admin decides on each application.
+/// </summary>
+internal sealed class SeedProject(Stage stage, Visits visits)
+{
+    /// <summary>Opens it with the cooperative's own capital, and with the terms of another project.</summary>
+    public static async Task<SeedProject> OpenAsync(Stage stage, ProjectKey like)
+    {
+        var model = (await stage.AskAsync(stage.Admin, new GetProject(like)))!;
+        var key = (await stage.DoAsync(stage.Admin, new CreateProject(model.Offer with
+        {
+            Name = "Seeds and fertilizer",
+            Description = "For the next planting, for every member of the cooperative.",
+            StartDate = stage.Today,
+            ApprovalMode = ApprovalMode.Manual,
+            EligibilityCriteria = Portals.Office.ProjectForm.CriteriaOf([Membership]),
+            Impact = model.Offer.Impact! with { Sector = "Crops" },
+        }))).Key;
+        var own = model.Funding.First(one => one.Source.Id == "own").Source;
+        await stage.DoAsync(stage.Admin, new AddProjectFunding(key, own));
+        await stage.DoAsync(stage.Admin, new ActivateProject(key));
+        await stage.DoAsync(stage.Admin, new Fund(key, new IncomingFunding
+        {
+            SourceId = own.Id,
+            Amount = Shillings.Of(400_000),
+            Proof = "RF18 AHERO 2",
+            ValueDate = stage.Today,
+        }));
+        await stage.DoAsync(stage.Admin, new SetVCOffer(Membership, IsOpen: true));
+        return new SeedProject(stage, new Visits(stage, key));
+    }
+
+    /// <summary>The office issues the credential that the project asks for.</summary>
+    public async Task AdmitAsync(Caller member) => await stage.DoAsync(stage.Admin, new IssueVC(new()
+    {
+        Category = Membership,
+        BorrowerId = member.User,
+        Claims = new JsonObject
+        {
+            ["organization_did"] = stage.Node.Verifiers.SignerOf(stage.Tenant).Did(),
+            ["role"] = "MEMBER",
+            ["member_since"] = "2024-03-11",
+            ["standing"] = "GOOD",
+        },
+    }));
+
+    /// <summary>A member gets a fresh credential and applies with it.</summary>
+    public async Task<Borrowed> ApplyAsync(Caller member, Money amount, int duration)
+    {
+        await AdmitAsync(member);
+        return await visits.ApplyAsync(member, amount, duration);
+    }
+
+    /// <summary>A member applies, and the admin approves.</summary>
+    public async Task<Borrowed> LendAsync(Caller member, Money amount, int duration)
+    {
+        var loan = await ApplyAsync(member, amount, duration);
+        await stage.DoAsync(stage.Admin, new ApproveLoan(loan.Key));
+        return loan;
+    }
+
+    private const string Membership = "community-membership";
+}
