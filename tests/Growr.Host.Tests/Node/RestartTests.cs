@@ -18,6 +18,8 @@ public sealed class RestartTests : IDisposable
         await using (var demo = GrowrProcess.Start("demo", "--data", _folder.Path, "--serve", "--json"))
         {
             told = await demo.JsonAsync();
+            var pages = new Portals.PageClient(new(told.GetProperty("pages").GetString()!));
+            (await pages.GetAsync("sign-in")).Says("Kofi Mensah (Operator)");
             await demo.SignalAsync("TERM");
             var ended = await demo.EndAsync();
             Assert.Equal(0, ended.ExitCode);

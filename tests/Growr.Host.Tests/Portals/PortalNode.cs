@@ -12,6 +12,7 @@ namespace Growr.Host.Tests.Portals;
 internal sealed class PortalNode : IAsyncDisposable
 {
     private readonly TestFolder _folder = new();
+    private Cast? _cast;
     private Guests? _guests;
     private bool _isServing = true;
 
@@ -46,13 +47,17 @@ internal sealed class PortalNode : IAsyncDisposable
     {
         var tenant = new TenantId(Ids.NewOrdered());
         await Node.AddOrganizationAsync(DemoCommand.Cooperative(tenant, 0));
-        using var cast = new Cast(Node.Verifiers.SignerOf(tenant), Clock.GetUtcNow());
+        _cast = new Cast(Node.Verifiers.SignerOf(tenant), Clock.GetUtcNow());
         await using var stage = await Stage.OpenAsync(Node, Clock, tenant, Api.Gate);
-        var story = new Story(stage, cast, new Output(TextWriter.Null, TextWriter.Null, false));
+        var story = new Story(stage, _cast, new Output(TextWriter.Null, TextWriter.Null, false));
         await story.TellAsync();
-        _guests = new Guests(stage, story.Project);
+        _guests = new Guests(stage, _cast, story);
         Api.Portals.Demo = await _guests.MakeAsync(Api.SetupCode);
     }
+
+    /// <summary>What it does every five seconds after that.</summary>
+    /// <returns>False once somebody has signed in.</returns>
+    public Task<bool> GoOnWithDemoAsync() => _guests!.GoOnAsync();
 
     public async Task PassAsync(int days)
     {
@@ -74,6 +79,7 @@ internal sealed class PortalNode : IAsyncDisposable
         await StopServingAsync();
         await Node.DisposeAsync();
         _guests?.Dispose();
+        _cast?.Dispose();
         _folder.Dispose();
     }
 }

@@ -113,20 +113,24 @@ public sealed class PortalQueryTests(LendingHouse house) : IClassFixture<Lending
             [("sector: \"dairy\"", 1), ("sdg: 2", 2), ("sdg: 3", 0), ("maxRate: \"17\"", 0), ("maxRate: \"18\"", 2),
                 ("tranche: SENIOR", 1)])
             Assert.Equal((filter, count), (filter, (await ListAsync(anybody, $"findPublic({filter})", "key")).Count));
-        var project = Assert.Single(await ListAsync(anybody, "publicFigures(country: \"KE\")", "key"));
-        Assert.Empty(await ListAsync(anybody, "publicFigures(sector: \"Crops\")", "key"));
-        Assert.Equal(["2026-02-01"],
-            await ListAsync(anybody, """publicFigures(from: "2026-02-20", until: "2026-02-21")""", "months { month }"));
+        Assert.Equal(2, (await ListAsync(anybody, "publicFigures(country: \"KE\")", "key")).Count);
+        var project = Assert.Single(await ListAsync(anybody, "publicFigures(sector: \"Dairy\")", "key"));
+        Assert.Empty(await ListAsync(anybody, "publicFigures(sector: \"Fish\")", "key"));
+        Assert.Equal(["2026-12-01", "2026-12-01"],
+            await ListAsync(anybody, """publicFigures(from: "2026-12-20", until: "2026-12-21")""", "months { month }"));
         var newcomer = anybody.With((await demo.SignInAsync(demo.People[3])).AccessToken);
         Assert.Equal(["", "True True"], (await ListAsync(newcomer, "offersForMe", "missing { isIssuedHere }")).Order());
-        Assert.Equal(7, (await ListAsync(anybody, $"publicLoans(projectKey: \"{project}\")", "loanRef")).Count);
-        Assert.Equal(["12000.00", "155000.00"], await ListAsync(admin, "vintages", "disbursed { amount }"));
+        Assert.Equal(
+            31, (await ListAsync(anybody, $"publicLoans(projectKey: \"{project}\", first: 100)", "loanRef")).Count);
+        Assert.Equal(
+            ["30000.00", "128000.00", "118000.00", "132000.00", "123000.00", "127000.00", "30000.00", "155000.00"],
+            await ListAsync(admin, "vintages", "disbursed { amount }"));
         var income = await ListAsync(admin, """income(from: "2026-01-01", until: "2026-12-31")""",
             "name amount { amount }");
-        Assert.Contains("Yield of capital -600.00", income);
-        Assert.Contains("Penalties 100.00", income);
+        Assert.Contains("Yield of capital -2550.00", income);
+        Assert.Contains("Penalties 400.00", income);
         var office = new PageClient(node.Pages) { Cookies = { ["__Host-growr"] = admin.Token } };
-        (await office.GetAsync("office/reports?from=2026-01-01")).Says("-600.00");
+        (await office.GetAsync("office/reports?from=2026-01-01")).Says("-4,100.00");
         Assert.StartsWith("%PDF", (await office.GetAsync("office/reports?from=2026-01-01&as=pdf")).Html);
     }
 
