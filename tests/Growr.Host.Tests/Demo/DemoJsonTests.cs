@@ -56,7 +56,8 @@ public sealed partial class DemoJsonTests(ServedStory story, ToldFolder told)
     [Fact]
     public void Amounts_are_decimal_strings()
     {
-        Assert.Equal(7, Loans.Count);
+        Assert.All([story.Report, told.Report],
+            report => Assert.Equal(7, report.GetProperty("loans").GetArrayLength()));
         foreach (var loan in Loans)
             foreach (var name in LoanAmounts) Assert.Matches(Amount(), loan.GetProperty(name).GetString());
     }
@@ -95,7 +96,9 @@ public sealed partial class DemoJsonTests(ServedStory story, ToldFolder told)
         }
     }
 
-    private List<JsonElement> Loans => [.. story.Report.GetProperty("loans").EnumerateArray()];
+    /// <summary>Of both demos: only in the one that is not served does a borrower stay behind.</summary>
+    private List<JsonElement> Loans =>
+        [.. story.Report.GetProperty("loans").EnumerateArray(), .. told.Report.GetProperty("loans").EnumerateArray()];
 
     private static IEnumerable<string> Names(JsonElement value) => value.EnumerateObject().Select(property => property.Name);
 

@@ -46,7 +46,7 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
         await Assertions.Expect(visitor.Page.Locator("[data-verdict=proven]:visible")).ToHaveCountAsync(4);
         Assert.Equal("proven", await CountAsync(visitor));
         var lent = await visitor.Page.Locator("[data-figure='KES disbursed'] td").AllInnerTextsAsync();
-        Assert.Equal(["155,000.00", "155,000.00"], lent);
+        Assert.Equal(["813,000.00", "813,000.00"], lent);
     }
 
     [Theory]
@@ -69,7 +69,7 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
             await route.FulfillAsync(
                 new() { Status = lie == "the node is silent" ? 503 : 200, Body = proof.ToJsonString() });
         });
-        Assert.Equal(verdict, await CountAsync(visitor, lie == "the page boasts" ? "155000.01" : null));
+        Assert.Equal(verdict, await CountAsync(visitor, lie == "the page boasts" ? "813000.01" : null));
     }
 
     [Fact]

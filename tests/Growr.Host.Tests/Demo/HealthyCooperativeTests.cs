@@ -1,0 +1,135 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Growr.Host.Demo;
+using Growr.Host.Tests.Portals;
+
+namespace Growr.Host.Tests.Demo;
+
+/// <summary>
+/// What visitors see who sign in to a served demo after it has gone on for a while. Signing in stops the calendar, on
+/// which the readers of <see cref="ServedStory"/> wait, so these tests have a node of their own.
+/// </summary>
+public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Served demo)
+    : IClassFixture<HealthyCooperativeTests.Served>
+{
+    [Fact]
+    public void The_first_year_has_some_fifty_loans() => Assert.InRange(demo.LoansOfFirstYear, 45, 55);
+
+    [Fact]
+    public async Task Many_loans_run_some_are_repaid_and_a_few_are_asked_for()
+    {
+        var admin = await AsAsync("Grace Atieno");
+        Assert.Equal((19, 3), (await CountAsync(admin, "repaid"), await CountAsync(admin, "applied")));
+        (await admin.GetAsync("office")).Says("41 loans");
+    }
+
+    [Fact]
+    public async Task Exactly_one_loan_is_late() => Assert.Equal(1, await CountAsync(await AsAsync("Grace"), "late"));
+
+    [Fact]
+    public async Task Everybody_has_a_given_name_and_a_family_name()
+    {
+        var people = Person().Matches((await (await AsAsync("Grace")).GetAsync("office/people")).Html);
+        Assert.True(people.Count >= 50, $"{people.Count} people");
+        Assert.All(people, person => Assert.Matches("^[A-Z][a-z]+ [A-Z][a-z]+$", person.Groups[1].Value));
+    }
+
+    // Two accounts with one name would count as one person, and the second application would be declined.
+    [Fact]
+    public void No_name_comes_twice_while_the_demo_is_served() =>
+        Assert.Distinct(Enumerable.Range(0, 1100).Select(Names.Of));
+
+    [Fact]
+    public async Task The_agent_holds_no_more_than_the_cash_of_this_morning()
+    {
+        var held = Held().Match((await (await AsAsync("Grace")).GetAsync("office/money")).Text);
+        Assert.InRange(decimal.Parse(held.Groups[1].Value, CultureInfo.InvariantCulture), 1, 15_000);
+    }
+
+    [Theory]
+    [InlineData("Grace Atieno", "office office/loans office/projects office/money office/reports")]
+    [InlineData("Wanjiru Kamau", "office office/loans office/money")]
+    [InlineData("Halima Njeri", "my my/offers")]
+    [InlineData("Juma Omondi", "my/offers")]
+    [InlineData("Lakeside Fund", "invest invest/portfolio")]
+    [InlineData(null, "impact impact/KE")]
+    public async Task Each_portal_shows_sums_of_money(string? name, string places)
+    {
+        var visitor = await AsAsync(name);
+        foreach (var place in places.Split(' '))
+            Assert.Matches(@"[1-9]\d*,\d{3}", (await visitor.GetAsync(place)).Text);
+    }
+
+    [Theory]
+    [InlineData("Grace Atieno", "office")]
+    [InlineData("Lakeside Fund", "invest/portfolio")]
+    [InlineData("Kofi Mensah", "node")]
+    [InlineData(null, "impact")]
+    public async Task No_headline_figure_is_missing(string? name, string place)
+    {
+        var figures = Figure().Matches((await (await AsAsync(name)).GetAsync(place)).Html);
+        Assert.True(figures.Count >= 3, $"{figures.Count} figures");
+        Assert.All(figures, figure => Assert.Matches(@"^(KES\S* ?)?\d", figure.Groups[1].Value));
+    }
+
+    [Fact]
+    public async Task The_borrower_has_an_instalment_to_pay_today() =>
+        (await (await AsAsync("Halima")).GetAsync("my")).Says("Due today");
+
+    [Fact]
+    public async Task The_operator_finds_nothing_wrong() =>
+        (await (await AsAsync("Kofi")).GetAsync("node")).Says("Nothing is wrong.");
+
+    [Fact]
+    public async Task The_calendar_stands_still_from_the_first_visitor_on()
+    {
+        await AsAsync("Juma");
+        Assert.False(await demo.Node.GoOnWithDemoAsync());
+        Assert.Equal(new DateOnly(2027, 3, 8), demo.Node.Clock.Today);
+    }
+
+    private async Task<PageClient> AsAsync(string? name)
+    {
+        var visitor = new PageClient(demo.Node.Pages);
+        if (name is null)
+            return visitor;
+        var person = demo.Node.Api.Portals.Demo!.People.Single(
+            one => one.Name.StartsWith(name, StringComparison.Ordinal));
+        Assert.Equal(303, (await visitor.PostAsync("sign-in", $"as:{person.Id}")).Status);
+        return visitor;
+    }
+
+    private static async Task<int> CountAsync(PageClient admin, string kind) =>
+        Loan().Count((await admin.GetAsync($"office/loans?show={kind}")).Html);
+
+    [GeneratedRegex("href=\"office/loans/[0-9a-f-]{36}\"")]
+    private static partial Regex Loan();
+
+    [GeneratedRegex("href=\"office/people/[0-9a-f-]{36}\"[^>]*>([^<]*)")]
+    private static partial Regex Person();
+
+    [GeneratedRegex(@"Wanjiru Kamau holds KES ([\d,.]+)")]
+    private static partial Regex Held();
+
+    [GeneratedRegex("class=\"figure[ \"].*?<b>([^<]*)", RegexOptions.Singleline)]
+    private static partial Regex Figure();
+
+    /// <summary>A demo that was served for half a minute before anybody came.</summary>
+    public sealed class Served : IAsyncLifetime
+    {
+        internal PortalNode Node { get; private set; } = null!;
+
+        public int LoansOfFirstYear { get; private set; }
+
+        public async ValueTask InitializeAsync()
+        {
+            Node = await PortalNode.StartAsync();
+            await Node.PlayDemoAsync();
+            LoansOfFirstYear = Node.Node.BooksOf(Node.Node.Organizations[0].Id).Read("loans").Rows("l/").Count();
+            for (var weeks = 0; weeks < 6; weeks++)
+                Assert.True(await Node.GoOnWithDemoAsync());
+        }
+
+        public ValueTask DisposeAsync() => Node.DisposeAsync();
+    }
+}
