@@ -7,7 +7,19 @@ namespace Growr.Host.Accounts;
 /// <summary>How people who run the node come in besides being invited by one another: the first by the setup code, and whoever has the data folder by a recovery code.</summary>
 internal sealed class Operators(AccountsStore store, AccountKeys keys, UserAccounts users, AttemptLimits doors, IRecoveryCode recovery, TimeProvider clock)
 {
-    public Task<bool> AnyAsync() => store.DoAsync(db => db.Users.AnyAsync(row => row.Type == UserType.NodeOperator));
+    public Task<bool> AnyAsync() => store.DoAsync(AnyAsync);
+
+    /// <summary>
+    /// The operator that visitors of a served demo look through. It has no password and is not the first operator, so
+    /// a person who keeps the demo's data still gets a setup code.
+    /// </summary>
+    public Task<User> GuestAsync(string name, Contact email) => store.DoAsync(async db =>
+    {
+        if (await db.Users.FindAsync(GuestId) is not { } row)
+            db.Users.Add(row = users.Row(
+                GuestId, UserType.NodeOperator, UserAccounts.NodeTenant, name, email, "en", UserStatus.Active));
+        return users.Shown(row);
+    });
 
     /// <summary>The node's first operator, while there is none. Whoever may call this has the setup code.</summary>
     public async Task<Answer<User>> RegisterFirstAsync(string name, Contact email, string password, string locale, Attempt attempt)
@@ -19,7 +31,7 @@ internal sealed class Operators(AccountsStore store, AccountKeys keys, UserAccou
         return await store.DoAsync<Answer<User>>(async db =>
         {
             if (await db.Commands.FindAsync(attempt.Id) is { } done && clock.GetUtcNow() < done.At + Attempt.RepeatedWithin && await db.Users.FindAsync(id) is { } same) return users.Shown(same);
-            if (await db.Users.AnyAsync(row => row.Type == UserType.NodeOperator))
+            if (await AnyAsync(db))
                 return new Refusal(Codes.IllegalState, "This node already has an operator. Ask them for an invitation, "
                     + "or run growr operator recover on the node's machine.");
             var row = users.Row(id, UserType.NodeOperator, UserAccounts.NodeTenant, name, email, locale, UserStatus.Active);
@@ -60,4 +72,12 @@ internal sealed class Operators(AccountsStore store, AccountKeys keys, UserAccou
     }
 
     private CommandRow Done(Attempt attempt) => new() { Id = attempt.Id, Digest = "", At = clock.GetUtcNow() };
+
+    private string GuestId => keys.MadeBy("operator", ActorId.System, new CommandId("demo"));
+
+    private Task<bool> AnyAsync(AccountsDb db)
+    {
+        var guest = GuestId;
+        return db.Users.AnyAsync(row => row.Type == UserType.NodeOperator && row.Id != guest);
+    }
 }

@@ -117,7 +117,7 @@ public static class DemoCommand
         {
             print.Progress($"{stage.Today:yyyy-MM-dd}  That borrower catches up. For the rest of the year, two more "
                 + "members borrow each week ...");
-            api.Portals.Demo = await guests.MakeAsync(api.SetupCode);
+            api.Portals.Demo = await guests.MakeAsync();
         }
 
         var report = DemoReport.Read(node, stage.Books, story, elapsed.ElapsedMilliseconds) with

@@ -55,12 +55,6 @@ internal sealed record DemoReport(
         if (Pages is not null)
             print.Say($"Open {Pages} in a browser, and choose who you want to be.");
         foreach (var (what, command) in Next(loans, folder, serve))
-            Suggest(what, command);
-        if (serve && folder is not null)
-            Suggest("The data keeps the demo's operator. To become an operator yourself later, get a setup code:",
-                $"operator recover --data {ProgramName.Argument(folder)}");
-
-        void Suggest(string what, string command)
         {
             print.Say(what);
             print.Say($"  {ProgramName.Typed} {command}");

@@ -20,8 +20,7 @@ internal sealed class Guests(Stage stage, Cast cast, Story story) : IDisposable
     private bool _hasVisitor;
 
     /// <summary>Makes the accounts, and lets their people lend and borrow until the story's year is over.</summary>
-    /// <param name="setupCode">Null if the node has an operator already.</param>
-    public async Task<ReadyAccounts> MakeAsync(string? setupCode)
+    public async Task<ReadyAccounts> MakeAsync()
     {
         var admin = await JoinAsync("Grace Atieno");
         stage.Admin = stage.Admin with { User = admin.Id };
@@ -34,9 +33,9 @@ internal sealed class Guests(Stage stage, Cast cast, Story story) : IDisposable
         foreach (var one in (Caller[])[stage.Agent, borrower, newcomer])
             people.Add((await stage.Accounts.Users.FindAsync(one.User))!);
         people.Add(investor);
-        if (setupCode is not null)
-            people.Add((await stage.DoAsync(
-                Caller.Public, new RegisterOperator(setupCode, "Kofi Mensah", NewAddress(), _password))).User);
+        // Anybody can sign in to the demo, so not as an operator of data that a real one has taken over.
+        if (!await stage.Accounts.Operators.AnyAsync())
+            people.Add(await stage.Accounts.Operators.GuestAsync("Kofi Mensah", Contact.Email(NewAddress())!));
         return new ReadyAccounts(people, stage.Pin, _password, SignInAsync);
     }
 

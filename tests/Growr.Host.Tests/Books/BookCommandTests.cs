@@ -8,6 +8,7 @@ using Growr.Host.Tests.Support;
 namespace Growr.Host.Tests.Books;
 
 /// <summary>Reading a served story's books from outside.</summary>
+[Collection(typeof(OnServedStory))]
 [Slow]
 public sealed class BookCommandTests(ServedStory story)
 {

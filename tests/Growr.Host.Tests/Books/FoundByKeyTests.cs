@@ -8,6 +8,7 @@ using Growr.Host.Tests.Support;
 namespace Growr.Host.Tests.Books;
 
 /// <summary>A served story's books found by their keys alone: bootstrap node, story and reader are strangers to each other.</summary>
+[Collection(typeof(OnServedStory))]
 [Slow]
 public sealed class FoundByKeyTests(ServedStory story)
 {

@@ -7,6 +7,8 @@ using Growr.Hypercore.Crypto;
 namespace Growr.Host.Tests.Demo;
 
 /// <summary>What a program may rely on in the object that <c>growr demo --json</c> prints.</summary>
+[Collection(typeof(OnServedStory))]
+[Slow]
 public sealed partial class DemoJsonTests(ServedStory story, ToldFolder told)
 {
     private static readonly string[] LoanAmounts =

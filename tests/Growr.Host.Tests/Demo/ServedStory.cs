@@ -1,8 +1,5 @@
 using System.Text.Json;
-using Growr.Host.Tests.Demo;
 using Growr.Host.Tests.Support;
-
-[assembly: AssemblyFixture(typeof(ServedStory))]
 
 namespace Growr.Host.Tests.Demo;
 
@@ -66,3 +63,7 @@ public sealed class ServedStory : IAsyncLifetime
         }
     }
 }
+
+/// <summary>Its tests run in a row, so that it ends soon: it goes on lending as long as it runs.</summary>
+[CollectionDefinition]
+public sealed class OnServedStory : ICollectionFixture<ServedStory>;

@@ -10,6 +10,7 @@ using Npgsql;
 namespace Growr.Host.Tests.Deploy;
 
 /// <summary>The image and the files that start containers from it, checked without an engine for containers.</summary>
+[Collection(typeof(OnServedStory))]
 public sealed partial class ContainerTests(ServedStory originator, ImageBuild image) : IDisposable
 {
     private const string SelfHosted = "compose/self-hosted/compose.yml";

@@ -6,6 +6,7 @@ using Growr.Host.Tests.Support;
 namespace Growr.Host.Tests.Node;
 
 /// <summary><c>growr run --swarm</c>: what a person is told, and what others find.</summary>
+[Collection(typeof(OnServedStory))]
 [Slow]
 public sealed class AnnouncingNodeTests(ServedStory story, ToldFolder told)
 {

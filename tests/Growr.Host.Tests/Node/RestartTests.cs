@@ -1,6 +1,9 @@
 using System.Globalization;
+using System.Net;
 using System.Text.Json;
+using Growr.Host.Api;
 using Growr.Host.Node;
+using Growr.Host.Tests.Api;
 using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Node;
@@ -9,6 +12,8 @@ namespace Growr.Host.Tests.Node;
 [Slow]
 public sealed class RestartTests : IDisposable
 {
+    private static readonly IPEndPoint AnyPort = new(IPAddress.Loopback, 0);
+
     private readonly TestFolder _folder = new();
 
     [Fact]
@@ -30,6 +35,12 @@ public sealed class RestartTests : IDisposable
         Assert.Equal(PublicBooks(told).Select(book => book.Key), first.Select(book => book.Key));
         Assert.All(PublicBooks(told).Zip(first, (then, now) => now.Length >= then.Length), Assert.True);
         await PaymentsAgreeAsync(told);
+
+        // The demo's operator does not take the place of the first one.
+        await using var node = await OwnNode.StartAsync(new() { DataFolder = _folder.Path, Http = AnyPort });
+        await using var api = await ApiServer.StartAsync(node, AnyPort, TextWriter.Null);
+        await new ApiClient(api.Endpoint).SignedInAsync("registerOperator",
+            $"""setupCode: "{api.SetupCode}", name: "A", email: "a@b.example", password: "{ApiClient.Password}" """);
     }
 
     [Fact]

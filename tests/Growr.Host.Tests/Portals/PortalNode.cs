@@ -52,7 +52,7 @@ internal sealed class PortalNode : IAsyncDisposable
         var story = new Story(stage, _cast, new Output(TextWriter.Null, TextWriter.Null, false));
         await story.TellAsync();
         _guests = new Guests(stage, _cast, story);
-        Api.Portals.Demo = await _guests.MakeAsync(Api.SetupCode);
+        Api.Portals.Demo = await _guests.MakeAsync();
     }
 
     /// <summary>What it does every five seconds after that.</summary>
