@@ -200,6 +200,7 @@ public sealed class OfficeListTests(LendingHouse house)
         Assert.Equal([id], await IdsAsync(house.Admin, "zipporah kiprop"));
         Assert.Empty(await IdsAsync(house.Admin, "zipporah chebet"));
         Assert.Empty(await IdsAsync(house.Stranger, "zipporah"));
+        await house.MemberAsync("BORROWER", "+254741000942");
         var all = (
             await house.Admin.DataAsync("{ members(first: 1, type: BORROWER) { totalCount edges { node { id } } } }")
         ).GetProperty("members");

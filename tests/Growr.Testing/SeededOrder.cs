@@ -1,0 +1,14 @@
+using Xunit.Sdk;
+using Xunit.v3;
+
+namespace Growr.Testing;
+
+/// <summary>Orders tests by the seed and their names. xunit's own order also depends on the checkout's path.</summary>
+public sealed class SeededOrder : ITestCaseOrderer, ITestCollectionOrderer
+{
+    IReadOnlyCollection<T> ITestCaseOrderer.OrderTestCases<T>(IReadOnlyCollection<T> testCases) =>
+        [.. testCases.OrderBy(one => Depth.SeedOf(Depth.Seed, one.TestCaseDisplayName))];
+
+    IReadOnlyCollection<T> ITestCollectionOrderer.OrderTestCollections<T>(IReadOnlyCollection<T> testCollections) =>
+        [.. testCollections.OrderBy(one => Depth.SeedOf(Depth.Seed, one.TestCollectionDisplayName.Split(" (id:")[0]))];
+}
