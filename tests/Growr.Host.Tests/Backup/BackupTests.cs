@@ -239,7 +239,7 @@ public sealed class BackupTests : IDisposable
         Assert.Equal([running], Directory.GetDirectories(In("backups")));
     }
 
-    [Fact]
+    [Fact, Requires(Need.Tools)]
     public async Task A_disk_of_its_own_has_a_folder_that_only_root_can_read()
     {
         if (OperatingSystem.IsWindows())

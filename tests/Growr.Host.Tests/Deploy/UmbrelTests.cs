@@ -35,7 +35,7 @@ public sealed class UmbrelTests : IAsyncDisposable
         await _device.StopAsync();
     }
 
-    [Fact]
+    [Fact, Requires(Need.Tools)]
     public async Task Address_and_certificate_stay_when_the_device_gets_another_name()
     {
         const string kept = "cat settings.env tls/tls.crt page/*";
