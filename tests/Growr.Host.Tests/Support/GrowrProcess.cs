@@ -7,7 +7,8 @@ namespace Growr.Host.Tests.Support;
 /// <summary>The built program in a process of its own. It ends with this object, whatever became of the test.</summary>
 public sealed class GrowrProcess : IAsyncDisposable
 {
-    private static readonly TimeSpan AnswerTime = TimeSpan.FromSeconds(90);
+    // Only a guard against hanging: the served demo computes for 25 s, and shares two cores with other tests.
+    private static readonly TimeSpan AnswerTime = TimeSpan.FromMinutes(5);
 
     private readonly Process _process;
     private readonly Channel<string> _output = Channel.CreateUnbounded<string>();
