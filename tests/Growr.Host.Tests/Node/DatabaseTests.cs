@@ -19,9 +19,7 @@ public sealed class DatabaseTests(PostgresServer server, ToldFolder told)
         var database = await server.NewDatabaseAsync();
         await using (var growr = GrowrProcess.StartWith(DatabaseOption.Variable, database, "demo", "--data", Path.Combine(folder.Path, "one"), "--json"))
         {
-            var told = (await growr.EndAsync()).Json;
-            await using var files = GrowrProcess.Start("demo", "--data", Path.Combine(folder.Path, "two"), "--json");
-            Assert.Equal(Figures((await files.EndAsync()).Json), Figures(told));
+            Assert.Equal(Figures(told.Report), Figures((await growr.EndAsync()).Json));
         }
         Assert.False(File.Exists(Path.Combine(folder.Path, "one", "journal.db")));
         await using var again = GrowrProcess.Start("run", "--data", Path.Combine(folder.Path, "one"), "--listen", "127.0.0.1:0", "--json", "--database", database);

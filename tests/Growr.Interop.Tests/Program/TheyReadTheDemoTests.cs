@@ -1,39 +1,21 @@
 using System.Text.Json;
-using Growr.Host.Tests.Support;
 using Growr.Interop.Tests.Support;
 
 namespace Growr.Interop.Tests.Program;
 
 /// <summary>JavaScript reads the public loan book of <c>growr demo --serve</c>, and sees it grow. It verifies every block by itself.</summary>
-public sealed class TheyReadTheDemoTests : IAsyncLifetime
+public sealed class TheyReadTheDemoTests(ServedDemo demo) : IClassFixture<ServedDemo>, IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("growr-readme-");
-    private GrowrProcess _dht = null!;
-    private GrowrProcess _growr = null!;
-    private string _bootstrap = "";
-    private JsonElement _book;
-    private string[] _tcp = [];
-
-    public async ValueTask InitializeAsync()
-    {
-        _dht = GrowrProcess.Start("dht", "bootstrap", "--listen", "127.0.0.1:0", "--json");
-        _bootstrap = (await _dht.JsonAsync()).GetProperty("bootstrap").GetString()!;
-        _growr = GrowrProcess.Start("demo", "--json", "--serve", "--swarm", "--bootstrap", _bootstrap);
-        var report = await _growr.JsonAsync();
-        _tcp = report.GetProperty("tcp").GetString()!.Split(':');
-        _book = report.GetProperty("books").EnumerateArray().First(book =>
-            book.GetProperty("name").GetString() == "loans" && book.GetProperty("public").GetBoolean());
-    }
+    private readonly JsonElement _book = demo.LoanBook;
+    private readonly string[] _tcp = demo.Tcp;
 
     [Fact]
     public Task The_script_in_the_manual_prints_the_loan_book_and_the_next_new_loan() => PrintsAndFollowsAsync("read.mjs", 1, [Key, .. _tcp]);
 
     [Fact]
-    public async Task The_swarm_script_in_the_manual_finds_the_loan_book_by_its_key_and_follows_it()
-    {
-        for (var book = 0; book < 4; book++) Assert.True((await _growr.JsonAsync()).TryGetProperty("announced", out _));
-        await PrintsAndFollowsAsync("follow.mjs", 2, [Key, _bootstrap]);
-    }
+    public Task The_swarm_script_in_the_manual_finds_the_loan_book_by_its_key_and_follows_it() =>
+        PrintsAndFollowsAsync("follow.mjs", 2, [Key, demo.Bootstrap]);
 
     [Fact]
     public async Task The_peer_of_the_tests_reads_it_and_hears_of_the_next_row()
@@ -46,16 +28,7 @@ public sealed class TheyReadTheDemoTests : IAsyncLifetime
         Assert.True(change.GetProperty("seq").GetUInt64() >= length, change.ToString());
     }
 
-    public async ValueTask DisposeAsync()
-    {
-        foreach (var process in (GrowrProcess[])[_growr, _dht])
-        {
-            await process.SignalAsync("TERM");
-            await process.EndAsync();
-            await process.DisposeAsync();
-        }
-        _folder.Delete(recursive: true);
-    }
+    public void Dispose() => _folder.Delete(recursive: true);
 
     private string Key => _book.GetProperty("key").GetString()!;
 
