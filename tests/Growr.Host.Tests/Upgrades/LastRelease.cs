@@ -4,8 +4,8 @@ using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Upgrades;
 
-/// <summary>The last release. Its tests run alone, because building it would keep the processor from others.</summary>
-[CollectionDefinition(DisableParallelization = true), Requires(Need.Build, Need.PostgreSql)]
+/// <summary>The last release, which <c>tests/setup</c> has built.</summary>
+[CollectionDefinition, Requires(Need.Build, Need.PostgreSql)]
 public sealed class LastRelease
 {
     /// <summary>Its Growr.Actors, beside ours.</summary>
