@@ -33,6 +33,7 @@ public sealed class ImageBuild : IDisposable
     private const string Steps = """
         git clone --quiet --depth 1 "file://$root" context
         export READY_TO_RUN=false
+        . "$root/tests/compiler.env"
         mkdir source
         cd context
         sed '/^FROM .*aspnet/,$d' deploy/container/Dockerfile >../steps

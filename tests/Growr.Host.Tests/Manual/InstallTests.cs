@@ -42,7 +42,8 @@ public sealed class InstallTests(ImageBuild image)
             "\"books\"",
             await image.RunAsync(
                 """
-                dotnet publish source/src/Growr.Host -c Release --use-current-runtime --self-contained -o alone
+                runtime=$(dotnet msbuild source/src/Growr.Host -getProperty:NETCoreSdkPortableRuntimeIdentifier)
+                dotnet publish source/src/Growr.Host -c Release -r "$runtime" --self-contained -o alone
                 DOTNET_ROOT=/nowhere alone/growr demo --json
                 """
             ),
