@@ -55,7 +55,9 @@ internal sealed partial class Inspector(string typed)
             await PictureAsync(page, $"{name[1..]}-{state}-{_seen.Count}-{words.Language.Code}-{width}");
             await page.EvaluateAsync(
                 "document.querySelectorAll('details:not([open])').forEach(one => { one.open = one.shut = true })");
-            var found = await page.EvaluateAsync<string[]>(Findings);
+            // Axe takes most of the browser's time, so outside a deep run the widths take turns.
+            var isTurn = (_seen.Count % 2 == 0) == (width == 360);
+            var found = Depth.Pick(isTurn, isTurn, true) ? await page.EvaluateAsync<string[]>(Findings) : [];
             _faults.AddRange(found.Select(one => $"{place}, {width} px: {one}"));
             findings += found.Length;
             if (await page.EvaluateAsync<bool>("document.documentElement.scrollWidth > innerWidth"))
