@@ -17,7 +17,8 @@ const add = async (node) => {
 // Without a list of its own a node would go to the public network.
 const options = (bootstrap, more) => {
   if (!bootstrap?.length) throw new Error('bootstrap ports are required')
-  return { host, bootstrap: bootstrap.map((port) => ({ host, port })), ...more }
+  // Any free port: by default the next node of another test takes that of a stopped one, and answers in its name.
+  return { host, port: [0, 0], bootstrap: bootstrap.map((port) => ({ host, port })), ...more }
 }
 const freePort = () => new Promise((resolve) => {
   const socket = dgram.createSocket('udp4').bind(0, host, () => { const { port } = socket.address(); socket.close(() => resolve(port)) })
