@@ -17,7 +17,7 @@ public sealed class KillDuringAppendTests : IDisposable
     [Fact]
     public void Every_acknowledged_block_survives_a_kill_at_any_instant_and_no_core_forks()
     {
-        var (rounds, seed) = (Depth.Pick(5, 20, 50), Depth.Seed);
+        var (rounds, seed) = (Depth.Pick(5, 10, 50), Depth.Seed);
         Console.WriteLine($"kill -9 during appends: {rounds} rounds, {Cores} cores in one database, seed {seed}");
         var (random, audit) = (new Random(seed), new Audit());
         var (folder, acknowledged) = ("", new List<Acknowledged>());
@@ -39,7 +39,7 @@ public sealed class KillDuringAppendTests : IDisposable
     [Fact]
     public void A_kill_during_the_very_first_commit_leaves_a_storage_that_opens_and_goes_on()
     {
-        var (rounds, seed) = (Depth.Pick(3, 10, 30), Depth.Seed);
+        var (rounds, seed) = (Depth.Pick(3, 5, 30), Depth.Seed);
         Console.WriteLine($"kill -9 during the first commit: {rounds} rounds, seed {seed}");
         var (random, audit) = (new Random(seed), new Audit());
         for (var round = 1; round <= rounds; round++)

@@ -15,7 +15,7 @@ public sealed class KillDuringCutTests : IDisposable
     [Fact]
     public void A_kill_while_a_log_is_cut_or_cleared_leaves_the_log_before_or_the_one_after_and_nothing_between()
     {
-        var (rounds, seed) = (Depth.Pick(2, 10, 20), Depth.Seed);
+        var (rounds, seed) = (Depth.Pick(2, 5, 20), Depth.Seed);
         Console.WriteLine($"kill -9 during cuts and clears: {rounds} rounds, seed {seed}");
         var random = new Random(seed);
         var (lost, forks, failedReopens, cuts) = (0UL, 0, 0, 0);

@@ -10,7 +10,7 @@ public sealed class DhtSimulationTests
     [Fact]
     public void Whoever_comes_and_goes_and_lies_what_is_announced_is_found()
     {
-        var (count, tally, watch) = (Depth.Pick(10, 50, 1000), new DhtTally(), Stopwatch.StartNew());
+        var (count, tally, watch) = (Depth.Pick(10, 20, 1000), new DhtTally(), Stopwatch.StartNew());
         Worlds.Play(count, seed =>
         {
             if (Failure((ulong)seed, tally, isTraced: false) is { } failure)

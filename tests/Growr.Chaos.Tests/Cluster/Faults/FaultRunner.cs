@@ -9,7 +9,7 @@ internal sealed class FaultRunner(ClusterUnderTest cluster, Workload load, OldBa
 
     public async Task RunAsync(FaultKind kind, Random random)
     {
-        var showsStatus = kind == FaultKind.Kill && !_hasShownStatus;
+        var showsStatus = kind is FaultKind.Kill or FaultKind.KillInPayout && !_hasShownStatus;
         _hasShownStatus |= showsStatus;
         await ShowStatusAsync("before");
         var (took, restarts) = (Stopwatch.StartNew(), cluster.Restarts);

@@ -62,6 +62,5 @@ internal sealed record Schedule(int Seed, int Members, int Count, TimeSpan Durat
 
     private static FaultKind[] Usual => Depth.Pick(Few, Few, Enum.GetValues<FaultKind>());
 
-    private static readonly FaultKind[] Few =
-        [FaultKind.Kill, FaultKind.KillInPayout, FaultKind.Cut, FaultKind.FreezeInWrite];
+    private static readonly FaultKind[] Few = [FaultKind.KillInPayout, FaultKind.Cut, FaultKind.FreezeInWrite];
 }
