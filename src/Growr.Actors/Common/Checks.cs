@@ -36,10 +36,10 @@ public static class Checks
             Codes.NotEligible, Codes.VcExpired),
         new(Limits, "amount, duration and receiver are within the project's limits",
             Codes.LimitExceeded, Codes.Validation),
-        new(Funds, "the project's amount is not used up; without an admin's decision, also that money is free",
+        new(Funds, "open loans leave enough of the project's amount; without an admin's decision, also that money is free",
             Codes.LimitExceeded, Codes.InsufficientFunds),
-        new(OtherLoans, "the borrower has no other open application, no defaulted or written-off loan, and fewer "
-            + "running loans than `openLoansPerBorrowerMax`", Codes.NotEligible),
+        new(OtherLoans, "the borrower has no other open application, no defaulted loan, nothing late on a "
+            + "written-off one, and fewer running loans than `openLoansPerBorrowerMax`", Codes.NotEligible),
         new(Affordable, "the instalment is affordable, where the criteria ask for that", Codes.NotEligible),
         new(OtherAccounts, "the same person does not have such loans under another account", Codes.NotEligible),
     ];

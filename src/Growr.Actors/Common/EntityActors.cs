@@ -10,13 +10,16 @@ public sealed class EntityActors
     /// <inheritdoc cref="AggregateSettings.Admit"/>
     public Func<IDomainEvent, Refusal?> Admit { get; init; } = _ => null;
 
+    /// <summary>Makes the router through which aggregates ask their steps.</summary>
+    public Func<IEntityRouter, IEntityRouter> Steps { get; init; } = router => router;
+
     /// <summary>Entities that are rebuilt from their events.</summary>
     public EntityActors Add<TState, TCommand, TEvent>(string kind, TimeProvider clock)
         where TState : class, IAggregate<TState, TCommand, TEvent>
         where TCommand : class, IEntityCommand
         where TEvent : class, IDomainEvent =>
-        Add(kind, (id, router) =>
-            AggregateProps<TState, TCommand, TEvent>(id, new AggregateSettings(clock, router) { Admit = Admit }));
+        Add(kind, (id, router) => AggregateProps<TState, TCommand, TEvent>(
+            id, new AggregateSettings(clock, Steps(router)) { Admit = Admit }));
 
     /// <summary>Any other actor; it ends itself by asking its parent for passivation.</summary>
     public EntityActors Add(string kind, Func<EntityId, IEntityRouter, Props> props)

@@ -120,6 +120,15 @@ public sealed record JournalDatabase(string ConnectionString, string Provider)
             : 0;
     }
 
+    /// <summary>Those of some entities that have events. Much cheaper than starting each to ask it.</summary>
+    internal List<EntityId> Existing(IReadOnlyList<EntityId> entities)
+    {
+        using var connection = Open(ConnectionString);
+        var names = string.Join(", ", entities.Select((_, place) => $"@p{place + 1}"));
+        return connection.Rows($"SELECT DISTINCT persistence_id FROM journal WHERE persistence_id IN ({names})",
+            row => EntityId.Parse(row.GetString(0)), [.. entities.Select(id => $"{id}")]);
+    }
+
     /// <summary>
     /// Whether the plugin must make its table. In PostgreSQL it would also alter a table that is there, which waits for
     /// every reader, such as a backup, while every writer of every member waits behind it.

@@ -98,7 +98,10 @@ public sealed record LoanTerms
     /// <summary>Which part of the interest is waived when a loan of type FLAT is settled early.</summary>
     public EarlySettlementRebate EarlySettlementRebate { get; init; }
 
-    /// <summary>Limit for interest and penalties together, in percent of the amount.</summary>
+    /// <summary>
+    /// Limit for all interest and penalties together, in percent of the amount. Interest that is added to the balance
+    /// counts, too.
+    /// </summary>
     public RateE4 TotalCostCap { get; init; } = RateE4.OneHundredPercent;
 
     /// <summary>A loan that is more than this many days late is in default. At least 1.</summary>

@@ -24,6 +24,35 @@ public static class Reference
         return CreditorReference.IsValid(canonical) ? CreditorReference.Unpadded(canonical) : canonical;
     }
 
+    /// <summary>
+    /// Whether two texts may be one reference. Punctuation can be left out or replaced, but where both have it between
+    /// other digits, as <c>5/12</c> and <c>51/2</c> do, they are two.
+    /// </summary>
+    public static bool IsSame(string one, string other)
+    {
+        var canonical = Canonical(one);
+        if (canonical != Canonical(other))
+            return false;
+        var (own, others) = (BreaksIn(one), BreaksIn(other));
+        return own.IsSubsetOf(others) || own.IsSupersetOf(others) || CreditorReference.IsValid(canonical);
+    }
+
+    /// <summary>After how many letters and digits there is punctuation between two digits.</summary>
+    private static HashSet<int> BreaksIn(string text)
+    {
+        var (breaks, count, isAfterDigit, isBroken) = (new HashSet<int>(), 0, false, false);
+        foreach (var rune in TypedText.WithoutAccents(text).EnumerateRunes())
+            if (IsMeant(rune))
+            {
+                if (isBroken && isAfterDigit && Rune.IsDigit(rune))
+                    breaks.Add(count);
+                (count, isAfterDigit, isBroken) = (count + 1, Rune.IsDigit(rune), false);
+            }
+            else
+                isBroken |= Rune.IsPunctuation(rune);
+        return breaks;
+    }
+
     // Vowel signs of Indic and other scripts are marks, and tell words apart.
     private static bool IsMeant(Rune rune) =>
         !TypedText.IsInvisible(rune)

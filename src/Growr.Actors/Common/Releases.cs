@@ -6,14 +6,17 @@ public static class Releases
     /// <summary>Clusters, imports, sandboxes, value dates, and loans that are computed by their balance.</summary>
     public const string Second = "1.1.0";
 
+    /// <summary>Corrections of loans and of capital that the signed papers demand.</summary>
+    public const string Third = "1.2.0";
+
     /// <summary>It does not look for a release number in its data.</summary>
     public static Version First { get; } = new(1, 0, 0);
 
     /// <summary>This program.</summary>
-    public static Version Present { get; } = new(1, 2, 0);
+    public static Version Present { get; } = Version.Parse(Third);
 
     /// <summary>The oldest release that reads everything this program can store.</summary>
-    public static Version NewestForms { get; } = Version.Parse(Second);
+    public static Version NewestForms { get; } = Version.Parse(Third);
 
     /// <summary>The oldest release that can be a member of the same cluster.</summary>
     public static Version OldestMember { get; } = Version.Parse(Second);

@@ -23,5 +23,9 @@ public static class TypedAccount
             : "The check digits of this IBAN are wrong, so something in it is mistyped. Copy it from a bank statement.";
     }
 
+    /// <summary>An IBAN in capitals without spaces; a local number as it is, because its dashes may matter.</summary>
+    public static string Canonical(string text) =>
+        Reference.Canonical(text) is var number && Validator.Validate(number).IsValid ? number : text;
+
     private const int IbanLengthMin = 15;
 }

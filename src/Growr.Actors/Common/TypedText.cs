@@ -55,6 +55,13 @@ public static class TypedText
         return $"\"{string.Concat(shown.Take(QuotedMax))}{(shown.Count > QuotedMax ? "…" : "")}\"";
     }
 
+    /// <summary>Whether a character controls a terminal, ends a line or sets the direction of writing.</summary>
+    public static bool IsControl(char c) => char.IsControl(c)
+        || c is '\u061c' or '\u200e' or '\u200f' or (>= '\u2028' and <= '\u202e') or (>= '\u2066' and <= '\u2069');
+
+    /// <summary>With a space for each character that <see cref="IsControl"/> names.</summary>
+    public static string OneLine(string text) => string.Concat(text.Select(c => IsControl(c) ? ' ' : c)).Trim();
+
     /// <summary>Whether a character shows nothing and takes no room: zero-width spaces and joiners, marks of direction, byte order marks.</summary>
     public static bool IsInvisible(Rune rune) =>
         rune.Value is >= 0xFE00 and <= 0xFE0F || Rune.GetUnicodeCategory(rune) == UnicodeCategory.Format;

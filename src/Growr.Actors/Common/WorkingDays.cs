@@ -75,6 +75,10 @@ public sealed record WorkingDays
         return (before > after ? before : Near(dueOn, 1)) ?? dueOn;
     }
 
+    /// <summary>The next working day after a day off; null for a working day, and where no due date moves.</summary>
+    public DateOnly? NextAfterDayOff(DateOnly day) =>
+        DueOnDayOff == DueOnDayOff.Same || IsWorking(day) ? null : Near(day, 1);
+
     /// <summary>Why this cannot be an organization's calendar; null when it can.</summary>
     public string? Fault()
     {

@@ -41,6 +41,18 @@ public sealed class ReferenceTests
         Assert.NotEqual(Reference.Canonical(one), Reference.Canonical(other));
 
     [Theory]
+    [InlineData("5/12", "51/2", false)]
+    [InlineData("R 2026-5-12", "r2026.51.2", false)]
+    [InlineData("5/12", "5-12", true)]
+    [InlineData("5/12", "512", true)]
+    [InlineData("5 12", "51 2", true)]
+    [InlineData("INV-2026-001", "INV2026/001", true)]
+    [InlineData("RF18-5390-0754-7034", "RF185-390-075-470-34", true)]
+    [InlineData("5/12", "5/13", false)]
+    public void Punctuation_tells_references_apart_only_where_both_have_it_between_other_digits(
+        string one, string other, bool isSame) => Assert.Equal(isSame, Reference.IsSame(one, other));
+
+    [Theory]
     [InlineData("")]
     [InlineData(" - \u200B.\n")]
     [InlineData("\uD800")]

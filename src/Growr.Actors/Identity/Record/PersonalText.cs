@@ -22,15 +22,15 @@ public static class PersonalText
         finally { CryptographicOperations.ZeroMemory(keys); }
     }
 
-    /// <exception cref="CryptographicException">Damaged, moved from another place, or another person's.</exception>
-    public static string Open(PersonNames names, string place, string sealedText)
+    /// <returns>Null if these names have not sealed it there, as with a text of a record that was erased.</returns>
+    public static string? Open(PersonNames names, string place, string sealedText)
     {
         var (parts, keys) = (sealedText.Split('.'), KeysOf(names, place));
         try
         {
             return parts.Length == 3 && Envelope.TryOpen(keys.AsSpan(0, Envelope.KeyBytes), place, new SealedBox(1, KeyId, parts[0], parts[1], parts[2]), out var plain)
                 ? Encoding.UTF8.GetString(plain)
-                : throw new CryptographicException("A text of a person cannot be opened.");
+                : null;
         }
         finally { CryptographicOperations.ZeroMemory(keys); }
     }
