@@ -22,6 +22,11 @@ public abstract record AccountFact(DateOnly On)
     {
         /// <summary>When the new instalments are due; null for a period after <see cref="AccountFact.On"/> each.</summary>
         public DueDates? DueDates { get; init; }
+
+        /// <summary>
+        /// Flat interest that was paid ahead counts as principal, instead of lowering later interest.
+        /// </summary>
+        public bool IsAheadPrincipal { get; init; }
     }
 
     /// <summary>After the last due date a rest within the tolerance is not asked for any more.</summary>
@@ -29,6 +34,12 @@ public abstract record AccountFact(DateOnly On)
 
     /// <summary>The loan was given up: interest and penalties stop.</summary>
     public sealed record WrittenOff(DateOnly On) : AccountFact(On);
+
+    /// <summary>Penalties, or interest that is due, are not asked for any more, up to an amount.</summary>
+    public sealed record Waived(DateOnly On, WaivedCharge Charge, Money Amount) : AccountFact(On);
+
+    /// <summary>The day became a day off after the plan was made: what was to be paid by it has more time.</summary>
+    public sealed record DayOff(DateOnly On, DateOnly NextOn) : AccountFact(On);
 }
 
 /// <summary>Days that do not count as late: a disaster, a dispute.</summary>

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Growr.Actors.Common;
 using static Growr.Actors.Common.Decision;
 using static Growr.Actors.Lending.LoanCommands;
@@ -9,32 +8,51 @@ namespace Growr.Actors.Lending;
 /// <summary>What passing days do to a loan. A day that leaves no mark leaves no event, so ending it twice changes nothing.</summary>
 internal static class Ageing
 {
-    public static Decision<ILoanEvent> Decide(Loan loan, ILoanCommand command, EventMeta meta) => (command, loan.Status) switch
+    public static Decision<ILoanEvent> Decide(Loan loan, EndDay day, EventMeta meta) => loan.Status switch
     {
         // Nobody can approve it any more, and until it is over its borrower cannot apply anew.
-        (EndDay, LoanStatus.Draft) when meta.At >= loan.Application!.Verification.ExpiresAt =>
+        LoanStatus.Draft when meta.At >= loan.Application!.Verification.ExpiresAt =>
             Accept<ILoanEvent>(new LoanCancelled(meta, loan.Key, CancelCause.Expired,
                 "The application was not decided on while the check of the borrower's credentials was valid.")),
-        (EndDay day, LoanStatus.Draft) => Expire(loan, loan.Application!.On, DraftDaysMax, day, meta),
-        (EndDay day, LoanStatus.Approved) => Expire(loan, loan.ApprovedOn!.Value, ApprovedDaysMax, day, meta),
-        (EndDay day, LoanStatus.Disbursed or LoanStatus.Defaulted) => Age(loan, loan.Account!, day, meta),
-        (EndDay, _) => AlreadyDone<ILoanEvent>(),
-        (PauseDelinquency pause, LoanStatus.Disbursed or LoanStatus.Defaulted) => Pause(loan, loan.Account!, pause, meta),
-        (PauseDelinquency, _) => loan.IllegalIn("be paused"),
-        _ => throw new UnreachableException(command.GetType().Name),
+        LoanStatus.Draft => Expire(loan, loan.Application!.On, DraftDaysMax, day, meta) ?? AlreadyDone<ILoanEvent>(),
+        LoanStatus.Approved =>
+            Expire(loan, loan.ApprovedOn!.Value, ApprovedDaysMax, day, meta) ?? Renew(loan, day, meta),
+        LoanStatus.Disbursed or LoanStatus.Defaulted => Passed(loan, day, meta) is { } first
+            ? loan.Then([first], day, meta)
+            : Age(loan, loan.Account!, day, meta),
+        LoanStatus.WrittenOff when Recounting.IsNeeded(loan.Account!) => Recounting.Before(loan, day, day.On, meta),
+        _ => AlreadyDone<ILoanEvent>(),
     };
 
-    private static Decision<ILoanEvent> Expire(Loan loan, DateOnly sinceOn, int daysMax, EndDay day, EventMeta meta) =>
+    private static Decision<ILoanEvent>? Expire(Loan loan, DateOnly sinceOn, int daysMax, EndDay day, EventMeta meta) =>
         day.On >= sinceOn.AddDays(daysMax) && loan.PayoutUnderWay is null
             ? Accept<ILoanEvent>(new LoanCancelled(meta, loan.Key, CancelCause.Expired,
                 $"The loan was not continued for {daysMax} days."))
+            : null;
+
+    /// <summary>
+    /// If a payout tomorrow would cost much more than the agreement's table, it needs one with a new table.
+    /// </summary>
+    private static Decision<ILoanEvent> Renew(Loan loan, EndDay day, EventMeta meta) =>
+        loan.PayoutUnderWay is null && day.On >= (loan.PlannedOn ?? loan.Application!.On)
+        && SignedTable.InterestIfExceeded(loan, day.On.AddDays(1)) is not null
+            ? Accept<ILoanEvent>(new AgreementRenewed(meta, loan.Key, day.On.AddDays(1)))
             : AlreadyDone<ILoanEvent>();
+
+    /// <summary>What the day has changed before anything is counted as late.</summary>
+    private static ILoanEvent? Passed(Loan loan, EndDay day, EventMeta meta) =>
+        day.On >= loan.Offer?.UntilOn ? new PlanOfferEnded(meta, loan.Key)
+        : day.NextWorkingOn is { } next && next > day.On
+            && loan.Account!.Instalments.Any(one => one.PayBy == day.On && !one.IsSettled)
+            ? new DueDateMoved(meta, loan.Key, day.On, next)
+            : null;
 
     private static Decision<ILoanEvent> Age(Loan loan, LoanAccount account, EndDay day, EventMeta meta)
     {
         if (day.On < account.AsOf) return AlreadyDone<ILoanEvent>();
         if (account.Corrected() is { IsRepaid: true } corrected && !account.IsRepaid) return Correct(loan, account, corrected, meta);
         var aged = account.AdvanceTo(day.On).WithOverdrawnDue(account.OverdrawnDueOn ?? day.On);
+        if (Recounting.IsNeeded(aged)) return Recounting.Before(loan, day, day.On, meta);
         if (aged.StrandedRest(day.On).IsPositive) return Waive(loan, account, meta);
         var arrears = aged.ArrearsOn(day.On);
         var posted = aged.Penalties - account.Penalties;
@@ -62,25 +80,6 @@ internal static class Ageing
         return Accept<ILoanEvent>([waived, .. Repaying.Consequences(loan, corrected, on, meta)]);
     }
 
-    private static Decision<ILoanEvent> Pause(Loan loan, LoanAccount account, PauseDelinquency pause, EventMeta meta)
-    {
-        if (pause.UntilOn <= pause.FromOn)
-            return Refuse(Codes.Validation, $"{ValueDate.Text(pause.UntilOn)} is not after the beginning of the "
-                + $"pause. Give {ValueDate.Text(pause.FromOn.AddDays(1))} or a later day.") with { Field = "untilOn" };
-        if (pause.UntilOn.DayNumber - pause.FromOn.DayNumber > PauseDaysMax)
-            return Refuse(Codes.Validation, $"A pause can last at most {PauseDaysMax} days. "
-                + $"Give {ValueDate.Text(pause.FromOn.AddDays(PauseDaysMax))} or an earlier "
-                + "day.") with { Field = "untilOn" };
-        if (account.Pauses.Count >= PausesMax)
-            return Refuse(Codes.LimitExceeded, $"This loan has had {PausesMax} pauses, and more are not possible. "
-                + "Propose a new plan instead (rescheduleLoan).");
-        var after = account.Pause(new DelinquencyPause(pause.FromOn, pause.UntilOn));
-        var paused = new DelinquencyPaused(meta, loan.Key, pause.FromOn, pause.UntilOn, pause.Reason, Repaying.Reallocated(account, after));
-        return Accept<ILoanEvent>([paused, .. Repaying.Consequences(loan, after, after.AsOf, meta)]);
-    }
-
     private const int DraftDaysMax = 7;
     private const int ApprovedDaysMax = 30;
-    private const int PausesMax = 100;
-    private const int PauseDaysMax = 366;
 }

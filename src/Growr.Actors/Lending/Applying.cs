@@ -55,10 +55,11 @@ internal static class Applying
         var granted = new ReservationGranted(meta, loan.Key, terms, held.CriteriaVersion, held.ApprovalMode)
         {
             IsByBalance = true,
+            CapsCapitalised = terms.GraceMode == GraceMode.Capitalise,
         };
         return held.ApprovalMode == ApprovalMode.Auto
             ? Accept<ILoanEvent>(granted)
-            : Accept<ILoanEvent>(granted, Applied(loan, terms, held.CriteriaVersion, meta));
+            : Accept<ILoanEvent>(granted, Applied(loan.Apply(granted), meta));
     }
 
     /// <summary>The funds hold the payout, or have refused to.</summary>
@@ -71,20 +72,19 @@ internal static class Applying
         return refusal is not null
             ? Accept<ILoanEvent>(new ApplicationDeclined(
                 meta, loan.Key, loan.Began, Decline(FailedIn(refusal, Checks.Funds)), IsHeld: true))
-            : Accept<ILoanEvent>(Applied(loan, loan.Contract!.Terms, loan.CriteriaVersion, meta),
-                Approved(loan, loan.Application!.On, meta));
+            : Accept<ILoanEvent>(Applied(loan, meta), Approved(loan, loan.Application!.On, meta));
     }
 
     private static LoanApproved Approved(Loan loan, DateOnly on, EventMeta meta) =>
         new(meta, loan.Key, on) { PlannedOn = loan.Application!.On };
 
-    private static LoanApplied Applied(Loan loan, LoanTerms terms, int criteriaVersion, EventMeta meta)
+    private static LoanApplied Applied(Loan loan, EventMeta meta)
     {
-        var application = loan.Application!;
-        return new(meta, loan.Key, application.ProjectKey, terms, application.Amount, application.Duration,
-            criteriaVersion, application.On)
+        var (application, contract) = (loan.Application!, loan.Contract!);
+        return new(meta, loan.Key, application.ProjectKey, contract.Terms, application.Amount, application.Duration,
+            loan.CriteriaVersion, application.On)
         {
-            AgreementVersion = AgreementVersion,
+            AgreementVersion = contract.HasEarlierRules ? AgreementVersion : CappedAgreementVersion,
         };
     }
 
@@ -166,6 +166,9 @@ internal static class Applying
 
     /// <summary>Of the text that new loans are signed with.</summary>
     private const int AgreementVersion = 4;
+
+    /// <summary>The same text with the cap, for loans that add interest to their balance.</summary>
+    private const int CappedAgreementVersion = 5;
     private const int DidLengthMax = 256;
     private const int FailuresMax = 64;
 }

@@ -10,6 +10,9 @@ internal sealed class BalancePlan(LoanTerms terms, int lastNumber, bool isAsRele
     /// <summary>Level total (DECLINING) or level principal (EQUAL_PRINCIPAL); computed at the first row that needs it when null.</summary>
     public Money? Level { get; set; } = terms.ContractInstalment;
 
+    /// <inheritdoc cref="LoanContract.CapitalisedMax"/>
+    public Money? CapitalisedMax { get; init; }
+
     /// <summary>Plans one row for each period, numbered from <paramref name="firstNumber"/>. The first also bears
     /// <paramref name="lateStart"/>: the interest factor owed from before it, when the row before it was closed early.</summary>
     public IReadOnlyList<ScheduleRow> Rows(Money balance, IReadOnlyList<InterestPeriod> periods, int firstNumber, Rational lateStart = default)
@@ -17,14 +20,15 @@ internal sealed class BalancePlan(LoanTerms terms, int lastNumber, bool isAsRele
         var factors = periods.Select(terms.Factor).ToList();
         if (factors.Count > 0) factors[0] += lateStart;
         var none = Money.Zero(balance.Currency);
-        var deferred = none;
+        var (deferred, room) = (none, CapitalisedMax);
         var rows = new List<ScheduleRow>(periods.Count);
         for (var at = 0; at < periods.Count; at++)
         {
             var number = firstNumber + at;
             var interest = terms.Fix(balance.Exact() * factors[at], balance.Currency);
             var (payable, carried) = (interest, none);
-            var (later, capitalised) = terms.GraceOf(number, interest);
+            var (later, capitalised) = terms.GraceOf(number, interest, room);
+            room -= capitalised;
             if (number <= terms.InterestGrace) payable = none;
             deferred += later;
             balance += capitalised;

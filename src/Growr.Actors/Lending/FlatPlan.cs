@@ -6,7 +6,8 @@ namespace Growr.Actors.Lending;
 internal static class FlatPlan
 {
     public static IReadOnlyList<ScheduleRow> Rows(LoanTerms terms, Money principal,
-        IReadOnlyList<InterestPeriod> periods, bool isAsReleased = false, Money? interest = null)
+        IReadOnlyList<InterestPeriod> periods, bool isAsReleased = false, Money? interest = null,
+        Money? capitalisedMax = null)
     {
         var (count, currency, none) = (periods.Count, principal.Currency, Money.Zero(principal.Currency));
         var factor = periods.Aggregate(Rational.Zero, (sum, period) => sum + terms.Factor(period));
@@ -22,7 +23,8 @@ internal static class FlatPlan
             var own = isLast ? interestLeft : Money.Min(interestEach, interestLeft);
             interestLeft -= own;
             var (payable, carried) = (own, none);
-            var (later, capitalised) = terms.GraceOf(number, own);
+            var (later, capitalised) = terms.GraceOf(number, own, capitalisedMax);
+            capitalisedMax -= capitalised;
             if (number <= terms.InterestGrace) payable = none;
             deferred += later;
             balance += capitalised;

@@ -72,8 +72,8 @@ public sealed record HeldBalance(DateOnly On, Money Balance, Money Before, Ratio
         var (terms, none) = (account.Terms, Money.Zero(Balance.Currency));
         var isCapitalised = terms.GraceMode == GraceMode.Capitalise && IsInGrace(account, at);
         var earned = terms.Fix(Accrued, Balance.Currency);
-        // LIMIT: as in the plan, interest that becomes principal does not count towards the cap.
-        if (!isCapitalised)
+        var isCapped = !isCapitalised || !account.Contract.HasEarlierRules;
+        if (isCapped)
             earned = Money.Min(earned, Room);
         var unpaid = Before + earned - Settled;
         var capitalised = isCapitalised ? Money.Max(none, Money.Min(earned, unpaid)) : none;
@@ -83,7 +83,7 @@ public sealed record HeldBalance(DateOnly On, Money Balance, Money Before, Ratio
             unpaid - capitalised,
             Rational.Zero,
             none,
-            isCapitalised ? Room : Room - earned
+            isCapped ? Room - earned : Room
         );
     }
 

@@ -15,11 +15,23 @@ internal static class ImportedAccount
         var periods = Periods(contract, disbursedOn, opening).ToImmutableArray();
         var terms = WithGraceLeft(contract.Terms, contract.DurationPeriods - periods.Length, periods.Length);
         // LIMIT: what was paid of interest and penalties before is not known, so the cap counts from here on.
-        var room = Money.Max(none, contract.CostMax - opening.Interest - opening.Penalty);
-        var plan = terms.IsFixedPlan ? Flat(terms, periods, opening) : ByBalance(terms, periods, opening, room);
+        var added = contract.HasEarlierRules ? none : Money.Max(none, opening.Principal - contract.Amount);
+        var room = Money.Max(none, contract.CostMax - added - opening.Interest - opening.Penalty);
+        var (principal, interest) =
+            contract.KeepsInstalments ? PaidOfOldest(contract, disbursedOn, opening) : (none, none);
+        var whole = opening with { Principal = opening.Principal + principal, Interest = opening.Interest + interest };
+        var plan = terms.IsFixedPlan
+            ? Flat(terms, periods, whole)
+            : ByBalance(terms, periods, whole, room, contract.HasEarlierRules);
         var before = Repaid(contract.Amount - opening.Principal, disbursedOn, Earlier(periods[0].FromOn, opening.On));
         var rows = plan.Rows.Select((row, place) => row with { Number = before.Length + place + 1 }).ToArray();
-        rows[0] = rows[0] with { Fee = opening.Fee, Penalty = opening.Penalty };
+        rows[0] = rows[0] with
+        {
+            Principal = rows[0].Principal - principal,
+            Interest = rows[0].Interest - interest,
+            Fee = opening.Fee,
+            Penalty = opening.Penalty,
+        };
         return new LoanAccount
         {
             Contract = contract,
@@ -36,7 +48,51 @@ internal static class ImportedAccount
             CreditReturned = none,
             Deposited = none,
             DepositReturned = none,
+            Waived = none,
+            WaivedPenalties = none,
         };
+    }
+
+    /// <summary>
+    /// Whether the oldest instalment is due, and the balance is that of the contract's plan after a part of it was
+    /// paid. Then the rest of it is the arrears, and the later instalments stay what they were.
+    /// </summary>
+    public static bool IsOldestPartlyPaid(LoanContract contract, DateOnly disbursedOn, LoanOpening opening)
+    {
+        var terms = contract.Terms;
+        if (opening.NextDueOn > opening.On || opening.Instalments < 2 || terms.IsOneInstalment
+            || terms.GracePeriod > contract.DurationPeriods - opening.Instalments)
+            return false;
+        var (principal, interest) = PaidOfOldest(contract, disbursedOn, opening);
+        if (principal.IsNegative)
+            return false;
+        var oldest = Of(contract with { KeepsInstalments = true }, disbursedOn, opening).Instalments
+            .First(one => one.DueOn == opening.NextDueOn && one.SettledOn is null);
+        // Other programs round differently: less than a hundredth is no payment.
+        var paid = terms.IsFixedPlan ? principal + interest : principal;
+        return oldest is { Principal.IsPositive: true, Interest.IsNegative: false }
+            && paid.MinorUnits > oldest.Principal.MinorUnits / 100;
+    }
+
+    /// <summary>
+    /// What the balance is below that of the contract's plan. A payment reaches interest before principal.
+    /// </summary>
+    private static (Money Principal, Money Interest) PaidOfOldest(
+        LoanContract contract,
+        DateOnly disbursedOn,
+        LoanOpening opening
+    )
+    {
+        var (terms, none) = (contract.Terms, Money.Zero(contract.Amount.Currency));
+        // The loan's own rules may change; what it was imported with does not.
+        var left = RepaymentSchedule.Of(contract with { HasEarlierRules = true }, disbursedOn).Rows
+            .Skip(contract.DurationPeriods - opening.Instalments).ToList();
+        var principal = left.Aggregate(none, (sum, row) => sum + row.Principal);
+        var oldest = Periods(contract, disbursedOn, opening).First();
+        var interest = terms.IsFixedPlan
+            ? Money.Max(none, left.Aggregate(none, (sum, row) => sum + row.Interest) - opening.Interest)
+            : terms.Fix(principal.Exact() * terms.Factor(oldest), none.Currency);
+        return (principal - opening.Principal, interest);
     }
 
     /// <param name="Rows">Of all that is owed but fees and penalties.</param>
@@ -67,7 +123,8 @@ internal static class ImportedAccount
         LoanTerms terms,
         ImmutableArray<InterestPeriod> periods,
         LoanOpening opening,
-        Money room
+        Money room,
+        bool hasEarlierRules
     )
     {
         var (due, currency) = (periods.Count(period => period.DueOn <= opening.On), opening.Principal.Currency);
@@ -83,7 +140,7 @@ internal static class ImportedAccount
         if (due == periods.Length)
             return new(rows, terms, whole.Level, due, balance, accrued);
         ImmutableArray<InterestPeriod> toCome = [periods[due] with { FromOn = opening.On }, .. periods[(due + 1)..]];
-        var rest = new BalancePlan(terms, toCome.Length);
+        var rest = new BalancePlan(terms, toCome.Length) { CapitalisedMax = hasEarlierRules ? null : room };
         IReadOnlyList<ScheduleRow> next =
             terms.InterestGrace > 0
                 ? rest.Rows(balance, toCome, firstNumber: 1)
@@ -101,7 +158,7 @@ internal static class ImportedAccount
         foreach (var row in next)
         {
             var interest = Money.Min(row.Interest, room);
-            room -= interest;
+            room -= hasEarlierRules ? interest : interest + row.CapitalisedInterest;
             var takes = !isTaken && rows.Count - due >= terms.InterestGrace ? accrued : Money.Zero(currency);
             isTaken |= rows.Count - due >= terms.InterestGrace;
             var one = Instalment.Of(row with { Interest = interest + takes });

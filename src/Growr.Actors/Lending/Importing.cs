@@ -27,6 +27,7 @@ internal static class Importing
         {
             DueDates = application.DueDates,
             Opening = opening,
+            HasEarlierRules = true,
         };
 
     public static Decision<ILoanEvent> Decide(Loan loan, Import import, EventMeta meta)
@@ -38,7 +39,9 @@ internal static class Importing
         if (Faults(loan.Key, import).ToArray() is { Length: > 0 } faults)
             return Refuse(Codes.Validation, $"This loan cannot be imported: {faults[0]}", faults);
         var opening = import.Opening;
-        var account = LoanAccount.Open(ContractOf(import.Application, import.Terms, opening), import.DisbursedOn);
+        var contract = ContractOf(import.Application, import.Terms, opening);
+        var isPartlyPaid = ImportedAccount.IsOldestPartlyPaid(contract, import.DisbursedOn, opening);
+        var account = LoanAccount.Open(contract with { KeepsInstalments = isPartlyPaid }, import.DisbursedOn);
         var imported = new LoanImported(
             meta,
             loan.Key,
@@ -48,7 +51,10 @@ internal static class Importing
             opening,
             account.EndsOn,
             account.Outstanding
-        );
+        )
+        {
+            KeepsInstalments = isPartlyPaid,
+        };
         var days = account.ArrearsOn(opening.On).DaysPastDue;
         return days > import.Terms.DefaultAfterDays
             ? Accept<ILoanEvent>(
@@ -88,7 +94,18 @@ internal static class Importing
             yield return $"balance: amounts in {currency.Code} that are not negative.";
         else if (!opening.Total.IsPositive)
             yield return "balance: nothing is owed any more.";
-        else if (opening.Principal > application.Amount)
+        else if (opening.Principal > PrincipalMax(import))
             yield return $"principal: {opening.Principal} is owed of a loan of {application.Amount}.";
+    }
+
+    /// <summary>
+    /// Only interest that was added to the balance makes it more than was lent, and the cap limits that.
+    /// </summary>
+    private static Money PrincipalMax(Import import)
+    {
+        var contract = ContractOf(import.Application, import.Terms, import.Opening);
+        return import.Terms.GraceMode == GraceMode.Capitalise && import.Terms.InterestGrace > 0
+            ? contract.Amount + contract.CostMax
+            : contract.Amount;
     }
 }

@@ -74,11 +74,18 @@ internal static class LateCharges
         };
     }
 
-    /// <summary>What the caps still allow to charge.</summary>
+    /// <summary>
+    /// What late charges on unpaid instalments lack to the principal that is owed, which limits them.
+    /// </summary>
+    public static Money BelowPrincipal(LoanAccount account) =>
+        account.Sum(one => one.IsSettled ? account.Zero : one.UnpaidPrincipal - one.Penalty);
+
+    /// <summary>What the caps still allow to charge. What was waived makes no room.</summary>
     private static Money Room(LoanAccount account)
     {
-        var penalties = account.Penalties;
-        var room = Money.Min(account.Contract.PenaltyMax - penalties, account.Contract.CostMax - penalties - account.Sum(one => one.Interest));
+        var room = Money.Min(
+            account.Contract.PenaltyMax - account.Penalties - account.WaivedPenalties, account.CostLeft);
+        if (!account.Contract.HasEarlierRules) room = Money.Min(room, BelowPrincipal(account));
         return Money.Max(account.Zero, room);
     }
 }

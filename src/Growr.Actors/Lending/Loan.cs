@@ -61,6 +61,13 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
     public int RescheduledCount { get; init; }
     public LoanProposal? Proposal { get; init; }
     public int ProposalsMade { get; init; }
+    public OfferedPlan? Offer { get; init; }
+
+    /// <summary>The borrower's signature under the last new plan that needed one.</summary>
+    public LoanSignature? PlanSignature { get; init; }
+
+    /// <summary>What was taken off the debt when the loan was counted again; null for nothing.</summary>
+    public Money? Lowered { get; init; }
     public ImmutableList<LoanNotice> Notices { get; init; } = [];
     public int NoticesMade { get; init; }
     public int OverdrawnNoticesMade { get; init; }
@@ -94,11 +101,13 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
         BeginPayout or EndPayout => HandingOver.Decide(this, command, meta),
         RegisterDisbursement or ReverseDisbursement => PayingOut.Decide(this, command, meta),
         RegisterRepayment or ReverseRepayment => Repaying.Decide(this, command, meta),
-        EndDay => Servicing.Lapse(this, Ageing.Decide(this, command, meta), meta),
-        PauseDelinquency => Ageing.Decide(this, command, meta),
+        EndDay day => EndOf(day, meta),
         RequestService or ConfirmService => Servicing.Decide(this, command, meta),
         RegisterReturn or ReverseReturn => Returning.Decide(this, command, meta),
-        ProposeWriteOff or ProposeReschedule or ConfirmProposal or RejectProposal => Proposing.Decide(this, command, meta),
+        ProposeWriteOff or ProposeReschedule or ProposeCorrection or PauseDelinquency or ConfirmProposal
+            or RejectProposal => Proposing.Decide(this, command, meta),
+        SignPlan sign => Replanning.Sign(this, sign, meta),
+        DeclinePlan => Replanning.Decline(this, meta),
         _ => throw new UnreachableException(command.GetType().Name),
     };
 
@@ -140,6 +149,18 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
         _ => new Replies.NotUnderstood(Id, query.GetType().Name),
     };
 
+    /// <summary>Some events, and then what becomes of a command.</summary>
+    internal Decision<ILoanEvent> Then(ILoanEvent[] first, ILoanCommand command, EventMeta meta) =>
+        first.Aggregate(this, (loan, @event) => loan.Apply(@event)).Decide(command, meta) switch
+        {
+            Decision<ILoanEvent>.Accepted { Events: var events } => Accept<ILoanEvent>([.. first, .. events]),
+            Decision<ILoanEvent>.AlreadyDone => Accept(first),
+            var refused => refused,
+        };
+
+    private Decision<ILoanEvent> EndOf(EndDay day, EventMeta meta) =>
+        Servicing.Lapsed(this, meta) is [_, ..] lapsed ? Then(lapsed, day, meta) : Ageing.Decide(this, day, meta);
+
     private static Refusal? DateFault(ILoanCommand command) => DatesOf(command)
         .Where(day => !Calendar.IsBusinessDate(day))
         .Select(day => Refuse(Codes.Validation, ValueDate.OutOfRange(day)) with { Field = "on" }).FirstOrDefault();
@@ -152,10 +173,12 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
         RegisterDisbursement one => [one.On],
         RegisterRepayment one => [one.On],
         RegisterReturn one => [one.On],
-        EndDay one => [one.On],
+        EndDay one => [one.On, one.NextWorkingOn ?? one.On],
         PauseDelinquency one => [one.FromOn, one.UntilOn],
         ProposeWriteOff one => [one.On],
+        ProposeCorrection one => [one.On, one.Correction.FromOn ?? one.On, one.Correction.UntilOn ?? one.On],
         ConfirmProposal one => [one.On],
+        SignPlan one => [one.On],
         _ => [],
     };
 
@@ -166,8 +189,8 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
     internal Loan TellOverdrawn(Money sum) =>
         this with { Notices = Notices.Add(new(-1 - OverdrawnNoticesMade, NoticeKind.Overdrawn, Overdrawn: sum)), OverdrawnNoticesMade = OverdrawnNoticesMade + 1 };
 
-    internal Loan Propose(ActorId by, string reason, LoanTerms? terms, int duration, DueDates? dueDates = null) =>
-        this with { Proposal = new(ProposalsMade + 1, by, reason, terms, duration) { DueDates = dueDates }, ProposalsMade = ProposalsMade + 1 };
+    internal Loan Propose(LoanProposal proposal) =>
+        this with { Proposal = proposal with { Number = ProposalsMade + 1 }, ProposalsMade = ProposalsMade + 1 };
 
     internal Refusal IllegalIn(string step) =>
         Refuse(Codes.IllegalState, $"A loan that is {LoanViews.NameOf(Status)} cannot {step}.");

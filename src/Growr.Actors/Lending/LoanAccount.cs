@@ -65,6 +65,12 @@ public sealed record LoanAccount
     /// <summary>All instalments were due and a rest was waived.</summary>
     public bool IsRestWaived { get; init; }
 
+    /// <summary>Penalties and interest that admins have waived.</summary>
+    public required Money Waived { get; init; }
+
+    /// <summary>The penalties among them.</summary>
+    public required Money WaivedPenalties { get; init; }
+
     public Currency Currency => Contract.Amount.Currency;
     public Money Zero => Money.Zero(Currency);
 
@@ -72,6 +78,16 @@ public sealed record LoanAccount
     public Money Commitment => Sum(one => one.Principal + one.Interest + one.Fee);
 
     public Money Penalties => Sum(one => one.Penalty);
+
+    /// <summary>Interest that became principal, or will by the plan.</summary>
+    public Money Capitalised => Money.Max(Zero, Sum(one => one.Principal) - Contract.Principal);
+
+    /// <summary>What the cap is about: all interest and all penalties, paid or not.</summary>
+    public Money Cost => Sum(one => one.Interest + one.Penalty) + Capitalised;
+
+    /// <summary>What the cap still allows.</summary>
+    internal Money CostLeft => Contract.CostMax - Cost - Waived + (Contract.HasEarlierRules ? Capitalised : Zero);
+
     public Money Repaid => Sum(one => one.Paid);
     public Money Outstanding => Sum(one => one.Outstanding) + OverdrawnUnpaid;
     public Money OutstandingPrincipal => Sum(one => one.UnpaidPrincipal);
@@ -115,7 +131,8 @@ public sealed record LoanAccount
         {
             Contract = contract, IsAsReleased = contract.IsAsReleased, Terms = contract.Terms, DisbursedOn = disbursedOn, AnchorOn = anchorOn ?? disbursedOn, AsOf = disbursedOn,
             Instalments = [.. schedule.Rows.Select(row => Instalment.Of(row))], PlannedCount = schedule.Rows.Length,
-            Level = schedule.Level, Held = HeldBalance.Of(disbursedOn, contract.Principal, none, contract.CostMax), Credited = none, CreditReturned = none, Deposited = none, DepositReturned = none,
+            Level = schedule.Level, Held = HeldBalance.Of(disbursedOn, contract.Principal, none, contract.InterestMax), Credited = none, CreditReturned = none, Deposited = none, DepositReturned = none,
+            Waived = none, WaivedPenalties = none,
         };
     }
 
@@ -128,6 +145,15 @@ public sealed record LoanAccount
 
     /// <summary>The same loan with every payment counted by today's rules.</summary>
     public LoanAccount Corrected() => IsAsReleased ? (this with { IsAsReleased = false }).Replay(Facts, Pauses) : this;
+
+    /// <summary>The same loan without the earlier rules of its contract.</summary>
+    public LoanAccount Recounted() => Contract.HasEarlierRules
+        ? (this with { IsAsReleased = false, Contract = Contract with { HasEarlierRules = false } })
+            .Replay(Facts, Pauses)
+        : this;
+
+    /// <summary>The same loan as if it had never been written off.</summary>
+    public LoanAccount Resumed() => Replay(Facts.RemoveAll(fact => fact is AccountFact.WrittenOff), Pauses);
 
     /// <summary>Takes a payment back as if it had never come, and replays the loan.</summary>
     public LoanAccount Reverse(PaymentKey payment) =>
@@ -146,7 +172,12 @@ public sealed record LoanAccount
     public Arrears ArrearsOn(DateOnly asOf) => Arrears.Of(AdvanceTo(asOf), asOf);
 
     /// <summary>What settles the loan on a day, and completes its deposit.</summary>
-    public Money PayoffOn(DateOnly on) => IsAsReleased ? Corrected().PayoffOn(on) : Payoff.Of(AdvanceTo(on), on) + DepositUnpaid - DepositOverdrawn;
+    public Money PayoffOn(DateOnly on)
+    {
+        var account = Corrected().AdvanceTo(on);
+        if (Recounting.MayMatter(account, on)) account = account.Recounted();
+        return Payoff.Of(account, on) + account.DepositUnpaid - account.DepositOverdrawn;
+    }
 
     /// <summary>Days an instalment is late on a day, pauses taken off.</summary>
     public int DaysLate(DateOnly dueOn, DateOnly asOf)
@@ -188,6 +219,25 @@ public sealed record LoanAccount
 
     /// <summary>Every instalment was paid on time, and no new plan was needed.</summary>
     public bool IsOnTime => ScheduleVersion == 1 && Instalments.All(one => DaysPastDue(one, AsOf) == 0);
+
+    /// <summary>The newest plan; null while the loan has its first.</summary>
+    public AccountFact.Rescheduled? NewPlan =>
+        ScheduleVersion == 1 ? null : Facts.OfType<AccountFact.Rescheduled>().Last();
+
+    /// <summary>Three instalments in a row of the plan in force were paid on time, or the loan is repaid.</summary>
+    public bool IsPlanKept
+    {
+        get
+        {
+            var inRow = 0;
+            foreach (var one in Instalments[NumberOffset..].Where(one => one.Total.IsPositive))
+            {
+                inRow = one.PaidOn is not null && DaysPastDue(one, AsOf) == 0 ? inRow + 1 : 0;
+                if (inRow == InstalmentsToCure) return true;
+            }
+            return IsRepaid;
+        }
+    }
 
     /// <summary>What the borrower gets back for having paid everything on time; nothing before the loan is repaid.</summary>
     public Money CashBack => IsRepaid && IsOnTime ? Contract.Amount.Share(Contract.Terms.CashBackRate, RoundingMode.Down, Contract.Terms.CurrencyMultiple) : Zero;
@@ -231,7 +281,17 @@ public sealed record LoanAccount
         // No instalment is waived when a payment was taken back since: then more than a rest is unpaid.
         AccountFact.RestWaived when StrandedRest(fact.On).IsZero => this with { IsRestWaived = true },
         AccountFact.RestWaived => this with { IsRestWaived = true, Instalments = [.. Instalments.Select(one => one.ReducedToPaid(fact.On))] },
-        AccountFact.WrittenOff => this with { IsStopped = true },
+        AccountFact.WrittenOff when Contract.HasEarlierRules => this with { IsStopped = true },
+        AccountFact.WrittenOff => Payoff.Freeze(this, fact.On) with { IsStopped = true },
+        AccountFact.Waived waived => Waiver.Apply(this, waived),
+        AccountFact.DayOff off => this with
+        {
+            Instalments = [.. Instalments.Select(one => one.PayBy == off.On
+                ? one with { Period = one.Period with { MovedTo = off.NextOn } }
+                : one)],
+        },
         _ => throw new UnreachableException(fact.GetType().Name),
     };
+
+    private const int InstalmentsToCure = 3;
 }

@@ -17,6 +17,18 @@ public sealed record LoanContract(LoanTerms Terms, Money Amount, int DurationPer
     /// <summary>Agreed with the first release: late charges and deposits stay as they were counted then.</summary>
     public bool IsAsReleased { get; init; }
 
+    /// <summary>
+    /// Counted as release 1.1.0 did, which in a few cases asks for more than the agreement allows. A loan keeps these
+    /// rules until they make a difference (<see cref="Recounting"/>), so that release can read its events.
+    /// </summary>
+    public bool HasEarlierRules { get; init; }
+
+    /// <summary>A limit for the interest of the plan beside the cap; null for none.</summary>
+    public Money? InterestLimit { get; init; }
+
+    /// <summary>An imported loan goes on with its instalments; the oldest one was paid in part.</summary>
+    public bool KeepsInstalments { get; init; }
+
     /// <summary>Whatever is asked for is a multiple of this many minor units, so that there are coins for it.</summary>
     internal long Multiple => IsAsReleased ? 1 : Terms.CurrencyMultiple;
 
@@ -34,6 +46,12 @@ public sealed record LoanContract(LoanTerms Terms, Money Amount, int DurationPer
 
     /// <summary>The most that interest and penalties may come to.</summary>
     public Money CostMax => Amount.Share(Terms.TotalCostCap, RoundingMode.Down, Multiple);
+
+    /// <summary>The most interest that the plan may ask for.</summary>
+    internal Money InterestMax => Money.Min(CostMax, InterestLimit ?? CostMax);
+
+    /// <summary>The most interest that may become principal; null for no limit.</summary>
+    internal Money? CapitalisedMax => HasEarlierRules ? null : InterestMax;
 
     /// <summary>The most that penalties may come to.</summary>
     public Money PenaltyMax => Amount.Share(Terms.Penalty.Cap, RoundingMode.Down, Multiple);

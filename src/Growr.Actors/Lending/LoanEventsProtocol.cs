@@ -27,7 +27,18 @@ public static class LoanEvents
     /// <param name="Outstanding">Everything to pay until then, as planned.</param>
     [Since(Releases.Second)]
     public sealed record LoanImported(EventMeta Meta, LoanKey LoanKey, LoanApplication Application, LoanTerms Terms,
-        DateOnly DisbursedOn, LoanOpening Opening, DateOnly EndsOn, Money Outstanding) : ILoanEvent;
+        DateOnly DisbursedOn, LoanOpening Opening, DateOnly EndsOn, Money Outstanding) : ILoanEvent
+    {
+        /// <inheritdoc cref="LoanContract.KeepsInstalments"/>
+        [Since(Releases.Third)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool KeepsInstalments { get; init; }
+    }
+
+    /// <summary>The import was wrong: the loan is cancelled, and its number is free again.</summary>
+    [Since(Releases.Third)]
+    public sealed record ImportTakenBack(EventMeta Meta, LoanKey LoanKey, ActorId ProposedBy, DateOnly On,
+        string Reason)
+        : ILoanEvent;
 
     /// <summary>The project holds the amount; in AUTO mode its funds are asked next.</summary>
     public sealed record ReservationGranted(EventMeta Meta, LoanKey LoanKey, LoanTerms Terms, int CriteriaVersion, ApprovalMode ApprovalMode)
@@ -36,6 +47,10 @@ public static class LoanEvents
         /// <summary>Whether the loan is counted by today's rules from its start; false in events of before.</summary>
         [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsByBalance { get; init; }
+
+        /// <summary>The terms add interest to the balance, and the cap limits that from the start.</summary>
+        [Since(Releases.Third)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool CapsCapitalised { get; init; }
     }
 
     /// <summary>The application failed and no loan exists. <paramref name="IsHeld"/>: the project holds its amount, which is to be freed.</summary>
@@ -74,6 +89,10 @@ public static class LoanEvents
 
     public sealed record LoanSigned(EventMeta Meta, LoanKey LoanKey, string ContractHash, SignatureMethod Method) : ILoanEvent;
 
+    /// <summary>The agreement has a new table, for a payout on this day, and the borrower must sign it.</summary>
+    [Since(Releases.Third)]
+    public sealed record AgreementRenewed(EventMeta Meta, LoanKey LoanKey, DateOnly PlannedOn) : ILoanEvent;
+
     public sealed record LoanCancelled(EventMeta Meta, LoanKey LoanKey, CancelCause Cause, string Reason) : ILoanEvent;
 
     /// <summary>Money is on its way to the borrower by this payment.</summary>
@@ -83,7 +102,12 @@ public static class LoanEvents
     public sealed record PayoutEnded(EventMeta Meta, LoanKey LoanKey, PaymentKey PaymentKey) : ILoanEvent;
 
     public sealed record LoanDisbursed(EventMeta Meta, LoanKey LoanKey, PaymentKey PaymentKey, Money Amount, DateOnly On, DateOnly EndsOn,
-        Money InterestAmount, Money CommitmentAmount) : ILoanEvent;
+        Money InterestAmount, Money CommitmentAmount) : ILoanEvent
+    {
+        /// <summary>The interest of the signed table, where a payout on this day would have cost much more.</summary>
+        [Since(Releases.Third)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? InterestLimit { get; init; }
+    }
 
     public sealed record DisbursementReversed(EventMeta Meta, LoanKey LoanKey, PaymentKey PaymentKey, string Reason) : ILoanEvent;
 
@@ -104,6 +128,20 @@ public static class LoanEvents
 
     /// <summary>Nothing is owed any more. The cash-back is what the borrower earned by paying on time.</summary>
     public sealed record LoanRepaid(EventMeta Meta, LoanKey LoanKey, DateOnly On, Money CashBack) : ILoanEvent;
+
+    /// <summary>
+    /// A payment of a repaid loan was entered late or taken back, which changes whether it was on time.
+    /// </summary>
+    [Since(Releases.Third)]
+    public sealed record CashBackRecounted(EventMeta Meta, LoanKey LoanKey, Money CashBack) : ILoanEvent;
+
+    /// <summary>
+    /// From here on the loan asks for no more than its agreement allows; see <see cref="Recounting"/>.
+    /// </summary>
+    [Since(Releases.Third)]
+    public sealed record LoanRecounted(EventMeta Meta, LoanKey LoanKey, DateOnly On, Money Lowered,
+        Money OutstandingAfter)
+        : ILoanEvent;
 
     /// <summary>Something is owed again after a reversal.</summary>
     public sealed record LoanReopened(EventMeta Meta, LoanKey LoanKey) : ILoanEvent;
@@ -139,6 +177,12 @@ public static class LoanEvents
         [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsDefaultUndone { get; init; }
     }
+
+    /// <summary>
+    /// A day became a day off after the plan was made; what was to be paid by it is due on the next one.
+    /// </summary>
+    [Since(Releases.Third)]
+    public sealed record DueDateMoved(EventMeta Meta, LoanKey LoanKey, DateOnly On, DateOnly NextOn) : ILoanEvent;
 
     public sealed record DelinquencyPaused(EventMeta Meta, LoanKey LoanKey, DateOnly FromOn, DateOnly UntilOn, string Reason,
         ImmutableArray<Reallocation> Reallocated) : ILoanEvent;
@@ -176,10 +220,40 @@ public static class LoanEvents
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DueDates? DueDates { get; init; }
     }
 
+    [Since(Releases.Third)]
+    public sealed record CorrectionProposed(EventMeta Meta, LoanKey LoanKey, LoanCorrection Correction, string Reason)
+        : ILoanEvent;
+
+    /// <summary>
+    /// The proposed plan was confirmed, and waits for the borrower's signature because it may cost more.
+    /// </summary>
+    [Since(Releases.Third)]
+    public sealed record PlanOffered(EventMeta Meta, LoanKey LoanKey, DateOnly UntilOn) : ILoanEvent;
+
+    /// <summary>The offer was declined or withdrawn, or its time is over.</summary>
+    [Since(Releases.Third)]
+    public sealed record PlanOfferEnded(EventMeta Meta, LoanKey LoanKey) : ILoanEvent;
+
+    [Since(Releases.Third)]
+    public sealed record PlanSigned(EventMeta Meta, LoanKey LoanKey, string ContractHash, SignatureMethod Method)
+        : ILoanEvent;
+
     public sealed record ProposalRejected(EventMeta Meta, LoanKey LoanKey) : ILoanEvent;
 
     public sealed record LoanWrittenOff(EventMeta Meta, LoanKey LoanKey, ActorId ProposedBy, DateOnly On, Money Principal, string Reason)
         : ILoanEvent;
+
+    /// <summary>
+    /// As if it had never been written off. Without a reason, a payment of an earlier day had settled it.
+    /// </summary>
+    [Since(Releases.Third)]
+    public sealed record WriteOffUndone(
+        EventMeta Meta, LoanKey LoanKey, ActorId ProposedBy, DateOnly On, string? Reason, Money OutstandingAfter)
+        : ILoanEvent;
+
+    [Since(Releases.Third)]
+    public sealed record ChargeWaived(EventMeta Meta, LoanKey LoanKey, ActorId ProposedBy, DateOnly On,
+        WaivedCharge Charge, Money Amount, string Reason, Money OutstandingAfter) : ILoanEvent;
 
     public sealed record LoanRescheduled(EventMeta Meta, LoanKey LoanKey, ActorId ProposedBy, DateOnly On, LoanTerms Terms, int Duration,
         string Reason, DateOnly EndsOn) : ILoanEvent
@@ -249,8 +323,8 @@ public sealed record LoanPayout(PaymentKey PaymentKey, PayoutTo To, Money Amount
 /// <param name="Number">Number of the proposal, from 1, to send with `confirmLoanChange`.</param>
 /// <param name="By">ID of the person who proposed it.</param>
 /// <param name="Reason">The reason in words.</param>
-/// <param name="Terms">Terms of the new plan; null if the loan is to be written off.</param>
-/// <param name="Duration">Number of instalments in the new plan; 0 if the loan is to be written off.</param>
+/// <param name="Terms">Terms of the new plan; null for a write-off or a correction.</param>
+/// <param name="Duration">Number of instalments in the new plan; 0 for a write-off or a correction.</param>
 public sealed record LoanProposal(int Number, ActorId By, string Reason, LoanTerms? Terms, int Duration)
 {
     /// <summary>
@@ -258,4 +332,8 @@ public sealed record LoanProposal(int Number, ActorId By, string Reason, LoanTer
     /// </summary>
     [Since(Releases.Second)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DueDates? DueDates { get; init; }
+
+    /// <summary>What is to be put right; null for a new plan or a write-off.</summary>
+    [Since(Releases.Third)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public LoanCorrection? Correction { get; init; }
 }

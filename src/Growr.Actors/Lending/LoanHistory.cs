@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Diagnostics;
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
@@ -17,7 +18,13 @@ internal static class LoanHistory
         LoanImported e => Import(loan, e),
         ReservationGranted e => loan with
         {
-            Contract = new LoanContract(e.Terms, loan.Application!.Amount, loan.Application.Duration) { DueDates = loan.Application.DueDates, IsAsReleased = !e.IsByBalance }, CriteriaVersion = e.CriteriaVersion,
+            Contract = new LoanContract(e.Terms, loan.Application!.Amount, loan.Application.Duration)
+            {
+                DueDates = loan.Application.DueDates,
+                IsAsReleased = !e.IsByBalance,
+                HasEarlierRules = !e.CapsCapitalised,
+            },
+            CriteriaVersion = e.CriteriaVersion,
             Step = e.ApprovalMode == ApprovalMode.Auto ? LoanStep.AskingFunds : LoanStep.None, Steps = loan.Steps + 1,
         },
         ApplicationDeclined e when loan.Step == LoanStep.AskingFunds =>
@@ -30,6 +37,7 @@ internal static class LoanHistory
         ApprovalFailed => Settled(loan with { ApprovedOn = null, ApprovedBy = null }),
         LoanApproved e => Settled(loan with { Status = LoanStatus.Approved, ApprovedOn = e.On, PlannedOn = e.PlannedOn }),
         LoanSigned e => loan with { Signature = new(e.ContractHash, e.Method, e.Meta.At) },
+        AgreementRenewed e => loan with { PlannedOn = e.PlannedOn, Signature = null },
         // Funds that hold nothing are told, too, so that a question still on its way holds nothing later.
         LoanCancelled => (loan with { Status = LoanStatus.Cancelled }).Tell(NoticeKind.ReleaseFunds).Tell(NoticeKind.ReleaseAmount),
         PayoutBegun e => loan with { PayoutUnderWay = e.PaymentKey },
@@ -38,14 +46,21 @@ internal static class LoanHistory
         DisbursementReversed e => (loan with
         {
             Status = LoanStatus.Approved, Account = null, Disbursement = null, Proposal = null, RescheduledCount = 0, DefaultedOn = null,
-            VoidPayouts = loan.VoidPayouts.Add(e.PaymentKey),
+            VoidPayouts = loan.VoidPayouts.Add(e.PaymentKey), Offer = null, PlanSignature = null, Lowered = null,
             // The days an approval may wait count from the payout that failed.
             ApprovedOn = loan.Disbursement!.On,
         }).Tell(NoticeKind.Reserved),
         RepaymentRegistered e => Repay(e.IsCorrected ? Corrected(loan) : loan, e.PaymentKey, e.Amount, e.On, e.Allocation, e.OutstandingAfter, isRecovery: false),
         RecoveryReceived e => Repay(loan, e.PaymentKey, e.Amount, e.On, e.Allocation, e.OutstandingAfter, isRecovery: true),
         RepaymentReversed e => Reverse(loan, e),
-        LoanRepaid e => (loan with { Status = LoanStatus.Repaid, CashBack = e.CashBack, Proposal = null }).Tell(NoticeKind.Ended),
+        LoanRepaid e =>
+            (loan with { Status = LoanStatus.Repaid, CashBack = e.CashBack, Proposal = null, Offer = null })
+            .Tell(NoticeKind.Ended),
+        CashBackRecounted e => loan with { CashBack = e.CashBack },
+        LoanRecounted e => With(loan, loan.Account!.Recounted(), e.OutstandingAfter) with
+        {
+            Lowered = e.Lowered.IsPositive ? e.Lowered : null,
+        },
         LoanReopened => (loan with { Status = LoanStatus.Disbursed, CashBack = null }).Tell(NoticeKind.Disbursed),
         MoneyReturned e => Return(Without(loan, e.PaymentKey), e),
         ReturnReversed e => TakeBack(loan, e),
@@ -54,9 +69,31 @@ internal static class LoanHistory
         LoanDefaulted e => (loan with { Status = LoanStatus.Defaulted, DefaultedOn = e.On }).Tell(NoticeKind.Defaulted),
         LoanCured e => (loan with { Status = LoanStatus.Disbursed, DefaultedOn = e.IsDefaultUndone ? null : loan.DefaultedOn }).Tell(NoticeKind.Disbursed),
         ServiceRequested or ServiceCodeRejected or ServiceExpired or ServiceLocked or ServiceProvided => Servicing.Apply(loan, @event),
-        DelinquencyPaused e => loan with { Account = loan.Account!.Pause(new DelinquencyPause(e.FromOn, e.UntilOn)) },
-        WriteOffProposed e => loan.Propose(e.Meta.By, e.Reason, null, 0),
-        RescheduleProposed e => loan.Propose(e.Meta.By, e.Reason, e.Terms, e.Duration, e.DueDates),
+        DueDateMoved e => loan with { Account = loan.Account!.Add(new AccountFact.DayOff(e.On, e.NextOn)) },
+        DelinquencyPaused e => loan with
+        {
+            Account = loan.Account!.Pause(new DelinquencyPause(e.FromOn, e.UntilOn)),
+            Proposal = loan.Proposal?.Correction is { } days && (days.FromOn, days.UntilOn) == (e.FromOn, e.UntilOn)
+                ? null
+                : loan.Proposal,
+        },
+        WriteOffProposed e => loan.Propose(new(0, e.Meta.By, e.Reason, null, 0)),
+        RescheduleProposed e =>
+            loan.Propose(new(0, e.Meta.By, e.Reason, e.Terms, e.Duration) { DueDates = e.DueDates }),
+        CorrectionProposed e => loan.Propose(new(0, e.Meta.By, e.Reason, null, 0) { Correction = e.Correction }),
+        PlanOffered e => loan with { Offer = new(loan.Proposal!, e.UntilOn), Proposal = null },
+        PlanOfferEnded => loan with { Offer = null },
+        PlanSigned e => loan with { Offer = null, PlanSignature = new(e.ContractHash, e.Method, e.Meta.At) },
+        ChargeWaived e => With(loan with { Proposal = null },
+            loan.Account!.Add(new AccountFact.Waived(e.On, e.Charge, e.Amount)), e.OutstandingAfter),
+        WriteOffUndone e => Resume(loan, e),
+        // A project releases only a loan that it holds, and holds only one that was running.
+        ImportTakenBack => (loan with
+        {
+            Status = LoanStatus.Cancelled, Account = null, Disbursement = null, Proposal = null, DefaultedOn = null,
+            WrittenOffOn = null, RescheduledCount = 0, CashBack = null, PlanSignature = null, Lowered = null,
+        }).Tell(NoticeKind.Disbursed).Tell(NoticeKind.Reserved)
+            .Tell(NoticeKind.ReleaseFunds).Tell(NoticeKind.ReleaseAmount),
         ProposalRejected => loan with { Proposal = null },
         LoanWrittenOff e => (loan with
         {
@@ -66,7 +103,12 @@ internal static class LoanHistory
         LoanRescheduled e => loan with
         {
             RescheduledCount = loan.RescheduledCount + 1, Proposal = null,
-            Account = (e.IsCorrected ? loan.Account!.Corrected() : loan.Account!).Add(new AccountFact.Rescheduled(e.On, e.Terms, e.Duration, e.IsCostCapped) { DueDates = e.DueDates }),
+            Account = (e.IsCorrected ? loan.Account!.Corrected() : loan.Account!)
+                .Add(new AccountFact.Rescheduled(e.On, e.Terms, e.Duration, e.IsCostCapped)
+                {
+                    DueDates = e.DueDates,
+                    IsAheadPrincipal = !loan.Account!.Contract.HasEarlierRules,
+                }),
         },
         NoticeTaken e => loan with { Notices = loan.Notices.RemoveAll(notice => notice.Number == e.Notice) },
         _ => throw new UnreachableException(@event.GetType().Name),
@@ -95,7 +137,9 @@ internal static class LoanHistory
     /// <summary>No payment of this node paid it out; its own key stands for that one.</summary>
     private static Loan Import(Loan loan, LoanImported e)
     {
-        var (contract, application) = (Importing.ContractOf(e.Application, e.Terms, e.Opening), e.Application);
+        var application = e.Application;
+        var contract =
+            Importing.ContractOf(application, e.Terms, e.Opening) with { KeepsInstalments = e.KeepsInstalments };
         var account = LoanAccount.Open(contract, e.DisbursedOn);
         if (account.Outstanding != e.Outstanding)
             throw new InvalidOperationException("The arithmetic no longer gives what was stored for an imported loan.");
@@ -110,7 +154,7 @@ internal static class LoanHistory
 
     private static Loan Disburse(Loan loan, LoanDisbursed e)
     {
-        var account = LoanAccount.Open(loan.Contract!, e.On);
+        var account = LoanAccount.Open(SignedTable.Within(loan.Contract!, e.InterestLimit), e.On);
         MustBe(account.Commitment == e.CommitmentAmount, e.PaymentKey);
         return (loan with
         {
@@ -167,6 +211,20 @@ internal static class LoanHistory
             Account = account, Returns = loan.Returns.SetItem(e.PaymentKey, loan.Returns[e.PaymentKey] with { IsReversed = true }),
         };
     }
+
+    /// <summary>What came after the write-off were ordinary repayments.</summary>
+    private static Loan Resume(Loan loan, WriteOffUndone e) =>
+        (With(loan, loan.Account!.Resumed().AdvanceTo(e.On), e.OutstandingAfter) with
+        {
+            Status = LoanStatus.Defaulted, WrittenOffOn = null, Proposal = null,
+            Receipts = loan.Receipts.ToImmutableDictionary(
+                one => one.Key, one => one.Value with { Payment = one.Value.Payment with { IsRecovery = false } }),
+        }).Tell(NoticeKind.Disbursed).Tell(NoticeKind.Defaulted);
+
+    private static Loan With(Loan loan, LoanAccount account, Money stored) => account.Outstanding == stored
+        ? loan with { Account = account }
+        : throw new InvalidOperationException("This release computes another amount than was stored for a correction "
+            + "of the loan. Go back to the previous release and report this.");
 
     private static void MustBe(bool isSame, PaymentKey payment)
     {

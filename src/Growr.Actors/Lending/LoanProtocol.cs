@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
-using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 
 namespace Growr.Actors.Lending;
@@ -25,7 +24,9 @@ public enum LoanStatus
     /// <summary>It is so late that it counts as lost, until all arrears are paid.</summary>
     Defaulted,
 
-    /// <summary>It ended before the payout: it was cancelled or declined, or it expired.</summary>
+    /// <summary>
+    /// It ended before the payout: it was cancelled or declined, or it expired. Or its import was taken back.
+    /// </summary>
     Cancelled,
 
     /// <summary>It was given up. What is still paid is a recovery.</summary>
@@ -72,6 +73,51 @@ public enum SignatureMethod
 /// <summary>Why a loan never came about.</summary>
 [JsonConverter(typeof(CodeEnumConverter<CancelCause>))]
 public enum CancelCause { Declined, Cancelled, Expired }
+
+/// <summary>What two admins can put right on a loan.</summary>
+[JsonConverter(typeof(CodeEnumConverter<CorrectionKind>))]
+public enum CorrectionKind
+{
+    /// <summary>The loan goes on as if it had not been written off.</summary>
+    UndoWriteOff,
+
+    /// <summary>Penalties or interest are waived.</summary>
+    Waive,
+
+    /// <summary>The loan was imported wrongly, and is cancelled.</summary>
+    TakeBackImport,
+
+    /// <summary>Some days do not count as late.</summary>
+    Pause,
+}
+
+/// <summary>What can be waived.</summary>
+[JsonConverter(typeof(CodeEnumConverter<WaivedCharge>))]
+public enum WaivedCharge
+{
+    /// <summary>Unpaid late fees and penalty interest.</summary>
+    Penalty,
+
+    /// <summary>Unpaid interest of instalments that are due.</summary>
+    Interest,
+}
+
+/// <summary>A correction of a loan.</summary>
+/// <param name="Kind">What is to be put right.</param>
+public sealed record LoanCorrection(CorrectionKind Kind)
+{
+    /// <summary>What is waived; null unless `kind` is WAIVE.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public WaivedCharge? Charge { get; init; }
+
+    /// <summary>How much is waived; null unless `kind` is WAIVE.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? Amount { get; init; }
+
+    /// <summary>First day of the pause; null unless `kind` is PAUSE.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? FromOn { get; init; }
+
+    /// <summary>First day after the pause; null unless `kind` is PAUSE.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? UntilOn { get; init; }
+}
 
 /// <summary>Who entered the borrower's code for a delivery.</summary>
 [JsonConverter(typeof(CodeEnumConverter<ServiceConfirmation>))]
@@ -204,156 +250,6 @@ public sealed record LoanOpening(DateOnly On, Money Principal, Money Interest, M
     DateOnly NextDueOn, int Instalments)
 {
     [JsonIgnore] public Money Total => Principal + Interest + Fee + Penalty;
-}
-
-public interface ILoanCommand : IEntityCommand;
-
-/// <summary>Entity: <c>tenant/loans/loanKey</c>. A command that does not fit the loan's status is ILLEGAL_STATE.</summary>
-public static class LoanCommands
-{
-    /// <summary>Answered when the project, and in AUTO mode its funds, have answered. Refused with every failed check in
-    /// <c>reasons</c>; then no loan exists, and a new application needs a new key.</summary>
-    public sealed record Apply(EntityId EntityId, CommandId CommandId, ActorId By, LoanApplication Application) : ILoanCommand
-    {
-        IEntityCommand IEntityCommand.AsMeant => this with { Application = Application with { On = default, DueDates = Application.DueDates?.Chosen() } };
-    }
-
-    /// <summary>
-    /// A loan that already runs goes on here, as DISBURSED. Nothing is checked but whether its figures are possible,
-    /// and no money moves: it went out before. DUPLICATE for a known key, unless it is the same loan.
-    /// </summary>
-    /// <param name="EntityId">The loan.</param>
-    /// <param name="CommandId">Same for a retry.</param>
-    /// <param name="By">The admin.</param>
-    /// <param name="Application">Whose loan of which project it is.</param>
-    /// <param name="Terms">As agreed.</param>
-    /// <param name="DisbursedOn">When the borrower got the money.</param>
-    /// <param name="Opening">What is owed.</param>
-    public sealed record Import(EntityId EntityId, CommandId CommandId, ActorId By, LoanApplication Application,
-        LoanTerms Terms, DateOnly DisbursedOn, LoanOpening Opening) : ILoanCommand;
-
-    /// <summary>DRAFT to APPROVED in MANUAL mode; INSUFFICIENT_FUNDS leaves it DRAFT.</summary>
-    public sealed record Approve(EntityId EntityId, CommandId CommandId, ActorId By, DateOnly On) : ILoanCommand
-    {
-        IEntityCommand IEntityCommand.AsMeant => this with { On = default };
-    }
-
-    /// <summary>DRAFT to CANCELLED, by an admin.</summary>
-    public sealed record Decline(EntityId EntityId, CommandId CommandId, ActorId By, string Reason) : ILoanCommand;
-
-    /// <param name="EntityId">The loan.</param>
-    /// <param name="CommandId">Same for a retry.</param>
-    /// <param name="By">The borrower.</param>
-    /// <param name="ContractHash">SHA-256 of the exact contract shown, lower hex. Another hash afterwards is CONFLICT.</param>
-    /// <param name="Method">How it was signed.</param>
-    public sealed record Sign(EntityId EntityId, CommandId CommandId, ActorId By, string ContractHash, SignatureMethod Method) : ILoanCommand;
-
-    /// <summary>DRAFT or APPROVED to CANCELLED; what was reserved is freed. ILLEGAL_STATE while money is on its way to the borrower.</summary>
-    public sealed record Cancel(EntityId EntityId, CommandId CommandId, ActorId By, string Reason) : ILoanCommand;
-
-    /// <summary>
-    /// A payment is about to hand money to the borrower. Whatever would refuse it later refuses it now; ILLEGAL_STATE while another one is
-    /// under way. Granted, the loan takes the payment in once it is confirmed, whatever happens meanwhile, and is not cancelled.
-    /// </summary>
-    public sealed record BeginPayout(EntityId EntityId, CommandId CommandId, ActorId By, PaymentKey PaymentKey, PaymentDirection Direction,
-        Money Amount, DateOnly On) : ILoanCommand;
-
-    /// <summary>The payment came to nothing. Granted when it never began, too: it cannot begin afterwards.</summary>
-    public sealed record EndPayout(EntityId EntityId, CommandId CommandId, ActorId By, PaymentKey PaymentKey) : ILoanCommand;
-
-    /// <summary>The payout is confirmed. AMOUNT_MISMATCH unless it is the loan's payout; ILLEGAL_STATE unless signed.</summary>
-    public sealed record RegisterDisbursement(EntityId EntityId, CommandId CommandId, ActorId By, PaymentKey PaymentKey, Money Amount,
-        DateOnly On) : ILoanCommand;
-
-    /// <summary>Money from the borrower. The same payment again is granted once; with other content it is CONFLICT. Answered with
-    /// <see cref="LoanReplies.RepaymentTaken"/>.</summary>
-    /// <param name="EntityId">The loan.</param>
-    /// <param name="CommandId">Same for a retry.</param>
-    /// <param name="By">Who acts.</param>
-    /// <param name="PaymentKey">The payment; its own idempotency key.</param>
-    /// <param name="Amount">More than zero, in the loan's currency.</param>
-    /// <param name="On">Value date, not before the payout; a past one replays the loan from there.</param>
-    /// <param name="AllowCredit">False refuses more than is owed with LIMIT_EXCEEDED; money that did arrive is never refused.</param>
-    public sealed record RegisterRepayment(EntityId EntityId, CommandId CommandId, ActorId By, PaymentKey PaymentKey, Money Amount,
-        DateOnly On, bool AllowCredit = true) : ILoanCommand;
-
-    /// <summary>A repayment bounced: the loan is replayed without it.</summary>
-    public sealed record ReverseRepayment(EntityId EntityId, CommandId CommandId, ActorId By, PaymentKey PaymentKey, string Reason)
-        : ILoanCommand;
-
-    /// <summary>The payout failed after all; ILLEGAL_STATE once the borrower has repaid anything.</summary>
-    public sealed record ReverseDisbursement(EntityId EntityId, CommandId CommandId, ActorId By, PaymentKey PaymentKey, string Reason)
-        : ILoanCommand;
-
-    /// <summary>Money of the borrower's went back. The same payment again is granted once; with other content it is CONFLICT.
-    /// AMOUNT_MISMATCH unless it is the cash-back due, LIMIT_EXCEEDED beyond the credit balance or the deposit held.</summary>
-    /// <param name="EntityId">The loan.</param>
-    /// <param name="CommandId">Same for a retry.</param>
-    /// <param name="By">Who acts.</param>
-    /// <param name="PaymentKey">The payment; its own idempotency key.</param>
-    /// <param name="Direction">CASHBACK, REFUND of credit, or DEPOSIT_RETURN.</param>
-    /// <param name="Amount">More than zero.</param>
-    /// <param name="On">Value date, not before the payout.</param>
-    public sealed record RegisterReturn(EntityId EntityId, CommandId CommandId, ActorId By, PaymentKey PaymentKey, PaymentDirection Direction,
-        Money Amount, DateOnly On) : ILoanCommand;
-
-    /// <summary>Money that went back to the borrower did not arrive: it is due again.</summary>
-    public sealed record ReverseReturn(EntityId EntityId, CommandId CommandId, ActorId By, PaymentKey PaymentKey, string Reason) : ILoanCommand;
-
-    /// <summary>Business date <paramref name="On"/> is over: ages the loan, or lets an old draft or approval expire.</summary>
-    public sealed record EndDay(EntityId EntityId, CommandId CommandId, ActorId By, DateOnly On) : ILoanCommand;
-
-    /// <summary>Days from <paramref name="FromOn"/> until before <paramref name="UntilOn"/>, at most 366, do not count as late.</summary>
-    public sealed record PauseDelinquency(EntityId EntityId, CommandId CommandId, ActorId By, DateOnly FromOn, DateOnly UntilOn, string Reason)
-        : ILoanCommand;
-
-    /// <summary>
-    /// An agent says that something was delivered; the borrower's code makes it true within ten minutes. ILLEGAL_STATE unless
-    /// DISBURSED or DEFAULTED, DUPLICATE for a known key, RATE_LIMITED after five unconfirmed ones in a day, LIMIT_EXCEEDED when
-    /// the loan has a hundred.
-    /// </summary>
-    /// <param name="EntityId">The loan.</param>
-    /// <param name="CommandId">Same for a retry.</param>
-    /// <param name="By">The agent.</param>
-    /// <param name="ServiceKey">New for each delivery and for each further code.</param>
-    /// <param name="Service">What was delivered, 1 to 60 characters on one line.</param>
-    /// <param name="Quantity">1 to 1,000,000 pieces.</param>
-    /// <param name="CodeHash">Of the borrower's code, made at the edge.</param>
-    /// <param name="EvidenceHash">SHA-256 of a photo or delivery note, lower hex, where there is one.</param>
-    public sealed record RequestService(EntityId EntityId, CommandId CommandId, ActorId By, ServiceKey ServiceKey, string Service, int Quantity,
-        string CodeHash, string? EvidenceHash = null) : ILoanCommand;
-
-    /// <summary>The borrower's code for a delivery. OTP_INVALID, after three wrong codes OTP_LOCKED, after its time OTP_EXPIRED;
-    /// ILLEGAL_STATE unless the loan is paid out.</summary>
-    public sealed record ConfirmService(EntityId EntityId, CommandId CommandId, ActorId By, ServiceKey ServiceKey, string CodeHash,
-        ServiceConfirmation Method) : ILoanCommand;
-
-    /// <summary>First of two persons. ILLEGAL_STATE unless DEFAULTED and late by more than the terms' days.</summary>
-    public sealed record ProposeWriteOff(EntityId EntityId, CommandId CommandId, ActorId By, DateOnly On, string Reason) : ILoanCommand
-    {
-        IEntityCommand IEntityCommand.AsMeant => this with { On = default };
-    }
-
-    /// <summary>First of two persons: a new plan for everything unpaid.</summary>
-    public sealed record ProposeReschedule(EntityId EntityId, CommandId CommandId, ActorId By, LoanTerms Terms, int Duration, string Reason)
-        : ILoanCommand
-    {
-        /// <summary>When the new instalments are due; null for a period after the new plan begins each.</summary>
-        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DueDates? DueDates { get; init; }
-
-        IEntityCommand IEntityCommand.AsMeant => this with { DueDates = DueDates?.Chosen() };
-    }
-
-    /// <summary>Second person: the open proposal becomes true. FORBIDDEN for the one who proposed it, CONFLICT when another one is open than was read.</summary>
-    public sealed record ConfirmProposal(EntityId EntityId, CommandId CommandId, ActorId By, DateOnly On) : ILoanCommand
-    {
-        /// <summary>The number of the proposal that was read; null, from nodes of before, for whichever is open.</summary>
-        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? Proposal { get; init; }
-
-        IEntityCommand IEntityCommand.AsMeant => this with { On = default };
-    }
-
-    public sealed record RejectProposal(EntityId EntityId, CommandId CommandId, ActorId By) : ILoanCommand;
 }
 
 public static class LoanReplies

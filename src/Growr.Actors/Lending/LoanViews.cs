@@ -28,9 +28,8 @@ public static class LoanViews
             VerifierDid = application.Verification.VerifierDid,
             Status = loan.Status!.Value,
             Terms = contract.Terms,
-            DueDates = account?.Facts.OfType<AccountFact.Rescheduled>().LastOrDefault() is { } newPlan
-                ? newPlan.DueDates
-                : contract.DueDates,
+            PlanTerms = account?.NewPlan?.Terms,
+            DueDates = account?.NewPlan is { } newPlan ? newPlan.DueDates : contract.DueDates,
             Opening = contract.Opening,
             Reference = application.Reference,
             ContractAmount = contract.Amount,
@@ -45,7 +44,12 @@ public static class LoanViews
             RepaidAmount = account?.Repaid ?? none, OutstandingAmount = account?.Outstanding ?? none,
             OutstandingPrincipal = account?.OutstandingPrincipal ?? none, Penalties = account?.Penalties ?? none,
             CreditBalance = account?.CreditBalance ?? none,
-            RecoveredAfterWriteOff = Recovered(loan, none),
+            RecoveredAfterWriteOff = Recovered(loan, none, line => line.Total),
+            WrittenOffPrincipal = loan.Status == LoanStatus.WrittenOff
+                ? account!.OutstandingPrincipal + Recovered(loan, none, line => line.Principal)
+                : null,
+            Waived = account?.Waived is { IsPositive: true } waived ? waived : null,
+            Lowered = loan.Lowered,
             CashBack = loan.CashBack ?? none,
             CashBackDue = Returning.CashBackDue(loan, none), RiskDeposit = account?.RiskDeposit ?? none,
             Schedule = [.. (account?.Instalments ?? plan?.Rows.Select(row => Instalment.Of(row)) ?? [])
@@ -67,8 +71,10 @@ public static class LoanViews
                 .ThenBy(one => one.PaymentKey.Value, StringComparer.Ordinal)],
             DaysPastDue = loan.DaysPastDue, Bucket = Arrears.BucketOf(loan.DaysPastDue), DefaultedOn = loan.DefaultedOn,
             WrittenOffOn = loan.WrittenOffOn, RescheduledCount = loan.RescheduledCount,
-            IsRescheduledNotCured = loan.RescheduledCount > 0 && account is not null && !HasRecoveredTrust(account),
+            IsRescheduledNotCured = loan.RescheduledCount > 0 && account is { IsPlanKept: false },
             Proposal = loan.Proposal,
+            PlanOffer = loan.Offer is { } offer ? OfferOf(account!, offer) : null,
+            PlanSignature = loan.PlanSignature,
             Version = loan.Version,
         };
     }
@@ -104,21 +110,16 @@ public static class LoanViews
         MovedFrom = one.Period.MovedTo is null ? null : one.DueOn,
     };
 
-    private static Money Recovered(Loan loan, Money none) => loan.Receipts.Values
-        .Where(receipt => receipt.Payment is { IsRecovery: true, IsReversed: false })
-        .Aggregate(none, (sum, receipt) => sum + loan.Account!.Allocations[receipt.Payment.PaymentKey].Allocated);
-
-    /// <summary>Three instalments in a row of the plan in force were paid on time.</summary>
-    private static bool HasRecoveredTrust(LoanAccount account)
+    private static PlanOffer OfferOf(LoanAccount account, OfferedPlan offer)
     {
-        var inRow = 0;
-        foreach (var one in account.Instalments[account.NumberOffset..].Where(one => one.Total.IsPositive))
-        {
-            inRow = one.PaidOn is not null && account.DaysPastDue(one, account.AsOf) == 0 ? inRow + 1 : 0;
-            if (inRow == InstalmentsToCure) return true;
-        }
-        return account.IsRepaid;
+        var (on, after) = (account.AsOf, Replanning.Account(account, offer.Plan, account.AsOf));
+        return new(on, offer.UntilOn, offer.Plan.Terms!, after.Outstanding, after.PayoffOn(on), account.PayoffOn(on),
+            PlanComparison.EndsCashBack(account),
+            [.. after.Instalments[after.NumberOffset..].Select(one => Line(after, one))]);
     }
 
-    private const int InstalmentsToCure = 3;
+    private static Money Recovered(Loan loan, Money none, Func<AllocationLine, Money> part) => loan.Receipts.Values
+        .Where(receipt => receipt.Payment is { IsRecovery: true, IsReversed: false })
+        .SelectMany(receipt => loan.Account!.Allocations[receipt.Payment.PaymentKey].Lines)
+        .Aggregate(none, (sum, line) => sum + part(line));
 }

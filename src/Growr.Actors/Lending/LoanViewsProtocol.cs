@@ -32,9 +32,13 @@ public sealed record LoanView : IWire
     public required LoanStatus Status { get; init; }
 
     /// <summary>
-    /// The terms that the borrower agreed to at first. They are shown also when a later plan has other terms.
+    /// The terms that the borrower agreed to at first. Those of a later plan are in `planTerms`.
     /// </summary>
     public required LoanTerms Terms { get; init; }
+
+    /// <summary>The terms of the newest plan; null while the loan has its first plan.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public LoanTerms? PlanTerms { get; init; }
 
     /// <summary>
     /// How the due dates of the current plan were chosen; null if they simply follow one period after another.
@@ -46,7 +50,10 @@ public sealed record LoanView : IWire
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public LoanOpening? Opening { get; init; }
 
-    /// <summary>Number of the loan before it was imported; null for loans that began on this node.</summary>
+    /// <summary>
+    /// Number of the loan before it was imported; null for loans that began on this node, and once the borrower's
+    /// record has been erased.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Reference { get; init; }
 
@@ -114,6 +121,18 @@ public sealed record LoanView : IWire
 
     /// <summary>What was repaid after the loan was written off.</summary>
     public required Money RecoveredAfterWriteOff { get; init; }
+
+    /// <summary>Principal that was written off, also what has come back since; null unless it is WRITTEN_OFF.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Money? WrittenOffPrincipal { get; init; }
+
+    /// <summary>Penalties and interest that admins have waived; null if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Money? Waived { get; init; }
+
+    /// <summary>What was taken off the debt because the agreement does not allow it; null if nothing was.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Money? Lowered { get; init; }
 
     /// <summary>
     /// Cash-back that the borrower has earned by paying every instalment on time; zero until the loan is repaid.
@@ -207,9 +226,31 @@ public sealed record LoanView : IWire
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public LoanProposal? Proposal { get; init; }
 
+    /// <summary>A new plan that waits for the borrower's signature (`signNewPlan`); null if there is none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public PlanOffer? PlanOffer { get; init; }
+
+    /// <summary>The borrower's signature under the last new plan that needed one; null if there is none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public LoanSignature? PlanSignature { get; init; }
+
     /// <summary>Version of the loan; it grows with each change.</summary>
     public required long Version { get; init; }
 }
+
+/// <summary>
+/// A new plan that can cost more than the present one, as it would be if the borrower signed it today.
+/// </summary>
+/// <param name="On">The day on which it would begin.</param>
+/// <param name="UntilOn">The last day on which it can be signed.</param>
+/// <param name="Terms">Terms of the new plan.</param>
+/// <param name="OutstandingAmount">Everything that would be left to pay.</param>
+/// <param name="Payoff">What would settle the loan today.</param>
+/// <param name="PayoffBefore">What settles the loan today under the present plan.</param>
+/// <param name="EndsCashBack">True if the borrower would give up a cash-back that can still be earned.</param>
+/// <param name="Schedule">The instalments of the new plan.</param>
+public sealed record PlanOffer(DateOnly On, DateOnly UntilOn, LoanTerms Terms, Money OutstandingAmount, Money Payoff,
+    Money PayoffBefore, bool EndsCashBack, ImmutableArray<ScheduleLine> Schedule);
 
 /// <summary>An instalment that is not fully paid.</summary>
 /// <param name="N">Number of the instalment, from 1.</param>

@@ -25,8 +25,12 @@ namespace Growr.Actors.Lending;
 [JsonSerializable(typeof(LoanCommands.ProposeReschedule))]
 [JsonSerializable(typeof(LoanCommands.ConfirmProposal))]
 [JsonSerializable(typeof(LoanCommands.RejectProposal))]
+[JsonSerializable(typeof(LoanCommands.ProposeCorrection))]
+[JsonSerializable(typeof(LoanCommands.SignPlan))]
+[JsonSerializable(typeof(LoanCommands.DeclinePlan))]
 [JsonSerializable(typeof(LoanEvents.ApplicationReceived))]
 [JsonSerializable(typeof(LoanEvents.LoanImported))]
+[JsonSerializable(typeof(LoanEvents.ImportTakenBack))]
 [JsonSerializable(typeof(LoanEvents.ReservationGranted))]
 [JsonSerializable(typeof(LoanEvents.ApplicationDeclined))]
 [JsonSerializable(typeof(LoanEvents.LoanApplied))]
@@ -34,6 +38,7 @@ namespace Growr.Actors.Lending;
 [JsonSerializable(typeof(LoanEvents.ApprovalFailed))]
 [JsonSerializable(typeof(LoanEvents.LoanApproved))]
 [JsonSerializable(typeof(LoanEvents.LoanSigned))]
+[JsonSerializable(typeof(LoanEvents.AgreementRenewed))]
 [JsonSerializable(typeof(LoanEvents.LoanCancelled))]
 [JsonSerializable(typeof(LoanEvents.PayoutBegun))]
 [JsonSerializable(typeof(LoanEvents.PayoutEnded))]
@@ -43,6 +48,8 @@ namespace Growr.Actors.Lending;
 [JsonSerializable(typeof(LoanEvents.RecoveryReceived))]
 [JsonSerializable(typeof(LoanEvents.RepaymentReversed))]
 [JsonSerializable(typeof(LoanEvents.LoanRepaid))]
+[JsonSerializable(typeof(LoanEvents.CashBackRecounted))]
+[JsonSerializable(typeof(LoanEvents.LoanRecounted))]
 [JsonSerializable(typeof(LoanEvents.LoanReopened))]
 [JsonSerializable(typeof(LoanEvents.MoneyReturned))]
 [JsonSerializable(typeof(LoanEvents.ReturnReversed))]
@@ -50,6 +57,7 @@ namespace Growr.Actors.Lending;
 [JsonSerializable(typeof(LoanEvents.RestWaived))]
 [JsonSerializable(typeof(LoanEvents.LoanDefaulted))]
 [JsonSerializable(typeof(LoanEvents.LoanCured))]
+[JsonSerializable(typeof(LoanEvents.DueDateMoved))]
 [JsonSerializable(typeof(LoanEvents.DelinquencyPaused))]
 [JsonSerializable(typeof(LoanEvents.ServiceRequested))]
 [JsonSerializable(typeof(LoanEvents.ServiceCodeRejected))]
@@ -58,8 +66,14 @@ namespace Growr.Actors.Lending;
 [JsonSerializable(typeof(LoanEvents.ServiceProvided))]
 [JsonSerializable(typeof(LoanEvents.WriteOffProposed))]
 [JsonSerializable(typeof(LoanEvents.RescheduleProposed))]
+[JsonSerializable(typeof(LoanEvents.CorrectionProposed))]
+[JsonSerializable(typeof(LoanEvents.PlanOffered))]
+[JsonSerializable(typeof(LoanEvents.PlanOfferEnded))]
+[JsonSerializable(typeof(LoanEvents.PlanSigned))]
 [JsonSerializable(typeof(LoanEvents.ProposalRejected))]
 [JsonSerializable(typeof(LoanEvents.LoanWrittenOff))]
+[JsonSerializable(typeof(LoanEvents.WriteOffUndone))]
+[JsonSerializable(typeof(LoanEvents.ChargeWaived))]
 [JsonSerializable(typeof(LoanEvents.LoanRescheduled))]
 [JsonSerializable(typeof(LoanEvents.NoticeTaken))]
 [JsonSerializable(typeof(LoanReplies.RepaymentTaken))]
@@ -103,8 +117,12 @@ public static class LoanWire
         new("loans.propose-reschedule", typeof(LoanCommands.ProposeReschedule), Json),
         new("loans.confirm-proposal", typeof(LoanCommands.ConfirmProposal), Json),
         new("loans.reject-proposal", typeof(LoanCommands.RejectProposal), Json),
+        new("loans.propose-correction", typeof(LoanCommands.ProposeCorrection), Json),
+        new("loans.sign-plan", typeof(LoanCommands.SignPlan), Json),
+        new("loans.decline-plan", typeof(LoanCommands.DeclinePlan), Json),
         new("loans.application-received", typeof(LoanEvents.ApplicationReceived), Json),
         new("loans.imported", typeof(LoanEvents.LoanImported), Json),
+        new("loans.import-taken-back", typeof(LoanEvents.ImportTakenBack), Json),
         new("loans.reservation-granted", typeof(LoanEvents.ReservationGranted), Json),
         new("loans.application-declined", typeof(LoanEvents.ApplicationDeclined), Json),
         new("loans.applied", typeof(LoanEvents.LoanApplied), Json),
@@ -112,6 +130,7 @@ public static class LoanWire
         new("loans.approval-failed", typeof(LoanEvents.ApprovalFailed), Json),
         new("loans.approved", typeof(LoanEvents.LoanApproved), Json),
         new("loans.signed", typeof(LoanEvents.LoanSigned), Json),
+        new("loans.agreement-renewed", typeof(LoanEvents.AgreementRenewed), Json),
         new("loans.cancelled", typeof(LoanEvents.LoanCancelled), Json),
         new("loans.payout-begun", typeof(LoanEvents.PayoutBegun), Json),
         new("loans.payout-ended", typeof(LoanEvents.PayoutEnded), Json),
@@ -121,6 +140,8 @@ public static class LoanWire
         new("loans.recovery-received", typeof(LoanEvents.RecoveryReceived), Json),
         new("loans.repayment-reversed", typeof(LoanEvents.RepaymentReversed), Json),
         new("loans.repaid", typeof(LoanEvents.LoanRepaid), Json),
+        new("loans.cash-back-recounted", typeof(LoanEvents.CashBackRecounted), Json),
+        new("loans.recounted", typeof(LoanEvents.LoanRecounted), Json),
         new("loans.reopened", typeof(LoanEvents.LoanReopened), Json),
         new("loans.money-returned", typeof(LoanEvents.MoneyReturned), Json),
         new("loans.return-reversed", typeof(LoanEvents.ReturnReversed), Json),
@@ -128,6 +149,7 @@ public static class LoanWire
         new("loans.rest-waived", typeof(LoanEvents.RestWaived), Json),
         new("loans.defaulted", typeof(LoanEvents.LoanDefaulted), Json),
         new("loans.cured", typeof(LoanEvents.LoanCured), Json),
+        new("loans.due-date-moved", typeof(LoanEvents.DueDateMoved), Json),
         new("loans.delinquency-paused", typeof(LoanEvents.DelinquencyPaused), Json),
         new("loans.service-requested", typeof(LoanEvents.ServiceRequested), Json),
         new("loans.service-code-rejected", typeof(LoanEvents.ServiceCodeRejected), Json),
@@ -136,8 +158,14 @@ public static class LoanWire
         new("loans.service-provided", typeof(LoanEvents.ServiceProvided), Json),
         new("loans.write-off-proposed", typeof(LoanEvents.WriteOffProposed), Json),
         new("loans.reschedule-proposed", typeof(LoanEvents.RescheduleProposed), Json),
+        new("loans.correction-proposed", typeof(LoanEvents.CorrectionProposed), Json),
+        new("loans.plan-offered", typeof(LoanEvents.PlanOffered), Json),
+        new("loans.plan-offer-ended", typeof(LoanEvents.PlanOfferEnded), Json),
+        new("loans.plan-signed", typeof(LoanEvents.PlanSigned), Json),
         new("loans.proposal-rejected", typeof(LoanEvents.ProposalRejected), Json),
         new("loans.written-off", typeof(LoanEvents.LoanWrittenOff), Json),
+        new("loans.write-off-undone", typeof(LoanEvents.WriteOffUndone), Json),
+        new("loans.charge-waived", typeof(LoanEvents.ChargeWaived), Json),
         new("loans.rescheduled", typeof(LoanEvents.LoanRescheduled), Json),
         new("loans.notice-taken", typeof(LoanEvents.NoticeTaken), Json),
         new("loans.repayment-taken", typeof(LoanReplies.RepaymentTaken), Json),

@@ -24,9 +24,11 @@ internal static class PayingOut
                 : Refuse(Codes.Conflict, $"Payment {register.PaymentKey} was registered with another amount or day. "
                     + "Use a new payment.");
         if (Fault(loan, register.PaymentKey, register.Amount, register.On) is { } fault) return fault;
-        var schedule = RepaymentSchedule.Of(loan.Contract!, register.On);
+        // The money has moved and nobody can sign first, so the lender bears what the other day would add.
+        var limit = SignedTable.InterestIfExceeded(loan, register.On);
+        var schedule = RepaymentSchedule.Of(SignedTable.Within(loan.Contract!, limit), register.On);
         return Accept<ILoanEvent>(new LoanDisbursed(meta, loan.Key, register.PaymentKey, register.Amount, register.On, schedule.EndsOn,
-            schedule.Interest, schedule.Total));
+            schedule.Interest, schedule.Total) { InterestLimit = limit });
     }
 
     /// <summary>Why a payment cannot pay the loan out.</summary>

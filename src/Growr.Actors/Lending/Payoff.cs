@@ -21,11 +21,42 @@ internal static class Payoff
     /// <summary>Gives up the rebate, last instalments first: their interest is the least earned.</summary>
     public static LoanAccount WaiveRebate(LoanAccount account, DateOnly on) => InterestAhead.GiveUp(account, Rebate(account, on));
 
+    /// <summary>
+    /// The instalments ask for what settles the loan on a day: interest that is not earned yet leaves them.
+    /// </summary>
+    public static LoanAccount Freeze(LoanAccount account, DateOnly on)
+    {
+        if (!account.IsRecalculating) return WaiveRebate(account, on);
+        var held = account.Held.To(account, on);
+        var interest = Money.Max(account.Zero, held.Interest(account.Terms));
+        var principal = Money.Max(account.Zero, held.Owed(account.Terms) - interest);
+        var instalments = account.Instalments.ToBuilder();
+        for (var at = account.NumberOffset; at < instalments.Count; at++)
+        {
+            var one = instalments[at];
+            if (one.DueOn <= on) continue;
+            var part = at == instalments.Count - 1 ? principal : Money.Min(principal, one.UnpaidPrincipal);
+            instalments[at] =
+                (one with { Principal = one.PaidPrincipal + part, Interest = one.PaidInterest + interest })
+                .SettledIfPaid(on);
+            (principal, interest) = (principal - part, account.Zero);
+        }
+        return account with { Held = held, Instalments = instalments.ToImmutable() };
+    }
+
+    /// <summary>A day to which a due date has moved costs the same as that due date.</summary>
+    public static DateOnly CountsAs(LoanAccount account, DateOnly on) =>
+        account.Instalments.Skip(account.NumberOffset).LastOrDefault(one => one.DueOn <= on) is { } due
+        && on <= due.PayBy ? due.DueOn : on;
+
     /// <summary>All that is due, what the borrower holds beside it, and what that has earned.</summary>
     private static Money OfBalance(LoanAccount account, DateOnly on) => account.Held.To(account, on).Owed(account.Terms) + account.Outstanding
         - account.Sum(one => one.DueOn > on ? one.UnpaidInterest + one.UnpaidPrincipal : account.Zero);
 
-    private static Money Rebate(LoanAccount account, DateOnly on) => account.Terms.EarlySettlementRebate switch
+    private static Money Rebate(LoanAccount account, DateOnly on) =>
+        RebateOn(account, account.Contract.HasEarlierRules ? on : CountsAs(account, on));
+
+    private static Money RebateOn(LoanAccount account, DateOnly on) => account.Terms.EarlySettlementRebate switch
     {
         _ when account.Sum(one => one.Outstanding).IsZero => account.Zero,
         EarlySettlementRebate.ProRata => Money.Max(account.Zero, account.Sum(one => one.Number <= account.NumberOffset || one.DueOn <= on || one.Period.FromOn < on ? account.Zero

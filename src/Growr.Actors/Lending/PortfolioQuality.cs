@@ -25,10 +25,14 @@ public sealed class PortfolioQuality
     /// <summary>Outstanding principal of running and defaulted loans.</summary>
     public Money GrossLoanPortfolio { get; }
 
-    /// <summary>Balance of loans late by more than a number of days. Rescheduled loans count as late by more than 30 until cured.</summary>
+    /// <summary>
+    /// Balance of loans late by more than a number of days. Until a new plan has been kept, its loan counts as late by
+    /// more than 30, and by more than 90 if it is in default.
+    /// </summary>
     public AtRisk LateByMoreThan(int days)
     {
-        var amount = _loans.Where(loan => loan.DaysPastDue > days || (loan.IsRescheduledNotCured && days <= RescheduledAtRiskDays))
+        var amount = _loans.Where(loan => loan.DaysPastDue > days || (loan.IsRescheduledNotCured
+                && days <= (loan.Status == LoanStatus.Defaulted ? DefaultedAtRiskDays : RescheduledAtRiskDays)))
             .Aggregate(Money.Zero(GrossLoanPortfolio.Currency), (sum, loan) => sum + loan.OutstandingPrincipal);
         return new AtRisk(amount, RateE4.Ratio(amount.Exact(), GrossLoanPortfolio.Exact()));
     }
@@ -41,5 +45,6 @@ public sealed class PortfolioQuality
     public AtRisk Par180 => LateByMoreThan(180);
 
     private const int RescheduledAtRiskDays = 30;
+    private const int DefaultedAtRiskDays = 90;
     private readonly ImmutableArray<PortfolioLoan> _loans;
 }

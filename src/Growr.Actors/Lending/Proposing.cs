@@ -11,12 +11,15 @@ internal static class Proposing
 {
     public static Decision<ILoanEvent> Decide(Loan loan, ILoanCommand command, EventMeta meta) => command switch
     {
+        RejectProposal when loan.Offer is not null => Replanning.Decline(loan, meta),
         RejectProposal => loan.Proposal is null ? NothingProposed : Accept<ILoanEvent>(new ProposalRejected(meta, loan.Key)),
         ConfirmProposal confirm => Confirm(loan, confirm, meta),
         _ when command.By == ActorId.System => NoPerson,
         ProposeWriteOff propose => Unless(WriteOffFault(loan, propose.On) ?? OpenFault(loan), new WriteOffProposed(meta, loan.Key, propose.Reason)),
         ProposeReschedule propose => Unless(RescheduleFault(loan, propose) ?? OpenFault(loan),
             new RescheduleProposed(meta, loan.Key, propose.Terms, propose.Duration, propose.Reason) { DueDates = propose.DueDates }),
+        ProposeCorrection propose => Propose(loan, propose.Correction, propose.Reason, propose.On, meta),
+        PauseDelinquency pause => Pause(loan, pause, meta),
         _ => throw new UnreachableException(command.GetType().Name),
     };
 
@@ -24,14 +27,27 @@ internal static class Proposing
     public static Loan? Preview(Loan loan, LoanQueries.GetRescheduled plan)
     {
         var propose = new ProposeReschedule(loan.Id, new("preview"), ActorId.System, plan.Terms, plan.Duration, "");
+        var proposal = new LoanProposal(0, propose.By, "", plan.Terms, plan.Duration) { DueDates = plan.DueDates };
         return RescheduleFault(loan, propose with { DueDates = plan.DueDates }) is null && plan.On >= loan.Account!.AsOf
-            ? loan with { Account = Rescheduled(loan.Account, plan.On, plan.Terms, plan.Duration, plan.DueDates) }
+            ? loan with { Account = Replanning.Account(loan.Account, proposal, plan.On), Offer = null }
             : null;
     }
 
-    private static LoanAccount Rescheduled(
-        LoanAccount account, DateOnly on, LoanTerms terms, int duration, DueDates? dates) => account.Corrected()
-        .Add(new AccountFact.Rescheduled(on, terms, duration, IsCostCapped: true) { DueDates = dates });
+    /// <summary>A pause needs a second person if it reaches back into days that the loan has counted.</summary>
+    private static Decision<ILoanEvent> Pause(Loan loan, PauseDelinquency pause, EventMeta meta)
+    {
+        var days = new LoanCorrection(CorrectionKind.Pause) { FromOn = pause.FromOn, UntilOn = pause.UntilOn };
+        if (Correcting.Fault(loan, days, pause.FromOn) is { } fault) return fault;
+        var proposal = new LoanProposal(0, pause.By, pause.Reason, null, 0) { Correction = days };
+        return pause.FromOn >= loan.Account!.AsOf
+            ? Accept(Correcting.Events(loan, proposal, pause.FromOn, meta))
+            : Propose(loan, days, pause.Reason, pause.FromOn, meta);
+    }
+
+    private static Decision<ILoanEvent> Propose(
+        Loan loan, LoanCorrection correction, string reason, DateOnly on, EventMeta meta) =>
+        Unless(Correcting.Fault(loan, correction, on) ?? OpenFault(loan),
+            new CorrectionProposed(meta, loan.Key, correction, reason));
 
     private static Decision<ILoanEvent> Confirm(Loan loan, ConfirmProposal confirm, EventMeta meta)
     {
@@ -46,20 +62,32 @@ internal static class Proposing
         if (confirm.On < account.AsOf)
             return Refuse(Codes.Validation, $"{ValueDate.Text(confirm.On)} is before the last change of this loan. "
                 + $"Give {ValueDate.Text(account.AsOf)} or a later day.") with { Field = "on" };
-        if (proposal.Terms is null)
-            return Unless(WriteOffFault(loan, confirm.On), new LoanWrittenOff(meta, loan.Key, proposal.By, confirm.On,
-                account.AdvanceTo(confirm.On).OutstandingPrincipal, proposal.Reason));
-        var after = Rescheduled(account, confirm.On, proposal.Terms, proposal.Duration, proposal.DueDates);
-        return Accept<ILoanEvent>(new LoanRescheduled(meta, loan.Key, proposal.By, confirm.On, proposal.Terms, proposal.Duration,
-            proposal.Reason, after.EndsOn) { IsCostCapped = true, IsCorrected = account.IsAsReleased, DueDates = proposal.DueDates });
+        if (proposal.Correction is { } correction)
+            return Correcting.Fault(loan, correction, confirm.On) is { } fault
+                ? fault
+                : Accept(Correcting.Events(loan, proposal, confirm.On, meta));
+        return proposal.Terms is null ? WriteOff(loan, confirm, meta) : Replanning.Confirm(loan, confirm, meta);
+    }
+
+    private static Decision<ILoanEvent> WriteOff(Loan loan, ConfirmProposal confirm, EventMeta meta)
+    {
+        if (WriteOffFault(loan, confirm.On) is { } fault) return fault;
+        var (after, proposal) = (loan.Account!.Add(new AccountFact.WrittenOff(confirm.On)), loan.Proposal!);
+        return Recounting.IsNeeded(after)
+            ? Recounting.Before(loan, confirm, confirm.On, meta)
+            : Accept<ILoanEvent>(
+                new LoanWrittenOff(meta, loan.Key, proposal.By, confirm.On, after.OutstandingPrincipal,
+                    proposal.Reason));
     }
 
     private static Decision<ILoanEvent> Unless(Refusal? fault, ILoanEvent @event) => fault is null ? Accept(@event) : fault;
 
     private static Refusal? OpenFault(Loan loan) =>
-        loan.Proposal is null
-            ? null
-            : Refuse(Codes.IllegalState, "Another proposal for this loan is open. Confirm or reject it first.");
+        loan.Offer is not null
+            ? Refuse(Codes.IllegalState, "A new plan waits for the borrower's signature. Wait for it, or reject it.")
+        : loan.Proposal is not null
+            ? Refuse(Codes.IllegalState, "Another proposal for this loan is open. Confirm or reject it first.")
+        : null;
 
     private static Refusal? WriteOffFault(Loan loan, DateOnly on)
     {

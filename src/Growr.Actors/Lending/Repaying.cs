@@ -21,9 +21,15 @@ internal static class Repaying
     /// that never would have been.</summary>
     public static IEnumerable<ILoanEvent> Consequences(Loan loan, LoanAccount after, DateOnly on, EventMeta meta)
     {
+        if (loan.Status == LoanStatus.Repaid && after.IsRepaid && after.CashBack != loan.CashBack)
+            yield return new CashBackRecounted(meta, loan.Key, after.CashBack);
         if (loan.Status is not (LoanStatus.Disbursed or LoanStatus.Defaulted)) yield break;
-        var isUndone = on < loan.DefaultedOn && Arrears.DaysPastDueMax(after) <= loan.Contract!.Terms.DefaultAfterDays;
-        if (isUndone || (loan.Status == LoanStatus.Defaulted && !after.IsRepaid && after.ArrearsOn(after.AsOf).DaysPastDue == 0))
+        // A new plan ends arrears without a payment, so the default before it lasts until the plan has been kept.
+        var isReplanned = loan.DefaultedOn <= after.NewPlan?.On;
+        var isUndone = on < loan.DefaultedOn && !isReplanned
+            && Arrears.DaysPastDueMax(after) <= loan.Contract!.Terms.DefaultAfterDays;
+        if (isUndone || (loan.Status == LoanStatus.Defaulted && !after.IsRepaid
+            && after.ArrearsOn(after.AsOf).DaysPastDue == 0 && (!isReplanned || after.IsPlanKept)))
             yield return new LoanCured(meta, loan.Key, on) { IsDefaultUndone = isUndone };
         if (after.IsRepaid) yield return new LoanRepaid(meta, loan.Key, on, after.CashBack);
     }
@@ -50,8 +56,11 @@ internal static class Repaying
             return Refuse(Codes.Validation, $"{register.Amount} cannot be a repayment. Give an amount above zero "
                 + $"in {account.Currency}.") with { Field = "amount" };
         if (register.On < account.BeganOn) return TooEarly(register.On, account.BeganOn, account.IsImported);
-        var isRecovery = loan.Status == LoanStatus.WrittenOff;
+        var isRecovery = register.On >= loan.WrittenOffOn;
         var after = (isRecovery ? account : account.Corrected()).Add(new AccountFact.Repaid(register.On, register.PaymentKey, register.Amount));
+        // The payoff that the borrower was told has counted without the earlier rules, too.
+        if (Recounting.IsNeeded(after) || Recounting.IsNeeded(account.AdvanceTo(register.On)))
+            return Recounting.Before(loan, register, after.AsOf, meta);
         var allocation = after.Allocations[register.PaymentKey];
         if (!register.AllowCredit && allocation.Credited.IsPositive)
             return Refuse(Codes.LimitExceeded, $"{register.Amount} is more than is "
@@ -60,6 +69,10 @@ internal static class Repaying
             ? new RecoveryReceived(meta, loan.Key, register.PaymentKey, register.Amount, register.On, allocation, after.Outstanding)
             : new RepaymentRegistered(meta, loan.Key, register.PaymentKey, register.Amount, register.On, allocation, after.Outstanding,
                 Reallocated(account, after)) { IsCorrected = account.IsAsReleased };
+        // A loan that was paid before its write-off was never lost.
+        if (register.On < loan.WrittenOffOn && after.Resumed().IsRepaid)
+            return Accept<ILoanEvent>(
+                [taken, .. Correcting.UndoWriteOff(loan.Apply(taken), meta.By, null, after.AsOf, meta)]);
         return Accept<ILoanEvent>([taken, .. Consequences(loan, after, register.On, meta)]);
     }
 
@@ -73,8 +86,9 @@ internal static class Repaying
         var after = account.Reverse(reverse.PaymentKey);
         var reversed = new RepaymentReversed(meta, loan.Key, reverse.PaymentKey, known.Payment.Amount, reverse.Reason, after.Outstanding,
             Reallocated(account, after));
-        return loan.Status == LoanStatus.Repaid && !after.IsRepaid
-            ? Accept<ILoanEvent>(reversed, new LoanReopened(meta, loan.Key))
-            : Accept<ILoanEvent>(reversed);
+        if (loan.Status != LoanStatus.Repaid) return Accept<ILoanEvent>(reversed);
+        return after.IsRepaid
+            ? Accept<ILoanEvent>([reversed, .. Consequences(loan, after, after.AsOf, meta)])
+            : Accept<ILoanEvent>(reversed, new LoanReopened(meta, loan.Key));
     }
 }

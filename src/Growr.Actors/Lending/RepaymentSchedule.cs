@@ -24,19 +24,22 @@ public sealed record RepaymentSchedule(LoanContract Contract, ImmutableArray<Sch
     {
         var terms = contract.Terms;
         var periods = contract.Periods(disbursedOn, anchorOn ?? disbursedOn).ToList();
-        if (terms.IsFixedPlan) return Finish(contract, FlatPlan.Rows(terms, contract.Principal, periods, contract.IsAsReleased));
-        var plan = new BalancePlan(terms, periods.Count, contract.IsAsReleased);
+        var room = contract.CapitalisedMax;
+        if (terms.IsFixedPlan)
+            return Finish(contract,
+                FlatPlan.Rows(terms, contract.Principal, periods, contract.IsAsReleased, capitalisedMax: room));
+        var plan = new BalancePlan(terms, periods.Count, contract.IsAsReleased) { CapitalisedMax = room };
         var rows = plan.Rows(contract.Principal, periods, firstNumber: 1);
         return Finish(contract, rows) with { Level = plan.Level };
     }
 
     private static RepaymentSchedule Finish(LoanContract contract, IReadOnlyList<ScheduleRow> rows)
     {
-        var left = contract.CostMax;
+        var left = contract.InterestMax;
         var capped = rows.Select(row =>
         {
             var interest = Money.Min(row.Interest, left);
-            left -= interest;
+            left -= contract.HasEarlierRules ? interest : interest + row.CapitalisedInterest;
             return row with { Interest = interest };
         }).ToArray();
         if (contract.Terms.FeeMode == FeeMode.Add) capped[0] = capped[0] with { Fee = contract.DisbursementFee };

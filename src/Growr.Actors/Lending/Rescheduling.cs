@@ -12,31 +12,49 @@ internal static class Rescheduling
         var on = fact.On;
         if (account.IsRecalculating) account = account with { Held = account.Held.To(account, on) };
         var interest = InterestEarned(account, on);
-        // LIMIT: what was paid ahead of a flat plan lowers the interest of the next one; if that is flat, too, it does so up to nothing.
         var ahead = Money.Max(account.Zero, -interest);
         interest += ahead;
+        if (fact.IsAheadPrincipal && !account.IsRecalculating)
+            (account, ahead) =
+                (InterestAhead.AsPrincipal(account, Money.Min(ahead, PrincipalOwed(account, on))), account.Zero);
         var (fee, penalty) = (account.Sum(one => one.UnpaidFee), account.Sum(one => one.UnpaidPenalty));
         var keptCount = 1 + Enumerable.Range(0, account.Instalments.Length)
             .LastOrDefault(at => account.Instalments[at].Paid.IsPositive || account.Instalments[at].DueOn <= on, -1);
         var kept = account.Instalments[..keptCount].Select(one => one.ReducedToPaid(on)).ToImmutableArray();
         // The fee for paying out was settled by the first plan.
         var terms = fact.Terms with { DisbursementFeeFixed = null, DisbursementFeeRate = RateE4.Zero };
-        var contract = new LoanContract(terms, PrincipalOwed(account, on), fact.DurationPeriods) { DueDates = fact.DueDates, IsAsReleased = account.Contract.IsAsReleased };
+        var (principal, hasEarlierRules) = (PrincipalOwed(account, on), account.Contract.HasEarlierRules);
+        var left = account.Contract.CostMax - account.Penalties - account.Waived - interest - Sum(one => one.Interest);
+        if (!hasEarlierRules)
+            left -= Money.Max(account.Zero, Sum(one => one.Principal) + principal - account.Contract.Principal);
+        var contract = new LoanContract(terms, principal, fact.DurationPeriods)
+        {
+            DueDates = fact.DueDates,
+            IsAsReleased = account.Contract.IsAsReleased,
+            HasEarlierRules = hasEarlierRules,
+            InterestLimit = hasEarlierRules ? null : Money.Max(account.Zero, left),
+        };
         var plan = RepaymentSchedule.Of(contract, on);
-        var left = account.Contract.CostMax - account.Penalties - interest - kept.Aggregate(account.Zero, (sum, one) => sum + one.Interest);
-        var held = HeldBalance.Of(on, contract.Principal, interest - ahead, fact.IsCostCapped ? Money.Min(left, contract.CostMax) : contract.CostMax);
+        var room = fact.IsCostCapped ? Money.Min(left, contract.CostMax) : contract.InterestMax;
+        var held = HeldBalance.Of(on, contract.Principal, interest - ahead, room);
         var fresh = plan.Rows.Select(row => Instalment.Of(Without(ref ahead, fact.IsCostCapped ? Within(ref left, row) : row), kept.Length)).ToArray();
         fresh[0] = fresh[0] with
         {
             Interest = fresh[0].Interest + interest, AccruedBefore = fresh[0].AccruedBefore + interest,
             Fee = fee, Penalty = penalty,
         };
-        return account with
+        var replanned = account with
         {
             Terms = terms, Instalments = [.. kept, .. fresh], Level = plan.Level, Held = held, NumberOffset = kept.Length,
             PlannedCount = kept.Length + fresh.Length,
             ScheduleVersion = account.ScheduleVersion + 1,
         };
+        // What was paid ahead beyond all interest of a flat plan is not lost.
+        return ahead.IsPositive && terms.IsFixedPlan && !hasEarlierRules
+            ? InterestAhead.AsPrincipal(replanned, Money.Min(ahead, principal))
+            : replanned;
+
+        Money Sum(Func<Instalment, Money> part) => kept.Aggregate(account.Zero, (sum, one) => sum + part(one));
     }
 
     /// <summary>The row with as much interest as the contract still allows.</summary>

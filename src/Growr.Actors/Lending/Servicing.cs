@@ -27,17 +27,9 @@ internal static class Servicing
     };
 
     /// <summary>The end of a day also ends the codes whose time is over.</summary>
-    public static Decision<ILoanEvent> Lapse(Loan loan, Decision<ILoanEvent> aged, EventMeta meta)
-    {
-        ILoanEvent[] lapsed = [.. loan.Services.Where(request => request.CodeHash is not null && meta.At >= request.Service.CodeExpiresAt)
+    public static ILoanEvent[] Lapsed(Loan loan, EventMeta meta) =>
+        [.. loan.Services.Where(request => request.CodeHash is not null && meta.At >= request.Service.CodeExpiresAt)
             .Select(request => new ServiceExpired(meta, loan.Key, request.Service.Key, Refusal: null))];
-        return (lapsed, aged) switch
-        {
-            ([], _) or (_, Decision<ILoanEvent>.Refused) => aged,
-            (_, Decision<ILoanEvent>.Accepted { Events: var events }) => Accept<ILoanEvent>([.. lapsed, .. events]),
-            _ => Accept(lapsed),
-        };
-    }
 
     public static Loan Apply(Loan loan, ILoanEvent @event) => @event switch
     {

@@ -44,9 +44,9 @@ internal static class LoanChecks
         if (loan.Duration < offer.LoanMinDuration || loan.Duration > offer.LoanMaxDuration)
             yield return Limit(
                 $"the duration is not within {offer.LoanMinDuration} to {offer.LoanMaxDuration} instalments.");
-        if (loan.Amount > offer.Amount - project.Loans.Used)
+        if (offer.Amount - project.Loans.OpenAmount is var left && loan.Amount > left)
             yield return new(Checks.Funds, Codes.LimitExceeded,
-                $"only {offer.Amount - project.Loans.Used} of the project's amount is left to lend.");
+                $"only {left} of the project's amount is left to lend.");
         foreach (var fault in project.Loans.OpenOf(loan.SubjectDid).Faults(offer.OpenLoansPerBorrowerMax))
             yield return new(Checks.OtherLoans, Codes.NotEligible, fault);
     }

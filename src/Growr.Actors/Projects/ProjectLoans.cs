@@ -18,6 +18,10 @@ public sealed record ProjectLoans(Money Used, ImmutableDictionary<LoanKey, Proje
 
     public int OpenCount => ByKey.Values.Count(loan => IsOpen(loan.Standing));
 
+    /// <summary>What counts against the project's amount: a loan that has ended makes room for another.</summary>
+    public Money OpenAmount => ByKey.Values.Where(loan => IsOpen(loan.Standing))
+        .Aggregate(Money.Zero(Used.Currency), (sum, loan) => sum + loan.Amount!.Value);
+
     public static bool IsOpen(LoanStanding standing) =>
         standing is LoanStanding.Reserved or LoanStanding.Disbursed or LoanStanding.Defaulted;
 

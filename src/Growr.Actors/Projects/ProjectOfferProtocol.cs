@@ -206,7 +206,9 @@ public sealed record ProjectOffer
     /// <summary>Last day on which loans are given, after `startDate`.</summary>
     public required DateOnly EndDate { get; init; }
 
-    /// <summary>The most that all loans together can come to. The project has the currency of this amount.</summary>
+    /// <summary>
+    /// The most that all open loans together can come to. The project has the currency of this amount.
+    /// </summary>
     public required Money Amount { get; init; }
 
     /// <summary>

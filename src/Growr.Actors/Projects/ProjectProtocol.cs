@@ -33,7 +33,7 @@ public enum LoanStanding
 
     Defaulted,
 
-    /// <summary>Repaid or written off: its amount stays used up.</summary>
+    /// <summary>Repaid or written off: its amount can be lent again.</summary>
     Ended,
 
     /// <summary>Cancelled or declined: its amount is free again.</summary>

@@ -169,6 +169,7 @@ public sealed class DueDatesTests
             new ProposeReschedule(Id, stories.NextId, Admin, Terms, 3, "harvest") { DueDates = dates }
         );
         var loan = stories.Do(proposed, new ConfirmProposal(Id, stories.NextId, Other, new DateOnly(2026, 3, 1)));
+        loan = stories.Do(loan, stories.SignPlan(loan, new DateOnly(2026, 3, 1)));
         // The fifth of April is a Sunday.
         Assert.Equal(
             [new(2026, 4, 6), new(2026, 5, 5), new(2026, 6, 5)],

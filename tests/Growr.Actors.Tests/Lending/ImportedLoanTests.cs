@@ -94,11 +94,7 @@ public sealed class ImportedLoanTests
                 .Refused(loan, new ReverseDisbursement(Id, stories.NextId, Admin, new PaymentKey(Id.Key), "wrong"))
                 .Code
         );
-        loan = stories.Do(
-            loan,
-            new ProposeReschedule(Id, stories.NextId, Admin, Terms with { Type = LoanType.Declining }, 10, "flood")
-        );
-        loan = stories.Do(loan, new ConfirmProposal(Id, stories.NextId, Other, On));
+        loan = stories.Replanned(loan, Terms with { Type = LoanType.Declining }, 10, On);
         Assert.Equal(
             (Kesh("12000.00"), Kesh("12167.50")),
             (loan.Account!.OutstandingPrincipal, loan.Account.PayoffOn(On))
@@ -125,6 +121,66 @@ public sealed class ImportedLoanTests
             new LoanStories().Refused(Loan.Empty(Id), import with { Opening = opening }).Message,
             StringComparison.Ordinal
         );
+    }
+
+    [Theory]
+    [InlineData(LoanType.Flat)]
+    [InlineData(LoanType.Declining)]
+    [InlineData(LoanType.EqualPrincipal)]
+    public void Arrears_stay_what_they_were_and_so_do_the_later_instalments(LoanType type)
+    {
+        // Of December's instalment, the fourth, 100.00 are unpaid.
+        var (import, on) = (Declining("2025-12-15", 9), new DateOnly(2025, 12, 15));
+        var terms = import.Terms with { Type = type };
+        var later = RepaymentSchedule.Of(new LoanContract(terms, Kesh("20000.00"), 12), import.DisbursedOn).Rows[4..];
+        var opening = import.Opening with
+        {
+            On = on,
+            Principal = later.Aggregate(Kesh("100.00"), (sum, row) => sum + row.Principal),
+            Interest = type == LoanType.Flat ? later.Aggregate(Kesh("0"), (sum, row) => sum + row.Interest) : Kesh("0"),
+            Penalty = Kesh("0"),
+        };
+        var account = new LoanStories().Do(Loan.Empty(Id), import with { Terms = terms, Opening = opening }).Account!;
+        Assert.Equal((Kesh("100.00"), opening.Total), (account.ArrearsOn(on.AddDays(1)).Total, account.PayoffOn(on)));
+        Assert.All(account.Instalments[^8..].Zip(later), pair =>
+            Assert.InRange((pair.Item1.Total - pair.Item2.Total).MinorUnits, -5, 5));
+    }
+
+    [Fact]
+    public void Interest_that_was_added_to_the_balance_can_make_it_more_than_was_lent_up_to_the_cap()
+    {
+        var import = Declining();
+        import = import with
+        {
+            Terms = import.Terms with
+            {
+                GracePeriod = 5,
+                GraceMode = GraceMode.Capitalise,
+                TotalCostCap = RateE4.FromPercent(10),
+            },
+            Opening = import.Opening with { Principal = Kesh("21500.00") },
+        };
+        var stories = new LoanStories();
+        var loan = stories.Do(Loan.Empty(Id), import);
+        Assert.Equal(Kesh("21667.50"), loan.Account!.PayoffOn(On));
+        Assert.Equal(Kesh("22000.00"), stories.Do(loan, stories.End(On)).Account!.Outstanding);
+        Assert.Equal(Codes.Validation, stories.Refused(Loan.Empty(Id),
+            import with { Opening = import.Opening with { Principal = Kesh("22000.01") } }).Code);
+    }
+
+    [Fact]
+    public void Two_admins_take_a_wrong_import_back_once_no_payment_counts_on_it()
+    {
+        var stories = new LoanStories();
+        var loan =
+            stories.Do(stories.Do(Loan.Empty(Id), Declining("2025-09-15", 11)), stories.Repay("p", "100.00", On));
+        var back = stories.Correct(new(CorrectionKind.TakeBackImport), On);
+        Assert.StartsWith("Payments are booked", stories.Refused(loan, back).Message, StringComparison.Ordinal);
+        Assert.Equal(Codes.IllegalState, stories.Refused(stories.Disbursed, back).Code);
+        loan = stories.Do(loan, new ReverseRepayment(Id, stories.NextId, Admin, PaymentKey.From("p"), "wrong loan"));
+        var view = LoanViews.Of(stories.Agree(loan, back, On));
+        Assert.Equal((LoanStatus.Cancelled, Kesh("0"), null), (view.Status, view.OutstandingAmount, view.Disbursement));
+        Assert.Null(Actors.Accounting.LedgerLoan.Of(view).PaidOutOn);
     }
 
     private static readonly Gen<Import> Imports = Gen.Select(
@@ -241,7 +297,7 @@ public sealed class ImportedLoanTests
                                     new Money(one.Item2, Kes)
                                 )
                         )
-                        .Aggregate(Opened(import), (one, fact) => one.Add(fact));
+                        .Aggregate(Opened(import).Recounted(), (one, fact) => one.Add(fact));
                     var paid = payments.Aggregate(Money.Zero(Kes), (sum, one) => sum + new Money(one.Item2, Kes));
                     var before = import.Application.Amount - import.Opening.Principal;
                     Assert.Equal(paid, account.Repaid - before + account.CreditBalance);
@@ -255,6 +311,10 @@ public sealed class ImportedLoanTests
                 }
             );
 
-    private static LoanAccount Opened(Import import) =>
-        LoanAccount.Open(Importing.ContractOf(import.Application, import.Terms, import.Opening), import.DisbursedOn);
+    private static LoanAccount Opened(Import import)
+    {
+        var contract = Importing.ContractOf(import.Application, import.Terms, import.Opening);
+        var isPartlyPaid = ImportedAccount.IsOldestPartlyPaid(contract, import.DisbursedOn, import.Opening);
+        return LoanAccount.Open(contract with { KeepsInstalments = isPartlyPaid }, import.DisbursedOn);
+    }
 }

@@ -1,5 +1,4 @@
 using Growr.Actors.Lending;
-using static Growr.Actors.Lending.LoanCommands;
 using static Growr.Actors.Tests.Lending.LoanStories;
 
 namespace Growr.Actors.Tests.Lending;
@@ -58,16 +57,10 @@ public sealed class LateEntryTests
     public void A_new_plan_is_made_again_of_what_was_owed_then()
     {
         var on = new DateOnly(2026, 3, 1);
-        var planned = _stories.Do(
-            _stories.Do(_stories.Disbursed, new ProposeReschedule(Id, _stories.NextId, Admin, Terms, 5, "flood")),
-            new ConfirmProposal(Id, _stories.NextId, Other, on)
-        );
+        var planned = _stories.Replanned(_stories.Disbursed, Terms, 5, on);
         var entered = _stories.Do(planned, _stories.Repay("p", "109.00", new DateOnly(2026, 2, 14)));
         var paid = _stories.Do(_stories.Disbursed, _stories.Repay("p", "109.00", new DateOnly(2026, 2, 14)));
-        var inOrder = _stories.Do(
-            _stories.Do(paid, new ProposeReschedule(Id, _stories.NextId, Admin, Terms, 5, "flood")),
-            new ConfirmProposal(Id, _stories.NextId, Other, on)
-        );
+        var inOrder = _stories.Replanned(paid, Terms, 5, on);
         Assert.Equal(inOrder.Account!.Instalments, entered.Account!.Instalments);
     }
 

@@ -92,6 +92,8 @@ public sealed class LoanAccountVectorTests
         }
         vector.Same(fees, charged);
         vector.SameAmount(vector.Root["expected"]!["writtenOffPrincipal"], account.OutstandingPrincipal);
+        // The vector goes on asking for the interest that was still to come, as stored write-offs do.
+        account = account with { Contract = account.Contract with { HasEarlierRules = true } };
         account = account.Add(new AccountFact.WrittenOff(account.AsOf));
         account = PayAndCompare(vector, payments[3], account, 3);
         CompareAllocation(vector, vector.Root["expected"]!["recoveryAllocation"]!.AsArray(), account.Allocations[PaymentKey.From("p3")]);

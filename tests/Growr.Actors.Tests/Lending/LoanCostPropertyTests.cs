@@ -208,6 +208,34 @@ public sealed class LoanCostPropertyTests
                 }
             );
 
+    [Fact]
+    public void Nobody_pays_more_than_the_cap_whatever_the_payments_and_the_plans() =>
+        Gen.Select(Accounts, Terms, Gen.Int[4, 9], Gen.Int[0, 200], Gen.Int[1, 60])
+            .ForAll(
+                (one, terms, count, days, percent) =>
+                {
+                    var fact = new AccountFact.Rescheduled(one.On, terms, count, true) { IsAheadPrincipal = true };
+                    var (on, contract) = (one.On.AddDays(days), one.Account.Contract);
+                    foreach (var account in (LoanAccount[])[one.Account, one.Account.Add(fact)])
+                    {
+                        var part = new Money(1 + account.PayoffOn(on).MinorUnits * percent / 100, Kes);
+                        var end = Pay(account, on, part).AdvanceTo(EndOn.AddYears(2));
+                        var most = contract.Principal + contract.CostMax + end.Sum(row => row.Fee);
+                        Assert.True(end.Repaid + end.Outstanding <= most, $"{end.Cost} of {contract.CostMax}");
+                    }
+                }
+            );
+
+    [Fact]
+    public void A_write_off_asks_for_what_would_have_settled_the_loan_that_day() =>
+        Accounts.ForAll(one =>
+        {
+            var lost = one.Account.Add(new AccountFact.WrittenOff(one.On));
+            Assert.Equal(one.Account.PayoffOn(one.On) - one.Account.DepositUnpaid, lost.PayoffOn(EndOn));
+            Assert.All(lost.Instalments, row =>
+                Assert.False(row.UnpaidPrincipal.IsNegative || row.UnpaidInterest.IsNegative));
+        });
+
     private static (Money Payoff, Money Outstanding, Money Principal, Money Credit, Money Deposit) Figures(
         LoanAccount account,
         DateOnly on

@@ -105,7 +105,7 @@ public sealed class LoanCostTests
     [Theory]
     [InlineData(LoanType.Declining, "494.65")]
     // 500.00 for another month cost 10.00, and 20.00 of interest were paid ahead.
-    [InlineData(LoanType.Flat, "500.00")]
+    [InlineData(LoanType.Flat, "490.00")]
     public void A_new_plan_does_not_ask_again_for_interest_paid_ahead(LoanType type, string owed)
     {
         var account = Open(Declining with { Type = type }, "1000.00", 2);

@@ -57,7 +57,8 @@ public sealed class LoanProposalTests
         var loan = _stories.Do(_stories.Do(Proposed, new RejectProposal(Id, _stories.NextId, Admin)), new ProposeReschedule(Id, _stories.NextId, Admin, Terms, 12, "flood"));
         Assert.Equal((2, "flood", 12), (loan.Proposal!.Number, loan.Proposal.Reason, loan.Proposal.Duration));
         Assert.Equal(Codes.Conflict, _stories.Refused(loan, new ConfirmProposal(Id, _stories.NextId, Other, LateOn) { Proposal = 1 }).Code);
-        Assert.Equal(1, _stories.Do(loan, new ConfirmProposal(Id, _stories.NextId, Other, LateOn) { Proposal = 2 }).RescheduledCount);
+        Assert.Equal(2, _stories.Do(loan,
+            new ConfirmProposal(Id, _stories.NextId, Other, LateOn) { Proposal = 2 }).Offer!.Plan.Number);
     }
 
     [Fact]
@@ -84,8 +85,7 @@ public sealed class LoanProposalTests
     public void A_reschedule_makes_a_new_plan_that_is_at_risk_until_three_instalments_came_on_time()
     {
         var on = new DateOnly(2026, 3, 1);
-        var loan = _stories.Do(_stories.Disbursed, new ProposeReschedule(Id, _stories.NextId, Admin, Terms with { InterestRate = RateE4.Zero }, 4, "flood"));
-        loan = _stories.Do(loan, new ConfirmProposal(Id, _stories.NextId, Other, on));
+        var loan = _stories.Replanned(_stories.Disbursed, Terms with { InterestRate = RateE4.Zero }, 4, on);
         var view = LoanViews.Of(loan);
         Assert.Equal((2, 1, true, PaidOutOn), (view.ScheduleVersion, view.RescheduledCount, view.IsRescheduledNotCured, view.StartDate!.Value));
         Assert.Equal(Kesh("600.00"), view.OutstandingPrincipal);
@@ -107,10 +107,12 @@ public sealed class LoanProposalTests
         Money CostOf(LoanAccount one) => one.Sum(row => row.Interest) + one.Penalties;
         Assert.Equal(Kesh("120.00"), CostOf(account));
         Assert.Equal(Kesh("120.00"), CostOf(account.Add(new AccountFact.Rescheduled(on, terms, 6, IsCostCapped: true))));
-        // What was agreed on before stays as it was.
-        Assert.True(CostOf(account.Add(new AccountFact.Rescheduled(on, terms, 6, IsCostCapped: false))) > Kesh("200.00"));
-        var loan = _stories.Do(_stories.Disbursed, new ProposeReschedule(Id, _stories.NextId, Admin, Terms, 12, "flood"));
-        _stories.Do(loan, new ConfirmProposal(Id, _stories.NextId, Other, on));
+        // What was stored before replays as it was, until the loan is counted again.
+        var earlier = LoanAccount.Open(account.Contract with { HasEarlierRules = true }, PaidOutOn)
+            .Add(new AccountFact.Rescheduled(on, terms, 6, IsCostCapped: false));
+        Assert.True(CostOf(earlier) > Kesh("200.00"));
+        Assert.Equal(Kesh("120.00"), CostOf(earlier.Recounted()));
+        _stories.Replanned(_stories.Disbursed, Terms, 12, on);
         Assert.True(Assert.IsType<LoanEvents.LoanRescheduled>(_stories.Events[^1]).IsCostCapped);
     }
 
@@ -153,10 +155,24 @@ public sealed class LoanProposalTests
     }
 
     [Fact]
-    public void A_pause_that_covers_the_delay_cures_a_default()
+    public void One_admin_pauses_days_that_are_not_counted_yet()
+    {
+        var from = _stories.Defaulted.Account!.AsOf;
+        var loan = _stories.Do(_stories.Defaulted,
+            new PauseDelinquency(Id, _stories.NextId, Admin, from, from.AddDays(30), "flood"));
+        Assert.Equal((LoanStatus.Defaulted, null, 1), (loan.Status, loan.Proposal, loan.Account!.Pauses.Count));
+    }
+
+    [Fact]
+    public void A_pause_takes_two_persons_and_cures_a_default_if_it_covers_the_delay()
     {
         var loan = _stories.Do(_stories.Defaulted,
             new PauseDelinquency(Id, _stories.NextId, Admin, new DateOnly(2026, 2, 15), new DateOnly(2026, 6, 1), "flood"));
+        var confirm = new ConfirmProposal(Id, _stories.NextId, Admin, new DateOnly(2026, 5, 17));
+        Assert.Equal((LoanStatus.Defaulted, Kesh("15.00")), (loan.Status, loan.Account!.Penalties));
+        Assert.Equal(Codes.Forbidden, _stories.Refused(loan, confirm).Code);
+        loan = _stories.Do(loan, confirm with { By = Other });
+        Assert.Null(loan.Proposal);
         Assert.Equal((LoanStatus.Disbursed, "0.00"), (loan.Status, LoanViews.Of(loan).Penalties.ToDecimalString()));
     }
 }

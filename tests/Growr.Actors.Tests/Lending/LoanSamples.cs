@@ -14,7 +14,8 @@ public sealed class LoanSamples : IJournalSamples
     public IEnumerable<IDomainEvent> Events => Lives.SelectMany(life => life).DistinctBy(@event => @event.GetType());
 
     internal static IEnumerable<IReadOnlyList<ILoanEvent>> Lives =>
-        [WrittenOff(), Repaid(), Returned(), Rescheduled(), Refinanced(), Declined(), NotFunded(), Cancelled(), Served(), NotMet(), Waived(), Imported()];
+        [WrittenOff(), Repaid(), Returned(), Rescheduled(), Refinanced(), Declined(), NotFunded(), Cancelled(),
+            Served(), NotMet(), Waived(), Imported(), Corrected(), Renewed(), TakenBack(), Recounted()];
 
     private static List<ILoanEvent> WrittenOff()
     {
@@ -50,6 +51,7 @@ public sealed class LoanSamples : IJournalSamples
         loan = stories.Do(loan, new RejectProposal(Id, stories.NextId, Other));
         loan = stories.Do(loan, new ProposeReschedule(Id, stories.NextId, Admin, Terms, 9, "flood"));
         loan = stories.Do(loan, new ConfirmProposal(Id, stories.NextId, Other, new DateOnly(2026, 3, 1)));
+        loan = stories.Do(loan, stories.SignPlan(loan, new DateOnly(2026, 3, 1)));
         _ = stories.Do(loan, stories.Repay("p1", "109.00", new DateOnly(2026, 4, 1)));
         return stories.Events;
     }
@@ -102,6 +104,41 @@ public sealed class LoanSamples : IJournalSamples
     {
         var stories = new LoanStories();
         _ = stories.Do(stories.Do(Loan.Empty(Id), ImportedLoanTests.Declining()), stories.Repay("p1", "1900.00", new DateOnly(2026, 1, 15)));
+        return stories.Events;
+    }
+
+    private static List<ILoanEvent> Corrected()
+    {
+        var (stories, on) = (new LoanStories(), new DateOnly(2026, 9, 1));
+        var loan = stories.Agree(stories.WrittenOff, stories.Correct(new(CorrectionKind.UndoWriteOff), on), on);
+        var waiver = new LoanCorrection(CorrectionKind.Waive) { Charge = WaivedCharge.Penalty, Amount = Kesh("5.00") };
+        loan = stories.Agree(stories.Agree(loan, stories.Correct(waiver, on), on), stories.Plan(Terms, 12), on);
+        _ = stories.Do(loan, new DeclinePlan(Id, stories.NextId, Borrower));
+        return stories.Events;
+    }
+
+    private static List<ILoanEvent> Renewed()
+    {
+        var stories = new LoanStories();
+        var loan = stories.Agreed(Terms, "600.00", 3, PaidOutOn, new DueDates { DayOfMonth = 30 });
+        _ = stories.Do(loan, stories.End(PaidOutOn.AddDays(2)));
+        return stories.Events;
+    }
+
+    private static List<ILoanEvent> TakenBack()
+    {
+        var stories = new LoanStories();
+        var loan = stories.Do(Loan.Empty(Id), ImportedLoanTests.Declining());
+        _ = stories.Agree(loan, stories.Correct(new(CorrectionKind.TakeBackImport), PaidOutOn), PaidOutOn);
+        return stories.Events;
+    }
+
+    private static List<ILoanEvent> Recounted()
+    {
+        var (stories, dueOn) = (new LoanStories(), new DateOnly(2026, 2, 15));
+        var loan = stories.Do(stories.Disbursed, stories.End(dueOn) with { NextWorkingOn = dueOn.AddDays(1) });
+        loan = stories.Do(loan, stories.Repay("late", "654.00", dueOn.AddDays(3)));
+        _ = stories.Do(loan, stories.Repay("early", "109.00", dueOn));
         return stories.Events;
     }
 

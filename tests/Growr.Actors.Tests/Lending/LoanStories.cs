@@ -92,6 +92,46 @@ internal sealed class LoanStories
         return Do(Do(loan, new Sign(Id, NextId, Borrower, Hash, SignatureMethod.Pin)), PayOut("out"));
     }
 
+    /// <summary>Any loan, applied for and paid out on a day.</summary>
+    public Loan Lent(LoanTerms terms, string amount, int duration, DateOnly on, DueDates? dates = null) =>
+        PaidOut(Agreed(terms, amount, duration, on, dates), on);
+
+    public Loan Agreed(LoanTerms terms, string amount, int duration, DateOnly on, DueDates? dates = null)
+    {
+        var application = Application with { Amount = Kesh(amount), Duration = duration, On = on, DueDates = dates };
+        var loan = Do(Loan.Empty(Id), new Apply(Id, NextId, Borrower, application));
+        loan = Do(Do(loan, Held(ApprovalMode.Auto) with { Terms = terms }), Funded);
+        return Do(loan, new Sign(Id, NextId, Borrower, Hash, SignatureMethod.Pin));
+    }
+
+    public Loan PaidOut(Loan loan, DateOnly on) =>
+        Do(loan, PayOut("out") with { Amount = loan.Contract!.Payout, On = on });
+
+    /// <summary>One admin proposes something, and the other confirms it.</summary>
+    public Loan Agree(Loan loan, ILoanCommand proposal, DateOnly on) =>
+        Do(Do(loan, proposal), new ConfirmProposal(Id, NextId, Other, on));
+
+    public ProposeCorrection Correct(LoanCorrection correction, DateOnly on) =>
+        new(Id, NextId, Admin, on, correction, "a mistake");
+
+    public ProposeReschedule Plan(LoanTerms terms, int duration) => new(Id, NextId, Admin, terms, duration, "flood");
+
+    public SignPlan SignPlan(Loan loan, DateOnly on) => new(Id, NextId, Borrower, on, Hash, SignatureMethod.Pin,
+        ((LoanView)loan.Answer(new LoanQueries.GetLoan(Id) { On = on })).PlanOffer?.OutstandingAmount);
+
+    /// <summary>With a new plan, which the borrower signs if that is needed.</summary>
+    public Loan Replanned(Loan loan, LoanTerms terms, int duration, DateOnly on) =>
+        Agree(loan, Plan(terms, duration), on) is var agreed && agreed.Offer is null
+            ? agreed
+            : Do(agreed, SignPlan(agreed, on));
+
+    public Loan WriteOff(Loan loan, DateOnly on) =>
+        Agree(Do(loan, End(on)), new ProposeWriteOff(Id, NextId, Admin, on, "moved away"), on);
+
+    /// <summary>The loan after an event that an earlier release has stored.</summary>
+    public Loan Stored(Loan loan, Func<EventMeta, ILoanEvent> happened) =>
+        loan.Apply(happened(new EventMeta(Id.Tenant, NextId, "digest", Admin, Now)));
+
     /// <summary>0.40 is unpaid, which is within the tolerance; the last instalment is due on 15 July.</summary>
     public Loan ShortOfARest => Do(DisbursedUnder(Terms with { ToleranceMinorUnits = 50 }), Repay("short", "653.60", new DateOnly(2026, 2, 1)));
 

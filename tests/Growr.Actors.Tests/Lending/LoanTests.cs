@@ -248,8 +248,7 @@ public sealed class LoanTests
     [Fact]
     public void A_rescheduled_loan_whose_payout_came_back_can_be_read()
     {
-        var loan = _stories.Do(_stories.Disbursed, new ProposeReschedule(Id, _stories.NextId, Admin, Terms, 8, "flood"));
-        loan = _stories.Do(loan, new ConfirmProposal(Id, _stories.NextId, Other, PaidOutOn));
+        var loan = _stories.Replanned(_stories.Disbursed, Terms, 8, PaidOutOn);
         loan = _stories.Do(loan, new ReverseDisbursement(Id, _stories.NextId, Admin, PaymentKey.From("out"), "number unknown"));
         Assert.False(LoanViews.Of(loan).IsRescheduledNotCured);
     }

@@ -85,9 +85,20 @@ public sealed class ProjectLoanTests
     [Fact]
     public void A_project_that_is_used_up_gives_no_more_until_a_loan_is_released()
     {
-        var full = Enumerable.Range(1, 5).Aggregate(Activated(), (project, n) => project.After(Reserve($"l{n}", Kes(20_000), $"did:key:{n}")));
+        var full = Enumerable.Range(1, 5)
+            .Aggregate(Activated(), (project, n) => project.After(Reserve($"l{n}", Kes(20_000), $"did:key:{n}")));
         IsRefused(full, Reserve("l6", Kes(1_000), "did:key:6"), Codes.LimitExceeded);
         Assert.Equal(Kes(81_000), full.After(Release("l5")).After(Reserve("l6", Kes(1_000), "did:key:6")).Loans.Used);
+    }
+
+    [Fact]
+    public void What_was_repaid_can_be_lent_again()
+    {
+        var full = Enumerable.Range(1, 5)
+            .Aggregate(Activated(), (project, n) => project.After(Reserve($"l{n}", Kes(20_000), $"did:key:{n}")));
+        var repaid = full.After(Note(LoanStanding.Disbursed)).After(Note(LoanStanding.Ended));
+        IsRefused(repaid.After(Reserve("l6", Kes(20_000), "did:key:6")), Reserve("l7", Kes(1_000), "did:key:7"),
+            Codes.LimitExceeded);
     }
 
     [Fact]
@@ -150,7 +161,9 @@ public sealed class ProjectLoanTests
                 var sum = project.Loans.ByKey.Values.Where(entry => entry.Standing != LoanStanding.Released)
                     .Aggregate(Kes(0), (total, entry) => total + entry.Amount!.Value);
                 Assert.Equal(sum, project.Loans.Used);
-                Assert.True(sum <= project.Offer!.Amount);
+                // A loan that has ended and opens again has no new amount to ask for.
+                Assert.True(kind != 0 || project.Loans.OpenAmount <= Money.Max(project.Offer!.Amount,
+                    before.Loans.OpenAmount));
             }
         }, count: 200);
 

@@ -1,0 +1,112 @@
+using System.Diagnostics;
+using Growr.Actors.Common;
+using static Growr.Actors.Common.Decision;
+using static Growr.Actors.Lending.LoanEvents;
+
+namespace Growr.Actors.Lending;
+
+/// <summary>
+/// What two admins can put right on a loan. Each is checked when it is proposed, and again when confirmed.
+/// </summary>
+internal static class Correcting
+{
+    public static Refusal? Fault(Loan loan, LoanCorrection correction, DateOnly on) => correction switch
+    {
+        { Kind: CorrectionKind.UndoWriteOff } =>
+            loan.Status == LoanStatus.WrittenOff ? null : loan.IllegalIn("have a write-off undone"),
+        { Kind: CorrectionKind.TakeBackImport } => ImportFault(loan),
+        { Kind: CorrectionKind.Waive, Charge: { } charge, Amount: { } amount } => WaiverFault(loan, charge, amount, on),
+        { Kind: CorrectionKind.Pause, FromOn: { } fromOn, UntilOn: { } untilOn } => PauseFault(loan, fromOn, untilOn),
+        _ => Refuse(Codes.Validation, "A waiver needs a charge and an amount, and a pause needs its two days."),
+    };
+
+    /// <summary>Only for a correction without a <see cref="Fault"/>.</summary>
+    public static ILoanEvent[] Events(Loan loan, LoanProposal proposal, DateOnly on, EventMeta meta)
+    {
+        var (account, correction) = (loan.Account!, proposal.Correction!);
+        switch (correction.Kind)
+        {
+            case CorrectionKind.UndoWriteOff:
+                return UndoWriteOff(loan, proposal.By, proposal.Reason, on, meta);
+            case CorrectionKind.TakeBackImport:
+                return [new ImportTakenBack(meta, loan.Key, proposal.By, on, proposal.Reason)];
+            case CorrectionKind.Waive:
+                var (charge, amount) = (correction.Charge!.Value, correction.Amount!.Value);
+                var lower = account.Add(new AccountFact.Waived(on, charge, amount));
+                return
+                [
+                    new ChargeWaived(meta, loan.Key, proposal.By, on, charge, amount, proposal.Reason,
+                        lower.Outstanding),
+                    .. Repaying.Consequences(loan, lower, on, meta),
+                ];
+            case CorrectionKind.Pause:
+                var pause = new DelinquencyPause(correction.FromOn!.Value, correction.UntilOn!.Value);
+                var paused = account.Pause(pause);
+                return
+                [
+                    new DelinquencyPaused(meta, loan.Key, pause.FromOn, pause.UntilOn, proposal.Reason,
+                        Repaying.Reallocated(account, paused)),
+                    .. Repaying.Consequences(loan, paused, paused.AsOf, meta),
+                ];
+            default:
+                throw new UnreachableException(correction.Kind.ToString());
+        }
+    }
+
+    /// <summary>The loan is in default again, and then becomes what its payments have made of it.</summary>
+    public static ILoanEvent[] UndoWriteOff(Loan loan, ActorId by, string? reason, DateOnly on, EventMeta meta)
+    {
+        var after = loan.Account!.Resumed().AdvanceTo(on);
+        var undone = new WriteOffUndone(meta, loan.Key, by, on, reason, after.Outstanding);
+        var paidOn = after.Facts.OfType<AccountFact.Repaid>().Select(one => one.On).DefaultIfEmpty(on).Max();
+        return [undone, .. Repaying.Consequences(loan.Apply(undone), after, paidOn, meta)];
+    }
+
+    private static Refusal? ImportFault(Loan loan)
+    {
+        if (loan.Account is not { } account)
+            return loan.IllegalIn("have its import taken back");
+        if (!account.IsImported)
+            return Refuse(Codes.IllegalState, "This loan was not imported, so there is no import to take back.");
+        if (loan.PayoutUnderWay is { } payment)
+            return HandingOver.IsUnderWay(payment);
+        return account.Allocations.IsEmpty && loan.Returns.Values.All(one => one.IsReversed)
+            ? null
+            : Refuse(Codes.IllegalState, "Payments are booked on this loan. Take them back as entered wrongly, and "
+                + "enter them again on the corrected loan.");
+    }
+
+    private static Refusal? WaiverFault(Loan loan, WaivedCharge charge, Money amount, DateOnly on)
+    {
+        if (loan.Status is not (LoanStatus.Disbursed or LoanStatus.Defaulted or LoanStatus.WrittenOff))
+            return loan.IllegalIn("have charges waived");
+        var most = Waiver.Most(loan.Account!, charge, on);
+        if (amount.Currency == most.Currency && amount.IsPositive && amount <= most)
+            return null;
+        var message = charge == WaivedCharge.Penalty
+            ? $"{amount} cannot be waived. Give an amount above zero, up to the {most} of penalties that are unpaid."
+            : $"{amount} cannot be waived. Give an amount above zero, up to the {most} of interest that is due.";
+        return Refuse(Codes.Validation, message) with { Field = "amount" };
+    }
+
+    private static Refusal? PauseFault(Loan loan, DateOnly fromOn, DateOnly untilOn)
+    {
+        if (loan.Status is not (LoanStatus.Disbursed or LoanStatus.Defaulted))
+            return loan.IllegalIn("be paused");
+        if (untilOn <= fromOn)
+            return Refuse(Codes.Validation, $"{ValueDate.Text(untilOn)} is not after the beginning of the "
+                + $"pause. Give {ValueDate.Text(fromOn.AddDays(1))} or a later day.") with
+            { Field = "untilOn" };
+        if (untilOn.DayNumber - fromOn.DayNumber > PauseDaysMax)
+            return Refuse(Codes.Validation, $"A pause can last at most {PauseDaysMax} days. "
+                + $"Give {ValueDate.Text(fromOn.AddDays(PauseDaysMax))} or an earlier day.") with
+            { Field = "untilOn" };
+        return loan.Account!.Pauses.Count < PausesMax
+            ? null
+            : Refuse(Codes.LimitExceeded, $"This loan has had {PausesMax} pauses, and more are not possible. "
+                + "Propose a new plan instead (rescheduleLoan).");
+    }
+
+    private const int PausesMax = 100;
+    private const int PauseDaysMax = 366;
+}

@@ -1,0 +1,44 @@
+using Growr.Actors.Common;
+using static Growr.Actors.Lending.LoanEvents;
+
+namespace Growr.Actors.Lending;
+
+/// <summary>
+/// A loan leaves the <see cref="LoanContract.HasEarlierRules">earlier rules</see> as soon as they ask for more than its
+/// agreement allows: above a cap, after a write-off or a new plan, or for a payoff on a day that a due date moved to.
+/// </summary>
+internal static class Recounting
+{
+    /// <summary>Whether the account asks for something else than today's rules would.</summary>
+    public static bool IsNeeded(LoanAccount account) =>
+        MayMatter(account, account.Facts.FindLast(fact => fact is AccountFact.Repaid)?.On ?? account.BeganOn)
+        && account.Recounted() is var recounted
+        && !(recounted.Instalments.SequenceEqual(account.Instalments) && recounted.Credited == account.Credited);
+
+    /// <summary>False for nearly all loans, which so need not be counted twice.</summary>
+    /// <param name="account">The loan.</param>
+    /// <param name="paidOn">The day of a payment that may settle it.</param>
+    public static bool MayMatter(LoanAccount account, DateOnly paidOn) =>
+        account.Contract.HasEarlierRules
+        && (account.IsStopped
+            || account.ScheduleVersion > 1
+            || account.Cost > account.Contract.CostMax
+            || LateCharges.BelowPrincipal(account).IsNegative
+            || (account.Terms.IsFixedPlan && account.Terms.EarlySettlementRebate != EarlySettlementRebate.None
+                && Payoff.CountsAs(account, paidOn) != paidOn));
+
+    /// <summary>The loan is counted again, and then a command is decided on.</summary>
+    public static Decision<ILoanEvent> Before(Loan loan, ILoanCommand command, DateOnly on, EventMeta meta)
+    {
+        var (account, after) = (loan.Account!, loan.Account!.Recounted());
+        var lowered = Money.Max(account.Zero, Owed(account) - Owed(after));
+        ILoanEvent[] first =
+        [
+            new LoanRecounted(meta, loan.Key, on, lowered, after.Outstanding),
+            .. Repaying.Consequences(loan, after, on, meta),
+        ];
+        return loan.Then(first, command, meta);
+
+        static Money Owed(LoanAccount one) => one.Outstanding - one.CreditBalance;
+    }
+}

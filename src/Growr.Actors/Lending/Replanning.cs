@@ -1,0 +1,69 @@
+using Growr.Actors.Common;
+using static Growr.Actors.Common.Decision;
+using static Growr.Actors.Lending.LoanCommands;
+using static Growr.Actors.Lending.LoanEvents;
+
+namespace Growr.Actors.Lending;
+
+/// <summary>
+/// A new plan that two admins want. One that may cost more is only offered, and begins on the day on which the borrower
+/// signs it.
+/// </summary>
+internal static class Replanning
+{
+    public static LoanAccount Account(LoanAccount account, LoanProposal plan, DateOnly on) => account.Recounted()
+        .Add(new AccountFact.Rescheduled(on, plan.Terms!, plan.Duration, IsCostCapped: true)
+        {
+            DueDates = plan.DueDates,
+            IsAheadPrincipal = true,
+        });
+
+    public static Decision<ILoanEvent> Confirm(Loan loan, ConfirmProposal confirm, EventMeta meta)
+    {
+        var (account, plan, on) = (loan.Account!, loan.Proposal!, confirm.On);
+        if (account.Contract.HasEarlierRules)
+            return Recounting.Before(loan, confirm, on, meta);
+        var after = Account(account, plan, on);
+        return PlanComparison.MayCostMore(account.AdvanceTo(on), after)
+            ? Accept<ILoanEvent>(new PlanOffered(meta, loan.Key, on.AddDays(OfferDays)))
+            : Accept(Begun(loan, plan, after, on, meta));
+    }
+
+    public static Decision<ILoanEvent> Sign(Loan loan, SignPlan sign, EventMeta meta)
+    {
+        if (loan.Offer is not var (plan, untilOn) || sign.On > untilOn)
+            return NothingOffered;
+        var after = Account(loan.Account!, plan, sign.On);
+        if (sign.On < loan.Account!.AsOf || after.Outstanding != sign.Outstanding
+            || !Agreeing.IsHash(sign.ContractHash))
+            return Refuse(Codes.Conflict, "This is not the current agreement of the loan. Read it again.") with
+            {
+                Field = "contractHash",
+            };
+        var signed = new PlanSigned(meta, loan.Key, sign.ContractHash, sign.Method);
+        return Accept<ILoanEvent>([signed, .. Begun(loan, plan, after, sign.On, meta)]);
+    }
+
+    public static Decision<ILoanEvent> Decline(Loan loan, EventMeta meta) =>
+        loan.Offer is null ? NothingOffered : Accept<ILoanEvent>(new PlanOfferEnded(meta, loan.Key));
+
+    private static ILoanEvent[] Begun(Loan loan, LoanProposal plan, LoanAccount after, DateOnly on, EventMeta meta) =>
+    [
+        new LoanRescheduled(meta, loan.Key, plan.By, on, plan.Terms!, plan.Duration, plan.Reason, after.EndsOn)
+        {
+            IsCostCapped = true,
+            DueDates = plan.DueDates,
+        },
+        .. after.IsRepaid ? Repaying.Consequences(loan, after, on, meta) : [],
+    ];
+
+    private static Refusal NothingOffered =>
+        Refuse(Codes.IllegalState, "No new plan of this loan waits for the borrower's signature.");
+
+    private const int OfferDays = 30;
+}
+
+/// <summary>A new plan that waits for the borrower's signature.</summary>
+/// <param name="Plan">As it was proposed.</param>
+/// <param name="UntilOn">The last day on which it can be signed.</param>
+public sealed record OfferedPlan(LoanProposal Plan, DateOnly UntilOn);
