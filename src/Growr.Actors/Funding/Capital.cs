@@ -26,8 +26,9 @@ public sealed record Capital(Currency Currency, ImmutableDictionary<string, Capi
     public Capital Move(string id, Money amount) =>
         this with { Sources = Sources.SetItem(id, Sources[id] with { InPlace = Sources[id].InPlace + amount }) };
 
-    /// <summary>Why an incoming row cannot count; null when it fits.</summary>
-    public Refusal? Misfit(string? fundingId, FundingKind kind, Money amount)
+    /// <summary>Why an incoming row cannot count; null when it fits. Junior capital that is lost covers
+    /// nothing.</summary>
+    public Refusal? Misfit(string? fundingId, FundingKind kind, Money amount, Money? juniorLost = null)
     {
         if (Find(fundingId) is not { } source)
             return new Refusal(Codes.UnmatchedPayment, "This money came without a funding source. Assign it to one "
@@ -43,14 +44,16 @@ public sealed record Capital(Currency Currency, ImmutableDictionary<string, Capi
         if (source.InPlace + amount > source.Terms.FundingMaxAmount)
             return TooMuch($"{amount} is more than this source can still take: {source.InPlace} of at "
                 + $"most {source.Terms.FundingMaxAmount} is in place.");
-        var isLevered = source.Terms.Tranche == Tranche.Senior && Senior + amount > SeniorMax(Junior, fundingId);
+        var cover = Junior - Money.Min(Junior, juniorLost ?? Money.Zero(Currency));
+        var isLevered = source.Terms.Tranche == Tranche.Senior && Senior + amount > SeniorMax(cover, fundingId);
         return isLevered
-            ? TooMuch($"{amount} is too much: with {Junior} of junior capital there can be at "
-                + $"most {SeniorMax(Junior, fundingId)} of senior capital, and {Senior} is in place.") : null;
+            ? TooMuch($"{amount} is too much: with {cover} of junior capital there can be at "
+                + $"most {SeniorMax(cover, fundingId)} of senior capital, and {Senior} is in place.") : null;
     }
 
     /// <summary>Whether senior capital would still be covered after junior capital left (I5).</summary>
-    public bool CoversSenior(Money juniorLeaving) => Senior.IsZero || Senior <= SeniorMax(Junior - juniorLeaving, also: null);
+    public bool CoversSenior(Money juniorLeaving) =>
+        Senior.IsZero || Senior <= SeniorMax(Junior - Money.Min(Junior, juniorLeaving), also: null);
 
     // The strictest promise made to anybody whose money is in place, or is coming, holds for all.
     private Money SeniorMax(Money junior, string? also) => Sources.Values

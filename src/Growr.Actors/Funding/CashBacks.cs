@@ -73,9 +73,10 @@ public sealed record CashBacks(ImmutableDictionary<PaymentKey, CashBacks.One> By
         if (reserve.Amount.Currency != account.Capital!.Currency || !reserve.Amount.IsPositive)
             return Refuse(Codes.Validation, $"{reserve.Amount} cannot be reserved. Give an amount above zero "
                 + $"in {account.Capital.Currency}.");
-        return reserve.Amount > account.Balance.Income
-            ? Refuse(Codes.InsufficientFunds, $"{reserve.Amount} cannot be paid: cash-back comes from the project's "
-                + $"income, and {account.Balance.Income} of it is left.")
+        var cash = account.Balance.Available + account.Balance.Income;
+        return reserve.Amount > cash
+            ? Refuse(Codes.InsufficientFunds, $"{reserve.Amount} cannot be paid: the project has {cash} of free cash. "
+                + "Pay it when more has come in.")
             : Accept<IFundingEvent>(new CashBackReserved(meta, account.Key, reserve.LoanKey, reserve.PaymentKey, reserve.Amount));
     }
 

@@ -19,6 +19,7 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
     public FundingRows Rows { get; init; } = FundingRows.None;
     public LoanMoney Loans { get; init; } = LoanMoney.None;
     public CashBacks CashBacks { get; init; } = CashBacks.None;
+    public ImmutableList<OutOfOrderRefund> OutOfOrder { get; init; } = [];
     public bool IsClosed { get; init; }
     public long Version { get; init; }
 
@@ -35,6 +36,8 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
         SetSourceStatus set => SetStatus(set, Capital, meta),
         Fund or Refund or Revert or AssignUnmatched or AttachReceipt =>
             FundingRowRules.Decide(this, Capital, command, meta),
+        ProposeRefund or ConfirmRefund or RejectRefund => OutOfOrderRefunds.Decide(this, command, meta),
+        UseDeposits use => Use(use, Capital, meta),
         CloseAccount close => Close(close, Capital, meta),
         ReserveCashBack or ReleaseCashBack or ConfirmCashBack or ReverseCashBack => CashBacks.Decide(this, command, meta),
         _ => LoanMoneyRules.Decide(this, command, meta),
@@ -64,6 +67,7 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
         {
             Fund fund => fund.FundingKey,
             Refund refund => refund.FundingKey,
+            ConfirmRefund confirm => confirm.FundingKey,
             Revert revert => revert.FundingKey,
             AssignUnmatched assign => assign.FundingKey,
             _ => (FundingKey?)null,
@@ -86,14 +90,27 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
         [.. Rows.All], IsClosed, Version)
     {
         ImportedBack = Loans.ImportedBack(Capital.Currency) is { IsPositive: true } back ? back : null,
+        DepositsUsed = Balance.DepositsUsed.IsZero ? null : Balance.DepositsUsed,
+        OutOfOrder = OutOfOrder.FindAll(one => Rows.Find(one.Row.Key)?.Status != FundingRowStatus.Reverted)
+            is { IsEmpty: false } some ? some.ToImmutableArray() : null,
     };
 
     /// <summary>
     /// Who is owed what on a day: the yield promised to senior capital comes before what junior capital gets. Everything counts that is
     /// known by now: an earlier day hides no claim and no payment.
     /// </summary>
-    internal RepaymentPlan Plan(DateOnly on) => RepaymentPlan.Of(View(),
-        Rows.All.Where(one => one.Status != FundingRowStatus.Reverted).Select(one => one.Row.ValueDate).Append(on).Max());
+    internal RepaymentPlan Plan(DateOnly on) => RepaymentPlan.Of(View(), RepaymentPlan.LastDay(View(), on));
+
+    /// <summary>
+    /// The loans as a command tells them, or else as their payments show them. Only deposits that the account has
+    /// taken can leave it.
+    /// </summary>
+    internal LoanSums SumsFrom(LoanSums? told)
+    {
+        var none = Money.Zero(Capital!.Currency);
+        return (told ?? new LoanSums(default, Loans.Unreturned(none.Currency), none, none, none))
+            with { DepositsUsed = Balance.DepositsUsed };
+    }
 
     private Decision<IFundingEvent> Register(RegisterFundingSource register, EventMeta meta)
     {
@@ -122,6 +139,16 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
             : Accept<IFundingEvent>(new SourceStatusChanged(meta, Key, set.FundingId, set.Status));
     }
 
+    private Decision<IFundingEvent> Use(UseDeposits use, Capital capital, EventMeta meta)
+    {
+        if (use.Amount.Currency != capital.Currency || use.Amount.IsNegative)
+            return Refuse(Codes.Validation,
+                $"{use.Amount} cannot be entered here. Give an amount in {capital.Currency}.");
+        return use.Amount == Balance.DepositsUsed
+            ? AlreadyDone<IFundingEvent>()
+            : Accept<IFundingEvent>(new DepositsUsed(meta, Key, Balance.DepositsUsed, use.Amount, use.On));
+    }
+
     private Decision<IFundingEvent> Close(CloseAccount close, Capital capital, EventMeta meta)
     {
         if (IsClosed) return AlreadyDone<IFundingEvent>();
@@ -129,11 +156,12 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
             return Refuse(Codes.IllegalState, "Some payments of this project are not finished. Confirm them or end "
                 + "them first.");
         // Yield grows only while capital is in place: what is still owed to who got his back is the same on any day.
-        var owed = capital.Senior + Plan(close.On ?? DateOnly.FromDateTime(meta.At.UtcDateTime)).SeniorYield;
+        var plan = Plan(close.On ?? DateOnly.FromDateTime(meta.At.UtcDateTime));
+        var owed = capital.Senior + plan.SeniorYield;
         return owed.IsPositive && !close.AcceptLoss
             ? Refuse(Codes.IllegalState, $"Senior investors have not got {owed} back. Repay them first, or accept the "
                 + "loss (acceptLoss).")
-            : Accept<IFundingEvent>(new AccountClosed(meta, Key, owed));
+            : Accept<IFundingEvent>(new AccountClosed(meta, Key, plan.Waterfall.ShortfallSenior));
     }
 
     private FundingAccount Applied(IFundingEvent @event) => @event switch
@@ -146,6 +174,9 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
         SourceStatusChanged e => this with { Capital = Capital!.With(e.FundingId, e.Status) },
         FundingAnnounced or FundingReceived or FundingUnmatched or FundingRepaid or FundingRejected or FundingReverted or ReceiptAttached =>
             FundingRowRules.Apply(this, @event),
+        RefundProposed or RefundConfirmed or RefundRejected =>
+            this with { OutOfOrder = OutOfOrderRefunds.Apply(OutOfOrder, @event) },
+        DepositsUsed e => this with { Balance = Balance with { DepositsUsed = e.Amount } },
         AccountClosed => this with
         {
             IsClosed = true,

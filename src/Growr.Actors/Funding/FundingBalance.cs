@@ -19,13 +19,15 @@ namespace Growr.Actors.Funding;
 /// <param name="PrincipalEarned">Of the principal collected, what each loan gave beyond its payout: fees kept back or lent, and interest that
 /// became principal. It is income, once the payout is back.</param>
 /// <param name="Overdrawn">Credit and deposits that went back to borrowers and are owed again: gone, though they were never the project's.</param>
+/// <param name="DepositsUsed">Risk deposits that took the place of lost principal.</param>
 public sealed record FundingBalance(Money Incoming, Money PrincipalOut, Money Disbursed, Money RepaidPrincipal, Money Reserved,
-    Money HeldForRefunds, Money Collected, Money YieldOut, Money CashBackOut, Money PrincipalEarned, Money Overdrawn)
+    Money HeldForRefunds, Money Collected, Money YieldOut, Money CashBackOut, Money PrincipalEarned, Money Overdrawn,
+    Money DepositsUsed)
 {
     public static FundingBalance Zero(Currency currency)
     {
         var zero = Money.Zero(currency);
-        return new(zero, zero, zero, zero, zero, zero, zero, zero, zero, zero, zero);
+        return new(zero, zero, zero, zero, zero, zero, zero, zero, zero, zero, zero, zero);
     }
 
     /// <summary>Free to lend or to give back; never below zero.</summary>
@@ -34,7 +36,9 @@ public sealed record FundingBalance(Money Incoming, Money PrincipalOut, Money Di
     /// <summary>Free to pay as yield or cash-back; never below zero.</summary>
     public Money Income => Money.Max(None, Earnings + Money.Min(None, Capital));
 
-    private Money Capital => Incoming - PrincipalOut - Disbursed + RepaidPrincipal - PrincipalEarned - Reserved - HeldForRefunds - Overdrawn;
+    private Money Capital => Incoming - PrincipalOut - Disbursed
+        + RepaidPrincipal - PrincipalEarned - Reserved - HeldForRefunds - Overdrawn
+        + DepositsUsed;
     private Money Earnings => Collected + PrincipalEarned - YieldOut - CashBackOut;
     private Money None => Money.Zero(Incoming.Currency);
 

@@ -50,6 +50,35 @@ public enum FundingRowStatus
 /// <summary>Principal, interest, fees and penalties of one repayment.</summary>
 public sealed record CollectedParts(Money Principal, Money Interest, Money Fee, Money Penalty);
 
+/// <summary>What the loans of a project mean for its capital. The account sees only their payments, so it is
+/// told.</summary>
+/// <param name="On">The business date.</param>
+/// <param name="Lent">Principal that running loans still owe.</param>
+/// <param name="Lost">Principal that was written off and has not come back.</param>
+/// <param name="CashBack">Earned and not paid, or promised to running loans.</param>
+/// <param name="DepositsUsed">Risk deposits that cover what is lost.</param>
+public sealed record LoanSums(DateOnly On, Money Lent, Money Lost, Money CashBack, Money DepositsUsed);
+
+/// <summary>What an investor has signed to pay in.</summary>
+/// <param name="SourceId">Null while no signed contract is open.</param>
+/// <param name="Amount">In all.</param>
+public sealed record AgreedCapital(string? SourceId, Money Amount);
+
+/// <summary>Money that went back in another order than the contracts say.</summary>
+/// <param name="Row">The refund.</param>
+/// <param name="Reason">Why it left in this order. Investors who lose by it can read this.</param>
+/// <param name="ProposedBy">ID of the admin who entered it.</param>
+/// <param name="ConfirmedBy">ID of the second admin; null while it waits for one, and does not count.</param>
+/// <param name="Losses">Who got less because of it; empty until it is confirmed.</param>
+public sealed record OutOfOrderRefund(FundingRow Row, string Reason, ActorId ProposedBy, ActorId? ConfirmedBy,
+    ImmutableArray<InvestorLoss> Losses);
+
+/// <summary>Money that was due to an investor and went to another one.</summary>
+/// <param name="SourceId">ID of the source that the investor's capital came through.</param>
+/// <param name="IntentId">ID of the intent; null for capital that came without one.</param>
+/// <param name="Amount">How much less the repayment plan gave them afterwards.</param>
+public sealed record InvestorLoss(string SourceId, string? IntentId, Money Amount);
+
 public interface IFundingCommand : IEntityCommand;
 
 /// <summary>
@@ -66,7 +95,8 @@ public static class FundingCommands
         : IFundingCommand;
 
     /// <summary>
-    /// Money came in. Outside limits, leverage or an active source it is kept as unmatched, never refused.
+    /// Money came in. Outside limits, leverage, its contract or an active source it is kept as unmatched, never
+    /// refused.
     /// DUPLICATE when the proof was used before on this rail; VALIDATION for an amount that is no money of this project.
     /// Answered with <see cref="FundingReplies.Recorded"/>.
     /// </summary>
@@ -85,21 +115,60 @@ public static class FundingCommands
     public sealed record Fund(EntityId EntityId, CommandId CommandId, ActorId By, FundingKey FundingKey, string? FundingId, Money Amount,
         FundingKind Kind, string? InvestorRef, string? IntentId, string Proof, DateOnly ValueDate, string? ContractHash = null) : IFundingCommand
     {
+        /// <summary>What the intent's contract says; null for money without an intent.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public AgreedCapital? Agreed { get; init; }
+
+        /// <summary>How the project's loans stand.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public LoanSums? Loans { get; init; }
+
         // The node looks the contract up, and it may be another one when the command is sent again.
-        IEntityCommand IEntityCommand.AsMeant => this with { ContractHash = null };
+        IEntityCommand IEntityCommand.AsMeant => this with { ContractHash = null, Agreed = null, Loans = null };
     }
 
-    /// <summary>Money went back to an investor. INSUFFICIENT_FUNDS beyond what is free, for a yield beyond the income and what the repayment plan
-    /// shows, and for junior capital where senior capital would not get its yield; LIMIT_EXCEEDED beyond what was paid in, by the source and by the intent.</summary>
+    /// <summary>Money went back to an investor. INSUFFICIENT_FUNDS beyond what the repayment plan gives them;
+    /// LIMIT_EXCEEDED beyond what was paid in, by the source and by the intent.</summary>
     public sealed record Refund(EntityId EntityId, CommandId CommandId, ActorId By, FundingKey FundingKey, string FundingId, Money Amount,
-        FundingKind Kind, string? IntentId, string? Proof, DateOnly ValueDate) : IFundingCommand;
+        FundingKind Kind, string? IntentId, string? Proof, DateOnly ValueDate) : IFundingCommand
+    {
+        /// <summary>As in <see cref="FundingRow.OfImportedLoans"/>.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool OfImportedLoans { get; init; }
+
+        /// <summary>How the project's loans stand.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public LoanSums? Loans { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with { Loans = null };
+    }
+
+    /// <summary>An outgoing row that does not keep the order of the plan. It counts once another admin has confirmed
+    /// it.</summary>
+    public sealed record ProposeRefund(EntityId EntityId, CommandId CommandId, ActorId By, FundingRow Row,
+        string Reason)
+        : IFundingCommand;
+
+    /// <summary>FORBIDDEN for whoever proposed it. Answered with <see cref="FundingReplies.Recorded"/>.</summary>
+    public sealed record ConfirmRefund(EntityId EntityId, CommandId CommandId, ActorId By, FundingKey FundingKey)
+        : IFundingCommand
+    {
+        /// <summary>How the project's loans stand.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public LoanSums? Loans { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with { Loans = null };
+    }
+
+    public sealed record RejectRefund(EntityId EntityId, CommandId CommandId, ActorId By, FundingKey FundingKey)
+        : IFundingCommand;
+
+    /// <summary>This much of the borrowers' deposits covers losses now, and is the project's cash.</summary>
+    public sealed record UseDeposits(EntityId EntityId, CommandId CommandId, ActorId By, Money Amount, DateOnly On)
+        : IFundingCommand;
 
     /// <summary>Takes a row back, once. Granted even when its money was spent meanwhile: it has happened; nothing is free to lend until the lack
     /// is filled.</summary>
     public sealed record Revert(EntityId EntityId, CommandId CommandId, ActorId By, FundingKey FundingKey, FundingKey Reverts, string Reason,
         DateOnly ValueDate) : IFundingCommand;
 
-    /// <summary>Gives unmatched money to a source. LIMIT_EXCEEDED while it does not fit.</summary>
+    /// <summary>Gives unmatched money to a source. LIMIT_EXCEEDED while it does not fit; DUPLICATE when its proof
+    /// was used on that source's network, and the row is void then.</summary>
     public sealed record AssignUnmatched(EntityId EntityId, CommandId CommandId, ActorId By, FundingKey FundingKey, string FundingId,
         string? IntentId) : IFundingCommand
     {
@@ -109,7 +178,14 @@ public static class FundingCommands
         /// <summary>Of the contract that the investor signed for it.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? ContractHash { get; init; }
 
-        IEntityCommand IEntityCommand.AsMeant => this with { InvestorRef = null, ContractHash = null };
+        /// <summary>What the intent's contract says; null for money without an intent.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public AgreedCapital? Agreed { get; init; }
+
+        /// <summary>How the project's loans stand.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public LoanSums? Loans { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant =>
+            this with { InvestorRef = null, ContractHash = null, Agreed = null, Loans = null };
     }
 
     /// <summary>Stores the signed receipt of a confirmed incoming row; the same receipt again changes nothing.</summary>
@@ -154,7 +230,7 @@ public static class FundingCommands
     /// </summary>
     public sealed record NoteOverdrawn(EntityId EntityId, CommandId CommandId, ActorId By, LoanKey LoanKey, Money Amount) : IFundingCommand;
 
-    /// <summary>Holds income for a borrower's cash-back. INSUFFICIENT_FUNDS when there is less.</summary>
+    /// <summary>Holds cash for a borrower's cash-back, income first. INSUFFICIENT_FUNDS when there is less.</summary>
     public sealed record ReserveCashBack(EntityId EntityId, CommandId CommandId, ActorId By, LoanKey LoanKey, PaymentKey PaymentKey, Money Amount)
         : IFundingCommand;
 
@@ -173,78 +249,6 @@ public static class FundingCommands
         /// <summary>The business date, up to which yield is owed; the day in UTC when null.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? On { get; init; }
     }
-}
-
-public interface IFundingEvent : IDomainEvent
-{
-    ProjectKey ProjectKey { get; }
-}
-
-public static class FundingEvents
-{
-    public sealed record FundingSourceRegistered(EventMeta Meta, ProjectKey ProjectKey, FundingSource Source, Currency Currency) : IFundingEvent;
-
-    public sealed record SourceStatusChanged(EventMeta Meta, ProjectKey ProjectKey, string FundingId, FundingStatus Status) : IFundingEvent;
-
-    /// <summary>Somebody says money moved; its proof is being claimed and it counts for nothing yet, except that a refund is held.</summary>
-    public sealed record FundingAnnounced(EventMeta Meta, ProjectKey ProjectKey, FundingRow Row) : IFundingEvent;
-
-    /// <summary>An incoming row counts from now on.</summary>
-    public sealed record FundingReceived(EventMeta Meta, ProjectKey ProjectKey, FundingRow Row) : IFundingEvent;
-
-    /// <summary>Money is here and fits nowhere yet.</summary>
-    public sealed record FundingUnmatched(EventMeta Meta, ProjectKey ProjectKey, FundingRow Row, Refusal Reason) : IFundingEvent;
-
-    /// <summary>An outgoing row counts from now on.</summary>
-    public sealed record FundingRepaid(EventMeta Meta, ProjectKey ProjectKey, FundingRow Row) : IFundingEvent;
-
-    /// <summary>The proof belongs to somebody else; the announcement is void.</summary>
-    public sealed record FundingRejected(EventMeta Meta, ProjectKey ProjectKey, FundingKey FundingKey, CommandId Began, Refusal Refusal)
-        : IFundingEvent
-    {
-        [JsonIgnore] public CommandVerdict? Verdict => new(Began, Refusal);
-    }
-
-    /// <summary>A compensating row; <see cref="FundingRow.Reverts"/> names the one that no longer counts.</summary>
-    public sealed record FundingReverted(EventMeta Meta, ProjectKey ProjectKey, FundingRow Row, string Reason) : IFundingEvent;
-
-    public sealed record ReceiptAttached(EventMeta Meta, ProjectKey ProjectKey, FundingKey FundingKey, string Receipt) : IFundingEvent;
-
-    /// <summary>An imported loan had this principal when it was taken over.</summary>
-    [Since(Releases.Second)]
-    public sealed record LentNoted(EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey, Money Amount)
-        : IFundingEvent;
-
-    public sealed record FundsReserved(EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey, Money Amount) : IFundingEvent;
-
-    public sealed record ReservationReleased(EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey, Money Amount) : IFundingEvent;
-
-    public sealed record FundsDisbursed(EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey, PaymentKey PaymentKey, Money Amount) : IFundingEvent;
-
-    public sealed record DisbursementReversed(EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey, PaymentKey PaymentKey, Money Amount)
-        : IFundingEvent;
-
-    public sealed record CollectionRegistered(EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey, PaymentKey PaymentKey,
-        CollectedParts Parts) : IFundingEvent;
-
-    public sealed record CollectionReversed(EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey, PaymentKey PaymentKey,
-        CollectedParts Parts) : IFundingEvent;
-
-    public sealed record CollectionReallocated(EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey, PaymentKey PaymentKey,
-        CollectedParts From, CollectedParts Parts) : IFundingEvent;
-
-    public sealed record OverdrawnNoted(EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey, Money From, Money Amount) : IFundingEvent;
-
-    public sealed record CashBackReserved(EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey, PaymentKey PaymentKey, Money Amount) : IFundingEvent;
-
-    public sealed record CashBackReleased(EventMeta Meta, ProjectKey ProjectKey, PaymentKey PaymentKey, Money Amount) : IFundingEvent;
-
-    public sealed record CashBackPaid(EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey, PaymentKey PaymentKey, Money Amount) : IFundingEvent;
-
-    public sealed record CashBackReversed(EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey, PaymentKey PaymentKey, Money Amount) : IFundingEvent;
-
-    /// <summary>The loss is principal and yield that senior investors were still owed.</summary>
-    public sealed record AccountClosed(EventMeta Meta, ProjectKey ProjectKey, Money SeniorLoss) : IFundingEvent;
 }
 
 /// <summary>A movement of capital, as the project's funding book contains it.</summary>
@@ -297,6 +301,21 @@ public sealed record FundingRow
     /// SHA-256 of the contract with the investor, in lower-case hex; null if there is none. The receipt contains it.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? ContractHash { get; init; }
+
+    /// <summary>
+    /// For senior capital that waited as unmatched: the day on which it was assigned, and from which it earns. Null for
+    /// other entries.
+    /// </summary>
+    [Since(Releases.Third)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? AssignedOn { get; init; }
+
+    /// <summary>True if the organization took it out of the principal of imported loans, or of its yield.</summary>
+    [Since(Releases.Third)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool OfImportedLoans { get; init; }
+
+    /// <summary>True if two admins entered it although the repayment plan has another order.</summary>
+    [Since(Releases.Third)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsOutOfOrder { get; init; }
 }
 
 public static class FundingReplies
@@ -324,6 +343,13 @@ public sealed record FundingView(ProjectKey ProjectKey, Currency Currency, Money
     /// capital. Null if there is none.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? ImportedBack { get; init; }
+
+    /// <summary>Risk deposits that have become the project's cash; null if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? DepositsUsed { get; init; }
+
+    /// <summary>Those that count or wait for a second admin, oldest first; null if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<OutOfOrderRefund>? OutOfOrder { get; init; }
 }
 
 /// <summary>A movement of capital, and whether it counts.</summary>

@@ -13,8 +13,8 @@ internal static class FundingRowRules
 {
     public static Decision<IFundingEvent> Decide(FundingAccount account, Capital capital, IFundingCommand command, EventMeta meta) => command switch
     {
-        Fund fund => Announce(account, capital, Incoming(fund, capital), meta),
-        Refund refund => Announce(account, capital, Outgoing(refund, capital), meta),
+        Fund fund => Receive(account, capital, fund, meta),
+        Refund refund => PayBack(account, capital, refund, meta),
         Revert revert => Revert(account, revert, meta),
         AssignUnmatched assign => Assign(account, capital, assign, meta),
         AttachReceipt attach => Attach(account, attach, meta),
@@ -23,7 +23,7 @@ internal static class FundingRowRules
 
     public static FundingAccount Apply(FundingAccount account, IFundingEvent @event) => @event switch
     {
-        FundingAnnounced e => Held(account, e.Row, +1) with { Rows = account.Rows.Announce(e.Row, e.Meta) },
+        FundingAnnounced e => Held(account, e.Row, +1) with { Rows = account.Rows.Announce(e.Row, e.Meta, e.Misfit) },
         FundingReceived e => Counted(account, e.Row, e.Row.Amount) with { Rows = account.Rows.Put(e.Row, FundingRowStatus.Confirmed, e.Meta.At) },
         FundingUnmatched e => account with { Rows = account.Rows.Put(e.Row, FundingRowStatus.Unmatched, e.Meta.At, e.Reason) },
         FundingRepaid e => Repaid(account, e.Row) with { Rows = account.Rows.Put(e.Row, FundingRowStatus.Confirmed, e.Meta.At) },
@@ -44,26 +44,50 @@ internal static class FundingRowRules
     {
         Key = refund.FundingKey, PaymentType = FundingDirection.Outgoing, Amount = refund.Amount, Kind = refund.Kind, FundingId = refund.FundingId,
         IntentId = refund.IntentId, Proof = refund.Proof, ValueDate = refund.ValueDate,
+            OfImportedLoans = refund.OfImportedLoans,
     }, capital);
 
-    private static FundingRow Described(FundingRow row, Capital capital) => capital.Find(row.FundingId)?.Terms is { } terms
+    public static FundingRow Described(FundingRow row, Capital capital) =>
+        capital.Find(row.FundingId)?.Terms is { } terms
         ? row with { FundingType = terms.Type, FundingNetwork = terms.NetworkName, Tranche = terms.Tranche }
         : row;
 
-    private static Decision<IFundingEvent> Announce(FundingAccount account, Capital capital, FundingRow row, EventMeta meta)
+    /// <summary>The event by which a new row begins to count, or to claim its proof.</summary>
+    public static IFundingEvent Entered(FundingAccount account, FundingRow row, EventMeta meta) => row.Proof is null
+        ? new FundingRepaid(meta, account.Key, row)
+        : new FundingAnnounced(meta, account.Key, row);
+
+    public static Refusal KeyIsTaken =>
+        Refuse(Codes.Conflict, "This funding key belongs to another entry. Send a new key.");
+
+    private static Decision<IFundingEvent> Receive(FundingAccount account, Capital capital, Fund fund, EventMeta meta)
+    {
+        var row = Incoming(fund, capital);
+        return Unfit(account, capital, row) ?? Accept<IFundingEvent>(new FundingAnnounced(meta, account.Key, row)
+        {
+            Misfit = IncomingRules.Misfit(account, row, fund.Agreed, fund.Loans),
+        });
+    }
+
+    private static Decision<IFundingEvent> PayBack(FundingAccount account, Capital capital, Refund refund,
+        EventMeta meta)
+    {
+        var row = Outgoing(refund, capital);
+        if (Unfit(account, capital, row) is { } answer) return answer;
+        return RefundRules.Fault(account, row, refund.Loans) is { } fault ? fault : Accept(Entered(account, row, meta));
+    }
+
+    /// <summary>The answer to a row that is not new or not valid; null for one that is both.</summary>
+    private static Decision<IFundingEvent>? Unfit(FundingAccount account, Capital capital, FundingRow row)
     {
         if (account.Rows.Find(row.Key) is { } earlier)
             return earlier.Row == row && earlier.Status != FundingRowStatus.Reverted
                 ? AlreadyDone<IFundingEvent>()
-                : Refuse(Codes.Conflict, "This funding key belongs to another entry. Send a new key.");
-        if (RowFault(capital, row) is { } fault) return fault;
-        if (row.PaymentType == FundingDirection.Outgoing && RefundFault(account, capital, row) is { } short_) return short_;
-        return row.Proof is null
-            ? Accept<IFundingEvent>(new FundingRepaid(meta, account.Key, row))
-            : Accept<IFundingEvent>(new FundingAnnounced(meta, account.Key, row));
+                : KeyIsTaken;
+        return RowFault(capital, row) is { } fault ? new Decision<IFundingEvent>.Refused(fault) : null;
     }
 
-    private static Refusal? RowFault(Capital capital, FundingRow row)
+    public static Refusal? RowFault(Capital capital, FundingRow row)
     {
         var isIncoming = row.PaymentType == FundingDirection.Incoming;
         if (row.Key.Value.Length > KeyLengthMax)
@@ -87,34 +111,6 @@ internal static class FundingRowRules
         return row.FundingId is not null && capital.Find(row.FundingId) is null ? NoSource(row.FundingId) : null;
     }
 
-    private static Refusal? RefundFault(FundingAccount account, Capital capital, FundingRow row)
-    {
-        var (source, plan) = (capital.Find(row.FundingId)!, account.Plan(row.ValueDate));
-        var owed = plan.Lines.Where(line => line.SourceId == row.FundingId && (row.IntentId is null || line.IntentId == row.IntentId)).ToList();
-        if (source.Terms.Tranche == Tranche.Junior && plan.SeniorYield.IsPositive && row.Amount > plan.Cash - plan.SeniorYield)
-            return Refuse(Codes.InsufficientFunds, $"Senior investors have not got {plan.SeniorYield} of their yield. "
-                + "Pay it first.");
-        if (row.Kind == FundingKind.Yield)
-            return owed.Select(line => line.YieldNow).Append(account.Balance.Income).Max() is var max
-                && row.Amount > max
-                ? Refuse(Codes.InsufficientFunds, $"{row.Amount} is more than can be paid as yield. Give at "
-                    + $"most {max}.")
-                : null;
-        var own = owed.Aggregate(Money.Zero(capital.Currency), (sum, line) => sum + line.Principal);
-        if (row.IntentId is not null && row.Amount > own)
-            return Refuse(Codes.LimitExceeded, $"{row.Amount} is more than this investor has in place through this "
-                + $"source. Give at most {own}.");
-        if (row.Amount > source.InPlace)
-            return Refuse(Codes.LimitExceeded, $"{row.Amount} is more than is in place through this source. Give at "
-                + $"most {Money.Max(source.InPlace, Money.Zero(capital.Currency))}.");
-        if (row.Amount > account.Balance.Available)
-            return Refuse(Codes.InsufficientFunds, $"{row.Amount} is more than is free: the rest is lent or reserved. "
-                + $"Give at most {account.Balance.Available}.");
-        return source.Terms.Tranche == Tranche.Junior && !capital.CoversSenior(row.Amount)
-            ? Refuse(Codes.LimitExceeded, "This junior capital covers senior capital. Repay senior capital first.")
-            : null;
-    }
-
     /// <summary>The proof of the oldest announced entry was claimed, or refused.</summary>
     public static Decision<IFundingEvent> Settle(
         FundingAccount account, Capital capital, Refusal? refusal, EventMeta meta)
@@ -124,7 +120,7 @@ internal static class FundingRowRules
             return Accept<IFundingEvent>(new FundingRejected(meta, account.Key, announced.Key, announced.Began, refusal));
         var row = account.Rows.Find(announced.Key)!.Row;
         if (row.PaymentType == FundingDirection.Outgoing) return Accept<IFundingEvent>(new FundingRepaid(meta, account.Key, row));
-        return capital.Misfit(row.FundingId, row.Kind, row.Amount) is { } misfit
+        return (announced.Misfit ?? capital.Misfit(row.FundingId, row.Kind, row.Amount)) is { } misfit
             ? Accept<IFundingEvent>(new FundingUnmatched(meta, account.Key, row, misfit))
             : Accept<IFundingEvent>(new FundingReceived(meta, account.Key, row));
     }
@@ -136,12 +132,18 @@ internal static class FundingRowRules
             return Refuse(Codes.IllegalState, $"This money is {unmatched.Status.ToString().ToUpperInvariant()}. Only "
                 + "money that is UNMATCHED can be assigned to a source.");
         if (capital.Find(assign.FundingId) is null) return NoSource(assign.FundingId);
-        var whose = assign.IntentId is null ? unmatched.Row
+        var whose = assign.IntentId is null
+            ? unmatched.Row with { ContractHash = assign.ContractHash ?? unmatched.Row.ContractHash }
             : unmatched.Row with { IntentId = assign.IntentId, InvestorRef = assign.InvestorRef ?? unmatched.Row.InvestorRef, ContractHash = assign.ContractHash };
         var row = Described(whose with { FundingId = assign.FundingId }, capital);
-        return capital.Misfit(row.FundingId, row.Kind, row.Amount) is { } misfit
-            ? misfit
-            : Accept<IFundingEvent>(new FundingReceived(meta, account.Key, row));
+        if (row is { Tranche: Tranche.Senior, Kind: FundingKind.Principal } && assign.Loans?.On > row.ValueDate)
+            row = row with { AssignedOn = assign.Loans.On };
+        if ((IncomingRules.Misfit(account, row, assign.Agreed, assign.Loans)
+            ?? capital.Misfit(row.FundingId, row.Kind, row.Amount)) is { } misfit) return misfit;
+        // Its proof was claimed on the network that it had until now.
+        return row.FundingNetwork == unmatched.Row.FundingNetwork
+            ? Accept<IFundingEvent>(new FundingReceived(meta, account.Key, row))
+            : Accept<IFundingEvent>(new FundingAnnounced(meta, account.Key, row));
     }
 
     private static Decision<IFundingEvent> Revert(FundingAccount account, Revert revert, EventMeta meta)
@@ -149,7 +151,7 @@ internal static class FundingRowRules
         if (account.Rows.Find(revert.FundingKey) is { } known)
             return known.Row.Reverts == revert.Reverts
                 ? AlreadyDone<IFundingEvent>()
-                : Refuse(Codes.Conflict, "This funding key belongs to another entry. Send a new key.");
+                : KeyIsTaken;
         if (account.Rows.Find(revert.Reverts) is not { } target) return NoEntry(revert.Reverts);
         if (target.Row.Reverts is not null || target.Status is not (FundingRowStatus.Confirmed or FundingRowStatus.Unmatched))
             return Refuse(Codes.IllegalState, "Only money that counts can be taken back, and only once.");
@@ -181,7 +183,7 @@ internal static class FundingRowRules
             : account with
             {
                 Balance = account.Balance with { HeldForRefunds = account.Balance.HeldForRefunds + amount },
-                Capital = account.Capital!.Move(row.FundingId!, -amount),
+                Capital = Moved(account, row, -amount),
             };
     }
 
@@ -193,7 +195,7 @@ internal static class FundingRowRules
             : before with
             {
                 Balance = before.Balance with { PrincipalOut = before.Balance.PrincipalOut + row.Amount },
-                Capital = before.Capital!.Move(row.FundingId!, -row.Amount),
+                Capital = Moved(before, row, -row.Amount),
             };
     }
 
@@ -215,11 +217,15 @@ internal static class FundingRowRules
             var row => account with
             {
                 Balance = account.Balance with { PrincipalOut = account.Balance.PrincipalOut - row.Amount },
-                Capital = account.Capital!.Move(row.FundingId!, row.Amount),
+                Capital = Moved(account, row, row.Amount),
             },
         };
         return restored with { Rows = rows };
     }
+
+    // The principal of imported loans leaves through a source that it never came through.
+    private static Capital Moved(FundingAccount account, FundingRow row, Money amount) =>
+        row.OfImportedLoans ? account.Capital! : account.Capital!.Move(row.FundingId!, amount);
 
     private static Refusal NoSource(string id) =>
         Refuse(Codes.NotFound, $"There is no funding source {id} in this project.");

@@ -9,13 +9,14 @@ public sealed record FundingRows(ImmutableList<FundingRowView> All, ImmutableDic
 {
     public static readonly FundingRows None = new([], ImmutableDictionary<FundingKey, int>.Empty, []);
 
-    /// <summary>A row whose proof is being claimed, and the command that announced it.</summary>
-    public sealed record Announcement(FundingKey Key, CommandId Began);
+    /// <summary>A row whose proof is being claimed, the command that announced it, and why it will not count.</summary>
+    public sealed record Announcement(FundingKey Key, CommandId Began, Refusal? Misfit);
 
     public FundingRowView? Find(FundingKey key) => Places.TryGetValue(key, out var place) ? All[place] : null;
 
-    public FundingRows Announce(FundingRow row, EventMeta meta) =>
-        Put(new FundingRowView(row, FundingRowStatus.Detected, null, null, meta.At)) with { Pending = Pending.Add(new(row.Key, meta.CommandId)) };
+    public FundingRows Announce(FundingRow row, EventMeta meta, Refusal? misfit) =>
+        Put(new FundingRowView(row, FundingRowStatus.Detected, null, null,
+            meta.At)) with { Pending = Pending.Add(new(row.Key, meta.CommandId, misfit)) };
 
     public FundingRows Put(FundingRow row, FundingRowStatus status, DateTimeOffset at, Refusal? unmatched = null) =>
         Put(new FundingRowView(row, status, unmatched, null, at));

@@ -7,6 +7,10 @@ namespace Growr.Actors.Funding;
 [JsonSerializable(typeof(FundingCommands.SetSourceStatus))]
 [JsonSerializable(typeof(FundingCommands.Fund))]
 [JsonSerializable(typeof(FundingCommands.Refund))]
+[JsonSerializable(typeof(FundingCommands.ProposeRefund))]
+[JsonSerializable(typeof(FundingCommands.ConfirmRefund))]
+[JsonSerializable(typeof(FundingCommands.RejectRefund))]
+[JsonSerializable(typeof(FundingCommands.UseDeposits))]
 [JsonSerializable(typeof(FundingCommands.Revert))]
 [JsonSerializable(typeof(FundingCommands.AssignUnmatched))]
 [JsonSerializable(typeof(FundingCommands.AttachReceipt))]
@@ -30,6 +34,10 @@ namespace Growr.Actors.Funding;
 [JsonSerializable(typeof(FundingEvents.FundingReceived))]
 [JsonSerializable(typeof(FundingEvents.FundingUnmatched))]
 [JsonSerializable(typeof(FundingEvents.FundingRepaid))]
+[JsonSerializable(typeof(FundingEvents.RefundProposed))]
+[JsonSerializable(typeof(FundingEvents.RefundConfirmed))]
+[JsonSerializable(typeof(FundingEvents.RefundRejected))]
+[JsonSerializable(typeof(FundingEvents.DepositsUsed))]
 [JsonSerializable(typeof(FundingEvents.FundingRejected))]
 [JsonSerializable(typeof(FundingEvents.FundingReverted))]
 [JsonSerializable(typeof(FundingEvents.ReceiptAttached))]
@@ -63,6 +71,10 @@ public static class FundingWire
         new("funding.set-source-status", typeof(FundingCommands.SetSourceStatus), Json),
         new("funding.fund", typeof(FundingCommands.Fund), Json),
         new("funding.refund", typeof(FundingCommands.Refund), Json),
+        new("funding.propose-refund", typeof(FundingCommands.ProposeRefund), Json),
+        new("funding.confirm-refund", typeof(FundingCommands.ConfirmRefund), Json),
+        new("funding.reject-refund", typeof(FundingCommands.RejectRefund), Json),
+        new("funding.use-deposits", typeof(FundingCommands.UseDeposits), Json),
         new("funding.revert", typeof(FundingCommands.Revert), Json),
         new("funding.assign-unmatched", typeof(FundingCommands.AssignUnmatched), Json),
         new("funding.attach-receipt", typeof(FundingCommands.AttachReceipt), Json),
@@ -86,6 +98,10 @@ public static class FundingWire
         new("funding.received", typeof(FundingEvents.FundingReceived), Json),
         new("funding.unmatched", typeof(FundingEvents.FundingUnmatched), Json),
         new("funding.repaid", typeof(FundingEvents.FundingRepaid), Json),
+        new("funding.refund-proposed", typeof(FundingEvents.RefundProposed), Json),
+        new("funding.refund-confirmed", typeof(FundingEvents.RefundConfirmed), Json),
+        new("funding.refund-rejected", typeof(FundingEvents.RefundRejected), Json),
+        new("funding.deposits-used", typeof(FundingEvents.DepositsUsed), Json),
         new("funding.rejected", typeof(FundingEvents.FundingRejected), Json),
         new("funding.reverted", typeof(FundingEvents.FundingReverted), Json),
         new("funding.receipt-attached", typeof(FundingEvents.ReceiptAttached), Json),

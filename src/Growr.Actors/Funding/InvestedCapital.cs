@@ -15,8 +15,9 @@ public static class InvestedCapital
         var rows = account.Rows.Where(row => row.Row.IntentId == intent.Value && row.Row.Reverts is null).ToList();
         if (rows.Count == 0) return null;
         var counted = rows.Where(row => row.Status == FundingRowStatus.Confirmed).Select(row => row.Row).ToList();
-        var asOf = counted.Select(row => row.ValueDate).Append(today).Max();
-        var isOwed = RepaymentPlan.Of(account, asOf).Lines.Any(line => line.IntentId == intent.Value && (line.Principal.IsPositive || line.Yield.IsPositive));
+        var asOf = counted.Select(InvestorClaim.DayOf).Append(today).Max();
+        var isOwed = RepaymentPlan.Of(account, asOf)
+            .Lines.Any(line => line.IntentId == intent.Value && line.Expected.IsPositive);
         var funded = Sum(FundingDirection.Incoming, FundingKind.Principal);
         return new IntentCapital(account.Version, funded, Sum(FundingDirection.Outgoing, FundingKind.Principal), Sum(FundingDirection.Outgoing, FundingKind.Yield), funded.IsPositive && !isOwed);
 

@@ -4,46 +4,90 @@ using Growr.Actors.Projects;
 namespace Growr.Actors.Funding;
 
 /// <summary>What a source owes to an intent, or for all money that came without one, followed from day to day.</summary>
-internal sealed class InvestorClaim(FundingSource source, string? intentId, Money none)
+internal sealed class InvestorClaim(FundingSource? source, string? intentId, Money none)
 {
-    private Money _yieldPaid = none;
     private Rational _moneyDays;
     private DateOnly _since;
+
+    /// <summary>Null for the principal of imported loans, which is the organization's own.</summary>
+    public FundingSource? Source => source;
 
     /// <summary>Null for what came without one.</summary>
     public string? IntentId => intentId;
 
+    public Tranche Tranche => source?.Tranche ?? Tranche.Junior;
+
     /// <summary>Paid in and not given back; below zero when more went back.</summary>
     public Money Principal { get; private set; } = none;
 
-    /// <param name="source">Whose rate counts.</param>
-    /// <param name="rows">All that count of the source, up to the day.</param>
-    /// <param name="asOf">The day.</param>
-    /// <param name="none">Nothing, in the currency of the account.</param>
-    /// <returns>Money without an intent first.</returns>
-    public static IReadOnlyList<InvestorClaim> Of(FundingSource source, IReadOnlyList<FundingRow> rows, DateOnly asOf, Money none)
+    /// <summary>Principal that went back and counts towards this claim's part when there is too little for
+    /// all.</summary>
+    public Money Ahead { get; private set; } = none;
+
+    /// <summary>The most that was in place at one time.</summary>
+    public Money Given { get; private set; } = none;
+
+    public Money YieldPaid { get; private set; } = none;
+
+    /// <returns>Source by source, money without an intent first; that of imported loans last.</returns>
+    public static List<InvestorClaim> Of(FundingView account, DateOnly asOf)
     {
-        var claims = rows.Select(row => row.IntentId).Distinct().Order(StringComparer.Ordinal).Select(intent => new InvestorClaim(source, intent, none)).ToList();
-        var (byIntent, byDay) = (claims.ToLookup(claim => claim.IntentId), rows.ToLookup(row => row.ValueDate));
-        var (shared, intents) = (claims.Find(claim => claim.IntentId is null), claims.FindAll(claim => claim.IntentId is not null));
+        var none = Money.Zero(account.Currency);
+        var rows = account.Rows.Where(Counts).Select(one => one.Row).Where(row => DayOf(row) <= asOf).ToList();
+        var (bySource, byDay) = (rows.Where(row => !row.OfImportedLoans).ToLookup(row => row.FundingId),
+            rows.ToLookup(DayOf));
+        var sources = account.Sources.Select(one => bySource[one.Source.Id].Select(row => row.IntentId).Distinct()
+            .Order(StringComparer.Ordinal).Select(intent => new InvestorClaim(one.Source, intent, none)).ToList())
+                .ToList();
+        var imported = new InvestorClaim(null, null, none);
+        imported.Move(account.ImportedBack ?? none, default);
+        List<InvestorClaim> claims = [.. sources.SelectMany(some => some), imported];
+        var byName = claims.ToDictionary(claim => (claim.Source?.Id, claim.IntentId));
         foreach (var on in byDay.Select(day => day.Key).Append(asOf).Distinct().Order())
         {
-            foreach (var row in byDay[on]) byIntent[row.IntentId].Single().Take(row);
-            shared?.PassOn(intents, on);
+            foreach (var row in byDay[on])
+            {
+                var claim = row.OfImportedLoans ? imported : byName[(row.FundingId, row.IntentId)];
+                if (row is { Kind: FundingKind.Principal, PaymentType: FundingDirection.Incoming })
+                    DrawLevel(claims, claim.Tranche);
+                claim.Take(row, on);
+            }
+            foreach (var some in sources)
+                if (some is [{ IntentId: null } shared, ..]) shared.PassOn(some[1..], on);
         }
         return claims;
     }
 
-    /// <summary>Promised to senior capital up to a day, ACT/360 on what was outstanding, less what was paid of it.</summary>
-    public Money YieldOn(DateOnly day) => source.Tranche == Tranche.Senior
-        ? (MoneyDaysUntil(day) * source.InterestRate.Fraction / DaysOfYear).RoundTo(Principal.Currency, RoundingMode.HalfEven) - _yieldPaid
-        : -_yieldPaid;
+    /// <summary>The day from which a row counts.</summary>
+    public static DateOnly DayOf(FundingRow row) => row.AssignedOn ?? row.ValueDate;
 
-    private void Take(FundingRow row)
+    /// <summary>Promised to senior capital up to a day, ACT/360 on what was outstanding, less what was paid of it.</summary>
+    public Money YieldOn(DateOnly day) => source is { Tranche: Tranche.Senior }
+        ? (MoneyDaysUntil(day) * source.InterestRate.Fraction / DaysOfYear)
+            .RoundTo(Principal.Currency, RoundingMode.HalfEven) - YieldPaid
+        : -YieldPaid;
+
+    /// <summary>What takes a row back is no movement of its own: the row says that it does not count. Money on its way back is owed no more.</summary>
+    private static bool Counts(FundingRowView row) =>
+        row is { Row.Reverts: null, Status: FundingRowStatus.Confirmed } or { Row.PaymentType: FundingDirection.Outgoing, Status: FundingRowStatus.Detected };
+
+    /// <summary>The share that all of a tranche have got back puts nobody ahead of money that comes later.</summary>
+    private static void DrawLevel(List<InvestorClaim> all, Tranche tranche)
+    {
+        Predicate<InvestorClaim> isOwed = claim => claim.Tranche == tranche && claim.Principal.IsPositive;
+        if (all.Exists(claim => isOwed(claim) && claim.Ahead.IsZero)
+            || all.FindAll(isOwed) is not [_, ..] claims) return;
+        var share = claims.Min(claim => claim.Ahead.Exact() / (claim.Principal + claim.Ahead).Exact());
+        foreach (var claim in claims)
+            claim.Ahead -= ((claim.Principal + claim.Ahead).Exact() * share)
+                .RoundTo(claim.Ahead.Currency, RoundingMode.Down);
+    }
+
+    private void Take(FundingRow row, DateOnly on)
     {
         var amount = row.PaymentType == FundingDirection.Incoming ? row.Amount : -row.Amount;
-        if (row.Kind == FundingKind.Principal) Move(amount, row.ValueDate);
-        if (row.Kind == FundingKind.Yield) _yieldPaid -= amount;
+        if (row.Kind == FundingKind.Principal) Move(amount, on);
+        if (row.Kind == FundingKind.Yield) YieldPaid -= amount;
     }
 
     /// <summary>What went back without an intent, beyond what came without one, went to all intents that were owed something on its day. Who invests later has no part in it.</summary>
@@ -64,13 +108,18 @@ internal sealed class InvestorClaim(FundingSource source, string? intentId, Mone
         {
             foreach (var (claim, part) in intents.Zip(Shares.Split(-lack, intents.ConvertAll(claim => Math.Max(claim.YieldOn(on).MinorUnits, 0)))))
             {
-                claim._yieldPaid += part;
-                _yieldPaid -= part;
+                claim.YieldPaid += part;
+                YieldPaid -= part;
             }
         }
     }
 
-    private void Move(Money amount, DateOnly on) => (_moneyDays, _since, Principal) = (MoneyDaysUntil(on), on, Principal + amount);
+    private void Move(Money amount, DateOnly on)
+    {
+        (_moneyDays, _since, Principal) = (MoneyDaysUntil(on), on, Principal + amount);
+        var none = Money.Zero(amount.Currency);
+        (Ahead, Given) = (Principal.IsPositive ? Money.Max(none, Ahead - amount) : none, Money.Max(Given, Principal));
+    }
 
     private Rational MoneyDaysUntil(DateOnly day) => _moneyDays + Principal.Exact() * (day.DayNumber - _since.DayNumber);
 

@@ -25,6 +25,11 @@ public sealed record LoanMoney(ImmutableDictionary<LoanKey, Money> Held, Immutab
         (sum, one) => sum + Money.Max(Money.Zero(currency), Money.Min(Loans[one.Key].Repaid, one.Value))
     );
 
+    /// <summary>What was paid out here and has not come back, whether it is lost or not.</summary>
+    public Money Unreturned(Currency currency) => Loans.Where(one => !Imported.ContainsKey(one.Key)).Aggregate(
+        Money.Zero(currency), (sum, one) =>
+            sum + Money.Max(Money.Zero(currency), one.Value.PaidOut - one.Value.Repaid));
+
     public sealed record Payout(LoanKey Loan, Money Amount, bool IsReversed);
 
     /// <summary>Parts as the loan counts them now.</summary>

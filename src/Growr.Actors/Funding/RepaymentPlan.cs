@@ -14,53 +14,107 @@ namespace Growr.Actors.Funding;
 /// <param name="PrincipalNow">Part of the principal that the project's cash covers.</param>
 /// <param name="YieldNow">Part of the yield that the project's cash covers. For junior capital, its share of what is
 /// left.</param>
-public sealed record RepaymentLine(string SourceId, string? IntentId, Tranche Tranche, Money Principal, Money Yield, Money PrincipalNow, Money YieldNow);
+/// <param name="Lost">Part of principal and yield that neither cash nor running loans cover, because of losses that
+/// have happened.</param>
+public sealed record RepaymentLine(string SourceId, string? IntentId, Tranche Tranche, Money Principal, Money Yield,
+    Money PrincipalNow, Money YieldNow, Money Lost)
+{
+    /// <summary>Principal and yield without what is lost. For junior capital it includes `yieldNow`.</summary>
+    public Money Expected => Principal + (Tranche == Tranche.Junior ? YieldNow : Yield) - Lost;
+}
 
 /// <summary>Who would be paid what, were all cash of a project given back on a day: tranche after tranche, and within one in proportion to what each is owed.</summary>
 /// <param name="AsOf">Movements up to this day count.</param>
-/// <param name="Cash">Free to lend, and income.</param>
+/// <param name="Cash">Free to lend, income and deposits that cover losses, less cash-back.</param>
 /// <param name="Waterfall">How it falls down the tranches.</param>
 /// <param name="Lines">By source and intent.</param>
-public sealed record RepaymentPlan(DateOnly AsOf, Money Cash, Waterfall Waterfall, ImmutableArray<RepaymentLine> Lines)
+/// <param name="Imported">The organization's line for the principal of imported loans; it has no source.</param>
+/// <param name="Donations">What the cash has of donations that cover no loss. It is paid to nobody.</param>
+public sealed record RepaymentPlan(DateOnly AsOf, Money Cash, Waterfall Waterfall, ImmutableArray<RepaymentLine> Lines,
+    RepaymentLine Imported, Money Donations)
 {
     /// <summary>Promised to senior capital and not paid; it comes before whatever junior capital gets.</summary>
     public Money SeniorYield => Lines.Where(line => line.Tranche == Tranche.Senior).Aggregate(Money.Zero(Cash.Currency), (sum, line) => sum + line.Yield);
 
-    public static RepaymentPlan Of(FundingView account, DateOnly asOf)
+    /// <summary>What is lost of junior capital.</summary>
+    public Money JuniorLost => Lines.Where(line => line.Tranche == Tranche.Junior)
+        .Aggregate(Money.Zero(Cash.Currency), (sum, line) => sum + line.Lost);
+
+    /// <param name="account">The project's.</param>
+    /// <param name="asOf">The day.</param>
+    /// <param name="loans">Without them nothing is set aside, and nothing is lost.</param>
+    public static RepaymentPlan Of(FundingView account, DateOnly asOf, LoanSums? loans = null)
     {
-        var owed = account.Sources.SelectMany(source => OwedTo(account, source.Source, asOf)).ToList();
-        var (senior, junior) = (owed.FindAll(line => line.Tranche == Tranche.Senior), owed.FindAll(line => line.Tranche == Tranche.Junior));
-        // What the organization had lent before it came here is its own, and no investor's yield.
-        var none = Money.Zero(account.Currency);
-        if (account.ImportedBack is { } own)
-            junior.Add(new RepaymentLine(Organization, null, Tranche.Junior, own, none, none, none));
+        var claims = InvestorClaim.Of(account, asOf);
+        var plan = Divide(account, claims, asOf, CashOf(account, loans));
+        // Senior yield grows by the day, and the interest of loans only when it is paid: the gap is not a loss.
+        if (loans is null || (loans.Lost.IsZero && (loans.Lent + account.Reserved).IsPositive)) return plan;
+        var covered = Divide(account, claims, asOf, AssetsOf(account, loans));
+        return plan with
+        {
+            Lines = [.. plan.Lines.Zip(covered.Lines, WithLoss)],
+            Imported = WithLoss(plan.Imported, covered.Imported),
+        };
+    }
+
+    /// <summary>The plan as it would be if the principal of all running loans were back.</summary>
+    internal static RepaymentPlan AtBookValue(FundingView account, DateOnly asOf, LoanSums loans) =>
+        Divide(account, InvestorClaim.Of(account, asOf), asOf, AssetsOf(account, loans));
+
+    /// <summary>A day, or that of the last movement if it is later: an earlier one would hide claims and
+    /// payments.</summary>
+    public static DateOnly LastDay(FundingView account, DateOnly on) => account.Rows
+        .Where(one => one.Status != FundingRowStatus.Reverted).Select(one => InvestorClaim.DayOf(one.Row)).Append(on)
+            .Max();
+
+    private static Money CashOf(FundingView account, LoanSums? loans)
+    {
         var cash = account.Available + account.Income;
-        var waterfall = Waterfall.Distribute(cash, new TrancheClaims(Sum(senior, line => line.Yield), Sum(senior, line => line.Principal), Sum(junior, line => line.Principal)));
-        return new RepaymentPlan(asOf, cash, waterfall,
-        [
-            .. Paid(senior, waterfall.SeniorPrincipal, waterfall.SeniorInterest, line => line.Yield),
-            .. Paid(junior, waterfall.JuniorPrincipal, waterfall.JuniorYield, line => line.Principal)
-                .Where(line => line.SourceId != Organization),
-        ]);
-
-        Money Sum(List<RepaymentLine> lines, Func<RepaymentLine, Money> part) => lines.Aggregate(Money.Zero(account.Currency), (sum, line) => sum + part(line));
+        return loans is null
+            ? cash
+            : cash + loans.DepositsUsed - (account.DepositsUsed ?? Money.Zero(account.Currency)) - loans.CashBack;
     }
 
-    // No source is called so.
-    private const string Organization = "";
+    private static Money AssetsOf(FundingView account, LoanSums loans) =>
+        CashOf(account, loans) + account.Reserved + loans.Lent;
 
-    private static IEnumerable<RepaymentLine> Paid(List<RepaymentLine> lines, Money principal, Money yield, Func<RepaymentLine, Money> share) => lines
-        .Zip(Shares.Split(principal, [.. lines.Select(line => line.Principal.MinorUnits)]), Shares.Split(yield, [.. lines.Select(line => share(line).MinorUnits)]))
-        .Select(one => one.First with { PrincipalNow = one.Second, YieldNow = one.Third });
+    private static RepaymentLine WithLoss(RepaymentLine line, RepaymentLine covered) => line with
+    {
+        Lost = line.Principal - covered.PrincipalNow + line.Yield - Money.Min(line.Yield, covered.YieldNow),
+    };
 
-    private static IEnumerable<RepaymentLine> OwedTo(FundingView account, FundingSource source, DateOnly asOf)
+    private static RepaymentPlan Divide(FundingView account, List<InvestorClaim> claims, DateOnly asOf, Money money)
     {
         var none = Money.Zero(account.Currency);
-        return InvestorClaim.Of(source, [.. account.Rows.Where(row => row.Row.FundingId == source.Id && row.Row.ValueDate <= asOf && Counts(row)).Select(row => row.Row)], asOf, none)
-            .Select(claim => new RepaymentLine(source.Id, claim.IntentId, source.Tranche, Money.Max(claim.Principal, none), Money.Max(claim.YieldOn(asOf), none), none, none));
-    }
+        var (cash, byTranche) = (Money.Max(money, none), claims.ToLookup(claim => claim.Tranche));
+        var (senior, junior) = (byTranche[Tranche.Senior].ToList(), byTranche[Tranche.Junior].ToList());
+        var waterfall = Waterfall.Distribute(cash,
+            new TrancheClaims(Sum(senior.Select(YieldOf)), Sum(senior.Select(PrincipalOf)),
+                Sum(junior.Select(PrincipalOf))));
+        var donations = Money.Min(waterfall.JuniorYield, Sum(
+            from one in account.Rows
+            where one is { Status: FundingRowStatus.Confirmed, Row: { Kind: FundingKind.Donation, Reverts: null } }
+            select one.Row.Amount));
+        waterfall = waterfall with { JuniorYield = waterfall.JuniorYield - donations };
+        List<RepaymentLine> lines =
+        [
+            .. Paid(senior, waterfall.SeniorPrincipal, waterfall.SeniorInterest, claim =>
+                YieldOf(claim) + claim.YieldPaid),
+            .. Paid(junior, waterfall.JuniorPrincipal, waterfall.JuniorYield, claim => claim.Given),
+        ];
+        return new RepaymentPlan(asOf, cash, waterfall, [.. lines[..^1]], lines[^1], donations);
 
-    /// <summary>What takes a row back is no movement of its own: the row says that it does not count. Money on its way back is owed no more.</summary>
-    private static bool Counts(FundingRowView row) =>
-        row is { Row.Reverts: null, Status: FundingRowStatus.Confirmed } or { Row.PaymentType: FundingDirection.Outgoing, Status: FundingRowStatus.Detected };
+        Money Sum(IEnumerable<Money> amounts) => amounts.Aggregate(none, (sum, one) => sum + one);
+
+        Money PrincipalOf(InvestorClaim claim) => Money.Max(claim.Principal, none);
+
+        Money YieldOf(InvestorClaim claim) => Money.Max(claim.YieldOn(asOf), none);
+
+        IEnumerable<RepaymentLine> Paid(List<InvestorClaim> some, Money principal, Money yield, Func<InvestorClaim,
+            Money> share) => some
+            .Zip(FairShares.Of(principal, some.ConvertAll(claim => (PrincipalOf(claim) + claim.Ahead, claim.Ahead))),
+                FairShares.Of(yield, some.ConvertAll(claim => (share(claim), claim.YieldPaid))))
+            .Select(one => new RepaymentLine(one.First.Source?.Id ?? "", one.First.IntentId, one.First.Tranche,
+                PrincipalOf(one.First), YieldOf(one.First), one.Second, one.Third, none));
+    }
 }

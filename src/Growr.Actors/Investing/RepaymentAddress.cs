@@ -9,7 +9,14 @@ public static class RepaymentAddress
     public const int CharsMax = 140;
 
     /// <summary>What is wrong with an address; null when money can go there.</summary>
-    public static string? FaultOf(FundingSource source, string address) => source.NetworkName switch
+    public static string? FaultOf(FundingSource source, string address) =>
+        FaultOf(source.NetworkName, address, source.FundingAddress);
+
+    /// <summary>The same for any address of a network.</summary>
+    /// <param name="network">Which.</param>
+    /// <param name="address">As it would be paid.</param>
+    /// <param name="sameChainAs">An address whose Bitcoin network it must share; null for any.</param>
+    public static string? FaultOf(FundingNetwork network, string address, string? sameChainAs = null) => network switch
     {
         _ when address.Length is 0 or > CharsMax || address.Any(char.IsControl) =>
             $"Give 1 to {CharsMax} characters on one line.",
@@ -19,7 +26,7 @@ public static class RepaymentAddress
             null =>
                 "This is not a Bitcoin address, or it was mistyped. Copy it from the wallet; it begins with bc1, 1 "
                     + "or 3.",
-            var chain when source.FundingAddress is { } own && ChainAddress.BitcoinChainOf(own) is { } ownChain
+            var chain when sameChainAs is { } own && ChainAddress.BitcoinChainOf(own) is { } ownChain
                 && ownChain != chain =>
                 "This address belongs to another Bitcoin network than the project's, such as a test network.",
             _ => null,

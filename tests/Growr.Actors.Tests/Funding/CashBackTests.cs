@@ -33,10 +33,17 @@ public sealed class CashBackTests
     }
 
     [Fact]
-    public void No_more_than_the_income_is_held()
+    public void Capital_pays_the_cash_back_that_income_does_not()
     {
-        IsRefused(Earning(), Reserve("b1", 101), Codes.InsufficientFunds);
-        IsRefused(Earning().After(Reserve("b1", 60)), Reserve("b2", 41), Codes.InsufficientFunds);
+        var account = Earning().After(Reserve("b1", 500)).After(Confirm("b1"));
+        Assert.Equal((Kes(6_500), Kes(0)), (account.Balance.Available, account.Balance.Income));
+    }
+
+    [Fact]
+    public void No_more_than_the_cash_is_held()
+    {
+        IsRefused(Earning(), Reserve("b1", 7_001), Codes.InsufficientFunds);
+        IsRefused(Earning().After(Reserve("b1", 60)), Reserve("b2", 6_941), Codes.InsufficientFunds);
         IsRefused(Earning().After(Reserve("b1", 60)), Refund("y1", 41, kind: FundingKind.Yield), Codes.InsufficientFunds);
         IsRefused(Earning(), Reserve("b1", 0), Codes.Validation);
         IsRefused(Earning(), Reserve("b1", 1) with { Amount = new Money(1, Currency.Parse("USD")) }, Codes.Validation);

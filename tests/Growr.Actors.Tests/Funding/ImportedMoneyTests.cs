@@ -1,3 +1,4 @@
+using Growr.Actors.Accounting;
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Tests.Support;
@@ -28,6 +29,24 @@ public sealed class ImportedMoneyTests
         var account = Funded(10_000).After(Import("old", 10_000)).After(Collect("r1", "old", 10_000));
         account = account.After(Hold("lost", 10_000)).After(PayOut("d1", "lost", 10_000));
         Assert.Equal(Kes(5_000), Assert.Single(account.Plan(Today).Lines).PrincipalNow);
+    }
+
+    [Fact]
+    public void The_organization_takes_it_out_in_its_turn()
+    {
+        var account = Funded(10_000).After(Import("old", 50_000)).After(Collect("r1", "old", 41_560));
+        var all = Refund("r", 41_560, proof: "OUT-1") with { OfImportedLoans = true };
+        account.Refuses(all with { Amount = Kes(41_561) }, Codes.LimitExceeded);
+        account.Refuses(all with { FundingId = "senior" }, Codes.Validation);
+        account.After(Fund("s", 20_000, "senior")).Run().Lend(40_000).Refuses(all);
+        var taken = account.After(all).Run();
+        Assert.Equal((Kes(10_000), Kes(10_000)), (taken.Balance.Available, taken.Capital!.Junior));
+        Assert.Equal(Kes(10_000), Assert.Single(taken.Plan(Today).Lines).PrincipalNow);
+        taken.Refuses(Refund("r2", 1) with { OfImportedLoans = true }, Codes.LimitExceeded);
+        Assert.Contains(CapitalPostings.Of(Key, [.. taken.Rows.All]).Last().Lines, line =>
+            line.Account == LedgerAccount.Opening);
+        var back = taken.After(Revert("v", "r"));
+        Assert.Equal((Kes(41_560), Kes(10_000)), (back.Plan(Today).Imported.PrincipalNow, back.Capital!.Junior));
     }
 
     [Fact]

@@ -16,8 +16,9 @@ public sealed class SeniorYieldTests
         var returned = invested.After(Refund("r", 4_000, "senior"));
         IsRefused(returned, Refund("r2", 9_921), Codes.InsufficientFunds);
         IsRefused(returned, CloseAccount(), Codes.IllegalState);
-        Assert.Equal(Kes(80), LossOf(returned));
-        Assert.Equal(Kes(4_080), LossOf(invested));
+        Assert.Equal(Kes(0), LossOf(invested));
+        Assert.Equal(Kes(80), LossOf(returned.Lend(10_000)));
+        Assert.Equal(Kes(4_080), LossOf(invested.Lend(14_000)));
         var paid = returned.After(Refund("r2", 9_920)).After(Refund("y", 80, "senior", FundingKind.Yield));
         Assert.Equal((Kes(0), true), (paid.Balance.Available, paid.After(CloseAccount()).IsClosed));
 
