@@ -49,6 +49,19 @@ public static class CapitalPostings
             Reference = deposit.Reference,
         };
 
+    /// <summary>Risk deposits that cover loans that were written off; below zero, that no longer have to.</summary>
+    public static Posting OfDepositsUsed(ProjectKey project, string document, DateOnly on, Money amount) =>
+        Posting.Of(
+            on,
+            amount.IsPositive ? "Risk deposits used for losses" : "Risk deposits no longer needed for losses",
+            document,
+            new PostingLine(LedgerAccount.Deposits, amount),
+            new PostingLine(LedgerAccount.Recoveries, -amount)
+        ) with
+        {
+            ProjectKey = project,
+        };
+
     private static LedgerAccount AccountOf(FundingRow row, FundingRowStatus status) =>
         row.FundingId is null || status == FundingRowStatus.Unmatched
             ? LedgerAccount.Unassigned
@@ -56,6 +69,7 @@ public static class CapitalPostings
             {
                 FundingKind.Donation => LedgerAccount.Donations,
                 FundingKind.Yield => LedgerAccount.Yield,
+                _ when row.OfImportedLoans => LedgerAccount.Opening,
                 _ => LedgerAccount.Capital,
             };
 

@@ -18,6 +18,7 @@ public sealed record LedgerAccount(int Number, string Name)
     public static readonly LedgerAccount Loans = new(1100, "Loans to borrowers (principal)");
     public static readonly LedgerAccount Capital = new(2000, "Capital for projects");
     public static readonly LedgerAccount Unassigned = new(2010, "Capital not assigned yet");
+    public static readonly LedgerAccount Unmatched = new(2020, "Mobile money not assigned yet");
     public static readonly LedgerAccount Credit = new(2100, "Credit of borrowers");
     public static readonly LedgerAccount Deposits = new(2110, "Risk deposits of borrowers");
     public static readonly LedgerAccount Opening = new(3000, "Opening balances");

@@ -31,7 +31,7 @@ public sealed record LedgerLoan(
             loan.ProjectKey,
             loan.Opening?.Principal ?? PrincipalOf(loan.ContractAmount, loan.DisbursementFee, loan.Terms.FeeMode),
             loan.OutstandingPrincipal,
-            loan.Opening?.On ?? loan.Disbursement?.On,
+            loan.Disbursement is { } payout ? loan.Opening?.On ?? payout.On : null,
             loan.WrittenOffOn,
             [.. loan.Payments.Where(payment => payment.IsRecovery).Select(payment => payment.PaymentKey)]
         )

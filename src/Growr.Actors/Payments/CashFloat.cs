@@ -12,6 +12,12 @@ public sealed record CashFloat(EntityId Id, ImmutableArray<CashDeposit> Deposits
 {
     public const int ReferenceLengthMax = 140;
 
+    /// <summary>In place of a person, for the organization's own cash, which it draws from the bank for payouts.
+    /// </summary>
+    public static readonly ActorId Office = new("office");
+
+    public ImmutableArray<CashDeposit> Withdrawals { get; init; } = [];
+
     public static EntityId IdOf(TenantId tenant, ActorId person) => EntityId.Of(tenant, EntityKinds.Floats, person.Value);
 
     public static CashFloat Empty(EntityId id) => new(id, []);
@@ -19,18 +25,24 @@ public sealed record CashFloat(EntityId Id, ImmutableArray<CashDeposit> Deposits
     public Decision<ICashFloatEvent> Decide(ICashFloatCommand command, EventMeta meta) => command switch
     {
         CashFloatCommands.DepositCash deposit => Deposit(deposit, meta),
+        CashFloatCommands.WithdrawCash withdrawal => Withdraw(withdrawal, meta),
         _ => throw new UnreachableException(command.GetType().Name),
     };
 
     public CashFloat Apply(ICashFloatEvent @event) => @event switch
     {
         CashFloatEvents.CashDeposited deposited => this with { Deposits = Deposits.Add(deposited.Deposit) },
+        CashFloatEvents.CashWithdrawn drawn => this with { Withdrawals = Withdrawals.Add(drawn.Withdrawal) },
         _ => throw new UnreachableException(@event.GetType().Name),
     };
 
     public IWire Answer(IEntityQuery query) => query switch
     {
-        CashFloatQueries.GetCashFloat => Deposits.IsEmpty ? new Replies.Absent(Id) : new CashFloatView(Deposits, Deposits.Length),
+        CashFloatQueries.GetCashFloat when Deposits.IsEmpty && Withdrawals.IsEmpty => new Replies.Absent(Id),
+        CashFloatQueries.GetCashFloat => new CashFloatView(Deposits, Deposits.Length + Withdrawals.Length)
+        {
+            Withdrawals = Withdrawals.IsEmpty ? null : Withdrawals,
+        },
         _ => new Replies.NotUnderstood(Id, query.GetType().Name),
     };
 
@@ -46,18 +58,36 @@ public sealed record CashFloat(EntityId Id, ImmutableArray<CashDeposit> Deposits
                 ? AlreadyDone<ICashFloatEvent>()
                 : Refuse(Codes.Conflict, $"Deposit {deposit.Key} was entered with another amount, reference or day. "
                     + "Enter a new one.");
-        if (deposit.Reference.Length > ReferenceLengthMax || Reference.Canonical(deposit.Reference).Length == 0)
-            return Refuse(Codes.Validation, $"{TypedText.Quoted(deposit.Reference)} is not a reference. Give the one "
-                + $"on the bank's receipt, such as DEP-2041, with at most {ReferenceLengthMax} characters.");
+        if (FaultOf(deposit.Reference) is { } fault)
+            return fault;
         if (!deposit.Amount.IsPositive)
             return Refuse(Codes.Validation, $"{deposit.Amount} cannot be deposited. Give an amount above zero.");
-        if (Deposits.Any(known => Reference.Canonical(known.Reference) == Reference.Canonical(deposit.Reference)))
-            return Refuse(Codes.Duplicate, $"The reference {TypedText.Quoted(deposit.Reference)} belongs to an "
-                + "earlier deposit. Check the bank's receipt.");
         var held = wanted.Collected - Sum(Deposits, deposit.Amount.Currency);
         return deposit.Amount > held
             ? Refuse(Codes.Validation, $"{deposit.Amount} is more than the cash that is still to be deposited. Give "
                 + $"at most {held}.")
             : Accept<ICashFloatEvent>(new CashFloatEvents.CashDeposited(meta, deposit));
     }
+
+    private Decision<ICashFloatEvent> Withdraw(CashFloatCommands.WithdrawCash wanted, EventMeta meta)
+    {
+        var slip = new CashDeposit(wanted.Key, wanted.Amount, wanted.Reference.Trim(), wanted.ValueDate ?? wanted.On);
+        if ((FaultOf(slip.Reference) ?? ValueDates.Fault(slip.On, wanted.On)) is { } fault)
+            return fault;
+        if (!Calendar.IsBusinessDate(slip.On))
+            return ValueDate.Refused(ValueDate.OutOfRange(slip.On));
+        return slip.Amount.IsPositive
+            ? Accept<ICashFloatEvent>(new CashFloatEvents.CashWithdrawn(meta, slip))
+            : Refuse(Codes.Validation, $"{slip.Amount} cannot be entered. Give an amount above zero.");
+    }
+
+    private Refusal? FaultOf(string reference) =>
+        reference.Length > ReferenceLengthMax || Reference.Canonical(reference).Length == 0
+            ? Refuse(Codes.Validation, $"{TypedText.Quoted(reference)} is not a reference. Give the one "
+                + $"on the bank's receipt, such as DEP-2041, with at most {ReferenceLengthMax} characters.")
+        : Deposits.Any(known => Reference.IsSame(known.Reference, reference))
+            ? Refuse(Codes.Duplicate, $"The reference {TypedText.Quoted(reference)} belongs to an "
+                + "earlier deposit. Check the bank's receipt.")
+        : Withdrawals.Any(known => Reference.IsSame(known.Reference, reference)) ? Proof.Used
+        : null;
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 
 namespace Growr.Actors.Payments;
@@ -24,6 +25,22 @@ public static class CashFloatCommands
     {
         IEntityCommand IEntityCommand.AsMeant => this with { On = default, Collected = Money.Zero(Collected.Currency) };
     }
+
+    /// <summary>Cash was drawn from the bank. DUPLICATE for a reference that this float has.</summary>
+    /// <param name="EntityId">The float of <see cref="CashFloat.Office"/>.</param>
+    /// <param name="CommandId">Same for a retry.</param>
+    /// <param name="By">Who acts.</param>
+    /// <param name="Key">Of the withdrawal.</param>
+    /// <param name="Amount">More than zero.</param>
+    /// <param name="Reference">The bank's.</param>
+    /// <param name="On">The tenant's business date.</param>
+    /// <param name="ValueDate">The day it was drawn; null for <paramref name="On"/>.</param>
+    public sealed record WithdrawCash(
+        EntityId EntityId, CommandId CommandId, ActorId By, string Key, Money Amount, string Reference, DateOnly On,
+        DateOnly? ValueDate) : ICashFloatCommand
+    {
+        IEntityCommand IEntityCommand.AsMeant => this with { On = default };
+    }
 }
 
 public interface ICashFloatEvent : IDomainEvent;
@@ -31,6 +48,9 @@ public interface ICashFloatEvent : IDomainEvent;
 public static class CashFloatEvents
 {
     public sealed record CashDeposited(EventMeta Meta, CashDeposit Deposit) : ICashFloatEvent;
+
+    [Since(Releases.Third)]
+    public sealed record CashWithdrawn(EventMeta Meta, CashDeposit Withdrawal) : ICashFloatEvent;
 }
 
 /// <summary>Cash that was brought to the bank.</summary>
@@ -47,4 +67,13 @@ public static class CashFloatQueries
 }
 
 /// <summary>Deposits, oldest first.</summary>
-public sealed record CashFloatView(ImmutableArray<CashDeposit> Deposits, long Version) : IWire;
+public sealed record CashFloatView(ImmutableArray<CashDeposit> Deposits, long Version) : IWire
+{
+    /// <summary>Cash that was drawn from the bank, oldest first; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<CashDeposit>? Withdrawals { get; init; }
+
+    /// <summary>Deposits and withdrawals.</summary>
+    [JsonIgnore]
+    public IEnumerable<CashDeposit> Slips => Deposits.Concat(Withdrawals ?? []);
+}

@@ -5,6 +5,8 @@ namespace Growr.Actors.Payments;
 
 [JsonSerializable(typeof(CashFloatCommands.DepositCash))]
 [JsonSerializable(typeof(CashFloatEvents.CashDeposited))]
+[JsonSerializable(typeof(CashFloatCommands.WithdrawCash))]
+[JsonSerializable(typeof(CashFloatEvents.CashWithdrawn))]
 [JsonSerializable(typeof(CashFloatQueries.GetCashFloat))]
 [JsonSerializable(typeof(CashFloatView))]
 internal sealed partial class CashFloatJson : JsonSerializerContext;
@@ -18,6 +20,8 @@ public static class CashFloatWire
     [
         new("floats.deposit", typeof(CashFloatCommands.DepositCash), Json),
         new("floats.deposited", typeof(CashFloatEvents.CashDeposited), Json),
+        new("floats.withdraw", typeof(CashFloatCommands.WithdrawCash), Json),
+        new("floats.withdrawn", typeof(CashFloatEvents.CashWithdrawn), Json),
         new("floats.get", typeof(CashFloatQueries.GetCashFloat), Json),
         new("floats.view", typeof(CashFloatView), Json),
     ];

@@ -45,7 +45,7 @@ internal static class PaymentConfirmation
         if (facts.NeedsChecker && confirm.By == facts.By)
             return Refuse(Codes.Forbidden, "You entered this payment yourself. Another admin has to confirm it.");
         if (ProofIds.FaultOf(confirm.Proof) is { } wrong) return wrong;
-        if (facts.Proof is { } entered && Reference.Canonical(entered) != Reference.Canonical(confirm.Proof))
+        if (facts.Proof is { } entered && !Reference.IsSame(entered, confirm.Proof))
             return Refuse(Codes.Validation, $"This payment was entered with the reference {entered}, "
                 + $"not {confirm.Proof}. If the entry is wrong, end it with failPayment.")
                 with { Field = "proof" };

@@ -332,7 +332,7 @@ public static class PaymentQueries
 /// <param name="ConfirmedBy">ID of the person who confirmed the payment; null before that.</param>
 /// <param name="Method">How the payment was confirmed; null before that.</param>
 /// <param name="Proof">Reference of the transfer at the bank, provider or network; null if there is none. Each can be
-/// used once per rail.</param>
+/// used once.</param>
 /// <param name="Allocation">What the money was used for; null unless it is a repayment that counts.</param>
 /// <param name="OutstandingAfter">What was still owed on the loan after this repayment; null for other payments, and
 /// until it counts.</param>

@@ -1,6 +1,9 @@
+using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.Json.Serialization;
 using Growr.Actors.Common;
+using Growr.Actors.Projects;
 
 namespace Growr.Actors.Payments;
 
@@ -14,7 +17,15 @@ public static class ProofCommands
     /// <param name="CommandId">Same for a retry.</param>
     /// <param name="By">Who acts.</param>
     /// <param name="Holder">The payment or funding row it proves.</param>
-    public sealed record ClaimProof(EntityId EntityId, CommandId CommandId, ActorId By, string Holder) : IProofCommand;
+    public sealed record ClaimProof(EntityId EntityId, CommandId CommandId, ActorId By, string Holder) : IProofCommand
+    {
+        /// <summary>Its holders have other references with the same letters and digits, so it is shared with them.
+        /// </summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsApart { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with { IsApart = false };
+    }
 
     /// <summary>What it proved was entered wrongly and taken back: it may be claimed again. Changes nothing when somebody else holds it.</summary>
     /// <param name="EntityId">From <see cref="ProofIds.Of"/>.</param>
@@ -30,7 +41,16 @@ public static class ProofEvents
 {
     public sealed record ProofClaimed(EventMeta Meta, string Holder) : IProofEvent;
 
-    public sealed record ProofReleased(EventMeta Meta) : IProofEvent;
+    /// <summary>See <see cref="ProofCommands.ClaimProof.IsApart"/>.</summary>
+    [Since(Releases.Third)]
+    public sealed record ProofShared(EventMeta Meta, string Holder) : IProofEvent;
+
+    public sealed record ProofReleased(EventMeta Meta) : IProofEvent
+    {
+        /// <summary>Null for the first one.</summary>
+        [Since(Releases.Third), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public string? Holder { get; init; }
+    }
 }
 
 /// <summary>
@@ -38,7 +58,12 @@ public static class ProofEvents
 /// </summary>
 public sealed record GetProof(EntityId EntityId) : IEntityQuery;
 
-public sealed record ProofView(string Holder) : IWire;
+public sealed record ProofView(string Holder) : IWire
+{
+    /// <summary>Those with whom it is shared; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<string>? Others { get; init; }
+}
 
 /// <summary>Addresses of proofs.</summary>
 public static class ProofIds
@@ -51,6 +76,10 @@ public static class ProofIds
         // Proofs stored by earlier releases may have no letter or digit.
         Reference.Canonical(proof) is { Length: > 0 } canonical ? AsTyped(tenant, rail, canonical) : AsTyped(tenant, rail, proof);
 
+    /// <summary>The entities of the same proof on all rails, its own among them.</summary>
+    internal static IEnumerable<EntityId> OnAllRails(EntityId proof) =>
+        Rails.Select(rail => proof with { Key = rail + proof.Key[proof.Key.IndexOf(':', StringComparison.Ordinal)..] });
+
     /// <summary>The entity that earlier releases gave a proof: one for each way of typing it.</summary>
     internal static EntityId AsTyped(TenantId tenant, string rail, string proof)
     {
@@ -61,6 +90,9 @@ public static class ProofIds
     /// <summary>What is wrong with a proof that somebody enters; null when it can be used.</summary>
     public static Refusal? FaultOf(string? proof) => proof?.Length <= LengthMax && Reference.Canonical(proof).Length > 0 ? null
         : new Refusal(Codes.Validation, $"1 to {LengthMax} characters, with letters or digits: the reference of the bank or provider, such as QK12ABC3DE.") { Field = "proof" };
+
+    private static readonly string[] Rails =
+        [.. Enum.GetNames<PaymentRail>().Union(Enum.GetNames<FundingNetwork>()), CashDeposit];
 
     private const int LengthMax = 200;
     private const int HashBytes = 20;

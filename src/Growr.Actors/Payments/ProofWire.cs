@@ -6,6 +6,7 @@ namespace Growr.Actors.Payments;
 [JsonSerializable(typeof(ProofCommands.ClaimProof))]
 [JsonSerializable(typeof(ProofCommands.ReleaseProof))]
 [JsonSerializable(typeof(ProofEvents.ProofClaimed))]
+[JsonSerializable(typeof(ProofEvents.ProofShared))]
 [JsonSerializable(typeof(ProofEvents.ProofReleased))]
 [JsonSerializable(typeof(GetProof))]
 [JsonSerializable(typeof(ProofView))]
@@ -21,6 +22,7 @@ public static class ProofWire
         new("proofs.claim", typeof(ProofCommands.ClaimProof), Json),
         new("proofs.release", typeof(ProofCommands.ReleaseProof), Json),
         new("proofs.claimed", typeof(ProofEvents.ProofClaimed), Json),
+        new("proofs.shared", typeof(ProofEvents.ProofShared), Json),
         new("proofs.released", typeof(ProofEvents.ProofReleased), Json),
         new("proofs.get", typeof(GetProof), Json),
         new("proofs.view", typeof(ProofView), Json),

@@ -69,6 +69,10 @@ public enum ArrivalDoubt
 
     /// <summary>The provider had taken it back, and now says that it stands.</summary>
     CameAgain,
+
+    /// <summary>What was typed as the account may mean something else than the likely loan, such as shares.</summary>
+    [Since(Releases.Third)]
+    UnclearAccount,
 }
 
 /// <summary>What a provider has reported. Who paid is kept elsewhere, because events are never erased.</summary>

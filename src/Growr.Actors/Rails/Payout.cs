@@ -39,6 +39,9 @@ public sealed record Payout(EntityId Id) : IAggregate<Payout, IPayoutCommand, IP
 
     /// <summary>As not paid, and the provider has not said otherwise yet.</summary>
     public bool IsEndedByAdmin { get; init; }
+
+    /// <inheritdoc cref="PayoutFailed.IsUnsent"/>
+    public bool IsUnsent { get; init; }
     public PayoutDoubt? Doubt { get; init; }
     public long Version { get; init; }
 
@@ -106,7 +109,10 @@ public sealed record Payout(EntityId Id) : IAggregate<Payout, IPayoutCommand, IP
     public IWire Answer(IEntityQuery query) =>
         query is not GetPayout ? new Replies.NotUnderstood(Id, query.GetType().Name)
         : Order is null ? new Replies.Absent(Id)
-        : new PayoutView(new(Id.Key), Order, OrderedBy!.At, Status, Doubt, Proof, Why, IsOpen || IsEndedByAdmin);
+        : new PayoutView(new(Id.Key), Order, OrderedBy!.At, Status, Doubt, Proof, Why, IsOpen || IsEndedByAdmin)
+        {
+            IsUnsent = IsUnsent,
+        };
 
     private Decision<IPayoutEvent> HearWhileOpen(HearOfPayout heard, EventMeta meta)
     {
@@ -119,7 +125,7 @@ public sealed record Payout(EntityId Id) : IAggregate<Payout, IPayoutCommand, IP
                     new PayoutAccepted(meta), new PayoutDoubted(meta, PayoutDoubt.OtherAmount, paid.Proof))
                 : Settled(paid, meta),
             { Outcome: RailOutcome.Failed or RailOutcome.Reversed } => Then(new PayoutFailed(meta, heard.Why)),
-            { Outcome: RailOutcome.Refused } when isOfNewest && !WasSent => Then(new PayoutFailed(meta, heard.Why)),
+            { Outcome: RailOutcome.Refused } when isOfNewest && !WasSent => Unsent(heard.Why, meta),
             { Outcome: RailOutcome.NotSent } when isOfNewest => Then(new PayoutPrepared(meta, WasSent)),
             { Outcome: RailOutcome.Waiting, Send: not null } or { Outcome: RailOutcome.Done } when Status != Accepted =>
                 Then(new PayoutAccepted(meta)),
@@ -140,9 +146,12 @@ public sealed record Payout(EntityId Id) : IAggregate<Payout, IPayoutCommand, IP
 
     private Decision<IPayoutEvent> Decide(DecidePayout decided, EventMeta meta) =>
         !IsOpen || (Doubt is null && !(Status == Ready && !WasSent)) ? NoDecision
-        : decided.Receipt is not { } paid ? Then(new PayoutFailed(meta, null))
+        : decided.Receipt is not { } paid ? (Doubt is null ? Unsent(null, meta) : Then(new PayoutFailed(meta, null)))
         : ProofIds.FaultOf(paid.Proof) is { } wrong ? wrong
         : Settled(paid, meta);
+
+    private Decision<IPayoutEvent> Unsent(string? why, EventMeta meta) =>
+        Then(new PayoutFailed(meta, why) { IsUnsent = Order!.Attempt is not null });
 
     // The money has moved, so no day may make the payment refuse it.
     private Decision<IPayoutEvent> Settled(PayoutReceipt paid, EventMeta meta) => Then(new PayoutSettled(meta, paid with
@@ -158,8 +167,14 @@ public sealed record Payout(EntityId Id) : IAggregate<Payout, IPayoutCommand, IP
         PayoutSent e => this with { Status = Sending, Sent = e.Meta },
         PayoutAccepted => this with { Status = Accepted },
         PayoutSettled e => this with { Status = Paid, Receipt = e.Receipt, Proof = e.Receipt.Proof, Doubt = null },
-        PayoutFailed e =>
-            this with { Status = Failed, Why = e.Why, Doubt = null, IsEndedByAdmin = e.Meta.By != ActorId.System },
+        PayoutFailed e => this with
+        {
+            Status = Failed,
+            Why = e.Why,
+            Doubt = null,
+            IsUnsent = e.IsUnsent,
+            IsEndedByAdmin = e.Meta.By != ActorId.System && !e.IsUnsent,
+        },
         PayoutBooked => this with { IsBooked = true },
         PayoutDoubted e => this with { Doubt = e.Doubt, Proof = e.Proof, IsEndedByAdmin = false },
         _ => throw new UnreachableException(@event.GetType().Name),

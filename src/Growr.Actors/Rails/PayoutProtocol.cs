@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
+using Growr.Actors.Payments;
 
 namespace Growr.Actors.Rails;
 
@@ -51,7 +52,30 @@ public enum PayoutDoubt
 /// <param name="Account">Tells accounts with it apart: another one would not know the order, and pay again.</param>
 /// <param name="Amount">How much.</param>
 /// <param name="On">The business date of the order.</param>
-public sealed record PayoutOrder(string Provider, string Account, Money Amount, DateOnly On);
+public sealed record PayoutOrder(string Provider, string Account, Money Amount, DateOnly On)
+{
+    /// <summary>From it follows the provider's ID of the order. Null where that follows from the payment's key.
+    /// </summary>
+    [Since(Releases.Third), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public PayoutAttempt? Attempt { get; init; }
+}
+
+/// <summary>
+/// Which order for a loan a payout is. A node that was restored counts the same way again, so the provider knows the
+/// repeat.
+/// </summary>
+/// <param name="LoanKey">The loan.</param>
+/// <param name="Direction">What is paid.</param>
+/// <param name="Number">From 1, for each loan, direction and account with a provider.</param>
+public sealed record PayoutAttempt(LoanKey LoanKey, PaymentDirection Direction, int Number)
+{
+    /// <summary>The number for an order. One that never reached the provider has not used its number up.</summary>
+    /// <param name="order">The new one.</param>
+    /// <param name="earlier">The other payouts of its loan and direction.</param>
+    public static int NumberOf(PayoutOrder order, IEnumerable<PayoutView> earlier) => 1 + earlier
+        .Where(one => !one.IsUnsent && (one.Order.Provider, one.Order.Account) == (order.Provider, order.Account))
+        .Select(one => one.Order.Attempt?.Number ?? 0).DefaultIfEmpty().Max();
+}
 
 /// <summary>That money has moved.</summary>
 /// <param name="Proof">The provider's ID of it.</param>
@@ -69,7 +93,7 @@ public static class PayoutCommands
     public sealed record OrderPayout(EntityId EntityId, CommandId CommandId, ActorId By, PayoutOrder Order)
         : IPayoutCommand
     {
-        IEntityCommand IEntityCommand.AsMeant => this with { Order = Order with { On = default } };
+        IEntityCommand IEntityCommand.AsMeant => this with { Order = Order with { On = default, Attempt = null } };
     }
 
     /// <summary>Whoever is granted this may send the order once. Never repeat its command ID.</summary>
@@ -129,7 +153,12 @@ public static class PayoutEvents
     public sealed record PayoutSettled(EventMeta Meta, PayoutReceipt Receipt) : IPayoutEvent;
 
     [Since(Releases.Second)]
-    public sealed record PayoutFailed(EventMeta Meta, string? Why) : IPayoutEvent;
+    public sealed record PayoutFailed(EventMeta Meta, string? Why) : IPayoutEvent
+    {
+        /// <summary>The provider has never taken the order, so the next one gets the same ID.</summary>
+        [Since(Releases.Third), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsUnsent { get; init; }
+    }
 
     /// <summary>Its payment is confirmed or ended.</summary>
     [Since(Releases.Second)]
@@ -145,4 +174,9 @@ public sealed record GetPayout(EntityId EntityId) : IEntityQuery;
 
 public sealed record PayoutView(
     PaymentKey Key, PayoutOrder Order, DateTimeOffset OrderedAt, PayoutStatus Status, PayoutDoubt? Doubt, string? Proof,
-    string? Why, bool IsAsked) : IWire;
+    string? Why, bool IsAsked) : IWire
+{
+    /// <inheritdoc cref="PayoutEvents.PayoutFailed.IsUnsent"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsUnsent { get; init; }
+}

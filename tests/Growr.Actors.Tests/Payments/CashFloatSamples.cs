@@ -7,5 +7,11 @@ namespace Growr.Actors.Tests.Payments;
 public sealed class CashFloatSamples : IJournalSamples
 {
     public IEnumerable<IDomainEvent> Events =>
-        [new CashFloatEvents.CashDeposited(Samples.Meta("coop"), new CashDeposit("d1", Money.Parse("500.00", Currency.Parse("KES")), "SLIP 77", new DateOnly(2026, 1, 15)))];
+    [
+        new CashFloatEvents.CashDeposited(Samples.Meta("coop"), Slip),
+        new CashFloatEvents.CashWithdrawn(Samples.Meta("coop"), Slip),
+    ];
+
+    private static CashDeposit Slip =>
+        new("d1", Money.Parse("500.00", Currency.Parse("KES")), "SLIP 77", new DateOnly(2026, 1, 15));
 }

@@ -36,6 +36,22 @@ public sealed class CashFloatTests
             Assert.Equal(Codes.Validation, RefusalOf(CashFloat.Empty(Agent), wrong).Code);
     }
 
+    [Fact]
+    public void A_withdrawal_has_an_amount_a_reference_of_its_own_and_no_day_to_come()
+    {
+        var (today, empty) = (new DateOnly(2026, 1, 15), CashFloat.Empty(Agent));
+        var draw = new CashFloatCommands.WithdrawCash(
+            Agent, new("w"), new("admin"), "w1", Kes(500), "CHQ 1", today, null);
+        foreach (var wrong in (CashFloatCommands.WithdrawCash[])
+        [
+            draw with { Amount = Kes(0) }, draw with { Reference = "-" }, draw with { ValueDate = today.AddDays(1) },
+            draw with { ValueDate = DateOnly.MinValue },
+        ])
+            Assert.Equal(Codes.Validation, Decisions.RefusalOf(empty.Decide(wrong, Decisions.Meta(wrong))).Code);
+        Assert.Equal(Codes.Duplicate, Decisions.RefusalOf(empty.After(draw).Decide(draw, Decisions.Meta(draw))).Code);
+        Assert.Equal(Codes.Duplicate, RefusalOf(empty.After(draw), Deposit("d1", 100, "chq-1")).Code);
+    }
+
     private static Refusal RefusalOf(CashFloat state, CashFloatCommands.DepositCash command) => Decisions.RefusalOf(state.Decide(command, Decisions.Meta(command)));
 
     private static CashFloatCommands.DepositCash Deposit(string key, long shillings, string reference, long collected = 1_000) =>

@@ -6,5 +6,11 @@ namespace Growr.Actors.Tests.Payments;
 
 public sealed class ProofSamples : IJournalSamples
 {
-    public IEnumerable<IDomainEvent> Events => [new ProofEvents.ProofClaimed(Samples.Meta("coop"), "coop/funding/p1/f1"), new ProofEvents.ProofReleased(Samples.Meta("coop"))];
+    public IEnumerable<IDomainEvent> Events =>
+    [
+        new ProofEvents.ProofClaimed(Samples.Meta("coop"), "coop/funding/p1/f1"),
+        new ProofEvents.ProofShared(Samples.Meta("coop"), "coop/payments/x1"),
+        new ProofEvents.ProofReleased(Samples.Meta("coop")),
+        new ProofEvents.ProofReleased(Samples.Meta("coop")) { Holder = "coop/payments/x1" },
+    ];
 }

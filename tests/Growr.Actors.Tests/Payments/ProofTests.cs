@@ -26,6 +26,15 @@ public sealed class ProofTests
     }
 
     [Fact]
+    public void A_shared_proof_stays_with_those_who_have_not_given_it_up()
+    {
+        var shared = Proof.Empty(Id).After(Claim("a")).After(Claim("b") with { IsApart = true });
+        foreach (var (leaves, stays) in ((string, string)[])[("a", "b"), ("b", "a")])
+            Assert.Equal(
+                [stays], shared.After(new ProofCommands.ReleaseProof(Id, new("r"), ActorId.System, leaves)).Holders);
+    }
+
+    [Fact]
     public void The_same_text_is_another_proof_on_another_rail_or_in_another_tenant()
     {
         Assert.Equal(Id, ProofIds.Of(new TenantId("coop"), "Bank", " REF 1 "));

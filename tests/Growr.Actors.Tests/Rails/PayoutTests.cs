@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Actors.Tests.Support;
 using static Growr.Actors.Rails.PayoutCommands;
@@ -82,6 +83,28 @@ public sealed class PayoutTests
         var used = sending.After(done).AfterAnswer(new Replies.Refused(Any, new(Codes.Duplicate, "No.")));
         Assert.Equal((PayoutDoubt.ReferenceUsed, PayoutStatus.Accepted), (used.Doubt, used.Status));
         Assert.Equal(PayoutDoubt.FailedAfterAll, sending.After(done).Run().After(Heard(RailOutcome.Reversed)).Doubt);
+    }
+
+    [Fact]
+    public void Only_an_order_that_may_have_reached_this_account_uses_its_number_up()
+    {
+        var numbered = Order with { Attempt = new(new("l1"), PaymentDirection.Disbursement, 1) };
+        var ready = Payout.Empty(Id).After(new OrderPayout(Id, Any, new("checker"), numbered)).Run();
+        var sending = ready.After(new BeginSend(Id, Any, Node));
+        var withdraw = new DecidePayout(Id, Any, new("admin"), null);
+        var failed = sending.After(Heard(RailOutcome.Failed));
+        var silent = sending.After(new GiveUpPayout(Id, Any, Node), Decisions.Now + Payout.LeftToPeopleAfter);
+        Assert.Equal(1, Next(Order, ready.After(withdraw)));
+        Assert.Equal(1, Next(Order, sending.After(Heard(RailOutcome.Refused, Any))));
+        Assert.Equal(2, Next(Order, failed));
+        Assert.Equal(2, Next(Order, sending.After(Heard(RailOutcome.Done))));
+        Assert.Equal(2, Next(Order, silent.After(withdraw)));
+        Assert.Equal(1, Next(Order with { Account = "another" }, failed));
+        // Without a number, nothing is stored that the previous release cannot read.
+        Assert.False(Ready.After(withdraw).IsUnsent);
+
+        static int Next(PayoutOrder order, Payout earlier) =>
+            PayoutAttempt.NumberOf(order, [(PayoutView)earlier.Answer(new GetPayout(Id))]);
     }
 
     private static HearOfPayout Heard(RailOutcome outcome, CommandId? send = null) =>

@@ -1,0 +1,68 @@
+using System.Collections.Concurrent;
+using Growr.Actors.Common;
+using static Growr.Actors.Payments.ProofCommands;
+
+namespace Growr.Actors.Payments;
+
+/// <summary>
+/// Makes a reference count once on all rails together, because people choose the rail. Claims pass through it one at a
+/// time for each reference, so a process has one guard.
+/// </summary>
+public sealed class ProofGuard(JournalDatabase journal)
+{
+    private readonly ConcurrentDictionary<EntityId, bool> _underWay = [];
+
+    /// <summary>A router for entities, whose claims are guarded.</summary>
+    public IEntityRouter Around(IEntityRouter router) => new Guarded(this, router);
+
+    /// <summary>Claims a proof for a holder that does not have it yet.</summary>
+    /// <param name="entities">Not guarded.</param>
+    /// <param name="claim">What is sent.</param>
+    /// <param name="reference">As it was typed.</param>
+    public Task<CommandReply> ClaimAsync(EntityGateway entities, ClaimProof claim, string reference) =>
+        ClaimAsync(entities, claim, _ => Task.FromResult<string?>(reference));
+
+    private async Task<CommandReply> ClaimAsync(
+        EntityGateway entities, ClaimProof claim, Func<ProofHolders, Task<string?>> referenceOf)
+    {
+        var name = ProofIds.OnAllRails(claim.EntityId).First();
+        if (!_underWay.TryAdd(name, true))
+            return new Replies.Refused(claim.CommandId, Busy);
+        try
+        {
+            var holders = new ProofHolders(entities, journal);
+            var others = (await holders.OfAsync(claim.EntityId)).FindAll(one => one.Holder != claim.Holder);
+            if (others is [] || await entities.HasDone(claim.EntityId, claim.CommandId))
+                return await entities.Send(claim);
+            var reference = await referenceOf(holders);
+            foreach (var (_, holder) in others)
+                if (reference is null || !IsApart(reference, await holders.UsesAsync(holder)))
+                    return new Replies.Refused(claim.CommandId, Proof.Used);
+            return await entities.Send(claim with { IsApart = others.Exists(one => one.Proof == claim.EntityId) });
+        }
+        finally
+        {
+            _underWay.TryRemove(name, out _);
+        }
+    }
+
+    // A holder that does not show the reference yet may have the same.
+    private static bool IsApart(string reference, List<(string Reference, bool Counts)> uses) =>
+        uses.Exists(use => Reference.Canonical(use.Reference) == Reference.Canonical(reference))
+        && !uses.Exists(use => Reference.IsSame(use.Reference, reference));
+
+    private static readonly Refusal Busy =
+        new(Codes.IllegalState, "This money is being processed. Try again in a moment.") { Retryable = true };
+
+    private sealed class Guarded(ProofGuard guard, IEntityRouter router) : IEntityRouter
+    {
+        public void Tell(IEntityMessage message) => router.Tell(message);
+
+        public Task<object> Ask(IEntityMessage message, TimeSpan deadline) =>
+            message is ClaimProof claim ? ClaimAsync(claim, deadline) : router.Ask(message, deadline);
+
+        private async Task<object> ClaimAsync(ClaimProof claim, TimeSpan deadline) =>
+            await guard.ClaimAsync(new EntityGateway(router, deadline), claim,
+                async holders => await holders.UsesAsync(claim.Holder) is [var own] ? own.Reference : null);
+    }
+}
