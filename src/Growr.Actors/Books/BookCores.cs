@@ -9,7 +9,14 @@ namespace Growr.Actors.Books;
 public static class BookCores
 {
     // Full books once stood unencrypted under "full". The same core with other bytes would be a fork, so they have another name.
-    public static string NameOf(TenantId tenant, BookKind kind) => $"books/{tenant}/{kind.Name}/{(kind.IsPublic ? "public" : "encrypted")}";
+    public static string NameOf(TenantId tenant, BookKind kind, string? edition = null) =>
+        $"books/{tenant}/{kind.Name}/{(kind.IsPublic ? "public" : "encrypted")}{(edition is null ? "" : $"@{edition}")}";
+
+    /// <summary>The names of all books that an organization has had, in its first edition and in these later ones.</summary>
+    public static IEnumerable<string> NamesOf(TenantId tenant, IEnumerable<string> editions) =>
+        from edition in editions.Prepend<string?>(null)
+        from kind in AllBooks.Kinds
+        select NameOf(tenant, kind, edition);
 
     /// <summary>The organization whose book has a name; null for a core that is no book of ours.</summary>
     public static TenantId? TenantOf(string name) =>
@@ -27,12 +34,14 @@ public static class BookCores
     /// encrypted and stay here unless they are to be shared, too. A core that is out of service keeps nobody from the other books.
     /// </summary>
     /// <exception cref="IOException">A core cannot be opened; the message says how to mend it.</exception>
-    public static async Task<OpenedBooks> OpenAsync(IActorRef feeds, TenantId tenant, IEnumerable<BookKind> kinds, bool sharesFull = false)
+    public static async Task<OpenedBooks> OpenAsync(
+        IActorRef feeds, TenantId tenant, IEnumerable<BookKind> kinds, bool sharesFull = false, string? edition = null)
     {
         var (handles, outOfService) = (new List<BookHandle>(), new List<BookOutOfService>());
         foreach (var kind in kinds)
         {
-            var open = new FeedCommands.OpenOwn(NameOf(tenant, kind), kind.IsPublic || sharesFull, IsEncrypted: !kind.IsPublic);
+            var open = new FeedCommands.OpenOwn(
+                NameOf(tenant, kind, edition), kind.IsPublic || sharesFull, IsEncrypted: !kind.IsPublic);
             switch (await feeds.Ask<object>(open, Deadline))
             {
                 case FeedReplies.Opened opened: handles.Add(new BookHandle(kind, opened.CoreKey, opened.Core, opened.Encryption, open.IsShared)); break;
@@ -57,11 +66,11 @@ public static class BookCores
                 throw new IOException(failed.Message);
     }
 
-    /// <summary>Removes the books of an organization from this disk. Those that are gone already stay so.</summary>
+    /// <summary>Removes books from this disk, by their names. Those that are gone already stay so.</summary>
     /// <exception cref="IOException">The disk refuses.</exception>
-    public static async Task DeleteAsync(IActorRef feeds, TenantId tenant)
+    public static async Task DeleteAsync(IActorRef feeds, IEnumerable<string> names)
     {
-        foreach (var delete in AllBooks.Kinds.Select(kind => new FeedCommands.DeleteOwn(NameOf(tenant, kind))))
+        foreach (var delete in names.Select(name => new FeedCommands.DeleteOwn(name)))
             if (await feeds.Ask<object>(delete, Deadline) is FeedReplies.WriteFailed failed)
                 throw new IOException(failed.Message);
     }

@@ -25,6 +25,9 @@ public static class BookKeys
     /// <summary>Before the keys of all movements of capital.</summary>
     public const string AllFunding = "f/";
 
+    /// <summary>Before the keys of all changes of the deposits that cover losses.</summary>
+    public const string AllDepositsUsed = "d/";
+
     /// <summary>Before the keys of all payments.</summary>
     public const string AllPayments = "pay/";
 
@@ -40,6 +43,7 @@ public static class BookKeys
     public static string PaymentsOf(LoanKey loan) => $"{AllPayments}{loan}/";
     public static string FundingOf(ProjectKey project) => $"f/{project}/";
     public static string Funding(ProjectKey project, long seq) => $"f/{project}/{Padded(seq)}";
+    public static string DepositsUsed(ProjectKey project, long seq) => $"{AllDepositsUsed}{project}/{Padded(seq)}";
     public static string IntentsOf(ProjectKey project) => $"{AllIntents}{project}/";
     public static string Intent(ProjectKey project, IntentId intent) => $"{AllIntents}{project}/{intent}";
     public static string Payment(LoanKey loan, PaymentKey payment) => $"pay/{loan}/{payment}";

@@ -11,6 +11,8 @@ public sealed class FundingBook : IBook
 {
     public IEnumerable<BookRow> Project(JournalEntry entry) => entry.Event switch
     {
+        FundingEvents.DepositsUsed used =>
+            [new BookRow(BookKeys.DepositsUsed(used.ProjectKey, entry.Seq), Record(used))],
         IFundingEvent { ProjectKey: var project } => Touched(entry).Select(touched => new BookRow(BookKeys.Funding(project, touched.Seq), Record(project, touched))),
         IIntentEvent { IntentId: var intent } => IntentRows.Of(entry, intent),
         _ => [],
@@ -38,6 +40,17 @@ public sealed class FundingBook : IBook
             ["v"] = 1,
         }).WithoutNulls();
     }
+
+    /// <summary>Its amount is below zero where a recovery has freed deposits again.</summary>
+    private static JsonObject Record(FundingEvents.DepositsUsed used) => new()
+    {
+        ["projectKey"] = used.ProjectKey.Value,
+        ["amount"] = Rows.Value(used.Amount - used.From),
+        ["currency"] = used.Amount.Currency.Code,
+        ["on"] = Rows.Value(used.On),
+        ["at"] = Rows.Value(used.Meta.At),
+        ["v"] = 1,
+    };
 
     internal static string TokenOf(TouchedRow touched) => touched.Source?.TokenName ?? touched.View.Row.Amount.Currency.Code;
 

@@ -32,7 +32,8 @@ public sealed class LoanBook : IBook
     internal static bool ChangesRecord(ILoanEvent @event) => @event is not (
         LoanEvents.NoticeTaken or LoanEvents.ApprovalBegun or LoanEvents.ApprovalFailed or LoanEvents.WriteOffProposed or
         LoanEvents.RescheduleProposed or LoanEvents.ProposalRejected or LoanEvents.ServiceRequested or LoanEvents.ServiceCodeRejected or
-        LoanEvents.ServiceExpired or LoanEvents.ServiceLocked or LoanEvents.PayoutBegun or LoanEvents.PayoutEnded);
+        LoanEvents.ServiceExpired or LoanEvents.ServiceLocked or LoanEvents.PayoutBegun or LoanEvents.PayoutEnded or
+        LoanEvents.CorrectionProposed or LoanEvents.PlanOffered or LoanEvents.PlanOfferEnded);
 
     /// <summary>The record, or null while there is only an application.</summary>
     internal static LoanView? View(JournalEntry entry) =>
@@ -79,6 +80,10 @@ public sealed class LoanBook : IBook
         if (loan.Unproven.IsEmpty) record.Remove("unproven");
         // An old number can lead to a person.
         record.Remove("reference");
+        record.Remove("planOffer");
+        // The events have them, and rows that were signed before do not.
+        record.Remove("planTerms");
+        record.Remove("writtenOffPrincipal");
         record.Remove("version");
         return new BookRow(BookKeys.Loan(loan.ProjectKey, loan.Key.Value), record);
     }
@@ -118,9 +123,11 @@ public sealed class LoanBook : IBook
     internal static string? TypeOf(ILoanEvent @event) => @event switch
     {
         LoanEvents.LoanImported => "IMPORTED",
+        LoanEvents.ImportTakenBack => "IMPORT_TAKEN_BACK",
         LoanEvents.LoanApplied => "APPLIED",
         LoanEvents.LoanApproved => "APPROVED",
         LoanEvents.LoanSigned => "SIGNED",
+        LoanEvents.AgreementRenewed => "AGREEMENT_RENEWED",
         LoanEvents.LoanCancelled => "CANCELLED",
         LoanEvents.LoanDisbursed => "DISBURSED",
         LoanEvents.ServiceProvided => "SERVICE_PROVIDED",
@@ -131,10 +138,14 @@ public sealed class LoanBook : IBook
         LoanEvents.LoanRepaid => "REPAID",
         LoanEvents.LoanAged { PenaltiesPosted.IsPositive: true } => "FEE",
         LoanEvents.RestWaived => "REST_WAIVED",
+        LoanEvents.ChargeWaived => "WAIVED",
+        LoanEvents.LoanRecounted { Lowered.IsPositive: true } => "LOWERED",
         LoanEvents.LoanDefaulted => "DEFAULTED",
         LoanEvents.LoanCured => "CURED",
+        LoanEvents.PlanSigned => "PLAN_SIGNED",
         LoanEvents.LoanRescheduled => "RESCHEDULED",
         LoanEvents.LoanWrittenOff => "WRITTEN_OFF",
+        LoanEvents.WriteOffUndone => "WRITE_OFF_UNDONE",
         _ => null,
     };
 
@@ -147,6 +158,10 @@ public sealed class LoanBook : IBook
         data.Remove("application");
         return data;
     }
+
+    /// <summary>Whether a loan book has a loan with a status.</summary>
+    public static bool Has(BookReader book, LoanKey key, LoanStatus status) =>
+        StatusIndex.Has(book, key.Value, Rows.Value(status));
 
     /// <summary>Keys of the loans with a status, from a loan book.</summary>
     public static IEnumerable<LoanKey> WithStatus(BookReader book, LoanStatus status) =>

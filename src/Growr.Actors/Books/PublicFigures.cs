@@ -69,7 +69,7 @@ internal sealed class PublicFigures
         var whole = around.Sum(Balance);
         foreach (var days in DaysAtRisk)
         {
-            var late = around.FindAll(known => IsAtRisk(known.Loan, days));
+            var late = around.FindAll(known => IsAtRisk(known, days));
             if (!MaySay(late) || !MaySay(around.Except(late))) continue;
             figures[$"par{days}Percent"] = whole == 0 ? 0 : (int)((Int128)late.Sum(Balance) * 100 / whole);
             around = late;
@@ -90,7 +90,8 @@ internal sealed class PublicFigures
         if (owed > 0) figures["repaymentRatePercent"] = (int)((Int128)paid * 100 / owed);
     }
 
-    private static bool IsAtRisk(LoanView loan, int days) => loan.DaysPastDue > days || (loan.IsRescheduledNotCured && days <= DaysAtRisk[0]);
+    private static bool IsAtRisk(PublicLoan known, int days) => known.Loan.DaysPastDue > days
+        || (known.Loan.IsRescheduledNotCured && (days <= DaysAtRisk[0] || known.KeepsDefault));
 
     private static int Persons(IEnumerable<PublicLoan> loans) => loans.Select(known => known.Loan.UserDid).Distinct().Count();
 

@@ -8,4 +8,8 @@ namespace Growr.Actors.Books;
 /// <param name="Loan">The loan as it stands.</param>
 /// <param name="Events">Types and weeks of what happened since it was approved.</param>
 /// <param name="WrittenOff">The principal that was written off.</param>
-internal sealed record PublicLoan(LoanView Loan, JsonArray Events, Money? WrittenOff);
+internal sealed record PublicLoan(LoanView Loan, JsonArray Events, Money? WrittenOff)
+{
+    /// <summary>Whether a default lasts through a new plan; figures of earlier releases did not count that.</summary>
+    public bool KeepsDefault { get; init; }
+}

@@ -27,7 +27,7 @@ public sealed class PublicLoanBook : IBook
                 _public.Learn(entry);
                 break;
             case ILoanEvent @event when LoanBook.ChangesRecord(@event) && LoanBook.View(entry) is { } loan:
-                Portfolio(loan.ProjectKey).Learn(@event, loan);
+                Portfolio(loan.ProjectKey).Learn(@event, loan, (Loan)entry.State);
                 break;
             case BusinessDayEvents.DayClosed closed:
                 return Publish(closed);

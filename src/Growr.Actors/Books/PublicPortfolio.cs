@@ -18,7 +18,7 @@ internal sealed class PublicPortfolio
     public JsonObject? Figures(ProjectKey project, string month, DateOnly on) => _figures.Of(project, month, on, _loans.Values);
 
     /// <summary>Takes over what an event made of a loan. Drafts and what never became a loan stay unknown.</summary>
-    public void Learn(ILoanEvent @event, LoanView loan)
+    public void Learn(ILoanEvent @event, LoanView loan, Loan state)
     {
         if (!_loans.TryGetValue(loan.Key, out var known))
         {
@@ -29,7 +29,18 @@ internal sealed class PublicPortfolio
             served.Add(loan.UserDid);
         }
         if (LoanBook.TypeOf(@event) is { } type) known.Events.Add(new JsonObject { ["type"] = type, ["week"] = Coarse.Week(@event.Meta.At) });
-        _loans[loan.Key] = known with { Loan = loan, WrittenOff = (@event as LoanEvents.LoanWrittenOff)?.Principal ?? known.WrittenOff };
+        _loans[loan.Key] = known with
+        {
+            Loan = loan,
+            WrittenOff = @event switch
+            {
+                LoanEvents.LoanWrittenOff lost => lost.Principal,
+                LoanEvents.RepaymentRegistered or LoanEvents.LoanRecounted or LoanEvents.WriteOffUndone
+                    or LoanEvents.ImportTakenBack => loan.WrittenOffPrincipal,
+                _ => known.WrittenOff,
+            },
+            KeepsDefault = state is { Status: LoanStatus.Defaulted, Account.Contract.HasEarlierRules: false },
+        };
         var row = Row(loan, known.Events);
         // A row that says nothing new would still say that something happened.
         if (_newest.TryGetValue(loan.Key, out var newest) && JsonNode.DeepEquals(newest, row)) return;

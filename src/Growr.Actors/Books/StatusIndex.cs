@@ -25,6 +25,9 @@ internal sealed class StatusIndex
         _codes[key] = code;
     }
 
+    public static bool Has(BookReader book, string key, JsonNode? status) =>
+        book.Row(BookKeys.Index(Name, status!.GetValue<string>(), key)) is not null;
+
     /// <summary>Keys of the records with a status.</summary>
     public static IEnumerable<string> KeysWith(BookReader book, JsonNode? status)
     {

@@ -32,5 +32,6 @@ public static class CoreStandstill
             + $"signed, but this node has only {core.Head.LengthBlocks}. Nothing is appended, because that would make "
             + "two logs. The rest of the node keeps running. Stop the node and restore the newest copy of the data "
             + "folder, or the newest backup. If only its cores are old, and its journal is not, run "
-            + $"\"growr book rebuild {core.Key}\" instead.";
+            + $"\"growr book rebuild {core.Key}\" instead. If the newest backup is restored already, run "
+            + "\"growr book accept-loss\".";
 }

@@ -103,6 +103,11 @@ internal sealed class Coop
     public CommandReply Sign(LoanKey loan) =>
         Ledger.Try(new LoanCommands.Sign(Id(loan), Ledger.Next(), new ActorId($"person-{Canary}"), Hash, SignatureMethod.Pin));
 
+    /// <summary>The borrower signs the new plan that waits.</summary>
+    public LoanCommands.SignPlan SignPlan(LoanKey loan) => new(
+        Id(loan), Ledger.Next(), new ActorId($"person-{Canary}"), Ledger.Today, Hash, SignatureMethod.Pin,
+        Ledger.Find<LoanView>(new LoanQueries.GetLoan(Id(loan)) { On = Ledger.Today }).PlanOffer?.OutstandingAmount);
+
     public PaymentKey PayOut(LoanKey loan)
     {
         var (view, payment) = (View(loan), NewPayment());

@@ -184,6 +184,7 @@ public sealed class FullBookTests
         var loan = _coop.Lend(1, Shillings(12_347_00));
         Ledger.Do(new LoanCommands.ProposeReschedule(Id(loan), Ledger.Next(), Ledger.Admin, _coop.View(loan).Terms, 9, "flood"));
         Ledger.Do(new LoanCommands.ConfirmProposal(Id(loan), Ledger.Next(), Ledger.Second, Ledger.Today));
+        Ledger.Do(_coop.SignPlan(loan));
         _coop.Reverse(_coop.Payments[^1]);
         var row = Ledger.Book("loans")[BookKeys.Loan(Public, loan.Value)];
         Assert.Equal(("APPROVED", 0), ((string?)row["status"], (int?)row["rescheduledCount"]));

@@ -49,6 +49,7 @@ internal static class History
             case 13:
                 ledger.Try(new LoanCommands.ProposeReschedule(Id(loan), ledger.Next(), Ledger.Admin, coop.View(loan).Terms, 9, $"flood {Canary}"));
                 ledger.Try(new LoanCommands.ConfirmProposal(Id(loan), ledger.Next(), Ledger.Second, ledger.Today));
+                ledger.Try(coop.SignPlan(loan));
                 break;
             case 14:
                 ledger.Try(new LoanCommands.ProposeWriteOff(Id(loan), ledger.Next(), Ledger.Admin, ledger.Today, $"gone {Canary}"));
