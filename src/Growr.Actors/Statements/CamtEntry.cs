@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Xml;
 using System.Xml.Linq;
 using Growr.Actors.Common;
 
@@ -19,7 +18,7 @@ internal sealed class CamtEntry
     private readonly DateOnly _on;
     private readonly bool _isCredit;
 
-    private CamtEntry(int line, XElement entry, List<CamtTransaction> transactions)
+    private CamtEntry(int line, XElement entry, List<CamtTransaction> transactions, TimeZoneInfo? zone)
     {
         (_line, _entry, _transactions) = (line, entry, transactions);
         var (status, direction, amount) = (
@@ -32,36 +31,42 @@ internal sealed class CamtEntry
             Skipped = Skip(status, "is not booked yet, so it does not count.", SkippedBecause.NotCompleted);
         else if (!TryAmount(amount, out _amount) || _amount.IsNegative)
             Skipped = Skip(
-                $"{amount?.Value} {amount?.Attribute("Ccy")?.Value}".Trim(),
+                $"{amount?.Value} {amount?.Attribute(CurrencyAttribute)?.Value}".Trim(),
                 "is not an amount with a known currency."
             );
         else if (_amount.IsZero)
             Skipped = Skip(amount!.Value, "moved no money.", SkippedBecause.NoMoney);
         else if (direction is not ("CRDT" or "DBIT"))
             Skipped = Skip(direction ?? "", "does not say whether money came in (CRDT) or went out (DBIT).");
-        else if (!(TryDay(Day(entry, "ValDt"), out _on) || TryDay(Day(entry, "BookgDt"), out _on)))
+        else if (TryDay(Day(entry, "ValDt"), out _on))
+            _on = ZonedTime.DayOf(_on, Day(entry, "ValDt")!, "", zone);
+        else if (TryDay(Day(entry, "BookgDt"), out _on))
+            _on = ZonedTime.DayOf(_on, Day(entry, "BookgDt")!, "", zone);
+        else
             Skipped = Skip(Day(entry, "ValDt") ?? "", "has no date that can be read.");
     }
 
     /// <summary>Why it does not count; null when it does.</summary>
     public SkippedLine? Skipped { get; }
 
+    public int TransactionCount => _transactions.Count;
+
     /// <summary>Reads an entry and what is in it, and leaves the reader behind it.</summary>
-    public static CamtEntry Read(XmlReader xml)
+    /// <exception cref="StatementException">It has too many transactions, or passes another limit.</exception>
+    public static CamtEntry Read(XmlNodes xml, StatementHints hints, int transactionsMax)
     {
-        var (depth, line) = (xml.Depth, ((IXmlLineInfo)xml).LineNumber);
-        var (entry, transactions) = (new XElement("Ntry"), new List<CamtTransaction>());
-        xml.Read();
-        while (xml.Depth > depth)
+        var (line, transactions) = (xml.Line, new List<CamtTransaction>());
+        return new CamtEntry(line, xml.Element(CurrencyAttribute, IsTransaction), transactions, hints.Zone);
+
+        bool IsTransaction()
         {
-            if (xml.NodeType != XmlNodeType.Element || xml.LocalName == "NtryDtls")
-                xml.Read();
-            else if (xml.LocalName == "TxDtls")
-                transactions.Add(CamtTransaction.Of((XElement)XNode.ReadFrom(xml)));
-            else
-                entry.Add(XNode.ReadFrom(xml));
+            if (xml.Now.LocalName != "TxDtls")
+                return false;
+            if (transactions.Count == transactionsMax)
+                throw StatementException.TooMany(hints);
+            transactions.Add(CamtTransaction.Of(xml.Element(CurrencyAttribute)));
+            return true;
         }
-        return new CamtEntry(line, entry, transactions);
     }
 
     /// <summary>What it moved; none when it is skipped.</summary>
@@ -134,7 +139,7 @@ internal sealed class CamtEntry
     internal static bool TryAmount(XElement? written, out Money amount)
     {
         amount = default;
-        if (written is null || !Currency.TryParse(written.Attribute("Ccy")?.Value.Trim(), out var currency))
+        if (written is null || !Currency.TryParse(written.Attribute(CurrencyAttribute)?.Value.Trim(), out var currency))
             return false;
         var text = written.Value.Trim();
         return Money.TryParse(
@@ -173,5 +178,6 @@ internal sealed class CamtEntry
         return from is null || from.HasElements ? null : from.Value.Trim();
     }
 
+    private const string CurrencyAttribute = "Ccy";
     private const int DayLength = 10;
 }

@@ -11,21 +11,12 @@ namespace Growr.Actors.Statements;
 /// </summary>
 internal static class CamtStatement
 {
-    /// <exception cref="StatementException">Something else, a damaged file, or too many entries.</exception>
+    /// <exception cref="StatementException">Something else, a damaged file, or one that passes a limit.</exception>
     public static Statement Read(FileText file, StatementHints hints)
     {
         using var text = file.OpenAtText();
-        using var xml = XmlReader.Create(
-            text,
-            new XmlReaderSettings
-            {
-                DtdProcessing = DtdProcessing.Prohibit,
-                XmlResolver = null,
-                IgnoreWhitespace = true,
-                IgnoreComments = true,
-                IgnoreProcessingInstructions = true,
-            }
-        );
+        using var xml = new XmlNodes(
+            file.Bytes, new FileContent(hints.Stop), settings => XmlReader.Create(text, settings));
         var read = new Result(hints);
         try
         {
@@ -45,22 +36,23 @@ internal static class CamtStatement
             );
     }
 
-    private static void Read(XmlReader xml, Result read)
+    private static void Read(XmlNodes xml, Result read)
     {
-        while (!xml.EOF)
+        while (!xml.Now.EOF)
         {
-            if (xml.NodeType != XmlNodeType.Element)
-                xml.Read();
-            else if (xml.LocalName == "Ntry" && read.IsCamt)
-                read.Add(CamtEntry.Read(xml));
-            else if (xml.LocalName == "FrToDt")
-                read.Period = PeriodOf((XElement)XNode.ReadFrom(xml));
+            var name = xml.Now.LocalName;
+            if (!xml.IsElement)
+                xml.Next();
+            else if (name == "Ntry" && read.IsCamt)
+                read.Add(xml);
+            else if (name == "FrToDt")
+                read.Period = PeriodOf(xml.Element());
             else
             {
-                read.IsCamt |= Messages.Contains(xml.LocalName);
-                if (Accounts.Contains(xml.LocalName))
+                read.IsCamt |= Messages.Contains(name);
+                if (Accounts.Contains(name))
                     read.EndAccount();
-                xml.Read();
+                xml.Next();
             }
         }
         read.EndAccount();
@@ -84,27 +76,31 @@ internal static class CamtStatement
         private readonly ImmutableArray<SkippedLine>.Builder _skipped = ImmutableArray.CreateBuilder<SkippedLine>();
         private readonly List<StatementPeriod> _periods = [];
         private int _ofOthers;
+        private int _counted;
 
         public bool IsCamt { get; set; }
 
         public StatementPeriod? Period { private get; set; }
 
-        public void Add(CamtEntry entry)
+        /// <summary>Reads an entry, which counts as often as it has transactions.</summary>
+        public void Add(XmlNodes xml)
         {
+            var entry = CamtEntry.Read(xml, hints, hints.EntriesMax - _counted);
+            _counted += Math.Max(1, entry.TransactionCount);
+            if (_counted > hints.EntriesMax)
+                throw StatementException.TooMany(hints);
             if (entry.Skipped is { } skipped)
                 _skipped.Add(skipped);
             foreach (var one in entry.Movements())
-            {
-                if (_entries.Count == hints.EntriesMax)
-                    throw StatementException.TooMany(hints);
                 _entries.Add(one with { Number = _entries.Count + 1 });
-            }
         }
 
         public void EndAccount()
         {
             _periods.AddRange(StatementPeriod.Of(Period, [.. _entries.Skip(_ofOthers)]));
             (Period, _ofOthers) = (null, _entries.Count);
+            if (_periods.Count > hints.EntriesMax)
+                throw StatementException.TooMany(hints);
         }
 
         public Statement Whole() => new(_entries.ToImmutable(), _skipped.ToImmutable(), [.. _periods]);

@@ -62,7 +62,7 @@ internal sealed record CamtTransaction(
             ],
             [
                 .. told.Descendants()
-                    .Where(one => one.Name.LocalName is "Ustrd" or "AddtlRmtInf" or "AddtlTxInf")
+                    .Where(one => !one.HasElements && one.Name.LocalName is "Ustrd" or "AddtlRmtInf" or "AddtlTxInf")
                     .Select(one => one.Value.Trim()),
             ]
         )

@@ -53,6 +53,8 @@ internal sealed class Columns
     /// <summary>Whether a column has numbers in it.</summary>
     public bool IsOfNumbers(int place) => Figures.Contains(place);
 
+    public string HeadingOf(int place) => _headings[place];
+
     /// <summary>The currency that a heading names, such as "Montant (XAF)".</summary>
     public Currency? CurrencyOf(int place, Currency usual) => CurrencyNames.In(_headings[place], usual);
 

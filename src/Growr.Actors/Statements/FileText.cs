@@ -5,17 +5,19 @@ namespace Growr.Actors.Statements;
 /// <summary>The text of a file, whichever way it was saved. Can be read several times.</summary>
 internal sealed class FileText
 {
-    private readonly Stream _file;
+    private readonly WatchedFile _file;
     private readonly Encoding _encoding;
 
     /// <param name="file">Can be read again from its beginning.</param>
-    public FileText(Stream file)
+    public FileText(WatchedFile file)
     {
         (_file, _encoding) = (file, EncodingOf(file));
         using var text = OpenAtText();
         var start = new char[StartLength];
         Start = new string(start, 0, text.ReadBlock(start));
     }
+
+    public WatchedFile Bytes => _file;
 
     /// <summary>How it begins, without blank lines before that.</summary>
     public string Start { get; }

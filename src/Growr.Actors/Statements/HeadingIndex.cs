@@ -42,7 +42,7 @@ internal sealed class HeadingIndex<T>
     public bool TryFind(string heading, out T? found, out bool isPlain)
     {
         (found, isPlain) = (default, true);
-        var words = Headings.Words(CurrencyNames.Without(heading));
+        var words = heading.Length > Headings.LengthMax ? [] : Headings.Words(CurrencyNames.Without(heading));
         if (words.Length == 0 || words.Length > _wordsMax)
             return false;
         if (_whole.TryGetValue(string.Concat(words), out found))

@@ -46,6 +46,7 @@ internal static partial class Headings
     private static readonly HeadingIndex<StatementColumn> Index = new(HeadingNames.Known, Rank, WordsMax);
 
     // A cell with more is a sentence.
+    internal const int LengthMax = 200;
     private const int WordsMax = 8;
 
     [GeneratedRegex(@"(?<=\p{Ll})(?=\p{Lu})")]

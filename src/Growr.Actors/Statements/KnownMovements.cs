@@ -15,8 +15,14 @@ internal sealed partial class KnownMovements(IReadOnlyCollection<BookedMovement>
     /// <summary>By references alone.</summary>
     public List<BookedMovement> By(IReadOnlyCollection<string> references)
     {
-        var canonical = references.Select(Reference.Canonical).Where(one => one.Length > 0).Distinct().ToList();
-        return [.. canonical.SelectMany(one => _byProof[one]), .. canonical.SelectMany(one => _byKey[one])];
+        var named = references.ToLookup(Reference.Canonical).Where(same => same.Key.Length > 0).ToList();
+        return
+        [
+            .. named.SelectMany(same =>
+                _byProof[same.Key].Where(one => same.Any(reference => Reference.IsSame(one.Proof!, reference)))
+            ),
+            .. named.SelectMany(same => _byKey[same.Key]),
+        ];
     }
 
     /// <summary>
@@ -26,11 +32,9 @@ internal sealed partial class KnownMovements(IReadOnlyCollection<BookedMovement>
     public List<BookedMovement> In(StatementEntry entry)
     {
         var found = new List<BookedMovement>();
-        var words = Word()
-            .Matches(string.Join(' ', entry.References.Append(entry.Text)))
-            .Take(WordsMax)
-            .Select(word => Reference.Canonical(word.Value))
-            .ToList();
+        var text = string.Join(' ', entry.References.Append(entry.Text));
+        var places = Word().Matches(text).Take(WordsMax).ToList();
+        var words = places.ConvertAll(word => Reference.Canonical(word.Value));
         for (var first = 0; first < words.Count; first++)
         {
             var phrase = new StringBuilder();
@@ -41,7 +45,10 @@ internal sealed partial class KnownMovements(IReadOnlyCollection<BookedMovement>
                     && proven.Any()
                     && phrase.ToString().Any(char.IsAsciiDigit)
                 )
-                    found.AddRange(proven);
+                {
+                    var written = text[places[first].Index..(places[next].Index + places[next].Length)];
+                    found.AddRange(proven.Where(one => Reference.IsSame(one.Proof!, written)));
+                }
         }
         return found;
     }

@@ -17,7 +17,8 @@ public sealed record ListFile(ImmutableArray<ListHeading> Headings, IReadOnlyLis
     /// <exception cref="StatementException">It cannot be read, or not before the sender says more about it.</exception>
     public static ListFile Read(Stream file, ListForm form, StatementHints hints)
     {
-        var tables = SheetRows.IsWorkbook(file) ? Workbook(file, form, hints) : Text(file, form, hints);
+        using var bytes = new WatchedFile(file, hints.Stop);
+        var tables = SheetRows.IsWorkbook(bytes) ? Workbook(bytes, form, hints) : Text(bytes, form, hints);
         var (headings, all) = (new List<ListHeading>(), new List<ListRow>());
         foreach (var (table, below) in tables)
         {
@@ -30,6 +31,7 @@ public sealed record ListFile(ImmutableArray<ListHeading> Headings, IReadOnlyLis
                     );
                 rows.Add(row);
             }
+            table.RequireClear(rows, form);
             table.Learn(rows, form);
             headings.AddRange(table.Headings);
             all.AddRange(rows.Select(row => new ListRow(table, row)));
@@ -43,7 +45,7 @@ public sealed record ListFile(ImmutableArray<ListHeading> Headings, IReadOnlyLis
     }
 
     private static IEnumerable<(ListTable Table, IEnumerable<Row> Rows)> Workbook(
-        Stream file,
+        WatchedFile file,
         ListForm form,
         StatementHints hints
     ) =>
@@ -54,7 +56,7 @@ public sealed record ListFile(ImmutableArray<ListHeading> Headings, IReadOnlyLis
 
     /// <summary>The separator is the one between whose values the most headings are known.</summary>
     private static IEnumerable<(ListTable Table, IEnumerable<Row> Rows)> Text(
-        Stream file,
+        WatchedFile file,
         ListForm form,
         StatementHints hints
     )

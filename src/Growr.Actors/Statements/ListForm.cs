@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Growr.Actors.Common;
 
 namespace Growr.Actors.Statements;
 
@@ -23,7 +24,8 @@ public enum ListValue
 /// <param name="Value">How its values are written.</param>
 /// <param name="Headings">What people call it: phrases between commas, without accents. One with "=" is a heading by
 /// itself alone.</param>
-public sealed record ListColumn(string? Name, ListValue Value, string Headings);
+/// <param name="Meaning">What it is taken for, in a sentence.</param>
+public sealed record ListColumn(string? Name, ListValue Value, string Headings, string Meaning = "");
 
 /// <summary>What a kind of list contains.</summary>
 /// <param name="Columns">Where a heading fits two, the first one counts.</param>
@@ -37,6 +39,12 @@ public sealed record ListForm(
     int RowsMax
 )
 {
+    /// <summary>
+    /// Looks at all headings of a table together, after each was taken for the column whose phrase it has. It returns
+    /// one for each, in their order.
+    /// </summary>
+    public Func<ListHeading[], Currency, ListHeading[]> Review { get; init; } = (headings, _) => headings;
+
     internal HeadingIndex<int> Index { get; } =
         new(Columns.Select((column, place) => (place, column.Headings)), place => place, WordsMax);
 

@@ -32,11 +32,18 @@ public sealed class ListRow
     /// <summary>Whether there is no more than one value, as in notes and sums below a table.</summary>
     public bool IsNote => _row.Cells.Count(cell => cell.Length > 0) <= 1;
 
+    /// <summary>Whether its first word names a sum, such as "Total".</summary>
+    public bool IsSum =>
+        Headings.Words(_row.Cells.FirstOrDefault(cell => cell.Any(char.IsLetter)) ?? "").Take(2).Any(Sums.Contains);
+
     /// <summary>All of it, for somebody who looks for it in the file.</summary>
     public string Text => string.Join(' ', _row.Cells.Where(cell => cell.Length > 0));
 
     /// <summary>Empty where there is no value, or no such column.</summary>
     public string this[string column] => _row[_table.PlaceOf(column)];
+
+    /// <summary>As the file has it; empty where there is no such column.</summary>
+    public string HeadingOf(string column) => _table.HeadingOf(column);
 
     /// <summary>Whether there is a value in one of these columns.</summary>
     public bool HasAny(params ReadOnlySpan<string> columns)
@@ -49,9 +56,13 @@ public sealed class ListRow
 
     /// <returns>False for anything else than a date.</returns>
     /// <exception cref="StatementException">The date can mean two days, and nothing in the file says which.</exception>
-    public bool TryDay(string column, out DateOnly day) => _table.TryDay(this[column], Line, out day);
+    public bool TryDay(string column, out DateOnly day) => _table.TryDay(column, this[column], Line, out day);
 
     /// <returns>False for anything else than an amount.</returns>
     /// <exception cref="StatementException">It can mean two amounts, and nothing in the file says which.</exception>
     public bool TryAmount(string column, out Money amount) => _table.TryAmount(column, this[column], Line, out amount);
+
+    // Without those that are also names of people, such as Suma.
+    private static readonly string[] Sums =
+        Headings.Words("total subtotal totaux totales totais sum somme summe gesamt gesamtsumme insgesamt jumla");
 }

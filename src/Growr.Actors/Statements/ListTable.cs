@@ -7,25 +7,22 @@ namespace Growr.Actors.Statements;
 internal sealed class ListTable
 {
     private readonly Row _headings;
+    private readonly ListHeading[] _found;
+    private readonly ListHeading[] _reviewed;
     private readonly Dictionary<string, int> _places = [];
     private readonly StatementHints _hints;
     private readonly Amounts _amounts;
     private Dates _dates;
 
-    private ListTable(Row headings, int?[] found, ListForm form, int sheet, StatementHints hints, bool isCommaDecimal)
+    private ListTable(
+        Row headings, ListHeading[] found, ListHeading[] reviewed, int sheet, StatementHints hints, bool isCommaDecimal)
     {
-        (_headings, _hints, Sheet) = (headings, hints, sheet);
-        var columns = ImmutableArray.CreateBuilder<ListHeading>();
-        for (var place = 0; place < headings.Cells.Length; place++)
-        {
-            var name = found[place] is { } column ? form.Columns[column].Name : null;
+        (_headings, _found, _reviewed, _hints, Sheet) = (headings, found, [.. reviewed], hints, sheet);
+        for (var place = 0; place < reviewed.Length; place++)
             // Of two phones the first one counts.
-            if (name is not null && !_places.TryAdd(name, place))
-                name = null;
-            if (headings[place].Length > 0)
-                columns.Add(new ListHeading(headings[place], name));
-        }
-        Headings = columns.ToImmutable();
+            if (reviewed[place].Contains is { } name && !_places.TryAdd(name, place))
+                _reviewed[place] = ListHeading.Unused(headings[place]);
+        Headings = [.. _reviewed.Where(one => one.Heading.Length > 0)];
         _amounts = new Amounts(hints.Currency, hints.DecimalSeparator, isCommaDecimal);
         _dates = new Dates(hints.DateOrder, Ever);
     }
@@ -41,6 +38,8 @@ internal sealed class ListTable
     public bool Has(string column) => _places.ContainsKey(column);
 
     public int PlaceOf(string column) => _places.GetValueOrDefault(column, -1);
+
+    public string HeadingOf(string column) => _headings[PlaceOf(column)];
 
     public int Count => _headings.Cells.Length;
 
@@ -58,15 +57,38 @@ internal sealed class ListTable
         {
             if (rest.Current.Cells.Any(IsNumber))
                 continue;
-            var found = rest
-                .Current.Cells.Select(cell => form.Index.TryFind(cell, out var column, out _) ? column : (int?)null)
-                .ToArray();
-            var names = found.Select(column => column is { } one ? form.Columns[one].Name : null).ToHashSet();
+            var found = Array.ConvertAll(rest.Current.Cells, cell =>
+                form.Index.TryFind(cell, out var place, out _) && form.Columns[place] is { Name: not null } column
+                    ? new ListHeading(cell, column.Name, column.Meaning)
+                    : ListHeading.Unused(cell));
+            var reviewed = form.Review(found, hints.Currency);
+            // With a heading that only looks right it is still the table, and the sender is told what is wrong with it.
+            var names = found.Concat(reviewed).Select(one => one.Contains).ToHashSet();
             if (form.Needed.All(group => group.Any(names.Contains)))
-                return (new ListTable(rest.Current, found, form, sheet, hints, isCommaDecimal), Rest(rest));
+                return (new ListTable(rest.Current, found, reviewed, sheet, hints, isCommaDecimal), Rest(rest));
         }
         rest.Dispose();
         return null;
+    }
+
+    /// <summary>Asks about headings that leave it open what these rows mean.</summary>
+    /// <exception cref="StatementException">There is one, or a column that is needed cannot be used.</exception>
+    public void RequireClear(IReadOnlyCollection<Row> rows, ListForm form)
+    {
+        foreach (var (place, heading) in _reviewed.Index())
+            if (heading.Question is { } question && rows.Any(row => heading.Rival is { } rival
+                    ? row[place].Length > 0 && row[place] != row[PlaceOf(rival)]
+                    : row[place].Any(c => char.IsDigit(c) && char.GetNumericValue(c) > 0)))
+                throw new StatementException(question, "file");
+        foreach (var group in form.Needed.Where(group => !group.Any(Has)))
+        {
+            var aside = _reviewed[Array.FindIndex(_found, one => one.Contains is { } name && group.Contains(name))];
+            throw new StatementException(
+                aside.Question
+                    ?? $"The column {TypedText.Quoted(aside.Heading)} is not the one that is needed. {aside.Meaning} "
+                        + $"A list has these columns: {form.Example}.",
+                "file");
+        }
     }
 
     /// <summary>Learns from all rows how dates and amounts are written, before any is read.</summary>
@@ -91,16 +113,24 @@ internal sealed class ListTable
             _dates = new Dates(order, Ever);
     }
 
-    public bool TryDay(string cell, int line, out DateOnly day) => _dates.TryRead(cell, line, out day);
+    public bool TryDay(string column, string cell, int line, out DateOnly day)
+    {
+        if (!_dates.TryRead(cell, line, out day))
+            return false;
+        day = ZonedTime.DayOf(day, cell, HeadingOf(column), _hints.Zone);
+        return true;
+    }
 
     public bool TryAmount(string column, string cell, int line, out Money amount) =>
         _amounts.TryRead(
             cell,
             line,
-            CurrencyNames.In(_headings[PlaceOf(column)], _hints.Currency) ?? _hints.Currency,
+            CurrencyNames.In(HeadingOf(column), _hints.Currency) ?? _hints.Currency,
             out amount,
-            out _
-        );
+            out var isCredit
+        )
+        // A balance with CR behind it is not owed.
+        && isCredit != true;
 
     /// <summary>Whether a row repeats the headings, as printed pages do, or only draws a line.</summary>
     public bool IsDecoration(Row row) =>
@@ -137,8 +167,3 @@ internal sealed class ListTable
     // Room is left for what dates may be ahead.
     private static readonly DateOnly Ever = DateOnly.MaxValue.AddYears(-1);
 }
-
-/// <summary>A heading of a list, and what it was taken for.</summary>
-/// <param name="Heading">As the file has it.</param>
-/// <param name="Contains">The column; null for one that is not used.</param>
-public sealed record ListHeading(string Heading, string? Contains);

@@ -23,7 +23,7 @@ internal static partial class Mt940Statement
         );
         var (currency, first, opened, isOpen) = (hints.Currency, 0, (DateOnly?)null, false);
         using var text = file.Open();
-        foreach (var (line, tag, value) in Fields(text))
+        foreach (var (line, tag, value) in Fields(text, file.Bytes))
         {
             if (tag[0] == '6' && tag != "61")
                 isOpen = false; // what follows is said of the whole statement
@@ -38,8 +38,6 @@ internal static partial class Mt940Statement
             }
             else if (tag == "61")
             {
-                if (entries.Count == hints.EntriesMax)
-                    throw StatementException.TooMany(hints);
                 var entry = Movement(value, currency, line, out var why);
                 isOpen = entry is not null;
                 if (entry is not null)
@@ -49,6 +47,8 @@ internal static partial class Mt940Statement
             }
             else if (tag == "86" && isOpen)
                 (entries[^1], isOpen) = (With(entries[^1], value), false);
+            if (entries.Count + skipped.Count > hints.EntriesMax || periods.Count > hints.EntriesMax)
+                throw StatementException.TooMany(hints);
         }
         Close(null);
         return new Statement(entries.ToImmutable(), skipped.ToImmutable(), periods.ToImmutable());
@@ -117,11 +117,13 @@ internal static partial class Mt940Statement
     }
 
     /// <summary>The fields with their continued lines; whatever else stands around them is left out.</summary>
-    private static IEnumerable<(int Line, string Tag, string Value)> Fields(TextReader text)
+    private static IEnumerable<(int Line, string Tag, string Value)> Fields(TextReader text, WatchedFile bytes)
     {
         var (number, begun, tag, value) = (0, 0, "", new List<string>());
-        while (text.ReadLine() is { } line)
+        var content = new FileContent(bytes.Stop);
+        while (bytes.Piece(text.ReadLine) is { } line)
         {
+            content.Count(line);
             number++;
             if (Field().Match(line) is { Success: true } field)
             {

@@ -13,6 +13,9 @@ public enum MovementKind
 
     /// <summary>An investor's, or the organization's own capital.</summary>
     Funding,
+
+    /// <summary>Cash that was brought to the bank, or drawn from it.</summary>
+    Cash,
 }
 
 /// <summary>Whether the books contain an entry of a statement.</summary>
@@ -38,9 +41,9 @@ public enum ReconciledAs
     Charge,
 }
 
-/// <summary>A movement of money that the books contain. Cash is left out, because no statement shows it.</summary>
-/// <param name="Kind">Whether it is a borrower's payment or capital.</param>
-/// <param name="Key">Key of the payment or of the entry of capital.</param>
+/// <summary>A movement of money that the books contain. Cash is left out until it reaches the bank.</summary>
+/// <param name="Kind">Whether it is a borrower's payment, capital, or cash at the bank.</param>
+/// <param name="Key">Key of the payment, the entry of capital, the deposit or the withdrawal.</param>
 /// <param name="IsIncoming">True if money came in.</param>
 /// <param name="Amount">The amount, always above zero.</param>
 /// <param name="On">The day from which the money counts.</param>
@@ -102,6 +105,23 @@ public sealed record Reconciliation(
             ],
             statement.Skipped
         );
+    }
+
+    /// <summary>
+    /// Money that has gone out since a day and does not count in the books, and lines that could not be read. Each is
+    /// named by its reference, or else by # and its line.
+    /// </summary>
+    /// <param name="since">The first day that matters.</param>
+    /// <param name="except">Names to leave out.</param>
+    public List<string> UnknownPayouts(DateOnly since, IEnumerable<string> except)
+    {
+        var going =
+            from one in Entries
+            where one is { Entry.IsCredit: false, Outcome: not (ReconciledAs.Matched or ReconciledAs.Charge) }
+                && one.Entry.On >= since
+            select one.Entry.BankReference ?? one.Entry.References.FirstOrDefault() ?? $"#{one.Entry.Line}";
+        var unread = Skipped.Where(line => line.Because == SkippedBecause.Unreadable).Select(line => $"#{line.Line}");
+        return [.. going.Concat(unread).ExceptBy(except.Select(Reference.Canonical), Reference.Canonical)];
     }
 
     private static ReconciledEntry Reconciled(

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.IO.Compression;
 using ExcelDataReader;
 using ExcelDataReader.Exceptions;
 
@@ -19,54 +18,50 @@ internal static class SheetRows
             && (start.SequenceEqual("PK\u0003\u0004"u8) || start.SequenceEqual(OldWorkbook));
     }
 
-    /// <exception cref="StatementException">Not a workbook that can be read.</exception>
-    public static IEnumerable<IEnumerable<Row>> Read(Stream file)
+    /// <exception cref="StatementException">Not a workbook that can be read, or one that passes a limit.</exception>
+    public static IEnumerable<IEnumerable<Row>> Read(WatchedFile file)
     {
-        using var book = Open(file);
-        do yield return Rows(book);
-        while (book.NextResult());
+        using var book = Guarded(() => Open(file));
+        if (book.ResultsCount > SheetsMax)
+            throw new StatementException($"This workbook has more than {SheetsMax} sheets. Send it in parts.");
+        var content = new FileContent(file.Stop);
+        do yield return Rows(book).Select(content.Counted);
+        while (Guarded(book.NextResult));
     }
 
     private static IEnumerable<Row> Rows(IExcelDataReader book)
     {
-        for (var line = 1; Next(book); line++)
+        if (book.FieldCount > SheetColumnsMax)
+            throw new StatementException(
+                $"A sheet has more than {SheetColumnsMax} columns. Open it in a spreadsheet, and save it again.");
+        for (var line = 1; Guarded(book.Read); line++)
         {
             if (line > LinesMax)
                 throw new StatementException(
                     $"A sheet has more than {LinesMax} lines. Delete those below the last entry, and save it again."
                 );
-            var cells = new string[Math.Min(book.FieldCount, ColumnsMax)];
+            var cells = new string[Math.Min(book.FieldCount, FileContent.ColumnsMax)];
             for (var i = 0; i < cells.Length; i++)
                 cells[i] = TextOf(book, i);
             yield return new Row(line, cells);
         }
     }
 
-    private static IExcelDataReader Open(Stream file)
+    private static IExcelDataReader Open(WatchedFile file)
     {
         _ = CodePages.Windows; // the reader asks for it
         file.Position = 0;
-        try
-        {
-            if (file.ReadByte() == 'P' && BytesOf(file) > BytesMax)
-                throw new StatementException(
-                    $"This workbook unpacks to more than {BytesMax / 1024 / 1024} MB. Export a shorter "
-                        + "period, or save it as CSV."
-                );
-            file.Position = 0;
-            return ExcelReaderFactory.CreateReader(file, new ExcelReaderConfiguration { LeaveOpen = true });
-        }
-        catch (Exception wrong) when (IsOfFile(wrong))
-        {
-            throw NotRead(wrong);
-        }
+        if (file.ReadByte() == 'P')
+            WorkbookParts.Check(file);
+        file.Position = 0;
+        return ExcelReaderFactory.CreateReader(file, new ExcelReaderConfiguration { LeaveOpen = true });
     }
 
-    private static bool Next(IExcelDataReader book)
+    private static T Guarded<T>(Func<T> read)
     {
         try
         {
-            return book.Read();
+            return read();
         }
         catch (Exception wrong) when (IsOfFile(wrong))
         {
@@ -97,19 +92,9 @@ internal static class SheetRows
                 "This workbook cannot be read. Open it in a spreadsheet, save it as CSV or xlsx, and send that."
             );
 
-    private static long BytesOf(Stream file)
-    {
-        using var parts = new ZipArchive(file, ZipArchiveMode.Read, leaveOpen: true);
-        if (parts.Entries.All(part => !part.FullName.StartsWith("xl/", StringComparison.Ordinal)))
-            throw new StatementException(
-                "This is a ZIP file without a workbook. Unpack it, and send the statements in it one by one."
-            );
-        return parts.Entries.Sum(part => part.Length);
-    }
-
     /// <summary>A cell that shows 18% has 0.18 in it.</summary>
     private static string TextOf(IExcelDataReader book, int column) =>
-        book.GetValue(column) is double part
+        book.GetValue(column) is double part && Math.Abs(part) < 1e18
         && book.GetNumberFormatString(column)?.Contains('%', StringComparison.Ordinal) == true
             ? $"{((decimal)part * 100).ToString("0.####", CultureInfo.InvariantCulture)}%"
             : TextOf(book.GetValue(column));
@@ -140,7 +125,8 @@ internal static class SheetRows
 
     private static ReadOnlySpan<byte> OldWorkbook => [0xD0, 0xCF, 0x11, 0xE0];
 
-    private const int ColumnsMax = 200;
+    // A sheet for each day of a year, and as many columns as spreadsheets have.
+    private const int SheetsMax = 400;
+    private const int SheetColumnsMax = 16_384;
     private const int LinesMax = 200_000;
-    private const long BytesMax = 128L * 1024 * 1024;
 }

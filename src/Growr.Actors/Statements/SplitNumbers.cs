@@ -12,8 +12,9 @@ internal static partial class SplitNumbers
     public static Row? Joined(Row row, Columns columns)
     {
         var found = new List<string[]>();
-        Join(row.Cells, columns, 0, 0, new string[columns.Count], found);
-        return found.Count == 1 ? row with { Cells = found[0] } : null;
+        var steps = 0;
+        Join(row.Cells, columns, 0, 0, new string[columns.Count], found, ref steps);
+        return found.Count == 1 && steps <= StepsMax ? row with { Cells = found[0] } : null;
     }
 
     private static void Join(
@@ -22,10 +23,11 @@ internal static partial class SplitNumbers
         int cell,
         int column,
         string[] joined,
-        List<string[]> found
+        List<string[]> found,
+        ref int steps
     )
     {
-        if (found.Count > 1)
+        if (found.Count > 1 || ++steps > StepsMax)
             return;
         if (column == columns.Count)
         {
@@ -38,11 +40,14 @@ internal static partial class SplitNumbers
         {
             joined[column] = string.Join(',', cells.AsSpan(cell, more + 1)!);
             if (!columns.IsOfNumbers(column) || joined[column].Length == 0 || Number().IsMatch(joined[column]))
-                Join(cells, columns, cell + more + 1, column + 1, joined, found);
+                Join(cells, columns, cell + more + 1, column + 1, joined, found, ref steps);
         }
     }
 
     private const int PartsMax = 5;
+
+    // The ways to try multiply with each column of numbers.
+    private const int StepsMax = 2_000;
 
     // 10,000.00 and 1,00,000 with groups; 1500,50 with decimals.
     [GeneratedRegex(@"^[^\d,]*(?:\d{1,3}(?:,\d{2,3})*,\d{3}(?:\.\d*)?|\d+(?:\.\d*)?|\d+,\d{1,2})\D*$")]

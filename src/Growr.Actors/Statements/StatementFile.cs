@@ -15,9 +15,10 @@ public static class StatementFile
     /// <exception cref="StatementException">It cannot be read, or not before the sender says more about it.</exception>
     public static Statement Read(Stream file, StatementHints hints)
     {
-        if (SheetRows.IsWorkbook(file))
-            return Workbook(file, hints);
-        var text = new FileText(file);
+        using var bytes = new WatchedFile(file, hints.Stop);
+        if (SheetRows.IsWorkbook(bytes))
+            return Workbook(bytes, hints);
+        var text = new FileText(bytes);
         if (text.Start.StartsWith("%PDF", StringComparison.Ordinal))
             throw new StatementException(
                 "PDF statements cannot be read. Download the statement as CSV, Excel, camt.053 or MT940."
@@ -65,7 +66,7 @@ public static class StatementFile
         );
     }
 
-    private static Statement Workbook(Stream file, StatementHints hints)
+    private static Statement Workbook(WatchedFile file, StatementHints hints)
     {
         var (parts, titles) = (new List<Statement>(), new List<Row>());
         foreach (var rows in SheetRows.Read(file))
@@ -78,6 +79,8 @@ public static class StatementFile
             });
             if (Table.In(seen, hints.Layouts) is { } table)
                 parts.Add(Checked(table, hints, isCommaDecimal: false));
+            if (parts.Sum(part => part.Entries.Length + part.Skipped.Length) > hints.EntriesMax)
+                throw StatementException.TooMany(hints);
         }
         if (parts.Count == 0)
             throw Unknown(titles);
@@ -85,13 +88,11 @@ public static class StatementFile
             .SelectMany(part => part.Entries)
             .Select((entry, place) => entry with { Number = place + 1 })
             .ToImmutableArray();
-        return entries.Length <= hints.EntriesMax
-            ? new Statement(
-                entries,
-                [.. parts.SelectMany(part => part.Skipped)],
-                [.. parts.SelectMany(part => part.Periods)]
-            )
-            : throw StatementException.TooMany(hints);
+        return new Statement(
+            entries,
+            [.. parts.SelectMany(part => part.Skipped)],
+            [.. parts.SelectMany(part => part.Periods)]
+        );
     }
 
     private static Statement Checked(Table table, StatementHints hints, bool isCommaDecimal) =>

@@ -229,10 +229,16 @@ public sealed record StatementHints(Currency Currency, DateOnly Today)
     /// <summary>What the sender says of its amounts.</summary>
     public DecimalSeparator? DecimalSeparator { get; init; }
 
+    /// <summary>The organization's, to whose day a time with another zone belongs; null to keep the day.</summary>
+    public TimeZoneInfo? Zone { get; init; }
+
     /// <summary>What the organization has saved.</summary>
     public ImmutableArray<StatementLayout> Layouts { get; init; } = [];
 
-    /// <summary>A file with more is refused.</summary>
+    /// <summary>Ends the reading with <see cref="OperationCanceledException"/>.</summary>
+    public CancellationToken Stop { get; init; }
+
+    /// <summary>A file with more is refused. Skipped lines count, and so does each transaction of a batch.</summary>
     public int EntriesMax { get; init; } = FileEntriesMax;
 
     /// <summary>A month of a busy paybill number; about 60 MB as camt.053.</summary>

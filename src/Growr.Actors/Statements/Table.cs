@@ -10,13 +10,16 @@ internal sealed record Table(ImmutableArray<Row> Titles, Columns Columns, IEnume
     {
         var titles = ImmutableArray.CreateBuilder<Row>();
         var rest = rows.GetEnumerator();
-        while (titles.Count < TitlesMax && rest.MoveNext())
+        var count = 0;
+        while (count < TitlesMax && rest.MoveNext())
         {
             if (rest.Current.IsBlank)
                 continue;
             if (Columns.Of(rest.Current, layouts) is { } columns)
                 return new Table(titles.ToImmutable(), columns, Rest(rest));
-            titles.Add(rest.Current);
+            count++;
+            if (rest.Current.Cells.Sum(cell => cell.Length) <= TitleLengthMax)
+                titles.Add(rest.Current);
         }
         rest.Dispose();
         return null;
@@ -31,4 +34,7 @@ internal sealed record Table(ImmutableArray<Row> Titles, Columns Columns, IEnume
 
     // Banks put addresses, notices and sums above the table.
     private const int TitlesMax = 100;
+
+    // A longer one is a notice, in which no period, currency or balance is looked for.
+    private const int TitleLengthMax = 1_000;
 }

@@ -53,11 +53,11 @@ internal sealed class TableStatement
                 _rows[^1] = RowKinds.With(_rows[^1], row, _columns);
             if (kind == RowKind.Balance)
                 _balances.Add(row);
+            if (kind == RowKind.Movement)
+                _rows.Add(row);
+            RequireRoom();
             if (kind != RowKind.Movement)
                 continue;
-            if (_rows.Count == _hints.EntriesMax)
-                throw StatementException.TooMany(_hints);
-            _rows.Add(row);
             foreach (var place in _columns.Dates)
                 _dates.Learn(row[place]);
             foreach (var place in _columns.Figures)
@@ -66,6 +66,12 @@ internal sealed class TableStatement
         _dates.Settle();
         if (_amounts.IsOpen && _columns[StatementColumn.Balance] >= 0)
             SettleAmounts();
+    }
+
+    private void RequireRoom()
+    {
+        if (_rows.Count + _skipped.Count > _hints.EntriesMax || _balances.Count > _hints.EntriesMax)
+            throw StatementException.TooMany(_hints);
     }
 
     /// <summary>
@@ -114,6 +120,7 @@ internal sealed class TableStatement
             string.Join(',', row.Cells),
             $"has {count} values under {_columns.Count} headings. Amounts with commas need quotes."
         );
+        RequireRoom();
         return null;
     }
 
@@ -123,6 +130,7 @@ internal sealed class TableStatement
         movements.Learn(_rows, _balances);
         foreach (var row in _rows)
         {
+            _hints.Stop.ThrowIfCancellationRequested();
             var status = row[_columns[StatementColumn.Status]];
             if (PaymentStatus.IsCompleted(status) is not { } isCompleted)
                 Skip(row, status, "is not a known status.");
@@ -168,7 +176,10 @@ internal sealed class TableStatement
     {
         foreach (var place in _columns.Dates)
             if (_dates.TryRead(row[place], row.Line, out on))
+            {
+                on = ZonedTime.DayOf(on, row[place], _columns.HeadingOf(place), _hints.Zone);
                 return true;
+            }
         on = default;
         return false;
     }

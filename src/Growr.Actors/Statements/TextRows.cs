@@ -10,12 +10,13 @@ internal static class TextRows
     /// <param name="file">Read from its beginning.</param>
     /// <param name="separator">Between values.</param>
     /// <param name="isBroken">See <see cref="IsBroken"/>.</param>
-    /// <exception cref="StatementException">A value is too long.</exception>
+    /// <exception cref="StatementException">A line is too long, or the file passes a limit.</exception>
     public static IEnumerable<Row> Read(FileText file, char separator, bool isBroken)
     {
         using var text = file.Open();
+        var content = new FileContent(file.Bytes.Stop);
         foreach (var row in Read(text, separator, allowsLineBreaks: !isBroken))
-            yield return row;
+            yield return content.Counted(row);
     }
 
     /// <summary>
@@ -79,7 +80,7 @@ internal static class TextRows
 
     private static string[] Cells(CsvReader rows)
     {
-        var cells = new string[rows.FieldCount];
+        var cells = new string[Math.Min(rows.FieldCount, FileContent.ColumnsMax)];
         for (var i = 0; i < cells.Length; i++)
             cells[i] = Row.Clean(rows.GetString(i));
         return cells;

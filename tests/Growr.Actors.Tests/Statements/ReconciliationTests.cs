@@ -96,6 +96,22 @@ public sealed class ReconciliationTests
     }
 
     [Fact]
+    public void Receipts_with_punctuation_between_other_digits_are_not_taken_for_each_other()
+    {
+        var told = Reconciled(
+            [
+                Entry(1, true, 500, "51/2"), Entry(2, true, 500) with { Text = "receipt 2026/51/2" },
+                Entry(3, true, 500, "5-12"),
+            ],
+            [Booked("pay-1", true, 500, "5/12"), Booked("pay-2", true, 500, "2026/5/12")]
+        );
+        Assert.Equal(
+            [(ReconciledAs.Unmatched, null), (ReconciledAs.Unmatched, null), (ReconciledAs.Matched, "pay-1")],
+            Outcomes(told)
+        );
+    }
+
+    [Fact]
     public void A_payment_that_a_text_mentions_is_not_taken_from_the_entry_that_names_it()
     {
         var told = Reconciled(
@@ -138,6 +154,24 @@ public sealed class ReconciliationTests
                 )
                 .Missing.Select(one => one.Key)
         );
+    }
+
+    [Fact]
+    public void Money_that_has_left_is_unknown_until_it_counts_in_the_books_or_is_named()
+    {
+        var told = Reconciled(
+            [
+                Entry(1, false, 9_000, "LOST-1"), Entry(2, false, 300, "BOOKED-2"), Entry(3, true, 500, "CAME-3"),
+                Entry(4, false, 700, "OLD-4", on: Day.AddDays(-1)), Entry(5, false, 800, "RENT-5"),
+                Entry(6, false, 100, "waits"), Entry(7, false, 50) with { Line = 8 },
+            ],
+            [Booked("pay-2", false, 300, "BOOKED-2"), Booked("waits", false, 100, null)]
+        );
+        told = told with
+        {
+            Skipped = [new(9, "?", SkippedBecause.Unreadable, ""), new(10, "", SkippedBecause.NoMoney, "")],
+        };
+        Assert.Equal(["LOST-1", "waits", "#8", "#9"], told.UnknownPayouts(Day, [" rent 5"]));
     }
 
     /// <summary>Beside a statement that does not say which days it covers.</summary>

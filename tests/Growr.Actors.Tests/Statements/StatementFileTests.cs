@@ -102,7 +102,7 @@ public sealed class StatementFileTests
         Assert.Equal(["+1500.50 KES 2026-01-15 É-1"], Told(StatementFile.Read(new MemoryStream(file), Hints)));
 
     /// <summary>The least that a workbook must have.</summary>
-    private static MemoryStream Workbook(params string[] sheets)
+    internal static MemoryStream Workbook(params string[] sheets)
     {
         const string main = "http://schemas.openxmlformats.org/spreadsheetml/2006/main",
             relations = "http://schemas.openxmlformats.org/officeDocument/2006/relationships",

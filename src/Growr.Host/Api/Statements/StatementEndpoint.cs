@@ -15,9 +15,6 @@ internal sealed class StatementEndpoint(Gate gate, CallerReader callers)
 {
     public const string Path = "/statements";
 
-    // Each holds what it reads, and keeps a processor busy.
-    private readonly SemaphoreSlim _turn = new(AtOnceMax);
-
     public async Task HandleAsync(HttpContext http)
     {
         if (!HttpMethods.IsPost(http.Request.Method))
@@ -34,34 +31,21 @@ internal sealed class StatementEndpoint(Gate gate, CallerReader callers)
     {
         if (http.Request.ContentLength > BytesMax)
             throw TooLarge;
-        if (!await _turn.WaitAsync(TurnWithin, http.RequestAborted))
-            throw new HttpProblem(
-                StatusCodes.Status503ServiceUnavailable,
-                Codes.Timeout,
-                "Other statements are being read. Send the same again in a minute."
-            );
+        var (files, stop) = (gate.Desks.Files, http.RequestAborted);
         try
         {
-            await using var file = await UploadedFile.ReadAsync(http, StatementException.File, BytesMax);
-            var form = StatementForm.Of(file.Field);
-            return new StatementAnswer(
-                await Task.Run(() =>
-                    new StatementDesk(gate.Desks.Node).ReconcileAsync(
-                        caller,
-                        hints => StatementFile.Read(file.Content, hints),
-                        form.Wishes
-                    )
-                ),
-                form
-            );
+            return await files.ReceiveAsync(caller.Tenant, async () =>
+            {
+                await using var sent = await UploadedFile.ReadAsync(http, StatementException.File, BytesMax);
+                var (form, desk) = (StatementForm.Of(sent.Field), new StatementDesk(gate.Desks.Node));
+                var found = await files.WorkAsync(caller.Tenant, sent.Content,
+                    file => desk.ReconcileAsync(caller, file.ReadStatementAsync, form.Wishes), stop);
+                return new StatementAnswer(found, form);
+            }, stop);
         }
         catch (BadHttpRequestException wrong) when (wrong.StatusCode == StatusCodes.Status413PayloadTooLarge)
         {
             throw TooLarge;
-        }
-        finally
-        {
-            _turn.Release();
         }
     }
 
@@ -77,7 +61,4 @@ internal sealed class StatementEndpoint(Gate gate, CallerReader callers)
 
     /// <summary>50,000 entries of camt.053 with all their details.</summary>
     private const long BytesMax = 200L * 1024 * 1024;
-
-    private const int AtOnceMax = 2;
-    private static readonly TimeSpan TurnWithin = TimeSpan.FromSeconds(20);
 }

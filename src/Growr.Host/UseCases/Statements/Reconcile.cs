@@ -31,8 +31,8 @@ internal sealed record Reconcile(
             Currency = Currency,
             EntriesMax = EntriesMax,
         };
-        return new StatementDesk(call.Node)
-            .ReconcileAsync(call.Caller, hints => StatementFile.Read(Statement, hints), wishes);
+        return new StatementDesk(call.Node).ReconcileAsync(call.Caller,
+            hints => Task.FromResult(StatementFile.Read(Statement, hints with { Stop = call.Stop })), wishes);
     }
 
     private const int CharactersMax = 200_000;

@@ -11,8 +11,11 @@ namespace Growr.Host.UseCases.Statements;
 [Needs(Act.MoveLoans)]
 internal sealed record SaveStatementLayout(StatementLayout Layout) : Command<IReadOnlyList<StatementLayout>>
 {
-    protected override Task<IReadOnlyList<StatementLayout>> RunAsync(Call call) =>
-        Task.FromResult(StatementDesk.LayoutsOf(
+    protected override Task<IReadOnlyList<StatementLayout>> RunAsync(Call call)
+    {
+        Input.Plain(Layout.Name, "layout.name");
+        return Task.FromResult(StatementDesk.LayoutsOf(
             call.Change(call.OwnTenant,
                 new OrganizationChange.SaveStatementLayout(Layout) { Command = call.Command })));
+    }
 }

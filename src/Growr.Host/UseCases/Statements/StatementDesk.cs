@@ -2,9 +2,11 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
+using Growr.Actors.Payments;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
 using Growr.Host.Node;
+using Growr.Host.UseCases.Payments;
 
 namespace Growr.Host.UseCases.Statements;
 
@@ -23,7 +25,7 @@ internal sealed class StatementDesk(GrowrNode node)
     /// more.</exception>
     public async Task<Reconciliation> ReconcileAsync(
         Caller caller,
-        Func<StatementHints, Statement> read,
+        Func<StatementHints, Task<Statement>> read,
         StatementWishes wishes
     )
     {
@@ -39,10 +41,11 @@ internal sealed class StatementDesk(GrowrNode node)
             DecimalSeparator = wishes.DecimalSeparator,
             EntriesMax = wishes.EntriesMax,
             Layouts = organization.StatementLayouts ?? [],
+            Zone = TimeZoneInfo.FindSystemTimeZoneById(organization.TimeZone),
         };
         try
         {
-            var statement = read(hints);
+            var statement = await read(hints);
             var skipped = statement.Skipped.Select(line => line with { Reason = caller.Language.Say(line.Reason) });
             return Reconciliation.Of(statement with { Skipped = [.. skipped] }, await BookedAsync(caller.Tenant));
         }
@@ -56,16 +59,26 @@ internal sealed class StatementDesk(GrowrNode node)
     {
         var books = node.BooksOf(tenant);
         await books.CaughtUpAsync();
+        var (booked, carriers) = (new List<BookedMovement>(), new HashSet<ActorId>());
+        foreach (var row in books.Read("payments").Rows(BookKeys.AllPayments).Select(row => row.Value))
+            if (Text(row, "rail") == "CASH")
+                carriers.Add(new(Text(row, "collectedBy")!));
+            else if (Text(row, "status") is "CONFIRMED" or "PENDING")
+                booked.Add(Of(MovementKind.Payment, row, Text(row, "direction") == "REPAYMENT"));
+        var floats = await CashSlips.OfAsync(node, tenant, carriers);
         return
         [
-            .. from row in books.Read("payments").Rows(BookKeys.AllPayments).Select(row => row.Value)
-            where Text(row, "rail") != "CASH" && Text(row, "status") is "CONFIRMED" or "PENDING"
-            select Of(MovementKind.Payment, row, Text(row, "direction") == "REPAYMENT"),
+            .. booked,
+            .. floats.SelectMany(cash => cash.Deposits).Select(slip => Of(slip, isIncoming: true)),
+            .. floats.SelectMany(cash => cash.Withdrawals ?? []).Select(slip => Of(slip, isIncoming: false)),
             .. from row in books.Read("funding").Rows("f/").Select(row => row.Value)
             where row["reverts"] is null && Text(row, "status") is "CONFIRMED" or "UNMATCHED"
             select Of(MovementKind.Funding, row, Text(row, "paymentType") == "INCOMING"),
         ];
     }
+
+    private static BookedMovement Of(CashDeposit slip, bool isIncoming) =>
+        new(MovementKind.Cash, slip.Key, isIncoming, slip.Amount, slip.On, slip.Reference);
 
     private static BookedMovement Of(MovementKind kind, JsonObject row, bool isIncoming) =>
         new(

@@ -48,6 +48,14 @@ public sealed class StatementUploadTests(LendingHouse house)
     }
 
     [Fact]
+    public async Task An_entry_has_the_day_of_the_organization()
+    {
+        var (_, told) = await SendAsync(
+            house.Admin, new StringContent("date,amount,reference\n2026-01-09T21:40:00Z,5,a"));
+        Assert.Equal("2026-01-10", LendingHouse.TextOf(told.GetProperty("entries")[0], "entry", "on"));
+    }
+
+    [Fact]
     public async Task What_cannot_be_read_is_refused_with_what_to_do()
     {
         foreach (

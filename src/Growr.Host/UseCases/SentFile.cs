@@ -1,0 +1,38 @@
+using Growr.Actors.Statements;
+
+namespace Growr.Host.UseCases;
+
+/// <summary>A file that has arrived whole. It is read in a turn of the node, and only while somebody waits.</summary>
+internal sealed class SentFile(Stream content, SemaphoreSlim readers, TimeSpan readWithin, CancellationToken stop)
+{
+    /// <summary>Nobody waits for the answer any more.</summary>
+    public CancellationToken Stop => stop;
+
+    /// <inheritdoc cref="StatementFile.Read(Stream, StatementHints)"/>
+    public Task<Statement> ReadStatementAsync(StatementHints hints) =>
+        ReadAsync(until => StatementFile.Read(content, hints with { Stop = until }));
+
+    /// <inheritdoc cref="ListFile.Read"/>
+    public Task<ListFile> ReadListAsync(ListForm form, StatementHints hints) =>
+        ReadAsync(until => ListFile.Read(content, form, hints with { Stop = until }));
+
+    private async Task<T> ReadAsync<T>(Func<CancellationToken, T> read)
+    {
+        using var until = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        await readers.WaitAsync(stop);
+        try
+        {
+            until.CancelAfter(readWithin);
+            return read(until.Token);
+        }
+        catch (OperationCanceledException) when (!stop.IsCancellationRequested)
+        {
+            throw new StatementException(
+                $"Reading this file takes more than {readWithin.TotalSeconds} seconds. Send it in parts.");
+        }
+        finally
+        {
+            readers.Release();
+        }
+    }
+}
