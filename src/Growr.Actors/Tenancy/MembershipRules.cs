@@ -41,13 +41,16 @@ public static class MembershipRules
         _ => false,
     };
 
-    /// <summary>Whom somebody may look at besides himself: what the scopes of <see cref="Act.ReadUsers"/> mean.</summary>
+    /// <summary>
+    /// Which kinds of people somebody may look at besides themselves: what the scopes of <see cref="Act.ReadUsers"/>
+    /// mean. An agent must also visit the person.
+    /// </summary>
     public static bool MayRead(Scope scope, TenantId own, UserType type, TenantId organization) => (scope, type) switch
     {
         (Scope.AdminsOfAnyOrganization, UserType.OriginatorAdmin) => true,
         (Scope.AdminsOfAnyOrganization, UserType.NodeOperator or UserType.Investor) => organization == Node,
         (Scope.UsersOfOwnOrganization, _) => organization == own && own != Node,
-        (Scope.BorrowersOfOwnOrganization, UserType.Borrower) => organization == own,
+        (Scope.AssignedBorrowers, UserType.Borrower) => organization == own,
         _ => false,
     };
 }

@@ -107,15 +107,30 @@ public sealed record Organization
     [Since(Releases.Second)]
     public Quota? Quota { get; init; }
 
+    /// <summary>
+    /// What tells its books from those that it gave up, each time a loss was accepted; oldest first. Null while it has
+    /// its first books.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Since(Releases.Third)]
+    public ImmutableArray<string>? BookEditions { get; init; }
+
+    /// <summary>The edition that is written; null for the first one.</summary>
+    [JsonIgnore]
+    public string? BookEdition => BookEditions?[^1];
+
     /// <summary>1 when it is made, one more with each change.</summary>
     public long Version { get; init; } = 1;
 
     /// <summary>Commands that changed it lately, so that a repeat changes nothing.</summary>
     public ImmutableArray<DoneCommand> Done { get; init; } = [];
 
-    /// <summary>Its name in lists and in the log, where a sandbox must not be taken for a real organization.</summary>
+    /// <summary>
+    /// Its name in lists and in the log, where a sandbox must not be taken for a real organization, and a name that an
+    /// earlier release has taken must not begin a line.
+    /// </summary>
     [JsonIgnore]
-    public string Label => IsSandbox ? $"{Name} (sandbox)" : Name;
+    public string Label => TypedText.OneLine(Name) + (IsSandbox ? " (sandbox)" : "");
 }
 
 /// <summary>A command that was carried out.</summary>

@@ -50,4 +50,8 @@ public abstract record OrganizationChange
     public sealed record Suspend(string Reason) : OrganizationChange;
 
     public sealed record Resume(string Reason) : OrganizationChange;
+
+    /// <summary>Its books hold events that are lost, so new books are written under new keys.</summary>
+    /// <param name="Edition">Random: after another restore, a count would name the same keys again.</param>
+    public sealed record AcceptLoss(string Edition) : OrganizationChange;
 }

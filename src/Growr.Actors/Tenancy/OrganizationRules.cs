@@ -77,6 +77,10 @@ public static class OrganizationRules
         OrganizationChange.SetQuota set => before with { Quota = set.Quota == Quota.None ? null : set.Quota },
         OrganizationChange.Suspend suspend => before with { Status = OrganizationStatus.Suspended, StatusReason = suspend.Reason },
         OrganizationChange.Resume resume => before with { Status = OrganizationStatus.Active, StatusReason = resume.Reason },
+        OrganizationChange.AcceptLoss loss => before with
+        {
+            BookEditions = [.. before.BookEditions ?? [], loss.Edition],
+        },
         _ => throw new UnreachableException(change.GetType().Name),
     };
 

@@ -23,7 +23,7 @@ public static class Rights
         // NODE_OPERATOR, ORIGINATOR_ADMIN, ORIGINATOR_AGENT, INVESTOR, BORROWER, SYSTEM, PEER, PUBLIC
         [Act.ManageNode] = [Any, None, None, None, None, None, None, None],
         [Act.ManageUsers] = [AdminsOfAnyOrganization, UsersOfOwnOrganization, BorrowersToInvite, None, None, None, None, None],
-        [Act.ReadUsers] = [AdminsOfAnyOrganization, UsersOfOwnOrganization, BorrowersOfOwnOrganization, Self, Self, Any, None, None],
+        [Act.ReadUsers] = [AdminsOfAnyOrganization, UsersOfOwnOrganization, AssignedBorrowers, Self, Self, Any, None, None],
         [Act.ChangeUsers] = [Self, UsersOfOwnOrganization, Self, Self, Self, None, None, None],
         [Act.AssignBorrowers] = [None, OwnOrganization, None, None, None, None, None, None],
         [Act.ManageOrganization] = [None, OwnOrganization, None, None, None, None, None, None],

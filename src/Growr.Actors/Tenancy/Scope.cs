@@ -15,7 +15,6 @@ public enum Scope
 
     /// <summary>Borrowers of the own organization, and only to invite them.</summary>
     BorrowersToInvite,
-    BorrowersOfOwnOrganization,
     OwnOrganization,
 
     /// <summary>That it exists and how it stands, nothing of its content.</summary>

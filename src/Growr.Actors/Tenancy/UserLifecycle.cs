@@ -24,7 +24,8 @@ public static class UserLifecycle
     public static Refusal Impossible(UserStatus status, UserStep step) => Refuse(Codes.IllegalState, (status, step) switch
     {
         (UserStatus.Invited, UserStep.ChangeContact) =>
-            "This person has not registered yet. Take the invitation back with removeMember and invite the right number or address.",
+            "This person has not registered yet. Correct a phone number with correctInvitation, or take the invitation "
+                + "back with removeMember.",
         _ => $"An account that is {status.ToString().ToUpperInvariant()} cannot {Named(step)}.",
     });
 

@@ -25,8 +25,9 @@ internal sealed class AccountServices : IAsyncDisposable
         (Attempts, var commands) = (new AttemptLimits(store, clock), new DoneCommands(Keys, clock));
         Users = new UserAccounts(store, Keys, _hasher, Attempts, codes, commands, node.IsSuspended, clock);
         Members = new Members(store, Keys, Users, commands, clock);
+        Admins = new AdminAccounts(store, Users, commands);
         MemberChanges = new MemberChanges(store, Users);
-        Profiles = new Profiles(store, Keys, Users, Members, commands, clock);
+        Profiles = new Profiles(store, Keys, Users, commands, clock);
         _outbox = new Outbox(store, Users, codes, Posts(node.Settings.Delivery), tenant =>
             node.FindOrganization(tenant) is { } known
                 ? Sender.Of(known) with { DialCode = node.Settings.Ussd.DialCode }
@@ -57,6 +58,7 @@ internal sealed class AccountServices : IAsyncDisposable
     public AttemptLimits Attempts { get; }
     public UserAccounts Users { get; }
     public Members Members { get; }
+    public AdminAccounts Admins { get; }
     public MemberChanges MemberChanges { get; }
     public Profiles Profiles { get; }
     public Invitations Invitations { get; }

@@ -40,6 +40,7 @@ internal sealed class Invitations(AccountsStore store, AccountKeys keys, UserAcc
             else db.Locks.RemoveRange(shut);       // by wrong codes of an earlier invitation
             (row.InvitationHash, row.InvitationExpiresAt) = (codes.Hash(subject, code), clock.GetUtcNow() + Invitation.Lifetime);
             row.AgentId = agent?.Value;
+            await AdminAccounts.NoteAsync(db, row, mayKnowAll ? null : by);
             db.Users.Add(row);
             if (channel is { } way) await outbox.AddAsync(db, row, way, from, command);
             return new Invited(users.Shown(row), channel is null ? code : null, channel);
@@ -58,7 +59,7 @@ internal sealed class Invitations(AccountsStore store, AccountKeys keys, UserAcc
 
     /// <summary>A new code for somebody who has not registered; the old one is worth nothing any more.</summary>
     /// <returns>The same for a repeated command. RATE_LIMITED after three in a day.</returns>
-    public async Task<Answer<Invited>> ResendAsync(User user, TenantId from, CommandId command)
+    public async Task<Answer<Invited>> ResendAsync(User user, TenantId from, CommandId command, ActorId? admin = null)
     {
         if (UserLifecycle.After(user.Status, UserStep.Invite) is null && user.Phone is null && user.Email is null) return UserLifecycle.Impossible(user.Status, UserStep.Invite);
         var contact = Contact.Stored(user.Phone ?? user.Email!);
@@ -76,6 +77,7 @@ internal sealed class Invitations(AccountsStore store, AccountKeys keys, UserAcc
             var own = users.ContactHash(contact);
             if (row.ContactHash != own && !await db.Users.AnyAsync(one => one.ContactHash == own)) row.ContactHash = own;
             isOwn = row.ContactHash == own;
+            await AdminAccounts.NoteAsync(db, row, admin);
             row.Version++;
             if (channel is { } way) await outbox.AddAsync(db, row, way, from, command);
             return new Invited(users.Shown(row), channel is null ? code : null, channel);

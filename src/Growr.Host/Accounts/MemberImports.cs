@@ -193,15 +193,13 @@ internal sealed class MemberImports(
     }
 
     /// <summary>Whether two names have a word in common: offices write them in any order, and leave some out.</summary>
-    internal static bool IsSameName(string one, string other) => Words(one).Overlaps(Words(other));
+    internal static bool IsSameName(string one, string other) => Words(one).Intersect(Words(other)).Any();
 
-    private static HashSet<string> Words(string name) =>
-        [
-            .. TypedText
-                .WithoutAccents(TypedText.Visible(name))
-                .ToLowerInvariant()
-                .Split([' ', '.', ',', '-', '\''], StringSplitOptions.RemoveEmptyEntries),
-        ];
+    /// <summary>The words of a name, whatever kind of space, dash or apostrophe is between them.</summary>
+    internal static string[] Words(string name) =>
+        string.Concat(TypedText.WithoutAccents(TypedText.Visible(name))
+                .Select(c => char.IsWhiteSpace(c) || char.IsPunctuation(c) ? ' ' : char.ToLowerInvariant(c)))
+            .Split(' ', StringSplitOptions.RemoveEmptyEntries);
 
     private static (MemberFate, UserRow?) Refused(string field, string message) =>
         (new MemberFate(MemberOutcome.Refused, Refusal: new Refusal(Codes.Duplicate, message) { Field = field }), null);

@@ -55,7 +55,7 @@ internal sealed class Members(AccountsStore store, AccountKeys keys, UserAccount
         if (taken is Answer<bool>.Refused reused) return reused.Refusal;
         if (taken is Answer<bool>.Granted { Value: false })
         {
-            if (UserLifecycle.After(row.Status, UserStep.Leave) is not { } next) return UserAccounts.Dropped(db, UserLifecycle.Impossible(row.Status, UserStep.Leave));
+            if (UserLifecycle.After(row.Status, UserStep.Leave) is null) return UserAccounts.Dropped(db, UserLifecycle.Impossible(row.Status, UserStep.Leave));
             if (isInvitationOnly && row.Status != UserStatus.Invited)
                 return UserAccounts.Dropped(db, new Refusal(Codes.IllegalState,
                     "This person has already registered. Use `blockUser` to close the account."));
@@ -68,13 +68,40 @@ internal sealed class Members(AccountsStore store, AccountKeys keys, UserAccount
                 return UserAccounts.Dropped(db, new Refusal(Codes.IllegalState,
                     "This member has or had a loan here. Use eraseUser once everything is repaid."));
             if (await IsLastAdminAsync(db, row)) return UserAccounts.Dropped(db, LastAdmin);
-            if (row.Status == UserStatus.Invited) row.Name = keys.Seal(row, "name", "");     // of who never came nothing was done
-            row.Status = next;
-            await StripAsync(db, row);
+            await Departure.EndAsync(db, users, row);
+            await users.LeaveAsync(db, row);
         }
         var ended = await Logins.EndAllAsync(db, row.Id, SessionEnd.UserLeft, clock.GetUtcNow());
         return new Answer<(User, IReadOnlyList<EntityId>)>.Granted((users.Shown(row), ended));
     });
+
+    /// <summary>Gives another number to somebody who has not registered. A code for the old one ends.</summary>
+    /// <returns>The same for a repeated command. DUPLICATE when somebody of the organization has the number.</returns>
+    public Task<Answer<User>> CorrectPhoneAsync(User user, Contact phone, CommandId command) =>
+        store.DoAsync<Answer<User>>(async db =>
+        {
+            var row = (await db.Users.FindAsync(user.Id.Value))!;
+            var taken = await commands.TakeAsync(db, command, "correct", row.Id, phone.Value);
+            if (taken is Answer<bool>.Refused reused)
+                return reused.Refusal;
+            if (taken is Answer<bool>.Granted { Value: true })
+                return users.Shown(row);
+            if (row.Status != UserStatus.Invited)
+                return UserAccounts.Dropped(db, new Refusal(Codes.IllegalState, "This person has no open invitation. "
+                    + "Change the number of somebody who has registered with requestContactChange."));
+            var (hash, waiting) = (users.ContactHash(phone), users.WaitingHash(user.Tenant, phone));
+            var others = await db.Users
+                .Where(one => (one.ContactHash == hash || one.ContactHash == waiting) && one.Id != row.Id)
+                .Select(one => one.TenantId).ToListAsync();
+            if (others.Contains(row.TenantId))
+                return UserAccounts.Dropped(db,
+                    new Refusal(Codes.Duplicate, "Another account already uses this phone number or e-mail address."));
+            // Nobody learns here that the number has an account with somebody else; it waits until it is free.
+            (row.Contact, row.InvitationHash) = (keys.Seal(row, "contact", phone.Value), null);
+            row.ContactHash = others.Count > 0 ? waiting : hash;
+            row.Version++;
+            return users.Shown(row);
+        });
 
     /// <summary>Gives a borrower to an agent of the same organization, or to none.</summary>
     /// <returns>The same for a repeated command. NOT_FOUND: one of them is no such user there.</returns>
@@ -90,15 +117,11 @@ internal sealed class Members(AccountsStore store, AccountKeys keys, UserAccount
         return users.Shown(row);
     });
 
-    /// <summary>The borrowers an agent has who have registered, at whatever they may stand now.</summary>
-    public Task<List<ActorId>> BorrowersOfAsync(TenantId organization, ActorId agent) => store.DoAsync(async db =>
-        (await db.Users.AsNoTracking().Where(row => row.AgentId == agent.Value && row.TenantId == organization.Value && row.Type == UserType.Borrower).Select(row => row.Id).ToListAsync()).ConvertAll(id => new ActorId(id)));
-
     /// <summary>The borrowers of an organization who ever came in.</summary>
     public Task<List<ActorId>> BorrowersAsync(TenantId organization) => store.DoAsync(async db =>
         (await db.Users.AsNoTracking().Where(row => row.TenantId == organization.Value && row.Type == UserType.Borrower && row.LastLoginAt != null).Select(row => row.Id).ToListAsync()).ConvertAll(id => new ActorId(id)));
 
-    private static void SetAgent(UserRow borrower, string? agent)
+    internal static void SetAgent(UserRow borrower, string? agent)
     {
         borrower.AgentId = agent;
         borrower.Version++;
@@ -111,25 +134,6 @@ internal sealed class Members(AccountsStore store, AccountKeys keys, UserAccount
         var others = await db.Users.Where(one => one.TenantId == row.TenantId && one.Type == UserType.OriginatorAdmin && one.Status == UserStatus.Active && one.Id != row.Id).ToListAsync();
         foreach (var other in others) other.Version++;
         return others.Count == 0;
-    }
-
-    /// <summary>Takes from a user whatever opens an account, the contact, and the borrowers an agent had.</summary>
-    internal async Task StripAsync(AccountsDb db, UserRow row)
-    {
-        (row.Contact, row.ContactHash) = (keys.Seal(row, "contact", ""), keys.Lookup("nobody", row.Id));
-        (row.SecretHash, row.TotpSecret, row.TotpPending, row.InvitationHash, row.InvitationExpiresAt, row.SignInExpiresAt, row.StatusReason, row.InvestorProfile) = (null, null, null, null, null, null, null, null);
-        (row.ContactCodeHash, row.ContactCodeExpiresAt) = (null, null);
-        (row.Profile, row.ConsentVersion, row.ConsentAt) = (null, null, null);
-        (row.Membership, row.MemberNumberHash) = (null, null);
-        row.Version++;
-        foreach (var borrower in await db.Users.Where(one => one.AgentId == row.Id).ToListAsync()) SetAgent(borrower, null);
-        db.RecoveryCodes.RemoveRange(await db.RecoveryCodes.Where(one => one.UserId == row.Id).ToListAsync());
-        db.SocialAccounts.RemoveRange(await db.SocialAccounts.Where(one => one.UserId == row.Id).ToListAsync());
-        db.Dispatches.RemoveRange(await db.Dispatches.Where(one => one.UserId == row.Id).ToListAsync());
-        db.SentMessages.RemoveRange(await db.SentMessages.Where(one => one.UserId == row.Id).ToListAsync());
-        db.Texts.RemoveRange(await db.Texts.Where(one => one.UserId == row.Id).ToListAsync());
-        db.HelpRequests.RemoveRange(await db.HelpRequests.Where(one => one.UserId == row.Id).ToListAsync());
-        db.Identities.RemoveRange(await db.Identities.Where(one => one.UserId == row.Id).ToListAsync());
     }
 
     internal static readonly Refusal LastAdmin = new(Codes.IllegalState,

@@ -7,7 +7,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Host.Accounts;
 
 /// <summary>What is said of a user, until it is erased. Who may change it is decided before.</summary>
-internal sealed class Profiles(AccountsStore store, AccountKeys keys, UserAccounts users, Members members, DoneCommands commands, TimeProvider clock)
+internal sealed class Profiles(AccountsStore store, AccountKeys keys, UserAccounts users, DoneCommands commands, TimeProvider clock)
 {
     /// <summary>Somebody with what she said of herself; null when there is nobody.</summary>
     public Task<User?> OpenAsync(ActorId id) => store.DoAsync(async db => await db.Users.FindAsync(id.Value) is { } row ? Opened(row) : null);
@@ -75,7 +75,7 @@ internal sealed class Profiles(AccountsStore store, AccountKeys keys, UserAccoun
             foreach (var door in contact is not null && row.ContactHash == users.ContactHash(contact) ? users.DoorsOf(new TenantId(row.TenantId), contact) : [])
                 db.Locks.RemoveRange(await AttemptLimits.LocksOf(db, door).ToListAsync());
             (row.Status, row.ErasedAt, row.Name, row.AgentId, row.LastLoginAt, row.Locale) = (next, clock.GetUtcNow(), keys.Seal(row, "name", ""), null, null, "");
-            await members.StripAsync(db, row);
+            await users.StripAsync(db, row);
         }
         var ended = await Logins.EndAllAsync(db, row.Id, SessionEnd.UserErased, clock.GetUtcNow());
         return new Answer<(DateTimeOffset, IReadOnlyList<EntityId>)>.Granted((DateTimeOffset.FromUnixTimeMilliseconds(row.ErasedAt!.Value.ToUnixTimeMilliseconds()), ended));

@@ -33,6 +33,19 @@ internal static class TypedPhone
     }
 
     /// <summary>
+    /// Whether its country gives such numbers to mobile phones. Only new numbers must be: people who are stored with
+    /// another one still sign in and are found by it.
+    /// </summary>
+    /// <param name="number">From <see cref="Read"/>.</param>
+    public static bool IsMobile(string number) => Numbers.GetNumberType(Numbers.Parse(number, null))
+        is PhoneNumberType.MOBILE or PhoneNumberType.FIXED_LINE_OR_MOBILE;
+
+    /// <summary>The refusal of a number that is not <see cref="IsMobile"/>.</summary>
+    public static string NotMobile(string typed, string? country) =>
+        $"{TypedText.Quoted(typed)} is not a mobile number. Check whether a digit is missing, wrong or too many. "
+        + $"Write it like {Example(country)}.";
+
+    /// <summary>
     /// Under what somebody may be stored: earlier releases took a plus and digits as they were typed, also numbers that cannot be, and ones with a zero after
     /// the country code. What was typed now comes first.
     /// </summary>

@@ -66,5 +66,11 @@ public sealed record User(
     /// <summary>False once the person has stopped reminders by text message. Codes and receipts still come.</summary>
     public bool WantsReminders { get; init; } = true;
 
+    /// <summary>
+    /// The admins who could sign in as this admin, because they have invited, moved or reset the account. Until
+    /// `confirmAdmin` it is not their second person for `sendPayout`. Empty once confirmed, and for other accounts.
+    /// </summary>
+    public ImmutableArray<ActorId> SetUpBy { get; init; } = [];
+
     public override string ToString() => $"user {Id}";
 }

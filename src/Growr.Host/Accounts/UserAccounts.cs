@@ -79,6 +79,7 @@ internal sealed class UserAccounts(AccountsStore store, AccountKeys keys, Secret
             if (taken is Answer<bool>.Granted { Value: false } && row.LastCommand != command.Value)
             {
                 if (UserLifecycle.After(row.Status, step) is not { } next) return Dropped(db, UserLifecycle.Impossible(row.Status, step));
+                if (step == UserStep.Block) await Departure.EndAsync(db, this, row);
                 (row.Status, row.StatusReason) = (next, keys.Seal(row, "reason", reason));
                 row.Version++;
             }
@@ -86,6 +87,36 @@ internal sealed class UserAccounts(AccountsStore store, AccountKeys keys, Secret
             var ended = step == UserStep.Block && row.Status == UserStatus.Blocked ? await Logins.EndAllAsync(db, row.Id, SessionEnd.UserBlocked, clock.GetUtcNow()) : [];
             return new Answer<(User, IReadOnlyList<EntityId>)>.Granted((Shown(row), ended));
         });
+
+    /// <summary>Whether somebody was removed, blocked or erased, so that their word no longer counts.</summary>
+    public async Task<bool> IsGoneAsync(ActorId person) => await FindAsync(person) is { Status: not UserStatus.Active };
+
+    /// <summary>Closes an account, as part of a unit of work.</summary>
+    internal Task LeaveAsync(AccountsDb db, UserRow row)
+    {
+        if (row.Status == UserStatus.Invited) row.Name = keys.Seal(row, "name", "");     // of who never came nothing was done
+        row.Status = UserStatus.Left;
+        return StripAsync(db, row);
+    }
+
+    /// <summary>Takes from a user whatever opens an account, the contact, and the borrowers an agent had.</summary>
+    internal async Task StripAsync(AccountsDb db, UserRow row)
+    {
+        (row.Contact, row.ContactHash) = (keys.Seal(row, "contact", ""), keys.Lookup("nobody", row.Id));
+        (row.SecretHash, row.TotpSecret, row.TotpPending, row.InvitationHash, row.InvitationExpiresAt, row.SignInExpiresAt, row.StatusReason, row.InvestorProfile) = (null, null, null, null, null, null, null, null);
+        (row.ContactCodeHash, row.ContactCodeExpiresAt) = (null, null);
+        (row.Profile, row.ConsentVersion, row.ConsentAt) = (null, null, null);
+        (row.Membership, row.MemberNumberHash) = (null, null);
+        row.Version++;
+        foreach (var borrower in await db.Users.Where(one => one.AgentId == row.Id).ToListAsync()) Members.SetAgent(borrower, null);
+        db.RecoveryCodes.RemoveRange(await db.RecoveryCodes.Where(one => one.UserId == row.Id).ToListAsync());
+        db.SocialAccounts.RemoveRange(await db.SocialAccounts.Where(one => one.UserId == row.Id).ToListAsync());
+        db.Dispatches.RemoveRange(await db.Dispatches.Where(one => one.UserId == row.Id).ToListAsync());
+        db.SentMessages.RemoveRange(await db.SentMessages.Where(one => one.UserId == row.Id).ToListAsync());
+        db.Texts.RemoveRange(await db.Texts.Where(one => one.UserId == row.Id).ToListAsync());
+        db.HelpRequests.RemoveRange(await db.HelpRequests.Where(one => one.UserId == row.Id).ToListAsync());
+        db.Identities.RemoveRange(await db.Identities.Where(one => one.UserId == row.Id).ToListAsync());
+    }
 
     /// <summary>A refusal in the middle of a unit of work: nothing of it is stored.</summary>
     internal static Refusal Dropped(AccountsDb db, Refusal refusal)
@@ -126,6 +157,7 @@ internal sealed class UserAccounts(AccountsStore store, AccountKeys keys, Secret
             CreatedAt = row.CreatedAt, LastLoginAt = row.LastLoginAt, InvitationEndsAt = row.Status == UserStatus.Invited ? row.InvitationExpiresAt : null,
             PinResetAt = row.PinResetAt, ConsentVersion = row.ConsentVersion, ConsentAt = row.ConsentAt,
             Membership = MembershipOf(row), WantsReminders = row.RemindersStoppedAt is null,
+            SetUpBy = row.Type == UserType.OriginatorAdmin ? AdminAccounts.SetUpBy(row) : [],
             InvestorProfile = row.InvestorProfile is { } profile ? JsonSerializer.Deserialize<InvestorProfile>(keys.Open(row, "investor", profile)) : null,
         };
     }

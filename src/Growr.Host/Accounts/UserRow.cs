@@ -79,6 +79,12 @@ internal sealed class UserRow
     /// <summary>When the person asked to get no reminders; null while they get them.</summary>
     public DateTimeOffset? RemindersStoppedAt { get; set; }
 
+    /// <summary>
+    /// Of staff: <see cref="AdminAccount.SetUpBy"/>, with spaces between the IDs. Null if a release before 1.2.0 made
+    /// the account, and did not note it.
+    /// </summary>
+    public string? SetUpBy { get; set; }
+
     /// <summary>Counts changes; a change of a row that has changed meanwhile is not stored.</summary>
     public long Version { get; set; }
 }

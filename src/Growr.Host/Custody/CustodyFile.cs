@@ -55,6 +55,20 @@ internal static class CustodyFile
         DestroyLeftovers(path);
     }
 
+    /// <summary>Overwrites every file in a folder, and deletes it. Nothing happens when there is none.</summary>
+    public static void DestroyAll(string folder)
+    {
+        if (!Directory.Exists(folder)) return;
+        foreach (var path in Directory.GetFiles(folder, "*", SearchOption.AllDirectories))
+        {
+            using (var file = new FileStream(path, FileMode.Open, FileAccess.ReadWrite)) Overwrite(file);
+            File.Delete(path);
+        }
+        // The folder itself may be a volume.
+        foreach (var inner in Directory.GetDirectories(folder)) Directory.Delete(inner, recursive: true);
+        FolderFlush.Flush(folder);
+    }
+
     private static void DestroyLeftovers(string path)
     {
         foreach (var left in new[] { path + Next, path + Gone }.Where(File.Exists))

@@ -116,7 +116,7 @@ internal sealed class WebhookCourier(GrowrNode node, AccountServices accounts, W
             // Otherwise the messages of all other loans would follow at once.
             if (answers.All(answer => answer.IsOverloaded))
                 webhook.PausedUntil = now + answers.Max(answer => answer.PauseAfter(tries: 1));
-            webhook.IsStopped = answers.Any(answer => answer.IsGone) || now - webhook.FailingSince >= StoppedAfter;
+            webhook.IsStopped |= answers.Any(answer => answer.IsGone) || now - webhook.FailingSince >= StoppedAfter;
             webhook.Version++;
             return true;
         });

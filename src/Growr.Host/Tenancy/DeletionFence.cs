@@ -9,6 +9,9 @@ namespace Growr.Host.Tenancy;
 /// </summary>
 internal sealed class DeletionFence(TenantTables tables)
 {
+    /// <summary>The table of those whose rows are refused.</summary>
+    public const string Names = "growr_closed";
+
     /// <summary>Makes the triggers that are missing. Backups of PostgreSQL do not contain them.</summary>
     public void Install()
     {
@@ -91,7 +94,6 @@ internal sealed class DeletionFence(TenantTables tables)
     private sealed record Guard(string Table, string Owner, string? Instead = null);
 
     private const string Message = "The organization was deleted.";
-    private const string Names = "growr_closed";
     private const string FindTrigger = "SELECT FROM pg_trigger WHERE tgname = @p1 AND tgrelid = to_regclass(@p2)";
     private const int LockSpace = 7408;
 }

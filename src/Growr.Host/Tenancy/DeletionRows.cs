@@ -1,4 +1,5 @@
 using System.Data;
+using System.Data.Common;
 using Growr.Actors.Common;
 
 namespace Growr.Host.Tenancy;
@@ -14,7 +15,19 @@ internal sealed class DeletionRows(SqlDatabase database)
             ? database.Use(connection => connection.Rows($"SELECT tenant, began, finished FROM {Table}", Parse))
             : [];
 
-    public void Begin(TenantId tenant, DateTimeOffset now) =>
+    /// <summary>The later editions of an organization's books, by which a member that was away finds them.</summary>
+    public IReadOnlyList<string> EditionsOf(TenantId tenant) =>
+        database.Has(Editions)
+            ? database.Use(connection => connection.Rows(
+                $"SELECT edition FROM {Editions} WHERE tenant = @p1", row => row.GetString(0), tenant.Value))
+            : [];
+
+    /// <summary>Whether the deletion of an organization has begun.</summary>
+    public static bool Has(DbConnection connection, TenantId tenant) =>
+        connection.Has(Table)
+        && connection.Rows($"SELECT 1 FROM {Table} WHERE tenant = @p1", _ => true, tenant.Value).Count > 0;
+
+    public void Begin(TenantId tenant, IEnumerable<string> editions, DateTimeOffset now) =>
         database.Change(connection =>
         {
             connection.Run(
@@ -26,6 +39,13 @@ internal sealed class DeletionRows(SqlDatabase database)
                 ON CONFLICT (tenant) DO UPDATE SET began = excluded.began, finished = NULL
                 """,
                 tenant.Value, now.ToUnixTimeMilliseconds());
+            foreach (var edition in editions)
+            {
+                connection.Run(
+                    $"CREATE TABLE IF NOT EXISTS {Editions} (edition text PRIMARY KEY, tenant text NOT NULL)");
+                connection.Run(
+                    $"INSERT INTO {Editions} VALUES (@p1, @p2) ON CONFLICT DO NOTHING", edition, tenant.Value);
+            }
         });
 
     public void Finish(TenantId tenant, DateTimeOffset now) =>
@@ -41,6 +61,7 @@ internal sealed class DeletionRows(SqlDatabase database)
         );
 
     private const string Table = "growr_deletion";
+    private const string Editions = "growr_deleted_edition";
 }
 
 /// <summary>What the node remembers of a deleted organization.</summary>

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Threading.Channels;
+using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Host.Accounts;
@@ -39,6 +40,9 @@ internal sealed class Deletions
 
     /// <summary>All that it has heard of.</summary>
     public IEnumerable<TenantId> All => _deleted.Keys;
+
+    /// <summary>The names of all books that a deleted organization has had.</summary>
+    public IEnumerable<string> BooksOf(TenantId tenant) => BookCores.NamesOf(tenant, _rows.EditionsOf(tenant));
 
     /// <summary>Whether this process has done its part of a deletion.</summary>
     public bool IsPurgedHere(TenantId tenant) => _deleted.GetValueOrDefault(tenant);
@@ -97,7 +101,7 @@ internal sealed class Deletions
     {
         // The first release would neither finish a deletion nor keep the ID from being used again.
         _folder.Release.Require(Releases.Second);
-        _rows.Begin(tenant, Now);
+        _rows.Begin(tenant, _folder.Organizations.Find(tenant)?.BookEditions ?? [], Now);
     }
 
     private Refusal? RefusalOf(Organization organization, string name, OpenBusiness business)

@@ -24,9 +24,16 @@ internal sealed class OpenBusiness(TenantId tenant, JournalReader journal)
                 _states[stored.Entity] = _fold.Next(stored.Entity, stored.Seq, stored.Event, stored.Offset)!.State;
         var views = _states.Select(one => ViewOf(one.Key, one.Value)).ToList();
         var (loans, accounts) = (views.OfType<LoanView>(), views.OfType<FundingView>());
-        var closed = accounts.Where(account => account.IsClosed).Select(account => account.ProjectKey).ToHashSet();
-        var (running, owing) = (loans.Count(IsOpen), accounts.Count(account => OwesCapital(account, today)));
-        var returning = loans.Count(loan => OwesBorrower(loan, closed.Contains(loan.ProjectKey)));
+        var positions = loans.ToLookup(loan => loan.ProjectKey, LoanPosition.Of);
+        var closed = accounts.Where(account => account.IsClosed).ToDictionary(
+            account => account.ProjectKey,
+            account => (account, Deposits: RiskDeposits.Left([.. positions[account.ProjectKey]], account.Currency)));
+        var running = loans.Count(IsOpen);
+        var owing = accounts.Count(account => OwesCapital(account, [.. positions[account.ProjectKey]], today));
+        var returning = loans.Count(loan => loan.CreditBalance.IsPositive
+            || (closed.TryGetValue(loan.ProjectKey, out var ended)
+                ? IsOwedAfterClosing(loan, ended.account, ended.Deposits[loan.Key])
+                : loan.Status == LoanStatus.Repaid && (loan.CashBackDue + loan.RiskDeposit).IsPositive));
         (int Count, string Words)[] found =
         [
             (running, $"open loans: {running}"),
@@ -48,15 +55,17 @@ internal sealed class OpenBusiness(TenantId tenant, JournalReader journal)
     private static bool IsOpen(LoanView loan) =>
         loan.Status is not (LoanStatus.Repaid or LoanStatus.Cancelled or LoanStatus.WrittenOff);
 
-    private static bool OwesBorrower(LoanView loan, bool isProjectClosed) =>
-        loan.CreditBalance.IsPositive
-        || (!isProjectClosed && loan.Status == LoanStatus.Repaid && (loan.CashBackDue + loan.RiskDeposit).IsPositive);
+    private static bool IsOwedAfterClosing(LoanView loan, FundingView account, Money depositLeft) =>
+        depositLeft.IsPositive || (loan.CashBackDue.IsPositive && loan.CashBackDue <= account.Available
+            + account.Income);
 
     // What a closed project has lost is never paid; the cash that it still has is.
-    private static bool OwesCapital(FundingView account, DateOnly today) =>
+    private static bool OwesCapital(FundingView account, IReadOnlyList<LoanPosition> loans, DateOnly today) =>
         account.Rows.Any(row => row.Status is FundingRowStatus.Detected or FundingRowStatus.Unmatched)
-        || RepaymentPlan.Of(account, account.Rows.Select(row => row.Row.ValueDate).Append(today).Max()).Lines
-            .Any(line => (line.Principal + line.Yield).IsPositive
+        || RepaymentPlan.Of(account, RepaymentPlan.LastDay(account, today),
+            LoanPosition.Sum(loans, account.Currency, today))
+            .Lines.Any(line => ((line.Principal + line.Yield).IsPositive
+                || (line.IntentId is not null && line.YieldNow.IsPositive))
                 && (!account.IsClosed || (line.PrincipalNow + line.YieldNow).IsPositive));
 
     private const int EventsPerRead = 1_000;

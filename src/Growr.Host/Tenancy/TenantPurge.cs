@@ -1,7 +1,5 @@
-using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Sessions;
-using Growr.Host.Custody;
 using Growr.Host.Documents;
 using Growr.Host.Node;
 
@@ -20,11 +18,7 @@ internal sealed class TenantPurge(GrowrNode node, NodeFolder folder, TenantTable
         // The first member of a cluster still has the files from when it was alone.
         (folder.Documents as DocumentStore ?? new DocumentStore(PathOf(NodeFolder.DocumentsName))).Delete(tenant);
         if (folder.Organizations is not OrganizationFile)
-        {
             new OrganizationFile(folder.Path).Remove(tenant, _ => true);
-            if (Directory.Exists(PathOf(NodeFolder.CustodyName)))
-                new PersonKeyFiles(folder.Keys, PathOf(NodeFolder.CustodyName)).DestroyAll(tenant);
-        }
         if (!_isFenced)
             _fence.Install();
         _isFenced = true;
@@ -33,7 +27,7 @@ internal sealed class TenantPurge(GrowrNode node, NodeFolder folder, TenantTable
     /// <summary>What one member does for all.</summary>
     public async Task ClearSharedAsync(TenantId tenant, CancellationToken stop)
     {
-        var books = AllBooks.Kinds.Select(kind => folder.Keys.Writer(BookCores.NameOf(tenant, kind)).CoreKey).ToList();
+        var books = node.Tenancy.Deletions.BooksOf(tenant).Select(name => folder.Keys.Writer(name).CoreKey).ToList();
         _fence.Install(); // there may be new tables since the start
         _fence.Close([tenant.Value, .. books.Select(book => book.ToHex())]);
         await EndSessionsAsync(tenant, stop);

@@ -61,7 +61,7 @@ public sealed class MembershipRulesTests
     [Theory]
     [InlineData(Scope.AdminsOfAnyOrganization, "OriginatorAdmin", "OriginatorAdmin")]
     [InlineData(Scope.UsersOfOwnOrganization, "OriginatorAdmin,OriginatorAgent,Borrower,Investor,NodeOperator", "")]
-    [InlineData(Scope.BorrowersOfOwnOrganization, "Borrower", "")]
+    [InlineData(Scope.AssignedBorrowers, "Borrower", "")]
     [InlineData(Scope.Self, "", "")]
     public void Each_scope_sees_whom_it_names_and_nobody_else(Scope scope, string own, string other)
     {

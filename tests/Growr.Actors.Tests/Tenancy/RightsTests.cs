@@ -66,7 +66,7 @@ public sealed class RightsTests
         [Act.ReadAuditLog] = [Scope.OwnOrganization, Scope.OwnOrganization, Scope.None, Scope.None, Scope.None, Scope.None, Scope.None, Scope.None],
         [Act.ReadNames] = [Scope.None, Scope.None, Scope.None, Scope.None, Scope.Self, Scope.Any, Scope.None, Scope.None],
         [Act.ExplainResults] = [Scope.None, Scope.ResultOnly, Scope.None, Scope.None, Scope.Self, Scope.None, Scope.None, Scope.None],
-        [Act.ReadUsers] = [Scope.AdminsOfAnyOrganization, Scope.UsersOfOwnOrganization, Scope.BorrowersOfOwnOrganization, Scope.Self, Scope.Self, Scope.Any, Scope.None, Scope.None],
+        [Act.ReadUsers] = [Scope.AdminsOfAnyOrganization, Scope.UsersOfOwnOrganization, Scope.AssignedBorrowers, Scope.Self, Scope.Self, Scope.Any, Scope.None, Scope.None],
         [Act.ChangeUsers] = [Scope.Self, Scope.UsersOfOwnOrganization, Scope.Self, Scope.Self, Scope.Self, Scope.None, Scope.None, Scope.None],
         [Act.AssignBorrowers] = [Scope.None, Scope.OwnOrganization, Scope.None, Scope.None, Scope.None, Scope.None, Scope.None, Scope.None],
         [Act.ManageOrganization] = [Scope.None, Scope.OwnOrganization, Scope.None, Scope.None, Scope.None, Scope.None, Scope.None, Scope.None],

@@ -152,7 +152,8 @@ public abstract class OrganizationStories(ApiNode node)
         Assert.Equal("VALIDATION", await admin.CodeAsync("{ members(first: 101) { edges { cursor } } }"));
         Assert.Equal("VALIDATION", await admin.CodeAsync("{ members(after: \"nonsense\") { edges { cursor } } }"));
 
-        Assert.Equal(["BORROWER +254727000011", "BORROWER +254727000012", "BORROWER +254727000013"], await ListAsync(agent, "first: 9"));
+        await ApiNode.InviteAsync(agent, "BORROWER", "+254727000016", null);
+        Assert.Equal(["BORROWER +254727000016"], await ListAsync(agent, "first: 9"));
         Assert.Empty(await ListAsync(agent, "type: ORIGINATOR_ADMIN"));
         Assert.Equal(["ORIGINATOR_ADMIN "], await ListAsync(node.Operator, $"organizationId: \"{id}\""));
         Assert.Empty(await ListAsync(node.Operator, $"organizationId: \"{id}\", type: BORROWER"));
@@ -163,7 +164,8 @@ public abstract class OrganizationStories(ApiNode node)
     [Fact]
     public async Task A_user_is_seen_by_himself_and_by_who_runs_the_organization()
     {
-        var (agent, borrower) = (await node.MemberAsync("ORIGINATOR_AGENT", "+254727000021"), await node.MemberAsync("BORROWER", "+254727000022"));
+        var agent = await node.MemberAsync("ORIGINATOR_AGENT", "+254727000021");
+        var borrower = await node.MemberAsync("BORROWER", "+254727000022", by: agent);
         var (agentId, borrowerId) = (await IdAsync(agent), await IdAsync(borrower));
         foreach (var (who, id, sees) in (ValueTuple<ApiClient, string, bool>[])
             [(borrower, borrowerId, true), (borrower, agentId, false), (agent, borrowerId, true), (agent, agentId, true), (node.Admin, agentId, true), (node.Stranger, borrowerId, false), (node.Operator, borrowerId, false), (node.Operator, await IdAsync(node.Admin), true)])

@@ -59,7 +59,7 @@ public sealed class PinResetTests(ApiNode node)
             Assert.Equal((rail, expected), (rail, await after.CodeAsync(Apply(rail))));
 
         static string Apply(string rail) => $$"""
-            mutation { applyForLoan(commandId: "apply-{{rail}}", application: { projectKey: "p1", amount: { amount: "1000", currency: "KES" }, duration: 3, requestId: "r1", payoutTo: { rail: {{rail}}, target: "x" } }) { key } }
+            mutation { applyForLoan(commandId: "apply-{{rail}}", application: { projectKey: "p1", amount: { amount: "1000", currency: "KES" }, duration: 3, requestId: "r1", payoutTo: { rail: {{rail}} } }) { key } }
             """;
     }
 

@@ -55,6 +55,12 @@ internal sealed class English : Language
         Notice.InvitedToInvest => new($"{organization} invites you to invest", $"{organization} invites you to invest in a project. Sign in to look at it, and to accept or decline within 30 days."),
         Notice.ContractSigned => new("An investor signed a contract", "An investor signed the contract for one of your projects. Sign in to sign it, too."),
         Notice.AdminMoved => new("An admin has another address", $"An admin of {organization} signs in with another address from now on. If you do not know why, sign in: the audit log says who changed it."),
+        Notice.AdminInvited => new("A new admin was invited",
+            $"A new admin of {organization} was invited. If you do not know why, sign in: the audit log says who"
+            + " did it. Confirm the account only after you have spoken to that person."),
+        Notice.AdminReset => new("An admin's authenticator was reset",
+            $"The authenticator of an admin of {organization} was reset. If you do not know why, sign in: the "
+            + "audit log says who did it. Confirm the account only after you have spoken to that admin."),
         _ => throw NoMail(notice),
     };
 }

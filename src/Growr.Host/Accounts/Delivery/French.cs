@@ -55,6 +55,13 @@ internal sealed class French : Language
         Notice.InvitedToInvest => new($"{organization} vous invite à investir", $"{organization} vous invite à investir dans un projet. Connectez-vous pour le voir, et pour accepter ou refuser sous 30 jours."),
         Notice.ContractSigned => new("Un investisseur a signé un contrat", "Un investisseur a signé le contrat de l'un de vos projets. Connectez-vous pour le signer aussi."),
         Notice.AdminMoved => new("Un admin a une autre adresse", $"Un admin de {organization} se connecte désormais avec une autre adresse. Si vous ne savez pas pourquoi, connectez-vous : le journal d'audit dit qui l'a changée."),
+        Notice.AdminInvited => new("Un nouvel admin a été invité",
+            $"Un nouvel admin de {organization} a été invité. Si vous ne savez pas pourquoi, connectez-vous : le"
+            + " journal d'audit dit qui l'a fait. Ne confirmez le compte qu'après avoir parlé à cette personne."),
+        Notice.AdminReset => new("L'authentificateur d'un admin a été réinitialisé",
+            $"L'authentificateur d'un admin de {organization} a été réinitialisé. Si vous ne savez pas pourquoi,"
+            + " connectez-vous : le journal d'audit dit qui l'a fait. Ne confirmez le compte qu'après avoir parlé"
+            + " à cet admin."),
         _ => throw NoMail(notice),
     };
 }

@@ -1,4 +1,5 @@
 using Growr.Host.Texts;
+using static Growr.Actors.Common.TypedText;
 
 namespace Growr.Host.Accounts.Delivery;
 
@@ -74,6 +75,4 @@ internal sealed record Letter(string Subject, string Text)
         var name = (organization.IsSandbox ? Sender.Mark : "") + Gsm.Plain(organization.Name);
         return new Letter("", name[..Math.Min(name.Length, SmsLengthMax - rest.Length)] + rest);
     }
-
-    private static string OneLine(string text) => string.Concat(text.Select(c => char.IsControl(c) || c is '\u2028' or '\u2029' ? ' ' : c)).Trim();
 }

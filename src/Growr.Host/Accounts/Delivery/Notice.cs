@@ -21,4 +21,10 @@ internal enum Notice
 
     /// <summary>To an organization's admins: one of them has another address.</summary>
     AdminMoved,
+
+    /// <summary>To an organization's admins: another one was invited.</summary>
+    AdminInvited,
+
+    /// <summary>To an organization's admins: the authenticator of one of them was taken away.</summary>
+    AdminReset,
 }

@@ -55,6 +55,13 @@ internal sealed class Spanish : Language
         Notice.InvitedToInvest => new($"{organization} le invita a invertir", $"{organization} le invita a invertir en un proyecto. Entre para verlo, y para aceptar o rechazar en 30 días."),
         Notice.ContractSigned => new("Un inversor ha firmado un contrato", "Un inversor ha firmado el contrato de uno de sus proyectos. Entre para firmarlo también."),
         Notice.AdminMoved => new("Un administrador tiene otra dirección", $"Un administrador de {organization} entra desde ahora con otra dirección. Si no sabe por qué, entre: el registro de auditoría dice quién la cambió."),
+        Notice.AdminInvited => new("Se ha invitado a un nuevo administrador",
+            $"Se ha invitado a un nuevo administrador de {organization}. Si no sabe por qué, entre: el registro "
+            + "de auditoría dice quién lo hizo. Confirme la cuenta solo después de hablar con esa persona."),
+        Notice.AdminReset => new("Se ha restablecido el autenticador de un administrador",
+            $"Se ha restablecido el autenticador de un administrador de {organization}. Si no sabe por qué, "
+            + "entre: el registro de auditoría dice quién lo hizo. Confirme la cuenta solo después de hablar con "
+            + "ese administrador."),
         _ => throw NoMail(notice),
     };
 }

@@ -55,6 +55,13 @@ internal sealed class Swahili : Language
         Notice.InvitedToInvest => new($"{organization} inakualika kuwekeza", $"{organization} inakualika kuwekeza katika mradi. Ingia ili kuuona, na kukubali au kukataa ndani ya siku 30."),
         Notice.ContractSigned => new("Mwekezaji ametia saini mkataba", "Mwekezaji ametia saini mkataba wa mojawapo ya miradi yako. Ingia ili nawe utie saini."),
         Notice.AdminMoved => new("Msimamizi ana anwani nyingine", $"Msimamizi wa {organization} sasa anaingia kwa anwani nyingine. Ikiwa hujui sababu, ingia: kumbukumbu za ukaguzi zinasema ni nani aliyeibadilisha."),
+        Notice.AdminInvited => new("Msimamizi mpya amealikwa",
+            $"Msimamizi mpya wa {organization} amealikwa. Ikiwa hujui sababu, ingia: kumbukumbu za ukaguzi "
+            + "zinasema ni nani aliyefanya hivyo. Thibitisha akaunti baada tu ya kuzungumza na mtu huyo."),
+        Notice.AdminReset => new("Kithibitishaji cha msimamizi kimeondolewa",
+            $"Kithibitishaji cha msimamizi wa {organization} kimeondolewa. Ikiwa hujui sababu, ingia: kumbukumbu"
+            + " za ukaguzi zinasema ni nani aliyefanya hivyo. Thibitisha akaunti baada tu ya kuzungumza na "
+            + "msimamizi huyo."),
         _ => throw NoMail(notice),
     };
 }

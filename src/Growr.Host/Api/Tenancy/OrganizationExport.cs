@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Text.Json;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
@@ -13,6 +14,7 @@ internal sealed class OrganizationExport
 {
     private readonly LendingDesk _desk;
     private readonly Organization _organization;
+    private readonly HashSet<string> _boxes = [];
 
     private OrganizationExport(LendingDesk desk, Organization organization) =>
         (_desk, _organization) = (desk, organization);
@@ -52,6 +54,7 @@ internal sealed class OrganizationExport
         await zip.AddLinesAsync("people.jsonl", Moment.People);
         await zip.AddLinesAsync("borrowers.jsonl", await BorrowersAsync());
         await zip.AddLinesAsync("events.jsonl", Events());
+        await zip.AddLinesAsync("texts.jsonl", TextsAsync());
         await zip.AddLinesAsync("audit.jsonl", AuditAsync());
         foreach (var hash in Documents)
             await AddDocumentAsync(zip, hash);
@@ -74,7 +77,39 @@ internal sealed class OrganizationExport
             // A credit record belongs to its borrower: no admin sees what is in it, or to whom it was shown.
             foreach (var one in events)
                 if (one.Entity.Kind is not (EntityKinds.Records or EntityKinds.Holders))
+                {
+                    if (one.Entity.Kind is EntityKinds.Loans or EntityKinds.Payments
+                        && one.Event.GetRawText().Contains(BorrowerTexts.Mark, StringComparison.Ordinal))
+                        _boxes.UnionWith(TextsIn(one.Event).Where(BorrowerTexts.IsSealed));
                     yield return one;
+                }
+    }
+
+    private static IEnumerable<string> TextsIn(JsonElement value) => value.ValueKind switch
+    {
+        JsonValueKind.Object => value.EnumerateObject().SelectMany(field => TextsIn(field.Value)),
+        JsonValueKind.String => [value.GetString()!],
+        _ => [],
+    };
+
+    /// <summary>What the events that were written have sealed with the keys of borrowers.</summary>
+    private async IAsyncEnumerable<object> TextsAsync()
+    {
+        foreach (var box in _boxes)
+            yield return new { Sealed = box, Text = await TextAsync(box) };
+    }
+
+    private async Task<string?> TextAsync(string box)
+    {
+        try
+        {
+            return await BorrowerTexts.OpenedAsync(_desk, Tenant, box);
+        }
+        catch (Exception fault) when (fault is CryptographicException or FormatException)
+        {
+            Damaged.Add($"texts/{box}");
+            return null;
+        }
     }
 
     private List<EventLine> EventsAfter(long offset)

@@ -62,11 +62,15 @@ internal sealed record NewMember
     [JsonIgnore] public string CheckedName => Checked(Name);
 
     /// <param name="country">Whose national phone numbers are taken.</param>
-    public Contact ContactIn(string? country) => UserLifecycle.UsesPhone(Type) ? Input.Phone(Phone, country, "member.phone") : Input.Email(Email, "member.email");
+    public Contact ContactIn(string? country) => UserLifecycle.UsesPhone(Type) ? Input.NewPhone(Phone, country, "member.phone") : Input.Email(Email, "member.email");
 
-    public static string Checked(string name) => string.IsNullOrWhiteSpace(name) || name.Length > NameLengthMax
-        ? throw RefusedError.Invalid("name", $"A name needs 1 to {NameLengthMax} characters.")
-        : TypedText.Composed(name).Trim();
+    public static string Checked(string name)
+    {
+        if (string.IsNullOrWhiteSpace(name) || name.Length > NameLengthMax)
+            throw RefusedError.Invalid("name", $"A name needs 1 to {NameLengthMax} characters.");
+        Input.Plain(name.Trim(), "name");
+        return TypedText.Composed(name).Trim();
+    }
 
     public static string CheckedLocale(string locale) => locale.Length is >= 2 and <= LocaleLengthMax && locale.All(c => char.IsAsciiLetter(c) || c == '-')
         ? locale

@@ -1,12 +1,14 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Host.Accounts;
+using Growr.Host.Accounts.Delivery;
 
 namespace Growr.Host.UseCases.Accounts;
 
 /// <summary>
 /// Invites a person: admins, investors and operators by e-mail address, agents and borrowers by phone number. The node
-/// sends the code to that person. If it cannot, the code is in the answer, and you hand it over.
+/// sends the code to that person. If it cannot, the code is in the answer, and you hand it over. All admins of
+/// an organization are told of a new one; see `confirmAdmin`.
 /// </summary>
 [Needs(Act.ManageUsers)]
 internal sealed record AddMember(NewMember Member) : Command<Invited>
@@ -23,9 +25,12 @@ internal sealed record AddMember(NewMember Member) : Command<Invited>
         var contact = Member.ContactIn(call.Accounts.CountryOf(tenant));
         if (contact.IsPhone)
             contact = (await call.Accounts.Users.KnownAsync(contact.Value))!;
-        return (await call.Accounts.Invitations.InviteAsync(
+        call.RequireReleaseFor(Member.Type);
+        var invited = (await call.Accounts.Invitations.InviteAsync(
             Member.Type, tenant, Member.CheckedName, contact, NewMember.CheckedLocale(Member.Locale), call.User,
             call.InviterTo(tenant), call.Command, call.Scope == Scope.BorrowersToInvite ? call.User : null,
             mayKnowAll: call.Scope == Scope.AdminsOfAnyOrganization)).OrThrow();
+        await call.TellAdminsAsync(Notice.AdminInvited, invited.User);
+        return invited;
     }
 }

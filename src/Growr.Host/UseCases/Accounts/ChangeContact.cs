@@ -20,10 +20,10 @@ internal sealed record ChangeContact(ActorId UserId, string Contact, string Otp)
     protected override async Task<User> RunAsync(Call call)
     {
         var (found, contact) = await call.NewContactAsync(UserId, Contact);
-        var user = await call.EndingSessionsAsync(
-            await call.Accounts.ContactChanges.ChangeAsync(found, contact, Input.Code(Otp), call.Command));
-        if (user.Type == UserType.OriginatorAdmin)
-            await call.Accounts.TellAsync(Notice.AdminMoved, null, user.Tenant, call.Command);
+        call.RequireReleaseFor(found.Type);
+        var user = await call.EndingSessionsAsync(await call.Accounts.ContactChanges.ChangeAsync(
+            found, contact, Input.Code(Otp), call.Command, call.AsAdmin()));
+        await call.TellAdminsAsync(Notice.AdminMoved, user);
         return user;
     }
 }

@@ -2,6 +2,8 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Tenancy;
 using Growr.Host.Accounts;
+using Growr.Host.Rails;
+using Growr.Host.UseCases.Funding;
 using Growr.Host.UseCases.Loans;
 using Growr.Host.UseCases.Payments;
 
@@ -9,8 +11,8 @@ namespace Growr.Host.UseCases.Accounts;
 
 /// <summary>
 /// Erases a person for good, with their credit record: yourself, or with `userId` a person in your organization.
-/// Refused while a borrower has an open loan (from then on no new loan can begin), an agent holds cash, or an investor
-/// has a contract or capital in a project. Admins must leave with `removeMember` first.
+/// Refused while a borrower has an open loan, owes money or is owed some (from then on no new loan can begin), an agent
+/// holds cash, or an investor has a contract or capital in a project. Admins must leave with `removeMember` first.
 /// </summary>
 /// <param name="UserId">The person; by default yourself.</param>
 /// <param name="Secret">Your PIN or password, when you erase yourself.</param>
@@ -63,9 +65,16 @@ internal sealed record EraseUser(ActorId? UserId = null, string? Secret = null) 
 
     private static async Task EraseRecordAsync(Call call, User borrower)
     {
-        if ((await call.Lending.LoansOfAsync(borrower.Tenant, borrower.Id)).Any(LendingDesk.IsOpen))
+        var loans = await call.Lending.LoansOfAsync(borrower.Tenant, borrower.Id);
+        if (loans.Any(LendingDesk.IsOpen))
             throw new RefusedError(Codes.IllegalState, "This borrower has an open loan. Nothing is erased and no new "
                 + "loan begins until it has ended. Ask again then, or take the request back with `withdrawErasure`.");
+        if (await call.Lending.IsAnyUnsettledAsync(loans))
+            throw new RefusedError(Codes.IllegalState, "Money is still owed: the rest of a loan that was written off, "
+                + "or credit, cash-back or a deposit that the borrower has not got back. Nothing is erased and no new "
+                + "loan begins until it is paid. Ask again then, or take the request back with `withdrawErasure`.");
+        await new ErasedPayers(call.Lending, call.Desks.MobileMoney.Reports)
+            .ForgetAsync(borrower, [.. loans.Select(loan => loan.Key)]);
         var record = WalletGateway.IdOf(borrower.Tenant, borrower.Id);
         call.Desks.OpenId.ForgetPerson(borrower.Tenant, borrower.Id);
         await call.Desks.Histories.EndAsync(record, call.Command, call.User);

@@ -18,11 +18,14 @@ internal sealed record ErasureReceipt(ActorId UserId, DateTimeOffset ErasedAt, I
             "name, contact, language, last sign-in, profile",
             "password or PIN, second factor, linked accounts at other providers, recovery codes, sessions",
             .. user.Type == UserType.Borrower ? (ReadOnlySpan<string>)["credit record with its key and all "
-                + "credentials, in every copy", "the link between the person and their DIDs in projects"] : [],
+                + "credentials, in every copy", "the link between the person and their DIDs in projects",
+                "payout targets, old loan numbers, reasons typed about loans, and their number beside unmatched money"]
+                : [],
         ],
         [
             .. user.Type == UserType.Borrower ? (ReadOnlySpan<KeptData>)[new("loans and payments, without the person",
-                "accounting")] : [],
+                "accounting"), new("references of payments, reasons for dismissing unmatched money, and reasons and "
+                + "loan numbers from before release 1.2.0", "stored events are never rewritten")] : [],
             .. user.Type == UserType.Investor ? (ReadOnlySpan<KeptData>)[new("investments under the user's ID, with "
                 + "contracts, messages and addresses for repayments", "accounting of the organizations")] : [],
             new("entries of the audit log under the user's ID", "proof of what was done"),

@@ -10,8 +10,8 @@ using Growr.Host.UseCases.Registers;
 namespace Growr.Host.UseCases.Accounts;
 
 /// <summary>
-/// The people of an organization, oldest first. Agents see its borrowers. Operators see its admins, or all operators if
-/// they name no organization; they find an investor by `type` and `contact`.
+/// The people of an organization, oldest first. Agents see the borrowers they visit. Operators see its admins, or all
+/// operators if they name no organization; they find an investor by `type` and `contact`.
 /// </summary>
 /// <param name="OrganizationId">The organization; by default your own.</param>
 /// <param name="Type">Kind of account.</param>
@@ -30,38 +30,39 @@ internal sealed record ListMembers(
 {
     protected override async Task<CountedPage<User>> RunAsync(Call call)
     {
-        call.Needs(Scope.AdminsOfAnyOrganization, Scope.UsersOfOwnOrganization, Scope.BorrowersOfOwnOrganization);
+        call.Needs(Scope.AdminsOfAnyOrganization, Scope.UsersOfOwnOrganization, Scope.AssignedBorrowers);
         var organization = OrganizationId ?? call.Tenant;
         var isHelping = call.IsHelping(organization);
         var only = isHelping ? null : OnlyType(call.Scope, organization);
-        var type = Type ?? only;
+        var (type, agent) = (Type ?? only, call.Scope == Scope.AssignedBorrowers ? call.User : AgentId);
         // Of another organization nobody is listed, as of one that is not there.
         if ((!call.Node.Has(organization) && only != UserType.NodeOperator)
             || (!isHelping && type is { } kind && !MembershipRules.MayRead(call.Scope, call.Tenant, kind, organization))
-            || (organization != call.Tenant && call.Scope != Scope.AdminsOfAnyOrganization))
+            || (organization != call.Tenant && call.Scope != Scope.AdminsOfAnyOrganization)
+            || (AgentId ?? agent) != agent)
             return new(this.EmptyPage<User>(), 0);
         if (organization == MembershipRules.Node && Type == UserType.Investor && Contact is null)
             throw RefusedError.Invalid(
                 "contact", "Investors are not listed. Name the one you look for, such as amina@example.com.");
         var contact = await ContactAsync(call, organization);
         if (Search is not null || OrderBy is not null || Descending)
-            return await SearchAsync(call, organization, type, contact);
+            return await SearchAsync(call, organization, type, agent, contact);
         var first = this.Size();
         var (found, count) = await call.Accounts.Members.ListAsync(
-            organization, type, Status, AgentId, contact, PlaceAfter(), first + 1);
+            organization, type, Status, agent, contact, PlaceAfter(), first + 1);
         var edges = found.Take(first).Select(one => new Edge<User>(CursorOf(one.Place), one.User));
         return new(this.PageOf(edges, found.Count > first), count);
     }
 
     /// <summary>The tables have names and contacts encrypted, so they can neither search nor sort by them.</summary>
     private async Task<CountedPage<User>> SearchAsync(Call call, TenantId organization, UserType? type,
-        Contact? contact)
+        ActorId? agent, Contact? contact)
     {
         var (search, order) = (SearchText.Of(Search), OrderBy ?? MemberOrder.Came);
         var found = (
             from one in (await call.Lending.Registers.Of(organization).PeopleAsync()).Values
             where (type is null || one.Type == type) && (Status is null || one.Status == Status)
-                && (AgentId is null || one.AgentId == AgentId) && (contact is null || one.Contact == contact.Value)
+                && (agent is null || one.AgentId == agent) && (contact is null || one.Contact == contact.Value)
                 && search?.Fits(one, [], one.Number) != false
             let place = order == MemberOrder.Name ? one.Sought : Place.Of(one.Place.CreatedAt.ToUnixTimeMilliseconds())
             select new Listed<PersonEntry>(place, one.Id.Value, one)
@@ -85,7 +86,7 @@ internal sealed record ListMembers(
     {
         Scope.AdminsOfAnyOrganization when organization == MembershipRules.Node => UserType.NodeOperator,
         Scope.AdminsOfAnyOrganization => UserType.OriginatorAdmin,
-        Scope.BorrowersOfOwnOrganization => UserType.Borrower,
+        Scope.AssignedBorrowers => UserType.Borrower,
         _ => null,
     };
 

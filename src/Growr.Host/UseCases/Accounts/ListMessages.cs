@@ -15,10 +15,9 @@ internal sealed record ListMessages(ActorId UserId) : ListQuery<Page<SentMessage
 {
     protected override async Task<Page<SentMessage>> RunAsync(Call call)
     {
-        call.Needs(Scope.UsersOfOwnOrganization, Scope.BorrowersOfOwnOrganization);
+        call.Needs(Scope.UsersOfOwnOrganization, Scope.AssignedBorrowers);
         if (await call.Accounts.Users.FindAsync(UserId) is not { Type: UserType.Borrower } person
-            || person.Tenant != call.Tenant
-            || (call.Scope == Scope.BorrowersOfOwnOrganization && person.AgentId != call.User))
+            || !call.MayRead(person))
             throw RefusedError.NotFound("No such borrower.");
         var rows = await call.Accounts.Store.DoAsync(db =>
             db.SentMessages.AsNoTracking().Where(row => row.UserId == UserId.Value).ToListAsync());

@@ -13,7 +13,11 @@ internal static class MemberAccess
         MembershipRules.MayBlock(call.Scope, call.Tenant, user.Type, user.Tenant);
 
     public static bool MayRead(this Call call, User user) =>
-        MembershipRules.MayRead(call.Scope, call.Tenant, user.Type, user.Tenant);
+        MembershipRules.MayRead(call.Scope, call.Tenant, user.Type, user.Tenant) && !call.IsOthers(user);
+
+    /// <summary>Whether the caller is an agent, and does not visit this person.</summary>
+    public static bool IsOthers(this Call call, User user) =>
+        Rights.Of(call.Caller.Role, Act.ReadUsers) == Scope.AssignedBorrowers && user.AgentId != call.User;
 
     /// <summary>Whether an operator asks about an organization whose admin has allowed it for now.</summary>
     public static bool IsHelping(this Call call, TenantId organization) =>
@@ -43,7 +47,7 @@ internal static class MemberAccess
         var user = await call.OtherAsync(
             id, "You cannot change your own phone number or e-mail address. Ask another admin or an operator.");
         return (user, UserLifecycle.UsesPhone(user.Type)
-            ? Input.Phone(contact, call.Accounts.CountryOf(user.Tenant))
+            ? Input.NewPhone(contact, call.Accounts.CountryOf(user.Tenant))
             : Input.Email(contact));
     }
 

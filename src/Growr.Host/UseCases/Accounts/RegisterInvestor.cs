@@ -23,6 +23,7 @@ internal sealed record RegisterInvestor(string Email, string Otp, string Passwor
         if (texts.Any(text => string.IsNullOrWhiteSpace(text) || text.Length > InvestorProfile.LengthMax))
             throw RefusedError.Invalid("profile",
                 $"The legal name and the registration number need 1 to {InvestorProfile.LengthMax} characters each.");
-        OrganizationTexts.Check("profile", null, null, profile.Country, null, null);
+        Input.Plain(profile.RegistrationNumber, "profile.registrationNumber");
+        OrganizationTexts.Check("profile", null, profile.LegalName, profile.Country, null, null);
     }
 }

@@ -14,8 +14,9 @@ internal sealed record ResendInvitation(ActorId UserId) : Command<Invited>
     {
         if (await call.Accounts.Users.FindAsync(UserId) is not { } found || !MayResend(call, found))
             throw MemberAccess.NoSuchUser;
-        return (await call.Accounts.Invitations.ResendAsync(found, call.InviterTo(found.Tenant), call.Command))
-            .OrThrow();
+        call.RequireReleaseFor(found.Type);
+        return (await call.Accounts.Invitations.ResendAsync(
+            found, call.InviterTo(found.Tenant), call.Command, call.AsAdmin())).OrThrow();
     }
 
     // Whoever gets the code can come in as that person. So no organization gets that of an investor, whom another

@@ -1,6 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Host.Accounts;
+using Growr.Host.Accounts.Delivery;
 
 namespace Growr.Host.UseCases.Accounts;
 
@@ -15,8 +16,12 @@ internal sealed record ResetSecondFactor(ActorId UserId) : Command<User>
     protected override async Task<User> RunAsync(Call call)
     {
         // At a screen that was left open, nothing but the password would protect the account.
-        await call.OtherAsync(UserId, "You cannot reset your own authenticator here. Replace it with "
+        var found = await call.OtherAsync(UserId, "You cannot reset your own authenticator here. Replace it with "
             + "`beginSecondFactor` and one of your codes or recovery codes.");
-        return await call.EndingSessionsAsync(await call.Accounts.SecondFactors.TakeAwayAsync(UserId, call.Command));
+        call.RequireReleaseFor(found.Type);
+        var user = await call.EndingSessionsAsync(
+            await call.Accounts.SecondFactors.TakeAwayAsync(UserId, call.Command, call.AsAdmin()));
+        await call.TellAdminsAsync(Notice.AdminReset, user);
+        return user;
     }
 }

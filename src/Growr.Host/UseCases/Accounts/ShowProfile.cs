@@ -15,7 +15,6 @@ internal sealed record ShowProfile(ActorId UserId, ProfileReason Reason) : Comma
 {
     protected override async Task<User> RunAsync(Call call) =>
         await call.Accounts.Profiles.OpenAsync(UserId) is { Type: UserType.Borrower } found && call.MayRead(found)
-        && (call.Scope != Scope.BorrowersOfOwnOrganization || found.AgentId == call.User)
             ? found
             : throw RefusedError.NotFound("No such borrower.");
 }

@@ -18,6 +18,7 @@ internal sealed record CreateApiKey(string Name, ImmutableArray<ApiRight> Rights
 {
     protected override async Task<CreatedApiKey> RunAsync(Call call)
     {
+        Input.Plain(Name.Trim(), "name");
         var keys = call.Desks.ApiKeys;
         var wanted = new ApiKeyRow
         {

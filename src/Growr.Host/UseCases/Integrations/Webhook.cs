@@ -10,8 +10,8 @@ namespace Growr.Host.UseCases.Integrations;
 /// <param name="Topics">What it hears of.</param>
 /// <param name="CreatedBy">ID of the admin who made it.</param>
 /// <param name="CreatedAt">When it was made. It hears of changes from then on.</param>
-/// <param name="IsStopped">True once the receiver has answered 410 or taken nothing for five days, and after a restore.
-/// `retryWebhook` goes on where it stopped.</param>
+/// <param name="IsStopped">True once the receiver has answered 410 or taken nothing for five days, after a restore, and
+/// once the admin who made it was removed or blocked. `retryWebhook` goes on where it stopped.</param>
 /// <param name="LastDeliveredAt">When the receiver last took a message; null if it never did.</param>
 /// <param name="FailingSince">The first failed try since then; null if there was none.</param>
 /// <param name="Waiting">Number of messages that were made and not delivered yet.</param>

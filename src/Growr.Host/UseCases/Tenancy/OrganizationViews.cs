@@ -86,7 +86,7 @@ internal sealed record OrganizationTexts
         Check("changes", Name, LegalName, Country, TimeZone, Locale);
         if (ProfileForm is { } form && ProfileRules.FaultOf(form) is { } fault) throw new RefusedError(fault);
         if (WorkingDays?.Fault() is { } wrong) throw RefusedError.Invalid($"changes.workingDays.{wrong[..wrong.IndexOf(':', StringComparison.Ordinal)]}", wrong[(wrong.IndexOf(':', StringComparison.Ordinal) + 2)..]);
-        if (HelpContact is { } help && (help.Trim().Length > HelpContactLengthMax || help.Any(char.IsControl)))
+        if (HelpContact is { } help && (help.Trim().Length > HelpContactLengthMax || help.Any(TypedText.IsControl)))
             throw RefusedError.Invalid("changes.helpContact", $"The contact for questions has {help.Trim().Length} characters or more "
                 + $"than one line. Give at most {HelpContactLengthMax} on one line, such as \"Call 0711 000 002\".");
         return new OrganizationChange.Update { Command = command, ExpectedVersion = expectedVersion, Name = Name, LegalName = LegalName, Kind = Kind, Country = Country, TimeZone = TimeZone, Locale = Locale, ProfileForm = ProfileForm, WorkingDays = WorkingDays, HelpContact = HelpContact?.Trim() };
@@ -98,6 +98,8 @@ internal sealed record OrganizationTexts
         if (name is not null && !IsName(name) || legalName is not null && !IsName(legalName))
             throw RefusedError.Invalid($"{argument}.name",
                 $"The name and the legal name need 1 to {NameLengthMax} characters each.");
+        Input.Plain(name, $"{argument}.name");
+        Input.Plain(legalName, $"{argument}.legalName");
         if (country is not null && (country.Length != 2 || !country.All(char.IsAsciiLetterUpper)))
             throw RefusedError.Invalid($"{argument}.country", $"{TypedText.Quoted(country)} is not a country code. Write "
                 + "the two capital letters of ISO 3166-1, such as KE.");

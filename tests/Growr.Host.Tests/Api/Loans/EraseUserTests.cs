@@ -58,7 +58,7 @@ public sealed class EraseUserTests(LendingHouse house)
         Assert.Equal("VALIDATION", await borrower.CodeAsync(Erase("e3", null, null)));
         Assert.Equal("PIN_INVALID", await borrower.CodeAsync(Erase("e3", null, "9999")));
         var receipt = (await borrower.DataAsync(Erase("e3", null, ApiClient.Pin))).GetProperty("eraseUser");
-        Assert.Equal((id, 4, 3), (LendingHouse.TextOf(receipt, "userId"), receipt.GetProperty("erased").GetArrayLength(), receipt.GetProperty("kept").GetArrayLength()));
+        Assert.Equal((id, 5, 4), (LendingHouse.TextOf(receipt, "userId"), receipt.GetProperty("erased").GetArrayLength(), receipt.GetProperty("kept").GetArrayLength()));
         Assert.False(await borrower.IsInAsync());
         Assert.Equal("PIN_INVALID", await house.Public.CodeAsync($$"""mutation { loginByPhone(phone: "+254724000011", pin: "{{ApiClient.Pin}}") {{ApiClient.SignedIn}} }"""));
         var left = (await house.Admin.DataAsync($$"""{ user(id: "{{id}}") { name phone email locale status agentId } }""")).GetProperty("user");

@@ -1,0 +1,56 @@
+using System.Collections.Immutable;
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.Accounts;
+
+/// <summary>Keeps who has set up the accounts of staff, as <see cref="AdminAccount"/> needs it.</summary>
+internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, DoneCommands commands)
+{
+    public Task<bool> AreApartAsync(ActorId one, ActorId other) =>
+        store.DoAsync(async db => (await FindAsync(db, one)).IsApartFrom(await FindAsync(db, other)));
+
+    /// <summary>From now on the account counts as a person of its own.</summary>
+    /// <param name="id">Of an admin.</param>
+    /// <param name="by">Another admin; null for an operator.</param>
+    /// <param name="command">A repeat confirms nothing that was changed since.</param>
+    public Task<Answer<User>> ConfirmAsync(ActorId id, ActorId? by, CommandId command) =>
+        store.DoAsync<Answer<User>>(async db =>
+        {
+            // The code of an open invitation may still be in the hands of whoever invited.
+            if (await db.Users.FindAsync(id.Value)
+                is not { Type: UserType.OriginatorAdmin, Status: UserStatus.Active } row)
+                return new Refusal(Codes.IllegalState,
+                    "Only the account of an admin who has registered and is not blocked can be confirmed.");
+            var taken = await commands.TakeAsync(db, command, "confirm admin", id.Value);
+            if (taken is Answer<bool>.Refused reused)
+                return reused.Refusal;
+            if (taken is Answer<bool>.Granted { Value: true })
+                return users.Shown(row);
+            if (by is { } admin && !(await FindAsync(db, admin)).IsApartFrom(new(id, SetUpBy(row))))
+                return UserAccounts.Dropped(db, new Refusal(Codes.Forbidden, "One person may be behind this account "
+                    + "and yours. Ask an admin who has set up neither of them, or an operator, to confirm it."));
+            (row.SetUpBy, row.Version) = ("", row.Version + 1);
+            return users.Shown(row);
+        });
+
+    /// <summary>Notes, as part of a unit of work, who has invited, moved or reset an account.</summary>
+    /// <param name="db">The unit of work.</param>
+    /// <param name="row">Only those of admins and agents keep it.</param>
+    /// <param name="by">An admin; null for an operator.</param>
+    public static async Task NoteAsync(AccountsDb db, UserRow row, ActorId? by)
+    {
+        if (row.Type is not (UserType.OriginatorAdmin or UserType.OriginatorAgent))
+            return;
+        var account = new AdminAccount(new(row.Id), SetUpBy(row));
+        if (by is { } admin)
+            account = account.OpenedBy(await FindAsync(db, admin));
+        row.SetUpBy = string.Join(' ', account.SetUpBy.Select(one => one.Value));
+    }
+
+    public static ImmutableArray<ActorId> SetUpBy(UserRow? row) =>
+        row?.SetUpBy is { Length: > 0 } ids ? [.. ids.Split(' ').Select(id => new ActorId(id))] : [];
+
+    private static async Task<AdminAccount> FindAsync(AccountsDb db, ActorId id) =>
+        new(id, SetUpBy(await db.Users.FindAsync(id.Value)));
+}

@@ -1,0 +1,28 @@
+using Growr.Actors.Tenancy;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Host.Accounts;
+
+/// <summary>Ends what an admin has set up, in the unit of work that removes or blocks the admin.</summary>
+internal static class Departure
+{
+    /// <param name="db">The unit of work.</param>
+    /// <param name="users">Strips the accounts of those who were invited.</param>
+    /// <param name="row">Before its status changes. Nothing happens unless it is an active admin's.</param>
+    public static async Task EndAsync(AccountsDb db, UserAccounts users, UserRow row)
+    {
+        if (row is not { Type: UserType.OriginatorAdmin, Status: UserStatus.Active })
+            return;
+        // Not only the code: the admin chose the address, to which anybody can have a new one sent.
+        foreach (var invited in await db.Users.Where(one => one.TenantId == row.TenantId
+            && one.Status == UserStatus.Invited && one.Type != UserType.Borrower).ToListAsync())
+            if (invited.SetUpBy is null || AdminAccounts.SetUpBy(invited).Contains(new(row.Id)))
+                await users.LeaveAsync(db, invited);
+        foreach (var webhook in await db.Webhooks.Where(one => one.TenantId == row.TenantId && one.CreatedBy == row.Id)
+            .ToListAsync())
+            (webhook.IsStopped, webhook.Version) = (true, webhook.Version + 1);
+        // Every admin can learn the address, by having it registered with a server of their own.
+        foreach (var rail in await db.Rails.Where(one => one.TenantId == row.TenantId).ToListAsync())
+            (rail.ExposedAddressId, rail.Version) = (rail.AddressId, rail.Version + 1);
+    }
+}

@@ -1,0 +1,26 @@
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.Accounts;
+using Growr.Host.Accounts.Delivery;
+
+namespace Growr.Host.UseCases.Accounts;
+
+/// <summary>What use cases share about the accounts of admins.</summary>
+internal static class AdminAccess
+{
+    /// <summary>The caller as an admin; null for operators and agents.</summary>
+    public static ActorId? AsAdmin(this Call call) => call.Caller.Role == Role.OriginatorAdmin ? call.User : null;
+
+    /// <summary>Older releases neither keep who has set up an admin's account, nor know the letters about it.</summary>
+    public static void RequireReleaseFor(this Call call, UserType type)
+    {
+        if (type == UserType.OriginatorAdmin)
+            call.Node.Release.Require(Releases.Third);
+    }
+
+    /// <summary>Tells all admins of an organization what has happened to an account, if it is an admin's.</summary>
+    public static Task TellAdminsAsync(this Call call, Notice notice, User about) =>
+        about.Type == UserType.OriginatorAdmin
+            ? call.Accounts.TellAsync(notice, null, about.Tenant, call.Command)
+            : Task.CompletedTask;
+}

@@ -1,0 +1,29 @@
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.Accounts;
+
+namespace Growr.Host.UseCases.Accounts;
+
+/// <summary>
+/// Corrects the phone number of an agent or borrower who has not registered yet, and invites the person by the new one.
+/// The old code stops working. The member number and imported loans stay. Only admins can do this.
+/// </summary>
+/// <param name="UserId">ID of the person's account.</param>
+/// <param name="Phone">The right number: with + and the country code, or as it is dialled in the organization's
+/// country.</param>
+[Needs(Act.ManageUsers)]
+internal sealed record CorrectInvitation(ActorId UserId, string Phone) : Command<Invited>
+{
+    protected override async Task<Invited> RunAsync(Call call)
+    {
+        if (await call.Accounts.Users.FindAsync(UserId) is not { } found || !call.MayBlock(found))
+            throw MemberAccess.NoSuchUser;
+        if (!UserLifecycle.UsesPhone(found.Type))
+            throw RefusedError.Invalid("userId", "This person is invited by e-mail address. Withdraw the invitation, "
+                + "and invite the right address.");
+        var typed = Input.NewPhone(Phone, call.Accounts.CountryOf(found.Tenant));
+        var phone = (await call.Accounts.Users.KnownAsync(typed.Value))!;
+        var corrected = (await call.Accounts.Members.CorrectPhoneAsync(found, phone, call.Command)).OrThrow();
+        return (await call.Accounts.Invitations.ResendAsync(corrected, call.Tenant, call.Command)).OrThrow();
+    }
+}
