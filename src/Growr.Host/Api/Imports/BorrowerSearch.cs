@@ -83,13 +83,7 @@ internal sealed class BorrowerSearch(IEnumerable<PersonEntry> people, string? co
 
     /// <summary>The words of a name in one order.</summary>
     private static string NameKey(string name) =>
-        string.Join(
-            ' ',
-            SearchText
-                .Folded(name)
-                .Split([' ', ',', '.'], StringSplitOptions.RemoveEmptyEntries)
-                .Order(StringComparer.Ordinal)
-        );
+        string.Join(' ', MemberImports.Words(name).Order(StringComparer.Ordinal));
 
     private static (PersonEntry?, ImportFault?) Fault(string field, string value, string message) =>
         (null, new ImportFault(Codes.NotFound, field, value, message));

@@ -31,7 +31,8 @@ internal sealed record ImportAnswer(
         json.WritePropertyName("counts");
         JsonSerializer.Serialize(json, Counts);
         json.WritePropertyName("columns");
-        JsonSerializer.Serialize(json, Columns, Options);
+        JsonSerializer.Serialize(
+            json, Columns.Select(one => one with { Meaning = language.Say(one.Meaning) }), Options);
         json.WriteStartArray("rows");
         foreach (var row in Rows)
         {

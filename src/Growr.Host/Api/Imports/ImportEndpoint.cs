@@ -1,5 +1,4 @@
 using Growr.Actors.Common;
-using Growr.Actors.Statements;
 using Growr.Host.UseCases;
 using Microsoft.AspNetCore.Http;
 
@@ -11,9 +10,6 @@ namespace Growr.Host.Api.Imports;
 /// </summary>
 internal sealed class ImportEndpoint(MemberImport members, LoanImport loans, Gate gate, CallerReader callers)
 {
-    // Each holds what it reads.
-    private readonly SemaphoreSlim _turn = new(AtOnceMax);
-
     /// <summary>Answers a request to one of its places.</summary>
     /// <returns>False for any other place.</returns>
     public async Task<bool> TryHandleAsync(HttpContext http)
@@ -30,40 +26,31 @@ internal sealed class ImportEndpoint(MemberImport members, LoanImport loans, Gat
         var answer = await gate.HandleFileAsync(
             caller,
             isOfLoans ? LoanImport.Use : MemberImport.Use,
-            call => AnswerAsync(http, (file, form) =>
+            call => AnswerAsync(http, caller.Tenant, (file, form) =>
                 isOfLoans ? loans.RunAsync(caller, file, form) : members.RunAsync(caller, call.Scope, file, form)),
             done => done.IsDone);
         await answer.WriteAsync(http, caller.Language);
         return true;
     }
 
-    private async Task<ImportAnswer> AnswerAsync(HttpContext http, Func<Stream, ImportForm, Task<ImportAnswer>> run)
+    private async Task<ImportAnswer> AnswerAsync(
+        HttpContext http, TenantId tenant, Func<SentFile, ImportForm, Task<ImportAnswer>> run)
     {
         if (http.Request.ContentLength > BytesMax)
             throw TooLarge;
-        if (!await _turn.WaitAsync(TurnWithin, http.RequestAborted))
-            throw new HttpProblem(
-                StatusCodes.Status503ServiceUnavailable,
-                Codes.Timeout,
-                "Other lists are being read. Send the same again in a minute."
-            );
+        var (files, stop) = (gate.Desks.Files, http.RequestAborted);
         try
         {
-            await using var file = await UploadedFile.ReadAsync(http, "file", BytesMax);
-            var form = ImportForm.Of(file.Field);
-            return await Task.Run(() => run(file.Content, form));
-        }
-        catch (StatementException wrong)
-        {
-            throw RefusedError.Invalid(wrong.Argument, wrong.Message);
+            return await files.ReceiveAsync(tenant, async () =>
+            {
+                await using var sent = await UploadedFile.ReadAsync(http, "file", BytesMax);
+                var form = ImportForm.Of(sent.Field);
+                return await files.WorkAsync(tenant, sent.Content, file => run(file, form), stop);
+            }, stop);
         }
         catch (BadHttpRequestException wrong) when (wrong.StatusCode == StatusCodes.Status413PayloadTooLarge)
         {
             throw TooLarge;
-        }
-        finally
-        {
-            _turn.Release();
         }
     }
 
@@ -78,6 +65,4 @@ internal sealed class ImportEndpoint(MemberImport members, LoanImport loans, Gat
     public const string LoansPath = "/imports/loans";
 
     private const long BytesMax = 20L * 1024 * 1024;
-    private const int AtOnceMax = 2;
-    private static readonly TimeSpan TurnWithin = TimeSpan.FromSeconds(20);
 }

@@ -56,8 +56,13 @@ internal sealed record ImportForm
                 : throw RefusedError.Invalid("on", problem),
         };
 
-    public StatementHints Hints(Currency currency, DateOnly today) =>
-        new(currency, today) { DateOrder = DateOrder, DecimalSeparator = DecimalSeparator };
+    public StatementHints Hints(Currency currency, DateOnly today, string timeZone) =>
+        new(currency, today)
+        {
+            DateOrder = DateOrder,
+            DecimalSeparator = DecimalSeparator,
+            Zone = TimeZoneInfo.FindSystemTimeZoneById(timeZone),
+        };
 
     private static bool Flag(Func<string, string?> fields, string name, bool usual = false) =>
         fields(name) is not { } text ? usual

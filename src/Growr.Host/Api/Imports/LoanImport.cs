@@ -5,7 +5,6 @@ using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
 using Growr.Host.UseCases;
 using Growr.Host.UseCases.Credentials;
 using Growr.Host.UseCases.Loans;
@@ -18,17 +17,9 @@ internal sealed class LoanImport(LendingDesk desk)
 {
     public static readonly FileUse Use = new("importLoans", Access.To(Act.MoveLoans)) { IsChange = true };
 
-    private readonly KeyedLock _organizations = new();
-
     /// <exception cref="RefusedError">NOT_FOUND: no such project; ILLEGAL_STATE: it takes no loans; VALIDATION: the
     /// list cannot be read, or not before the caller says more.</exception>
-    public Task<ImportAnswer> RunAsync(Caller caller, Stream file, ImportForm form) =>
-        form.IsDryRun
-            ? ReadAsync(caller, file, form)
-            // A corrected list that comes while the first one is still taken must find what that one brings.
-            : _organizations.RunAsync([caller.Tenant.Value], () => ReadAsync(caller, file, form));
-
-    private async Task<ImportAnswer> ReadAsync(Caller caller, Stream file, ImportForm form)
+    public async Task<ImportAnswer> RunAsync(Caller caller, SentFile file, ImportForm form)
     {
         var (node, tenant) = (desk.Node, caller.Tenant);
         if (!node.Has(tenant))
@@ -55,11 +46,16 @@ internal sealed class LoanImport(LendingDesk desk)
             node.Verifiers.SignerOf(tenant).Did(),
             today
         );
-        var list = ListFile.Read(file, LoanList.Form, form.Hints(offer.Amount.Currency, today));
-        var rows = list.Rows.Select(row => Read(run, row)).ToList();
+        var list = await file.ReadListAsync(LoanList.Form, form.Hints(offer.Amount.Currency, today, lender.TimeZone));
+        var rows = new List<ReadRow>();
+        foreach (var row in list.Rows)
+        {
+            file.Stop.ThrowIfCancellationRequested();
+            rows.Add(Read(run, row));
+        }
         (await ImportedLoans.OfAsync(register)).Compare(rows);
         if (form.IsDryRun || form.IsAllOrNothing)
-            await EachBorrowerAsync(rows, (borrower, loans) => CanTakeAsync(tenant, borrower, loans));
+            await EachBorrowerAsync(rows, (borrower, loans) => CanTakeAsync(tenant, borrower, loans), file.Stop);
         var isDone =
             !form.IsDryRun
             && (!form.IsAllOrNothing || rows.TrueForAll(row => row.Shown.Outcome != LoanOutcomeOfImport.Refused));
@@ -67,7 +63,10 @@ internal sealed class LoanImport(LendingDesk desk)
             await EachBorrowerAsync(
                 rows,
                 // Whoever is erased in the meantime waits for this turn, or has ended before.
-                (borrower, loans) => desk.Applicants.RunAsync([borrower.Id.Value], () => TakeAsync(run, borrower, loans))
+                (borrower, loans) =>
+                    desk.Applicants.RunAsync([borrower.Id.Value], () => TakeAsync(run, borrower, loans)),
+                // What has begun to be stored is finished, also when its sender has gone.
+                CancellationToken.None
             );
         return new ImportAnswer(
             isDone,
@@ -113,6 +112,9 @@ internal sealed class LoanImport(LendingDesk desk)
                 LoanOutcomeOfImport.Ignored,
                 ImportFault.Invalid("row", row.Text, "This line names nobody, " + "so it was taken for a sum.")
             );
+        if (row.IsSum && !row.HasAny("paidOutOn", "nextDueOn"))
+            return Ended(
+                LoanOutcomeOfImport.Ignored, ImportFault.Invalid("row", row.Text, "This line was taken for a sum."));
         var (borrower, nobody) = run.Borrowers.Find(row);
         if (borrower is null)
             return Ended(LoanOutcomeOfImport.Refused, nobody!);
@@ -200,10 +202,11 @@ internal sealed class LoanImport(LendingDesk desk)
     }
 
     /// <summary>People side by side, the loans of one after the other: they share a credit record.</summary>
-    private static Task EachBorrowerAsync(List<ReadRow> rows, Func<PersonEntry, List<ReadRow>, Task> work) =>
+    private static Task EachBorrowerAsync(
+        List<ReadRow> rows, Func<PersonEntry, List<ReadRow>, Task> work, CancellationToken stop) =>
         Parallel.ForEachAsync(
             rows.Where(row => row.Shown.Outcome == LoanOutcomeOfImport.New).GroupBy(row => row.Loan!.Borrower!.Id),
-            new ParallelOptions { MaxDegreeOfParallelism = AtOnceMax },
+            new ParallelOptions { MaxDegreeOfParallelism = AtOnceMax, CancellationToken = stop },
             async (loans, _) => await work(loans.First().Loan!.Borrower!, [.. loans])
         );
 
@@ -237,9 +240,12 @@ internal sealed class LoanImport(LendingDesk desk)
         await desk.Accounts.Subjects.NoteAsync(tenant, applicant.Subject, borrower.Id);
         foreach (var row in loans)
         {
-            var import = row.Import! with
+            var number = row.Import!.Application.Reference is { } typed
+                ? BorrowerTexts.Seal(desk, tenant, row.Loan!.Key, borrower.Id, names, typed)
+                : null;
+            var import = row.Import with
             {
-                Application = row.Import.Application with { SubjectDid = applicant.Subject },
+                Application = row.Import.Application with { SubjectDid = applicant.Subject, Reference = number },
             };
             var done = (Replies.Done)(await node.Lending.Send(import)).OrThrow();
             node.BooksOf(tenant).Promise(import.EntityId, done.Version);
@@ -285,13 +291,7 @@ internal sealed class LoanImport(LendingDesk desk)
     private LoanKey KeyOf(TenantId tenant, ActorId borrower, ListedLoan loan) =>
         loan.Number is { } number && desk.ImportedKeyOf(tenant, number) is { } key
             ? key
-            : new(
-                desk.Accounts.Keys.MadeBy(
-                    "imported loan",
-                    new ActorId(tenant.Value),
-                    new CommandId($"{borrower}/{loan.PaidOutOn:yyyyMMdd}/{loan.Amount.MinorUnits}")
-                )
-            );
+            : desk.ImportedKeyFrom(tenant, $"{borrower}/{loan.PaidOutOn:yyyyMMdd}/{loan.Amount.MinorUnits}");
 
     private EventMeta Meta(LoanCommands.Import import) =>
         new(import.EntityId.Tenant, import.CommandId, "", import.By, desk.Now);

@@ -1,5 +1,3 @@
-using System.Globalization;
-using System.Text.RegularExpressions;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Statements;
@@ -26,8 +24,11 @@ internal sealed record ListedLoan(
 /// <param name="project">Terms of the project.</param>
 /// <param name="currency">Of the project.</param>
 /// <param name="on">The day of the balances.</param>
-internal sealed partial class LoanList(LoanTerms project, Currency currency, DateOnly on)
+internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on)
 {
+    private readonly ListedTerms _terms = new(project, currency);
+
+    /// <summary>Phrases find the table, its texts and days; <see cref="LoanColumns"/> reads the figures.</summary>
     public static readonly ListForm Form = new(
         [
             new(null, ListValue.Text, Others),
@@ -37,7 +38,8 @@ internal sealed partial class LoanList(LoanTerms project, Currency currency, Dat
                 "loan no, loan number, loan id, loan account, loan code, loan ref, "
                     + "contract no, contract number, contract, reference, ref no, ref, numero de pret, n pret, "
                     + "numero de "
-                    + "prestamo, namba ya mkopo"
+                    + "prestamo, numero do emprestimo, darlehensnummer, kreditnummer, namba ya mkopo, "
+                    + "nambari ya mkopo"
             ),
             new(
                 "total",
@@ -88,7 +90,8 @@ internal sealed partial class LoanList(LoanTerms project, Currency currency, Dat
                     + "out, payout date, loan date, date of loan, date issued, issue date, issued on, issued, date "
                     + "given, release date, start date, date du pret, date de deblocage, date de decaissement, fecha "
                     + "de "
-                    + "desembolso, fecha del prestamo, tarehe ya mkopo, =date, =disbursed"
+                    + "desembolso, fecha del prestamo, tarehe ya mkopo, =date, =disbursed, date d octroi, "
+                    + "data de desembolso, data do emprestimo, auszahlungsdatum, auszahlung am, tarehe ya kutolewa"
             ),
             new(
                 "nextDueOn",
@@ -96,7 +99,8 @@ internal sealed partial class LoanList(LoanTerms project, Currency currency, Dat
                 "next due date, next due, next due on, due date, next payment date, next "
                     + "payment, next instalment, next installment, next repayment, prochaine echeance, date d "
                     + "echeance, "
-                    + "proximo pago, proxima cuota, tarehe ya malipo, =due, =due on"
+                    + "proximo pago, proxima cuota, tarehe ya malipo, =due, =due on, proximo vencimiento, "
+                    + "proximo vencimento, proximo pagamento, nachste falligkeit, nachste rate am, malipo yajayo"
             ),
             new(
                 "rate",
@@ -120,6 +124,7 @@ internal sealed partial class LoanList(LoanTerms project, Currency currency, Dat
                     + "kiasi cha mkopo"
             ),
             new("capital", ListValue.Amount, "principal, capital"),
+            new("paid", ListValue.Amount, "=principal paid"),
             new(
                 "balance",
                 ListValue.Amount,
@@ -131,32 +136,36 @@ internal sealed partial class LoanList(LoanTerms project, Currency currency, Dat
                 "member no, member number, member id, member code, membership no, "
                     + "membership number, client no, client id, customer no, customer id, =id, =code, matricule, "
                     + "numero "
-                    + "de membre, numero de socio, namba ya mwanachama"
+                    + "de membre, numero de socio, namba ya mwanachama, nambari ya mwanachama, namba ya uanachama, "
+                    + "numero do socio, numero de membro, mitgliedsnummer"
             ),
             new(
                 "phone",
                 ListValue.Text,
                 "phone, mobile, telephone, tel, cell, msisdn, contact, simu, portable, "
-                    + "telefono, celular, telefone, m pesa, mpesa"
+                    + "telefono, celular, telefone, telemovel, telefon, handy, m pesa, mpesa"
             ),
             new(
                 "name",
                 ListValue.Text,
                 "name, full name, member name, borrower name, =member, =borrower, =client, "
-                    + "=customer, nom, nombre, nome, jina, =mwanachama"
+                    + "=customer, nom, nombre, nome, jina, majina, =mwanachama, =membre, =socio, =mitglied"
             ),
         ],
         [
             ["member", "phone", "name"],
             ["amount", "capital"],
-            ["principal", "capital", "balance", "total"],
+            ["principal", "capital", "balance", "total", "paid"],
             ["nextDueOn"],
             ["paidOutOn"],
         ],
         "Member number, Loan number, Loan amount, Paid out on, Instalments, Principal owed, Interest owed, Next due "
             + "date",
         RowsMax: 10_000
-    );
+    )
+    {
+        Review = LoanColumns.Review,
+    };
 
     /// <returns>The loan, or why the row is not taken.</returns>
     /// <exception cref="StatementException">A date or an amount can mean two things.</exception>
@@ -173,9 +182,9 @@ internal sealed partial class LoanList(LoanTerms project, Currency currency, Dat
         if (principal is null)
             (principal, balance) = (balance, null);
         total ??= balance;
-        principal ??= total - interest - fee - penalty;
+        principal ??= total - interest - fee - penalty ?? amount - Amount("paid");
         var (paidOutOn, nextDueOn) = (Day("paidOutOn", "2025-08-15"), Day("nextDueOn", "2026-01-15"));
-        var terms = TermsOf(row, faults);
+        var terms = IsGiven(row["rate"]) ? project with { InterestRate = _terms.RateOf(row, faults) } : project;
         if (faults.Count > 0)
             return (null, faults[0]);
         if (amount is not { IsPositive: true } lent)
@@ -256,47 +265,8 @@ internal sealed partial class LoanList(LoanTerms project, Currency currency, Dat
         }
     }
 
-    private LoanTerms TermsOf(ListRow row, List<ImportFault> faults)
-    {
-        if (!IsGiven(row["rate"]))
-            return project;
-        if (!TypedRate.TryRead(row["rate"], out RateE4 rate, out var problem))
-            faults.Add(ImportFault.Invalid("rate", row["rate"], problem));
-        else if (rate > RateE4.Zero && rate < RateE4.FromPercent(1))
-            faults.Add(
-                ImportFault.Invalid(
-                    "rate",
-                    row["rate"],
-                    $"{TypedText.Quoted(row["rate"])} would be less than "
-                        + "one percent a year. Write percent a year, such as 18."
-                )
-            );
-        return project with { InterestRate = rate };
-    }
-
-    private static int? Count(ListRow row, string column, List<ImportFault> faults)
-    {
-        var text = row[column];
-        if (!IsGiven(text))
-            return null;
-        if (
-            Number().Match(TypedText.WithPlainDigits(text)) is { Success: true } match
-            && int.Parse(match.Groups[1].ValueSpan, CultureInfo.InvariantCulture)
-                is > 0
-                    and <= LoanTerms.DurationMax
-                    and var count
-        )
-            return count;
-        faults.Add(
-            ImportFault.Invalid(
-                column,
-                text,
-                $"{TypedText.Quoted(text)} is not a number of instalments. "
-                    + $"Write 1 to {LoanTerms.DurationMax}, such as 12."
-            )
-        );
-        return null;
-    }
+    private int? Count(ListRow row, string column, List<ImportFault> faults) =>
+        IsGiven(row[column]) ? _terms.CountOf(row, column, faults) : null;
 
     /// <summary>Which instalment is due on a day, from 1: the one whose date by the plan is nearest.</summary>
     private static int PeriodsUntil(LoanTerms terms, DateOnly paidOutOn, DateOnly dueOn)
@@ -328,7 +298,4 @@ internal sealed partial class LoanList(LoanTerms project, Currency currency, Dat
         + "officer, agent, village, group, branch, status, remark, comment, note, signature, savings, share, product, "
         + "last payment, last payment date, =no, =nr, =s no, =sno, =sn, =serial, date of birth, national id, id no, "
         + "id number";
-
-    [GeneratedRegex(@"^\s*(\d{1,4})(?:[.,]0+)?(?:\s*\p{L}+\.?)?\s*$")]
-    private static partial Regex Number();
 }

@@ -41,7 +41,7 @@ internal sealed class MemberImport(GrowrNode node, AccountServices accounts)
 
     /// <exception cref="RefusedError">FORBIDDEN for others than admins of an organization; VALIDATION: the list cannot
     /// be read, or not before the caller says more.</exception>
-    public async Task<ImportAnswer> RunAsync(Caller caller, Scope scope, Stream file, ImportForm form)
+    public async Task<ImportAnswer> RunAsync(Caller caller, Scope scope, SentFile file, ImportForm form)
     {
         if (scope != Scope.UsersOfOwnOrganization || !node.Has(caller.Tenant))
             throw new RefusedError(
@@ -55,19 +55,21 @@ internal sealed class MemberImport(GrowrNode node, AccountServices accounts)
             );
         var organization = node.Organizations.First(one => one.Id == caller.Tenant);
         var today = DateOnly.FromDateTime(node.Settings.Clock.GetUtcNow().UtcDateTime);
-        var list = ListFile.Read(file, MemberList.Form, form.Hints(organization.Currency, today));
+        var list = await file.ReadListAsync(
+            MemberList.Form, form.Hints(organization.Currency, today, organization.TimeZone));
         var rows = Read(list, new MemberList(organization.Country));
         var isDone = !form.IsDryRun;
         if (form.IsDryRun || form.IsAllOrNothing)
         {
-            await TakeAsync(caller.Tenant, rows, form, isDryRun: true);
+            await TakeAsync(caller.Tenant, rows, form, isDryRun: true, file.Stop);
             isDone &= rows.TrueForAll(row => row.Shown!.Outcome != MemberOutcome.Refused);
         }
         if (isDone)
         {
             // The first release neither erases a membership nor encrypts it again under a new key.
             node.Release.Require(Releases.Second);
-            await TakeAsync(caller.Tenant, rows, form, isDryRun: false);
+            // What has begun to be stored is finished, also when its sender has gone.
+            await TakeAsync(caller.Tenant, rows, form, isDryRun: false, CancellationToken.None);
         }
         return new ImportAnswer(
             isDone,
@@ -94,6 +96,9 @@ internal sealed class MemberImport(GrowrNode node, AccountServices accounts)
                         "This line has " + "a single value, so it was taken for a note."
                     )
                 );
+            if (row.IsSum && row["phone"].Count(char.IsDigit) <= CountDigitsMax)
+                return Ended(
+                    MemberOutcome.Ignored, ImportFault.Invalid("row", row.Text, "This line was taken for a sum."));
             var (member, fault) = members.Read(row);
             if (member is null)
                 return Ended(MemberOutcome.Refused, fault!);
@@ -120,10 +125,12 @@ internal sealed class MemberImport(GrowrNode node, AccountServices accounts)
         }
     }
 
-    private async Task TakeAsync(TenantId tenant, List<ReadRow> rows, ImportForm form, bool isDryRun)
+    private async Task TakeAsync(
+        TenantId tenant, List<ReadRow> rows, ImportForm form, bool isDryRun, CancellationToken stop)
     {
         foreach (var some in rows.Where(row => row.Member is not null).Chunk(MemberImports.AtOnce))
         {
+            stop.ThrowIfCancellationRequested();
             var members = some.Select(row => row.Member!).ToList();
             var fates = await accounts.MemberImports.TakeAsync(tenant, members, form.Locale, form.Invites, isDryRun);
             foreach (var (row, fate) in some.Zip(fates))
@@ -143,6 +150,9 @@ internal sealed class MemberImport(GrowrNode node, AccountServices accounts)
                 ? new ImportFault(refusal.Code, refusal.Field!, row.Row[refusal.Field!], refusal.Message)
                 : null,
         };
+
+    // Below the phones, a sum has at most how many members there are.
+    private const int CountDigitsMax = 5;
 
     private sealed record ReadRow(ListRow Row, ImportedMember? Member)
     {

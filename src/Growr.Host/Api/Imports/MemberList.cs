@@ -16,20 +16,23 @@ internal sealed partial class MemberList(string? country)
                 "firstName",
                 ListValue.Text,
                 "first name, given name, forename, other name, prenom, vorname, nombre "
-                    + "de pila, primeiro nome, jina la kwanza"
+                    + "de pila, primeiro nome, jina la kwanza",
+                "The first name."
             ),
             new(
                 "middleName",
                 ListValue.Text,
-                "middle name, second name, deuxieme prenom, segundo nombre, jina la " + "kati"
+                "middle name, second name, deuxieme prenom, segundo nombre, jina la " + "kati",
+                "The middle name."
             ),
             new(
                 "lastName",
                 ListValue.Text,
                 "last name, surname, family name, nom de famille, apellido, sobrenome, "
-                    + "nachname, familienname, jina la ukoo, jina la mwisho"
+                    + "nachname, familienname, jina la ukoo, jina la mwisho",
+                "The family name."
             ),
-            new("number", ListValue.Text, MemberNumbers),
+            new("number", ListValue.Text, MemberNumbers, "The member number."),
             new(
                 "since",
                 ListValue.PastDay,
@@ -37,21 +40,29 @@ internal sealed partial class MemberList(string? country)
                     + "date, registered, date registered, registration, membership date, admission, admitted, "
                     + "enrolment, "
                     + "enrollment, adhesion, membre depuis, inscription, ingreso, alta, socio desde, inscripcion, "
-                    + "adesao, tarehe ya kujiunga, alijiunga, beitritt, mitglied seit, =since, =date"
+                    + "adesao, tarehe ya kujiunga, alijiunga, beitritt, mitglied seit, =since, =date",
+                "The day on which the member joined."
             ),
-            new("email", ListValue.Text, "email, e mail, mail, courriel, correo, barua pepe"),
+            new(
+                "email",
+                ListValue.Text,
+                "email, e mail, mail, courriel, correo, barua pepe",
+                "The member's e-mail address."
+            ),
             new(
                 "phone",
                 ListValue.Text,
                 "phone, mobile, telephone, tel, cell, cellphone, msisdn, whatsapp, gsm, "
                     + "contact, simu, portable, telefono, celular, movil, telefone, telemovel, telefon, handy, m pesa, "
-                    + "mpesa"
+                    + "mpesa, rununu, telefonnummer, handynummer",
+                "The member's phone number."
             ),
             new(
                 "name",
                 ListValue.Text,
                 "name, full name, member name, =member, =client, =borrower, =customer, nom, "
-                    + "nom complet, nombre, nome, jina, jina kamili, =mwanachama, =membre, =socio, =mitglied"
+                    + "nom complet, nombre, nome, jina, majina, jina kamili, =mwanachama, =membre, =socio, =mitglied",
+                "The member's name."
             ),
         ],
         [
@@ -114,7 +125,7 @@ internal sealed partial class MemberList(string? country)
             row["lastName"].Length > 0 && whole.Length > 0
                 ? [whole]
                 : [row["firstName"], row["middleName"], row["lastName"], whole];
-        return Spaces().Replace(TypedText.Composed(TypedText.Visible(string.Join(' ', parts))), " ").Trim();
+        return Spaces().Replace(TypedText.OneLine(TypedText.Composed(TypedText.Visible(string.Join(' ', parts)))), " ");
     }
 
     private ImportFault? PhoneFault(string typed)
@@ -132,8 +143,10 @@ internal sealed partial class MemberList(string? country)
                 $"A spreadsheet has shortened {TypedText.Quoted(typed)}. "
                     + $"Format the column as text, and write the number like {Example}."
             );
-        if (Contact.Phone(Plain(typed), country) is not null)
-            return null;
+        if (Contact.Phone(Plain(typed), country) is { } phone)
+            return TypedPhone.IsMobile(phone.Value)
+                ? null
+                : ImportFault.Invalid("phone", typed, TypedPhone.NotMobile(typed, country));
         var isSeveral =
             typed.Split(['/', ',', ';', '&', '|']) is { Length: > 1 } parts
             && parts.Any(part => Contact.Phone(part, country) is not null);
@@ -166,7 +179,8 @@ internal sealed partial class MemberList(string? country)
         + "no, "
         + "account number, client no, client id, customer no, customer id, registration no, registration number, "
         + "=member ref, =id, =code, numero de membre, n membre, matricule, numero de socio, n socio, codigo, "
-        + "mitgliedsnummer, namba ya mwanachama, namba ya uanachama";
+        + "mitgliedsnummer, namba ya mwanachama, namba ya uanachama, nambari ya mwanachama, "
+        + "nambari ya uanachama, numero do socio, numero de membro";
 
     // Of somebody else, or nothing that is kept of a member here.
     private const string Others =
@@ -176,7 +190,7 @@ internal sealed partial class MemberList(string? country)
         + "gender, sex, "
         + "national id, id no, id number, id card, identity, passport, nin, nida, address, occupation, status, "
         + "signature, "
-        + "share, saving, balance, loan, deposit, =no, =nr, =s no, =sno, =s n, =sn, =serial, =serial no, =row, =n";
+        + "share, saving, balance, loan, deposit, =no, =nr, =s no, =sno, =s n, =sn, =serial, =serial no, =row, =n, =na";
 
     [GeneratedRegex(@"\s+")]
     private static partial Regex Spaces();

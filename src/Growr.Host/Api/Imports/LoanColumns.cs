@@ -1,0 +1,137 @@
+using System.Diagnostics;
+using Growr.Actors.Common;
+using Growr.Actors.Statements;
+
+namespace Growr.Host.Api.Imports;
+
+/// <summary>
+/// Which heading of a list of loans is which column, seen beside the others. Where that is open, the sender is asked.
+/// </summary>
+internal sealed class LoanColumns
+{
+    private readonly ListHeading[] _found;
+    private readonly LoanHeading[] _read;
+    private readonly Dictionary<string, int> _places;
+
+    private LoanColumns(ListHeading[] found, Currency currency)
+    {
+        (_found, _read) = (found, Array.ConvertAll(found, one => LoanHeading.Of(one, currency)));
+        _places = _read.Index().Where(one => one.Item is { Column: not null, IsUnclear: false })
+            .GroupBy(one => one.Item.Column!)
+            .ToDictionary(same => same.Key, same => same.MaxBy(one => one.Item.Rank).Index);
+        if (Has("amount") && Has("principal"))
+            _places.Remove("capital");
+        if (HasPrincipal && Has("total"))
+            _places.Remove("balance");
+        // What was lent less what was paid is owed only if nothing else has changed it, and all payments are counted.
+        if (HasPrincipal || Has("balance") || Has("total") || _read.Any(one =>
+                one.Words.HasAny(LoanWord.Earlier | LoanWord.Forgiven)
+                && one.Words.HasAny(LoanWord.Principal | LoanWord.Owed)))
+            _places.Remove("paid");
+    }
+
+    /// <inheritdoc cref="ListForm.Review"/>
+    public static ListHeading[] Review(ListHeading[] found, Currency currency) =>
+        [.. Enumerable.Range(0, found.Length).Select(new LoanColumns(found, currency).Reviewed)];
+
+    /// <summary>"Principal" is what was lent beside a balance, and what is owed beside the amount.</summary>
+    private bool HasPrincipal => Has("principal") || (Has("amount") && Has("capital"));
+
+    private bool Has(string column) => _places.ContainsKey(column);
+
+    private ListHeading Reviewed(int place)
+    {
+        var (heading, read) = (_found[place].Heading, _read[place]);
+        var unused = ListHeading.Unused(heading);
+        if (read.Column is { } column && _places.TryGetValue(column, out var taken))
+        {
+            if (taken == place)
+                return new ListHeading(heading, column, MeaningOf(column, read.Words));
+            var isText = column is "number" or "member" or "phone" or "name";
+            return isText || read.IsUnclear || read.Rank < _read[taken].Rank
+                ? unused
+                : unused with
+                {
+                    Rival = column,
+                    Question = $"The columns {Quoted(taken)} and {Quoted(place)} can both be meant, and their values "
+                        + "differ. Remove the one that does not count.",
+                };
+        }
+        if (read.IsUnclear && !(read.Column is "capital" or "balance" or "total" && Has("principal")))
+            return unused with { Question = Question(place, read.Column!) };
+        return unused with { Meaning = read.Reason ?? unused.Meaning, Question = QuestionBeside(read.Words) };
+    }
+
+    /// <summary>Beside "Interest paid", a column "Interest" may be what was charged, or what is left.</summary>
+    private string? QuestionBeside(LoanWord words)
+    {
+        var column = (words & LoanWord.Parts) switch
+        {
+            LoanWord.Interest => "interest",
+            LoanWord.Fee => "fee",
+            LoanWord.Penalty => "penalty",
+            LoanWord.Principal or LoanWord.None when Has("amount") && Has("capital") && !Has("balance") => "capital",
+            LoanWord.Principal or LoanWord.None when !HasPrincipal && !Has("balance") => "total",
+            _ => "",
+        };
+        return words.HasAny(LoanWord.Paid | LoanWord.Forgiven) && !words.HasAny(LoanWord.Date | LoanWord.Other)
+            && _places.TryGetValue(column, out var place)
+            && !_read[place].Words.HasAny(LoanWord.Owed | LoanWord.Due | LoanWord.Late)
+                ? Question(place, column)
+                : null;
+    }
+
+    private string Question(int place, string column) =>
+        $"The heading {Quoted(place)} can mean more than one thing. Rename it to \"{PlainHeadingOf(column)}\" if that "
+        + "is what the column contains, or remove the column.";
+
+    private string Quoted(int place) => TypedText.Quoted(_found[place].Heading);
+
+    private static string PlainHeadingOf(string column) => column switch
+    {
+        "principal" or "capital" or "balance" or "paid" => "Principal owed",
+        "interest" => "Interest owed",
+        "fee" => "Fees owed",
+        "penalty" => "Penalties owed",
+        "total" => "Total owed",
+        "amount" => "Loan amount",
+        "rate" => "Interest rate per year",
+        "rateUnit" => "Rate unit",
+        "duration" => "Instalments",
+        "left" => "Instalments left",
+        "termUnit" => "Frequency",
+        _ => throw new UnreachableException(column),
+    };
+
+    private string MeaningOf(string column, LoanWord words) => column switch
+    {
+        "capital" => MeaningOf(Has("amount") ? "principal" : "amount", words),
+        "balance" => MeaningOf(HasPrincipal ? "total" : "principal", words),
+        "number" => "The number that the loan had before.",
+        "member" => "The member number.",
+        "phone" => "The member's phone number.",
+        "name" => "The member's name.",
+        "amount" => "The amount that was lent.",
+        "principal" => "The principal that is still owed.",
+        "paid" => "The principal that was paid back. The rest of the amount lent is still owed.",
+        "interest" => "The interest that is still owed.",
+        "fee" => "The fees that are still owed.",
+        "penalty" => "The penalties that are still owed.",
+        "total" => "All that is still owed: principal, interest, fees and penalties.",
+        "paidOutOn" => "The day on which the loan was paid out.",
+        "nextDueOn" => "The due date of the oldest instalment that is not paid.",
+        "rate" when words.HasAny(LoanWord.Month) => "The interest in percent a month. A year has 12 times as much.",
+        "rate" when words.HasAny(LoanWord.Units & ~LoanWord.Year) =>
+            "The interest in percent for the period that the heading names.",
+        "rate" => "The interest in percent a year, unless the row names another period.",
+        "rateUnit" => "The period for which the interest rate is given.",
+        "duration" when words.HasAny(LoanWord.Units) =>
+            "How long the loan runs. It is converted to instalments of the project.",
+        "duration" => "The number of instalments, unless the row names a unit such as weeks.",
+        "left" when words.HasAny(LoanWord.Units) =>
+            "How long the loan still runs. It is converted to instalments of the project.",
+        "left" => "The number of instalments that are not paid yet.",
+        "termUnit" => "The unit of the term, or how often instalments are due.",
+        _ => throw new UnreachableException(column),
+    };
+}

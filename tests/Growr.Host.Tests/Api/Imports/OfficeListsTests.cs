@@ -1,0 +1,94 @@
+using System.Net;
+using System.Text.Json;
+using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Portals;
+using static Growr.Host.Tests.Api.Loans.LendingHouse;
+
+namespace Growr.Host.Tests.Api.Imports;
+
+/// <summary>Lists with the quirks of an office, and what the dry run says of them.</summary>
+public sealed class OfficeListsTests(LendingHouse house)
+{
+    private const string Members = "Member number,Name,Phone\nQ-1,Grace Atieno,0713600001\nQ-2,Peter Kamau,0713600002";
+    private const string Loan = "Member number,Loan amount,Date issued,Term,Principal balance,Next due date,";
+
+    [Fact]
+    public async Task A_monthly_rate_costs_what_the_yearly_one_does_and_the_dry_run_says_how_it_was_read()
+    {
+        var to = $"loans?projectKey={await ProjectAsync("Lists of rates")}";
+        const string row = "\nQ-1,24000,2025-06-15,12,12500,2026-01-15,";
+        var yearly = await SendAsync(house.Admin, to, $"{Loan}Interest rate{row}18");
+        var french = new ApiClient(house.Admin.Endpoint, house.Admin.Token) { Language = "fr" };
+        var monthly = await SendAsync(french, to, $"{Loan}Monthly interest rate,Fees paid{row}1.5,480");
+        Assert.Equal(["NEW"], Outcomes(monthly));
+        Assert.Equal(
+            TextOf(yearly.GetProperty("rows")[0], "outstanding", "amount"),
+            TextOf(monthly.GetProperty("rows")[0], "outstanding", "amount"));
+        Assert.Equal(
+            [
+                "Les intérêts en pour cent par mois. Une année en compte 12 fois plus.",
+                "Non utilisée : ce qui a été payé n'est pas dû.",
+            ],
+            monthly.GetProperty("columns").EnumerateArray().Skip(6).Select(column => TextOf(column, "meaning")));
+        var asked = await SendAsync(french, to, $"{Loan}Processing fee{row}480", HttpStatusCode.BadRequest);
+        Assert.StartsWith("L'en-tête \"Processing fee\" peut", TextOf(asked, "message"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Any_space_in_a_name_is_a_space_and_a_total_is_no_loan()
+    {
+        const string rest = "24000,2025-06-15,12,12500,2026-01-15";
+        var told = await SendAsync(house.Admin, $"loans?projectKey={await ProjectAsync("Lists of names")}",
+            "Member number,Name,Loan amount,Date issued,Term,Principal owed,Next due date\n"
+            + $"Q-1,Grace\u00a0Atieno,{rest}\n,Kamau\u202fPeter,{rest}\nTotal,,48000,,24,25000,\nTotal,,{rest}");
+        Assert.Equal(["NEW", "NEW", "IGNORED", "REFUSED"], Outcomes(told));
+    }
+
+    [Fact]
+    public async Task Members_are_read_in_Swahili_and_only_with_mobile_numbers()
+    {
+        var swahili = await SendAsync(house.Admin, "members",
+            "Na.;Majina;Namba ya simu\n1;Rehema Juma;0722123416\n;Jumla;1");
+        Assert.Equal(["NEW", "IGNORED"], Outcomes(swahili));
+        var digits = await SendAsync(house.Admin, "members",
+            "Name,Phone\nRose Auma,072212341\nTom Odhiambo,722123412\nAnn Wairimu,O722123413\nJoy Akinyi,07221234145");
+        Assert.Equal(["REFUSED", "NEW", "REFUSED", "REFUSED"], Outcomes(digits));
+    }
+
+    [Fact]
+    public async Task Pages_say_what_each_column_was_taken_for_and_take_loans()
+    {
+        var (admin, project) = (PageClient.Of(house.Admin), await ProjectAsync("Lists on a page"));
+        var people = await admin.UploadAsync("office/people/import", "import", Members, "dryRun=yes");
+        people.Says("Phone The member's phone number.");
+        var page = $"office/projects/{project}/import";
+        const string list = $"{Loan}Opening balance\nQ-2,24000,05/06/2025,12,12500,05/02/2026,14500";
+        Assert.Contains("name=\"dateOrder\"", (await admin.UploadAsync(page, "import", list, "on=2026-01-12")).Html,
+            StringComparison.Ordinal);
+        string[] fields = ["on=2026-01-12", "dateOrder=DayFirst"];
+        var dry = await admin.UploadAsync(page, "import", list, [.. fields, "dryRun=yes"]);
+        dry.Says("Principal balance The principal that is still owed.");
+        dry.Says("Opening balance Not used: it is of an earlier day than the balances.");
+        (await admin.GetAsync($"office/projects/{project}")).Says("There are no loans to show yet.");
+        (await admin.UploadAsync(page, "import", list, fields)).Says("Done.");
+        (await admin.GetAsync($"office/projects/{project}")).Says("Peter Kamau");
+    }
+
+    private async Task<string> ProjectAsync(string name)
+    {
+        await SendAsync(house.Admin, "members?dryRun=false", Members);
+        return await house.ProjectAsync(name);
+    }
+
+    private static IEnumerable<string> Outcomes(JsonElement told) =>
+        told.GetProperty("rows").EnumerateArray().Select(row => TextOf(row, "outcome"));
+
+    private static async Task<JsonElement> SendAsync(
+        ApiClient by, string to, string list, HttpStatusCode status = HttpStatusCode.OK)
+    {
+        using var answer = await by.SendAsync(new StringContent(list), to: new Uri(by.Endpoint, $"/imports/{to}"));
+        var text = await answer.Content.ReadAsStringAsync();
+        Assert.True(answer.StatusCode == status, text);
+        return JsonElement.Parse(text);
+    }
+}
