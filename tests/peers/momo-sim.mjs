@@ -6,17 +6,20 @@
 //   collectionSecret collection-secret, and likewise disbursement-key, -user, -secret. It calls back by POST for
 //   collections and by PUT for disbursements.
 // POST /sim/pay {ref, amount, msisdn, times?, delayMs?, lose?, hashed?, at?, id?} -> {accepted, id}
-// POST /sim/mode {payout?: ok|fail|timeout-then-ok|silent|hang, prompt?: ok|decline|silent|ignored, down?, mute?,
-//   delayMs?} changes what it names. hang pays and calls back, but never answers the order's first request.
+// POST /sim/mode {payout?: ok|fail|timeout-then-ok|silent|hang|error|error-but-paid,
+//   prompt?: ok|decline|silent|ignored, down?, mute?, delayMs?} changes what it names. hang pays and calls back, but
+//   never answers the order's first request. error is M-Pesa's result 17 and MoMo's INTERNAL_PROCESSING_ERROR.
+//   register?: again|once|cut: once refuses further addresses, as production does; cut takes them and gives no answer.
+// POST /sim/revive pays MoMo's failed transfers after all, without a callback.
 // POST /sim/reverse {id}; POST /sim/expire ends all tokens; GET /sim/state
 import { createHash, randomUUID } from 'node:crypto';
 import http from 'node:http';
 import { setTimeout as wait } from 'node:timers/promises';
 
-const SHORT_CODE = '600999', PAGE_ROWS = 3, HANG = Symbol('no answer');
+const SHORT_CODE = '600999', PAGE_ROWS = 3, HANG = Symbol('no answer'), CUT = Symbol('line cut');
 const FORBIDDEN = /m-?pesa|safaricom|exe|cmd|sql|query/i, PHONE = /^254\d{9}$/, WHOLE = /^[1-9]\d*$/, ANY = /./;
 const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/;
-const mode = { payout: 'ok', prompt: 'ok', down: false, mute: false, delayMs: 0 };
+const mode = { payout: 'ok', prompt: 'ok', register: 'again', down: false, mute: false, delayMs: 0 };
 const tokens = new Map(), prompts = new Map(), orders = new Map(), payments = [], callbacks = [];
 let confirmationUrl = null, validationUrl = null, isPullRegistered = false, serial = 0;
 
@@ -109,11 +112,12 @@ function payOut(body) {
   const order = { orderId, isPayout: true, phone: String(body.PartyB), amount: +body.Amount, requests: 1 };
   orders.set(orderId, order);
   later(async () => {
-    const code = !isOperator(body.InitiatorName, body) ? 2001 : how === 'fail' ? 1 : 0;
+    const code = !isOperator(body.InitiatorName, body) ? 2001 : how === 'fail' ? 1 : how === 'error' ? 17 : 0;
     order.hasFailed = code !== 0;
     if (order.hasFailed) return call(body.ResultURL, result(code));
     if (how === 'timeout-then-ok') await call(body.QueueTimeOutURL, result(1));
     Object.assign(order, { proof: receipt(), at: kenyanTime() });
+    if (how === 'error-but-paid') return call(body.ResultURL, result(17));
     if (how !== 'silent') await call(body.ResultURL, result(0, order.proof, {
       TransactionAmount: order.amount, TransactionReceipt: order.proof,
       TransactionCompletedDateTime: written(order.at, '$3.$2.$1 $4:$5:$6'),
@@ -154,13 +158,19 @@ function pull(body) {
   return [200, { ResponseCode: rows.length ? '1000' : '1001', Response: [rows] }];
 }
 
+function register(body) {
+  if (confirmationUrl && mode.register === 'once') return fault(500, '500.003.1001', 'Urls are already registered');
+  ({ ConfirmationURL: confirmationUrl, ValidationURL: validationUrl } = body);
+  return mode.register === 'cut' ? CUT : accepted();
+}
+
 const byCallback = work => body => (later(() => call(body.ResultURL, work(body))), accepted());
 const OURS = new RegExp(`^${SHORT_CODE}$`), TIME = /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d$/;
 const OPERATED = { SecurityCredential: ANY, Remarks: /^.{2,100}$/, ResultURL: CALLBACK, QueueTimeOutURL: CALLBACK };
 const darajaRoutes = {
   '/mpesa/c2b/v2/registerurl': [
     { ShortCode: OURS, ResponseType: /^(Completed|Cancelled)$/, ConfirmationURL: CALLBACK, ValidationURL: CALLBACK },
-    body => (({ ConfirmationURL: confirmationUrl, ValidationURL: validationUrl } = body), accepted())],
+    register],
   '/mpesa/stkpush/v1/processrequest': [{
     BusinessShortCode: OURS, Timestamp: /^\d{14}$/, TransactionType: /^CustomerPayBillOnline$/, Amount: WHOLE,
     PartyA: PHONE, PartyB: OURS, PhoneNumber: PHONE, CallBackURL: CALLBACK, AccountReference: /^.{1,12}$/,
@@ -199,6 +209,7 @@ function daraja({ url, method, headers }, body) {
 function settle(order, view, how) {
   const refunded = order.kind === 'refund' && paymentOf(orders.get(view.referenceIdToRefund)?.proof);
   const reason = how === 'decline' ? 'APPROVAL_REJECTED' : how === 'fail' ? 'NOT_ENOUGH_FUNDS'
+    : how === 'error' ? 'INTERNAL_PROCESSING_ERROR'
     : order.kind === 'refund' && (!refunded || refunded.reversed) ? 'NOT_ALLOWED' : null;
   if (reason) return Object.assign(view, { status: 'FAILED', reason });
   order.proof = String(1_000_000_000 + ++serial);
@@ -271,6 +282,11 @@ const controls = {
   'POST /sim/pay': pay,
   'POST /sim/mode': body => [200, Object.assign(mode, body)],
   'POST /sim/expire': () => (tokens.clear(), [200, {}]),
+  'POST /sim/revive': () => {
+    for (const order of orders.values())
+      if (order.isPayout && order.view?.status === 'FAILED') settle(order, order.view, 'ok');
+    return [200, {}];
+  },
   'POST /sim/reverse': ({ id }) => {
     const found = movedBy(id);
     return found ? [200, { reversed: found.reversed = true }] : [404, {}];
@@ -293,7 +309,8 @@ async function serve(request) {
 
 const server = http.createServer({ keepAliveTimeout: 60_000 }, async (request, response) => {
   const answer = await serve(request).catch(error => [400, { error: error.message }]);
-  if (answer !== HANG)
+  if (answer === CUT) response.destroy();
+  else if (answer !== HANG)
     response.writeHead(answer[0], { 'content-type': 'application/json' }).end(JSON.stringify(answer[1]));
 }).listen(+process.argv[2] || 0, '127.0.0.1', () =>
   console.log(`mobile money http://127.0.0.1:${server.address().port}`));

@@ -1,4 +1,8 @@
 using System.Data.Common;
+using Growr.Actors.Common;
+using Growr.Host.Rails;
+using Growr.Host.Rails.Providers;
+using Growr.Host.Tenancy;
 
 namespace Growr.Host.Backup;
 
@@ -24,8 +28,23 @@ internal static class RestoredPhoneWork
             DELETE FROM texts;
             UPDATE followers SET "Offset" = {events}
             WHERE "Name" = '{Texts.TextRounds.Follower}'
-                OR ("Name" = '{Rails.RailRounds.Follower}' AND "Offset" > {events});
+                OR ("Name" = '{RailRounds.Follower}' AND "Offset" > {events});
             """);
         command.ExecuteNonQuery();
+        HoldPayouts(tables);
+    }
+
+    // Also for providers that are not connected: that may have been done after the backup. Whatever is lost came after
+    // the organization's last entry in the audit log. The hold of an earlier restore stays.
+    private static void HoldPayouts(DbConnection tables)
+    {
+        var isOpen = tables.Has(DeletionFence.Names)
+            ? $"\"TenantId\" NOT IN (SELECT name FROM {DeletionFence.Names})"
+            : "true";
+        foreach (var provider in MoneyProviders.All)
+            tables.Run($"""
+                INSERT INTO followers ("TenantId", "Name", "Offset")
+                SELECT "TenantId", @p1, max("At") FROM audit WHERE {isOpen} GROUP BY "TenantId" ON CONFLICT DO NOTHING
+                """, RestoreHolds.NameOf(provider.Name));
     }
 }

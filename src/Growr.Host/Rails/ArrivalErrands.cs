@@ -55,7 +55,7 @@ internal sealed class ArrivalErrands(LendingDesk desk, RailReports reports)
             await reports.SendAsync((command, by) => new ExpectedCommands.EndPrompt(code, command, by));
         var (loan, doubt) =
             await new LoanFinder(desk).FindAsync(id.Tenant, facts, reports.PayerOf(errand.Row), expected);
-        if (await reports.IsEnteredByHandAsync(id.Tenant, facts.Proof, facts.Amount))
+        if (await reports.IsEnteredByHandAsync(id.Tenant, facts.Proof))
             doubt = ArrivalDoubt.ReferenceUsed;
         var (today, day) = (await reports.TodayAsync(id.Tenant), await reports.DayAsync(id.Tenant, facts.At));
         await reports.SendAsync((command, by) => doubt is { } why
@@ -92,8 +92,10 @@ internal sealed class ArrivalErrands(LendingDesk desk, RailReports reports)
         if (errand.RailOf(arrival.Facts.Provider) is not { } rail)
             return;
         var order = OrderOf(rail, OrderKind.Return, arrival);
-        var news = await rail.Provider.SendAsync(order, stop);
-        if (news.Outcome == RailOutcome.Waiting && errand.Row.TriedAt >= arrival.Since)
+        var news = await new RestoreHolds(desk.Accounts.Store).AreOnAsync(rail)
+            ? null
+            : await rail.Provider.SendAsync(order, stop);
+        if (news is null || (news.Outcome == RailOutcome.Waiting && errand.Row.TriedAt >= arrival.Since))
             news = await rail.Provider.AskAsync(order, stop);
         await reports.HearAsync(errand.Id, OrderKind.Return, news);
     }

@@ -11,8 +11,9 @@ using Growr.Host.UseCases.Registers;
 namespace Growr.Host.Rails;
 
 /// <summary>
-/// Finds the loan that money is for: by its code; without a good code by the phone number that was typed as the
-/// account; without one by the payer's own number. It never chooses between two loans.
+/// Finds the loan that money is for: by its code; without a good code by the number of a loan, a member or a phone that
+/// was typed as the account; by the payer's own number if the account says nothing else. It never chooses between two
+/// loans.
 /// </summary>
 internal sealed class LoanFinder(LendingDesk desk)
 {
@@ -31,32 +32,64 @@ internal sealed class LoanFinder(LendingDesk desk)
                     ? (loan, null)
                     : (loan, ArrivalDoubt.ExpiredCode);
         }
-        if (payer is null || await BorrowerAsync(tenant, payer) is not { } borrower)
-            return (null, ArrivalDoubt.UnknownPayer);
-        return (await desk.LoansOfAsync(tenant, borrower.Id)).Where(IsBeingRepaid).ToList() switch
+        return payer is null ? (null, ArrivalDoubt.UnknownPayer) : await ByAccountAsync(tenant, payer);
+    }
+
+    public static bool IsBeingRepaid(LoanView loan) => loan.Status is LoanStatus.Disbursed or LoanStatus.Defaulted;
+
+    private async Task<(LoanView? Loan, ArrivalDoubt? Doubt)> ByAccountAsync(TenantId tenant, Payer payer)
+    {
+        var people = (await desk.Registers.Of(tenant).PeopleAsync()).Values
+            .Where(one => one.Type == UserType.Borrower).ToList();
+        var (typed, phone) =
+            (Reference.Canonical(payer.Reference), Contact.Phone(payer.Reference, desk.Accounts.CountryOf(tenant)));
+        var named = people.FindAll(one => one.Contact == phone?.Value || (typed.Length > 0 && one.Number == typed));
+        var numbered = desk.ImportedKeyOf(tenant, payer.Reference) is { } key
+            ? await desk.Node.Lending.Find(tenant, key, null)
+            : null;
+        if (numbered is null && named is [])
+        {
+            // Somebody who has typed another's number does not mean their own loan, also if that is nobody's here.
+            if (phone is not null || Paying() is not { } own)
+                return (null, ArrivalDoubt.UnknownPayer);
+            return Doubted(await LoanOfAsync(tenant, own.Id), !MeansOwnLoan(payer.Reference, own.Name));
+        }
+        var meant = numbered is null ? named[0].Id : (await desk.BorrowerOfAsync(tenant, numbered))?.Id;
+        // From another borrower, bare digits may be anything, such as the number of an instalment.
+        var isUnclear = named.Exists(one => one.Id != meant)
+            || (phone is null && typed.All(char.IsAsciiDigit) && Paying() is { } other && other.Id != meant);
+        return Doubted(
+            numbered is null ? await LoanOfAsync(tenant, named[0].Id)
+            : (numbered, IsBeingRepaid(numbered) ? null : ArrivalDoubt.NoOpenLoan), isUnclear);
+
+        PersonEntry? Paying() => people.Find(one => IsOf(payer.Phone, one.Digits));
+
+        static (LoanView?, ArrivalDoubt?) Doubted((LoanView? Loan, ArrivalDoubt? Doubt) found, bool isUnclear) =>
+            (found.Loan, found.Doubt ?? (isUnclear ? ArrivalDoubt.UnclearAccount : null));
+    }
+
+    private async Task<(LoanView? Loan, ArrivalDoubt? Doubt)> LoanOfAsync(TenantId tenant, ActorId borrower) =>
+        (await desk.LoansOfAsync(tenant, borrower)).Where(IsBeingRepaid).ToList() switch
         {
             [var only] => (only, null),
             [] => (null, ArrivalDoubt.NoOpenLoan),
             [var first, ..] => (first, ArrivalDoubt.SeveralLoans),
         };
-    }
 
-    public static bool IsBeingRepaid(LoanView loan) => loan.Status is LoanStatus.Disbursed or LoanStatus.Defaulted;
+    // Nothing, a code that the node does not know, the payer's name, or a word for a loan.
+    private static bool MeansOwnLoan(string typed, string name) => PaybillCode.Read(typed) is not null
+        || WordsOf(typed).All(word => LoanWords.Contains(word) || WordsOf(name).Contains(word));
 
-    private async Task<PersonEntry?> BorrowerAsync(TenantId tenant, Payer payer)
-    {
-        var people = (await desk.Registers.Of(tenant).PeopleAsync()).Values
-            .Where(one => one.Type == UserType.Borrower).ToList();
-        // Somebody who has typed another's number does not mean their own loan, also if that is nobody's here.
-        return Contact.Phone(payer.Reference, desk.Accounts.CountryOf(tenant)) is { } typed
-            ? people.Find(one => one.Contact == typed.Value)
-            : people.Find(one => IsOf(payer.Phone, one.Digits));
-    }
+    private static IEnumerable<string> WordsOf(string text) =>
+        text.Split(' ', '-', '.', ',').Select(Reference.Canonical).Where(word => word.Length > 0);
 
     // M-Pesa gives the digits, their SHA-256, or a few of them, which tell nobody apart.
-    private static bool IsOf(string? reported, string? digits) => !string.IsNullOrEmpty(digits)
+    public static bool IsOf(string? reported, string? digits) => !string.IsNullOrEmpty(digits)
         && (reported?.Length == 2 * SHA256.HashSizeInBytes
             ? reported.Equals(Convert.ToHexString(SHA256.HashData(Encoding.ASCII.GetBytes(digits))),
                 StringComparison.OrdinalIgnoreCase)
             : reported?.TrimStart('+') == digits);
+
+    private static readonly string[] LoanWords =
+        ["LOAN", "REPAYMENT", "MKOPO", "MAREJESHO", "PRET", "REMBOURSEMENT", "PRESTAMO"];
 }

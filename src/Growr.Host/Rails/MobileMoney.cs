@@ -25,6 +25,7 @@ internal sealed class MobileMoney : IAsyncDisposable
 
     public RailAccounts Rails { get; }
     public RailReports Reports { get; }
+    public RestoreHolds Holds => new(_desk.Accounts.Store);
 
     /// <param name="own">Where the node listens: a simulator on this machine needs no other address.</param>
     public void Start(Uri own)

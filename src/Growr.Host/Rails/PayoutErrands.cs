@@ -4,6 +4,7 @@ using Growr.Actors.Rails;
 using Growr.Host.Accounts;
 using Growr.Host.Rails.Providers;
 using Growr.Host.UseCases.Loans;
+using Growr.Host.UseCases.Payments;
 
 namespace Growr.Host.Rails;
 
@@ -11,6 +12,7 @@ namespace Growr.Host.Rails;
 internal sealed class PayoutErrands(LendingDesk desk, RailReports reports)
 {
     private static readonly TimeSpan AskedFor = TimeSpan.FromDays(30);
+    private static readonly TimeSpan FailedAskedFor = TimeSpan.FromDays(2);
 
     public async Task RunAsync(Errand errand, CancellationToken stop)
     {
@@ -22,14 +24,23 @@ internal sealed class PayoutErrands(LendingDesk desk, RailReports reports)
         var (isOpen, waited) = (IsOpen(payout), errand.Now - payout.OrderedAt);
         if (isOpen && payout.Doubt is null && waited >= Payout.LeftToPeopleAfter)
             await reports.SendAsync((command, by) => new PayoutCommands.GiveUpPayout(id, command, by));
-        if (!(payout.IsAsked && waited < AskedFor ? errand.TakeTurn(payout.OrderedAt) : errand.IsHurried)
-            || errand.RailOf(payout.Order.Provider) is not { } rail || rail.Account != payout.Order.Account)
+        var isAsked = payout.IsAsked
+            ? waited < AskedFor
+            : waited < FailedAskedFor && MayBePaid(payout, RailOf(errand, payout));
+        if (!(isAsked ? errand.TakeTurn(payout.OrderedAt) : errand.IsHurried) || RailOf(errand, payout) is not { } rail)
             return;
-        var order = rail.OrderOf(OrderKind.Payout, id.Key, payout.Order.Amount);
-        if (payout.Status != PayoutStatus.Ready || waited >= Payout.SentWithin)
+        var order = rail.OrderOf(payout);
+        if (payout.Status != PayoutStatus.Ready || waited >= Payout.SentWithin
+            || await new RestoreHolds(desk.Accounts.Store).AreOnAsync(rail))
+        {
             await reports.HearAsync(id, OrderKind.Payout, await rail.Provider.AskAsync(order, stop));
-        else if (await PhoneOfAsync(desk, id.Tenant, (await desk.Node.Payments.Find(id.Tenant, payout.Key))!)
-                is { } phone
+            return;
+        }
+        var payment = (await desk.Node.Payments.Find(id.Tenant, payout.Key))!;
+        var loan = (await desk.Node.Lending.Find(id.Tenant, payment.Facts.LoanKey, null))!;
+        if (await PayoutObstacles.OfPaymentAsync(desk, payment.Facts, loan) is null
+            && await AreEarlierUnpaidAsync(errand, payment, stop)
+            && await PhoneOfAsync(desk, id.Tenant, payment) is { } phone
             && await reports.SendAsync((command, by) => new PayoutCommands.BeginSend(id, command, by))
                 is Replies.Done granted)
             await reports.HearAsync(id, OrderKind.Payout,
@@ -43,6 +54,38 @@ internal sealed class PayoutErrands(LendingDesk desk, RailReports reports)
         payment.Facts.Target is { } box && await PayoutTargets.OpenedAsync(desk, tenant, box) is { } target
             ? Contact.Phone(target, desk.Accounts.CountryOf(tenant))?.Value
             : null;
+
+    // Asks once more about the loan's failed payouts. If one was paid after all, this one is withdrawn.
+    private async Task<bool> AreEarlierUnpaidAsync(Errand errand, PaymentView payment, CancellationToken stop)
+    {
+        foreach (var earlier in await new PayoutAttempts(desk.Node).BeforeAsync(errand.Id.Tenant, payment))
+        {
+            var isPaid = earlier.Doubt == PayoutDoubt.PaidAfterAll;
+            if (RailOf(errand, earlier) is { } rail && MayBePaid(earlier, rail))
+            {
+                var news = await rail.Provider.AskAsync(rail.OrderOf(earlier), stop);
+                await reports.HearAsync(Payout.IdOf(rail.Tenant, earlier.Key), OrderKind.Payout, news);
+                // One that an admin has ended needs no answer: the provider had been silent about it before.
+                if (news.Outcome is RailOutcome.Unknown or RailOutcome.Waiting && !earlier.IsAsked)
+                    return false;
+                isPaid = news.Outcome == RailOutcome.Done;
+            }
+            if (isPaid)
+            {
+                await reports.SendAsync((command, by) => new PayoutCommands.DecidePayout(errand.Id, command, by, null));
+                return false;
+            }
+        }
+        return true;
+    }
+
+    // With a proof, it is known to be paid and was put before an admin.
+    private static bool MayBePaid(PayoutView payout, Rail? rail) =>
+        payout is { Status: PayoutStatus.Failed, IsUnsent: false, Doubt: null, Proof: null }
+        && rail is { Provider.MayPayFailed: true };
+
+    private static Rail? RailOf(Errand errand, PayoutView payout) =>
+        errand.RailOf(payout.Order.Provider) is { } rail && rail.Account == payout.Order.Account ? rail : null;
 
     private static bool IsOpen(PayoutView payout) =>
         payout.Status is PayoutStatus.Ready or PayoutStatus.Sending or PayoutStatus.Accepted;

@@ -2,6 +2,7 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Text;
 using Growr.Actors.Common;
+using Growr.Actors.Rails;
 using Growr.Host.Accounts;
 using Growr.Host.Rails.Providers;
 
@@ -14,6 +15,12 @@ namespace Growr.Host.Rails;
 /// <param name="Callers">Networks from which callbacks are taken; empty for all.</param>
 internal sealed record RailSetup(Uri Url, Dictionary<string, string> Settings, Money TrustedUpTo, string[] Callers)
 {
+    /// <summary>True where another system takes the account's incoming money.</summary>
+    public bool IsPayoutsOnly { get; init; }
+
+    /// <summary>The address that still counts while it is not known whether the provider has the new one.</summary>
+    public string? FormerAddressId { get; init; }
+
     public override string ToString() => $"setup for {Url.Host}";
 }
 
@@ -41,30 +48,45 @@ internal sealed class Rail(RailRow row, ProviderKind kind, RailSetup setup, IMon
     /// <summary>Whether the provider is spoken to.</summary>
     public bool IsWorking => !row.IsPaused && NodeUrl is not null;
 
-    /// <summary>See <see cref="Actors.Rails.PayoutOrder.Account"/>.</summary>
+    /// <summary>Whether a former admin may know where payments are reported, so that no report is believed.</summary>
+    public bool IsAddressExposed => provider.Paybill is not null && row.ExposedAddressId == row.AddressId;
+
+    /// <summary>See <see cref="PayoutOrder.Account"/>.</summary>
     public string Account => keys.Lookup("rail account", $"{setup.Url}\0{provider.PayingAccount}")[..16];
 
     public Uri AddressOf(string subject, string ending = "") =>
-        new($"{NodeUrl}{Path}/{row.TenantId}/{TokenOf(subject)}/{subject}/{ending}");
+        new($"{NodeUrl}{Path}/{row.TenantId}/{TokenOf(subject, row.AddressId)}/{subject}/{ending}");
 
     /// <param name="what">What is to be done.</param>
     /// <param name="key">Of the entity that wants it.</param>
     /// <param name="amount">How much.</param>
     /// <param name="number">Where an entity may give several such orders.</param>
     public RailOrder OrderOf(OrderKind what, string key, Money amount, int number = 0) => new(
-        what, Guid.Parse(keys.MadeBy("rail order", new(row.TenantId), new($"{what}:{key}:{number}"))), amount,
+        what, IdOf($"{what}:{key}:{number}"), amount,
         // In hex, because M-Pesa refuses addresses with certain words in them.
         AddressOf($"{(int)what}{Convert.ToHexStringLower(Encoding.ASCII.GetBytes(key))}"));
+
+    public RailOrder OrderOf(PayoutView payout)
+    {
+        var order = OrderOf(OrderKind.Payout, payout.Key.Value, payout.Order.Amount);
+        return payout.Order.Attempt is var (loan, direction, number)
+            ? order with { Id = IdOf($"{direction}:{loan}:{number}") }
+            : order;
+    }
 
     /// <summary>The order behind a subject that <see cref="Opens"/> has let through.</summary>
     public static (OrderKind Kind, string Key) OrderIn(string subject) =>
         ((OrderKind)(subject[0] - '0'), Encoding.ASCII.GetString(Convert.FromHexString(subject[1..])));
 
     public bool Opens(string token, string subject, IPAddress? from) =>
-        CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(token), Encoding.UTF8.GetBytes(TokenOf(subject)))
+        ((string[])[row.AddressId, setup.FormerAddressId ?? row.AddressId]).Any(address =>
+            CryptographicOperations.FixedTimeEquals(
+                Encoding.UTF8.GetBytes(token), Encoding.UTF8.GetBytes(TokenOf(subject, address))))
         && (setup.Callers.Length == 0 || (from is not null && setup.Callers.Any(network =>
             IPNetwork.Parse(network).Contains(from.IsIPv4MappedToIPv6 ? from.MapToIPv4() : from))));
 
-    private string TokenOf(string subject) => Convert.ToHexStringLower(keys.TokenSecret(
-        "rail", $"{row.TenantId}\0{row.Provider}\0{subject}\0{(subject == Payments ? row.AddressId : "")}")[..16]);
+    private Guid IdOf(string order) => Guid.Parse(keys.MadeBy("rail order", new(row.TenantId), new(order)));
+
+    private string TokenOf(string subject, string address) => Convert.ToHexStringLower(keys.TokenSecret(
+        "rail", $"{row.TenantId}\0{row.Provider}\0{subject}\0{(subject == Payments ? address : "")}")[..16]);
 }

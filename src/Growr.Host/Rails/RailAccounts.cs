@@ -32,7 +32,7 @@ internal sealed class RailAccounts(GrowrNode node, AccountServices accounts) : I
                 (_, known) => known.Row.Version == row.Version ? known : Open(row))),
     ];
 
-    /// <summary>Has the provider try a setup, and stores it if that works.</summary>
+    /// <summary>Has the provider try a setup, and stores it unless the provider refuses.</summary>
     /// <param name="tenant">Whose.</param>
     /// <param name="kind">With whom.</param>
     /// <param name="setup">Checked.</param>
@@ -42,29 +42,41 @@ internal sealed class RailAccounts(GrowrNode node, AccountServices accounts) : I
     public async Task<string?> ConnectAsync(
         TenantId tenant, ProviderKind kind, RailSetup setup, string addressId, bool isRenewed)
     {
-        var known = await accounts.Store.DoAsync(db => db.Rails.FindAsync(tenant.Value, kind.Name).AsTask());
-        var wanted = new RailRow
+        var known = await accounts.Store.DoAsync(db => db.Rails.AsNoTracking()
+            .FirstOrDefaultAsync(row => row.TenantId == tenant.Value && row.Provider == kind.Name))
+            ?? new() { TenantId = tenant.Value, Provider = kind.Name, AddressId = addressId };
+        var before = known.Setup is null ? null : Open(known);
+        // A renewal whose answer was lost goes on with its address.
+        var address = isRenewed && before?.Setup.FormerAddressId is null ? addressId : known.AddressId;
+        var (wanted, isMoved) = (RowOf(setup, isPaused: false), address != known.AddressId);
+        var isRegistered = !isMoved && before?.Setup.Url == setup.Url
+            && before.Provider.Paybill == Open(wanted).Provider.Paybill;
+        var rail = Open(wanted, isRegistered);
+        if (setup.IsPayoutsOnly && !rail.Provider.Takes(OrderKind.Payout))
+            return "These settings allow no payouts. Enter those for payouts, too.";
+        var confirmation = rail.AddressOf(Rail.Payments, Rail.Confirmation);
+        if (await rail.Provider.ConnectAsync(confirmation, node.Stopping) is { } wrong)
+            return wrong;
+        // Stored first: the provider reports to an address from the moment it has it, also if its answer is lost.
+        var isNew = !isRegistered && rail.Provider.Paybill is not null;
+        if (isNew)
+            await StoreAsync(RowOf(
+                setup with { FormerAddressId = isMoved ? before?.Row.AddressId : null }, known.IsPaused));
+        var fault = await rail.Provider.RegisterAsync(
+            rail.AddressOf(Rail.Payments, Rail.Validation), confirmation, node.Stopping);
+        if (fault is null || (isNew && !fault.MayHaveWorked))
+            await StoreAsync(fault is null ? wanted : known);
+        return fault?.Message;
+
+        RailRow RowOf(RailSetup entered, bool isPaused) => new()
         {
             TenantId = tenant.Value,
             Provider = kind.Name,
-            Setup = accounts.Keys.SealAlike($"rail|{tenant}", kind.Name, JsonSerializer.Serialize(setup)),
-            AddressId = isRenewed || known is null ? addressId : known.AddressId,
-            ConnectedAt = known?.Setup is null ? node.Settings.Clock.GetUtcNow() : known.ConnectedAt,
+            Setup = accounts.Keys.SealAlike($"rail|{tenant}", kind.Name, JsonSerializer.Serialize(entered)),
+            AddressId = address,
+            ConnectedAt = before is null ? node.Settings.Clock.GetUtcNow() : known.ConnectedAt,
+            IsPaused = isPaused,
         };
-        var (before, rail) = (known?.Setup is null || isRenewed ? null : Open(known), Open(wanted));
-        if (before?.Setup.Url == setup.Url && before.Provider.Paybill == rail.Provider.Paybill)
-            rail = Open(wanted, isRegistered: true);
-        if (await rail.Provider.ConnectAsync(rail.AddressOf(Rail.Payments, Rail.Validation),
-                rail.AddressOf(Rail.Payments, Rail.Confirmation), node.Stopping) is { } fault)
-            return fault;
-        return await accounts.Store.DoAsync<string?>(async db =>
-        {
-            var row = await db.Rails.FindAsync(tenant.Value, kind.Name)
-                ?? db.Rails.Add(new() { TenantId = tenant.Value, Provider = kind.Name }).Entity;
-            (row.Setup, row.AddressId, row.ConnectedAt) = (wanted.Setup, wanted.AddressId, wanted.ConnectedAt);
-            (row.IsPaused, row.Version) = (false, row.Version + 1);
-            return null;
-        });
     }
 
     public Task DisconnectAsync(TenantId tenant, string provider) => accounts.Store.DoAsync(async db =>
@@ -76,6 +88,15 @@ internal sealed class RailAccounts(GrowrNode node, AccountServices accounts) : I
 
     public void Dispose() => _web.Dispose();
 
+    private Task<bool> StoreAsync(RailRow wanted) => accounts.Store.DoAsync(async db =>
+    {
+        var row = await db.Rails.FindAsync(wanted.TenantId, wanted.Provider)
+            ?? db.Rails.Add(new() { TenantId = wanted.TenantId, Provider = wanted.Provider }).Entity;
+        (row.Setup, row.AddressId, row.ConnectedAt) = (wanted.Setup, wanted.AddressId, wanted.ConnectedAt);
+        (row.IsPaused, row.Version) = (wanted.IsPaused, row.Version + 1);
+        return true;
+    });
+
     private Rail Open(RailRow row, bool isRegistered = false)
     {
         var kind = MoneyProviders.Named(row.Provider)!;
@@ -84,6 +105,7 @@ internal sealed class RailAccounts(GrowrNode node, AccountServices accounts) : I
         var provider = kind.Open(new(setup.Url, setup.Settings, _web, node.Settings.Clock)
         {
             IsRegistered = isRegistered,
+            IsPayoutsOnly = setup.IsPayoutsOnly,
         });
         return new Rail(row, kind, setup, provider, accounts.Keys) { NodeUrl = NodeUrl };
     }

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Growr.Actors.Common;
-using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Host.Accounts;
 using Growr.Host.Node;
@@ -42,23 +41,19 @@ internal sealed class RailReports(GrowrNode node, AccountServices accounts)
             (row.Payer, row.DueAt) = (accounts.Keys.SealAlike($"{id}", "payer", payer), Now.AddDays(1));
             return true;
         });
-        var trust = isProven ? ReportTrust.Proven : TrustOf(rail, paid.Amount, at);
+        var trust = isProven ? ReportTrust.Proven
+            : rail.IsAddressExposed ? ReportTrust.ToCheck
+            : TrustOf(rail, paid.Amount, at);
         var facts = new ArrivalFacts(
             rail.Kind.Name, paid.Proof, paid.Amount, at, PaybillCode.Read(paid.Reference), Ticket: null);
         return await SendAsync((command, by) => new ArrivalCommands.Report(id, command, by, facts, trust));
     }
 
-    /// <summary>Whether a repayment has this proof, under the rail that it came by or as a bank's by mistake.</summary>
-    public async Task<bool> IsEnteredByHandAsync(TenantId tenant, string proof, Money amount)
-    {
-        foreach (var rail in (PaymentRail[])[PaymentRail.MobileMoney, PaymentRail.Bank])
-            if (await node.Entities.Query<ProofView>(new GetProof(ProofIds.Of(tenant, $"{rail}", proof))) is { } held
-                && EntityId.TryParse(held.Holder, out var payment) && Arrival.Behind(payment) is null
-                && await node.Payments.Find(tenant, new(payment.Key)) is { Status: PaymentStatus.Confirmed } found
-                && found.Facts.Amount == amount)
-                return true;
-        return false;
-    }
+    /// <summary>Whether money that people have entered counts with this proof, whatever rail and amount they gave it.
+    /// </summary>
+    public async Task<bool> IsEnteredByHandAsync(TenantId tenant, string proof) =>
+        (await node.ProofHolders.CountingAsync(tenant, proof))
+            .Exists(holder => !EntityId.TryParse(holder, out var id) || Arrival.Behind(id) is null);
 
     /// <summary>The arrival that has a proof, whichever provider it came by; null if there is none.</summary>
     public async Task<ArrivalView?> FindAsync(TenantId tenant, string proof)

@@ -14,6 +14,9 @@ internal sealed class RailRow
     /// <summary>From it follows the secret address at which payments are reported.</summary>
     public string AddressId { get; set; } = "";
 
+    /// <summary>The <see cref="AddressId"/> of the time when an admin was last removed or blocked.</summary>
+    public string? ExposedAddressId { get; set; }
+
     /// <summary>Earlier payments were entered in other ways, and are not fetched.</summary>
     public DateTimeOffset ConnectedAt { get; set; }
 

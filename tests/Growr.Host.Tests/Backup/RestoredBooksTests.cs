@@ -57,6 +57,29 @@ public sealed class RestoredBooksTests : IDisposable
     }
 
     [Fact]
+    public async Task After_the_loss_is_accepted_the_organization_writes_new_books_and_the_old_ones_stay()
+    {
+        var signed = Public(_old.Path);
+        var (key, length) = (signed.First().Key, signed.First().Value.Length);
+        string[] accept = ["book", "accept-loss", "Ahero Growers", "--data", _old.Path];
+        (await InProcess.RunAsync(accept)).Fails("holds anything that is lost");
+        (await InProcess.RunAsync("book", "accept-loss", "Ahero", "--data", _old.Path)).Fails("no organization");
+        ToldFolder.Contradict(_old, "loans", isPublic: true);
+
+        var accepted = await InProcess.RunAsync(accept);
+        await GoOnAsync(_old.Path, days: 31, during: node =>
+            Assert.Empty(node.BooksOf(node.Organizations.Single().Id).OutOfService));
+
+        var written = Public(_old.Path);
+        Assert.Equal((0, 4, 8), (accepted.ExitCode, written.Count, written.Keys.Union(signed.Keys).Count()));
+        Assert.All(written, book => Assert.NotEqual(0UL, book.Value.Length));
+        Assert.All(written.Keys, one => Assert.Contains(one.ToId(), string.Concat(accepted.Output)));
+        Assert.Equal(length, HeadOf(_old.Path, key).LengthBlocks);
+        Assert.Equal(0, (await InProcess.RunAsync("book", "audit", "--data", _old.Path)).ExitCode);
+        (await InProcess.RunAsync(accept)).Fails("holds anything that is lost");
+    }
+
+    [Fact]
     public async Task Newer_books_from_the_old_disk_are_not_continued()
     {
         await RestoreAsync(_old.Path, "restored");

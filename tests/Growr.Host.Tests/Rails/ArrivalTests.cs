@@ -4,6 +4,7 @@ using System.Text;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Rails;
+using Growr.Host.Api.Imports;
 using Growr.Host.Portals;
 using Growr.Host.Rails.Providers;
 using Growr.Host.Tests.Support;
@@ -16,7 +17,7 @@ namespace Growr.Host.Tests.Rails;
 
 /// <summary>Money that comes by M-Pesa.</summary>
 [Requires(Need.Node)]
-public sealed class ArrivalTests(PhoneHouse house) : IClassFixture<PhoneHouse>
+public sealed partial class ArrivalTests(PhoneHouse house) : IClassFixture<PhoneHouse>
 {
     private static readonly HttpClient Http = new();
 
@@ -40,7 +41,8 @@ public sealed class ArrivalTests(PhoneHouse house) : IClassFixture<PhoneHouse>
     }
 
     [Theory]
-    [InlineData("goats", true, false)]
+    [InlineData("Loan", true, false)]
+    [InlineData("halima mkopo", true, false)]
     [InlineData("", true, true)]
     [InlineData("national number", false, false)]
     public async Task Money_without_a_code_finds_its_loan_by_a_phone_number(string typed, bool isOwn, bool hashed)
@@ -49,6 +51,28 @@ public sealed class ArrivalTests(PhoneHouse house) : IClassFixture<PhoneHouse>
         var (@ref, msisdn) = isOwn ? (typed, member.Phone) : ($"0{member.Phone[4..]}", "254799000001");
         var proof = await house.PayAsync(new { @ref, amount = 1, msisdn, hashed });
         Assert.Equal(loan, (await house.ArrivalAsync(proof, ArrivalStatus.Booked)).LoanKey);
+    }
+
+    [Fact]
+    public async Task Money_goes_to_the_loan_that_its_account_names_and_waits_if_that_may_be_something_else()
+    {
+        var ((payer, own), owner) = (await LoanAsync(), await Lender.BorrowerAsync("Amina Otieno"));
+        var list = "Phone,Loan No,Loan Amount,Date Disbursed,Interest Rate,Instalments,Principal Balance,"
+            + "Next Due Date\n"
+            + $"{owner.Phone},LN-204,20000.00,{house.Portal.Clock.Today.AddMonths(-2):O},18%,12,12000.00,"
+            + $"{house.Portal.Clock.Today.AddMonths(1):O}\n";
+        var form = ImportForm.Of(name => name == "dryRun" ? "false" : name == "projectKey" ? $"{Lender.Project}" : null);
+        await house.Desks.Files.WorkAsync(
+            Lender.Tenant, new MemoryStream(Encoding.UTF8.GetBytes(list)),
+            file => new LoanImport(house.Desks.Lending).RunAsync(Lender.Admin, file, form), CancellationToken.None);
+        var proof = await house.PayAsync(new { @ref = "ln 204", amount = 1_120, msisdn = payer.Phone });
+        var booked = await house.ArrivalAsync(proof, ArrivalStatus.Booked);
+        Assert.Equal(house.Desks.Lending.ImportedKeyOf(Lender.Tenant, "LN-204"), booked.LoanKey);
+
+        proof = await house.PayAsync(new { @ref = "SHARES", amount = 9_500, msisdn = payer.Phone });
+        var waiting = await house.ArrivalAsync(proof, ArrivalStatus.Unmatched);
+        Assert.Equal((ArrivalDoubt.UnclearAccount, own), (waiting.Doubt, waiting.LoanKey));
+        Assert.Empty(await RepaidAsync(own));
     }
 
     [Fact]
@@ -71,11 +95,37 @@ public sealed class ArrivalTests(PhoneHouse house) : IClassFixture<PhoneHouse>
             (ArrivalDoubt.UnknownPayer, "mama", "2547 ***** 126"), (listed.Doubt, listed.Reference, listed.Payer));
         await RefusesAsync(
             Codes.Duplicate, Lender.DoAsync(new AddRepayment(loan, Kes("700"), PaymentRail.Bank, proof)));
+        await RefusesAsync(Codes.Duplicate, Lender.DoAsync(new AddRepayment(loan, Kes("70"), PaymentRail.Bank, proof)));
         await RefusesAsync(Codes.Forbidden, Lender.DoAsync(new AssignArrival(listed.Key, loan), Lender.Agent.Caller));
         Assert.Equal(ArrivalStatus.Booked, (await Lender.DoAsync(new AssignArrival(listed.Key, loan))).Status);
         await RefusesAsync(Codes.IllegalState, Lender.DoAsync(new AssignArrival(listed.Key, loan), Lender.SecondAdmin));
         Assert.Equal([Kes("700")], await RepaidAsync(loan));
         Assert.DoesNotContain(await UnmatchedAsync(), one => one.Proof == proof);
+    }
+
+    [Fact]
+    public async Task Unmatched_money_is_in_an_account_of_its_own_until_a_loan_has_it()
+    {
+        var (member, loan) = await LoanAsync();
+        await Lender.DoAsync(new AddRepayment(loan, Kes("250"), PaymentRail.Bank, "HAND0004"));
+        await house.PayAsync(new { amount = 2_500, msisdn = member.Phone, id = "HAND0004" });
+        await ReportAsync("FORGED5", "10001", member.Phone);
+        var proof = await house.PayAsync(new { amount = 7_000, msisdn = "254799000001" });
+        await house.UntilAsync(async () => await UnmatchedAsync(), listed => listed.Count(one =>
+            one.Doubt is not null && (one.Proof == proof || one.Proof is "HAND0004" or "FORGED5")) == 3);
+        Assert.Equal([(1010, Kes("7000")), (2020, Kes("-7000"))], await LinesAsync(proof));
+        Assert.Empty(await LinesAsync("FORGED5"));
+        Assert.DoesNotContain(await LinesAsync("HAND0004"), line => line.Account is 1010 or 2020);
+        await Lender.DoAsync(new AssignArrival((await house.ArrivalAsync(proof, ArrivalStatus.Unmatched)).Key, loan));
+        Assert.Equal([(1010, Kes("7000"))], (await LinesAsync(proof)).Where(line => line.Account is 1010 or 2020));
+
+        async Task<List<(int Account, Money Amount)>> LinesAsync(string reference) =>
+        [
+            .. from posting in await Lender.JournalAsync()
+               where posting.Reference == reference
+               from line in posting.Lines
+               select (line.Account.Number, line.Amount),
+        ];
     }
 
     [Fact]
@@ -124,6 +174,7 @@ public sealed class ArrivalTests(PhoneHouse house) : IClassFixture<PhoneHouse>
         Assert.Equal(
             HttpStatusCode.NotFound, await ReportAsync("FORGED1", "50", member.Phone, string.Join('/', parts)));
         Assert.Equal(HttpStatusCode.BadRequest, await ReportAsync("FORGED1", "-50", member.Phone));
+        Assert.Equal(HttpStatusCode.BadRequest, await ReportAsync("--", "50", member.Phone));
         Assert.Equal(HttpStatusCode.OK, await ReportAsync("FORGED2", "10001", member.Phone));
         var money = await house.ArrivalAsync("FORGED2", ArrivalStatus.Unmatched);
         Assert.Equal(ArrivalDoubt.NotConfirmed, money.Doubt);
@@ -198,13 +249,15 @@ public sealed class ArrivalTests(PhoneHouse house) : IClassFixture<PhoneHouse>
     }
 
     [Theory]
-    [InlineData(PaymentRail.MobileMoney, "HAND0001")]
-    [InlineData(PaymentRail.Bank, "HAND0002")]
-    public async Task Money_that_was_entered_by_hand_is_not_booked_again_or_given_back(PaymentRail rail, string id)
+    [InlineData(PaymentRail.MobileMoney, "HAND0001", 400)]
+    [InlineData(PaymentRail.Bank, "HAND0002", 400)]
+    [InlineData(PaymentRail.Bank, "HAND0003", 4_000)]
+    public async Task Money_that_was_entered_by_hand_is_not_booked_again_or_given_back(
+        PaymentRail rail, string id, int amount)
     {
         var (member, loan) = await LoanAsync();
         await Lender.DoAsync(new AddRepayment(loan, Kes("400"), rail, id.ToLowerInvariant()));
-        Assert.Equal(ArrivalDoubt.ReferenceUsed, await DoubtAsync(new { amount = 400, msisdn = member.Phone, id }));
+        Assert.Equal(ArrivalDoubt.ReferenceUsed, await DoubtAsync(new { amount, msisdn = member.Phone, id }));
         var key = (await house.ArrivalAsync(id, ArrivalStatus.Unmatched)).Key;
         await RefusesAsync(Codes.IllegalState, Lender.DoAsync(new ReturnArrival(key)));
         await RefusesAsync(Codes.IllegalState, Lender.DoAsync(new AssignArrival(key, loan)));
@@ -229,6 +282,17 @@ public sealed class ArrivalTests(PhoneHouse house) : IClassFixture<PhoneHouse>
             """);
         using var _ = await Http.PostAsync($"{rail.OrderOf(OrderKind.Prompt, code, Kes("60")).Callback}result", body);
         Assert.Equal(ArrivalDoubt.NotConfirmed, (await house.ArrivalAsync("FORGED4", ArrivalStatus.Unmatched)).Doubt);
+    }
+
+    [Theory]
+    [InlineData("error-but-paid", PayoutStatus.Paid, LoanStatus.Disbursed)]
+    [InlineData("error", PayoutStatus.Failed, LoanStatus.Approved)]
+    public async Task After_an_internal_failure_the_status_of_a_payout_decides(
+        string payout, PayoutStatus status, LoanStatus loanStatus)
+    {
+        await house.Sim.ModeAsync(new { payout });
+        var sent = await house.PayOutAsync(await Lender.SignedAsync());
+        Assert.Equal((status, loanStatus), (sent.Status, (await Lender.LoanAsync(sent.LoanKey)).Status));
     }
 
     [Fact]
@@ -259,38 +323,6 @@ public sealed class ArrivalTests(PhoneHouse house) : IClassFixture<PhoneHouse>
         await house.UntilAsync(async () => await RepaidAsync(loan), paid => paid.Count == (prompt == "ok" ? 1 : 0));
         Assert.Equal(prompt == "decline" ? 0 : 1,
             (await house.SimsAsync("payments")).Count(one => one.GetProperty("ref").GetString() == code));
-    }
-
-    [Fact]
-    public async Task Settings_are_checked_tried_and_never_shown_or_stored_in_the_open()
-    {
-        var settings = new Dictionary<string, string>(MomoSim.MpesaSettings) { ["consumerSecret"] = "wrong" };
-        await RefusesAsync(Codes.RailUnavailable, Lender.ConnectAsync(Daraja.Kind, house.Sim.Url, settings));
-        settings.Remove("consumerSecret");
-        await RefusesAsync(Codes.Validation, Lender.ConnectAsync(Daraja.Kind, house.Sim.Url, settings));
-        await RefusesAsync(Codes.Forbidden, Lender.AskAsync(new ListRails(), Lender.Agent.Caller));
-        settings["consumerSecret"] = " sim-secret\n";
-        var again = await Lender.ConnectAsync(Daraja.Kind, house.Sim.Url, settings);
-        Assert.Equal(house.Rail.ConfirmationUrl, again.ConfirmationUrl);
-        Assert.All(
-            again.Settings, one => Assert.Equal(one.IsSecret, one.Value is null && one.Name != "payoutShortCode"));
-        var stored = await house.Desks.Accounts.Store.DoAsync(db => Task.FromResult(db.Rails.Single().Setup!));
-        Assert.DoesNotContain("sim-", Encoding.Latin1.GetString(System.Buffers.Text.Base64Url.DecodeFromChars(stored)));
-    }
-
-    [Fact]
-    public async Task Reports_are_taken_only_from_the_named_callers_and_at_the_newest_address()
-    {
-        await using var own = await PhoneHouse.StartAsync();
-        var connect = new ConnectRail("MPESA", $"{own.Sim.Url}",
-            [.. MomoSim.MpesaSettings.Select(one => new RailSetting(one.Key, one.Value))]);
-        await own.Lender.DoAsync(connect with { Callers = ["203.0.113.0/24"] });
-        Assert.Equal(HttpStatusCode.NotFound, await ReportAsync("A1", "5", "", own.Rail.ConfirmationUrl));
-        var renewed = await own.Lender.DoAsync(connect with { Callers = ["127.0.0.1"], RenewAddress = true });
-        Assert.Equal(HttpStatusCode.NotFound, await ReportAsync("A1", "5", "", own.Rail.ConfirmationUrl));
-        Assert.Equal(HttpStatusCode.OK, await ReportAsync("A1", "5", "", renewed.ConfirmationUrl));
-        await own.Lender.DoAsync(new DisconnectRail("MPESA"));
-        Assert.Equal(HttpStatusCode.NotFound, await ReportAsync("A2", "5", "", renewed.ConfirmationUrl));
     }
 
     internal static async Task RefusesAsync(string code, Task work) =>

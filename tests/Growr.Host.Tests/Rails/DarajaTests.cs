@@ -100,7 +100,7 @@ public sealed class DarajaTests : IAsyncLifetime
     {
         var mpesa = await _bench.SimulatedAsync(Daraja.Kind, MomoSim.MpesaSettings);
         await _bench.Sim.ModeAsync(new { down = true });
-        Assert.NotNull(await mpesa.ConnectAsync(_bench.Url, _bench.Url, Never));
+        Assert.NotNull(await mpesa.ConnectAsync(_bench.Url, Never));
         Assert.Equal(RailOutcome.NotSent, (await mpesa.SendAsync(_bench.Order(OrderKind.Payout), Never)).Outcome);
         Assert.Null(await mpesa.ListAsync(Morning, Morning, Never));
     }
@@ -122,7 +122,9 @@ public sealed class DarajaTests : IAsyncLifetime
     [InlineData("M-Pesa", """{"ResponseCode":"0"}""", "m-pesa")]
     public async Task Addresses_that_would_not_be_called_do_not_connect(string path, string body, string why)
     {
-        var fault = await Answering(200, body).ConnectAsync(_bench.Url, new Uri(_bench.Url, path), Never);
+        var (mpesa, address) = (Answering(200, body), new Uri(_bench.Url, path));
+        var fault = await mpesa.ConnectAsync(address, Never)
+            ?? (await mpesa.RegisterAsync(_bench.Url, address, Never))?.Message;
         Assert.Contains(why, fault, StringComparison.Ordinal);
     }
 
@@ -130,7 +132,7 @@ public sealed class DarajaTests : IAsyncLifetime
     public async Task Addresses_that_this_node_has_registered_before_connect_again()
     {
         var mpesa = _bench.Answering(Daraja.Kind, MomoSim.MpesaSettings, 200, Registered, isRegistered: true);
-        Assert.Null(await mpesa.ConnectAsync(_bench.Url, new Uri(_bench.Url, "back"), Never));
+        Assert.Null(await mpesa.RegisterAsync(_bench.Url, new Uri(_bench.Url, "back"), Never));
     }
 
     [Theory]
@@ -145,6 +147,20 @@ public sealed class DarajaTests : IAsyncLifetime
               "ResultParameters": { "ResultParameter": { "Key": "TransactionStatus", "Value": "{{status}}" } } } }
             """);
         Assert.Equal(outcome, Answering().ReadNews(OrderKind.Payout, Daraja.StatusEnding, body)!.Outcome);
+    }
+
+    [Theory]
+    [InlineData("1", RailOutcome.Failed)]
+    [InlineData("2040", RailOutcome.Failed)]
+    [InlineData("SFC_IC0003", RailOutcome.Failed)]
+    [InlineData("15", RailOutcome.Waiting)]
+    [InlineData("17", RailOutcome.Unknown)]
+    [InlineData("9999", RailOutcome.Unknown)]
+    public void Only_a_documented_refusal_ends_a_payout_or_a_return(string code, RailOutcome outcome)
+    {
+        var body = ProviderJson.Parse($$"""{ "Result": { "ResultCode": "{{code}}" } }""");
+        foreach (var kind in (OrderKind[])[OrderKind.Payout, OrderKind.Return])
+            Assert.Equal(outcome, Answering().ReadNews(kind, Daraja.ResultEnding, body)!.Outcome);
     }
 
     [Theory]
@@ -178,7 +194,8 @@ public sealed class DarajaTests : IAsyncLifetime
     private async Task<IMoneyProvider> ConnectedAsync()
     {
         var mpesa = await _bench.SimulatedAsync(Daraja.Kind, MomoSim.MpesaSettings);
-        Assert.Null(await mpesa.ConnectAsync(new Uri(_bench.Url, "back/may"), new Uri(_bench.Url, "back/did"), Never));
+        Assert.Null(await mpesa.ConnectAsync(new Uri(_bench.Url, "back/did"), Never));
+        Assert.Null(await mpesa.RegisterAsync(new Uri(_bench.Url, "back/may"), new Uri(_bench.Url, "back/did"), Never));
         return mpesa;
     }
 

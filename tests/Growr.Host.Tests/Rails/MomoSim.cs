@@ -63,6 +63,8 @@ internal sealed class MomoSim : IAsyncDisposable
 
     public Task ReverseAsync(string id) => SendAsync("reverse", new { id });
 
+    public Task ReviveAsync() => SendAsync("revive", new { });
+
     public Task ExpireTokensAsync() => SendAsync("expire", new { });
 
     public Task<JsonElement> StateAsync() => SendAsync("state", null);

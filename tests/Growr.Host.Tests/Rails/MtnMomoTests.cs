@@ -45,7 +45,7 @@ public sealed class MtnMomoTests : IAsyncLifetime
     {
         var settings = new Dictionary<string, string>(MomoSim.MomoSettings) { [name] = value };
         var momo = await _bench.SimulatedAsync(MtnMomo.Kind, settings);
-        Assert.NotNull(await momo.ConnectAsync(_bench.Url, _bench.Url, Never));
+        Assert.NotNull(await momo.ConnectAsync(_bench.Url, Never));
     }
 
     [Theory]
@@ -68,7 +68,7 @@ public sealed class MtnMomoTests : IAsyncLifetime
     private async Task<IMoneyProvider> ConnectedAsync()
     {
         var momo = await _bench.SimulatedAsync(MtnMomo.Kind, MomoSim.MomoSettings);
-        Assert.Null(await momo.ConnectAsync(_bench.Url, _bench.Url, Never));
+        Assert.Null(await momo.ConnectAsync(_bench.Url, Never));
         return momo;
     }
 

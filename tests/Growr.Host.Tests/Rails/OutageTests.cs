@@ -79,6 +79,7 @@ public sealed class OutageTests(PostgresServer server) : IDisposable
         Assert.True((await lender.AskAsync(new ListRails())).Single(rail => rail.Url is not null).IsPaused);
         await ArrivalTests.RefusesAsync(
             Codes.RailUnavailable, lender.DoAsync(new SendPayout(payout), lender.SecondAdmin));
+        Assert.Single(await lender.AskAsync(new ListRestoreHolds()));
         Assert.Equal(0, await restored.Api.Gate.Desks.Accounts.Store.DoAsync(db => db.Texts.CountAsync()));
     }
 

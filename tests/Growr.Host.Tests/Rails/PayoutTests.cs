@@ -45,6 +45,24 @@ public sealed class PayoutTests
         }
     }
 
+    [Fact, Slow]
+    public async Task A_transfer_that_MoMo_pays_after_calling_it_failed_is_listed_and_not_followed_by_another()
+    {
+        await using var house = await PhoneHouse.StartAsync(new() { Provider = MtnMomo.Kind });
+        var (again, left) = (await house.Lender.SignedAsync(), await house.Lender.SignedAsync());
+        await house.Sim.ModeAsync(new { payout = "error" });
+        var (first, other) = (await house.PayOutAsync(again), await house.PayOutAsync(left));
+        Assert.Equal((PayoutStatus.Failed, "INTERNAL_PROCESSING_ERROR"), (first.Status, first.Why));
+        await house.Sim.ModeAsync(new { payout = "ok" });
+        await house.Sim.ReviveAsync();
+
+        // The clock stands, so only the next payout makes the node ask.
+        Assert.Equal(PayoutStatus.Failed, (await house.PayOutAsync(again)).Status);
+        Assert.Equal(PayoutDoubt.PaidAfterAll, (await house.Lender.AskAsync(new FindPayout(first.Key)))!.Doubt);
+        await house.PayoutAsync(other.Key, one => one.Doubt == PayoutDoubt.PaidAfterAll, seconds: 30);
+        Assert.Equal(2, (await house.SimsAsync("payouts")).Count);
+    }
+
     [Fact]
     public async Task Nobody_sends_alone_and_nobody_ends_or_confirms_what_is_on_its_way()
     {

@@ -30,17 +30,21 @@ internal sealed class Daraja : IMoneyProvider
         _api = new ProviderApi(account, TokenRequest, IsTokenRefused);
     }
 
-    public string? Paybill => ShortCode;
+    public string? Paybill => _account.IsPayoutsOnly ? null : ShortCode;
 
     public string PayingAccount => PayoutShortCode;
 
+    public bool MayPayFailed => false;
+
     private string ShortCode => _account.Settings["shortCode"];
     private string PayoutShortCode => Setting("payoutShortCode") ?? ShortCode;
+    private string? PullNumber => Paybill is null ? null : Setting("pullNumber");
     private string? Initiator => Setting("initiatorName");
     private string? Credential => Setting("securityCredential");
 
-    public bool Takes(OrderKind kind) =>
-        kind == OrderKind.Prompt ? Setting("passkey") is not null : Initiator is not null && Credential is not null;
+    public bool Takes(OrderKind kind) => kind == OrderKind.Prompt
+        ? Paybill is not null && Setting("passkey") is not null
+        : Initiator is not null && Credential is not null;
 
     public string? FaultOf(Money amount) =>
         amount.Currency != DarajaJson.Shillings ? "M-Pesa moves only Kenyan shillings."
@@ -48,15 +52,42 @@ internal sealed class Daraja : IMoneyProvider
         : amount.MinorUnits is <= 0 or > CentsMax ? "M-Pesa moves from 1 to 250,000 shillings at a time."
         : null;
 
-    public async Task<string?> ConnectAsync(Uri validation, Uri confirmation, CancellationToken stop)
+    public async Task<string?> ConnectAsync(Uri confirmation, CancellationToken stop)
     {
-        var urls = $"{validation.AbsoluteUri} {confirmation.AbsoluteUri}";
-        if (ForbiddenWords.FirstOrDefault(word => Has(urls, word)) is { } forbidden)
+        if (ForbiddenWords.FirstOrDefault(word => Has(confirmation.AbsoluteUri, word)) is { } forbidden)
             return $"M-Pesa does not call addresses that contain \"{forbidden}\". Change the node's public URL.";
         if (!await _api.SignInAsync(stop))
             return "M-Pesa did not issue a token. Check the URL, the consumer key and the consumer secret.";
-        // The addresses go last: once M-Pesa has them, nothing may fail any more.
-        return await RegisterPullAsync(confirmation, stop) ?? await RegisterAsync(validation, confirmation, stop);
+        return await RegisterPullAsync(confirmation, stop);
+    }
+
+    public async Task<RegistrationFault?> RegisterAsync(Uri validation, Uri confirmation, CancellationToken stop)
+    {
+        if (Paybill is null) return null;
+        // "Completed": a payment is taken even while the node cannot be asked.
+        var urls = new
+        {
+            ShortCode,
+            ResponseType = "Completed",
+            ConfirmationURL = confirmation.AbsoluteUri,
+            ValidationURL = validation.AbsoluteUri,
+        };
+        var answer = await PostAsync("mpesa/c2b/v2/registerurl", urls, stop);
+        // An app is entitled to one of the two versions, and the other refuses its token.
+        if (answer.IsUnauthorized) answer = await PostAsync("mpesa/c2b/v1/registerurl", urls, stop);
+        // They cannot be read back, so payments might be reported to somebody else.
+        if (Has(MessageOf(answer), "already registered"))
+            return _account.IsRegistered
+                ? null
+                : new("This short code already has URLs. Delete them in the Daraja portal and connect again, or "
+                    + "connect for payouts only.");
+        if (IsAccepted(answer) || (answer.IsSuccess && MessageOf(answer)?.ToUpperInvariant() == "SUCCESS"))
+            return null;
+        return CodeOf(answer) is null && answer.NotAccepted(null).Outcome == RailOutcome.Unknown
+            ? new("M-Pesa did not say whether it has the node's addresses. Connect again with the same settings.",
+                MayHaveWorked: true)
+            : new($"M-Pesa did not register the node's addresses ({answer.Why(CodeOf(answer))}). Check the short "
+                + "code.");
     }
 
     public async Task<RailNews> SendAsync(RailOrder order, CancellationToken stop)
@@ -104,7 +135,7 @@ internal sealed class Daraja : IMoneyProvider
         DateTimeOffset from, DateTimeOffset to, CancellationToken stop)
     {
         var payments = new List<RailPayment>();
-        if (Setting("pullNumber") is null) return payments;
+        if (PullNumber is null) return payments;
         var seen = new HashSet<string?>();
         for (int page = 0, offset = 0; page < PagesMax; page++)
         {
@@ -145,32 +176,9 @@ internal sealed class Daraja : IMoneyProvider
         ? """{"ResultCode":"0","ResultDesc":"Accepted"}"""
         : """{"ResultCode":"C2B00012","ResultDesc":"Rejected"}""";
 
-    private async Task<string?> RegisterAsync(Uri validation, Uri confirmation, CancellationToken stop)
-    {
-        // "Completed": a payment is taken even while the node cannot be asked.
-        var urls = new
-        {
-            ShortCode,
-            ResponseType = "Completed",
-            ConfirmationURL = confirmation.AbsoluteUri,
-            ValidationURL = validation.AbsoluteUri,
-        };
-        var answer = await PostAsync("mpesa/c2b/v2/registerurl", urls, stop);
-        // An app is entitled to one of the two versions, and the other refuses its token.
-        if (answer.IsUnauthorized) answer = await PostAsync("mpesa/c2b/v1/registerurl", urls, stop);
-        // They cannot be read back, so payments might be reported to somebody else.
-        if (Has(MessageOf(answer), "already registered"))
-            return _account.IsRegistered
-                ? null
-                : "This short code already has URLs. Delete them in the Daraja portal, and connect again.";
-        return IsAccepted(answer) || (answer.IsSuccess && MessageOf(answer)?.ToUpperInvariant() == "SUCCESS")
-            ? null
-            : $"M-Pesa did not register the node's addresses ({answer.Why(CodeOf(answer))}). Check the short code.";
-    }
-
     private async Task<string?> RegisterPullAsync(Uri confirmation, CancellationToken stop)
     {
-        if (Setting("pullNumber") is not { } number) return null;
+        if (PullNumber is not { } number) return null;
         var answer = await PostAsync("pulltransactions/v1/register", new
         {
             ShortCode,

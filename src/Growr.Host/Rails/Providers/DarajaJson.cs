@@ -21,7 +21,7 @@ internal static class DarajaJson
         return new RailNews(RailOutcome.Done)
         {
             Ticket = ticket,
-            Proof = ProviderJson.CodeOf(ValueOf(items, "MpesaReceiptNumber")),
+            Proof = ProviderJson.ProofOf(ValueOf(items, "MpesaReceiptNumber")),
             Amount = ProviderJson.AmountOf(ValueOf(items, "Amount"), Shillings),
             At = TimeOf(ValueOf(items, "TransactionDate")),
         };
@@ -34,11 +34,14 @@ internal static class DarajaJson
         // Type 1 announces another message, and a duplicate is not the end of the first request.
         if (result.TextOf("ResultType") == "1" || code == Duplicate) return new RailNews(RailOutcome.Waiting);
         if (kind == OrderKind.Return && code == AlreadyReversed) return new RailNews(RailOutcome.Done);
-        if (!IsZero(code)) return new RailNews(RailOutcome.Failed) { Why = code };
+        if (Refusals.Contains(code)) return new RailNews(RailOutcome.Failed) { Why = code };
+        // A return is repeated by itself, and asking would repeat it at once.
+        if (!IsZero(code))
+            return new RailNews(RailOutcome.Unknown) { Why = code, CallsForQuestion = kind == OrderKind.Payout };
         var items = result.Field("ResultParameters").Field("ResultParameter");
         return new RailNews(RailOutcome.Done)
         {
-            Proof = ProviderJson.CodeOf(ValueOf(items, "TransactionReceipt") ?? result.TextOf("TransactionID")),
+            Proof = ProviderJson.ProofOf(ValueOf(items, "TransactionReceipt") ?? result.TextOf("TransactionID")),
             Amount = ProviderJson.AmountOf(ValueOf(items, "TransactionAmount") ?? ValueOf(items, "Amount"), Shillings),
             At = TimeOf(ValueOf(items, "TransactionCompletedDateTime") ?? ValueOf(items, "TransCompletedTime")),
         };
@@ -69,7 +72,7 @@ internal static class DarajaJson
         if (outcome is not (RailOutcome.Done or RailOutcome.Reversed)) return new RailNews(outcome);
         return new RailNews(outcome)
         {
-            Proof = ProviderJson.CodeOf(ValueOf(items, "ReceiptNo")),
+            Proof = ProviderJson.ProofOf(ValueOf(items, "ReceiptNo")),
             Amount = ProviderJson.AmountOf(ValueOf(items, "Amount"), Shillings),
             At = TimeOf(ValueOf(items, "FinalisedTime")),
         };
@@ -92,7 +95,7 @@ internal static class DarajaJson
 
     private static RailPayment? PaymentOf(
         JsonElement body, string id, string sum, string time, string reference, string payer) =>
-        ProviderJson.CodeOf(body.TextOf(id)) is { } proof
+        ProviderJson.ProofOf(body.TextOf(id)) is { } proof
         && ProviderJson.AmountOf(body.TextOf(sum), Shillings) is { } amount
             ? new RailPayment(
                 proof, amount, TimeOf(body.TextOf(time)), body.TextOf(reference) ?? "", body.TextOf(payer) ?? "")
@@ -115,6 +118,10 @@ internal static class DarajaJson
 
     /// <summary>The error of an STK query while the prompt is open. Other faults have the same code.</summary>
     public const string StillProcessing = "500.001.1001";
+
+    // Results that are documented as declined. Others, such as 17 (internal failure), do not say where the money is.
+    private static readonly string[] Refusals =
+        ["1", "2", "3", "4", "8", "11", "21", "2001", "2006", "2028", "2040", "8006", "SFC_IC0003", "R000002"];
 
     private const string Duplicate = "15";
     private const string AlreadyReversed = "R000001";

@@ -16,18 +16,29 @@ internal interface IMoneyProvider
     /// <summary>Tells the account that payouts come from apart from others at the same address.</summary>
     string PayingAccount { get; }
 
+    /// <summary>Whether a payout that it has called failed may turn out to be paid. It must answer questions at once.
+    /// </summary>
+    bool MayPayFailed { get; }
+
     /// <summary>False if an order of this kind needs a setting that was left out.</summary>
     bool Takes(OrderKind kind);
 
     /// <summary>Why it cannot move this amount, in a sentence for people; null if it can.</summary>
     string? FaultOf(Money amount);
 
-    /// <summary>Tries the credentials, and tells the provider where payments are reported.</summary>
+    /// <summary>Tries the credentials. It may be repeated.</summary>
+    /// <param name="confirmation">Where payments will be reported.</param>
+    /// <param name="stop">Ends the waiting.</param>
+    /// <returns>Why that failed, in a sentence without secrets; null if it worked.</returns>
+    Task<string?> ConnectAsync(Uri confirmation, CancellationToken stop);
+
+    /// <summary>Tells the provider where payments to <see cref="Paybill"/> are reported. It may take that only once.
+    /// </summary>
     /// <param name="validation">Asked before a payment is taken.</param>
     /// <param name="confirmation">Told when it was taken.</param>
     /// <param name="stop">Ends the waiting.</param>
-    /// <returns>Why that failed, in a sentence without secrets; null if it worked.</returns>
-    Task<string?> ConnectAsync(Uri validation, Uri confirmation, CancellationToken stop);
+    /// <returns>Null if it worked, or there is no paybill.</returns>
+    Task<RegistrationFault?> RegisterAsync(Uri validation, Uri confirmation, CancellationToken stop);
 
     /// <summary>Gives an order. The same order is always the same request to the provider.</summary>
     Task<RailNews> SendAsync(RailOrder order, CancellationToken stop);
@@ -51,6 +62,11 @@ internal interface IMoneyProvider
     /// <summary>The JSON that answers a callback; false refuses a payment that is being validated.</summary>
     string Answer(bool isTaken);
 }
+
+/// <summary>Why addresses were not registered.</summary>
+/// <param name="Message">A sentence without secrets.</param>
+/// <param name="MayHaveWorked">True if the provider's answer was lost.</param>
+internal sealed record RegistrationFault(string Message, bool MayHaveWorked = false);
 
 /// <summary>What a provider is asked to do.</summary>
 internal enum OrderKind
@@ -147,6 +163,9 @@ internal sealed record ProviderAccount(
 {
     /// <summary>Whether the provider has had this node's addresses for this account before.</summary>
     public bool IsRegistered { get; init; }
+
+    /// <inheritdoc cref="RailSetup.IsPayoutsOnly"/>
+    public bool IsPayoutsOnly { get; init; }
 
     public override string ToString() => $"account at {Url.Host}";
 }

@@ -32,6 +32,9 @@ internal sealed class MtnMomo : IMoneyProvider
 
     public string? Paybill => null;
 
+    // Its most common reason, INTERNAL_PROCESSING_ERROR, also stands for a wallet platform that did not answer.
+    public bool MayPayFailed => true;
+
     private string CurrencyCode => _account.Settings["currency"];
 
     // The sandbox knows no other currency than the euro.
@@ -40,15 +43,16 @@ internal sealed class MtnMomo : IMoneyProvider
     public string PayingAccount =>
         $"{_account.Settings["environment"]} {_account.Settings.GetValueOrDefault("disbursementUser")}";
 
-    public bool Takes(OrderKind kind) =>
-        ProductOf(kind) == Collection || DisbursementSettings.All(_account.Settings.ContainsKey);
+    public bool Takes(OrderKind kind) => ProductOf(kind) == Collection
+        ? kind != OrderKind.Prompt || !_account.IsPayoutsOnly
+        : DisbursementSettings.All(_account.Settings.ContainsKey);
 
     public string? FaultOf(Money amount) =>
         amount.Currency.Code != CurrencyCode ? $"This MTN MoMo account moves only {CurrencyCode}."
         : amount.IsPositive ? null
         : "The amount must be above zero.";
 
-    public async Task<string?> ConnectAsync(Uri validation, Uri confirmation, CancellationToken stop)
+    public async Task<string?> ConnectAsync(Uri confirmation, CancellationToken stop)
     {
         if (!Currency.TryParse(CurrencyCode, out _)) return "The currency must be a code of ISO 4217, such as UGX.";
         if (!_account.Settings.Values.All(ProviderApi.FitsHeader))
@@ -59,6 +63,9 @@ internal sealed class MtnMomo : IMoneyProvider
         if (!await _collection.SignInAsync(stop)) return NoToken(Collection);
         return isPaying && !await _disbursement.SignInAsync(stop) ? NoToken(Disbursement) : null;
     }
+
+    public Task<RegistrationFault?> RegisterAsync(Uri validation, Uri confirmation, CancellationToken stop) =>
+        Task.FromResult<RegistrationFault?>(null);
 
     public async Task<RailNews> SendAsync(RailOrder order, CancellationToken stop)
     {
@@ -153,7 +160,7 @@ internal sealed class MtnMomo : IMoneyProvider
         if (body.TextOf("currency") != WireCurrency || !Currency.TryParse(CurrencyCode, out var currency)
             || ProviderJson.AmountOf(body.TextOf("amount"), currency) is not { } amount)
             return new RailNews(RailOutcome.Unknown) { Why = "UNREADABLE_AMOUNT" };
-        var proof = ProviderJson.CodeOf(body.TextOf("financialTransactionId"));
+        var proof = ProviderJson.ProofOf(body.TextOf("financialTransactionId"));
         return new RailNews(RailOutcome.Done) { Proof = proof, Amount = amount };
     }
 

@@ -65,6 +65,9 @@ internal static class ProviderJson
             ? text
             : null;
 
+    /// <summary>The text if it can be the ID of a payment: a code with a letter or a digit.</summary>
+    public static string? ProofOf(string? text) => CodeOf(text)?.Any(char.IsAsciiLetterOrDigit) == true ? text : null;
+
     /// <summary>An amount above zero. Zeros beyond the currency's digits are accepted; nothing is rounded.</summary>
     public static Money? AmountOf(string? text, Currency currency)
     {

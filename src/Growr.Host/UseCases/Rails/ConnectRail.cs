@@ -18,10 +18,12 @@ namespace Growr.Host.UseCases.Rails;
 /// your organization's currency.</param>
 /// <param name="Callers">Addresses or networks from which callbacks are taken; by default all.</param>
 /// <param name="RenewAddress">True to give up the secret address at which payments are reported, for a new one.</param>
+/// <param name="PayoutsOnly">True if another system takes the account's incoming money: the node then leaves the
+/// provider's addresses as they are, and only pays out.</param>
 [Needs(Act.ManageOrganization)]
 internal sealed record ConnectRail(
     string Provider, string Url, ImmutableArray<RailSetting> Settings, Money? TrustedUpTo = null,
-    ImmutableArray<string>? Callers = null, bool RenewAddress = false) : Command<RailView>
+    ImmutableArray<string>? Callers = null, bool RenewAddress = false, bool PayoutsOnly = false) : Command<RailView>
 {
     protected override async Task<RailView> RunAsync(Call call)
     {
@@ -32,15 +34,18 @@ internal sealed record ConnectRail(
             || !money.Rails.MayAsk(url))
             throw RefusedError.Invalid("url", "Give the public https address of the provider's API.");
         var trusted = TrustedUpTo ?? new Money(10_000 * own.Currency.MinorUnitsPerUnit, own.Currency);
-        var setup = new RailSetup(url, Checked(kind), trusted, [.. (Callers ?? []).Select(Network)]);
+        var setup = new RailSetup(url, Checked(kind), trusted, [.. (Callers ?? []).Select(Network)])
+        {
+            IsPayoutsOnly = PayoutsOnly,
+        };
         if (money.Rails.NodeUrl is null)
             throw new RefusedError(Codes.IllegalState,
                 "Providers cannot reach this node yet. Ask its operator to start it with --public-url.");
-        call.Node.Release.Require(Releases.Second);
+        call.Node.Release.Require(PayoutsOnly ? Releases.Third : Releases.Second);
         if (await money.Rails.ConnectAsync(own.Id, kind, setup, call.NewId("rail"), RenewAddress) is { } fault)
             throw new RefusedError(Codes.RailUnavailable, fault);
         money.Wake(own.Id);
-        return RailView.Of(kind, (await call.RailsAsync()).Find(rail => rail.Kind == kind));
+        return RailView.Of(kind, (await call.RailsAsync()).Find(rail => rail.Kind == kind), call.NewId("rail"));
     }
 
     private Dictionary<string, string> Checked(ProviderKind kind)

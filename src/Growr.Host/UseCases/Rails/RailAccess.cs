@@ -17,6 +17,18 @@ internal static class RailAccess
             rail.IsWorking && (provider ?? rail.Kind.Name) == rail.Kind.Name && can(rail.Provider))
         ?? throw new RefusedError(Codes.RailUnavailable, "No provider of mobile money is connected for this.");
 
+    /// <summary>The same for money that is to leave.</summary>
+    /// <exception cref="RefusedError">RAIL_UNAVAILABLE, also while payouts are held after a restore.</exception>
+    public static async Task<Rail> PayingRailAsync(this Call call, string? provider, OrderKind kind)
+    {
+        var rail = await call.RailAsync(provider, one => one.Takes(kind));
+        return await call.Desks.MobileMoney.Holds.AreOnAsync(rail)
+            ? throw new RefusedError(Codes.RailUnavailable, "The node was restored from a backup, and may have sent "
+                + "this money before. Compare the provider's statement first: under Mobile money in the office, or "
+                + "with resumePayouts.")
+            : rail;
+    }
+
     public static ProviderKind KindOf(string provider) => MoneyProviders.Named(provider) ?? throw RefusedError.Invalid(
         "provider", $"Name one of these providers: {string.Join(", ", MoneyProviders.All.Select(one => one.Name))}.");
 
@@ -67,7 +79,7 @@ internal static class RailAccess
     /// <exception cref="RefusedError">ILLEGAL_STATE: a repayment that people have entered is this money.</exception>
     public static async Task RequireNotEnteredAsync(this Call call, ArrivedMoney money)
     {
-        if (await call.Desks.MobileMoney.Reports.IsEnteredByHandAsync(call.Tenant, money.Proof, money.Amount))
+        if (await call.Desks.MobileMoney.Reports.IsEnteredByHandAsync(call.Tenant, money.Proof))
             throw new RefusedError(Codes.IllegalState, "A repayment has this reference. Reverse it first.");
     }
 

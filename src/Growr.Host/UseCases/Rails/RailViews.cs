@@ -14,12 +14,23 @@ namespace Growr.Host.UseCases.Rails;
 /// <param name="IsPaused">True after a restore: nothing is sent until an admin connects it again.</param>
 /// <param name="TrustedUpTo">Larger payments count only once the provider has confirmed them.</param>
 /// <param name="Callers">Networks from which callbacks are taken; empty for all.</param>
-/// <param name="ConfirmationUrl">Where the provider reports payments. Keep it secret.</param>
+/// <param name="ConfirmationUrl">Where the provider reports payments. Keep it secret. It is only in the answer of the
+/// `connectRail` that makes it, and null elsewhere.</param>
+/// <param name="TakesReports">True if the provider reports payments at such an address.</param>
+/// <param name="NeedsNewAddress">True once an admin who may know that address was removed or blocked. Every payment
+/// then counts only when the provider has confirmed it, until you connect with `renewAddress`.</param>
 internal sealed record RailView(
     string Provider, string Title, ImmutableArray<RailSettingView> Settings, string? Url, bool IsPaused,
-    Money? TrustedUpTo, ImmutableArray<string> Callers, string? ConfirmationUrl)
+    Money? TrustedUpTo, ImmutableArray<string> Callers, string? ConfirmationUrl, bool TakesReports,
+    bool NeedsNewAddress)
 {
-    public static RailView Of(ProviderKind kind, Rail? rail) => new(
+    /// <summary>True if the node only pays out through it, and takes no repayments.</summary>
+    public bool IsPayoutsOnly { get; init; }
+
+    /// <param name="kind">The provider.</param>
+    /// <param name="rail">Null if it is not connected.</param>
+    /// <param name="madeAddress">The ID of an address that the caller's command would have made.</param>
+    public static RailView Of(ProviderKind kind, Rail? rail, string? madeAddress = null) => new(
         kind.Name, kind.Title,
         [
             .. kind.Settings.Select(one => new RailSettingView(one.Name, one.IsSecret, one.IsRequired,
@@ -27,9 +38,13 @@ internal sealed record RailView(
         ],
         rail?.Setup.Url.AbsoluteUri, rail?.Row.IsPaused == true, rail?.Setup.TrustedUpTo,
         [.. rail?.Setup.Callers ?? []],
-        rail is { IsWorking: true, Provider.Paybill: not null }
+        rail is { IsWorking: true, Provider.Paybill: not null } && rail.Row.AddressId == madeAddress
             ? rail.AddressOf(Rail.Payments, Rail.Confirmation).AbsoluteUri
-            : null);
+            : null,
+        rail?.Provider.Paybill is not null, rail?.IsAddressExposed == true)
+    {
+        IsPayoutsOnly = rail?.Setup.IsPayoutsOnly == true,
+    };
 
     public override string ToString() => Provider;
 }
@@ -55,7 +70,11 @@ internal sealed record RailSetting(string Name, string Value)
 /// <param name="Paybill">The business number to pay to; null if there is none.</param>
 /// <param name="HasPrompts">True if the provider can ask a borrower on their phone to pay.</param>
 /// <param name="HasPayouts">True if the node can send money through it.</param>
-internal sealed record PaymentWay(string Provider, string Title, string? Paybill, bool HasPrompts, bool HasPayouts);
+internal sealed record PaymentWay(string Provider, string Title, string? Paybill, bool HasPrompts, bool HasPayouts)
+{
+    /// <summary>True if borrowers can repay through it.</summary>
+    public bool HasRepayments => HasPrompts || Paybill is not null;
+}
 
 /// <summary>A repayment by mobile money that the node waits for.</summary>
 /// <param name="Code">What the payer types as the account.</param>

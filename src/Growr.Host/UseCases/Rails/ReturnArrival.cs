@@ -12,7 +12,7 @@ internal sealed record ReturnArrival([property: Id] string Key) : Command<Arrive
     protected override async Task<ArrivedMoney> RunAsync(Call call)
     {
         var money = await call.ArrivalAsync(Key);
-        await call.RailAsync(money.Provider, provider => provider.Takes(OrderKind.Return));
+        await call.PayingRailAsync(money.Provider, OrderKind.Return);
         // Its payer would have the money and the repayment.
         await call.RequireNotEnteredAsync(money);
         return await call.ChangeAsync(new ArrivalCommands.OrderReturn(call.ArrivalId(Key), call.Command, call.User));

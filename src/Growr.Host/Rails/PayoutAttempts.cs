@@ -1,0 +1,35 @@
+using Growr.Actors.Books;
+using Growr.Actors.Common;
+using Growr.Actors.Payments;
+using Growr.Actors.Rails;
+using Growr.Host.Node;
+using Growr.Host.UseCases.Registers;
+
+namespace Growr.Host.Rails;
+
+/// <summary>The payouts of one loan in one direction, one after the other.</summary>
+internal sealed class PayoutAttempts(GrowrNode node)
+{
+    /// <summary>The order for a payment, numbered after the earlier ones.</summary>
+    public async Task<PayoutOrder> OrderAsync(Rail rail, PaymentView payment, DateOnly today)
+    {
+        var order = new PayoutOrder(rail.Kind.Name, rail.Account, payment.Facts.Amount, today);
+        var number = PayoutAttempt.NumberOf(order, await BeforeAsync(rail.Tenant, payment));
+        var numbered = order with { Attempt = new(payment.Facts.LoanKey, payment.Facts.Direction, number) };
+        // Payouts do not wait for the upgrade of a cluster, and its older members must make the same ID.
+        return node.Release.Admit(numbered) is null ? numbered : order;
+    }
+
+    /// <summary>The payouts that came before a payment that waits.</summary>
+    public async Task<List<PayoutView>> BeforeAsync(TenantId tenant, PaymentView payment)
+    {
+        var books = node.BooksOf(tenant);
+        await books.WholeAsync();
+        var earlier = await Task.WhenAll(
+            from row in books.Read("payments").Rows(BookKeys.PaymentsOf(payment.Facts.LoanKey))
+            let other = PaymentEntry.Of(row.Value)
+            where other.Direction == payment.Facts.Direction && other.Key != payment.Key
+            select node.Entities.Query<PayoutView>(new GetPayout(Payout.IdOf(tenant, other.Key))));
+        return [.. earlier.OfType<PayoutView>()];
+    }
+}

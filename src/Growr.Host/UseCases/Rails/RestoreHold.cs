@@ -1,0 +1,53 @@
+using Growr.Actors.Common;
+using Growr.Actors.Statements;
+using Growr.Host.Rails.Providers;
+using Growr.Host.UseCases.Statements;
+
+namespace Growr.Host.UseCases.Rails;
+
+/// <summary>A provider through which no money leaves until its statement was compared with the books.</summary>
+/// <param name="Provider">Name of the provider, such as MPESA.</param>
+/// <param name="Title">What people call it.</param>
+/// <param name="Since">The first day of which the books may lack payouts.</param>
+internal sealed record RestoreHold(string Provider, string Title, DateOnly Since)
+{
+    public static async Task<RestoreHold?> FindAsync(Call call, ProviderKind kind) =>
+        await call.Desks.MobileMoney.Holds.SinceAsync(call.OwnTenant, kind.Name) is { } since
+            ? new(kind.Name, kind.Title, (await call.Node.Dates.DaysOfAsync(call.Organization))(since - Margin))
+            : null;
+
+    /// <summary>Lets money leave again if the books have all that the statement shows as paid. Always true.</summary>
+    /// <param name="call">Of an admin.</param>
+    /// <param name="provider">Whose statement it is.</param>
+    /// <param name="read">Reads the statement.</param>
+    /// <param name="wishes">What the caller says of it.</param>
+    /// <param name="notForLoans">Lines that do not belong in the books, as the refusal names them.</param>
+    /// <exception cref="RefusedError">VALIDATION, or ILLEGAL_STATE with the lines that the books lack.</exception>
+    public static async Task<bool> EndAsync(
+        Call call, string provider, Func<StatementHints, Task<Statement>> read, StatementWishes wishes,
+        IEnumerable<string> notForLoans)
+    {
+        if (await FindAsync(call, RailAccess.KindOf(provider)) is not { Since: var since })
+            return true;
+        var found = await new StatementDesk(call.Node)
+            .ReconcileAsync(call.Caller, async hints => Recent(await read(hints)), wishes);
+        if (found.UnknownPayouts(since, notForLoans) is [_, ..] lines)
+            throw new RefusedError(Codes.IllegalState, "The statement shows money going out that the books do not "
+                + $"have: {string.Join(", ", lines.Take(NamedMax))}. Confirm each payout of a loan with its reference, "
+                + "and name the others as not for loans.");
+        await call.Desks.MobileMoney.Holds.LiftAsync(call.Tenant, provider);
+        call.Desks.MobileMoney.Wake(call.Tenant);
+        return true;
+
+        Statement Recent(Statement statement) =>
+            statement.Periods.IsEmpty || statement.Periods.Any(period => period.Until >= since)
+                ? statement
+                : throw RefusedError.Invalid(
+                    "statement", $"This statement ends before the backup. Send the one from {since:O} until today.");
+    }
+
+    private const int NamedMax = 50;
+
+    // The tables of a backup may be a moment newer than its events.
+    private static readonly TimeSpan Margin = TimeSpan.FromHours(1);
+}
