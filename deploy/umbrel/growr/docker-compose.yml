@@ -39,4 +39,5 @@ services:
       - "49737:49737"
     volumes:
       - ${APP_DATA_DIR}/data:/data
+      - ${APP_DATA_DIR}/backups:/backups
       - ${APP_DATA_DIR}/tls:/tls:ro

@@ -34,7 +34,7 @@ internal static class AuditCommand
         if (damaged == 0) return 0;
         if (audits.Exists(audit => audit.Cluster?.Finding() is not null))
             throw new UserError($"The database is older than the books in {folder}. Keep the folder, stop all members "
-                + "and restore the newest backup.");
+                + "and restore the newest backup. If there is no newer one, run growr book accept-loss.");
         throw new UserError(
             $"{damaged} of {audits.Count} books in {folder} {(damaged == 1 ? "is" : "are")} not intact. Keep a copy of "
                 + "the folder. growr book rebuild KEY empties a damaged book of this node, and the next start writes "

@@ -63,7 +63,7 @@ internal static class KeyCommand
             from organization in owner.Organizations(keys)
             from kind in AllBooks.Kinds
             where !kind.IsPublic
-            let name = BookCores.NameOf(organization.Id, kind)
+            let name = BookCores.NameOf(organization.Id, kind, organization.BookEdition)
             let core = keys.Writer(name).CoreKey
             where byKey ? core == key : kind.Name == nameOrKey
             select new FullBook(organization.Label, kind.Name, core, EncryptionKey(keys, name))).ToList();

@@ -68,24 +68,31 @@ internal sealed class StoredBooks : IDisposable
         ? _owner.Read(connection => ClusterLengths.Read(connection, tenant, Cores.Open(book.Key)))
         : null;
 
+    /// <summary>Why a book of this node cannot go on although its bytes are sound; null for one that can.</summary>
+    public BookFinding? StandstillOf(StoredBook book) =>
+        BookFinding.OfStandstill(Cores.Open(book.Key), isOwn: true) ?? LengthsOf(book)?.Finding();
+
     public void Dispose()
     {
         _keys.Dispose();
         Cores.Dispose();
     }
 
-    private IEnumerable<StoredBook> Known(IEnumerable<Organization> organizations)
+    private IEnumerable<StoredBook> Known(IReadOnlyList<Organization> organizations)
     {
         var left = Cores.Keys.ToHashSet();
         foreach (var organization in organizations)
             foreach (var kind in AllBooks.Kinds)
             {
-                var name = BookCores.NameOf(organization.Id, kind);
+                var name = BookCores.NameOf(organization.Id, kind, organization.BookEdition);
                 var key = _keys.Writer(name).CoreKey;
                 if (!left.Remove(key)) continue;
                 var encryption = kind.IsPublic ? null : _keys.Encryption(name);
                 yield return new StoredBook(key, organization.Label, kind, encryption) { Tenant = organization.Id };
             }
+        // Books that were given up stay on the disk, and are nobody's concern any more.
+        left.ExceptWith(organizations.SelectMany(one => BookCores.NamesOf(one.Id, one.BookEditions ?? []))
+            .Select(name => _keys.Writer(name).CoreKey));
         foreach (var key in left.OrderBy(key => key.ToId(), StringComparer.Ordinal)) yield return new StoredBook(key, null, null, null);
     }
 }

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using Akka.Actor;
 using Growr.Actors.Common;
 using Growr.Host.Cli;
+using Growr.Host.Tenancy;
 using Npgsql;
 
 namespace Growr.Host.Clustering;
@@ -9,7 +10,8 @@ namespace Growr.Host.Clustering;
 /// <summary>
 /// Whether a member may answer from what it has in memory. It may while it reaches the majority, and the database has
 /// confirmed its slots and its clock within the last three seconds. The others need longer than that to replace a
-/// member that is frozen or cut off, so it has stopped answering by then.
+/// member that is frozen or cut off, so it has stopped answering by then. A synchronous standby must confirm it, too:
+/// PostgreSQL shows a commit whose wait for the standby was cancelled, and nothing may be built on that.
 /// </summary>
 /// <param name="database">Connection string of the cluster's PostgreSQL.</param>
 /// <param name="fence">Has the slots.</param>
@@ -18,7 +20,7 @@ namespace Growr.Host.Clustering;
 internal sealed class MemberLease(string database, HomeFence fence, Func<bool> reachesMajority, TimeProvider clock)
 {
     private volatile Confirmation? _last;
-    private long _newestEvent;
+    private (long Number, TenantId Owner) _newest;
     private long _since;
     private volatile bool _isOver;
 
@@ -32,6 +34,9 @@ internal sealed class MemberLease(string database, HomeFence fence, Func<bool> r
         && Stopwatch.GetElapsedTime(last.Timestamp) < ValidFor
         && (clock.GetUtcNow() - last.At).Duration() < ValidFor
         && reachesMajority();
+
+    /// <summary>Whether the database may show what its synchronous standby lacks.</summary>
+    public bool AwaitsStandby { get; private set; }
 
     /// <summary>For how long the database has answered without a gap.</summary>
     public TimeSpan Unbroken => _last is null ? TimeSpan.Zero : Stopwatch.GetElapsedTime(_since);
@@ -80,15 +85,15 @@ internal sealed class MemberLease(string database, HomeFence fence, Func<bool> r
     private void Renew(NpgsqlConnection connection)
     {
         var asked = new Confirmation(Stopwatch.GetTimestamp(), clock.GetUtcNow());
-        var (now, numbered) =
-            connection.Rows(Look, row => (new DateTimeOffset(row.GetDateTime(0)), row.GetInt64(1)))[0];
+        var (now, numbered, hasStandby) = connection.Rows(
+            Look, row => (new DateTimeOffset(row.GetDateTime(0)), row.GetInt64(1), row.GetBoolean(2)))[0];
         try
         {
             // This process may have stood still for any time between question and answer.
             if (now < asked.At || now > clock.GetUtcNow())
                 JoiningRules.RequireClock(now < asked.At ? asked.At : clock.GetUtcNow(), now);
-            if (numbered < _newestEvent)
-                throw WentBack(numbered);
+            if (numbered < _newest.Number || fence.IsInDoubt && LacksNewest(connection))
+                throw WentBack(NewestIn(connection).Number);
         }
         catch (UserError)
         {
@@ -96,9 +101,11 @@ internal sealed class MemberLease(string database, HomeFence fence, Func<bool> r
             throw;
         }
         // A crash of the server can take back numbers that no stored event has.
-        if (numbered > _newestEvent)
-            _newestEvent =
-                connection.Rows("SELECT COALESCE(MAX(ordering), 0) FROM journal", row => row.GetInt64(0))[0];
+        if (numbered > _newest.Number)
+            _newest = NewestIn(connection);
+        if (hasStandby)
+            AwaitStandby(connection);
+        AwaitsStandby = false;
         fence.Check(connection);
         if (_last is not { } last || Stopwatch.GetElapsedTime(last.Timestamp) > ValidFor)
             _since = Stopwatch.GetTimestamp();
@@ -108,11 +115,36 @@ internal sealed class MemberLease(string database, HomeFence fence, Func<bool> r
             WhenBack();
     }
 
+    // A standby that was promoted has given out numbers ahead, so only the event itself shows what it lacks.
+    private bool LacksNewest(NpgsqlConnection connection) =>
+        _newest.Number > 0
+        && connection.Rows("SELECT 1 FROM journal WHERE ordering = @p1", _ => true, _newest.Number) is []
+        && !DeletionRows.Has(connection, _newest.Owner);
+
+    /// <summary>The standby has everything that was committed before a commit that it confirms.</summary>
+    private void AwaitStandby(NpgsqlConnection connection)
+    {
+        try
+        {
+            connection.Run(EmptyCommit);
+        }
+        catch (NpgsqlException)
+        {
+            AwaitsStandby = true;
+            throw;
+        }
+    }
+
+    private static (long Number, TenantId Owner) NewestIn(NpgsqlConnection connection) =>
+        connection.Has("journal")
+            ? connection.Rows(Newest, row => (row.GetInt64(0), new TenantId(row.GetString(1)))).FirstOrDefault()
+            : default;
+
     private UserError WentBack(long newest) =>
         new(
-            $"The database is an old copy: it had event {_newestEvent} a moment ago, and now ends with {newest}. This "
-                + "member stops. Restore the newest backup, or start it again to go on with the organizations that "
-                + "have lost nothing."
+            $"The database is an old copy: it had event {_newest.Number} a moment ago, and now ends with {newest}. "
+                + "This member stops. Restore the newest backup, or start it again to go on with the organizations "
+                + "that have lost nothing."
         );
 
     private sealed record Confirmation(long Timestamp, DateTimeOffset At);
@@ -120,7 +152,17 @@ internal sealed class MemberLease(string database, HomeFence fence, Func<bool> r
     // The last number given, because the newest events may have been deleted with their organization.
     private const string Look = """
         SELECT clock_timestamp(),
-            COALESCE(pg_sequence_last_value(pg_get_serial_sequence(to_regclass('journal')::text, 'ordering')), 0)
+            COALESCE(pg_sequence_last_value(pg_get_serial_sequence(to_regclass('journal')::text, 'ordering')), 0),
+            current_setting('synchronous_standby_names') <> ''
+        """;
+
+    private const string Newest =
+        "SELECT ordering, split_part(persistence_id, '/', 1) FROM journal ORDER BY ordering DESC LIMIT 1";
+
+    // It writes to the log, without which a commit waits for nobody, and waits as the node's writers do.
+    private const string EmptyCommit = """
+        SELECT pg_logical_emit_message(true, 'growr', ''::text)::text,
+            CASE current_setting('synchronous_commit') WHEN 'off' THEN set_config('synchronous_commit', 'on', true) END
         """;
 
     private const string Limits = "Pooling=false;Timeout=3;Command Timeout=3;Cancellation Timeout=-1;Max Auto Prepare=8";

@@ -17,7 +17,7 @@ internal sealed class MemberRouter(IEntityRouter router, MemberHomes homes) : IE
     {
         var tenant = message.EntityId.Tenant;
         if (message is IEntityCommand command && homes.Fence.WhyNotStored(tenant) is { } why)
-            return new Replies.Refused(command.CommandId, new Refusal(Codes.Internal, why));
+            return new Replies.Refused(command.CommandId, new Refusal(Codes.Internal, why) { Retryable = true });
         var began = Stopwatch.GetTimestamp();
         while (true)
         {

@@ -16,14 +16,16 @@ internal static class OldDatabase
             from organization in node.Organizations
             let why = node.WhyStopped(organization.Id)
             where why is not null
-            select $"{organization.Label} is stopped. {why} {Missing(node.BooksOf(organization.Id).WrittenTo)}"
+            select $"{organization.Label} is stopped. {why} {Missing(node.BooksOf(organization.Id).WrittenTo)} If "
+                + $"there is none, stop all members and run growr book accept-loss {organization.Id}."
         ).ToList();
         if (cores.Forgotten() is [])
             return losses;
-        // They were deleted while this member was away, and their books are about to be removed.
-        foreach (var tenant in node.Tenancy.Deletions.All)
-            foreach (var kind in AllBooks.Kinds)
-                node.Keys.Writer(BookCores.NameOf(tenant, kind));
+        // Those of organizations that were deleted while this member was away, and those that were given up.
+        var known = node.Tenancy.Deletions.All.SelectMany(node.Tenancy.Deletions.BooksOf)
+            .Concat(node.Organizations.SelectMany(one => BookCores.NamesOf(one.Id, one.BookEditions ?? [])));
+        foreach (var name in known)
+            node.Keys.Writer(name);
         if (cores.Forgotten() is { Count: > 0 } books)
             losses.Add($"The database is an old copy: it lacks the organizations of {books.Count} books on this disk, "
                 + $"which were made later. Restore the newest backup. {Missing(books.Max(BookWriter.OffsetOf))}");

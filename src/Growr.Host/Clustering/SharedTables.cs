@@ -11,7 +11,8 @@ namespace Growr.Host.Clustering;
 
 /// <summary>
 /// The tables that members share instead of files. When a node of one process becomes the first member of a cluster,
-/// what it has in files is brought into them once, all of it or nothing. The files stay as they were.
+/// what it has in files is brought into them once, all of it or nothing. The files stay as they were,
+/// but for those of keys: no erasure would reach them.
 /// </summary>
 internal static class SharedTables
 {
@@ -55,6 +56,7 @@ internal static class SharedTables
             }
         );
         RequirePair(keys, id);
+        CustodyFile.DestroyAll(CustodyOf(folder));
     }
 
     /// <summary>The keys of a cluster; null where those in the folder of a node count.</summary>

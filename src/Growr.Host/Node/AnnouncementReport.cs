@@ -29,7 +29,7 @@ internal static class AnnouncementReport
                 {
                     case SwarmEvents.Announced { CoreKey: var key } when announced.Add(key) && books.TryGetValue(key, out var book):
                         if (print.IsJson) print.Json(new { announced = new { organization = book.Organization, name = book.Name, key = key.ToId(), keyHex = key.ToHex() } });
-                        print.Progress($"Announced in the DHT: {book.Name}{(book.IsPublic ? "" : ", full,")} of {book.Organization}.");
+                        print.Progress($"Announced in the DHT: {book.Name}{(book.IsPublic ? "" : ", full,")} of {Printable.Text(book.Organization)}.");
                         if (announced.Count != books.Count) break;
                         print.Say("Anybody can now find the public books by their keys, without knowing this node:");
                         print.Say($"  growr book follow {books.Values.FirstOrDefault(one => one is { Name: "loans", IsPublic: true }, book).Key} {bootstrap}");

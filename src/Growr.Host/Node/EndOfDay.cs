@@ -72,7 +72,7 @@ public sealed class EndOfDay(GrowrNode node, TenantId tenant)
         var closed = projects.Where(one => one.IsClosed).Select(one => one.Key).ToHashSet();
         return
         [
-            .. In("loans", book => ((LoanStatus[])[LoanStatus.Draft, LoanStatus.Approved, LoanStatus.Disbursed, LoanStatus.Defaulted])
+            .. In("loans", book => Enum.GetValues<LoanStatus>().Except([LoanStatus.Repaid, LoanStatus.Cancelled])
                 .SelectMany(status => LoanBook.WithStatus(book, status)).Select(key => LendingGateway.IdOf(tenant, key))),
             .. In("payments", book => PaymentBook.Waiting(book).Select(key => PaymentGateway.IdOf(tenant, key))),
             .. projects.Select(one => ProjectGateway.IdOf(tenant, one.Key)),
@@ -95,9 +95,12 @@ public sealed class EndOfDay(GrowrNode node, TenantId tenant)
             if (await (id.Kind == EntityKinds.Intents ? IntentMoney.EndDayAsync(node, id, CommandOf(on), on) : node.Entities.Send(EndOf(id, on))) is Replies.Refused refused) _late[id] = refused.Refusal;
         });
 
-    private static IEntityCommand EndOf(EntityId id, DateOnly on) => id.Kind switch
+    private IEntityCommand EndOf(EntityId id, DateOnly on) => id.Kind switch
     {
-        EntityKinds.Loans => new LoanCommands.EndDay(id, CommandOf(on), ActorId.System, on),
+        EntityKinds.Loans => new LoanCommands.EndDay(id, CommandOf(on), ActorId.System, on)
+        {
+            NextWorkingOn = node.FindOrganization(tenant)?.WorkingDays?.NextAfterDayOff(on),
+        },
         EntityKinds.Payments => new PaymentCommands.ExpirePayment(id, CommandOf(on), ActorId.System),
         EntityKinds.Projects => new ProjectCommands.EndDay(id, CommandOf(on), ActorId.System, on),
         _ => throw new UnreachableException(id.Kind),

@@ -214,13 +214,14 @@ public sealed class GrowrNode : IAsyncDisposable
 
     /// <inheritdoc cref="NodeFolder.DatabaseLost"/>
     internal Task DatabaseLost => _folder.DatabaseLost;
-
     internal PersonKeyFiles PersonKeys => _folder.PersonKeys;
 
     /// <summary>What parties signed.</summary>
     internal IDocuments Documents => _folder.Documents;
 
     internal JournalReader Journal => _journal;
+    internal ProofGuard ProofGuard => _host.Services.GetRequiredService<ProofGuard>();
+    internal ProofHolders ProofHolders => new(Entities, _folder.Journal);
 
     /// <summary>For actors beside the node's own.</summary>
     internal ActorSystem Actors => System;
@@ -309,7 +310,8 @@ public sealed class GrowrNode : IAsyncDisposable
 
     /// <summary>Whether work for an organization is done here: in a cluster, on its home.</summary>
     internal bool Serves(TenantId tenant) =>
-        Has(tenant) && Homes?.IsHome(tenant) != false && WhyStopped(tenant) is null;
+        Has(tenant) && Homes?.IsHome(tenant) != false && WhyStopped(tenant) is null
+        && Homes?.Lease.AwaitsStandby != true;
 
     public TenantBooks BooksOf(TenantId tenant) => _books[tenant];
 
@@ -323,7 +325,7 @@ public sealed class GrowrNode : IAsyncDisposable
 
     private async Task<TenantBooks> OpenBooksAsync(Organization organization)
     {
-        var books = await TenantBooks.OpenAsync(_feeds, organization.Id, Settings.SharesFullBooks, organization.IsSandbox);
+        var books = await TenantBooks.OpenAsync(_feeds, organization, Settings.SharesFullBooks);
         return Homes is null ? books.Write(System, _feeds, _journal, _folder.Pause) : books;
     }
 
@@ -346,7 +348,7 @@ public sealed class GrowrNode : IAsyncDisposable
             books.OnlyRead();
             _swarm?.StopAnnouncing(books);
         }
-        return BookCores.DeleteAsync(_feeds, tenant);
+        return BookCores.DeleteAsync(_feeds, Tenancy.Deletions.BooksOf(tenant));
     }
 
     /// <summary>Learns which organizations other members have made or changed, and opens the books of new ones.</summary>

@@ -50,7 +50,7 @@ internal sealed class FollowerRow
     public required string TenantId { get; init; }
     public required string Name { get; init; }
 
-    /// <summary>An offset of the journal; for reminders the number of a day.</summary>
+    /// <summary>An offset of the journal; for reminders the number of a day; for held payouts an instant.</summary>
     public long Offset { get; set; }
 
     public static async Task<long> ReadAsync(AccountsDb db, TenantId tenant, string name) =>

@@ -31,7 +31,9 @@ internal static class NodeActors
         var app = Microsoft.Extensions.Hosting.Host.CreateEmptyApplicationBuilder(null);
         app.Logging.ClearProviders();
         app.Services.AddSingleton<IHostLifetime, CommandLifetime>();
-        var entities = new EntityActors { Admit = folder.Release.Admit }
+        var proofs = new ProofGuard(folder.Journal);
+        app.Services.AddSingleton(proofs);
+        var entities = new EntityActors { Admit = folder.Release.Admit, Steps = proofs.Around }
             .Add<Project, IProjectCommand, IProjectEvent>(EntityKinds.Projects, settings.Clock)
             .Add<Loan, ILoanCommand, ILoanEvent>(EntityKinds.Loans, settings.Clock)
             .Add<FundingAccount, IFundingCommand, IFundingEvent>(EntityKinds.Funding, settings.Clock)

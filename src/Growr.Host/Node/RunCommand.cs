@@ -143,8 +143,8 @@ public static class RunCommand
         if (metrics is not null) print.Say($"Metrics at {metrics.Endpoint}.");
         if (books.Count == 0) print.Say("There are no books yet. The first organization starts them.");
         else print.Table("Public books", ["organization", "book", ">blocks", "key"], books.Select(book => (string[])
-            [book.organization, book.name, book.length.ToString(System.Globalization.CultureInfo.InvariantCulture), book.key]));
+            [Printable.Text(book.organization), book.name, book.length.ToString(System.Globalization.CultureInfo.InvariantCulture), book.key]));
         if (full.Count > 0) print.Table("Full books, encrypted", ["organization", "book", ">blocks", "key"], full.Select(book => (string[])
-            [book.organization, book.name, book.length.ToString(System.Globalization.CultureInfo.InvariantCulture), book.key]));
+            [Printable.Text(book.organization), book.name, book.length.ToString(System.Globalization.CultureInfo.InvariantCulture), book.key]));
     }
 }

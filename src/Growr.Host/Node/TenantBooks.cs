@@ -2,6 +2,7 @@ using Akka.Actor;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
+using Growr.Actors.Tenancy;
 using Growr.Host.Clustering;
 
 namespace Growr.Host.Node;
@@ -34,11 +35,11 @@ public sealed class TenantBooks
     /// Opens the books of an organization, to be read. A sandbox has no public ones, and shares none.
     /// </summary>
     /// <exception cref="IOException">A core cannot be opened; the message says how to mend it.</exception>
-    public static async Task<TenantBooks> OpenAsync(
-        IActorRef feeds, TenantId tenant, bool sharesFull, bool isSandbox = false)
+    public static async Task<TenantBooks> OpenAsync(IActorRef feeds, Organization organization, bool sharesFull)
     {
+        var (tenant, isSandbox) = (organization.Id, organization.IsSandbox);
         var kinds = AllBooks.Kinds.Where(kind => !(kind.IsPublic && isSandbox));
-        var opened = await BookCores.OpenAsync(feeds, tenant, kinds, sharesFull && !isSandbox);
+        var opened = await BookCores.OpenAsync(feeds, tenant, kinds, sharesFull && !isSandbox, organization.BookEdition);
         var writtenTo = opened.Handles.Select(book => BookWriter.OffsetOf(book.Core)).DefaultIfEmpty().Max();
         return new TenantBooks(tenant, opened) { WrittenTo = writtenTo };
     }

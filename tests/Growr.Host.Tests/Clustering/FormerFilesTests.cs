@@ -44,14 +44,15 @@ public sealed class FormerFilesTests : IAsyncDisposable
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task Organizations_keys_and_documents_are_brought_once_and_the_files_stay(bool hasKeysApart)
+    public async Task Organizations_keys_and_documents_are_brought_once_and_no_key_stays_behind(bool hasKeysApart)
     {
         var (database, keys) = await NewAsync(hasKeysApart);
         var before = Files();
         Assert.False(SharedTables.AreIn(database));
         SharedTables.Make(database, keys, _folder.Path);
         Assert.True(SharedTables.AreIn(database));
-        Assert.Equal(before, Files());
+        Assert.Empty(Directory.GetFileSystemEntries(In("custody")));
+        Assert.Equal(before.Where(file => !$"{file}".Contains("custody", StringComparison.Ordinal)), Files());
         AssertAll(database, keys);
 
         // From now on the files do not count, and another member needs none.

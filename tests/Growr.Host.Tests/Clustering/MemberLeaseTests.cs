@@ -72,13 +72,17 @@ public sealed class MemberLeaseTests(PostgresServer server) : IAsyncLifetime
     public async Task A_member_goes_on_after_its_connection_was_cut_and_the_newest_events_were_deleted()
     {
         var back = _back.Next;
-        _database.Run("DELETE FROM journal WHERE ordering > 4");
-        _database.Run(
-            "SELECT pg_terminate_backend(pid) FROM pg_stat_activity "
-                + "WHERE datname = current_database() AND pid <> pg_backend_pid()"
-        );
+        _database.Run("CREATE TABLE growr_deletion AS SELECT 'ahero' AS tenant");
+        LoseEventsAndConnections();
         await back.WaitAsync(Patience);
         Assert.False(_fence.IsInDoubt);
+    }
+
+    [Fact]
+    public async Task A_member_ends_when_a_promoted_standby_has_the_numbers_but_lacks_the_newest_events()
+    {
+        LoseEventsAndConnections();
+        Assert.Contains("had event 9 a moment ago, and now ends with 4", (await EndAsync()).Message);
     }
 
     public async ValueTask InitializeAsync()
@@ -87,7 +91,7 @@ public sealed class MemberLeaseTests(PostgresServer server) : IAsyncLifetime
         _database = new NpgsqlConnection(database);
         await _database.OpenAsync();
         HomeFence.MakeTable(_database);
-        _database.Run("CREATE TABLE journal (ordering bigserial)");
+        _database.Run("CREATE TABLE journal (ordering bigserial, persistence_id text DEFAULT 'ahero/loans/1')");
         _database.Run("INSERT INTO journal SELECT FROM generate_series(1, 9)");
         _lease = new MemberLease(database, _fence, () => _reachesMajority, _clock) { WhenBack = _back.Raise };
         _keeping = _lease.KeepAsync(_stop.Token);
@@ -100,6 +104,15 @@ public sealed class MemberLeaseTests(PostgresServer server) : IAsyncLifetime
         await Task.WhenAny(_keeping);
         await _database.DisposeAsync();
         _stop.Dispose();
+    }
+
+    private void LoseEventsAndConnections()
+    {
+        _database.Run("DELETE FROM journal WHERE ordering > 4");
+        _database.Run(
+            "SELECT pg_terminate_backend(pid) FROM pg_stat_activity "
+                + "WHERE datname = current_database() AND pid <> pg_backend_pid()"
+        );
     }
 
     private Task<UserError> EndAsync() => Assert.ThrowsAsync<UserError>(() => _keeping.WaitAsync(Patience));

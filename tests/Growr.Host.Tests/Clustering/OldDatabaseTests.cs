@@ -1,10 +1,14 @@
 using System.Net;
 using Growr.Actors.Common;
+using Growr.Actors.Feeds;
 using Growr.Actors.Identity.Status;
+using Growr.Host.Clustering;
 using Growr.Host.Node;
 using Growr.Host.Tests.Api;
 using Growr.Host.Tests.Api.Loans;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Tenancy;
+using Growr.Hypercore.Crypto;
 
 namespace Growr.Host.Tests.Clustering;
 
@@ -41,6 +45,53 @@ public sealed class OldDatabaseTests(PostgresServer server)
             using var list = await new ApiClient(place).SendAsync(null, method: HttpMethod.Get);
             return (list.StatusCode, node.StatusLists.ListOf(tenant)?[0]);
         }
+    }
+
+    [Fact]
+    public async Task Once_its_loss_is_accepted_it_goes_on_under_new_keys_and_can_be_deleted_whole()
+    {
+        await using var cluster = new TestCluster(await server.NewDatabaseAsync());
+        var former = cluster.Settings("kisumu");
+        var member = await cluster.StartAsync(former);
+        var @operator = await TestCluster.OperatorAsync(member.Api);
+        var (tenant, admin) = await TestCluster.OrganizationAsync(@operator, "ahero");
+        await cluster.EndAsync(member);
+        var old = await server.CopyAsync(cluster.Database);
+        member = await cluster.StartAsync(former);
+        await CreateProjectAsync(await SignInAsync(member.Api, admin));
+        var given = KeysOf(member.Node);
+        await cluster.EndAsync(member);
+        former = former with { Database = old };
+        member = await cluster.StartAsync(former);
+        Assert.EndsWith($"run growr book accept-loss {tenant}.", Assert.Single(member.Node.Homes!.Losses));
+        await cluster.EndAsync(member);
+
+        var restored = cluster.Settings("busia") with { Database = old };
+        string[] accept = ["book", "accept-loss", $"{tenant}", "--data", former.DataFolder, "--database", old,
+            "--key-file", former.Member!.KeyFile];
+        member = await cluster.StartAsync(restored);
+        (await InProcess.RunAsync(accept)).Fails("busia is still running");
+        await cluster.EndAsync(member);
+        Assert.Equal(0, (await InProcess.RunAsync(accept)).ExitCode);
+
+        member = await cluster.StartAsync(former);
+        var other = await cluster.StartAsync(restored);
+        Assert.Empty(member.Node.Homes!.Losses.Concat(other.Node.Homes!.Losses));
+        await CreateProjectAsync(await SignInAsync(member.Api, admin));
+        Assert.Empty(KeysOf(member.Node).Intersect(given));
+        Assert.Equal(KeysOf(member.Node), KeysOf(other.Node));
+
+        await cluster.EndAsync(other);
+        var chief = await SignInAsync(member.Api, @operator);
+        await chief.SuspendAsync($"{tenant}");
+        await chief.DataAsync(TenancyCalls.Delete($"{tenant}", "ahero"));
+        await TestCluster.UntilAsync(() => member.Node.Tenancy.Deletions.IsPurgedHere(tenant));
+        await cluster.EndAsync(member);
+        using var left = RocksCoreStorage.Open(Path.Combine(former.DataFolder, NodeFolder.CoresName));
+        Assert.Empty(left.Keys);
+        Assert.Empty(new SharedDatabase(old).Read(connection => connection.Rows("TABLE book_commit", _ => true)));
+
+        List<CoreKey> KeysOf(GrowrNode node) => [.. node.BooksOf(tenant).Handles.Select(book => book.Key)];
     }
 
     [Fact]

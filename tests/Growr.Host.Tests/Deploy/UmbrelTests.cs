@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Growr.Host.Backup;
 
 namespace Growr.Host.Tests.Deploy;
 
@@ -53,6 +54,16 @@ public sealed class UmbrelTests : IAsyncDisposable
         Assert.Equal($"{Manifest["id"]}_page_1", (string?)proxy["APP_HOST"]);
         Assert.Contains((string?)proxy["APP_PORT"], Services["page"]!["command"].Deserialize<string[]>()!);
         Assert.Equal(["./page:/page:ro"], Services["page"]!["volumes"].Deserialize<string[]>()!);
+    }
+
+    [Fact]
+    public void Umbrel_copies_backups_but_neither_the_data_nor_any_keys()
+    {
+        var volumes = Services["node"]!["volumes"].Deserialize<string[]>()!;
+        Assert.Superset(new HashSet<string> { "./data:/data", "./backups:/backups" }, volumes.ToHashSet());
+        Assert.Equal(
+            ["data", $"backups/*{KeysFile.Suffix}", $"backups/*{NodeBackup.DraftSuffix}"],
+            Manifest["backupIgnore"].Deserialize<string[]>()!);
     }
 
     [Fact]

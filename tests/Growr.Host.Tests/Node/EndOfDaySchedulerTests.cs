@@ -84,7 +84,8 @@ public sealed class EndOfDaySchedulerTests(ToldFolder told)
         await using var days = await CaughtUpAsync(node, log);
         Assert.Equal(clock.Today, await node.Dates.OfAsync(tenant));
         Assert.Contains($"{id} could not close its day", log.ToString(), StringComparison.Ordinal);
-        Assert.Equal(before - 1 + clock.Today.DayNumber - first.DayNumber, (await node.Lending.Find(tenant, new LoanKey(id.Key)))!.DaysPastDue);
+        Assert.Equal(before + clock.Today.DayNumber - first.DayNumber,
+            (await node.Lending.Find(tenant, new LoanKey(id.Key)))!.DaysPastDue);
     }
 
     [Fact]
