@@ -5,6 +5,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Host.UseCases.Loans;
+using Growr.Host.UseCases.Payments;
 using Growr.Host.UseCases.Registers;
 
 namespace Growr.Host.Accounting;
@@ -17,15 +18,20 @@ internal static class Ledger
     {
         var (register, books) = (desk.Registers.Of(organization.Id), desk.Node.BooksOf(organization.Id));
         await books.CaughtUpAsync();
-        var floats = await Task.WhenAll(
+        var floats = await CashSlips.OfAsync(desk.Node, organization.Id,
             from person in (await register.PeopleAsync()).Values
             where person.Type is UserType.OriginatorAgent or UserType.OriginatorAdmin
-            select desk.Node.Entities.Query<CashFloatView>(
-                new CashFloatQueries.GetCashFloat(CashFloat.IdOf(organization.Id, person.Id))));
-        return Of(
+            select person.Id);
+        var booked = Of(
             books.Read("loans"), books.Read("payments"), books.Read("funding"),
-            floats.OfType<CashFloatView>().SelectMany(one => one.Deposits),
-            await desk.Node.Dates.DaysOfAsync(organization));
+            floats.SelectMany(one => one.Deposits), await desk.Node.Dates.DaysOfAsync(organization));
+        // Cash is drawn before it is paid out.
+        return
+        [
+            .. floats.SelectMany(one => one.Withdrawals ?? []).Select(OfficePostings.OfWithdrawal).Concat(booked)
+                .Concat(await UnmatchedPostings.ReadAsync(desk, organization.Id, booked))
+                .OrderBy(posting => posting.On),
+        ];
     }
 
     /// <param name="loans">The book of loans.</param>
@@ -52,6 +58,7 @@ internal static class Ledger
             .Rows(BookKeys.AllLoans)
             .Select(row => LedgerRows.LoanOf(row.Value))
             .SelectMany(loan => LoanPostings.Of(loan, [.. ofLoans[loan.Key.Value]], DaysOf(loans, loan.Key, dayOf)))
+            .Concat(funding.Rows(BookKeys.AllDepositsUsed).Select(LedgerRows.DepositsUsedOf))
             .Concat(ofProjects.SelectMany(project => CapitalPostings.Of(new ProjectKey(project.Key), [.. project])))
             .Concat(deposits.Select(deposit => CapitalPostings.Of(deposit)));
         return

@@ -25,7 +25,7 @@ internal static class LedgerRows
                     row["terms"]!.AsObject().Code<FeeMode>("feeMode")
                 ),
             row.Amount("outstandingPrincipal", currency),
-            opening?.Day("on") ?? payout?.Day("on"),
+            payout is null ? null : (opening ?? payout).Day("on"),
             row["writtenOffOn"] is null ? null : row.Day("writtenOffOn"),
             [
                 .. payments
@@ -72,6 +72,14 @@ internal static class LedgerRows
             lines.Aggregate(Money.Zero(currency), (sum, line) => sum + line.Amount(part, currency));
     }
 
+    public static Posting DepositsUsedOf((string Key, JsonObject Value) row) =>
+        CapitalPostings.OfDepositsUsed(
+            new ProjectKey(row.Value.Text("projectKey")),
+            row.Key,
+            row.Value.Day("on"),
+            row.Value.Amount("amount", Currency.Parse(row.Value.Text("currency")))
+        );
+
     public static FundingRowView CapitalOf(JsonObject row) =>
         new(
             new FundingRow
@@ -85,6 +93,7 @@ internal static class LedgerRows
                 Proof = row.TextOrNull("proof"),
                 ValueDate = row.Day("valueDate"),
                 Reverts = row.TextOrNull("reverts") is { } other ? new FundingKey(other) : null,
+                OfImportedLoans = row["ofImportedLoans"] is not null,
             },
             row.Code<FundingRowStatus>("status"),
             null,

@@ -48,6 +48,14 @@ internal sealed class LinkedFields(Gate gate, RecordTypes types)
         });
         Open<PayoutTo>(to => to.Target);
         Open<PaymentFacts>(facts => facts.Target);
+        types.Object<LoanView>().Fields.Find("reference")!.Resolver = new FuncFieldResolver<string?>(async context =>
+            context.Source is LoanView { Reference: { } number } loan
+                ? await BorrowerTexts.ShownAsync(gate.Desks.Lending, loan, number)
+                : null);
+        types.Object<LoanProposal>().Fields.Find("reason")!.Resolver = new FuncFieldResolver<string?>(async context =>
+            await BorrowerTexts.OpenedAsync(
+                gate.Desks.Lending, ((ApiRequest)context.UserContext).Caller.Tenant,
+                ((LoanProposal)context.Source!).Reason) ?? "");
     }
 
     /// <summary>Where money is sent is encrypted in the record, and decrypted only for those who ask for it.</summary>

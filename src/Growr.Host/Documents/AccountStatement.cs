@@ -26,7 +26,8 @@ internal static class AccountStatement
         DateOnly today
     )
     {
-        var pdf = new PdfDocument { IsSandbox = lender.IsSandbox };
+        var isLatin = PdfDocument.IsLatin($"{lender.LegalName}{lender.Name}{borrower}{project}");
+        var pdf = new PdfDocument(isLatin ? null : new PdfLetters()) { IsSandbox = lender.IsSandbox };
         pdf.Title("Statement of account");
         pdf.Row("For", borrower ?? "The borrower");
         pdf.Row("From", lender.LegalName);
@@ -46,11 +47,15 @@ internal static class AccountStatement
     private static IEnumerable<string> Standing(LoanView loan, DateOnly today)
     {
         if (loan.Disbursement is null)
-            yield return "The loan was not paid out. Nothing is owed.";
+            yield return loan.Opening is null
+                ? "The loan was not paid out. Nothing is owed."
+                : "This loan was entered by mistake. Nothing is owed on it.";
         if (loan.Status == LoanStatus.Repaid)
             yield return "The loan is repaid. Thank you.";
         if (loan.WrittenOffOn is { } on)
             yield return $"The lender has written the loan off on {LoanAgreement.Day(on)}: it was not paid for too long.";
+        if (loan.Lowered is { } lowered)
+            yield return $"We have lowered your debt by {lowered}: it was more than your agreement allows.";
         if (loan.CreditBalance.IsPositive)
             yield return $"You have paid {loan.CreditBalance} more than was owed. It is yours.";
         if (loan.RiskDeposit.IsPositive)
@@ -106,7 +111,10 @@ internal static class AccountStatement
                 + "\"Other\" is money that stays yours: a deposit, or more than was owed."
         );
         if (!recounted.IsZero)
-            pdf.Paragraph("\"Recounted\": interest changes when you pay earlier or later than planned.");
+            pdf.Paragraph(
+                "\"Recounted\": interest changes when you pay earlier or later than planned, with a new plan, "
+                    + "and when it stops at a write-off."
+            );
     }
 
     private static string Part(Money? part) => part is { IsZero: false } money ? money.ToDecimalString() : "";
@@ -128,6 +136,24 @@ internal sealed record AccountMovement(DateOnly On, string Text, Money Amount, M
 
     /// <summary>Deposit and credit, which stay the borrower's.</summary>
     public Money? Other { get; init; }
+
+    /// <summary>
+    /// What being late has cost as the loan counts it now, one line for each instalment, from its first late day on.
+    /// </summary>
+    public static IEnumerable<AccountMovement> LateCharges(LoanView loan, DateOnly today)
+    {
+        // Those from before an import are in its first line.
+        var known = loan.Opening?.Penalty ?? Money.Zero(loan.ContractAmount.Currency);
+        foreach (var line in loan.Schedule)
+        {
+            var before = Money.Min(known, line.Penalty);
+            known -= before;
+            DateOnly[] days = [line.Due.AddDays(1), line.SettledOn ?? today];
+            var on = days.Min() < loan.Opening?.On ? loan.Opening!.On : days.Min();
+            if (line.Penalty - before is { IsPositive: true } cost)
+                yield return new AccountMovement(on, "Late charge", cost, cost) { Charges = cost };
+        }
+    }
 
     /// <summary>A payment; null for one that never counted.</summary>
     public static AccountMovement? Of(LedgerPayment payment)

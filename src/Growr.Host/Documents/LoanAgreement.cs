@@ -29,8 +29,8 @@ internal static class LoanAgreement
     public static SignableDocument Of(Organization lender, string lenderDid, string project, LoanView loan)
     {
         if (loan.AgreementVersion is { } version) return PlainLoanAgreement.Of(version, lender, lenderDid, project, loan);
-        var contract = new LoanContract(loan.Terms, loan.ContractAmount, loan.Duration) { DueDates = loan.DueDates };
-        var plan = RepaymentSchedule.Of(contract, loan.AppliedOn);
+        var contract = ContractOf(loan);
+        var plan = RepaymentSchedule.Of(contract, TableDayOf(loan));
         var isLatin = PdfDocument.IsLatin($"{lender.LegalName}{lender.Name}{project}");
         var pdf = new PdfDocument(isLatin ? null : new PdfLetters()) { IsSandbox = lender.IsSandbox };
         pdf.Title("Loan agreement");
@@ -40,11 +40,21 @@ internal static class LoanAgreement
         Terms(pdf, contract);
         if (loan.DueDates is { } dates) Dates(pdf, dates);
         Cost(pdf, plan);
-        Plan(pdf, plan, loan.AppliedOn);
+        Plan(pdf, plan, TableDayOf(loan));
         Duties(pdf, loan.Terms, loan.ContractAmount.Currency);
         var title = $"Loan agreement {loan.Key}";
         return new SignableDocument(title, pdf.Write(title, new DateTimeOffset(loan.AppliedOn, TimeOnly.MinValue, TimeSpan.Zero)));
     }
+
+    /// <summary>What the agreement's table is computed from.</summary>
+    public static LoanContract ContractOf(LoanView loan) => new(loan.Terms, loan.ContractAmount, loan.Duration)
+    {
+        DueDates = loan.DueDates,
+        HasEarlierRules = loan.AgreementVersion is null or < PlainLoanAgreement.CappedVersion,
+    };
+
+    /// <summary>The day of the payout that the table is for.</summary>
+    public static DateOnly TableDayOf(LoanView loan) => loan.PlannedOn ?? loan.AppliedOn;
 
     private static void Parties(PdfDocument pdf, Organization lender, string lenderDid, string project, LoanView loan)
     {

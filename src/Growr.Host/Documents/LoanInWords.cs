@@ -35,9 +35,6 @@ internal sealed class LoanInWords
     private Money Cost => _plan.Total - _contract.Payout;
     private bool HasInterest => !Terms.InterestRate.IsZero;
 
-    /// <summary>Interest is on the whole amount until the end, whatever was paid back.</summary>
-    private bool IsFlat => Terms is { Type: LoanType.Flat, RepaymentModel: RepaymentModel.Fixed };
-
     public string CurrencyCode => None.Currency.Code;
 
     /// <summary>The figures to look at first, each with its name.</summary>
@@ -66,10 +63,7 @@ internal sealed class LoanInWords
     /// <summary>How interest and the fee are counted, and what is special about the first and last payments.</summary>
     public IEnumerable<string> Interest()
     {
-        if (HasInterest)
-            yield return $"The interest is {Terms.InterestRate} % a year on " + (IsFlat
-                ? "the whole loan until the last payment, also on what you have paid back by then."
-                : "the part of the loan that you have not paid back yet.");
+        if (InterestBasis(Terms) is { } basis) yield return basis;
         if (Fee.IsPositive && Terms.FeeMode == FeeMode.Add) yield return "You pay the fee with your first payment.";
         if (Fee.IsPositive && Terms.FeeMode == FeeMode.Finance)
             yield return $"The fee is added to the loan{(HasInterest ? ", and you pay interest on it, too" : "")}.";
@@ -132,43 +126,59 @@ internal sealed class LoanInWords
         yield return "If you cannot pay on time, tell us before the payment day. We can agree on a new plan with you.";
         if (Terms.ToleranceDays > 0)
             yield return $"A payment that comes up to {Days(Terms.ToleranceDays)} later still counts as on time.";
-        var (late, mayCost) = (Terms.Penalty, _contract.PenaltyMax.IsPositive);
-        var hasFee = mayCost && late.LateFee is { IsPositive: true };
-        var hasExtra = mayCost && !late.InterestRate.IsZero;
-        if (hasFee)
-            yield return $"If you have not paid {After(Terms.ToleranceDays + late.AfterDays)}, you pay a late fee "
-                + $"of {Text(late.LateFee!.Value)}, once for each late payment.";
-        if (hasExtra)
-            yield return $"While you are late, you pay extra interest of {late.InterestRate} % a year on the part of "
-                + "the loan that was due.";
-        yield return hasFee || hasExtra
-            ? $"All late charges together are never more than {Text(_contract.PenaltyMax)}."
-            : "Being late does not cost extra.";
-        if (HasInterest && Terms.GraceMode != GraceMode.Capitalise)
+        foreach (var line in LateCosts(_contract, Terms.Penalty)) yield return line;
+        if (HasInterest && (Terms.GraceMode != GraceMode.Capitalise || !_contract.HasEarlierRules))
             yield return $"Interest and late charges together are never more than {Text(_contract.CostMax)}, also "
                 + "with a new plan.";
         yield return $"If a payment is more than {Days(Terms.DefaultAfterDays)} late, your loan is in default. Your "
             + "credit history shows that, and you cannot get another loan from us until you have paid what is late.";
     }
 
+    /// <summary>What being late costs under some terms, within the limits of a contract.</summary>
+    public static IEnumerable<string> LateCosts(LoanContract contract, PenaltyTerms late)
+    {
+        var mayCost = contract.PenaltyMax.IsPositive;
+        var hasFee = mayCost && late.LateFee is { IsPositive: true };
+        var hasExtra = mayCost && !late.InterestRate.IsZero;
+        if (hasFee)
+            yield return $"If you have not paid {After(contract.Terms.ToleranceDays + late.AfterDays)}, you pay a late "
+                + $"fee of {Text(late.LateFee!.Value)}, once for each late payment.";
+        if (hasExtra)
+            yield return $"While you are late, you pay extra interest of {late.InterestRate} % a year on the part of "
+                + "the loan that was due.";
+        yield return hasFee || hasExtra
+            ? $"All late charges together are never more than {Text(contract.PenaltyMax)}."
+            : "Being late does not cost extra.";
+    }
+
+    /// <summary>What the interest is counted on; null without interest.</summary>
+    public static string? InterestBasis(LoanTerms terms) => terms.InterestRate.IsZero
+        ? null
+        : $"The interest is {terms.InterestRate} % a year on " + (IsFlatPlan(terms)
+            ? "the whole loan until the last payment, also on what you have paid back by then."
+            : "the part of the loan that you have not paid back yet.");
+
+    /// <summary>What paying early saves; null without interest.</summary>
+    public static string? Saving(LoanTerms terms) => terms switch
+    {
+        { InterestRate.IsZero: true } => null,
+        _ when !IsFlatPlan(terms) => "You then pay less interest: it is counted only while you have the money.",
+        { EarlySettlementRebate: EarlySettlementRebate.None } =>
+            "The interest stays the same, even if you pay everything early.",
+        { EarlySettlementRebate: EarlySettlementRebate.ProRata } =>
+            "If you pay everything early, you save the interest of the periods that have not begun.",
+        { EarlySettlementRebate: EarlySettlementRebate.Actuarial } =>
+            "If you pay everything early, you save part of the interest: the earlier, the more.",
+        _ => throw new UnreachableException(terms.EarlySettlementRebate.ToString()),
+    };
+
     public IEnumerable<string> Early()
     {
         yield return "You can pay early at any time, everything or a part, without a fee. Ask us how much you need to "
             + "pay on that day.";
-        if (HasInterest && !IsFlat)
-            yield return "You then pay less interest: it is counted only while you have the money.";
-        if (HasInterest && IsFlat)
-            yield return Terms.EarlySettlementRebate switch
-            {
-                EarlySettlementRebate.None => "The interest stays the same, even if you pay everything early.",
-                EarlySettlementRebate.ProRata =>
-                    "If you pay everything early, you save the interest of the periods that have not begun.",
-                EarlySettlementRebate.Actuarial =>
-                    "If you pay everything early, you save part of the interest: the earlier, the more.",
-                _ => throw new UnreachableException(Terms.EarlySettlementRebate.ToString()),
-            };
+        if (Saving(Terms) is { } saving) yield return saving;
         if (_payments.Count == 1) yield break;
-        yield return (IsFlat ? PrepaymentMode.NextInstalment : Terms.PrepaymentMode) switch
+        yield return (IsFlatPlan(Terms) ? PrepaymentMode.NextInstalment : Terms.PrepaymentMode) switch
         {
             PrepaymentMode.NextInstalment => "If you pay a part early, it counts for your next payments.",
             PrepaymentMode.ReduceTerm => "If you pay a part early, your payments stay the same and end sooner.",
@@ -227,6 +237,10 @@ internal sealed class LoanInWords
 
     private Money Sum(Func<ScheduleRow, Money> part) => _plan.Rows.Aggregate(None, (sum, row) => sum + part(row));
 
+    /// <summary>Interest is on the whole amount until the end, whatever was paid back.</summary>
+    private static bool IsFlatPlan(LoanTerms terms) =>
+        terms is { Type: LoanType.Flat, RepaymentModel: RepaymentModel.Fixed };
+
     private static string After(int days) =>
         days == 0 ? "by the end of the payment day" : $"{Days(days)} after the payment day";
 
@@ -236,7 +250,7 @@ internal sealed class LoanInWords
 
     private static string Part(Money amount) => amount.IsZero ? "" : Number(amount);
 
-    private static string Number(Money amount) => ((decimal)amount.MinorUnits / amount.Currency.MinorUnitsPerUnit)
+    public static string Number(Money amount) => ((decimal)amount.MinorUnits / amount.Currency.MinorUnitsPerUnit)
         .ToString($"N{Count(amount.Currency.Digits)}", CultureInfo.InvariantCulture);
 
     private static string Percent(RateE4 rate) => decimal.Parse(rate.ToString(), CultureInfo.InvariantCulture)

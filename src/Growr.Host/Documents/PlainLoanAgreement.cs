@@ -12,7 +12,8 @@ namespace Growr.Host.Documents;
 /// </summary>
 internal static class PlainLoanAgreement
 {
-    public const string Template = "growr-loan-agreement/4";
+    /// <summary>Differs from version 4 only in that the cap also limits interest that is added to the loan.</summary>
+    public const int CappedVersion = 5;
 
     /// <param name="version">Of the text, as the loan has it.</param>
     /// <param name="lender">The organization.</param>
@@ -21,9 +22,9 @@ internal static class PlainLoanAgreement
     /// <param name="loan">Applied for or approved.</param>
     public static SignableDocument Of(int version, Organization lender, string lenderDid, string project, LoanView loan)
     {
-        if (version != 4) throw new UnreachableException($"There is no loan agreement of version {version}.");
-        var contract = new LoanContract(loan.Terms, loan.ContractAmount, loan.Duration) { DueDates = loan.DueDates };
-        var words = new LoanInWords(contract, loan.AppliedOn);
+        if (version is not (4 or CappedVersion))
+            throw new UnreachableException($"There is no loan agreement of version {version}.");
+        var words = new LoanInWords(LoanAgreement.ContractOf(loan), LoanAgreement.TableDayOf(loan));
         var names = $"{lender.LegalName}{lender.Name}{project}{lender.HelpContact}{words.DaysOff}";
         var letters = PdfDocument.IsLatin(names) ? null : new PdfLetters();
         var pdf = new PdfDocument(letters) { IsSandbox = lender.IsSandbox };
@@ -33,7 +34,7 @@ internal static class PlainLoanAgreement
         pdf.Heading("The main facts");
         foreach (var (name, value) in words.Facts()) pdf.Row(name, value);
         foreach (var line in words.Interest()) pdf.Paragraph(line);
-        Payments(pdf, words, loan.AppliedOn);
+        Payments(pdf, words, LoanAgreement.TableDayOf(loan));
         pdf.Section("How you get the money",
             HandedOver(loan.PayoutTo),
             "You can cancel free of charge until we start to pay the money out.");
@@ -98,7 +99,7 @@ internal static class PlainLoanAgreement
         pdf.Row("Project", $"{project} ({loan.ProjectKey})");
         pdf.Row("You applied on", LoanInWords.Day(loan.AppliedOn));
         pdf.Row("Result of our checks", loan.VerificationResultHash);
-        pdf.Row("Text of this paper", Template);
+        pdf.Row("Text of this paper", FormattableString.Invariant($"growr-loan-agreement/{loan.AgreementVersion}"));
         pdf.Paragraph("You and we sign this file with these keys. The signatures are kept beside it (JWS, RFC 7515, "
             + "appendix F), and its SHA-256 is in our loan book. Anybody can check them: growr document verify FILE "
             + "--signature FILE");

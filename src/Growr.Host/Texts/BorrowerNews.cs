@@ -2,6 +2,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Rails;
 using Growr.Host.Accounts;
+using Growr.Host.Documents;
 using Growr.Host.Rails;
 using Growr.Host.UseCases.Loans;
 using static Growr.Actors.Lending.LoanEvents;
@@ -13,13 +14,16 @@ internal sealed class BorrowerNews(LendingDesk desk, RailAccounts rails)
 {
     public static bool IsTold(IDomainEvent happened) => happened is ApplicationDeclined or LoanApproved
         or LoanCancelled { Cause: CancelCause.Declined } or LoanDisbursed or RepaymentRegistered or RecoveryReceived
+        or AgreementRenewed or PlanOffered or LoanRescheduled or ChargeWaived
+        or LoanRecounted { Lowered.IsPositive: true }
         or RepaymentReversed or LoanRepaid or ExpectedEvents.Announced { Facts.WantsPrompt: false };
 
     /// <summary>False for what the office or a provider does at an hour of its own.</summary>
-    public static bool IsAwaited(IDomainEvent happened) => happened is not (LoanCancelled or RepaymentReversed);
+    public static bool IsAwaited(IDomainEvent happened) => happened is not (LoanCancelled or RepaymentReversed
+        or AgreementRenewed or PlanOffered or LoanRescheduled or ChargeWaived or LoanRecounted);
 
-    /// <returns>Null if nobody is to be told, or it is no longer true.</returns>
-    public async Task<(User To, string Text)?> OfAsync(StoredEvent stored)
+    /// <returns>With what tells the message apart; null if nobody is to be told, or it is no longer true.</returns>
+    public async Task<(User To, string Text, string Id)?> OfAsync(StoredEvent stored)
     {
         var tenant = stored.Entity.Tenant;
         var key = stored.Event is ExpectedEvents.Announced code ? code.Facts.LoanKey : new(stored.Entity.Key);
@@ -35,6 +39,14 @@ internal sealed class BorrowerNews(LendingDesk desk, RailAccounts rails)
             LoanCancelled => Say("sms.declined", [("reason", texts.Say("reason.office"))]),
             LoanApproved when loan is { Status: LoanStatus.Approved, Signature: null } => Say("sms.approved",
                 [.. TermsOf(loan), ("hash", await NumberAsync(tenant, loan))], Dial("add.sign") ?? "add.sign.plain"),
+            AgreementRenewed when loan is { Status: LoanStatus.Approved, Signature: null } =>
+                Say("sms.renewed", TermsOf(loan), Dial("add.sign") ?? "add.sign.plain"),
+            PlanOffered when loan is { PlanOffer: { } offer } =>
+                Say("sms.plan.offer", TermsOf(loan, offer), Dial("add.sign") ?? "add.sign.plain"),
+            LoanRescheduled when loan is { NextDue: { } coming } =>
+                Say("sms.plan", [("bal", loan.OutstandingAmount), ("next", coming.Amount), ("due", coming.On)]),
+            ChargeWaived less => Say("sms.lowered", [("inst", less.Amount), ("bal", less.OutstandingAfter)]),
+            LoanRecounted less => Say("sms.lowered", [("inst", less.Lowered), ("bal", less.OutstandingAfter)]),
             LoanDisbursed paid when loan is { NextDue: { } first } => Say("sms.paidout",
             [
                 ("amt", paid.Amount), ("inst", first.Amount), ("due", first.On), ("total", paid.CommitmentAmount),
@@ -53,7 +65,7 @@ internal sealed class BorrowerNews(LendingDesk desk, RailAccounts rails)
                 ]),
             _ => null,
         };
-        return text is null ? null : (to, text);
+        return text is null ? null : (to, text, await IdAsync(stored, loan));
 
         string Say(string id, (string, object?)[] values, string? added = null) =>
             texts.Message(id, from, values, added);
@@ -89,8 +101,15 @@ internal sealed class BorrowerNews(LendingDesk desk, RailAccounts rails)
 
     /// <summary>What a loan that was approved costs, as its agreement says.</summary>
     public static (string, object?)[] TermsOf(LoanView loan) => TermsOf(LoanQuote.Of(
-        loan.ProjectKey, new LoanContract(loan.Terms, loan.ContractAmount, loan.Duration) { DueDates = loan.DueDates },
-        loan.AppliedOn));
+        loan.ProjectKey, LoanAgreement.ContractOf(loan), LoanAgreement.TableDayOf(loan)));
+
+    /// <summary>What a new plan asks for, beside what the present one does. Its instalment is the largest.</summary>
+    public static (string, object?)[] TermsOf(LoanView loan, PlanOffer offer) =>
+    [
+        ("n", offer.Schedule.Count(line => line.Total().IsPositive)),
+        ("inst", offer.Schedule.Select(line => line.Total()).Aggregate(Money.Max)),
+        ("total", offer.OutstandingAmount), ("bal", loan.OutstandingAmount),
+    ];
 
     /// <inheritdoc cref="TermsOf(LoanView)"/>
     public static (string, object?)[] TermsOf(LoanQuote quote) =>
@@ -98,6 +117,30 @@ internal sealed class BorrowerNews(LendingDesk desk, RailAccounts rails)
         ("amt", quote.Payout), ("n", quote.Schedule.Length), ("inst", quote.Instalment), ("total", quote.Total),
         ("apr", quote.YearlyRateWithoutCashBack), ("due", quote.Schedule[0].Due),
     ];
+
+    // News of money is known by its receipt, so that it has the same ID when it is booked again after a restore. Other
+    // news is known by its event, with the time: after a restore another event may get the same number.
+    private async Task<string> IdAsync(StoredEvent stored, LoanView? loan)
+    {
+        var payment = stored.Event switch
+        {
+            LoanDisbursed paid => paid.PaymentKey,
+            RepaymentRegistered paid => paid.PaymentKey,
+            RecoveryReceived paid => paid.PaymentKey,
+            LoanRepaid => loan!.Payments.LastOrDefault(one => !one.IsReversed)?.PaymentKey,
+            _ => null,
+        };
+        return payment is { } key && await ProofAsync(key) is { } proof && !await IsCorrectionAsync(proof)
+            ? $"{stored.Entity}:{stored.Event.GetType().Name}:{proof}"
+            : $"{stored.Entity}:{stored.Seq}:{stored.Event.Meta.At.UtcTicks}";
+
+        async Task<string?> ProofAsync(PaymentKey of) =>
+            (await desk.Node.Payments.Find(stored.Entity.Tenant, of))?.Proof;
+
+        // After "taken back" the borrower has to hear that the same money counts again.
+        async Task<bool> IsCorrectionAsync(string receipt) => (await Task.WhenAll(
+            loan!.Payments.Where(one => one.IsReversed).Select(one => ProofAsync(one.PaymentKey)))).Contains(receipt);
+    }
 
     /// <summary>By what a borrower knows a loan: the beginning of its agreement's hash.</summary>
     private async Task<string> NumberAsync(TenantId tenant, LoanView loan) => (loan.Signature?.ContractHash

@@ -88,22 +88,22 @@ internal sealed class TextRounds : IAsyncDisposable
         var rows = new List<TextRow>();
         foreach (var stored in events)
             if (BorrowerNews.IsTold(stored.Event) && _desk.Now < stored.Event.Meta.At + NewsFor
-                && await _news.OfAsync(stored) is var (to, text))
+                && await _news.OfAsync(stored) is var (to, text, id))
             {
-                // With its time: after a restore another event may get the same number.
-                rows.Add(RowOf(to, $"{stored.Entity}:{stored.Seq}:{stored.Event.Meta.At.UtcTicks}", MessageKind.News,
-                    text));
+                rows.Add(RowOf(to, id, MessageKind.News, text));
                 rows[^1].Order = stored.Offset;
                 if (!BorrowerNews.IsAwaited(stored.Event))
                     rows[^1].DueAt = Reminders.NextDecent(_desk.Now, _desk.Node.FindOrganization(to.Tenant)!.TimeZone);
             }
         var told = rows.ConvertAll(row => row.UserId);
-        return rows.Count == 0 ? null : db =>
+        return rows.Count == 0 ? null : async db =>
         {
             // A reminder that still waits may no longer be true.
             db.AtStoring(() => db.Texts.Where(row => row.Kind == MessageKind.Reminder && told.Contains(row.UserId))
                 .ExecuteDeleteAsync());
-            return db.Texts.AddRangeAsync(rows);
+            foreach (var row in rows)
+                if (await db.Texts.FindAsync(row.Id) is null)
+                    db.Texts.Add(row);
         };
     }
 

@@ -50,6 +50,7 @@ internal sealed class Desks
     public SetupCode Setup { get; }
     public SignInLimit SignIns { get; }
     public PassphraseWork Passphrases { get; } = new();
+    public FileTurns Files { get; } = new(readWithin: TimeSpan.FromSeconds(60));
 
     /// <summary>Organizations are made one at a time.</summary>
     public SemaphoreSlim Founding { get; } = new(1);

@@ -26,6 +26,14 @@ internal static class Input
             ? words
             : throw Invalid(name, $"{FieldOf(name)} needs 1 to {WordsLengthMax} characters.");
 
+    /// <summary>Refuses a name that could show as something else than it is, or begin a line; null passes.</summary>
+    public static void Plain(string? text, [CallerArgumentExpression(nameof(text))] string name = "")
+    {
+        if (text is not null && text.Any(TypedText.IsControl))
+            throw Invalid(name, $"{TypedText.Quoted(text)} has a line break or a hidden control character in it. "
+                + "Type it on one line instead of pasting it.");
+    }
+
     /// <summary>A code of six digits that was sent to somebody.</summary>
     public static string Code(
         string text, string wrong = Codes.OtpInvalid, [CallerArgumentExpression(nameof(text))] string name = "") =>
@@ -64,6 +72,14 @@ internal static class Input
         Contact.Phone(text ?? "", country) ?? throw Invalid(name, country is null
             ? $"Write the phone number with + and the country code, such as {TypedPhone.Example(null)}."
             : $"Not a phone number. Write it like {TypedPhone.Example(country)}.");
+
+    /// <summary>A number that somebody is to be reached by from now on.</summary>
+    /// <inheritdoc cref="Phone"/>
+    public static Contact NewPhone(
+        string? text, string? country, [CallerArgumentExpression(nameof(text))] string name = "") =>
+        Phone(text, country, name) is var phone && TypedPhone.IsMobile(phone.Value)
+            ? phone
+            : throw Invalid(name, TypedPhone.NotMobile(text!, country));
 
     /// <summary>Of two arguments exactly one must be given.</summary>
     public static void Either(

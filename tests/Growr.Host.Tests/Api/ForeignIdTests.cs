@@ -21,7 +21,7 @@ public sealed class ForeignIdTests
         "confirmReturn", "depositCash", "setTrustedIssuer", "createPairwiseDid", "requestInvitation",
         "deleteWebhook", "publicFigures", "publicLoans", "sendAgain", "answerHelpRequest",
         "payout", "settlePayout", "dismissPayout", "assignArrival", "checkArrival", "dismissArrival", "returnArrival",
-        "dismissPrompt"];
+        "dismissPrompt", "confirmAdmin"];
 
     [Fact]
     public async Task Every_field_answers_an_id_of_another_organization_as_one_that_does_not_exist()

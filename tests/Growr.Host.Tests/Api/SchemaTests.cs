@@ -25,8 +25,8 @@ public sealed class SchemaTests
         // Each has a limit of its own: what was asked for, a few processes, 120 instalments a plan, 500 issuers, 64 credentials, what waits for one person, a user's organization, one person's sessions, 50 layouts, nine kinds,
         // 120 months, an organization's currencies, ten webhooks, one rail for each provider.
         Assert.Equal(["_entities", "clusterMembers", "collectionsByMonth", "getSchedule", "getTrustedIssuers",
-            "lendingFigures", "listVC", "myCodes", "myOrganizations", "paymentWays", "rails", "sessions",
-            "statementLayouts", "vcOffers", "webhooks"], whole);
+            "lendingFigures", "listVC", "myCodes", "myOrganizations", "paymentWays", "rails", "restoreHolds",
+            "sessions", "statementLayouts", "vcOffers", "webhooks"], whole);
     }
 
     /// <summary>By which <see cref="ForeignIdTests"/> knows what to try.</summary>

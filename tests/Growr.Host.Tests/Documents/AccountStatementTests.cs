@@ -11,6 +11,20 @@ namespace Growr.Host.Tests.Documents;
 
 public sealed partial class AccountStatementTests
 {
+    [Theory]
+    [InlineData("Wanjirũ Ngũgĩ")]
+    [InlineData("Ọláolúwa Adéṣínà")]
+    [InlineData("Kwaku Ɔsɛe")]
+    [InlineData("አበበ በቀለ")]
+    [InlineData("فاطمة حسن")]
+    public void A_name_keeps_its_letters(string name)
+    {
+        var statement = AccountStatement.Of(Organization, name, "Irrigation", Loan(12), [], SignedAt, new(2026, 4, 2));
+        var written = Encoding.Latin1.GetString(statement.Content);
+        Assert.DoesNotContain("[U+", written, StringComparison.Ordinal);
+        Assert.Contains("/FontFile2", written, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Each_movement_stands_with_its_parts_and_what_is_left_to_pay()
     {
@@ -40,6 +54,29 @@ public sealed partial class AccountStatementTests
     {
         Assert.Null(AccountMovement.Of(Payment(PaymentStatus.Failed)));
         Assert.Contains("The loan was not paid out. Nothing is owed.", TextOf(Loan(12), []));
+    }
+
+    [Fact]
+    public void Late_charges_are_those_that_still_count_in_one_line_for_each_payment()
+    {
+        var terms = Loan(3).Terms with { Penalty = new() { InterestRate = RateE4.FromPercent(36) } };
+        var (on, today) = (new DateOnly(2026, 1, 1), new DateOnly(2026, 4, 21));
+        var account = LoanAccount.Open(new LoanContract(terms, Shillings(20_000_00), 3), on).AdvanceTo(today);
+        Assert.Equal(3, Charges().Count);
+        account = account.Add(new AccountFact.Repaid(on.AddMonths(1), new("p"), Shillings(14_000_00)));
+        var left = Assert.Single(Charges());
+        Assert.Equal((new DateOnly(2026, 4, 2), account.Penalties), (left.On, left.Change));
+
+        List<AccountMovement> Charges() => [.. AccountMovement.LateCharges(Loan(3) with
+        {
+            Schedule =
+            [
+                .. account.Instalments.Select(one =>
+                    new ScheduleLine(one.Number, one.PayBy, one.Principal, one.Interest,
+                    one.Fee, one.Penalty, one.PaidPrincipal, one.PaidInterest, one.PaidFee, one.PaidPenalty,
+                        one.SettledOn)),
+            ],
+        }, today)];
     }
 
     private static LoanPayout PaidOut =>

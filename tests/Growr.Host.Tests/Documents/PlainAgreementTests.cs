@@ -108,6 +108,38 @@ public sealed class PlainAgreementTests
         Assert.Contains(sentence, Read(DocumentSamples.Loan(6) with { Terms = terms }), StringComparison.Ordinal);
 
     [Fact]
+    public void Version_5_keeps_the_cap_also_where_interest_is_added_to_the_loan_and_version_4_keeps_its_table()
+    {
+        var terms =
+            Bare with { GracePeriod = 12, GraceMode = GraceMode.Capitalise, TotalCostCap = RateE4.FromPercent(20) };
+        var loan = DocumentSamples.Loan(24) with { Terms = terms, AgreementVersion = 5 };
+        var text = DocumentSamples.TextOf(
+            LoanAgreement.Of(DocumentSamples.Organization, DocumentSamples.Lender.Did(), "Irrigation", loan));
+        Assert.All(["You pay back 24,000.00 KES", "never more than 4,000.00 KES", "growr-loan-agreement/5"],
+            words => Assert.Contains(words, text, StringComparison.Ordinal));
+        Assert.Contains("You pay back 26,3", Read(loan), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_table_is_for_the_day_of_the_payout_that_is_planned() => Assert.Contains(
+        "This table is for a payout on 4 March 2026.",
+        Read(DocumentSamples.Loan(6) with { PlannedOn = On.AddDays(3) }), StringComparison.Ordinal);
+
+    [Fact]
+    public void The_paper_of_a_new_plan_compares_both_plans()
+    {
+        var (none, all) = (DocumentSamples.Shillings(0), DocumentSamples.Shillings(20_000_00));
+        var offer =
+            new PlanOffer(On, On.AddDays(30), Bare with { Penalty = new() { LateFee = Fifty } }, all + Fifty, all,
+            all, EndsCashBack: true, [new(1, On.AddMonths(1), all, Fifty, none, none, none, none, none, none)]);
+        var paper = NewPlanAgreement.Of(DocumentSamples.Organization, DocumentSamples.Lender.Did(),
+            DocumentSamples.Loan(6) with { OutstandingAmount = all }, offer);
+        Assert.All(["20,050.00 KES, instead of 20,000.00 KES", "a late fee of 50.00 KES", "no longer get money back"],
+            words => Assert.Contains(words, DocumentSamples.TextOf(paper), StringComparison.Ordinal));
+        Assert.StartsWith("dcac2855ed4ae2f1e4c89ddde160afb2d4f7d75f342eec21db", paper.Hash, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Every_payment_has_its_date_also_on_later_pages()
     {
         var text = Read(DocumentSamples.Loan(120));

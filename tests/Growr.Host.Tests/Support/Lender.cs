@@ -1,8 +1,10 @@
+using Growr.Actors.Accounting;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Host.Accounting;
 using Growr.Host.Demo;
 using Growr.Host.Rails.Providers;
 using Growr.Host.UseCases;
@@ -29,6 +31,7 @@ internal sealed class Lender(Gate gate, TenantId tenant)
     public TenantId Tenant => tenant;
     public Caller Admin { get; } = new(Role.OriginatorAdmin, new("first"), tenant, "test");
     public Caller SecondAdmin { get; } = new(Role.OriginatorAdmin, new("second"), tenant, "test");
+    public Caller Operator { get; } = new(Role.NodeOperator, new("operator"), MembershipRules.Node, "test");
     public Member Agent { get; private set; } = null!;
     public ProjectKey Project { get; private set; }
 
@@ -55,6 +58,14 @@ internal sealed class Lender(Gate gate, TenantId tenant)
     public Task<T> AskAsync<T>(Query<T> query, Caller? by = null) => gate.AskAsync(by ?? Admin, query);
 
     public async Task<LoanView> LoanAsync(LoanKey key) => (await AskAsync(new GetLoan(key)))!;
+
+    public Task<List<Posting>> JournalAsync() =>
+        Ledger.ReadAsync(gate.Desks.Lending, gate.Desks.Node.FindOrganization(tenant)!);
+
+    /// <summary>What an account of the journal holds; credits are below zero.</summary>
+    public async Task<Money> BalanceAsync(LedgerAccount account) => (await JournalAsync())
+        .SelectMany(posting => posting.Lines).Where(line => line.Account == account)
+        .Aggregate(Kes("0"), (sum, line) => sum + line.Amount);
 
     public async Task<ProjectKey> ProjectAsync(string name)
     {
@@ -108,6 +119,16 @@ internal sealed class Lender(Gate gate, TenantId tenant)
         return (new(phone, caller), invited.Otp ?? await CodeOf!(phone));
     }
 
+    /// <summary>An admin with an account, who has registered, and whom nobody has confirmed.</summary>
+    public async Task<Caller> AdminAsync(Caller by)
+    {
+        var email = $"{Ids.NewRandom()}@ahero.example";
+        var invited = await DoAsync(new AddMember(
+            new() { Type = UserType.OriginatorAdmin, OrganizationId = tenant, Name = "Grace", Email = email }), by);
+        await DoAsync(new RegisterInvited(email, invited.Otp!, "nine goats under the tree"), Caller.Public);
+        return Admin with { User = invited.User.Id };
+    }
+
     /// <summary>Somebody who has registered, and has the credential that projects ask for.</summary>
     public async Task<Member> BorrowerAsync(string name = "Halima Njeri", string standing = "GOOD")
     {
@@ -131,7 +152,7 @@ internal sealed class Lender(Gate gate, TenantId tenant)
 
     /// <summary>A signed loan of 6,000 over three months, whose payout by mobile money waits for a second admin.
     /// </summary>
-    public async Task<PaymentView> WaitingPayoutAsync(Member member, ProjectKey? project = null)
+    public async Task<PaymentView> WaitingPayoutAsync(Member member, ProjectKey? project = null, Caller? by = null)
     {
         var request = await DoAsync(new CreatePresentationRequest(project ?? Project), member.Caller);
         var loan = await DoAsync(new ApplyForLoan(new()
@@ -145,7 +166,14 @@ internal sealed class Lender(Gate gate, TenantId tenant)
         }), member.Caller);
         var agreement = await AskAsync(new GetLoanAgreement(loan.Key), member.Caller);
         await DoAsync(new SignLoan(loan.Key, agreement!.Hash, Pin), member.Caller);
-        return await DoAsync(new AddDisbursement(loan.Key));
+        return await DoAsync(new AddDisbursement(loan.Key), by);
+    }
+
+    /// <summary>The same loan, with no payout under way.</summary>
+    public async Task<LoanKey> SignedAsync()
+    {
+        var payout = await WaitingPayoutAsync(await BorrowerAsync());
+        return (await DoAsync(new FailPayment(payout.Key, "Not yet"))).Facts.LoanKey;
     }
 
     /// <summary>The same, paid out by hand.</summary>

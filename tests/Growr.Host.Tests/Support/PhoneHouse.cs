@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json;
 using Growr.Actors.Common;
+using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Host.Accounts.Delivery;
 using Growr.Host.Node;
@@ -8,6 +9,7 @@ using Growr.Host.Rails.Providers;
 using Growr.Host.Tests.Portals;
 using Growr.Host.Tests.Rails;
 using Growr.Host.UseCases;
+using Growr.Host.UseCases.Payments;
 using Growr.Host.UseCases.Rails;
 
 namespace Growr.Host.Tests.Support;
@@ -32,7 +34,27 @@ public class PhoneHouse : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         Inbox = await TextInbox.OpenAsync();
-        Portal = await PortalNode.StartAsync(usual => Changed(usual with
+        Portal = await StartPortalAsync(Changed);
+        Lender = await Lender.FoundAsync(Portal.Api.Gate, Inbox.CodeAsync);
+        if (Provider is null)
+            return;
+        Sim = await MomoSim.StartAsync();
+        await ConnectAsync();
+    }
+
+    /// <summary>Ends the node, and goes on with one in another folder. Provider and phones stay.</summary>
+    internal async Task MoveAsync(string folder)
+    {
+        await Portal.DisposeAsync();
+        Portal = await StartPortalAsync(usual => usual with { DataFolder = folder });
+        Lender = new(Portal.Api.Gate, Lender.Tenant);
+    }
+
+    internal async Task ConnectAsync() => Rail = await Lender.ConnectAsync(
+        Provider!, Sim.Url, Provider == Daraja.Kind ? MomoSim.MpesaSettings : MomoSim.MomoSettings);
+
+    private Task<PortalNode> StartPortalAsync(Func<NodeSettings, NodeSettings> changed) =>
+        PortalNode.StartAsync(usual => changed(usual with
         {
             AsksLoopback = true,
             Delivery = new(null, new SmsSettings(Inbox.Url, null) { SendsNews = true, ReplySecret = Handset.Secret }),
@@ -43,13 +65,6 @@ public class PhoneHouse : IAsyncLifetime
                 AnswerWithin = TimeSpan.FromMinutes(1),
             },
         }));
-        Lender = await Lender.FoundAsync(Portal.Api.Gate, Inbox.CodeAsync);
-        if (Provider is null)
-            return;
-        Sim = await MomoSim.StartAsync();
-        Rail = await Lender.ConnectAsync(
-            Provider, Sim.Url, Provider == Daraja.Kind ? MomoSim.MpesaSettings : MomoSim.MomoSettings);
-    }
 
     /// <summary>Also of a house that has not come up whole.</summary>
     public async ValueTask DisposeAsync()
@@ -110,6 +125,21 @@ public class PhoneHouse : IAsyncLifetime
 
     internal Task<SentMoney> PayoutAsync(PaymentKey key, Func<SentMoney, bool> holds, int seconds = 0) =>
         UntilAsync(() => Lender.AskAsync(new FindPayout(key)), holds, seconds);
+
+    /// <summary>Waits until the node has had a turn with the provider about a payout.</summary>
+    internal Task TriedAsync(PaymentKey key, DateTimeOffset since) => UntilAsync(
+        async () => await Desks.MobileMoney.ListedAsync(Lender.Tenant, EntityKinds.Payouts),
+        rows => rows.Exists(row => row.Key == key.Value && row.TriedAt >= since));
+
+    /// <summary>Has the node pay out a signed loan, and waits until the payment counts or has failed.</summary>
+    internal async Task<SentMoney> PayOutAsync(LoanKey loan, int seconds = 0)
+    {
+        var key = (await Lender.DoAsync(new AddDisbursement(loan))).Key;
+        await Lender.DoAsync(new SendPayout(key), Lender.SecondAdmin);
+        await UntilAsync(() => Lender.AskAsync(new GetPayment(key)),
+            one => one is { Status: not PaymentStatus.Pending, Stage: PaymentStage.Idle }, seconds);
+        return (await Lender.AskAsync(new FindPayout(key)))!;
+    }
 
     internal void Pass(TimeSpan time)
     {

@@ -26,6 +26,9 @@ internal sealed partial class TextInbox : IAsyncDisposable
     /// <summary>Whether messages are refused for now.</summary>
     public bool IsAway { get; set; }
 
+    /// <summary>All messages that were taken, with their Idempotency-Key.</summary>
+    public ConcurrentQueue<(string Key, string Text)> Taken { get; } = [];
+
     public Uri Url => new(_app.Services.GetRequiredService<IServer>().Features.GetRequiredFeature<IServerAddressesFeature>().Addresses.First());
 
     public static async Task<TextInbox> OpenAsync()
@@ -65,6 +68,8 @@ internal sealed partial class TextInbox : IAsyncDisposable
     private async Task TakeAsync(HttpContext http)
     {
         using var message = await JsonDocument.ParseAsync(http.Request.Body);
+        if (!IsAway)
+            Taken.Enqueue(($"{http.Request.Headers["Idempotency-Key"]}", $"{message.RootElement.GetProperty("text")}"));
         if (IsAway) http.Response.StatusCode = StatusCodes.Status503ServiceUnavailable;
         else await Phone(message.RootElement.GetProperty("to").GetString()!).Writer.WriteAsync(message.RootElement.GetProperty("text").GetString()!);
     }

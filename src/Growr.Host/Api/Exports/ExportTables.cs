@@ -33,7 +33,7 @@ internal sealed class ExportTables(LendingDesk desk, Organization organization)
     {
         var register = desk.Registers.Of(organization.Id);
         (_loans, _people) = (
-            (await register.LoansAsync()).Values.ToDictionary(loan => loan.Key),
+            (await register.LoansTodayAsync(_ => true)).Values.ToDictionary(loan => loan.Key),
             await register.PeopleAsync()
         );
         _borrowers = await register.BorrowersAsync(_loans.Values.Select(loan => loan.UserDid));
@@ -74,7 +74,7 @@ internal sealed class ExportTables(LendingDesk desk, Organization organization)
                 "Currency",
             ],
             from row in Book("loans").Rows(BookKeys.AllLoans)
-            let loan = LoanEntry.Of(row.Value)
+            let loan = _loans.GetValueOrDefault(new LoanKey(row.Value.Text("key"))) ?? LoanEntry.Of(row.Value)
             where loan.AppliedOn >= @from && loan.AppliedOn <= until
             let borrower = _borrowers.GetValueOrDefault(loan.UserDid)
             let payout = row.Value["disbursement"]?.AsObject()

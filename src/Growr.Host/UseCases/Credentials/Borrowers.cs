@@ -3,6 +3,7 @@ using Growr.Actors.Identity.Record;
 using Growr.Actors.Tenancy;
 using Growr.Host.Accounts;
 using Growr.Host.Node;
+using Growr.Host.UseCases.Accounts;
 using Growr.Host.UseCases.Loans;
 
 namespace Growr.Host.UseCases.Credentials;
@@ -23,12 +24,13 @@ internal sealed class Borrowers(GrowrNode node, AccountServices accounts)
             "Your credentials are in a wallet of your own, so this node cannot use them."));
     }
 
-    /// <summary>The record of a borrower of the caller's organization.</summary>
+    /// <summary>The record of a borrower of the caller's organization; for an agent, of one whom he visits.</summary>
     /// <exception cref="RefusedError">NOT_FOUND: no borrower, or one of somebody else, as far as the caller can tell.</exception>
     public async Task<(EntityId Id, CreditRecordView Record)> OfAsync(Call call, ActorId borrower)
     {
         var user = await accounts.Users.FindAsync(borrower);
         return user is { Type: UserType.Borrower, Status: UserStatus.Active } && user.Tenant == call.Caller.Tenant
+            && !call.IsOthers(user)
             ? await RecordAsync(user.Tenant, user.Id, call.Caller.User)
             : throw new RefusedError(new Refusal(Codes.NotFound, "No such borrower."));
     }

@@ -1,13 +1,14 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
+using Growr.Host.UseCases.Funding;
 using Growr.Host.UseCases.Loans;
 
 namespace Growr.Host.UseCases.Credentials;
 
 /// <summary>
-/// Destroys your record with its key and all credentials, in every copy. Refused while you have an open loan, and after
-/// a loan was written off.
+/// Destroys your record with its key and all credentials, in every copy. Refused while you have an open loan or are
+/// owed money, and after a loan was written off.
 /// </summary>
 [Needs(Act.ReadCreditRecord)]
 internal sealed record EraseRecord : Command<bool>
@@ -24,6 +25,9 @@ internal sealed record EraseRecord : Command<bool>
         if (loans.Any(loan => loan.Status == LoanStatus.WrittenOff))
             throw new RefusedError(Codes.IllegalState, "A loan of yours was written off, so your record can only be "
                 + "erased together with your account (`eraseUser`).");
+        if (await call.Lending.IsAnyUnsettledAsync(loans))
+            throw new RefusedError(Codes.IllegalState, "The organization still owes you credit, cash-back or a "
+                + "deposit, and needs your record to pay it. Ask the office for the money first.");
         var record = call.OwnRecordId();
         // A repeat that comes late finds the next record, which keeps what it has.
         if (await call.Node.Wallets.Find(record) is { IsErased: false } next && next.Moves.Contains(call.Command))

@@ -2,7 +2,7 @@ using Growr.Actors.Tenancy;
 
 namespace Growr.Host.UseCases.Credentials;
 
-/// <summary>Every failed check of a verification result, in plain words.</summary>
+/// <summary>The checks of a verification result, and why those that failed did, in plain words.</summary>
 [Needs(Act.ExplainResults)]
 internal sealed record Explain(string ResultId) : Query<Explanation>
 {

@@ -4,7 +4,7 @@ using Growr.Actors.Tenancy;
 
 namespace Growr.Host.UseCases.Funding;
 
-/// <summary>Assigns unmatched money to a source.</summary>
+/// <summary>Assigns unmatched money to a source. Senior capital earns from today on.</summary>
 [Needs(Act.HandleFunding)]
 internal sealed record AssignUnmatched(
     ProjectKey ProjectKey, FundingKey FundingKey, string SourceId, IntentId? IntentId = null) : Command<FundingRowView>
@@ -14,13 +14,15 @@ internal sealed record AssignUnmatched(
         var account = await call.AccountAsync(ProjectKey);
         var entry = account.Rows.FirstOrDefault(one => one.Row.Key == FundingKey)?.Row
             ?? throw RefusedError.NotFound("No such entry.");
-        var intent = await call.IntentOfAsync(account, IntentId?.Value);
+        var intent = await call.IntentOfAsync(account, IntentId?.Value ?? entry.IntentId);
         FundingAccess.CheckInvestor(intent, entry.InvestorRef, "intentId");
         var assigned = await call.Node.Funding.Assign(new FundingCommands.AssignUnmatched(
             call.FundsOf(ProjectKey), call.Command, call.User, FundingKey, Input.Id(SourceId), IntentId?.Value)
         {
             InvestorRef = intent?.Investor.Value,
             ContractHash = FundingAccess.SignedHash(intent),
+            Agreed = FundingAccess.AgreedBy(intent, account.Currency),
+            Loans = await call.SumsForAsync(account, SourceId),
         });
         assigned.Reply.OrThrow();
         return await call.ShownAsync(ProjectKey, FundingKey, IntentId?.Value ?? entry.IntentId);

@@ -11,15 +11,26 @@ namespace Growr.Host.UseCases.Funding;
 /// <param name="Available">Free to lend or to pay back; never below zero.</param>
 /// <param name="Reserved">Reserved for payouts.</param>
 /// <param name="Income">What borrowers paid beyond what they received, less the yield and cash-back that was
-/// paid.</param>
+/// paid, and less losses that no deposit covers; never below zero.</param>
 /// <param name="JuniorInPlace">The organization's own capital in the project.</param>
 /// <param name="SeniorInPlace">Capital of others in the project.</param>
 /// <param name="Sources">The sources of capital.</param>
 /// <param name="IsClosed">True if the project has ended.</param>
 /// <param name="Version">Version of the account; it grows with each change.</param>
+/// <param name="Lost">Principal that was written off and has not come back, without imported loans.</param>
+/// <param name="DepositsUsed">Risk deposits of borrowers that cover this loss.</param>
+/// <param name="CashBackSetAside">Cash-back that was earned and not paid, or is promised to running loans.</param>
+/// <param name="OutOfOrderRefunds">Money that went back in another order than the plan's, oldest first.</param>
 internal sealed record CapitalView(ProjectKey ProjectKey, Currency Currency, Money Available, Money Reserved, Money Income, Money JuniorInPlace, Money SeniorInPlace,
-    ImmutableArray<FundingSourceView> Sources, bool IsClosed, long Version)
+    ImmutableArray<FundingSourceView> Sources, bool IsClosed, long Version, Money Lost, Money DepositsUsed,
+    Money CashBackSetAside, ImmutableArray<OutOfOrderRefund> OutOfOrderRefunds)
 {
-    public static CapitalView Of(FundingView account) => new(account.ProjectKey, account.Currency, account.Available, account.Reserved, account.Income, account.JuniorInPlace, account.SeniorInPlace,
-        account.Sources, account.IsClosed, account.Version);
+    public static async Task<CapitalView> OfAsync(Call call, FundingView account)
+    {
+        var loans = await call.Lending.SumsAsync(call.Tenant, account);
+        var income = account.Income - Money.Min(account.Income, loans.Lost - loans.DepositsUsed);
+        return new(account.ProjectKey, account.Currency, account.Available, account.Reserved, income,
+            account.JuniorInPlace, account.SeniorInPlace, account.Sources, account.IsClosed, account.Version,
+            loans.Lost, loans.DepositsUsed, loans.CashBack, account.OutOfOrder ?? []);
+    }
 }

@@ -21,7 +21,11 @@ internal sealed record Fund(ProjectKey ProjectKey, IncomingFunding Funding) : Co
         var funded = await call.Node.Funding.Fund(new FundingCommands.Fund(
             call.FundsOf(ProjectKey), call.Command, call.User, key, Funding.SourceId, Funding.Amount, Funding.Kind,
             Funding.InvestorRef ?? intent?.Investor.Value, Funding.IntentId, Funding.Proof, Funding.ValueDate,
-            FundingAccess.SignedHash(intent)));
+            FundingAccess.SignedHash(intent))
+        {
+            Agreed = FundingAccess.AgreedBy(intent, account.Currency),
+            Loans = await call.SumsForAsync(account, Funding.SourceId),
+        });
         funded.Reply.OrThrow();
         return await call.ShownAsync(ProjectKey, key, Funding.IntentId);
     }

@@ -1,6 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Investing;
+using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Host.Node;
 
@@ -87,6 +88,24 @@ internal static class FundingAccess
     /// <summary>The hash of the contract that an intent's investor has signed.</summary>
     public static string? SignedHash(Intent? intent) =>
         intent?.Contract is { Investor: not null } signed ? signed.Commitment.Hash : null;
+
+    /// <summary>What an intent's investor has signed to pay in, while that holds; null without an intent.</summary>
+    public static AgreedCapital? AgreedBy(Intent? intent, Currency currency) => intent switch
+    {
+        null => null,
+        {
+            Status: IntentStatus.Signed or IntentStatus.Funded or IntentStatus.Settled,
+            Contract.Commitment: var signed
+        } =>
+            new(signed.SourceId, signed.Amount),
+        _ => new(null, Money.Zero(currency)),
+    };
+
+    /// <summary>Only senior capital that comes in depends on how the loans stand.</summary>
+    public static async Task<LoanSums?> SumsForAsync(this Call call, FundingView account, string? source) =>
+        account.Sources.Any(one => one.Source.Id == source && one.Source.Tranche == Tranche.Senior)
+            ? await call.Lending.SumsAsync(call.Tenant, account)
+            : null;
 
     /// <summary>An entry as it is now; lists show it, and its intent knows of it.</summary>
     public static async Task<FundingRowView> ShownAsync(this Call call, ProjectKey project, FundingKey key,

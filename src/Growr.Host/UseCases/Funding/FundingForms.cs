@@ -54,5 +54,11 @@ internal sealed record OutgoingFunding
     /// <summary>The day from which the money counts.</summary>
     public required DateOnly ValueDate { get; init; }
 
+    /// <summary>
+    /// True if the organization takes out principal that came back from imported loans, or its yield. Give a JUNIOR
+    /// source and no intent.
+    /// </summary>
+    public bool OfImportedLoans { get; init; }
+
     public override string ToString() => "money that went back";
 }

@@ -11,5 +11,5 @@ namespace Growr.Host.UseCases.Funding;
 internal sealed record GetFunding(ProjectKey ProjectKey) : Query<CapitalView?>
 {
     protected override async Task<CapitalView?> RunAsync(Call call) =>
-        await call.FindAccountAsync(ProjectKey) is { } account ? CapitalView.Of(account) : null;
+        await call.FindAccountAsync(ProjectKey) is { } account ? await CapitalView.OfAsync(call, account) : null;
 }

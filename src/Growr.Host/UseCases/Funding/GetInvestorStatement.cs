@@ -13,7 +13,7 @@ internal sealed record GetInvestorStatement(int Year) : Query<DocumentView>
 {
     protected override async Task<DocumentView> RunAsync(Call call)
     {
-        var (pdf, title) = (new PdfDocument(), $"Statement for {Year}");
+        var (pdf, title) = (new PdfDocument(new PdfLetters()), $"Statement for {Year}");
         var currencies = CapitalFlow.Of(call).Where(flow => !flow.IsSandbox && flow.On.Year <= Year)
             .GroupBy(flow => flow.Amount.Currency).ToList();
         pdf.Title(title);

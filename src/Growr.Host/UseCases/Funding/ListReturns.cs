@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Lending;
@@ -25,8 +26,12 @@ internal sealed record ListReturns : ListQuery<Page<ProjectReturn>>
         var isKnown = !account.Rows.Any(one => one is
         {
             Status: FundingRowStatus.Confirmed,
-            Row: { PaymentType: FundingDirection.Outgoing, IntentId: null, Reverts: null },
+            Row: { PaymentType: FundingDirection.Outgoing, IntentId: null, Reverts: null, OfImportedLoans: false },
         } && account.Rows.Any(own => own.Row.FundingId == one.Row.FundingId && own.Row.InvestorRef == call.User.Value));
+        var plan = await call.Lending.PlanAsync(tenant, account);
+        var later = RepaymentPlan.Of(account, RepaymentPlan.LastDay(account, ahead)).Lines
+            .ToDictionary(line => (line.SourceId, line.IntentId), line => line.Yield);
+        var owed = Own(line => line.Expected);
         return new ProjectReturn
         {
             ProjectKey = first.ProjectKey,
@@ -35,32 +40,50 @@ internal sealed record ListReturns : ListQuery<Page<ProjectReturn>>
             Country = lender.Country,
             PaidIn = -Sum(flows.Where(flow => flow.Amount.IsNegative)),
             Received = Sum(flows.Where(flow => flow.Amount.IsPositive)),
-            Owed = OwedOn(today),
+            Owed = owed,
+            Lost = Own(line => line.Lost),
             ExpectedOn = ahead,
-            OwedThen = OwedOn(ahead),
+            OwedThen = owed + Own(line =>
+                account.IsClosed || line.Lost.IsPositive ? none : later[(line.SourceId, line.IntentId)] - line.Yield),
+            PaidToOthers =
+            [
+                .. from refund in account.OutOfOrder ?? []
+                   let amount = Total(refund.Losses.Select(loss => OwnOf(loss.SourceId, loss.IntentId, loss.Amount)))
+                   where amount.IsPositive
+                   select new PaymentToOthers(refund.Row.ValueDate, amount, refund.Reason),
+            ],
             YearlyReturn = isKnown
-                ? YearlyReturn([.. flows.Select(flow => (flow.On, flow.Amount)), (today, OwedOn(today))])
+                ? YearlyReturn([.. flows.Select(flow => (flow.On, flow.Amount)), (today, owed)])
                 : null,
             IsSandbox = lender.IsSandbox,
         };
 
-        Money Sum(IEnumerable<CapitalFlow> some) => some.Aggregate(none, (sum, flow) => sum + flow.Amount);
+        Money Sum(IEnumerable<CapitalFlow> some) => Total(some.Select(flow => flow.Amount));
 
-        // A project that is closed pays nothing more: what it has not paid is lost.
-        Money OwedOn(DateOnly day) => account.IsClosed
-            ? none
-            : RepaymentPlan.Of(account, day).Lines.Where(line => intents.Contains(line.IntentId))
-                .Aggregate(WithoutIntent(), (sum, line) => sum + line.Principal + line.Yield);
+        Money Total(IEnumerable<Money> amounts) => amounts.Aggregate(none, (sum, one) => sum + one);
 
-        Money WithoutIntent() =>
-            account.Rows.Where(one => one.Status == FundingRowStatus.Confirmed).Select(one => one.Row)
-            .Where(row => row is
-            {
-                IntentId: null, Reverts: null, Kind: FundingKind.Principal,
-                PaymentType: FundingDirection.Incoming
-            }
-                && row.InvestorRef == call.User.Value)
-            .Aggregate(none, (sum, row) => sum + row.Amount);
+        // Capital that came without an intent has one line for all who paid it, and each has their part of its loss.
+        Money OwnOf(string source, string? intent, Money whole)
+        {
+            if (intent is not null) return intents.Contains(intent) ? whole : none;
+            var all = plan.Lines.FirstOrDefault(line => line.SourceId == source && line.IntentId is null)?.Principal;
+            var own = Total(
+                from one in account.Rows
+                where one.Status == FundingRowStatus.Confirmed && one.Row.FundingId == source
+                    && one.Row.InvestorRef == call.User.Value && one.Row is
+                    {
+                        IntentId: null, Reverts: null, Kind: FundingKind.Principal,
+                        PaymentType: FundingDirection.Incoming
+                    }
+                select one.Row.Amount);
+            return all is { IsPositive: true } inPlace
+                ? (whole.Exact() * Money.Min(own, inPlace).Exact() / inPlace.Exact())
+                    .RoundTo(none.Currency, RoundingMode.Down)
+                : none;
+        }
+
+        Money Own(Func<RepaymentLine, Money> part) =>
+            Total(plan.Lines.Select(line => OwnOf(line.SourceId, line.IntentId, part(line))));
     }
 
     /// <summary>As XIRR of a spreadsheet has it. A few days would give rates that mean nothing.</summary>
@@ -80,6 +103,12 @@ internal sealed record ListReturns : ListQuery<Page<ProjectReturn>>
 
     private const int DaysMin = 30;
 }
+
+/// <summary>A payment in another order than your contract says, by which you get less or wait longer.</summary>
+/// <param name="On">The day on which the money left.</param>
+/// <param name="Amount">How much of it was due to you.</param>
+/// <param name="Reason">The reason that the organization gave.</param>
+internal sealed record PaymentToOthers(DateOnly On, Money Amount, string Reason);
 
 /// <summary>Your investment in one project, without donations.</summary>
 internal sealed record ProjectReturn
@@ -103,10 +132,16 @@ internal sealed record ProjectReturn
     public required Money Received { get; init; }
 
     /// <summary>
-    /// Capital and promised yield that the project owes you today, as `planRepayment` has it; zero once it is closed.
-    /// Capital that came without an intent counts as it was paid in.
+    /// Capital and yield that the project owes you today, without what is lost: `expected` in `planRepayment`. Capital
+    /// that came without an intent has its share of all such capital of its source.
     /// </summary>
     public required Money Owed { get; init; }
+
+    /// <summary>Capital and promised yield that you will not get, because of losses that have happened.</summary>
+    public required Money Lost { get; init; }
+
+    /// <summary>Money that was due to you and that the organization paid to others first, oldest first.</summary>
+    public required ImmutableArray<PaymentToOthers> PaidToOthers { get; init; }
 
     /// <summary>A year from today, or the end of the project if that is sooner; never before today.</summary>
     public required DateOnly ExpectedOn { get; init; }
@@ -115,9 +150,9 @@ internal sealed record ProjectReturn
     public required Money OwedThen { get; init; }
 
     /// <summary>
-    /// The yearly rate (XIRR) of what you paid and received, as if `owed` were paid today. It knows nothing of losses
-    /// to
-    /// come. Null in the first 30 days, and once money of your source was paid back without naming an intent.
+    /// The yearly rate (XIRR) of what you paid and received, as if `owed` were paid today. It counts the losses that
+    /// have happened, and none to come. Null in the first 30 days, and once money of your source was paid back without
+    /// naming an intent.
     /// </summary>
     public RateE4? YearlyReturn { get; init; }
 

@@ -15,20 +15,21 @@ internal sealed record PlanRepayment(ProjectKey ProjectKey, DateOnly? AsOf = nul
     {
         if (call.Scope == Scope.OwnOrganization)
             return await call.FindAccountAsync(ProjectKey) is { } own
-                ? RepaymentPlanView.Of(ProjectKey, RepaymentPlan.Of(own, await DayAsync(call, call.Tenant)))
+                ? RepaymentPlanView.Of(ProjectKey, await PlanAsync(call, call.Tenant, own))
                 : null;
         return await call.FindAnyAccountAsync(ProjectKey) is var (tenant, account)
             && account.IntentsOf(call.User) is { Count: > 0 } intents
-            ? RepaymentPlanView.OwnOf(ProjectKey, RepaymentPlan.Of(account, await DayAsync(call, tenant)), intents)
+            ? RepaymentPlanView.OwnOf(ProjectKey, await PlanAsync(call, tenant, account), intents)
             : null;
     }
 
-    private async Task<DateOnly> DayAsync(Call call, TenantId tenant)
+    private async Task<RepaymentPlan> PlanAsync(Call call, TenantId tenant, FundingView account)
     {
-        var today = await call.Lending.TodayAsync(tenant);
+        var loans = await call.Lending.SumsAsync(tenant, account);
+        var today = loans.On;
         return AsOf < today.AddYears(-YearsMax) || AsOf > today.AddYears(YearsMax)
             ? throw RefusedError.Invalid("asOf", $"The day can be at most {YearsMax} years from today.")
-            : AsOf ?? today;
+            : RepaymentPlan.Of(account, AsOf ?? today, loans);
     }
 
     private const int YearsMax = 50;

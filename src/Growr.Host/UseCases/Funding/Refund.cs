@@ -4,7 +4,10 @@ using Growr.Actors.Tenancy;
 
 namespace Growr.Host.UseCases.Funding;
 
-/// <summary>Enters money that was paid back to an investor.</summary>
+/// <summary>
+/// Enters money that was paid back to an investor, up to what `planRepayment` gives them. For money that has left in
+/// another order there is `proposeRefund`.
+/// </summary>
 [Needs(Act.HandleFunding)]
 internal sealed record Refund(ProjectKey ProjectKey, OutgoingFunding Funding) : Command<FundingRowView>
 {
@@ -15,7 +18,11 @@ internal sealed record Refund(ProjectKey ProjectKey, OutgoingFunding Funding) : 
         await call.CheckValueDateAsync(Funding.ValueDate);
         (await call.Node.Funding.Send(new FundingCommands.Refund(
             call.FundsOf(ProjectKey), call.Command, call.User, key, Funding.SourceId, Funding.Amount, Funding.Kind,
-            Funding.IntentId, Funding.Proof, Funding.ValueDate))).OrThrow();
+            Funding.IntentId, Funding.Proof, Funding.ValueDate)
+        {
+            OfImportedLoans = Funding.OfImportedLoans,
+            Loans = await call.UseDepositsAsync(account),
+        })).OrThrow();
         return await call.ShownAsync(ProjectKey, key, Funding.IntentId);
     }
 }

@@ -1,5 +1,6 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
+using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Host.UseCases.Payments;
 
@@ -24,8 +25,10 @@ internal sealed record RevertFunding(
             funds, call.Command, call.User, key, FundingKey, Input.Words(Reason), RowOf(key)?.ValueDate ?? today)))
                 .OrThrow();
         var entry = await call.ShownAsync(ProjectKey, key, reverted?.IntentId);
+        // Money that was assigned to another network holds its proof on both.
         if (EnteredWrongly)
-            await call.ReleaseProofAsync($"{reverted!.FundingNetwork}", reverted.Proof, $"{funds}/{FundingKey}");
+            foreach (var network in Enum.GetValues<FundingNetwork>())
+                await call.ReleaseProofAsync($"{network}", reverted!.Proof, $"{funds}/{FundingKey}");
         return entry;
 
         FundingRow? RowOf(FundingKey wanted) => account.Rows.FirstOrDefault(one => one.Row.Key == wanted)?.Row;

@@ -2,9 +2,9 @@ using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Investing;
-using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Host.Node;
+using Growr.Host.UseCases.Funding;
 using Growr.Host.UseCases.Loans;
 
 namespace Growr.Host.UseCases.Investing;
@@ -46,13 +46,22 @@ internal sealed class IntentDesk(LendingDesk desk)
     public TenantId? LenderOf(ActorId investor, ProjectKey project) =>
         LenderWhere(tenant => SoundIn(tenant, investor).Any(one => one.Project == project));
 
-    /// <summary>Whether an investor has signed a contract that money may come for, or has money in a project. What a closed one still owes is never paid.</summary>
+    /// <summary>Whether an investor has signed a contract that money may come for, or has money in a project. A closed
+    /// one owes only the cash that it has.</summary>
     public async Task<bool> IsInvestedAsync(ActorId investor)
     {
         foreach (var tenant in Lenders)
             foreach (var one in OwnIn(tenant, investor))
-                if (one.Status == IntentStatus.Signed || one.Status == IntentStatus.Funded && await Node.Projects.Find(tenant, one.Project) is { Status: not ProjectStatus.Closed }) return true;
+                if (one.Status == IntentStatus.Signed || one.Status == IntentStatus.Funded
+                    && await CanPayAsync(tenant, one.Project, one.Id)) return true;
         return false;
+    }
+
+    private async Task<bool> CanPayAsync(TenantId tenant, ProjectKey project, IntentId intent)
+    {
+        var account = (await Node.Funding.Find(tenant, project))!;
+        return !account.IsClosed || (await desk.PlanAsync(tenant, account)).Lines
+            .Any(line => line.IntentId == intent.Value && (line.PrincipalNow + line.YieldNow).IsPositive);
     }
 
     /// <summary>Carries a command out and shows the intent it was about; whoever lists next sees it.</summary>

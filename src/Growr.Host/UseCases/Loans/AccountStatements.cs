@@ -1,8 +1,10 @@
+using System.Text.Json.Nodes;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Host.Accounting;
 using Growr.Host.Documents;
+using Growr.Host.UseCases.Funding;
 using Growr.Host.UseCases.Registers;
 
 namespace Growr.Host.UseCases.Loans;
@@ -25,7 +27,7 @@ internal static class AccountStatements
         var movements = new List<AccountMovement>();
         // A payout that was taken back is followed by another one, or there is none.
         var paidOut = events.LastOrDefault(one => one.Text("type") == "DISBURSED")?["data"]!.AsObject();
-        if (loan.Opening is { } opening)
+        if (loan is { Opening: { } opening, Disbursement: not null })
         {
             var owed = events.First(one => one.Text("type") == "IMPORTED")["data"]!.AsObject();
             movements.Add(
@@ -42,21 +44,31 @@ internal static class AccountStatements
             var agreed = paidOut!.Amount("commitmentAmount", payout.Amount.Currency);
             movements.Add(new AccountMovement(payout.On, "You got", payout.Amount, agreed));
         }
-        movements.AddRange(payments);
-        foreach (var late in events.Where(one => one.Text("type") == "FEE").Select(one => one["data"]!.AsObject()))
-        {
-            var cost = late.Amount("penaltiesPosted", loan.ContractAmount.Currency);
-            movements.Add(new AccountMovement(late.Day("on"), "Late charge", cost, cost) { Charges = cost });
-        }
+        var today = await desk.TodayAsync(lender.Id);
+        movements.AddRange([.. AccountMovement.LateCharges(loan, today), .. payments]);
+        if (loan.Disbursement is not null)
+            movements.AddRange(events.SelectMany(one => Reductions(one, loan.ContractAmount.Currency)));
         var project = await desk.Node.Projects.Find(lender.Id, loan.ProjectKey);
         return AccountStatement.Of(
             lender,
             (await desk.BorrowerOfAsync(lender.Id, loan))?.Name,
             project!.Offer.Name,
-            loan,
+            await desk.WithDepositLeftAsync(loan),
             [.. movements.OrderBy(one => one.On)],
             desk.Now,
-            await desk.TodayAsync(lender.Id)
+            today
         );
+    }
+
+    /// <summary>What an event took off the debt. A waived late charge has no other line, so it gets both.</summary>
+    private static IEnumerable<AccountMovement> Reductions(JsonObject happened, Currency currency)
+    {
+        var (type, data) = (happened.Text("type"), happened["data"]!.AsObject());
+        if (type is not ("LOWERED" or "WAIVED"))
+            yield break;
+        var (on, amount) = (data.Day("on"), data.Amount(type == "WAIVED" ? "amount" : "lowered", currency));
+        if (type == "WAIVED" && data.Code<WaivedCharge>("charge") == WaivedCharge.Penalty)
+            yield return new AccountMovement(on, "Late charge", amount, amount) { Charges = amount };
+        yield return new AccountMovement(on, type == "WAIVED" ? "Waived" : "Lowered", amount, -amount);
     }
 }

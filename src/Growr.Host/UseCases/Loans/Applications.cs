@@ -97,12 +97,25 @@ internal sealed class Applications(LendingDesk desk)
     /// <summary>What a person has in all projects, applications that are still decided on included.</summary>
     private async Task<BorrowerLoans> LoansAsync(TenantId tenant, PersonNames names)
     {
-        var found = await Task.WhenAll((await desk.LoanKeysAsync(tenant, names))
-            .Select(key => desk.Node.Lending.FindApplication(LendingGateway.IdOf(tenant, key))));
-        var standing = found.OfType<ApplicationView>().Where(one => one.Declined is null)
-            .ToLookup(one => one.Status ?? LoanStatus.Draft);
+        var found =
+            await Task.WhenAll((await desk.LoanKeysAsync(tenant, names)).Select(key => StandingAsync(tenant, key)));
+        var standing = found.ToLookup(status => status);
         return new BorrowerLoans(standing[LoanStatus.Draft].Count() + standing[LoanStatus.Approved].Count(),
             standing[LoanStatus.Disbursed].Count(), standing[LoanStatus.Defaulted].Count(),
             standing[LoanStatus.WrittenOff].Count());
+    }
+
+    /// <summary>
+    /// As what a loan counts; null for none. A write-off speaks against its borrower while anything is late.
+    /// </summary>
+    private async Task<LoanStatus?> StandingAsync(TenantId tenant, LoanKey key)
+    {
+        if (await desk.Node.Lending.FindApplication(LendingGateway.IdOf(tenant, key)) is not { Declined: null } found)
+            return null;
+        if (found.Status != LoanStatus.WrittenOff) return found.Status ?? LoanStatus.Draft;
+        var loan = (await desk.Node.Lending.Find(tenant, key, await desk.Node.Dates.OfAsync(tenant)))!;
+        return loan.DaysPastDue > 0 ? loan.Status
+            : loan.OutstandingAmount.IsPositive ? LoanStatus.Disbursed
+            : LoanStatus.Repaid;
     }
 }

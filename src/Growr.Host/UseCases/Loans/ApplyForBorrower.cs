@@ -21,7 +21,7 @@ internal sealed record ApplyForBorrower(
     protected override async Task<LoanView> RunAsync(Call call)
     {
         var (user, record) = await OnBehalf.BorrowerAsync(call, BorrowerId);
-        PayoutTargets.CheckOnBehalf(call.Lending, user, PayoutTo);
+        var payoutTo = PayoutTargets.CheckedOnBehalf(call.Lending, user, PayoutTo);
         var (id, today) = (BehalfGateway.IdOf(call.Tenant, Input.Id(Key)), await call.TodayAsync());
         if (await call.Node.Behalf.Find(id) is not { } asked || asked.Borrower != user.Id || asked.By != call.User)
             throw RefusedError.NotFound(
@@ -38,7 +38,7 @@ internal sealed record ApplyForBorrower(
         var shown = await new BehalfShowing(call, applicant, Key).VerifyAsync(project, asked, planned, today);
         var application = new LoanApplication(
             call.NewId("loan-ref"), project.Key, asked.Amount, asked.Duration, applicant.Subject, shown.Evidence,
-            PayoutTargets.Sealed(call, applicant, loan, PayoutTo), today)
+            PayoutTargets.Sealed(call, applicant, loan, payoutTo), today)
         {
             DueDates = planned.DueDates,
         };

@@ -23,7 +23,7 @@ internal sealed record ApplyForLoan(LoanForm Application) : Command<LoanView>
             throw new RefusedError(Codes.IllegalState, "You asked to be erased, so no new loan can begin. Take the "
                 + "request back with withdrawErasure if you want one.");
         var (form, borrowers) = (Application, call.Desks.Borrowers);
-        PayoutTargets.Check(call.Lending, borrower, form.PayoutTo);
+        var payoutTo = PayoutTargets.Checked(call.Lending, borrower, form.PayoutTo);
         // One answer of a wallet is good for one application: whoever applies with it again finds the key taken.
         var key = new LoanKey(form.Presentations.IsEmpty
             ? call.Accounts.Keys.MadeBy("loan of answer", call.User, new CommandId(form.RequestId.Value))
@@ -43,7 +43,7 @@ internal sealed record ApplyForLoan(LoanForm Application) : Command<LoanView>
             throw Unusable("What you showed was checked for a different loan. Ask for a new request.", "OtherLoan");
         var application = new LoanApplication(
             call.NewId("loan-ref"), project.Key, form.Amount, form.Duration, applicant.Subject,
-            LoanEvidence.Of(result, criteria), PayoutTargets.Sealed(call, applicant, key, form.PayoutTo), today)
+            LoanEvidence.Of(result, criteria), PayoutTargets.Sealed(call, applicant, key, payoutTo), today)
         {
             DueDates = planned.DueDates,
         };

@@ -13,9 +13,9 @@ internal sealed record CancelLoan(LoanKey Key, string Reason) : Command<LoanView
     protected override async Task<LoanView> RunAsync(Call call)
     {
         call.Needs(Scope.Self, Scope.OnBehalfWithCode);
-        var loan = await call.LoanAsync(Key);
+        var (loan, reason) = (await call.LoanAsync(Key), await call.ReasonAsync(Key, Reason));
         await call.Node.Payments.Lapse(loan);
         return await call.DecideAsync(Key, (id, _) =>
-            new LoanCommands.Cancel(id, call.Command, call.ActorAs(loan.UserDid), Input.Words(Reason)));
+            new LoanCommands.Cancel(id, call.Command, call.ActorAs(loan.UserDid), reason));
     }
 }

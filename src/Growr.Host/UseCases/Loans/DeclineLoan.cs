@@ -10,6 +10,9 @@ namespace Growr.Host.UseCases.Loans;
 [Needs(Act.MoveLoans)]
 internal sealed record DeclineLoan(LoanKey Key, string Reason) : Command<LoanView>
 {
-    protected override Task<LoanView> RunAsync(Call call) =>
-        call.DecideAsync(Key, (id, _) => new LoanCommands.Decline(id, call.Command, call.User, Input.Words(Reason)));
+    protected override async Task<LoanView> RunAsync(Call call)
+    {
+        var reason = await call.ReasonAsync(Key, Reason);
+        return await call.DecideAsync(Key, (id, _) => new LoanCommands.Decline(id, call.Command, call.User, reason));
+    }
 }

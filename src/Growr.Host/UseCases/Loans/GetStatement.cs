@@ -7,7 +7,7 @@ using Growr.Host.UseCases.Registers;
 
 namespace Growr.Host.UseCases.Loans;
 
-/// <summary>Everything that happened to a loan, oldest first.</summary>
+/// <summary>Everything that happened to a loan, oldest first. Reasons are empty once the borrower is erased.</summary>
 /// <param name="Key">Key of the loan.</param>
 [Needs(Act.ReadLoans), ForKeys(ApiRight.ReadLoans)]
 internal sealed record GetStatement(LoanKey Key) : ListQuery<Page<LoanEventView>>
@@ -17,7 +17,12 @@ internal sealed record GetStatement(LoanKey Key) : ListQuery<Page<LoanEventView>
         var loan = await call.LoanAsync(Key);
         var payments = new Lazy<Dictionary<string, PaymentEntry>>(() =>
             call.PaymentsOf(Key).ToDictionary(one => one.Key.Value));
-        return await this.ReadAsync(call.Books, "loans", BookKeys.LoanEvents(Key), (_, row) =>
-            Task.FromResult<LoanEventView?>(LoanEventView.Of(row, loan, key => payments.Value.GetValueOrDefault(key))));
+        return await this.ReadAsync(call.Books, "loans", BookKeys.LoanEvents(Key), async (_, stored) =>
+        {
+            var row = stored.DeepClone().AsObject();
+            if (row["data"]!["reason"] is { } reason)
+                row["data"]!["reason"] = await BorrowerTexts.ShownAsync(call.Lending, loan, $"{reason}") ?? "";
+            return (LoanEventView?)LoanEventView.Of(row, loan, key => payments.Value.GetValueOrDefault(key));
+        });
     }
 }

@@ -32,9 +32,13 @@ internal sealed class LendingDesk(
     public async Task<DateOnly> TodayAsync(TenantId tenant) => await node.Dates.TodayAsync(tenant)
         ?? throw new RefusedError(Codes.IllegalState, "The organization's first business day was not opened yet.");
 
-    /// <summary>Whether a loan or application is not over, so that its borrower cannot be forgotten yet.</summary>
+    /// <summary>Whether a loan or application is not over.</summary>
     public static bool IsOpen(LoanView loan) =>
         loan.Status is LoanStatus.Draft or LoanStatus.Approved or LoanStatus.Disbursed or LoanStatus.Defaulted;
+
+    /// <summary>Whether either side still owes money for a loan that is over.</summary>
+    public static bool IsUnsettled(LoanView loan) => !IsOpen(loan) && (loan.OutstandingAmount.IsPositive
+        || loan.CreditBalance.IsPositive || loan.CashBackDue.IsPositive || loan.RiskDeposit.IsPositive);
 
     /// <summary>The loans of a borrower in all projects.</summary>
     public async Task<IReadOnlyList<LoanView>> LoansOfAsync(TenantId tenant, ActorId borrower)
@@ -82,8 +86,19 @@ internal sealed class LendingDesk(
     /// <summary>The loan that had a number before it was imported; null for what cannot be a number.</summary>
     public LoanKey? ImportedKeyOf(TenantId tenant, string number) =>
         Reference.Canonical(number) is { Length: > 0 and <= ImportedNumberLengthMax } text
-            ? new(accounts.Keys.MadeBy("imported loan", new ActorId(tenant.Value), new CommandId($"number:{text}")))
+            ? ImportedKeyFrom(tenant, $"number:{text}")
             : null;
+
+    /// <summary>
+    /// The key of an imported loan, by what it is known by. An import that was taken back passes it on.
+    /// </summary>
+    public LoanKey ImportedKeyFrom(TenantId tenant, string name)
+    {
+        var key = new LoanKey(accounts.Keys.MadeBy("imported loan", new ActorId(tenant.Value), new CommandId(name)));
+        return node.Has(tenant) && LoanBook.Has(node.BooksOf(tenant).Read("loans"), key, LoanStatus.Cancelled)
+            ? ImportedKeyFrom(tenant, $"after:{key}")
+            : key;
+    }
 
     public IEnumerable<ProjectKey> ProjectKeys(TenantId tenant) => !node.Has(tenant) ? []
         : node.BooksOf(tenant).Read("projects").Rows(BookKeys.AllProjects)

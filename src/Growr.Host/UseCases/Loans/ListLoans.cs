@@ -47,10 +47,10 @@ internal sealed record ListLoans(
 
     private async Task<List<Listed<LoanEntry>>> FindAsync(Call call, Register register)
     {
-        var loans = (await register.LoansAsync()).Where(one => IsWanted(one.Value)).ToList();
         // Without this a borrower's own list would look up the owners of all loans.
-        if (call.Scope == Scope.Self && await call.OwnSubjectsAsync() is var own)
-            loans.RemoveAll(one => !own.Contains(one.Value.UserDid));
+        var own = call.Scope == Scope.Self ? await call.OwnSubjectsAsync() : null;
+        var loans = (await register.LoansTodayAsync(loan => IsWanted(loan) && own?.Contains(loan.UserDid) != false))
+            .Where(one => LateByMoreThan is null || one.Value.DaysPastDue > LateByMoreThan).ToList();
         if (BorrowerId is { } named)
             await CheckBorrowerAsync(call, register, named);
         var (search, name) = (SearchText.Of(Search), SearchText.Folded(BorrowerName ?? "").Trim());
@@ -66,7 +66,7 @@ internal sealed record ListLoans(
             var borrower = people.GetValueOrDefault(loan.UserDid);
             if (name.Length > 0 && borrower?.Sought.Contains(name, StringComparison.Ordinal) != true)
                 continue;
-            if (IsShown(call, borrower) && (loan.Key == numbered
+            if (IsShown(call, borrower) && ((loan.Key == numbered && borrower is not null)
                 || search?.Fits(borrower, [loan.ContractAmount, loan.Outstanding], loan.Key.Value) != false))
                 found.Add(new Listed<LoanEntry>(PlaceOf(loan, borrower), key, loan));
         }
@@ -76,7 +76,6 @@ internal sealed record ListLoans(
     private bool IsWanted(LoanEntry loan) =>
         (ProjectKey is null || loan.ProjectKey == ProjectKey)
         && (Status is null || loan.Status == Status)
-        && (LateByMoreThan is null || loan.DaysPastDue > LateByMoreThan)
         && (DueUntil is null || loan.NextDueOn <= DueUntil);
 
     /// <summary>Whose loans the caller may see, and wants to.</summary>

@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
@@ -106,6 +107,15 @@ internal static class LoanAccess
         return await call.ChangeAsync(command(call.IdOf(key), await call.TodayAsync()));
     }
 
+    /// <summary>Proposes a correction, which another admin must confirm.</summary>
+    public static async Task<LoanView> ProposeAsync(
+        this Call call, LoanKey key, LoanCorrection correction, string reason)
+    {
+        var sealedReason = await call.ReasonAsync(key, reason);
+        return await call.DecideAsync(key, (id, today) =>
+            new LoanCommands.ProposeCorrection(id, call.Command, call.User, today, correction, sealedReason));
+    }
+
     /// <summary>The loan as it is now; the next list shows it, too.</summary>
     public static async Task<LoanView> ShownAsync(this Call call, LoanKey key)
     {
@@ -144,6 +154,11 @@ internal static class LoanAccess
     /// <summary>What the borrower of a loan signs.</summary>
     public static Task<SignableDocument> AgreementAsync(this Call call, LoanView loan) =>
         call.Lending.AgreementAsync(call.OwnTenant, loan);
+
+    /// <summary>What the borrower signs for the new plan that waits; null if none does.</summary>
+    public static SignableDocument? NewPlanAgreementOf(this Call call, LoanView loan) => loan.PlanOffer is { } offer
+        ? NewPlanAgreement.Of(call.Organization, call.Node.Verifiers.SignerOf(call.Tenant).Did(), loan, offer)
+        : null;
 
     private static async Task<LoanView?> ReadAsync(Call call, LoanKey key) =>
         await call.Node.Lending.Find(call.Tenant, key, await call.Node.Dates.OfAsync(call.Tenant)) is { } loan

@@ -13,9 +13,6 @@ internal static class OnBehalf
         Call call, ActorId borrower)
     {
         call.Needs(Scope.OnBehalfWithCode, Scope.Assisting);
-        if (call.Scope == Scope.Assisting
-            && !(await call.Accounts.Members.BorrowersOfAsync(call.OwnTenant, call.User)).Contains(borrower))
-            throw RefusedError.NotFound("No such borrower.");
         var record = await call.Desks.Borrowers.OfAsync(call, borrower);
         var user = (await call.Accounts.Users.FindAsync(borrower))!;
         return user.IsRestricted

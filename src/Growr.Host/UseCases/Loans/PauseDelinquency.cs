@@ -4,7 +4,10 @@ using Growr.Actors.Tenancy;
 
 namespace Growr.Host.UseCases.Loans;
 
-/// <summary>Days from `fromOn` to the day before `untilOn` do not count as late.</summary>
+/// <summary>
+/// Days from `fromOn` to the day before `untilOn` do not count as late. A pause that begins before the last change of
+/// the loan, such as its last late day, is only proposed: another admin must confirm it.
+/// </summary>
 /// <param name="Key">Key of the loan.</param>
 /// <param name="FromOn">The first day.</param>
 /// <param name="UntilOn">The first day that counts again.</param>
@@ -13,7 +16,10 @@ namespace Growr.Host.UseCases.Loans;
 internal sealed record PauseDelinquency(LoanKey Key, DateOnly FromOn, DateOnly UntilOn, string Reason)
     : Command<LoanView>
 {
-    protected override Task<LoanView> RunAsync(Call call) =>
-        call.DecideAsync(Key, (id, _) =>
-            new LoanCommands.PauseDelinquency(id, call.Command, call.User, FromOn, UntilOn, Input.Words(Reason)));
+    protected override async Task<LoanView> RunAsync(Call call)
+    {
+        var reason = await call.ReasonAsync(Key, Reason);
+        return await call.DecideAsync(Key, (id, _) =>
+            new LoanCommands.PauseDelinquency(id, call.Command, call.User, FromOn, UntilOn, reason));
+    }
 }

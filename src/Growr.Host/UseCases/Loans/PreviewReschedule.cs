@@ -21,7 +21,7 @@ internal sealed record PreviewReschedule(
     protected override async Task<LoanView?> RunAsync(Call call)
     {
         var (loan, today) = (await call.LoanAsync(Key), await call.TodayAsync());
-        var plan = new RescheduleLoan(Key, Terms ?? loan.Terms, Duration, "", FirstDueOn, DueDay);
+        var plan = new RescheduleLoan(Key, Terms ?? loan.PlanTerms ?? loan.Terms, Duration, "", FirstDueOn, DueDay);
         var asked = new LoanQueries.GetRescheduled(
             call.IdOf(Key), today, plan.Terms, Duration, plan.DatesOf(call, loan, today));
         return await call.Node.Entities.Query<LoanView>(asked) is { } after ? call.Seen(after) : null;

@@ -4,7 +4,7 @@ using Growr.Actors.Tenancy;
 
 namespace Growr.Host.UseCases.Loans;
 
-/// <summary>Rejects a proposed change.</summary>
+/// <summary>Rejects a proposed change, or withdraws a new plan that the borrower has not signed yet.</summary>
 /// <param name="Key">Key of the loan.</param>
 [Needs(Act.MoveLoans)]
 internal sealed record RejectLoanChange(LoanKey Key) : Command<LoanView>

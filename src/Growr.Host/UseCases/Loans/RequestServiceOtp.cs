@@ -19,6 +19,7 @@ internal sealed record RequestServiceOtp(LoanKey Key, string Service, int Quanti
     {
         call.Needs(Scope.Any);
         await call.LoanAsync(Key);
+        Input.Plain(Service);
         var delivery = new ServiceKey(call.NewId("service"));
         var sent = await call.Node.Lending.RequestService(
             call.IdOf(Key), call.Command, call.User, delivery, Service, Quantity, EvidenceHash);

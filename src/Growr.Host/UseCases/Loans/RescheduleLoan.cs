@@ -4,7 +4,10 @@ using Growr.Actors.Tenancy;
 
 namespace Growr.Host.UseCases.Loans;
 
-/// <summary>Proposes a new plan for everything unpaid; another admin must confirm it.</summary>
+/// <summary>
+/// Proposes a new plan for everything unpaid; another admin must confirm it. If it can cost more, the borrower must
+/// sign it, too.
+/// </summary>
 /// <param name="Key">Key of the loan.</param>
 /// <param name="Terms">Conditions of a loan, apart from its amount and duration. A project offers them, and each loan
 /// keeps its own copy.</param>
@@ -23,7 +26,7 @@ internal sealed record RescheduleLoan(
     {
         var (loan, today) = (await call.LoanAsync(Key), await call.TodayAsync());
         var propose = new LoanCommands.ProposeReschedule(
-            call.IdOf(Key), call.Command, call.User, Terms, Duration, Input.Words(Reason));
+            call.IdOf(Key), call.Command, call.User, Terms, Duration, await call.ReasonAsync(Key, Reason));
         return await call.ChangeAsync(propose with { DueDates = DatesOf(call, loan, today) });
     }
 

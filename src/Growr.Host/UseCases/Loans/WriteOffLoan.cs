@@ -10,7 +10,10 @@ namespace Growr.Host.UseCases.Loans;
 [Needs(Act.MoveLoans)]
 internal sealed record WriteOffLoan(LoanKey Key, string Reason) : Command<LoanView>
 {
-    protected override Task<LoanView> RunAsync(Call call) =>
-        call.DecideAsync(Key, (id, today) =>
-            new LoanCommands.ProposeWriteOff(id, call.Command, call.User, today, Input.Words(Reason)));
+    protected override async Task<LoanView> RunAsync(Call call)
+    {
+        var reason = await call.ReasonAsync(Key, Reason);
+        return await call.DecideAsync(Key, (id, today) =>
+            new LoanCommands.ProposeWriteOff(id, call.Command, call.User, today, reason));
+    }
 }

@@ -1,5 +1,4 @@
 using Growr.Actors.Common;
-using Growr.Actors.Identity;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
@@ -35,13 +34,10 @@ internal sealed record AddDisbursement(LoanKey LoanKey, DateOnly? ValueDate = nu
         return await call.ShownAsync(key);
     }
 
-    /// <summary>The borrower must still have what the loan was approved for, and the phone it is to go to.</summary>
     private static async Task CheckBorrowerAsync(Call call, LoanView loan)
     {
         await call.RequireNotPaidAsync(loan.Key);
-        await PayoutTargets.CheckStandingAsync(call.Lending, call.Tenant, loan);
-        if (await call.FindApplicationAsync(loan.Key) is { Application.Verification.ResultId: { } result }
-            && await call.Node.Presentations.LostSince(PresentationGateway.IdOf(call.Tenant, result)) is { } lost)
-            throw new RefusedError(lost);
+        if (await PayoutObstacles.OfLoanAsync(call.Lending, loan) is { } obstacle)
+            throw new RefusedError(obstacle);
     }
 }

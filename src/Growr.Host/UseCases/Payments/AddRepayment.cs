@@ -30,8 +30,7 @@ internal sealed record AddRepayment(
         var entry = new PaymentCommands.AddRepayment(
             call.IdOf(key), call.Command, call.User, LoanKey, loan.ProjectKey, Rail, Amount, today, Input.Words(Proof));
         // Money that a provider has reported is booked by its arrival alone, or it would count twice.
-        if (await call.Desks.MobileMoney.Reports.FindAsync(call.Tenant, entry.Proof) is { Facts.Amount: var arrived }
-            && (arrived == Amount || Rail == PaymentRail.MobileMoney)
+        if (await call.Desks.MobileMoney.Reports.FindAsync(call.Tenant, entry.Proof) is not null
             && await call.Node.Payments.Find(call.Tenant, key) is null)
             throw new RefusedError(Codes.Duplicate,
                 "A provider has reported this payment already. Look for it under mobile money.", "proof");

@@ -2,13 +2,14 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
+using Growr.Host.UseCases.Funding;
 using Growr.Host.UseCases.Loans;
 
 namespace Growr.Host.UseCases.Payments;
 
 /// <summary>
 /// Gives cash-back, a deposit or credit back to the borrower, in the way the loan was paid out. If that was to somebody
-/// else, or to a phone that the borrower may have lost since, it is given in cash.
+/// else, or to a phone that the borrower may have lost since, or if the borrower is blocked, it is given in cash.
 /// </summary>
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="Direction">CASHBACK, DEPOSIT_RETURN or REFUND.</param>
@@ -23,10 +24,12 @@ internal sealed record AddReturn(LoanKey LoanKey, PaymentDirection Direction, Mo
     {
         var (loan, today) = (await call.LoanAsync(LoanKey), await call.TodayAsync());
         var (key, payments) = (call.NewPayment(), call.Node.Payments);
+        if (Direction == PaymentDirection.DepositReturn && await payments.Find(call.Tenant, key) is null)
+            await call.CheckDepositReturnAsync(loan, Amount);
         // A repeat says the same, also when the borrower's number has changed since.
         var to = await payments.Find(call.Tenant, key) is { Facts: var known }
             ? new PayoutTo(known.Rail, known.Target)
-            : await PayoutTargets.BackAsync(call.Lending, call.Tenant, loan.PayoutTo);
+            : await PayoutTargets.BackAsync(call.Lending, call.Tenant, loan);
         await payments.Lapse(loan);
         if (to.Rail == PaymentRail.Cash)
             return await call.WaitingAsync(loan, key, await payments.AddCashReturn(

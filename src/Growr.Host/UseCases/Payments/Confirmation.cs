@@ -22,6 +22,10 @@ internal sealed record Confirmation(PaymentKey Key, string? Code, string? Proof,
         if (Code is not null && ValueDate is not null)
             throw RefusedError.Invalid(
                 "valueDate", "Leave this out: cash counts from the day that was named when its code was requested.");
+        // Nothing but the word of two admins says that this money came.
+        if (payment.Facts is { Direction: PaymentDirection.Repayment, NeedsChecker: true }
+            && payment.Status == PaymentStatus.Pending && await call.Accounts.Users.IsGoneAsync(payment.Facts.By))
+            throw new RefusedError(PayoutObstacles.FirstIsGone);
         var today = await call.TodayAsync();
         (await (Code is null ? ByProofAsync(call, today) : ByCodeAsync(call, loan, today))).OrThrow();
         call.Lending.WaitingCodes.Forget(Key.Value);

@@ -17,22 +17,10 @@ internal sealed record DepositCash(Money Amount, string Reference, ActorId? Agen
         var (tenant, reference, person) = (call.OwnTenant, Input.Words(Reference), AgentId ?? call.User);
         if (person != call.User && !call.May(Act.MoveLoans))
             throw RefusedError.NotFound("No such agent.");
-        var (id, key, entities) = (CashFloat.IdOf(tenant, person), call.NewId("deposit"), call.Node.Entities);
-        // One slip is one person's deposit: the float knows what was said of it for the same person.
-        var slip = ProofIds.Of(tenant, ProofIds.CashDeposit, reference);
-        (await entities.Send(new ProofCommands.ClaimProof(slip, new(Ids.NewRandom()), call.User, $"{id}"))).OrThrow();
-        var reply = await entities.Send(new CashFloatCommands.DepositCash(
-            id, call.Command, call.User, key, Amount, reference, await call.TodayAsync(),
-            (await CashMovements.ReadAsync(call)).NetOf(person, Amount.Currency)));
-        // What was not a deposit leaves the slip to its owner.
-        if (reply is Replies.Refused && !(await CashMovements.DepositsAsync(call, person)).Any(IsOfSlip))
-            (await entities.Send(new ProofCommands.ReleaseProof(slip, new(Ids.NewRandom()), call.User, $"{id}")))
-                .OrThrow();
-        reply.OrThrow();
+        await call.EnterSlipAsync(reference, new CashFloatCommands.DepositCash(
+            CashFloat.IdOf(tenant, person), call.Command, call.User, call.NewId("deposit"), Amount, reference,
+            await call.TodayAsync(), (await CashMovements.ReadAsync(call)).NetOf(person, Amount.Currency)));
         var floats = await (await CashMovements.ReadAsync(call)).OfAsync(person);
         return floats.First(one => one.Held.Currency == Amount.Currency);
-
-        bool IsOfSlip(CashDeposit deposit) =>
-            Actors.Common.Reference.Canonical(deposit.Reference) == Actors.Common.Reference.Canonical(reference);
     }
 }

@@ -1,6 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
+using Growr.Host.UseCases.Loans;
 
 namespace Growr.Host.UseCases.Payments;
 
@@ -12,7 +13,7 @@ internal sealed record FailPayment(PaymentKey Key, string Reason) : Command<Paym
 {
     protected override async Task<PaymentView> RunAsync(Call call)
     {
-        await call.PaymentAsync(Key);
-        return await call.FailAsync(Key, Input.Words(Reason));
+        var (_, loan) = await call.PaymentAsync(Key);
+        return await call.FailAsync(Key, await call.ReasonAsync(loan.Key, Reason));
     }
 }

@@ -18,6 +18,9 @@ internal sealed class Reversals
         return first.By == by ? null : first.By;
     }
 
+    /// <summary>The first person's wish no longer counts, and this one's takes its place.</summary>
+    public void Replace(ActorId by, EntityId payment, DateTimeOffset now) => _wanted[payment] = (by, now);
+
     private static readonly TimeSpan Kept = TimeSpan.FromDays(1);
 
     // Taking money back is rare; who wants more than this at once must have them confirmed first.

@@ -1,6 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
+using Growr.Host.UseCases.Loans;
 
 namespace Growr.Host.UseCases.Payments;
 
@@ -17,10 +18,16 @@ internal sealed record ReversePayment(PaymentKey Key, string Reason, bool Entere
 {
     protected override async Task<ReversalView> RunAsync(Call call)
     {
-        var ((payment, _), reason, id) = (await call.PaymentAsync(Key), Input.Words(Reason), call.IdOf(Key));
+        var ((payment, loan), id) = (await call.PaymentAsync(Key), call.IdOf(Key));
+        var reason = await call.ReasonAsync(loan.Key, Reason);
         // Only a payment that counts can be wanted back. Of one that was taken back already everybody hears just that.
         var counts = payment.Status == PaymentStatus.Confirmed;
         var other = counts ? call.Lending.Reversals.OtherThan(call.User, id, call.Now) : null;
+        if (other is { } first && await call.Accounts.Users.IsGoneAsync(first))
+        {
+            call.Lending.Reversals.Replace(call.User, id, call.Now);
+            other = null;
+        }
         if (counts && other is null)
             return new ReversalView(payment, WaitsForSecondPerson: true);
         if (payment.Status != PaymentStatus.Reversed)

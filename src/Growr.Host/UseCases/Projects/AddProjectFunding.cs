@@ -13,6 +13,8 @@ internal sealed record AddProjectFunding(ProjectKey Key, FundingSource Source) :
 {
     protected override Task<ProjectShown> RunAsync(Call call)
     {
+        Input.Plain(Source.Bank?.Name, "source.bank.name");
+        Input.Plain(Source.Bank?.Account, "source.bank.account");
         foreach (var (field, problem) in FundingPlace.FaultsOf(Source))
             throw RefusedError.Invalid($"source.{field}", problem);
         if (Source.NetworkName != FundingNetwork.Bank && call.Node.IsSandbox(call.Tenant))

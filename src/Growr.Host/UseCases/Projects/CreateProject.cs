@@ -9,10 +9,15 @@ namespace Growr.Host.UseCases.Projects;
 [Needs(Act.ManageProjects)]
 internal sealed record CreateProject(ProjectOffer Offer) : Command<ProjectShown>
 {
-    protected override Task<ProjectShown> RunAsync(Call call) =>
-        call.ChangeAsync(
+    protected override Task<ProjectShown> RunAsync(Call call)
+    {
+        Input.Plain(Offer.Name, "offer.name");
+        Input.Plain(Offer.Impact?.Sector, "offer.impact.sector");
+        Input.Plain(Offer.Impact?.Region, "offer.impact.region");
+        return call.ChangeAsync(
             new ProjectKey(call.NewId("project")),
             id => new ProjectCommands.CreateProject(id, call.Command, call.User, Offer));
+    }
 
     /// <summary>Where nothing was said about rounding, amounts are what people can pay in cash.</summary>
     internal override UseCase WithDefaults(JsonObject given)

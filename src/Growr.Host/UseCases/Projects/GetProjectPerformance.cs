@@ -19,8 +19,8 @@ internal sealed record GetProjectPerformance(ProjectKey Key) : Query<ProjectPerf
     {
         if (call.Scope != Scope.OwnOrganization || await call.FindProjectAsync(Key) is not { } project)
             return Published(call.Node);
-        var loans = (await call.Lending.Registers.Of(call.Tenant).LoansAsync())
-            .Values.Where(one => one.ProjectKey == Key);
+        var loans = (await call.Lending.Registers.Of(call.Tenant).LoansTodayAsync(one => one.ProjectKey == Key))
+            .Values;
         var capital = await call.Node.Funding.Find(call.Tenant, Key);
         return ProjectPerformance.Of(
             Key, await call.TodayAsync(), project.Offer.Amount.Currency, loans,

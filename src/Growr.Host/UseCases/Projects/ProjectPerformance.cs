@@ -16,7 +16,7 @@ namespace Growr.Host.UseCases.Projects;
 /// <param name="Repaid">Everything that was repaid: principal, interest and charges.</param>
 /// <param name="OutstandingPrincipal">Principal that is still owed on running and defaulted loans: the gross
 /// portfolio.</param>
-/// <param name="WrittenOff">Principal that was written off.</param>
+/// <param name="WrittenOff">Principal that was written off, also what has come back since.</param>
 /// <param name="Recovered">What was still paid after a write-off.</param>
 /// <param name="AtRisk">Principal of late loans, by how late they are, and its share of the portfolio.</param>
 /// <param name="OnTimePercent">How many percent of the instalments due so far were paid on time; null unless
@@ -39,7 +39,8 @@ internal sealed record ProjectPerformance(ProjectKey ProjectKey, bool IsPublishe
         var paidOut = loans.Where(loan => loan.IsPaidOut).ToList();
         var quality = new PortfolioQuality(currency, paidOut.Select(loan => new PortfolioLoan(loan.Status, loan.OutstandingPrincipal, loan.DaysPastDue, loan.IsRescheduledNotCured)));
         return new ProjectPerformance(key, IsPublished: false, today, paidOut.Count, Sum(paidOut, loan => loan.ContractAmount), Sum(paidOut, loan => loan.Repaid), quality.GrossLoanPortfolio,
-            Sum(paidOut.Where(loan => loan.Status == LoanStatus.WrittenOff), loan => loan.OutstandingPrincipal), Sum(paidOut, loan => loan.Recovered),
+            Sum(paidOut, loan => loan.WrittenOffPrincipal ?? Money.Zero(currency)),
+                Sum(paidOut, loan => loan.Recovered),
             [.. Exact.Select(days => (Days: days, Late: quality.LateByMoreThan(days))).Select(one => new PrincipalAtRisk(one.Days, one.Late.Amount, one.Late.Ratio))], null,
             capital is { } place ? RateE4.Ratio(quality.GrossLoanPortfolio.Exact(), place.Exact()) : null);
 

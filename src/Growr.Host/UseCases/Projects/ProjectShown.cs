@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
+using Growr.Actors.Identity.Rules;
 using Growr.Actors.Projects;
 using Growr.Host.Node;
 
@@ -28,6 +29,16 @@ internal sealed record ProjectShown(ProjectKey Key, TenantId OrganizationId, str
     ImmutableArray<FundingSourceView> Funding, ActorId? CreatedBy, Money? ReservedAmount, int? OpenLoans, long? Version,
         bool IsSandbox)
 {
+    /// <summary>
+    /// True if the criteria check nothing that credentials say, as with the rule `1 == 1`: whoever shows them passes.
+    /// Null for people outside the organization.
+    /// </summary>
+    public bool? ChecksNoClaims => Version is null ? null
+        : EligibilityCriteria.TryParse(Offer.EligibilityCriteria, out var criteria, out _)
+            && criteria.Affordability is null && criteria.Credentials.All(wanted => wanted.EqualTo.IsEmpty)
+            && Rule.TryParse(criteria.Rule, out var rule, out _)
+            && !rule.Reads().Any(path => criteria.Credentials.Any(wanted => wanted.Id == path.Split('.')[0]));
+
     /// <summary>What people of the organization see.</summary>
     public static ProjectShown Of(GrowrNode node, TenantId tenant, ProjectView project)
     {
@@ -41,12 +52,15 @@ internal sealed record ProjectShown(ProjectKey Key, TenantId OrganizationId, str
     {
         var offer = project.Offer with
         {
-            Name = PrivacyFilter.Clean(project.Offer.Name), Description = PrivacyFilter.Clean(project.Offer.Description), LeveragePolicy = null,
+            Name = PrivacyFilter.Clean(project.Offer.Name),
+            Description = PrivacyFilter.Clean(project.Offer.Description),
+            LeveragePolicy = null,
             EligibilityCriteria = CriteriaShape.Of(JsonNode.Parse(project.Offer.EligibilityCriteria)!.AsObject()).ToJsonString(),
         };
         var funding = project.Funding.Select(one => one with
         {
-            Warning = null, Source = one.Source with { Terms = PrivacyFilter.Clean(one.Source.Terms), Bank = null, FundingAddress = null, RepaymentAddress = null },
+            Warning = null,
+            Source = one.Source with { Terms = PrivacyFilter.Clean(one.Source.Terms), Bank = null, FundingAddress = null, RepaymentAddress = null },
         });
         return Of(node, tenant, project) with { Offer = offer, Funding = [.. funding], CreatedBy = null, ReservedAmount = null, OpenLoans = null, Version = null };
     }

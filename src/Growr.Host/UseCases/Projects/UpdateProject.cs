@@ -10,8 +10,10 @@ namespace Growr.Host.UseCases.Projects;
 [Needs(Act.ManageProjects)]
 internal sealed record UpdateProject(ProjectKey Key, ProjectTexts Changes) : Command<ProjectShown>
 {
-    protected override Task<ProjectShown> RunAsync(Call call) =>
-        call.ChangeAsync(Key, id => new ProjectCommands.UpdateProject(id, call.Command, call.User)
+    protected override Task<ProjectShown> RunAsync(Call call)
+    {
+        Input.Plain(Changes.Name, "changes.name");
+        return call.ChangeAsync(Key, id => new ProjectCommands.UpdateProject(id, call.Command, call.User)
         {
             Name = Changes.Name,
             Description = Changes.Description,
@@ -20,4 +22,5 @@ internal sealed record UpdateProject(ProjectKey Key, ProjectTexts Changes) : Com
             IsPublic = Changes.IsPublic,
             ExpectedVersion = Changes.ExpectedVersion,
         });
+    }
 }

@@ -45,11 +45,14 @@ internal sealed class ListedRecords(Call call, JournalFold? states)
                 (states.StateOf(id) as Payment)?.Answer(new PaymentQueries.GetPayment(id)) as PaymentView);
     }
 
-    private LoanView? ViewOf(Loan loan)
+    /// <summary>A loan on a day, whoever may see it.</summary>
+    public static LoanView? ViewOn(Loan loan, DateOnly? today)
     {
-        if (!Views.TryGetValue(loan, out var known) || known.Item1 != _today)
+        if (!Views.TryGetValue(loan, out var known) || known.Item1 != today)
             Views.AddOrUpdate(
-                loan, known = new(_today, loan.Answer(new LoanQueries.GetLoan(loan.Id) { On = _today }) as LoanView));
-        return known.Item2 is { } view ? call.Seen(view) : null;
+                loan, known = new(today, loan.Answer(new LoanQueries.GetLoan(loan.Id) { On = today }) as LoanView));
+        return known.Item2;
     }
+
+    private LoanView? ViewOf(Loan loan) => ViewOn(loan, _today) is { } view ? call.Seen(view) : null;
 }

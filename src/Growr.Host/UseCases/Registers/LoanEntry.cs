@@ -40,6 +40,20 @@ internal sealed record LoanEntry(
     /// <summary>Whether it ran before its organization came here.</summary>
     public bool IsImported { get; init; }
 
+    /// <summary>As in <see cref="LoanView.WrittenOffPrincipal"/>; rows do not have it.</summary>
+    public Money? WrittenOffPrincipal { get; init; }
+
+    /// <summary>Whether its row, which is from the end of yesterday at best, can differ from the loan today.</summary>
+    public bool AgesBy(DateOnly? today) => Status == LoanStatus.WrittenOff || DaysPastDue > 0 || NextDueOn < today;
+
+    /// <summary>With the figures of the loan as it is today.</summary>
+    public LoanEntry With(LoanView loan) => this with
+    {
+        Outstanding = loan.OutstandingAmount,
+        DaysPastDue = loan.DaysPastDue,
+        WrittenOffPrincipal = loan.WrittenOffPrincipal,
+    };
+
     /// <summary>A row of the organization's loan book.</summary>
     public static LoanEntry Of(JsonObject row)
     {
@@ -61,7 +75,7 @@ internal sealed record LoanEntry(
             status is LoanStatus.Disbursed or LoanStatus.Defaulted ? NextDueOf(row) : null
         )
         {
-            IsImported = row["opening"] is not null,
+            IsImported = row["opening"] is not null && status != LoanStatus.Cancelled,
         };
     }
 

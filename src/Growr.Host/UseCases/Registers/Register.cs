@@ -46,6 +46,22 @@ internal sealed class Register(GrowrNode node, AccountServices accounts, ApiMetr
         return _loans.Rows();
     }
 
+    /// <summary>Some loans with the lateness and penalties of today, as each loan itself shows them.</summary>
+    public async Task<Dictionary<string, LoanEntry>> LoansTodayAsync(Func<LoanEntry, bool> isWanted)
+    {
+        var loans = (await LoansAsync()).Where(one => isWanted(one.Value)).ToDictionary();
+        var today = await node.Dates.OfAsync(tenant);
+        var aged = loans.Where(one => one.Value.AgesBy(today)).ToList();
+        var states = aged.Count == 0 ? null : await node.BooksOf(tenant).StatesAsync(waitsForBacklog: false);
+        var views = await Task.WhenAll(aged.Select(async one =>
+            states?.StateOf(LendingGateway.IdOf(tenant, one.Value.Key)) is Loan loan
+                ? ListedRecords.ViewOn(loan, today)
+                : await node.Lending.Find(tenant, one.Value.Key, today)));
+        foreach (var ((row, entry), view) in aged.Zip(views))
+            loans[row] = view is null ? entry : entry.With(view);
+        return loans;
+    }
+
     /// <summary>All payments, in the order of their book.</summary>
     public async Task<IReadOnlyDictionary<string, PaymentEntry>> PaymentsAsync()
     {

@@ -20,7 +20,7 @@ internal sealed record LendingFigures
     /// <summary>Principal of loans that are more than 30 days late, or rescheduled and not yet cured.</summary>
     public required PrincipalAtRisk AtRisk30 { get; init; }
 
-    /// <summary>Principal of loans that are more than 90 days late.</summary>
+    /// <summary>Principal of loans that are more than 90 days late, or still in default under a new plan.</summary>
     public required PrincipalAtRisk AtRisk90 { get; init; }
 
     /// <summary>What is unpaid of all instalments up to `dueUntil`, with the penalties charged so far.</summary>
@@ -44,12 +44,15 @@ internal sealed record LendingFigures
     public required int WaitingForPayout { get; init; }
 
     /// <summary>
-    /// Number of payments that a second person must confirm and, for admins, of proposed write-offs and new plans.
+    /// Number of payments that a second person must confirm and, for admins, of proposed changes of loans.
     /// </summary>
     public int WaitingForSecondPerson { get; init; }
 
-    /// <summary>Keys of up to ten loans for which a write-off or a new plan is proposed.</summary>
+    /// <summary>Keys of up to ten loans for which a change is proposed, such as a write-off.</summary>
     public ImmutableArray<LoanKey> ProposedChanges { get; init; } = [];
+
+    /// <summary>Keys of up to ten loans on which more was paid than is owed, and no money is on its way back.</summary>
+    public ImmutableArray<LoanKey> Overpaid { get; init; } = [];
 
     public static LendingFigures Of(
         Currency currency, IReadOnlyList<LoanView> loans, DateOnly dueUntil, DateOnly collectedOn)
@@ -72,6 +75,11 @@ internal sealed record LendingFigures
             WaitingForSignature = loans.Count(loan => loan is { Status: LoanStatus.Approved, Signature: null }),
             WaitingForPayout = loans.Count(loan =>
                 loan is { Status: LoanStatus.Approved, Signature: not null, PayoutUnderWay: null }),
+            Overpaid =
+            [
+                .. loans.Where(loan => loan is { CreditBalance.IsPositive: true, PayoutUnderWay: null })
+                    .Select(loan => loan.Key).Take(10),
+            ],
         };
 
         Money Sum(IEnumerable<Money> amounts) => amounts.Aggregate(Money.Zero(currency), (sum, one) => sum + one);

@@ -3,6 +3,7 @@ using Akka.Actor;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
+using Growr.Actors.Funding;
 using Growr.Host.Node;
 using Growr.Host.Tests.Api.Loans;
 using Growr.Hypercore.Log;
@@ -84,6 +85,13 @@ public sealed class IntentApiTests(LendingHouse house)
     {
         var (investor, project) = (await house.MemberAsync("INVESTOR", "lost.all@funds.example"), await house.ProjectAsync("Lost"));
         await house.PayInAsync(project, await house.ContractedAsync(investor, project));
+        // All of its cash is lent, and never comes back.
+        var (funds, all) = (FundingGateway.IdOf(new TenantId(house.Organization), new ProjectKey(project)),
+            Money.Parse("205000", Currency.Parse("KES")));
+        await house.Node.Funding.Send(new FundingCommands.ReserveForLoan(funds, new CommandId("hold"), ActorId.System,
+            new LoanKey("lost"), all));
+        await house.Node.Funding.Send(new FundingCommands.ConfirmDisbursement(funds, new CommandId("pay"),
+            ActorId.System, new LoanKey("lost"), new PaymentKey("lost"), all));
         var erase = $$"""mutation { eraseUser(commandId: "lost", secret: "{{ApiClient.Password}}") { userId } }""";
         Assert.Equal("ILLEGAL_STATE", await investor.CodeAsync(erase));
         await house.Admin.DataAsync($$"""mutation { closeProject(commandId: "{{house.NewCommand()}}", key: "{{project}}", reason: "All goats died") { status } }""");

@@ -30,7 +30,7 @@ public sealed class ToldByMailTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task All_admins_hear_that_one_of_them_has_another_address()
+    public async Task All_admins_hear_that_one_of_them_has_another_address_or_was_reset_and_of_a_new_one()
     {
         var id = await Deals.IdAsync(_house.SecondAdmin);
         await _house.Admin.DataAsync($$"""mutation { requestContactChange(commandId: "ask", userId: "{{id}}", contact: "moved@kisumu.example") { sentBy } }""");
@@ -40,6 +40,21 @@ public sealed class ToldByMailTests : IAsyncLifetime
         var told = await _mail.NextAsync() + await _mail.NextAsync();
         foreach (var admin in (string[])["admin@kisumu.example", "moved@kisumu.example"]) Assert.Contains($"To: {admin}\n", told, StringComparison.Ordinal);
         Assert.Contains("An admin of Kisumu signs in with another address", told, StringComparison.Ordinal);
+
+        await _house.Admin.DataAsync($$"""mutation { resetSecondFactor(commandId: "reset", userId: "{{id}}") { id } }""");
+        await AllHearAsync("Subject: An admin's authenticator was reset", mails: 2);
+        await ApiNode.InviteAsync(_house.Admin, "ORIGINATOR_ADMIN", "third@kisumu.example", null);
+        await AllHearAsync("Subject: A new admin was invited", mails: 3);
+    }
+
+    private async Task AllHearAsync(string subject, int mails)
+    {
+        var came = new List<string>();
+        while (came.Count < mails)
+            came.Add(await _mail.NextAsync());
+        var told = string.Concat(came.Where(mail => mail.Contains(subject, StringComparison.Ordinal)));
+        foreach (var admin in (string[])["admin@kisumu.example", "moved@kisumu.example"])
+            Assert.Contains($"To: {admin}\n", told, StringComparison.Ordinal);
     }
 
     private async Task InviteAsync(ApiClient by, string project) =>

@@ -42,6 +42,23 @@ public sealed class AssignedBorrowerTests(LendingHouse house)
     }
 
     [Fact]
+    public async Task An_agent_finds_no_borrower_of_another_agent_by_list_search_link_or_request()
+    {
+        var (agent, other) = (await house.MemberAsync("ORIGINATOR_AGENT", "+254725000051"), await house.MemberAsync("ORIGINATOR_AGENT", "+254725000052"));
+        var id = await IdAsync(await house.MemberAsync("BORROWER", "+254725000053", "Zawadi Kamau", agent));
+        var request = $$"""mutation { createPresentationRequest(commandId: "r", projectKey: "{{house.Project}}", borrowerId: "{{id}}") { id } }""";
+        foreach (var (who, count) in (ValueTuple<ApiClient, int>[])[(agent, 1), (other, 0)])
+        {
+            foreach (var filter in (string[])["first: 5", "search: \"Zawadi\"", "contact: \"+254725000053\"", $"agentId: \"{await IdAsync(agent)}\""])
+                Assert.Equal(count, (await who.DataAsync($$"""{ members({{filter}}) { totalCount } }""")).GetProperty("members").GetProperty("totalCount").GetInt32());
+            Assert.Equal(count == 1, (await who.DataAsync($$"""{ user(id: "{{id}}") { name } }""")).GetProperty("user").ValueKind == JsonValueKind.Object);
+            Assert.Equal(count == 1 ? 200 : 404, (await Portals.PageClient.Of(who).GetAsync($"office/people/{id}")).Status);
+        }
+        await agent.DataAsync(request);
+        Assert.Equal("NOT_FOUND", await other.CodeAsync(request));
+    }
+
+    [Fact]
     public async Task Admins_and_the_agent_of_a_borrower_find_whose_loan_is_whose_and_nobody_else_does()
     {
         var agent = await house.MemberAsync("ORIGINATOR_AGENT", "+254725000031");

@@ -89,7 +89,7 @@ public sealed class CreditHistoryTests(LendingHouse shared)
     public async Task Nobody_leaves_with_an_old_history_and_a_copy_of_one_ends_with_the_record()
     {
         var borrower = await shared.KeptBorrowerAsync("+254731800004", "Copyist");
-        var loan = await BorrowedAsync(shared, borrower);
+        var loan = await BorrowedAsync(shared, borrower, await WithoutCashBackAsync());
         var early = await ExportAsync(borrower);
         await RepayAsync(shared, borrower, loan);
         Assert.Equal("CONFLICT", await borrower.CodeAsync("mutation($file: String!, $p: String!) { leaveCustody(commandId: \"l\", file: $file, passphrase: $p) { did } }", new { file = early, p = Passphrase }));
@@ -105,7 +105,7 @@ public sealed class CreditHistoryTests(LendingHouse shared)
     public async Task A_copy_of_a_history_ends_with_the_account()
     {
         var borrower = await shared.KeptBorrowerAsync("+254731800005", "Leaver");
-        await RepayAsync(shared, borrower, await BorrowedAsync(shared, borrower));
+        await RepayAsync(shared, borrower, await BorrowedAsync(shared, borrower, await WithoutCashBackAsync()));
         Assert.True(WalletFile.TryRead(await ExportAsync(borrower), Passphrase, out _, out var copied));
         await borrower.DataAsync($$"""mutation { eraseUser(commandId: "{{shared.NewCommand()}}", secret: "{{ApiClient.Pin}}") { userId } }""");
         Assert.Equal(CredentialState.Superseded, await StateAsync((int)copied.Single(one => one.Category == "credit-history").Content.Status!.Index));
@@ -129,9 +129,22 @@ public sealed class CreditHistoryTests(LendingHouse shared)
         return found;
     }
 
-    private static async Task<string> BorrowedAsync(LendingHouse house, ApiClient borrower)
+    /// <summary>A project that owes nothing to whoever has repaid, so that they can be erased.</summary>
+    private async Task<string> WithoutCashBackAsync()
     {
-        var application = await house.KeptApplicationAsync(borrower, house.Project);
+        var key = await shared.DraftAsync("No cash-back");
+        await shared.Admin.DataAsync($$"""
+            mutation { modifyProjectParams(commandId: "{{shared.NewCommand()}}", key: "{{key}}",
+                changes: { loanTerms: { type: DECLINING, interestRate: "18" } }) { key }
+              activateProject(commandId: "{{shared.NewCommand()}}", key: "{{key}}") { key } }
+            """);
+        await shared.FundAsync(key, "50000");
+        return key;
+    }
+
+    private static async Task<string> BorrowedAsync(LendingHouse house, ApiClient borrower, string? project = null)
+    {
+        var application = await house.KeptApplicationAsync(borrower, project ?? house.Project);
         var loan = LendingHouse.TextOf(await borrower.DataAsync(LendingHouse.Apply, new { id = house.NewCommand(), application }), "applyForLoan", "key");
         await house.PaidOutAsync(borrower, loan);
         return loan;

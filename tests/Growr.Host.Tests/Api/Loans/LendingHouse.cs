@@ -267,8 +267,12 @@ public sealed class LendingHouse : IAsyncLifetime
     {
         var (kind, place) = (contact.StartsWith('+') ? "phone" : "email", organization is null ? "" : $"organizationId: \"{organization}\", ");
         var invited = (await by.DataAsync($$"""mutation { addMember(commandId: "{{NewCommand()}}", member: { type: {{type}}, {{place}}name: "{{name}}", {{kind}}: "{{contact}}" }) { otp user { id } } }""")).GetProperty("addMember");
-        return (TextOf(invited, "user", "id"), Inbox is not null && contact.StartsWith('+') ? await Inbox.CodeAsync(contact) : Mail is not null && !contact.StartsWith('+') ? await Mail.CodeAsync() : TextOf(invited, "otp"));
+        return (TextOf(invited, "user", "id"), Inbox is not null && contact.StartsWith('+') ? await Inbox.CodeAsync(contact) : Mail is not null && !contact.StartsWith('+') ? await MailedCodeAsync(Mail, isNews: type == "ORIGINATOR_ADMIN" && by != Operator) : TextOf(invited, "otp"));
     }
+
+    /// <summary>The first admin hears of the second, before or after the code arrives.</summary>
+    private static async Task<string> MailedCodeAsync(MailInbox mail, bool isNews) =>
+        isNews ? (await mail.NextAsync() + await mail.NextAsync()).Split("the code ")[1][..6] : await mail.CodeAsync();
 
     private void Trust(DemoIssuer cooperative, string category, IssuerLevel level)
     {

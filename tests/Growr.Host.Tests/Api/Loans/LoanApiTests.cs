@@ -1,5 +1,4 @@
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
 using Growr.Host.Demo;
@@ -85,9 +84,7 @@ public sealed class LoanApiTests(LendingHouse house)
         var (borrower, person) = await house.BorrowerAsync("+254731000041");
         var (id, application) = (house.NewCommand(), JsonSerializer.SerializeToNode(await house.ApplicationAsync(borrower, person, house.Project, "5000"))!.AsObject());
         Task<JsonElement> ApplyAsync() => borrower.AskAsync(LendingHouse.Apply, new { id, application });
-        application["payoutTo"] = new JsonObject { ["rail"] = "MOBILE_MONEY", ["target"] = new string('1', 201) };
-        Assert.Equal("VALIDATION", ApiClient.CodeOf(await ApplyAsync()));       // the credentials were checked, and there is no loan
-        application.Remove("payoutTo");
+        Assert.Equal("DRAFT", LendingHouse.TextOf((await ApplyAsync()).GetProperty("data"), "applyForLoan", "status"));
         application["amount"]!["amount"] = "50000";
         Assert.Equal("OtherLoan", (await ApplyAsync()).GetProperty("errors")[0].GetProperty("extensions").GetProperty("reasons")[0].GetString());
         application["amount"]!["amount"] = "5000";

@@ -5,6 +5,8 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Host.Demo;
+using Growr.Host.Tests.Portals;
+using Growr.Host.UseCases.Loans;
 using static Growr.Host.Tests.Api.Investing.Deals;
 
 namespace Growr.Host.Tests.Api.Loans;
@@ -48,9 +50,59 @@ public sealed class PayoutTargetTests(LendingHouse house)
         var (borrower, person) = await house.BorrowerAsync("+254726000003");
         var application = await ApplicationAsync(borrower, person, new string('1', 201));
         Assert.Equal("VALIDATION", await borrower.CodeAsync(LendingHouse.Apply, new { id = house.NewCommand(), application }));
-        var longest = new string('€', 200);
-        application = await ApplicationAsync(borrower, person, longest);
+        var longest = "1" + new string('€', 199);
+        application = await ApplicationAsync(borrower, person, longest, "BANK");
         Assert.Equal(longest, await TargetAsync(borrower, LendingHouse.TextOf(await borrower.DataAsync(LendingHouse.Apply, new { id = house.NewCommand(), application }), "applyForLoan", "key")));
+    }
+
+    [Theory]
+    [InlineData(PaymentRail.MobileMoney, " 0722 555-107\n", "+254722555107")]
+    [InlineData(PaymentRail.Bank, "de89 3704 0044 0532 0130 00", "DE89370400440532013000")]
+    [InlineData(PaymentRail.Bank, "KE-0011-\u200b22\uff13", "KE-0011-223")]
+    [InlineData(PaymentRail.Bitcoin, "BC1QW508D6QEJXTDG4Y5R3ZARVARY0C5XW7KV8F3T4", "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4")]
+    [InlineData(PaymentRail.Bitcoin, "1BvBMSEYstWetqTFn5Au4m4GFg7xJaNVN2", "1BvBMSEYstWetqTFn5Au4m4GFg7xJaNVN2")]
+    [InlineData(PaymentRail.Lightning, "Amina@Wallet.example", "amina@wallet.example")]
+    [InlineData(PaymentRail.Lightning, "LNURL1DP68GURN8GHJ7UM9WFMXJCM99E3K7MF0V9CXJ0M385", "lnurl1dp68gurn8ghj7um9wfmxjcm99e3k7mf0v9cxj0m385")]
+    public void A_target_is_kept_as_it_will_be_paid(PaymentRail rail, string typed, string kept) =>
+        Assert.Equal(kept, CanonicalTarget.Of(new PayoutTo(rail, typed), "KE")!.Target);
+
+    [Fact]
+    public async Task What_cannot_be_paid_or_shows_as_something_else_is_refused_before_the_request_is_used_up()
+    {
+        var (borrower, person) = await house.BorrowerAsync("+254726000021");
+        var application = await ApplicationAsync(borrower, person, "");
+        foreach (var rail in (string[])["MOBILE_MONEY", "BANK", "BITCOIN", "LIGHTNING", "ROOTSTOCK"])
+            foreach (var target in (string[])["not an address", "07\u202e70155522\u202c", ""])
+            {
+                application["payoutTo"] = new JsonObject { ["rail"] = rail, ["target"] = target };
+                Assert.Equal((rail, target, "VALIDATION"),
+                    (rail, target, await borrower.CodeAsync(LendingHouse.Apply, new { id = house.NewCommand(), application })));
+            }
+        application["payoutTo"] = new JsonObject { ["rail"] = "MOBILE_MONEY", ["target"] = "0726000021" };
+        await borrower.DataAsync(LendingHouse.Apply, new { id = house.NewCommand(), application });
+    }
+
+    [Theory]
+    [InlineData("+254726000022", "0726 000 022", "+254726000022")]
+    [InlineData("+254726000023", "0770155522", "+254770155522")]
+    public async Task The_second_admin_reads_the_number_that_is_paid_whose_it_is_and_what_stands_in_the_way(
+        string phone, string typed, string paid)
+    {
+        var (borrower, person) = await house.BorrowerAsync(phone);
+        var application = await ApplicationAsync(borrower, person, typed);
+        var loan = LendingHouse.TextOf(
+            await borrower.DataAsync(LendingHouse.Apply, new { id = house.NewCommand(), application }), "applyForLoan", "key");
+        await house.SignedAsync(borrower, loan);
+        await house.Admin.DataAsync($$"""mutation { addDisbursement(commandId: "{{house.NewCommand()}}", loanKey: "{{loan}}") { key } }""");
+        var second = PageClient.Of(house.SecondAdmin);
+        var page = await second.GetAsync($"office/loans/{loan}");
+        page.Says($"Send it to: {paid}");
+        Assert.Equal(paid != phone, page.Text.Contains("This is not the borrower's own number.", StringComparison.Ordinal));
+        (await second.GetAsync("office/money?as=csv")).Says(paid[1..]);
+
+        await house.Admin.DataAsync($$"""mutation { blockUser(commandId: "{{house.NewCommand()}}", userId: "{{await IdAsync(borrower)}}", reason: "stolen") { id } }""");
+        (await second.GetAsync($"office/loans/{loan}")).Says("Do not send this money. The borrower is blocked");
+        Assert.DoesNotContain(paid[1..], (await second.GetAsync("office/money?as=csv")).Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -99,7 +151,7 @@ public sealed class PayoutTargetTests(LendingHouse house)
         await GiveNumberAsync(user, phone[..^3] + "9" + phone[^2..]);
         Assert.Equal(("CASH", null), await RefundedToAsync(loan));
         await GiveNumberAsync(user, phone);
-        Assert.Equal(("MOBILE_MONEY", written), await RefundedToAsync(loan));
+        Assert.Equal(("MOBILE_MONEY", phone), await RefundedToAsync(loan));
     }
 
     [Fact]

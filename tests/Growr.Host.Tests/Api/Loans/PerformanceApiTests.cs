@@ -37,7 +37,7 @@ public sealed class PerformanceApiTests
     {
         var kes = Currency.Parse("KES");
         var told = ProjectPerformance.Of(new ProjectKey("p1"), new DateOnly(2026, 5, 1), kes,
-            [Loan("DISBURSED", "500.00", 0), Loan("DISBURSED", "420.00", 1), Loan("DEFAULTED", "200.00", 100), Loan("DISBURSED", "80.00", 0, isRescheduled: true), Loan("WRITTEN_OFF", "300.00", 400), Loan("APPROVED", "900.00", 0, isPaidOut: false)],
+            [Loan("DISBURSED", "500.00", 0), Loan("DISBURSED", "420.00", 1), Loan("DEFAULTED", "200.00", 100), Loan("DISBURSED", "80.00", 0, isRescheduled: true), Loan("WRITTEN_OFF", "120.00", 400) with { WrittenOffPrincipal = Money.Parse("300.00", kes) }, Loan("APPROVED", "900.00", 0, isPaidOut: false)],
             Money.Parse("2400.00", kes));
         Assert.Equal((5, "5000.00", "1200.00", "300.00", "50"), (told.Loans, told.Disbursed!.Value.ToDecimalString(), told.OutstandingPrincipal!.Value.ToDecimalString(), told.WrittenOff!.Value.ToDecimalString(), told.Utilization.ToString()));
         Assert.Equal([(0, "700.00"), (30, "280.00"), (60, "200.00"), (90, "200.00"), (180, "0.00")], told.AtRisk.Select(one => (one.DaysLateMoreThan, one.Amount!.Value.ToDecimalString())));

@@ -152,6 +152,10 @@ public sealed class ValueDateApiTests
         await house.SecondAdmin.DataAsync(
             $$"""mutation { confirmLoanChange(commandId: "{{house.NewCommand()}}", key: "{{loan}}", proposal: {{proposal.GetProperty("number")}}) { status } }"""
         );
+        var paper = await borrower.DataAsync($$"""{ newPlanAgreement(key: "{{loan}}") { hash } }""");
+        await borrower.DataAsync(
+            $$"""mutation { signNewPlan(commandId: "{{house.NewCommand()}}", key: "{{loan}}", contractHash: "{{LendingHouse.TextOf(paper, "newPlanAgreement", "hash")}}", pin: "{{ApiClient.Pin}}") { status } }"""
+        );
         Assert.Equal(
             """[{"due":"2026-02-05"},{"due":"2026-03-05"},{"due":"2026-04-04"}]""",
             (await borrower.DataAsync($$"""{ getSchedule(key: "{{loan}}") { due } }"""))

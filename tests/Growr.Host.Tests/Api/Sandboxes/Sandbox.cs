@@ -45,7 +45,7 @@ internal sealed class Sandbox
     {
         var borrower = await _house.MemberAsync("BORROWER", phone, by: Agent);
         var borrowerId = LendingHouse.TextOf(await borrower.DataAsync("{ me { id } }"), "me", "id");
-        foreach (var (category, claims) in Claims)
+        foreach (var (category, claims) in ClaimsOf(phone))
             await MakeAsync(
                 "issueVC",
                 "$value: NewCredentialInput!",
@@ -146,14 +146,14 @@ internal sealed class Sandbox
             CultureInfo.InvariantCulture
         );
 
-    private static readonly (string Category, object Claims)[] Claims =
+    private static (string Category, object Claims)[] ClaimsOf(string phone) =>
     [
         (
             "kyc",
             new
             {
                 given_name = "Some",
-                family_name = "One",
+                family_name = $"One {phone}",
                 birthdate = "1990-04-02",
                 kyc_level = "STANDARD",
                 aml_clear = true,

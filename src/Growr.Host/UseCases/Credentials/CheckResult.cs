@@ -1,0 +1,50 @@
+using System.Text.Json.Nodes;
+using Growr.Actors.Common;
+using Growr.Actors.Identity;
+using Growr.Actors.Projects;
+using Growr.Host.UseCases.Projects;
+
+namespace Growr.Host.UseCases.Credentials;
+
+/// <summary>A check that was made, with its result.</summary>
+/// <param name="Check">Number of the check, 1 to 16. The rule, number 10, has an entry for each of its parts.</param>
+/// <param name="Words">What is true if it is passed.</param>
+/// <param name="IsPassed">False if it failed, or could not be made.</param>
+internal sealed record CheckResult(int Check, string Words, bool IsPassed)
+{
+    public static IEnumerable<CheckResult> AllOf(VerificationResult result, EligibilityCriteria criteria) =>
+        result.Checks.GroupBy(one => one.Check).SelectMany(same => same.Key == Checks.Rule
+            ? OfRule(criteria, [.. same.Where(one => !one.IsOk).Select(one => one.Reason!)])
+            : [new CheckResult(same.Key, Holds(same.Key), same.All(one => one.IsOk))]);
+
+    private static IEnumerable<CheckResult> OfRule(EligibilityCriteria criteria, List<string> reasons)
+    {
+        var rule = JsonNode.Parse(criteria.Rule.GetRawText())!;
+        // A claim that was not shown, or an error, does not say which part it has spoilt.
+        if (rule["and"] is not JsonArray parts
+            || !reasons.TrueForAll(one => one.StartsWith(Part, StringComparison.Ordinal)))
+            return [new(Checks.Rule, UsualWords(rule, criteria) ?? "The project's rule is met.", reasons.Count == 0)];
+        return parts.Select((part, place) => new CheckResult(
+            Checks.Rule, UsualWords(part, criteria) ?? $"Part {place + 1} of the project's rule is met.",
+            !reasons.Exists(one => $"{one}/".StartsWith($"{Part}{place}/", StringComparison.Ordinal))));
+    }
+
+    private static string? UsualWords(JsonNode? part, EligibilityCriteria criteria) => UsualCheck.All.FirstOrDefault(
+        check => criteria.Credentials.Any(wanted => JsonNode.DeepEquals(part, check.RuleFor(wanted.Id))))?.Holds;
+
+    private static string Holds(int check) => check switch
+    {
+        Checks.Request => "The credentials were shown for this application.",
+        Checks.Complete => "All required credentials were shown.",
+        Checks.Form => "The credentials are of the right kind, and complete.",
+        Checks.Holder => "The credentials belong to the borrower.",
+        Checks.Signature => "The credentials were signed by their issuers.",
+        Checks.Trust => "The organization trusts their issuers.",
+        Checks.Age => "No credential has expired or is too old.",
+        Checks.Status => "No credential is revoked or suspended.",
+        Checks.Affordable => "The borrower's proven income is enough for the payments.",
+        _ => throw new ArgumentOutOfRangeException(nameof(check), check, "Credentials are not given this check."),
+    };
+
+    private const string Part = "FALSE:/and/";
+}

@@ -1,0 +1,42 @@
+using Growr.Actors.Common;
+using Growr.Actors.Funding;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Funding;
+
+/// <summary>
+/// Enters money that has left in another order than `planRepayment` allows. It counts once another admin confirms it
+/// with `confirmRefund`; until then `funding` lists it under `outOfOrderRefunds`.
+/// </summary>
+/// <param name="ProjectKey">Key of the project.</param>
+/// <param name="Funding">The money that was paid back.</param>
+/// <param name="Reason">Why it left in this order, up to 500 characters. Every investor who loses by it can read
+/// this, so name nobody.</param>
+[Needs(Act.HandleFunding)]
+internal sealed record ProposeRefund(ProjectKey ProjectKey, OutgoingFunding Funding, string Reason)
+    : Command<OutOfOrderRefund>
+{
+    protected override async Task<OutOfOrderRefund> RunAsync(Call call)
+    {
+        var (account, key) = (await call.AccountAsync(ProjectKey), call.NewEntry());
+        await call.IntentOfAsync(account, Funding.IntentId);
+        await call.CheckValueDateAsync(Funding.ValueDate);
+        await call.UseDepositsAsync(account);
+        var row = new FundingRow
+        {
+            Key = key,
+            PaymentType = FundingDirection.Outgoing,
+            Amount = Funding.Amount,
+            Kind = Funding.Kind,
+            FundingId = Funding.SourceId,
+            IntentId = Funding.IntentId,
+            Proof = Funding.Proof,
+            ValueDate = Funding.ValueDate,
+            OfImportedLoans = Funding.OfImportedLoans,
+        };
+        (await call.Node.Funding.Send(new FundingCommands.ProposeRefund(
+            call.FundsOf(ProjectKey), call.Command, call.User, row, Input.Words(Reason)))).OrThrow();
+        return ((await call.AccountAsync(ProjectKey)).OutOfOrder ?? []).FirstOrDefault(one => one.Row.Key == key)
+            ?? throw RefusedError.NotFound("No such refund waits for a second admin.");
+    }
+}

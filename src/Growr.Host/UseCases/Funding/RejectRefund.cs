@@ -1,0 +1,20 @@
+using Growr.Actors.Common;
+using Growr.Actors.Funding;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Funding;
+
+/// <summary>Drops a refund that waits for a second admin.</summary>
+/// <param name="ProjectKey">Key of the project.</param>
+/// <param name="FundingKey">The refund: `key` of its row in `outOfOrderRefunds`.</param>
+[Needs(Act.HandleFunding)]
+internal sealed record RejectRefund(ProjectKey ProjectKey, FundingKey FundingKey) : Command<CapitalView>
+{
+    protected override async Task<CapitalView> RunAsync(Call call)
+    {
+        await call.AccountAsync(ProjectKey);
+        (await call.Node.Funding.Send(
+            new FundingCommands.RejectRefund(call.FundsOf(ProjectKey), call.Command, call.User, FundingKey))).OrThrow();
+        return await CapitalView.OfAsync(call, await call.AccountAsync(ProjectKey));
+    }
+}

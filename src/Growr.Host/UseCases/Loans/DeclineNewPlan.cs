@@ -1,0 +1,19 @@
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Host.UseCases.Loans;
+
+/// <summary>Declines the new plan that waits as `planOffer`, as the borrower. The present plan stays.</summary>
+/// <param name="Key">Key of the loan.</param>
+[Needs(Act.ApplyForLoans)]
+internal sealed record DeclineNewPlan(LoanKey Key) : Command<LoanView>
+{
+    protected override async Task<LoanView> RunAsync(Call call)
+    {
+        call.Needs(Scope.Self);
+        var loan = await call.LoanAsync(Key);
+        return await call.ChangeAsync(
+            new LoanCommands.DeclinePlan(call.IdOf(Key), call.Command, call.ActorAs(loan.UserDid)));
+    }
+}

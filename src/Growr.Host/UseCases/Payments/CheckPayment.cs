@@ -1,0 +1,39 @@
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.Rails;
+using Growr.Host.UseCases.Loans;
+
+namespace Growr.Host.UseCases.Payments;
+
+/// <summary>What the second person should know before money is sent for a payment that waits.</summary>
+/// <param name="Key">Key of the payment.</param>
+[Named("paymentCheck"), Needs(Act.MoveLoans)]
+internal sealed record CheckPayment(PaymentKey Key) : Query<PaymentCheck>
+{
+    protected override async Task<PaymentCheck> RunAsync(Call call)
+    {
+        var (payment, loan) = await call.PaymentAsync(Key);
+        var (facts, desk) = (payment.Facts, call.Lending);
+        var phone = facts.Rail == PaymentRail.MobileMoney
+            ? await PayoutErrands.PhoneOfAsync(desk, call.Tenant, payment)
+            : null;
+        var isOwn = await desk.BorrowerOfAsync(call.Tenant, loan) is { } borrower
+            && PayoutTargets.IsNumberOf(desk, borrower, phone);
+        var obstacle = await PayoutObstacles.OfPaymentAsync(call.Lending, facts, loan);
+        return new(
+            phone ?? (facts.Target is { } box ? await PayoutTargets.OpenedAsync(desk, call.Tenant, box) : null),
+            phone is not null && !isOwn, await call.Accounts.Admins.AreApartAsync(facts.By, call.User),
+            obstacle is null ? null : call.Caller.Language.Say(obstacle.Message));
+    }
+}
+
+/// <summary>Where the money of a payment goes, and what speaks against sending it.</summary>
+/// <param name="Target">Phone number, account or address, as it will be paid; null if there is none.</param>
+/// <param name="IsOtherPhone">True if the money goes to a phone number that is not the borrower's own.</param>
+/// <param name="IsSecondPerson">False if you entered the payment, or one person may be behind your account and the one
+/// that did: `sendPayout` refuses you then.</param>
+/// <param name="Obstacle">Why the money must not be sent now, in words; null if nothing speaks against it.</param>
+internal sealed record PaymentCheck(string? Target, bool IsOtherPhone, bool IsSecondPerson, string? Obstacle)
+{
+    public override string ToString() => "check of a payment";
+}

@@ -1,0 +1,16 @@
+using Growr.Actors.Common;
+using Growr.Actors.Payments;
+
+namespace Growr.Host.UseCases.Payments;
+
+/// <summary>The organization's own cash in one currency, out of which it pays loans out.</summary>
+/// <param name="Withdrawn">Drawn from the bank so far.</param>
+/// <param name="Deposited">Brought back to the bank so far.</param>
+internal sealed record OfficeCash(Money Withdrawn, Money Deposited)
+{
+    public static async Task<OfficeCash> ReadAsync(Call call, Currency currency)
+    {
+        var office = (await CashSlips.OfAsync(call.Node, call.OwnTenant, [])).SingleOrDefault();
+        return new(CashFloat.Sum(office?.Withdrawals ?? [], currency), CashFloat.Sum(office?.Deposits ?? [], currency));
+    }
+}
