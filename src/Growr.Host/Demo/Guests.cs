@@ -23,6 +23,7 @@ internal sealed class Guests(Stage stage, Cast cast, Story story) : IDisposable
     public async Task<ReadyAccounts> MakeAsync()
     {
         var admin = await JoinAsync("Grace Atieno");
+        (await stage.Accounts.Admins.ConfirmAsync(admin.Id, by: null, new($"confirm:{admin.Id}"))).OrThrow();
         stage.Admin = stage.Admin with { User = admin.Id };
         var investor = await JoinAsync("Lakeside Fund", UserType.Investor);
         var (borrower, newcomer) =

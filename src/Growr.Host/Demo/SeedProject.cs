@@ -26,7 +26,7 @@ internal sealed class SeedProject(Stage stage, Visits visits)
             Description = "For the next planting, for every member of the cooperative.",
             StartDate = stage.Today,
             ApprovalMode = ApprovalMode.Manual,
-            EligibilityCriteria = Portals.Office.ProjectForm.CriteriaOf([Membership]),
+            EligibilityCriteria = new Portals.Office.CriteriaBoxes([Membership], []).Criteria(),
             Impact = model.Offer.Impact! with { Sector = "Crops" },
         }))).Key;
         var own = model.Funding.First(one => one.Source.Id == "own").Source;

@@ -129,7 +129,8 @@ internal sealed class Stage : IAsyncDisposable
             var (area, line) = Math.DivRem(Interlocked.Increment(ref _phones), 100);
             phone = string.Create(CultureInfo.InvariantCulture, $"+1{201 + area}55501{line:D2}");
         }
-        while (await _gate.Desks.Accounts.Users.FindAsync(Contact.Phone(phone)!) is not null);
+        while (!TypedPhone.IsMobile(phone)
+            || await _gate.Desks.Accounts.Users.FindAsync(Contact.Phone(phone)!) is not null);
         var invited = await DoAsync(Admin, new AddMember(new NewMember { Type = type, Name = name, Phone = phone }));
         return (phone, invited.Otp!);
     }

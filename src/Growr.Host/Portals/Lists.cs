@@ -1,5 +1,8 @@
 using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Host.Accounts;
 using Growr.Host.UseCases;
+using Growr.Host.UseCases.Accounts;
 
 namespace Growr.Host.Portals;
 
@@ -19,6 +22,14 @@ internal static class Lists
     /// <inheritdoc cref="AllAsync{T}(Func{string, Task{Page{T}}})"/>
     public static Task<List<T>> AllAsync<T>(this Visit visit, ListQuery<Page<T>> list) where T : class =>
         AllAsync(after => visit.AskAsync(list with { First = Paging.SizeMax, After = after }));
+
+    /// <summary>The active admins of an organization whose accounts wait for a confirmation.</summary>
+    public static async Task<List<User>> UnconfirmedAdminsAsync(this Visit visit, TenantId organization)
+    {
+        var admins = new ListMembers(organization, UserType.OriginatorAdmin, UserStatus.Active) { First = 100 };
+        return (await AllAsync<User>(async after => await visit.AskAsync(admins with { After = after })))
+            .FindAll(admin => !admin.SetUpBy.IsEmpty);
+    }
 
     /// <summary>All pages, for lists that stay short, such as projects and agents.</summary>
     public static async Task<List<T>> AllAsync<T>(Func<string?, Task<Page<T>>> ask) where T : class

@@ -19,7 +19,6 @@ namespace Growr.Host.Portals;
 internal sealed class PortalFront(Gate gate, CallerReader callers, BrowserDoor browsers)
 {
     private readonly FormTokens _tokens = new(gate.Desks.Accounts.Keys);
-    private readonly SemaphoreSlim _files = new(2);
 
     /// <summary>Null on every real node.</summary>
     public ReadyAccounts? Demo { get; set; }
@@ -37,7 +36,7 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, BrowserDoor b
             browsers.SendToRenewal(http);
             return true;
         }
-        var visit = new Visit(gate, browsers, http, caller, _tokens) { Demo = Demo, Files = _files };
+        var visit = new Visit(gate, browsers, http, caller, _tokens) { Demo = Demo };
         var html = await RenderAsync(visit, route, isPost);
         http.Response.Headers.ContentSecurityPolicy = Policy;
         if (visit.GoesTo is { } next)

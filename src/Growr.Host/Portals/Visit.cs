@@ -1,5 +1,4 @@
 using Growr.Actors.Common;
-using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
 using Growr.Host.Accounts;
 using Growr.Host.Accounts.Social;
@@ -28,9 +27,6 @@ internal sealed class Visit(Gate gate, BrowserDoor browsers, HttpContext http, C
 
     /// <inheritdoc cref="PortalFront.Demo"/>
     public ReadyAccounts? Demo { get; init; }
-
-    /// <summary>Turns for reading files: each holds what it reads, and keeps a processor busy.</summary>
-    public required SemaphoreSlim Files { private get; init; }
 
     public bool HasLargeText { get; } = PageChoices.HasLargeText(http);
 
@@ -153,23 +149,11 @@ internal sealed class Visit(Gate gate, BrowserDoor browsers, HttpContext http, C
             _ => make());
 
     /// <inheritdoc cref="Gate.HandleFileAsync"/>
-    public Task<T> ReadFileAsync<T>(FileUse use, Func<Call, Stream, Task<T>> work, Func<T, bool>? isDone = null) =>
+    public Task<T> ReadFileAsync<T>(FileUse use, Func<Call, SentFile, Task<T>> work, Func<T, bool>? isDone = null) =>
         gate.HandleFileAsync(Caller, use, async call =>
         {
             await using var file = Form!.OpenFile();
-            await Files.WaitAsync(Stop);
-            try
-            {
-                return await Task.Run(() => work(call, file));
-            }
-            catch (StatementException wrong)
-            {
-                throw RefusedError.Invalid(wrong.Argument, wrong.Message);
-            }
-            finally
-            {
-                Files.Release();
-            }
+            return await gate.Desks.Files.WorkAsync(caller.Tenant, file, sent => work(call, sent), Stop);
         }, isDone);
 
     /// <summary>For the one way in that a link begins, because a form may not lead to another site. It stores nothing.
@@ -189,6 +173,10 @@ internal sealed class Visit(Gate gate, BrowserDoor browsers, HttpContext http, C
     public async Task<string?> TargetAsync(string? box) => box is null
         ? null
         : await UseCases.Loans.PayoutTargets.OpenedAsync(gate.Desks.Lending, caller.Tenant, box);
+
+    /// <summary>As <c>LoanProposal.reason</c> has it.</summary>
+    public Task<string?> ReasonAsync(string box) =>
+        UseCases.Loans.BorrowerTexts.OpenedAsync(gate.Desks.Lending, caller.Tenant, box);
 
     /// <summary>A form that may have been done keeps its token, so that sending it again cannot do it twice.</summary>
     public string TokenOf(string form) =>

@@ -49,6 +49,8 @@ internal sealed class UssdEndpoint(GrowrNode node, AccountServices accounts)
             if (await accounts.DialIns.FindAsync(dialled.Phone).WaitAsync(_settings.AnswerWithin) is not { } owner
                 || !node.Has(new(owner.TenantId)))
                 return Last("start.unknown");
+            if (node.WhyStopped(new(owner.TenantId)) is not null)
+                return Last("err");
             var key = accounts.Keys.Lookup("dialogue", $"{gateway.Name}\0{owner.Id}\0{dialled.Session}")[..32];
             var left =
                 TimeSpan.FromTicks(Math.Max(0, (_settings.AnswerWithin - Stopwatch.GetElapsedTime(began)).Ticks));

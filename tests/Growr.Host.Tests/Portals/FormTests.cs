@@ -171,6 +171,17 @@ public sealed class FormTests(LendingHouse house) : IClassFixture<LendingHouse>
     }
 
     [Fact]
+    public async Task The_office_enters_cash_that_it_draws_from_the_bank_and_brings_back()
+    {
+        const string page = "office/money";
+        var admin = PageClient.Of(house.Admin);
+        var drawn = await admin.PostAsync(page, "withdraw", "amount=700", "reference=CHQ-1", "valueDate=2026-01-12");
+        Assert.Equal(303, drawn.Status);
+        (await admin.PostAsync(page, "bringBack", "amount=701", "reference=BACK-1")).Says("Give at most 700.00 KES");
+        Assert.Equal(303, (await admin.PostAsync(page, "bringBack", "amount=700", "reference=BACK-1")).Status);
+    }
+
+    [Fact]
     public async Task A_list_of_people_is_checked_first_and_then_taken()
     {
         const string page = "office/people/import", list = "Name,Phone\nZawadi Listed,0761000012\nNobody,12\n";

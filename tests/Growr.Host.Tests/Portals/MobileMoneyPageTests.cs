@@ -35,6 +35,7 @@ public sealed class MobileMoneyPageTests(Chromium chromium)
         const string password = "nine goats under the tree";
         await admin.GoAsync($"join/{invited.Otp}");
         await admin.SendAsync("join", "contact=grace@ahero.example", $"secret={password}", $"again={password}");
+        await lender.DoAsync(new ConfirmAdmin(invited.User.Id), lender.SecondAdmin);
 
         await admin.GoAsync("office/money/providers");
         string[] settings = [$"url={house.Sim.Url}", .. MomoSim.MomoSettings.Select(one => $"{one.Key}={one.Value}")];

@@ -7,7 +7,7 @@ namespace Growr.Host.Tests.Portals;
 public sealed class OfficeTests(LendingHouse house) : IClassFixture<LendingHouse>
 {
     [Fact]
-    public async Task A_new_plan_is_what_both_admins_were_shown()
+    public async Task A_new_plan_is_what_both_admins_and_the_borrower_were_shown()
     {
         var (borrower, person) = await house.BorrowerAsync("+254765000001");
         var key = await house.AppliedAsync(borrower, person);
@@ -19,11 +19,50 @@ public sealed class OfficeTests(LendingHouse house) : IClassFixture<LendingHouse
         (await other.GetAsync("office")).Says("A change to the loan of Some One is proposed");
         var proposed = await other.GetAsync(loan);
         await other.PostAsync(loan, proposed.Form("accept"));
+        (await one.GetAsync(loan)).Says("It counts if the borrower signs it by");
+        var (own, plan) = (PageClient.Of(borrower), $"my/plan/{key}");
+        (await own.GetAsync("my")).Says("it counts only if you sign it");
+        var offered = await own.GetAsync(plan);
+        offered.Says("With a new plan you get no cash-back.");
+        var form = offered.Form("sign", "read=yes", $"pin={Api.ApiClient.Pin}");
+        Assert.Equal("FORBIDDEN", await house.Admin.CodeAsync($$"""
+            mutation { signNewPlan(commandId: "{{house.NewCommand()}}", key: "{{key}}",
+              contractHash: "{{form["contractHash"]}}", pin: "{{Api.ApiClient.Pin}}") { status } }
+            """));
+        foreach (var wrong in (string[])["pin=5938", $"contractHash={new string('a', 64)}"])
+            Assert.Equal(422,
+                (await own.PostAsync(plan, "sign", "read=yes", $"pin={Api.ApiClient.Pin}", wrong)).Status);
+        Assert.Equal((303, 303), ((await own.PostAsync(plan, form)).Status, (await own.PostAsync(plan, form)).Status));
+        var paper = (await borrower.DataAsync($$"""{ newPlanAgreement(key: "{{key}}") { hash signatures } }"""))
+            .GetProperty("newPlanAgreement");
+        Assert.Equal((form["contractHash"], 2),
+            (LendingHouse.TextOf(paper, "hash"), paper.GetProperty("signatures").GetArrayLength()));
         var after = (await borrower.DataAsync(
             $$"""{ loan(key: "{{key}}") { rescheduledCount outstandingAmount { amount } } }""")).GetProperty("loan");
         Assert.Equal(1, after.GetProperty("rescheduledCount").GetInt32());
         var left = decimal.Parse(LendingHouse.TextOf(after, "outstandingAmount", "amount"));
-        Assert.All([tried, proposed], page => page.Says($"With the new plan KES {left:N2} are left to pay"));
+        Assert.All([tried, proposed, offered], page => page.Says($"With the new plan KES {left:N2} are left to pay"));
+    }
+
+    [Fact]
+    public async Task More_than_is_owed_is_asked_about_shown_to_both_sides_and_given_back()
+    {
+        var (borrower, person) = await house.BorrowerAsync("+254765000011", name: "Over Payer");
+        var key = await house.AppliedAsync(borrower, person);
+        await house.PaidOutAsync(borrower, key);
+        var (loan, admin) = ($"office/loans/{key}", PageClient.Of(house.Admin));
+        string[] typed = ["amount=35,110", "rail=Bank", "proof=OVER-1", "valueDate=2026-01-12"];
+        var asked = await admin.PostAsync(loan, "transfer", typed);
+        asked.Says("KES 35,110.00 is more than the KES 20,000.00 that settle this loan.");
+        asked.Says("Paid KES 0.00 of");
+        Assert.Equal(303, (await admin.PostAsync(loan, asked.Form("transfer", [.. typed, "aboveOwed=yes"]))).Status);
+        (await admin.GetAsync(loan)).Says("The borrower has paid KES 15,110.00 more than was owed.");
+        (await admin.GetAsync("office")).Says("Over Payer has paid KES 15,110.00 too much");
+        (await PageClient.Of(borrower).GetAsync("my")).Says("You have paid KES 15,110.00 more than you owed.");
+        await admin.PostAsync(loan, "refund", "amount=15,110");
+        var code = (await borrower.DataAsync("{ myCodes { code } }")).GetProperty("myCodes")[0];
+        await PageClient.Of(house.SecondAdmin).PostAsync(loan, "confirm:", $"code={LendingHouse.TextOf(code, "code")}");
+        Assert.DoesNotContain("more than was owed", (await admin.GetAsync(loan)).Text, StringComparison.Ordinal);
     }
 
     [Fact]

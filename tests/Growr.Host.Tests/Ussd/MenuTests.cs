@@ -40,6 +40,30 @@ public sealed class MenuTests(CashPhoneHouse house) : IClassFixture<CashPhoneHou
     }
 
     [Fact]
+    public async Task A_new_plan_that_costs_more_is_told_and_then_declined_or_signed_with_the_PIN()
+    {
+        var member = await Lender.BorrowerAsync();
+        var loan = await Lender.LoanAsync(await Lender.LendAsync(member));
+        await OfferAsync();
+        Assert.Contains("Dial *384*77# to sign.", await house.TextAsync(member, "new plan offered: 6 x up to"));
+        Assert.Equal("END Your present plan stays.", (await house.DialAsync(member, "2")).Screen);
+        await OfferAsync();
+        var phone = await house.DialAsync(member, "0", "1");
+        Assert.StartsWith("CON New plan: 6 x up to KES 1,0", phone.Screen);
+        Assert.StartsWith("CON To pay all today: KES 6,000.00.", await phone.TypeAsync("1"));
+        Assert.StartsWith("CON With a new plan you get no cash-back.", await phone.TypeAsync("1"));
+        Assert.Equal(0, (await Lender.LoanAsync(loan.Key)).RescheduledCount);
+        Assert.StartsWith("END Signed. Your next payment is", await phone.TypeAsync(Pin));
+        await house.TextAsync(member, "your loan has a new plan");
+
+        async Task OfferAsync()
+        {
+            var proposed = await Lender.DoAsync(new RescheduleLoan(loan.Key, loan.Terms, 6, "Drought"));
+            await Lender.DoAsync(new ConfirmLoanChange(loan.Key, proposed.Proposal!.Number), Lender.SecondAdmin);
+        }
+    }
+
+    [Fact]
     public async Task Wrong_PINs_lock_as_everywhere_and_a_code_from_the_agent_gives_a_new_one()
     {
         var member = await Lender.BorrowerAsync();
@@ -151,7 +175,7 @@ public sealed class MenuTests(CashPhoneHouse house) : IClassFixture<CashPhoneHou
             (await Lender.AskAsync(new ListHelpRequests(), member.Caller)).Items().Select(one => one.Kind).Order());
         Assert.StartsWith("CON You get no SMS reminders.", (await house.DialAsync(member, "6", "5", "1")).Screen);
         var phone = await house.DialAsync(member, "4", "4", "2", Pin);
-        Assert.StartsWith("CON You have an open loan.", phone.Screen);
+        Assert.StartsWith("CON You have an open loan or balance.", phone.Screen);
         await phone.TypeAsync("1");
         Assert.False((await Lender.AskAsync(new GetMe(), member.Caller)).IsRestricted);
         Assert.Equal("END Your data is deleted.", (await house.DialAsync(free, "4", "4", "2", Pin)).Screen);

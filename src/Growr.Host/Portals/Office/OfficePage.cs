@@ -3,7 +3,6 @@ using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Host.Accounts;
-using Growr.Host.UseCases;
 using Growr.Host.UseCases.Accounts;
 using Growr.Host.UseCases.Payments;
 using Growr.Host.UseCases.Projects;
@@ -30,21 +29,9 @@ public abstract class OfficePage : PortalPage
             _ => new ConfirmReturn(key, code, proof, on),
         }, row);
 
-    /// <summary>
-    /// A reference counts once for each rail, but here the rail is a choice and the reference is typed.
-    /// </summary>
-    internal async Task<PaymentView> RepayAsync(
-        LoanKey loan, Money amount, PaymentRail rail, string proof, DateOnly on, int? row = null)
-    {
-        var plain = Reference.Canonical(proof);
-        var same = await Visit.AskAsync(
-            new ListPayments(Status: PaymentStatus.Confirmed, Search: plain) { First = 100 });
-        // The very same one may be this form's own, sent before.
-        return same.Items().Exists(one => (one.Facts.Rail, one.Proof) != (rail, proof) && one.Facts.Amount == amount
-            && Reference.Canonical(one.Proof ?? "") == plain)
-            ? throw RefusedError.Invalid("proof", T["A payment with this reference and amount is booked already."])
-            : await Visit.DoAsync(new AddRepayment(loan, amount, rail, proof, on), row);
-    }
+    internal Task<PaymentView> RepayAsync(
+        LoanKey loan, Money amount, PaymentRail rail, string proof, DateOnly on, int? row = null) =>
+        Visit.DoAsync(new AddRepayment(loan, amount, rail, proof, on), row);
 
     /// <summary>Takes the forms of a payment that the node sends.</summary>
     internal Task<SentMoney> SettlePayoutAsync(SentForm form) => Visit.DoAsync<SentMoney>(form.Kind switch
@@ -63,6 +50,10 @@ public abstract class OfficePage : PortalPage
             ? await Lists.AllAsync<User>(async after => await Visit.AskAsync(agents with { After = after }))
             : [];
     }
+
+    /// <summary>Whether an admin's account is surely another person's than the one who looks.</summary>
+    internal bool IsApart(User admin) =>
+        new AdminAccount(admin.Id, admin.SetUpBy).IsApartFrom(new(Visit.Me!.Id, Visit.Me.SetUpBy));
 
     /// <summary>Loans with the names of their borrowers and projects.</summary>
     internal async Task<List<LoanRow>> RowsAsync(IReadOnlyList<LoanView> loans)

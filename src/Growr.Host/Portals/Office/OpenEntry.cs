@@ -29,8 +29,7 @@ internal sealed record OpenEntry(int Number, Money Amount, DateOnly On, string P
     /// <summary>Repayments in cash are booked already when an agent brings them to the bank.</summary>
     public static bool IsDeposit(ReconciledEntry found, IReadOnlyList<CashDeposit> deposits) =>
         found is { Outcome: ReconciledAs.Unmatched, Entry: { IsCredit: true } entry } && deposits.Any(deposit =>
-            (deposit.Amount == entry.Amount && IsNear(deposit.On, entry.On))
-            || entry.References.Any(one => Reference.Canonical(one) == Reference.Canonical(deposit.Reference)));
+            deposit.Amount == entry.Amount && IsNear(deposit.On, entry.On));
 
     /// <summary>
     /// Next month's instalment, with the same amount and reference, looks like the one that is booked.

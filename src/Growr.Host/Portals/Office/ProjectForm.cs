@@ -1,9 +1,5 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using Growr.Actors.Common;
-using Growr.Actors.Identity.Schemas;
 using Growr.Actors.Projects;
-using Growr.Host.UseCases;
 
 namespace Growr.Host.Portals.Office;
 
@@ -22,7 +18,7 @@ internal static class ProjectForm
         LoanMinDuration = 3,
         LoanMaxDuration = 12,
         ApprovalMode = ApprovalMode.Manual,
-        EligibilityCriteria = CriteriaOf(["kyc"]),
+        EligibilityCriteria = new CriteriaBoxes(["kyc"], []).Criteria(),
         LoanTerms = new()
         {
             Type = LoanType.Declining,
@@ -66,28 +62,4 @@ internal static class ProjectForm
         Region = form.Optional("region"),
         Sdg = [.. form.Numbers("sdg")],
     };
-
-    public static string CriteriaIn(SentForm form, Words words) =>
-        CredentialCategory.All.Select(category => category.Name).Where(name => form[name] == "yes")
-            .ToList() is [_, ..] kinds
-            ? CriteriaOf(kinds)
-            : throw new RefusedError(Codes.Validation,
-                words["Choose at least one credential that borrowers must show."]);
-
-    /// <summary>Null for criteria that say more than boxes can: saving boxes would drop their rules.</summary>
-    public static List<string>? KindsIn(string criteria)
-    {
-        var given = JsonNode.Parse(criteria)!;
-        var kinds = given["credentials"]!.AsArray().Select(wanted => $"{wanted!["categories"]?[0]}").ToList();
-        return JsonNode.DeepEquals(given, JsonNode.Parse(CriteriaOf(kinds))) ? kinds : null;
-    }
-
-    /// <summary>Criteria that ask for a credential of each kind, and nothing of what it says.</summary>
-    public static string CriteriaOf(List<string> kinds) => JsonSerializer.Serialize(new
-    {
-        version = 1,
-        credentials = kinds.Select(kind =>
-            new { id = kind.Replace('-', '_'), categories = (string[])[kind], minIssuerLevel = "SELF" }),
-        rule = JsonNode.Parse("""{"==":[1,1]}"""),
-    });
 }

@@ -40,7 +40,8 @@ internal sealed record Report(string Title, string[] Head, IReadOnlyList<TableRo
 
     public static Download Pdf(Visit visit, IEnumerable<Report> reports)
     {
-        var (pdf, title) = (new PdfDocument { IsSandbox = visit.Organization!.IsSandbox }, visit.Words["Reports"]);
+        var pdf = new PdfDocument(new PdfLetters()) { IsSandbox = visit.Organization!.IsSandbox };
+        var title = visit.Words["Reports"];
         pdf.Title($"{title}, {visit.Words.Of(visit.Today)}");
         pdf.Paragraph(visit.Organization.LegalName);
         foreach (var report in reports)

@@ -124,7 +124,8 @@ internal static class AgentRound
 
     private static Step Invite(this Dialogue d, string id) => d.Ask(id, [], phone =>
         phone == "0" ? d.MainMenu()
-        : Contact.Phone(phone, d.Organization.Country) is null ? d.Invite("a.inv.bad")
+        : TypedPhone.Read(phone, d.Organization.Country) is not { } number || !TypedPhone.IsMobile(number)
+            ? d.Invite("a.inv.bad")
         : d.Ask("a.inv.name", [], name =>
             name == "0" ? d.MainAsync() : name.Any(char.IsLetter) ? d.InviteAsync(phone, name) : Step.NotUnderstood));
 

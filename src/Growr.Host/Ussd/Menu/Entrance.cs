@@ -123,8 +123,11 @@ internal static class Entrance
                 key => key == "0" ? d.MainAsync() : Step.NotUnderstood);
         if (codes.FirstOrDefault(one => one.Purpose == CodePurpose.MoneyPaid) is { } cash)
             return d.CashCode(cash.LoanKey, new(cash.Key), cash.Amount!.Value);
-        if ((await d.LoansAsync()).Find(one => one is { Status: LoanStatus.Approved, Signature: null }) is { } approved)
+        var loans = await d.LoansAsync();
+        if (loans.Find(one => one is { Status: LoanStatus.Approved, Signature: null }) is { } approved)
             return await d.SignAsync(approved);
+        if (loans.Find(one => one.PlanOffer is not null) is { } replanned)
+            return await d.OfferPlanAsync(replanned, d.MainAsync);
         return d.Left is not { } resume ? d.MainMenu()
             : d.Ask("resume", [], key => key == "1" ? resume(d) : key == "0" ? d.GiveUpAsync() : Step.NotUnderstood);
     }

@@ -36,7 +36,8 @@ internal static class MyLoan
         d.Ask("loan.none", [], key => key == "3" ? d.OffersAsync() : key == "0" ? d.MainAsync() : Step.NotUnderstood);
 
     public static async Task<Step> MyLoanAsync(this Dialogue d) => await d.LoansAsync() is [_, ..] loans
-        ? await d.WhichAsync(loans, loan => d.ShowAsync(loan))
+        ? await d.WhichAsync(loans, loan =>
+            loan.PlanOffer is null ? d.ShowAsync(loan) : d.OfferPlanAsync(loan, () => d.ShowAsync(loan)))
         : d.NoLoan();
 
     /// <summary>What is to be paid next: what is due, or else the next instalment.</summary>

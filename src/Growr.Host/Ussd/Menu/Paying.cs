@@ -48,7 +48,7 @@ internal static class Paying
 
     private static async Task<Step> WhichWayAsync(this Dialogue d, LoanKey key, Money amount)
     {
-        if (await d.AskAsync(new ListPaymentWays()) is not [var way, ..])
+        if ((await d.AskAsync(new ListPaymentWays())).FirstOrDefault(one => one.HasRepayments) is not { } way)
             return d.End("pay.cash");
         var hasBoth = way is { Paybill: not null, HasPrompts: true };
         return d.Ask(hasBoth ? "pay.rail.both" : "pay.rail", [("inst", amount)], choice => choice switch

@@ -1,0 +1,20 @@
+using Growr.Actors.Statements;
+using Growr.Host.Api.Imports;
+
+namespace Growr.Host.Portals.Office;
+
+/// <summary>What the pages that take a list share.</summary>
+internal static class ImportPage
+{
+    public static ImportForm WishesOf(SentForm form, Words words) => new()
+    {
+        IsDryRun = form["dryRun"] == "yes",
+        IsAllOrNothing = false,
+        Invites = form["invite"] == "yes",
+        Locale = words.Language.Code,
+        DateOrder = form.OptionalChoice<DateOrder>("dateOrder"),
+        DecimalSeparator = form.OptionalChoice<DecimalSeparator>("decimalSeparator"),
+        ProjectKey = null,
+        On = null,
+    };
+}
