@@ -14,8 +14,7 @@ namespace Growr.Actors.Tests.Simulation;
 /// <summary>What must hold of project p1, its loans, funds and payments whenever nothing is on its way.</summary>
 internal sealed class MoneyInvariants(SimulatedNode node, SimulatedPeople people)
 {
-    private static readonly LoanStatus[] Lent =
-        [LoanStatus.Approved, LoanStatus.Disbursed, LoanStatus.Defaulted, LoanStatus.Repaid, LoanStatus.WrittenOff];
+    private static readonly LoanStatus[] Lent = [LoanStatus.Approved, LoanStatus.Disbursed, LoanStatus.Defaulted];
 
     private Project Project => node.State<Project>(Id)!;
     private FundingAccount Funds => node.State<FundingAccount>(Account)!;
@@ -40,10 +39,14 @@ internal sealed class MoneyInvariants(SimulatedNode node, SimulatedPeople people
     /// <summary>I1, and no amount is held for a loan that is not there.</summary>
     private void ProjectLimitsHold()
     {
-        var lent = Sum(Loans.Where(loan => Lent.Contains(loan.Status!.Value)), loan => loan.Contract!.Amount);
+        var lent = Sum(Loans.Where(loan => Lent.Contains(loan.Status!.Value) && !HasEndedBefore(loan)), loan =>
+            loan.Contract!.Amount);
         Assert.True(lent <= Project.Offer!.Amount, $"I1: {lent} lent of {Project.Offer.Amount}.");
         Assert.Equal(Sum(Loans.Where(loan => loan.Status != LoanStatus.Cancelled), loan => loan.Contract!.Amount), Project.Loans.Used);
     }
+
+    private bool HasEndedBefore(Loan loan) => node.Entities.Single(one => one.Key == loan.Id).Value.Events
+        .Any(@event => @event is LoanEvents.LoanRepaid or LoanEvents.LoanWrittenOff);
 
     /// <summary>I2, and funds are held for approved loans only, each payout and collection is there once.</summary>
     private void FundsMatchLoans()
@@ -128,7 +131,7 @@ internal sealed class MoneyInvariants(SimulatedNode node, SimulatedPeople people
             - Sum(Confirmed(PaymentDirection.Refund).Concat(Confirmed(PaymentDirection.DepositReturn)), payment => payment.Facts!.Amount);
         var heldForThem = Sum(Loans.Select(loan => loan.Account).OfType<LoanAccount>(), account => account.CreditBalance + account.RiskDeposit);
         var cash = balance.Incoming - balance.PrincipalOut - balance.HeldForRefunds - balance.Reserved - Sum(paidOut.Values, amount => amount)
-            + fromBorrowers - heldForThem - balance.YieldOut - balance.CashBackOut;
+            + fromBorrowers - heldForThem + balance.DepositsUsed - balance.YieldOut - balance.CashBackOut;
         Assert.Equal(Money.Max(Kes(0), Money.Min(earned, cash)), balance.Income);
         Assert.Equal(Money.Max(Kes(0), cash), balance.Available + balance.Income);
     }
@@ -147,8 +150,10 @@ internal sealed class MoneyInvariants(SimulatedNode node, SimulatedPeople people
                 (On(posted, LedgerAccount.Loans), On(posted, LedgerAccount.Credit), On(posted, LedgerAccount.Deposits)));
         }
         lines.AddRange(CapitalPostings.Of(new ProjectKey(Id.Key), [.. Funds.Rows.All]).SelectMany(posting => posting.Lines));
+        lines.AddRange(CapitalPostings.OfDepositsUsed(Key, "deposits", day, Funds.Balance.DepositsUsed).Lines);
         var (balance, paidBack) = (Funds.Balance, Sum(Funds.CashBacks.ByPayment.Values.Where(one => one.State == CashBackState.Paid), one => one.Amount));
-        var money = balance.Incoming - balance.PrincipalOut - balance.Disbursed + balance.RepaidPrincipal + balance.Collected - balance.YieldOut - paidBack
+        var money = balance.Incoming - balance.PrincipalOut - balance.Disbursed + balance.RepaidPrincipal
+            + balance.Collected - balance.YieldOut - paidBack + balance.DepositsUsed
             - On(lines, LedgerAccount.Credit) - On(lines, LedgerAccount.Deposits) - On(lines, LedgerAccount.Unassigned);
         Assert.Equal(money, Sum(lines.Where(line => line.Account.Number < LedgerAccount.Loans.Number), line => line.Amount));
         Assert.Equal(Kes(0), Sum(lines, line => line.Amount));

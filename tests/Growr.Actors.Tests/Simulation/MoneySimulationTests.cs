@@ -1,3 +1,5 @@
+using Growr.Actors.Funding;
+using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 
 namespace Growr.Actors.Tests.Simulation;
@@ -6,35 +8,50 @@ namespace Growr.Actors.Tests.Simulation;
 [Sized]
 public sealed class MoneySimulationTests
 {
+    private static readonly string[] Ends =
+    [
+        nameof(LoanEvents.LoanWrittenOff), nameof(FundingEvents.FundingRepaid), nameof(FundingEvents.RefundConfirmed),
+        nameof(FundingEvents.DepositsUsed), nameof(FundingEvents.AccountClosed), nameof(LoanEvents.PlanSigned),
+        nameof(LoanEvents.RecoveryReceived),
+    ];
+
     [Fact]
     public void No_order_of_commands_losses_and_crashes_moves_money_wrongly()
     {
-        var (count, happened) = (Depth.Pick(30, 60, 300), new Dictionary<PaymentDirection, int>());
+        var (count, happened) = (Depth.Pick(30, 60, 300), new Dictionary<string, int>());
         Worlds.Play(count, seed => Play(seed, happened));
-        var payments = string.Join(", ", happened.Select(one => $"{one.Value} {one.Key}"));
-        TestContext.Current.TestOutputHelper!.WriteLine($"simulation of money: {count} seeds: {payments}");
-        Assert.All(Enum.GetValues<PaymentDirection>(), direction =>
-            Assert.True(happened.GetValueOrDefault(direction) > count / 30, $"too little happened: {payments}"));
+        var counted = string.Join(", ", happened.Select(one => $"{one.Value} {one.Key}"));
+        TestContext.Current.TestOutputHelper!.WriteLine($"simulation of money: {count} seeds: {counted}");
+        Assert.All(Enum.GetNames<PaymentDirection>().Concat(Ends), what =>
+            Assert.True(happened.GetValueOrDefault(what) > count / 30, $"too little happened: {counted}"));
     }
 
-    private static void Play(int seed, Dictionary<PaymentDirection, int> happened)
+    private static void Play(int seed, Dictionary<string, int> happened)
     {
         var random = new Random(seed);
         var node = new SimulatedNode(random);
         var people = new SimulatedPeople(random, node);
-        var invariants = new MoneyInvariants(node, people);
+        var (invariants, investors) = (new MoneyInvariants(node, people), new InvestorInvariants(random, node, people));
         people.Open();
-        for (var round = 0; round < 8; round++)
+        for (var round = 0; round < 9; round++)
         {
+            if (round == 8) people.WindUp();
             for (var i = 0; i < 20; i++)
             {
-                people.SaySomething();
+                if (round < 8) people.SaySomething();
+                else people.AskForCapital();
                 for (var moves = random.Next(12); moves > 0; moves--) node.Move();
             }
             node.ComeToRest();
             invariants.Check();
+            investors.Check();
+            new BorrowerInvariants(node).Check();
         }
-        foreach (var payment in node.Entities.Select(one => one.Value.State).OfType<Payment>().Where(one => one.Status == PaymentStatus.Confirmed))
-            happened[payment.Facts!.Direction] = happened.GetValueOrDefault(payment.Facts.Direction) + 1;
+        var paid = node.Entities.Select(one => one.Value.State).OfType<Payment>()
+            .Where(one => one.Status == PaymentStatus.Confirmed);
+        var ends = node.Entities.SelectMany(one => one.Value.Events).Select(@event => @event.GetType().Name)
+            .Where(Ends.Contains);
+        foreach (var what in paid.Select(payment => $"{payment.Facts!.Direction}").Concat(ends))
+            happened[what] = happened.GetValueOrDefault(what) + 1;
     }
 }

@@ -23,7 +23,17 @@ internal sealed class SimulatedPeople(Random random, SimulatedNode node)
     public IEnumerable<(IEntityCommand Command, object Answer)> Heard =>
         _said.Select(one => (one.Command, node.AnswerTo(one.Question)!)).Where(one => one.Item2 is not null);
 
-    /// <summary>An open project with 40,000 of junior money.</summary>
+    /// <summary>The loans as the node reads them for a command; they may have changed when it arrives.</summary>
+    public IReadOnlyList<LoanPosition> Positions => [.. Loans.Select(loan => LoanPosition.Of(LoanViews.Of(loan)))];
+
+    public LoanSums Sums => LoanPosition.Sum(Positions, Shilling, _today);
+
+    private List<Loan> Loans => [.. node.Entities.Select(one => one.Value.State).OfType<Loan>()
+        .Where(loan => loan.Status is not null)];
+
+    private FundingAccount Funds => node.State<FundingAccount>(Account)!;
+
+    /// <summary>An open project with 40,000: the organization's own, or mostly of investors.</summary>
     public void Open()
     {
         var terms = new LoanTerms
@@ -34,18 +44,41 @@ internal sealed class SimulatedPeople(Random random, SimulatedNode node)
             EarlySettlementRebate = Any(EarlySettlementRebate.None, EarlySettlementRebate.ProRata, EarlySettlementRebate.Actuarial),
             Penalty = new PenaltyTerms { LateFee = Kes(20), AfterDays = 5, InterestRate = RateE4.Parse("12") },
             DefaultAfterDays = 60, CashBackRate = RateE4.FromPercent(1), RiskDepositRate = RateE4.FromPercent(Any(0, 4)),
+            TotalCostCap = RateE4.FromPercent(Any(100, 20, 8)),
         };
         var offer = Offer() with { LoanTerms = terms, DebtSharing = DebtSharing.Community, ApprovalMode = Any(ApprovalMode.Auto, ApprovalMode.Manual), OpenLoansPerBorrowerMax = 2 };
         IEntityCommand[] opening = [Create(offer) with { CommandId = NextId() }, AddFunding() with { CommandId = NextId() },
-            AddFunding(Source("senior", Tranche.Senior)) with { CommandId = NextId() }, Activate() with { CommandId = NextId() }];
-        foreach (var command in opening)
-        {
-            Say(command);
-            node.ComeToRest();
-        }
-        Say(NewRow(Kes(40_000)));
-        node.ComeToRest();
+            AddFunding(Source("friends")) with { CommandId = NextId() }, AddFunding(Source("senior",
+                Tranche.Senior)) with { CommandId = NextId() }, Activate() with { CommandId = NextId() }];
+        foreach (var command in opening) Do(command);
+        long[] paid = random.Next(4) == 0 ? [40_000] : [4_000, 3_000, 2_000, 20_000, 11_000];
+        foreach (var (shillings, investor) in paid.Zip(SimulatedInvestors.All)) Do(NewRow(Kes(shillings), investor));
     }
+
+    /// <summary>Nobody pays any more: open loans are written off, and the project is closed.</summary>
+    public void WindUp()
+    {
+        foreach (var payment in node.Entities.Select(one => one.Value.State).OfType<Payment>()
+            .Where(one => one is { Status: PaymentStatus.Pending, Facts: not null }).ToList())
+            Do(new PaymentCommands.FailPayment(payment.Id, NextId(), ActorId.System, "closing"));
+        _today = _today.AddYears(2);
+        foreach (var loan in Loans.Where(loan => loan.Status is LoanStatus.Draft or LoanStatus.Approved))
+            Do(new LoanCommands.Cancel(loan.Id, NextId(), Admin, "closing"));
+        foreach (var loan in Loans.Where(loan => loan.Status is LoanStatus.Disbursed or LoanStatus.Defaulted))
+        {
+            Do(new LoanCommands.RejectProposal(loan.Id, NextId(), Admin));
+            Do(new LoanCommands.EndDay(loan.Id, NextId(), ActorId.System, _today));
+            Do(new LoanCommands.ProposeWriteOff(loan.Id, NextId(), Admin, _today, "gone"));
+            Do(new LoanCommands.ConfirmProposal(loan.Id, NextId(), new ActorId("other"), _today));
+        }
+        foreach (var loan in Loans.Where(loan => loan.Status == LoanStatus.WrittenOff && random.Next(3) == 0))
+            Do(Transfer(loan.Key, Key));
+        Do(UseDeposits());
+        Do(Close(acceptLoss: true) with { CommandId = NextId(), On = _today });
+    }
+
+    /// <summary>Investors ask for what is left, and for more, in any order.</summary>
+    public void AskForCapital() => Say(OfCapital());
 
     public void SaySomething()
     {
@@ -55,8 +88,9 @@ internal sealed class SimulatedPeople(Random random, SimulatedNode node)
             < 12 => Apply(),
             < 50 => WhatComesNext(),
             < 70 => OfLoan(AnyOf(_loans, "l")),
-            < 90 => OfPayment(AnyOf(_payments, "x")),
-            < 98 => OfFunds(),
+            < 86 => OfPayment(AnyOf(_payments, "x")),
+            < 91 => OfFunds(),
+            < 98 => OfCapital(),
             _ => OfProject(),
         });
         if (random.Next(8) == 0) _today = _today.AddDays(random.Next(12) == 0 ? 150 : random.Next(1, 25));
@@ -67,7 +101,7 @@ internal sealed class SimulatedPeople(Random random, SimulatedNode node)
     {
         var open = node.Entities.Select(one => one.Value.State).Where(state => state
             is Loan { Status: LoanStatus.Repaid, Account: not null, Returns.Count: < 3 } or Loan { Status: LoanStatus.Draft or LoanStatus.Approved or LoanStatus.Disbursed or LoanStatus.Defaulted }
-            or Payment { Status: PaymentStatus.Pending, Facts: not null }
+            or Loan { Status: LoanStatus.WrittenOff } or Payment { Status: PaymentStatus.Pending, Facts: not null }
             || (state is Payment { Status: PaymentStatus.Confirmed } && random.Next(12) == 0)).ToList();
         return open.Count == 0 ? Apply() : open[random.Next(open.Count)] switch
         {
@@ -75,10 +109,15 @@ internal sealed class SimulatedPeople(Random random, SimulatedNode node)
             Loan { Status: LoanStatus.Approved, Signature: null } loan => new LoanCommands.Sign(loan.Id, NextId(), Admin, Hash, SignatureMethod.Pin),
             Loan { Status: LoanStatus.Approved } loan => PayOut(loan.Key, PaymentRail.Cash, Key),
             Loan { Status: LoanStatus.Repaid } loan => GiveBack(loan.Key, Key),
+            Loan { Offer: not null } loan =>
+                new LoanCommands.SignPlan(loan.Id, NextId(), Admin, _today, Hash, SignatureMethod.Pin,
+                ((LoanView)loan.Answer(new LoanQueries.GetLoan(loan.Id) { On = _today })).PlanOffer!.OutstandingAmount),
+            Loan { Status: LoanStatus.WrittenOff, Proposal: null } loan =>
+                random.Next(2) == 0 ? Correction(loan.Id) : Transfer(loan.Key, Key),
             Loan { Proposal: not null } loan => new LoanCommands.ConfirmProposal(loan.Id, NextId(), new ActorId("other"), _today),
             Loan loan when random.Next(5) == 0 => new LoanCommands.EndDay(loan.Id, NextId(), ActorId.System, _today),
             Loan { Status: LoanStatus.Defaulted } loan when random.Next(2) == 0 => new LoanCommands.ProposeWriteOff(loan.Id, NextId(), Admin, _today, "gone"),
-            Loan loan when random.Next(12) == 0 => new LoanCommands.ProposeReschedule(loan.Id, NextId(), Admin, Offer().LoanTerms, random.Next(3, 9), "flood") { DueDates = SomeDueDates() },
+            Loan loan when random.Next(6) == 0 => NewPlan(loan.Id) with { DueDates = SomeDueDates() },
             Loan loan when random.Next(6) == 0 => Transfer(loan.Key, Key) with { Amount = loan.Account!.PayoffOn(_today) },
             Loan loan => random.Next(2) == 0 ? RequestCode(loan.Key, Key) : Transfer(loan.Key, Key),
             Payment { Status: PaymentStatus.Confirmed } payment => new PaymentCommands.ReversePayment(payment.Id, NextId(), Admin, new ActorId("other"), "bounced"),
@@ -101,6 +140,12 @@ internal sealed class SimulatedPeople(Random random, SimulatedNode node)
     }
 
     private void Say(IEntityCommand command) => _said.Add((node.Ask(command, null), command));
+
+    private void Do(IEntityCommand command)
+    {
+        Say(command);
+        node.ComeToRest();
+    }
 
     private LoanCommands.Apply Apply()
     {
@@ -130,11 +175,27 @@ internal sealed class SimulatedPeople(Random random, SimulatedNode node)
             6 => new LoanCommands.Decline(id, at, Admin, "no"),
             7 => new LoanCommands.PauseDelinquency(id, at, Admin, AnyDay(), AnyDay(), "flood"),
             8 => new LoanCommands.ProposeWriteOff(id, at, Admin, Around(), "gone"),
-            9 => new LoanCommands.ProposeReschedule(id, at, Admin, Offer().LoanTerms, random.Next(3, 9), "flood"),
+            9 => NewPlan(id),
+            12 => Correction(id),
             10 => new LoanCommands.ConfirmProposal(id, at, new ActorId("other"), Around()),
             _ => new LoanCommands.EndDay(id, at, ActorId.System, AnyDay()),
         };
     }
+
+    /// <summary>Often one that costs much more: two years, in the first of which interest is added to the loan.</summary>
+    private LoanCommands.ProposeReschedule NewPlan(EntityId loan) => random.Next(2) == 0
+        ? new(loan, NextId(), Admin, Offer().LoanTerms, random.Next(3, 9), "flood")
+        : new(loan, NextId(), Admin, Offer().LoanTerms with
+        {
+            Type = Any(LoanType.Flat, LoanType.Declining), InterestRate = RateE4.FromPercent(Any(24, 90)),
+            GracePeriod = 12, GraceMode = GraceMode.Capitalise,
+        }, 24, "flood");
+
+    private LoanCommands.ProposeCorrection Correction(EntityId loan) => new(loan, NextId(), Admin, _today,
+        random.Next(2) == 0
+            ? new(CorrectionKind.UndoWriteOff)
+            : new(CorrectionKind.Waive) { Charge = Any(Enum.GetValues<WaivedCharge>()), Amount = Kes(Any(5, 20, 900)) },
+        "mistake");
 
     private IPaymentCommand OfPayment(PaymentKey known)
     {
@@ -180,20 +241,43 @@ internal sealed class SimulatedPeople(Random random, SimulatedNode node)
 
     private EntityId NewPayment() => PaymentGateway.IdOf(Id.Tenant, New(_payments, "x"));
 
-    private IFundingCommand OfFunds()
+    private IFundingCommand OfFunds() => random.Next(8) switch
     {
-        var key = random.Next(4) == 0 ? AnyOf(_rows, "f") : New(_rows, "f");
-        return random.Next(8) switch
+        < 4 => NewRow(Kes(random.Next(100, 9_000)), Any(SimulatedInvestors.All)),
+        4 => NewRow(Kes(random.Next(100, 2_000)), SimulatedInvestors.All[0]) with { Kind = FundingKind.Donation },
+        5 when Funds.Rows.All.Find(one => one.Status == FundingRowStatus.Unmatched)?.Row is { } row =>
+            new FundingCommands.AssignUnmatched(Account, NextId(), Admin, row.Key, row.FundingId!,
+                null) { Loans = Sums },
+        _ => new FundingCommands.Revert(Account, NextId(), Admin, New(_rows, "f"), AnyOf(_rows, "f"), "returned", _today),
+    };
+
+    /// <summary>A refund that the plan offers, a part of it, or any amount for anybody, with or without two
+    /// admins.</summary>
+    private IFundingCommand OfCapital()
+    {
+        if (Sums.DepositsUsed != Funds.Balance.DepositsUsed) return UseDeposits();
+        if (Funds.OutOfOrder.Find(one => one.ConfirmedBy is null)?.Row.Key is { } open && random.Next(2) == 0)
+            return random.Next(5) == 0
+                ? new FundingCommands.RejectRefund(Account, NextId(), Admin, open)
+                : new FundingCommands.ConfirmRefund(Account, NextId(), random.Next(5) == 0
+                    ? Admin : new ActorId("other"), open) { Loans = Sums };
+        var (due, (source, intent)) = (SimulatedInvestors.Due(Funds, Sums, NextId), Any(SimulatedInvestors.All));
+        var any = new FundingCommands.Refund(Account, NextId(), Admin, random.Next(4) == 0
+            ? AnyOf(_rows, "f") : New(_rows, "f"), source,
+            Kes(random.Next(1, Any(200, 9_000))), Any(FundingKind.Principal, FundingKind.Yield), intent,
+                random.Next(2) == 0 ? null : AnyProof(), _today)
+        { Loans = Sums };
+        return random.Next(6) switch
         {
-            < 2 => NewRow(Kes(random.Next(100, 9_000))),
-            2 => NewRow(Kes(random.Next(100, 9_000))) with { FundingId = "senior" },
-            3 => new FundingCommands.Refund(Account, NextId(), Admin, key, "junior", Kes(random.Next(1, 9_000)), FundingKind.Principal, null,
-                random.Next(2) == 0 ? null : AnyProof(), _today),
-            4 => new FundingCommands.Refund(Account, NextId(), Admin, key, "senior", Kes(random.Next(1, 200)), FundingKind.Yield, null, null, _today),
-            5 => new FundingCommands.AssignUnmatched(Account, NextId(), Admin, AnyOf(_rows, "f"), "junior", null),
-            _ => new FundingCommands.Revert(Account, NextId(), Admin, New(_rows, "f"), AnyOf(_rows, "f"), "returned", _today),
+            < 2 when due.Count > 0 && due[random.Next(due.Count)] is var one =>
+                one with { Amount = new Money(one.Amount.MinorUnits / Any(1, 5), Shilling) },
+            2 => SimulatedInvestors.Proposed(any),
+            _ => any,
         };
     }
+
+    private FundingCommands.UseDeposits UseDeposits() =>
+        new(Account, NextId(), ActorId.System, Sums.DepositsUsed, _today);
 
     private IProjectCommand OfProject() => random.Next(12) switch
     {
@@ -203,8 +287,9 @@ internal sealed class SimulatedPeople(Random random, SimulatedNode node)
         _ => Modify(new ProjectParams { Amount = Kes(100_000 + random.Next(20) * 1_000) }) with { CommandId = NextId() },
     };
 
-    private FundingCommands.Fund NewRow(Money amount) => new(Account, NextId(), Admin, New(_rows, "f"), "junior", amount, FundingKind.Principal,
-        "Investor", null, AnyProof(), _today);
+    private FundingCommands.Fund NewRow(Money amount, (string Source, string? Intent) from) =>
+        new(Account, NextId(), Admin, New(_rows, "f"),
+        from.Source, amount, FundingKind.Principal, "Investor", from.Intent, AnyProof(), _today) { Loans = Sums };
 
     private static IEntityCommand WithId(IEntityCommand command, CommandId id) => command switch
     {

@@ -37,10 +37,14 @@ public sealed class ClusterChaosTests(ITestOutputHelper output)
         await using var room = new MachineRoom(schedule.Members);
         await room.ReadyAsync();
         await using var inbox = new SmsInbox();
-        await using var cluster = new ClusterUnderTest(room, logs, schedule.MovesClocks);
-        await Task.WhenAll(inbox.StartAsync(room.Machines), cluster.CreateAsync());
+        await using var providers = new Providers(room.Hub);
+        await using var cluster = new ClusterUnderTest(room, logs, schedule.MovesClocks, providers.PublicUrl);
+        await Task.WhenAll(
+            inbox.StartAsync(room.Machines), providers.OpenAsync(room.Machines, schedule.Members + 1),
+            cluster.CreateAsync());
         await using var balancer = new LoadBalancer(room.Hub, cluster.Members, new LogFile(logs, "answers"));
-        var load = new Workload(balancer, new Recorder(report.Print), inbox, organizations: schedule.Members + 1);
+        providers.Balancer = balancer;
+        var load = new Workload(balancer, new Recorder(report.Print), inbox, providers.Paybills);
         await load.OpenAsync(cluster.Members[0].SetupCode).WaitAsync(Wait.Patience);
         await EventTrap.InstallAsync(cluster.Database);
         var runner = new FaultRunner(cluster, load, await OldBackup.TakeAsync(cluster.Database, load), report);
@@ -67,6 +71,8 @@ public sealed class ClusterChaosTests(ITestOutputHelper output)
         List<Finding> findings = [.. Checker.Check(evidence), .. load.Recorder.Findings];
         report.Print($"Answers of members under a fault that were checked for old state: {load.Recorder.Reads}");
         report.PrintVerdict(schedule, evidence, findings);
+        if (findings is [] && schedule.Restores)
+            await new LostDatabase(cluster, load, report).RunAsync();
         return findings;
     }
 }

@@ -49,6 +49,8 @@ internal sealed class Report(ITestOutputHelper output, LogFile log)
         Print($"Checked: {evidence.Commands.Count} commands, {evidence.Events.Count} events, "
             + $"{evidence.Commands.Count(command => command.Amount > 0)} payments, {evidence.Sessions.Count} sessions, "
             + $"{letters} letters (and {evidence.Letters.Count - letters} repeats under the same Idempotency-Key)");
+        Print($"Mobile money: {evidence.Transfers.Count} transfers in the provider's log for "
+            + $"{evidence.TransfersDue.Count} payouts; {evidence.NewsDue.Count} messages about money");
         Print($"Signed heads: {string.Join(", ", heads)}");
         Print($"Seed {schedule.Seed}, {schedule.Members} members, {_faults.Count} faults: "
             + string.Join(", ", harms).ToLowerInvariant());

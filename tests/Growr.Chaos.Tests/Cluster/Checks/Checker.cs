@@ -6,19 +6,22 @@ internal static class Checker
     public static IEnumerable<Finding> Check(Evidence evidence) =>
     [
         .. Journal(evidence), .. Books(evidence), .. Heads(evidence), .. Accounts(evidence),
+        .. Compare("transfer", evidence.TransfersDue, evidence.Transfers.Select(one => one with { Receipt = "" })),
         .. evidence.Balances.SelectMany(balances => Money(evidence, balances)),
     ];
 
     private static IEnumerable<Finding> Journal(Evidence evidence)
     {
         var manifests = Traces.Values.Select(trace => trace.Event).ToHashSet();
-        var byClients = evidence.Events.ToLookup(stored => manifests.Contains(stored.Manifest));
+        var byClients = evidence.Events.ToLookup(stored =>
+            manifests.Contains(stored.Manifest) && stored.Command.StartsWith("api:", StringComparison.Ordinal));
         var steps = byClients[false].Select(stored => (stored.Entity, stored.Manifest, stored.Command)).ToList();
         return
         [
             .. Compare(
                 "event",
-                evidence.Commands.Select(command => (command.Tenant, Traces[command.Field].Event, command.StoredId)),
+                evidence.Commands.Where(command => command.Field != Paybill)
+                    .Select(command => (command.Tenant, Traces[command.Field].Event, command.StoredId)),
                 byClients[true].Select(stored => (stored.Tenant, stored.Manifest, stored.Command))),
             .. Compare("step", steps.Distinct(), steps),
             .. evidence.Events.GroupBy(stored => stored.Entity, stored => (int)stored.Number).SelectMany(numbers =>
@@ -72,12 +75,19 @@ internal static class Checker
     [
         .. Compare("user", evidence.SessionsGiven.Select(session => session.User), evidence.Users),
         .. Compare("open", evidence.SessionsGiven, evidence.Sessions),
-        .. Compare("letter to", evidence.LettersDue, evidence.Letters.Distinct().Select(letter => letter.To)),
+        .. Compare("letter to", evidence.LettersDue,
+            evidence.Letters.Distinct().Where(letter => letter.HasCode).Select(letter => letter.To)),
+        .. Compare("message", evidence.NewsDue,
+            from letter in evidence.Letters.Distinct()
+            from words in (string[])[News.PaidOut, News.Received]
+            where !letter.HasCode && letter.Text.Contains(words, StringComparison.Ordinal)
+            select new News(letter.To, words)),
     ];
 
     private static IEnumerable<Finding> Money(Evidence evidence, Balances api)
     {
-        var (funded, lent, repaid) = (Moved("fund"), Moved("confirmDisbursement"), Moved("confirmRepayment"));
+        var (funded, lent) = (Moved("fund"), Moved("confirmDisbursement") + Moved("sendPayout"));
+        var repaid = Moved("confirmRepayment") + Moved(Paybill);
         var loans = evidence.Books.Where(book => book.Tenant == api.Tenant && !book.IsPublic)
             .SelectMany(book => book.Rows).Where(row => row.Key is ['l', '/', ..]).GroupBy(row => row.Key);
         (string What, decimal Expected, decimal Found)[] sums =
@@ -88,7 +98,7 @@ internal static class Checker
             Events("funding.collection-registered", repaid),
             Events("loans.repayment-registered", repaid),
             ("available funds", funded - lent + repaid, api.Available),
-            ("agents' cash", repaid, api.Collected),
+            ("agents' cash", Moved("confirmRepayment"), api.Collected),
             ("the loan book", lent - repaid, loans.Sum(loan => loan.Last().Value.Number("outstandingPrincipal"))),
         ];
         return sums.Where(sum => sum.Expected != sum.Found).Select(sum =>
@@ -114,6 +124,9 @@ internal static class Checker
                 $"{what} {key}: {times.There} instead of {times.Due}");
     }
 
+    /// <summary>In place of a mutation, for money that the provider has taken.</summary>
+    public const string Paybill = "paybill";
+
     /// <summary>What each mutation leaves in the journal and in the books.</summary>
     private static readonly Dictionary<string, (string Event, string[] Rows)> Traces = new()
     {
@@ -131,5 +144,7 @@ internal static class Checker
         ["requestPaymentCode"] = ("payments.added", ["PENDING"]),
         ["confirmDisbursement"] = ("payments.confirmation-begun", ["CONFIRMED", "DISBURSED"]),
         ["confirmRepayment"] = ("payments.confirmation-begun", ["CONFIRMED", "REPAYMENT"]),
+        ["sendPayout"] = ("payouts.ordered", ["CONFIRMED", "DISBURSED"]),
+        [Paybill] = ("", ["CONFIRMED", "REPAYMENT"]),
     };
 }

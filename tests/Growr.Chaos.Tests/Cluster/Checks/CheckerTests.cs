@@ -89,6 +89,17 @@ public sealed class CheckerTests
     [Fact]
     public void A_letter_that_never_came_is_lost() => Finds(_run.Letters.Clear, Harm.Lost);
 
+    [Fact]
+    public void A_loan_that_the_provider_has_paid_twice_is_doubled() => Finds(() =>
+    {
+        _run.TransfersDue.Add(new("+254711", 5_000));
+        _run.Transfers.AddRange(new("+254711", 5_000) { Receipt = "A" }, new("+254711", 5_000) { Receipt = "B" });
+    }, Harm.Doubled);
+
+    [Fact]
+    public void A_receipt_for_a_payment_that_was_not_made_is_doubled() =>
+        Finds(() => _run.Letters.Add(new Letter("other key", "+254711", "we received 700")), Harm.Doubled);
+
     private void Finds(Action spoil, params Harm[] harms)
     {
         spoil();

@@ -10,6 +10,9 @@ internal sealed record Evidence
     public List<Acknowledged> Commands { get; init; } = [];
     public List<Session> SessionsGiven { get; init; } = [];
     public List<string> LettersDue { get; init; } = [];
+    public List<News> NewsDue { get; init; } = [];
+    public List<Transfer> TransfersDue { get; init; } = [];
+    public List<Transfer> Transfers { get; init; } = [];
     public List<Letter> Letters { get; init; } = [];
     public List<Balances> Balances { get; init; } = [];
     public List<Head> Heads { get; init; } = [];
@@ -31,7 +34,23 @@ internal sealed record Acknowledged(string Tenant, string User, int Id, string F
 /// <summary>An open session, with the number of all its refresh tokens and of those that still work.</summary>
 internal sealed record Session(string User, long Tokens, long UnusedTokens);
 
-internal sealed record Letter(string IdempotencyKey, string To, string Text);
+internal sealed record Letter(string IdempotencyKey, string To, string Text)
+{
+    public bool HasCode => Text.Contains("code ", StringComparison.Ordinal);
+}
+
+/// <summary>A message about money, known by some of its words.</summary>
+internal sealed record News(string To, string Words)
+{
+    public const string PaidOut = "paid out";
+    public const string Received = "received";
+}
+
+/// <summary>Money that the provider sends to a phone.</summary>
+internal sealed record Transfer(string To, decimal Amount)
+{
+    public string Receipt { get; init; } = "";
+}
 
 /// <summary>What the API reports: money that is free to lend, and cash that agents have collected.</summary>
 internal sealed record Balances(string Tenant, decimal Available, decimal Collected);

@@ -11,6 +11,8 @@ internal static class EvidenceReader
             await pulse.BeatAsync().WaitAsync(Wait.Patience);
             await pulse.Office.Admin.AskAsync("{ projects { edges { cursor } } }").WaitAsync(Wait.Patience);
         }
+        await Wait.UntilAsync("all receipts have come", () => load.Recorder.NewsDue.CountBy(one => one)
+            .All(due => load.Inbox.CountOf(due.Key) >= due.Value));
         var balances = await Task.WhenAll(load.Offices.Select(one => one.BalancesAsync())).WaitAsync(Wait.Patience);
         var agreed = await database.RowsAsync(
             "SELECT DISTINCT encode(core, 'hex'), length::int, encode(tree_hash, 'hex') FROM book_commit "
@@ -22,6 +24,10 @@ internal static class EvidenceReader
             Commands = [.. load.Recorder.Commands],
             SessionsGiven = [.. load.Recorder.People.Select(person => new Session(person.Id, person.Tokens, 1))],
             LettersDue = [.. load.Recorder.LettersDue],
+            NewsDue = [.. load.Recorder.NewsDue],
+            TransfersDue = [.. load.Recorder.TransfersDue],
+            Transfers = [.. (await Task.WhenAll(load.Offices.Select(one => one.Paybill.PaidOutAsync()))).SelectMany(
+                paid => paid)],
             Letters = [.. load.Inbox.Letters],
             Balances = [.. balances],
             Heads = [.. followers.Heads, .. agreed],

@@ -15,6 +15,9 @@ internal sealed record Schedule(int Seed, int Members, int Count, TimeSpan Durat
 {
     public bool MovesClocks => Kinds.Any(kind => kind is FaultKind.Clock or FaultKind.WrongClock);
 
+    /// <summary>Whether the run ends with a <see cref="LostDatabase"/>.</summary>
+    public bool Restores { get; init; }
+
     public static Schedule Read(Func<string, string?> variables)
     {
         var kinds = variables("GROWR_CHAOS_KINDS") switch
@@ -29,7 +32,10 @@ internal sealed record Schedule(int Seed, int Members, int Count, TimeSpan Durat
             Number("GROWR_CHAOS_MEMBERS", 3, 5) ?? 3,
             Number("GROWR_CHAOS_FAULTS", 1, int.MaxValue) ?? (minutes is null ? kinds.Length : int.MaxValue),
             minutes is null ? TimeSpan.MaxValue : TimeSpan.FromMinutes(minutes.Value),
-            kinds);
+            kinds)
+        {
+            Restores = (Number("GROWR_CHAOS_RESTORE", 0, 1) ?? Depth.Pick(0, 0, 1)) == 1,
+        };
 
         int? Number(string name, int least, int most) =>
             variables(name) is not { Length: > 0 } text ? null

@@ -5,13 +5,13 @@ namespace Growr.Chaos.Tests.Cluster;
 /// <summary>Members on machines of their own, with mutual TLS and one PostgreSQL.</summary>
 internal sealed class ClusterUnderTest : IAsyncDisposable
 {
-    public ClusterUnderTest(MachineRoom room, string logs, bool movesClocks)
+    public ClusterUnderTest(MachineRoom room, string logs, bool movesClocks, string publicUrl)
     {
         (Room, Database) = (room, new Postgres(room, logs));
         Members = [.. room.Machines.Zip(Names, (machine, name) => new Member(
             name,
             machine,
-            OptionsOf(name),
+            [.. OptionsOf(name), "--public-url", publicUrl],
             movesClocks ? new MovableClock($"{room.Folder}/{name}.clock") : null,
             new LogFile(logs, name)))];
     }
@@ -68,8 +68,7 @@ internal sealed class ClusterUnderTest : IAsyncDisposable
     private string[] OptionsOf(string name) =>
     [
         "--database", Database.ForMembers, "--key-file", KeyFile, "--share-full-books", "--sms", SmsInbox.Url,
-        "--sms-only-codes",
-        "--http-proxy", Room.Hub.Address, "--http-rate", "0",
+        "--ask-loopback", "--http-proxy", Room.Hub.Address, "--http-rate", "0",
         "--cluster-certificate", $"{Room.Folder}/tls/{name}.pem", "--cluster-key", $"{Room.Folder}/tls/{name}.key",
         "--cluster-authority", $"{Room.Folder}/tls/members-ca.pem",
     ];

@@ -50,6 +50,8 @@ internal sealed class Postgres(MachineRoom room, string logs) : IAsyncDisposable
         psql -1 -v ON_ERROR_STOP=1 -f backup.sql growr
         """);
 
+    public Task EmptyAsync() => AsOwnerAsync("dropdb --force growr; createdb growr");
+
     public Task RestoreNewestAsync() =>
         AsOwnerAsync("dropdb --force growr; psql postgres -c 'ALTER DATABASE newest RENAME TO growr'");
 

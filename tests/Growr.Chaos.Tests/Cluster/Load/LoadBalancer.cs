@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Net;
 using System.Net.Http.Json;
 using System.Net.Sockets;
 
@@ -28,7 +27,8 @@ internal sealed class LoadBalancer : IAsyncDisposable
             UseProxy = false,
             UseCookies = false,
             ConnectTimeout = TimeSpan.FromSeconds(2),
-            ConnectCallback = (to, stop) => ConnectAsync(at, to.DnsEndPoint, stop),
+            ConnectCallback = (to, stop) =>
+                Relay.ConnectAsync(at.OpenSocket(), to.DnsEndPoint.Host, to.DnsEndPoint.Port, stop),
         });
         _watching = Task.WhenAll(members.Select(WatchAsync));
     }
@@ -79,6 +79,9 @@ internal sealed class LoadBalancer : IAsyncDisposable
         return answer;
     }
 
+    /// <summary>The member whose turn it is.</summary>
+    public Member Next() => Choose(Interlocked.Increment(ref _requests));
+
     public async Task<bool> IsReadyAsync(Member member)
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, new Uri(member.Http, "/health/ready"));
@@ -119,21 +122,6 @@ internal sealed class LoadBalancer : IAsyncDisposable
         catch (Exception none) when (none is HttpRequestException or OperationCanceledException or SocketException)
         {
             return new Answer(0, none.GetBaseException().Message);
-        }
-    }
-
-    private static async ValueTask<Stream> ConnectAsync(Machine from, DnsEndPoint to, CancellationToken stop)
-    {
-        var socket = from.OpenSocket();
-        try
-        {
-            await socket.ConnectAsync(IPAddress.Parse(to.Host), to.Port, stop);
-            return new NetworkStream(socket, ownsSocket: true);
-        }
-        catch
-        {
-            socket.Dispose();
-            throw;
         }
     }
 

@@ -2,18 +2,25 @@ using System.Text.Json;
 
 namespace Growr.Chaos.Tests.Cluster;
 
-/// <summary>An organization with an admin, an agent and a project: lends to one new borrower after another.</summary>
-internal sealed class Office(LoadBalancer balancer, Recorder recorder, SmsInbox inbox)
+/// <summary>An organization with two admins, an agent and a project: lends to one new borrower after another.</summary>
+internal sealed class Office(LoadBalancer balancer, Recorder recorder, SmsInbox inbox, Paybill paybill)
 {
     public const string Password = "password: \"nine goats under the tree\"";
 
     private readonly Person _agent = new(balancer, recorder);
+
+    public Paybill Paybill => paybill;
+
+    /// <summary>Whether the next loan goes by mobile money; the one after it goes the other way.</summary>
+    public bool IsMobile { get; set; }
 
     public string Id { get; private set; } = "";
 
     public string Project { get; private set; } = "";
 
     public Person Admin { get; } = new(balancer, recorder);
+
+    public Person SecondAdmin { get; } = new(balancer, recorder);
 
     /// <summary>The pause before each step of a loan.</summary>
     public TimeSpan Pace { get; set; }
@@ -29,6 +36,13 @@ internal sealed class Office(LoadBalancer balancer, Recorder recorder, SmsInbox 
         Id = made.Text("id");
         await Admin.RegisterAsync("registerOriginator", $"{email}, otp: \"{made.Text("admin.otp")}\", {Password}");
         await Admin.AddSecondFactorAsync();
+        email = $"email: \"baraka{number}@ahero.example\"";
+        var second = await @operator.ChangeAsync("addMember", $$"""
+            member: { type: ORIGINATOR_ADMIN, organizationId: "{{Id}}", name: "Baraka", {{email}} }
+            """, "otp");
+        await SecondAdmin.RegisterAsync("registerOriginator", $"{email}, otp: \"{second.Text("otp")}\", {Password}");
+        await SecondAdmin.AddSecondFactorAsync();
+        await ConnectAsync();
         await InviteAsync(_agent, "ORIGINATOR_AGENT", "registerOriginator");
         // Without interest, a loan costs the same when a run passes midnight.
         Project = await StepAsync(Admin, "createProject", $$"""
@@ -45,6 +59,8 @@ internal sealed class Office(LoadBalancer balancer, Recorder recorder, SmsInbox 
         await StepAsync(Admin, "activateProject", $"key: \"{Project}\"");
     }
 
+    public Task ConnectAsync() => Admin.ChangeAsync("connectRail", paybill.Settings, "provider");
+
     public string Describing(int number) => $$"""key: "{{Project}}", changes: { description: "{{number}}" }""";
 
     public async Task DescribeAsync(int number)
@@ -56,8 +72,21 @@ internal sealed class Office(LoadBalancer balancer, Recorder recorder, SmsInbox 
         recorder.Commands.Enqueue(new Acknowledged(Id, Admin.Id, command, "updateProject", $"{number}"));
     }
 
-    /// <summary>One loan: capital comes in, is paid out in cash, and a part comes back in two payments.</summary>
+    /// <summary>One loan: capital comes in, is paid out, and a part comes back in two payments.</summary>
     public async Task LendAsync()
+    {
+        var (isMobile, loan) = (IsMobile, await SignedAsync(IsMobile));
+        IsMobile = !isMobile;
+        await (isMobile ? SendAsync(loan) : HandOverAsync(loan));
+        recorder.NewsDue.Enqueue(new(loan.Phone, News.PaidOut));
+        foreach (var part in (int[])[300 + (loan.Amount % 97), 700])
+        {
+            await (isMobile ? ArriveAsync(loan, part, $"TL{recorder.Next():00000000}") : CollectAsync(loan, part));
+            recorder.NewsDue.Enqueue(new(loan.Phone, News.Received));
+        }
+    }
+
+    public async Task<SignedLoan> SignedAsync(bool isMobile)
     {
         var (borrower, number) = (new Person(balancer, recorder), recorder.Next());
         var amount = 5_000 + (number % 1_000);
@@ -67,19 +96,37 @@ internal sealed class Office(LoadBalancer balancer, Recorder recorder, SmsInbox 
             """, 6_000, "row { key }");
         var phone = await InviteAsync(borrower, "BORROWER", "registerBorrower");
         await Admin.ChangeAsync("assignBorrower", $"borrowerId: \"{borrower.Id}\", agentId: \"{_agent.Id}\"", "id");
-        var loan = await ApplyAsync(borrower, amount);
+        var loan = await ApplyAsync(borrower, amount, isMobile ? $"MOBILE_MONEY, target: \"{phone}\"" : "CASH");
         await StepAsync(Admin, "approveLoan", $"key: \"{loan}\"");
         var hash = (await borrower.AskAsync($$"""{ loanAgreement(key: "{{loan}}") { hash } }""")).Text("hash");
         await StepAsync(borrower, "signLoan", $"key: \"{loan}\", contractHash: \"{hash}\", {Pin}");
-        var payout = await StepAsync(Admin, "addDisbursement", $"loanKey: \"{loan}\"");
-        var code = await CodeAsync(phone, "RECEIVED");
-        await StepAsync(_agent, "confirmDisbursement", $"key: \"{payout}\", code: \"{code}\"", amount);
-        foreach (var part in (int[])[300 + (number % 97), 700])
+        return new(loan, phone, amount);
+    }
+
+    public Task<string> OrderAsync(SignedLoan loan) => StepAsync(Admin, "addDisbursement", $"loanKey: \"{loan.Key}\"");
+
+    /// <summary>The node pays a loan out, and the provider's answer confirms that.</summary>
+    public async Task SendAsync(SignedLoan loan, string? payment = null)
+    {
+        payment ??= await OrderAsync(loan);
+        await StepAsync(SecondAdmin, "sendPayout", $"key: \"{payment}\"", loan.Amount);
+        recorder.TransfersDue.Enqueue(new(loan.Phone, loan.Amount));
+        await SlowlyUntilAsync($"the payout {payment} counts", async () =>
+            (await Admin.AskAsync($$"""{ payment(key: "{{payment}}") { status } }""")).Text("status") == "CONFIRMED");
+    }
+
+    /// <summary>The borrower pays to the paybill, which reports that until it is booked.</summary>
+    public async Task ArriveAsync(SignedLoan loan, int amount, string receipt)
+    {
+        var arrival = default(JsonElement);
+        await SlowlyUntilAsync($"{receipt} is booked", async () =>
         {
-            var cash = await StepAsync(_agent, "requestPaymentCode", $"loanKey: \"{loan}\", amount: {Kes(part)}");
-            code = await CodeAsync(phone, $"PAID {part}");
-            await StepAsync(_agent, "confirmRepayment", $"key: \"{cash}\", code: \"{code}\"", part);
-        }
+            await paybill.PayAsync(receipt, loan.Phone, amount);
+            arrival = await Admin.AskAsync(
+                $$"""{ arrival(provider: "MPESA", proof: "{{receipt}}") { status paymentKey } }""");
+            return arrival.Find("status") == "BOOKED";
+        });
+        recorder.Commands.Enqueue(new Acknowledged(Id, "", 0, Checker.Paybill, arrival.Text("paymentKey"), amount));
     }
 
     public async Task<Balances> BalancesAsync()
@@ -90,7 +137,27 @@ internal sealed class Office(LoadBalancer balancer, Recorder recorder, SmsInbox 
         return new Balances(Id, funds.Number("available.amount"), collected);
     }
 
-    private async Task<string> ApplyAsync(Person borrower, int amount)
+    private async Task HandOverAsync(SignedLoan loan)
+    {
+        var payout = await OrderAsync(loan);
+        var code = await CodeAsync(loan.Phone, "RECEIVED");
+        await StepAsync(_agent, "confirmDisbursement", $"key: \"{payout}\", code: \"{code}\"", loan.Amount);
+    }
+
+    private async Task CollectAsync(SignedLoan loan, int amount)
+    {
+        var cash = await StepAsync(_agent, "requestPaymentCode", $"loanKey: \"{loan.Key}\", amount: {Kes(amount)}");
+        var code = await CodeAsync(loan.Phone, $"PAID {amount}");
+        await StepAsync(_agent, "confirmRepayment", $"key: \"{cash}\", code: \"{code}\"", amount);
+    }
+
+    private Task SlowlyUntilAsync(string what, Func<Task<bool>> isSo) => Wait.UntilAsync(what, async () =>
+    {
+        await Task.Delay(700, balancer.Stopping);
+        return await isSo();
+    });
+
+    private async Task<string> ApplyAsync(Person borrower, int amount, string rail)
     {
         await StepAsync(Admin, "issueVC", $$"""
             credential: { category: "community-membership", borrowerId: "{{borrower.Id}}", claims: { role: "MEMBER",
@@ -102,7 +169,7 @@ internal sealed class Office(LoadBalancer balancer, Recorder recorder, SmsInbox 
             "createVCPresentation", $"requestId: \"{request}\"", "all: presentations { credentialId text }");
         return await StepAsync(borrower, "applyForLoan", $$"""
             application: { projectKey: "{{Project}}", amount: {{Kes(amount)}}, duration: 6, requestId: "{{request}}",
-              presentations: [
+              payoutTo: { rail: {{rail}} }, presentations: [
                 { credentialId: "{{shown.Text("all.0.credentialId")}}", text: "{{shown.Text("all.0.text")}}" }] }
             """);
     }
@@ -145,3 +212,5 @@ internal sealed class Office(LoadBalancer balancer, Recorder recorder, SmsInbox 
          "rule": {"==": [{"var": "mem.standing"}, "GOOD"]}}
         """;
 }
+
+internal sealed record SignedLoan(string Key, string Phone, int Amount);

@@ -20,8 +20,8 @@ internal sealed class Person(LoadBalancer balancer, Recorder recorder)
     public string Renewal() =>
         Mutation("refreshToken", recorder.Next(), $"refreshToken: \"{_refreshToken}\"", SignedIn);
 
-    public static string Mutation(string field, int command, string arguments, string selection) =>
-        $$"""mutation { {{field}}(commandId: "{{command}}" {{arguments}}) { {{selection}} } }""";
+    public static string Mutation(string field, int command, string arguments, string? selection) =>
+        $$"""mutation { {{field}}(commandId: "{{command}}" {{arguments}}) {{(selection is null ? "" : $"{{ {selection} }}")}} }""";
 
     public async Task RegisterAsync(string field, string arguments)
     {
@@ -38,7 +38,7 @@ internal sealed class Person(LoadBalancer balancer, Recorder recorder)
         Take(confirmed.GetProperty("signedIn"));
     }
 
-    public Task<JsonElement> ChangeAsync(string field, string arguments, string selection) =>
+    public Task<JsonElement> ChangeAsync(string field, string arguments, string? selection) =>
         AskAsync(Mutation(field, recorder.Next(), arguments, selection));
 
     /// <exception cref="InvalidDataException">The request was refused for good.</exception>

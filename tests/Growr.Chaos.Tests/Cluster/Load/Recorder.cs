@@ -13,8 +13,12 @@ internal sealed class Recorder(Action<string> print)
 
     public ConcurrentQueue<Person> People { get; } = [];
 
-    /// <summary>A phone number for each message that is due.</summary>
+    /// <summary>A phone number for each code that is due.</summary>
     public ConcurrentQueue<string> LettersDue { get; } = [];
+
+    public ConcurrentQueue<News> NewsDue { get; } = [];
+
+    public ConcurrentQueue<Transfer> TransfersDue { get; } = [];
 
     public ConcurrentQueue<Finding> Findings { get; } = [];
 

@@ -50,6 +50,10 @@ internal sealed partial class SmsInbox : IAsyncDisposable
         return Code().Match(Find()!.Text).Groups[1].Value;
     }
 
+    /// <summary>How many such messages have come, repeats included.</summary>
+    public int CountOf(News news) =>
+        Of(news.To).Count(letter => !letter.HasCode && letter.Text.Contains(news.Words, StringComparison.Ordinal));
+
     public ValueTask DisposeAsync() => _server?.DisposeAsync() ?? ValueTask.CompletedTask;
 
     private async Task TakeAsync(HttpContext http)

@@ -1,7 +1,7 @@
 namespace Growr.Chaos.Tests.Cluster;
 
 /// <summary>Organizations that work all the time. They ask only for what must succeed.</summary>
-internal sealed class Workload(LoadBalancer balancer, Recorder recorder, SmsInbox inbox, int organizations)
+internal sealed class Workload(LoadBalancer balancer, Recorder recorder, SmsInbox inbox, IEnumerable<Paybill> paybills)
 {
     private List<Task> _working = [];
     private volatile bool _isFinishing;
@@ -13,7 +13,10 @@ internal sealed class Workload(LoadBalancer balancer, Recorder recorder, SmsInbo
     public SmsInbox Inbox => inbox;
 
     public IReadOnlyList<Pulse> Pulses { get; } =
-        [.. Enumerable.Range(0, organizations).Select(_ => new Pulse(new Office(balancer, recorder, inbox)))];
+    [
+        .. paybills.Select((paybill, index) =>
+            new Pulse(new Office(balancer, recorder, inbox, paybill) { IsMobile = index % 2 == 0 })),
+    ];
 
     public IEnumerable<Office> Offices => Pulses.Select(pulse => pulse.Office);
 

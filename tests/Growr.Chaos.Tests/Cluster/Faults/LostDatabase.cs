@@ -1,0 +1,76 @@
+namespace Growr.Chaos.Tests.Cluster;
+
+/// <summary>
+/// The database is lost after a payout and a repayment that its newest backup lacks. The cluster is restored as
+/// docs/backup.md says, and an admin wrongly lets the payout leave again.
+/// </summary>
+internal sealed class LostDatabase(ClusterUnderTest cluster, Workload load, Report report)
+{
+    private readonly Office _office = load.Offices.First();
+
+    private string Backup => $"{cluster.Room.Folder}/backup.tar.gz";
+
+    private string[] Shared => ["--database", cluster.Database.Local, "--key-file", cluster.KeyFile];
+
+    private string[] Passphrase => ["--passphrase-file", $"{cluster.Room.Folder}/passphrase"];
+
+    public async Task RunAsync()
+    {
+        var loan = await _office.SignedAsync(isMobile: true);
+        await Shell.ScriptAsync("""umask 077; echo four random words here >"$1" """, Passphrase[1]);
+        await Shell.RunAsync(
+            [Shell.Growr, "backup", "--data", cluster.Members[0].Data, "--to", Backup, .. Shared, .. Passphrase]);
+        await PayAsync(loan, null, times: 1);
+
+        await RestoreAsync();
+        await _office.Paybill.PayAsync(Receipt, loan.Phone, Repayment);
+        Assert.Equal("503", await _office.Paybill.LastAnswerAsync());
+        await StopAsync();
+        report.Print(await Shell.RunAsync(
+            [Shell.Growr, "book", "accept-loss", _office.Id, "--data", cluster.Members[1].Data, .. Shared]));
+        await cluster.StartAsync();
+
+        await _office.ConnectAsync();
+        var payment = await _office.OrderAsync(loan);
+        var held = await Assert.ThrowsAsync<InvalidDataException>(() => _office.SendAsync(loan, payment));
+        Assert.Contains("RAIL_UNAVAILABLE", held.Message, StringComparison.Ordinal);
+        var first = (await _office.Paybill.PaidOutAsync()).Single(one => one.To == loan.Phone);
+        await _office.Admin.ChangeAsync("resumePayouts", $"""
+            provider: "MPESA", notForLoans: ["{first.Receipt}"],
+            statement: "Date,Amount,Reference\n{TimeProvider.System.GetUtcNow():yyyy-MM-dd},-{loan.Amount},{first.Receipt}"
+            """, selection: null);
+        await PayAsync(loan, payment, times: 2);
+
+        Assert.Equal([first], (await _office.Paybill.PaidOutAsync()).Where(one => one.To == loan.Phone));
+        Assert.All([News.PaidOut, News.Received], words => Assert.Single(load.Inbox.Letters.Distinct(), letter =>
+            letter.To == loan.Phone && letter.Text.Contains(words, StringComparison.Ordinal)));
+        report.Print("After the restore: 1 transfer in the provider's log, and 1 key for each of its 2 messages");
+    }
+
+    private async Task PayAsync(SignedLoan loan, string? payment, int times)
+    {
+        await _office.SendAsync(loan, payment);
+        await _office.ArriveAsync(loan, Repayment, Receipt);
+        await Wait.UntilAsync("the borrower is told", () => load.Inbox.CountOf(new(loan.Phone, News.PaidOut)) >= times
+            && load.Inbox.CountOf(new(loan.Phone, News.Received)) >= times);
+    }
+
+    /// <summary>The first member gets the restored folder, and the others keep theirs.</summary>
+    private async Task RestoreAsync()
+    {
+        var first = cluster.Members[0];
+        await StopAsync();
+        await cluster.Database.EmptyAsync();
+        Directory.Delete(first.Data, recursive: true);
+        await Shell.RunAsync(
+            [Shell.Growr, "restore", Backup, "--data", first.Data, "--database", cluster.Database.Local, .. Passphrase]);
+        first.Start();
+        await first.StartedAsync();
+        await cluster.StartAsync();
+    }
+
+    private Task StopAsync() => Task.WhenAll(cluster.Members.Select(member => member.EndAsync("TERM")));
+
+    private const string Receipt = "TLRESTORE1";
+    private const int Repayment = 500;
+}
