@@ -1,4 +1,5 @@
 using System.Formats.Tar;
+using System.Globalization;
 using System.IO.Compression;
 using System.Net;
 using System.Text.Json;
@@ -8,19 +9,20 @@ using Growr.Host.Demo;
 using Growr.Host.Node;
 using Growr.Host.Tests.Api;
 using Growr.Host.Tests.Support;
+using Growr.Host.UseCases.Tenancy;
 using Microsoft.Data.Sqlite;
 
 namespace Growr.Host.Tests.Node;
 
-/// <summary>What the first release stored opens whole in every later one.</summary>
+/// <summary>What a release stored opens whole in every later one.</summary>
 public sealed class ReleasedDataTests
 {
-    private static readonly string Golden = Path.Combine(Sources.Root, "tests/Growr.Host.Tests/Golden/format-1");
+    private static readonly string Golden = Path.Combine(Sources.Root, "tests/Growr.Host.Tests/Golden");
 
     [Fact]
     public async Task People_of_the_first_release_come_in_and_find_their_loans()
     {
-        using var folder = Unpacked("story");
+        using var folder = Unpacked("format-1/story");
         var at = new IPEndPoint(IPAddress.Loopback, 0);
         await using var node = await OwnNode.StartAsync(
             Settings(folder, new DateTimeOffset(2026, 12, 23, 6, 0, 0, TimeSpan.Zero)) with
@@ -44,18 +46,44 @@ public sealed class ReleasedDataTests
     }
 
     [Fact]
-    public async Task Books_that_are_written_again_from_its_journal_are_those_that_it_signed()
+    public async Task Debts_that_the_second_release_raised_are_lowered_when_the_next_day_ends_and_no_others()
     {
-        using var folder = Unpacked("demo");
+        using var folder = Unpacked("format-2/bad-ends");
+        var told = JsonElement.Parse(File.ReadAllText(Path.Combine(Golden, "format-2/bad-ends.json")));
+        var at = new IPEndPoint(IPAddress.Loopback, 0);
+        await using var node = await OwnNode.StartAsync(
+            Settings(folder, told.GetProperty("at").GetDateTimeOffset().AddMinutes(1)) with { Http = at });
+        await using var api = await ApiServer.StartAsync(node, at, TextWriter.Null);
+        var lender = new Lender(api.Gate, node.Organizations.Single().Id);
+        var loans = told.GetProperty("loans").EnumerateObject().ToList();
+        Assert.Equal(loans.Select(one => one.Value.GetProperty("owed").GetString()), await OwedAsync());
+
+        var today = DateOnly.Parse(told.GetProperty("today").GetString()!, CultureInfo.InvariantCulture);
+        await lender.DoAsync(new MoveBusinessDate(today.AddDays(1)));
+
+        Assert.Equal(["113330.00", "12000.00", "4000.00", "12660.00", "0.00", "6440.00"], await OwedAsync());
+
+        Task<string[]> OwedAsync() => Task.WhenAll(loans.Select(async one =>
+            (await lender.LoanAsync(new(one.Value.GetProperty("key").GetString()!))).OutstandingAmount
+            .ToDecimalString()));
+    }
+
+    [Theory]
+    [InlineData("format-1/demo", "2026-08-21T09:00:00Z")]
+    [InlineData("format-2/demo", "2026-08-21T09:00:00Z")]
+    [InlineData("format-2/bad-ends", "2026-12-27T14:03:00Z")]
+    public async Task Books_that_are_written_again_from_a_journal_are_those_that_were_signed(string name, string now)
+    {
+        using var folder = Unpacked(name);
         var (entity, version) = NewestEvent(Path.Combine(folder.Path, "journal.db"));
         await using var node = await OwnNode.StartAsync(
-            Settings(folder, new DateTimeOffset(2026, 8, 21, 9, 0, 0, TimeSpan.Zero))
+            Settings(folder, DateTimeOffset.Parse(now, CultureInfo.InvariantCulture))
         );
         var books = node.BooksOf(entity.Tenant);
         await books.ShowAsync(entity, version);
         foreach (
             var book in JsonDocument
-                .Parse(File.ReadAllText(Path.Combine(Golden, "demo-books.json")))
+                .Parse(File.ReadAllText(Path.Combine(Golden, $"{name}-books.json")))
                 .RootElement.EnumerateArray()
         )
         {
