@@ -18,7 +18,10 @@ internal sealed record RailSetup(Uri Url, Dictionary<string, string> Settings, M
     /// <summary>True where another system takes the account's incoming money.</summary>
     public bool IsPayoutsOnly { get; init; }
 
-    /// <summary>The address that still counts while it is not known whether the provider has the new one.</summary>
+    /// <summary>
+    /// The address that still counts while it is not known whether the provider has the new one. Where there was none
+    /// before, it is the new one.
+    /// </summary>
     public string? FormerAddressId { get; init; }
 
     public override string ToString() => $"setup for {Url.Host}";

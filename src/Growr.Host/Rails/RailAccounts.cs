@@ -61,7 +61,8 @@ internal sealed class RailAccounts(GrowrNode node, AccountServices accounts) : I
         var isNew = !isRegistered && rail.Provider.Paybill is not null;
         if (isNew)
             await StoreAsync(RowOf(
-                setup with { FormerAddressId = isMoved ? before?.Row.AddressId : null }, known.IsPaused));
+                setup with { FormerAddressId = before is null ? address : isMoved ? before.Row.AddressId : null },
+                known.IsPaused));
         var fault = await rail.Provider.RegisterAsync(
             rail.AddressOf(Rail.Payments, Rail.Validation), confirmation, node.Stopping);
         if (fault is null || (isNew && !fault.MayHaveWorked))

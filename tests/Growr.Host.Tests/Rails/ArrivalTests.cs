@@ -61,7 +61,12 @@ public sealed partial class ArrivalTests(PhoneHouse house) : IClassFixture<Phone
             + "Next Due Date\n"
             + $"{owner.Phone},LN-204,20000.00,{house.Portal.Clock.Today.AddMonths(-2):O},18%,12,12000.00,"
             + $"{house.Portal.Clock.Today.AddMonths(1):O}\n";
-        var form = ImportForm.Of(name => name == "dryRun" ? "false" : name == "projectKey" ? $"{Lender.Project}" : null);
+        var form = ImportForm.Of(new Dictionary<string, string>
+        {
+            ["dryRun"] = "false",
+            ["projectKey"] = $"{Lender.Project}",
+            ["on"] = $"{house.Portal.Clock.Today:O}",
+        }.GetValueOrDefault);
         await house.Desks.Files.WorkAsync(
             Lender.Tenant, new MemoryStream(Encoding.UTF8.GetBytes(list)),
             file => new LoanImport(house.Desks.Lending).RunAsync(Lender.Admin, file, form), CancellationToken.None);

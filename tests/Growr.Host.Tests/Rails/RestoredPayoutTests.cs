@@ -91,7 +91,8 @@ public sealed class RestoredPayoutTests : IDisposable
         var invited = await house.Lender.DoAsync(
             new AddMember(new() { Type = UserType.OriginatorAdmin, Name = "Grace", Email = "grace@ahero.example" }));
         await admin.PostAsync(
-            $"join/{invited.Otp}", "join", "contact=grace@ahero.example", $"secret={password}", $"again={password}");
+            "join", "join", "contact=grace@ahero.example", $"otp={invited.Otp}", $"secret={password}",
+            $"again={password}");
         (await admin.GetAsync("office")).Says("Payouts are held until you compare a statement");
         (await admin.UploadAsync(page, "resume:", statement)).Says("the books do not have: RENT000001.");
         await admin.UploadAsync(page, "resume:", statement, "notForLoans=RENT000001");

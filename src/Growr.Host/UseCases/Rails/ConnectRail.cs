@@ -42,10 +42,13 @@ internal sealed record ConnectRail(
             throw new RefusedError(Codes.IllegalState,
                 "Providers cannot reach this node yet. Ask its operator to start it with --public-url.");
         call.Node.Release.Require(PayoutsOnly ? Releases.Third : Releases.Second);
+        // A try whose answer was lost has made the address, and nobody has seen it yet.
+        var made = (await call.RailsAsync()).Find(rail => rail.Kind == kind && rail.Setup.FormerAddressId is not null)
+            ?.Row.AddressId ?? call.NewId("rail");
         if (await money.Rails.ConnectAsync(own.Id, kind, setup, call.NewId("rail"), RenewAddress) is { } fault)
             throw new RefusedError(Codes.RailUnavailable, fault);
         money.Wake(own.Id);
-        return RailView.Of(kind, (await call.RailsAsync()).Find(rail => rail.Kind == kind), call.NewId("rail"));
+        return RailView.Of(kind, (await call.RailsAsync()).Find(rail => rail.Kind == kind), made);
     }
 
     private Dictionary<string, string> Checked(ProviderKind kind)
