@@ -145,6 +145,6 @@ internal static class Checker
         ["confirmDisbursement"] = ("payments.confirmation-begun", ["CONFIRMED", "DISBURSED"]),
         ["confirmRepayment"] = ("payments.confirmation-begun", ["CONFIRMED", "REPAYMENT"]),
         ["sendPayout"] = ("payouts.ordered", ["CONFIRMED", "DISBURSED"]),
-        [Paybill] = ("", ["CONFIRMED", "REPAYMENT"]),
+        [Paybill] = ("", ["PENDING", "CONFIRMED", "REPAYMENT"]),
     };
 }
