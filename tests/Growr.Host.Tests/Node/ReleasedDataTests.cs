@@ -61,7 +61,8 @@ public sealed class ReleasedDataTests
         var today = DateOnly.Parse(told.GetProperty("today").GetString()!, CultureInfo.InvariantCulture);
         await lender.DoAsync(new MoveBusinessDate(today.AddDays(1)));
 
-        Assert.Equal(["113330.00", "12000.00", "4000.00", "12660.00", "0.00", "6440.00"], await OwedAsync());
+        // The third had paid 1,000 of interest ahead, and its new plan costs only 120.
+        Assert.Equal(["113330.00", "12000.00", "3120.00", "12660.00", "0.00", "6440.00"], await OwedAsync());
 
         Task<string[]> OwedAsync() => Task.WhenAll(loans.Select(async one =>
             (await lender.LoanAsync(new(one.Value.GetProperty("key").GetString()!))).OutstandingAmount
