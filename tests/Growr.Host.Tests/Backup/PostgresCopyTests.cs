@@ -31,7 +31,10 @@ public sealed class PostgresCopyTests(PostgresServer server) : IDisposable
         Assert.False(Path.Exists(In("restored")));
 
         Assert.Equal(0, (await RestoreAsync("--database", to)).ExitCode);
-        Assert.Equal(await DumpedAsync(from), await DumpedAsync(to));
+        var copy = (await DumpedAsync(to)).ToLookup(line => line.Contains("'held:", StringComparison.Ordinal));
+        Assert.Equal(await DumpedAsync(from), copy[false]);
+        // The restore holds the payouts of the demo's organization.
+        Assert.Contains(copy[true], line => line.Contains("'held:MPESA'", StringComparison.Ordinal));
         await AuditedBooks.WriteAsync(In("restored"), before, to);
         Assert.Equal(before, await AuditedBooks.ReadAsync(In("restored")));
     }

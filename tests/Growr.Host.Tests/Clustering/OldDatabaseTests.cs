@@ -53,7 +53,8 @@ public sealed class OldDatabaseTests(PostgresServer server)
         await using var cluster = new TestCluster(await server.NewDatabaseAsync());
         var former = cluster.Settings("kisumu");
         var member = await cluster.StartAsync(former);
-        var @operator = await TestCluster.OperatorAsync(member.Api);
+        var (@operator, _, _) =
+            await (await TestCluster.OperatorAsync(member.Api)).WithSecondFactorAsync(TimeProvider.System);
         var (tenant, admin) = await TestCluster.OrganizationAsync(@operator, "ahero");
         await cluster.EndAsync(member);
         var old = await server.CopyAsync(cluster.Database);
