@@ -9,10 +9,12 @@ namespace Growr.Host.Tests.Portals;
 public sealed class BrowserStoryTests(Chromium chromium) : IAsyncLifetime
 {
     private const string Password = ApiClient.Password, Pin = ApiClient.Pin;
-    private const string Typed = "Kofi Ahero Growers Grace Wanjiru Halima Njeri Lakeside Fund Goats Feed Dairy Kenya";
+    private const string Typed = "Kofi Ahero Growers Grace Wanjiru Halima Njeri Lakeside Fund Goats Feed Dairy Kenya"
+        + " Baraka Drought";
 
     private PortalNode _node = null!;
     private Visitor _operator = null!, _admin = null!, _agent = null!, _borrower = null!, _investor = null!;
+    private Visitor _secondAdmin = null!;
     private string _project = "", _loan = "";
     private byte[] _adminsKey = [];
 
@@ -20,7 +22,7 @@ public sealed class BrowserStoryTests(Chromium chromium) : IAsyncLifetime
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var visitor in new[] { _operator, _admin, _agent, _borrower, _investor }.OfType<Visitor>())
+        foreach (var visitor in new[] { _operator, _admin, _secondAdmin, _agent, _borrower, _investor }.OfType<Visitor>())
             await visitor.DisposeAsync();
         await _node.DisposeAsync();
     }
@@ -35,7 +37,7 @@ public sealed class BrowserStoryTests(Chromium chromium) : IAsyncLifetime
     {
         var inspector = hasScripts ? new Inspector(Typed) : null;
         (_operator, _admin, _agent) = (await ComeAsync(), await ComeAsync(), await ComeAsync());
-        (_borrower, _investor) = (await ComeAsync(), await ComeAsync());
+        (_borrower, _investor, _secondAdmin) = (await ComeAsync(), await ComeAsync(), await ComeAsync());
         await SetUpAsync();
         await InviteAsync();
         await OpenProjectAsync();
@@ -233,6 +235,7 @@ public sealed class BrowserStoryTests(Chromium chromium) : IAsyncLifetime
         await _agent.SeesAsync("{0} days late", 3);
         await _agent.FollowAsync("Call {0}", "Halima Njeri");
         await _agent.SendAsync("called:");
+        await DeclineNewPlanAsync();
         await _borrower.GoAsync("my");
         var due = string.Concat((await _borrower.ReadAsync("[data-due]"))
             .Where(one => char.IsDigit(one) || one == '.'));
@@ -247,6 +250,23 @@ public sealed class BrowserStoryTests(Chromium chromium) : IAsyncLifetime
         await _admin.SeesAsync("{0} entry is settled.", 1);
         await _borrower.GoAsync("my");
         Assert.Equal(_borrower.Words["Repaid"], await _borrower.ReadAsync(".card .tag"));
+    }
+
+    private async Task DeclineNewPlanAsync()
+    {
+        await _admin.GoAsync("office/people");
+        await _admin.SendAsync("invite", "type=OriginatorAdmin", "name=Baraka", "phone=baraka@ahero.example");
+        await JoinAsync(_secondAdmin, _admin, "baraka@ahero.example", Password);
+        await ProtectAsync(_secondAdmin);
+        await _admin.GoAsync(_loan);
+        await _admin.SendAsync("plan", "duration=4", "reason=Drought");
+        await _secondAdmin.GoAsync(_loan);
+        await _secondAdmin.SendAsync("accept");
+        await _borrower.GoAsync("my");
+        await _borrower.FollowAsync("Read and sign");
+        await _borrower.SendAsync("sign", "read=yes", "pin=1111");
+        await _borrower.IsRefusedAsync();
+        await _borrower.SendAsync("decline");
     }
 
     private async Task PayInvestorAsync()

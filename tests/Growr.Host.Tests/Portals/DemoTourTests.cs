@@ -33,7 +33,7 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
         [
             "/", "/books/{Key}/rows", "/contracts/{Id}", "/impact.csv", "/impact.json",
             "/invest/statements/{Year}/{Kind}", "/join/{Code}", "/loans/{Key}/{Kind}", "/my/sign/{Key}", "/setup",
-            "/office/money/held", "/sign-in/with/{Provider}",
+            "/my/plan/{Key}", "/office/money/held", "/sign-in/with/{Provider}",
         ];
         Assert.Empty(PortalRoutes.All.Select(route => route.Template).Except(inspector.Pages).Except(elsewhere));
     }
