@@ -1,3 +1,5 @@
+using System.Text.Json;
+
 namespace Growr.Chaos.Tests.Cluster;
 
 /// <summary>
@@ -20,9 +22,12 @@ internal sealed class LostDatabase(ClusterUnderTest cluster, Workload load, Repo
         await Shell.ScriptAsync("""umask 077; echo four random words here >"$1" """, Passphrase[1]);
         await Shell.RunAsync(
             [Shell.Growr, "backup", "--data", cluster.Members[0].Data, "--to", Backup, .. Shared, .. Passphrase]);
-        await PayAsync(loan, null, times: 1);
+        var rewind = _office.Admin.Remember() + _office.SecondAdmin.Remember();
+        await _office.SendAsync(loan);
+        await RepayAsync(loan, times: 1);
 
         await RestoreAsync();
+        rewind();
         await _office.Paybill.PayAsync(Receipt, loan.Phone, Repayment);
         Assert.Equal("503", await _office.Paybill.LastAnswerAsync());
         await StopAsync();
@@ -31,6 +36,7 @@ internal sealed class LostDatabase(ClusterUnderTest cluster, Workload load, Repo
         await cluster.StartAsync();
 
         await _office.ConnectAsync();
+        var arrival = await UnmatchedAsync(loan);
         var payment = await _office.OrderAsync(loan);
         var held = await Assert.ThrowsAsync<InvalidDataException>(() => _office.SendAsync(loan, payment));
         Assert.Contains("RAIL_UNAVAILABLE", held.Message, StringComparison.Ordinal);
@@ -39,7 +45,9 @@ internal sealed class LostDatabase(ClusterUnderTest cluster, Workload load, Repo
             provider: "MPESA", notForLoans: ["{first.Receipt}"],
             statement: "Date,Amount,Reference\n{TimeProvider.System.GetUtcNow():yyyy-MM-dd},-{loan.Amount},{first.Receipt}"
             """, selection: null);
-        await PayAsync(loan, payment, times: 2);
+        await _office.SendAsync(loan, payment);
+        await _office.Admin.ChangeAsync("assignArrival", $"key: \"{arrival}\", loanKey: \"{loan.Key}\"", "key");
+        await RepayAsync(loan, times: 2);
 
         Assert.Equal([first], (await _office.Paybill.PaidOutAsync()).Where(one => one.To == loan.Phone));
         Assert.All([News.PaidOut, News.Received], words => Assert.Single(load.Inbox.Letters.Distinct(), letter =>
@@ -47,9 +55,19 @@ internal sealed class LostDatabase(ClusterUnderTest cluster, Workload load, Repo
         report.Print("After the restore: 1 transfer in the provider's log, and 1 key for each of its 2 messages");
     }
 
-    private async Task PayAsync(SignedLoan loan, string? payment, int times)
+    /// <summary>The lost repayment comes again before its loan is paid out, and so waits for an admin.</summary>
+    private async Task<string> UnmatchedAsync(SignedLoan loan)
     {
-        await _office.SendAsync(loan, payment);
+        await _office.Paybill.PayAsync(Receipt, loan.Phone, Repayment);
+        var arrival = default(JsonElement);
+        await Wait.UntilAsync($"{Receipt} waits for an admin", async () => (arrival = await _office.Admin.AskAsync(
+            $$"""{ arrival(provider: "MPESA", proof: "{{Receipt}}") { key doubt } }""")).Find("doubt") is not null);
+        Assert.Equal("NO_OPEN_LOAN", arrival.Text("doubt"));
+        return arrival.Text("key");
+    }
+
+    private async Task RepayAsync(SignedLoan loan, int times)
+    {
         await _office.ArriveAsync(loan, Repayment, Receipt);
         await Wait.UntilAsync("the borrower is told", () => load.Inbox.CountOf(new(loan.Phone, News.PaidOut)) >= times
             && load.Inbox.CountOf(new(loan.Phone, News.Received)) >= times);

@@ -20,6 +20,13 @@ internal sealed class Person(LoadBalancer balancer, Recorder recorder)
     public string Renewal() =>
         Mutation("refreshToken", recorder.Next(), $"refreshToken: \"{_refreshToken}\"", SignedIn);
 
+    /// <summary>Returns a way back to the session as it is now, which is the one that a backup knows.</summary>
+    public Action Remember()
+    {
+        var kept = _refreshToken;
+        return () => _refreshToken = kept;
+    }
+
     public static string Mutation(string field, int command, string arguments, string? selection) =>
         $$"""mutation { {{field}}(commandId: "{{command}}" {{arguments}}) {{(selection is null ? "" : $"{{ {selection} }}")}} }""";
 
