@@ -22,7 +22,8 @@ public sealed class BrowserStoryTests(Chromium chromium) : IAsyncLifetime
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var visitor in new[] { _operator, _admin, _secondAdmin, _agent, _borrower, _investor }.OfType<Visitor>())
+        Visitor?[] all = [_operator, _admin, _secondAdmin, _agent, _borrower, _investor];
+        foreach (var visitor in all.OfType<Visitor>())
             await visitor.DisposeAsync();
         await _node.DisposeAsync();
     }
