@@ -3,9 +3,9 @@ using Akka.Cluster;
 using Akka.Event;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
-using Growr.Host.Node;
+using Growr.Node.Running;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>
 /// For those who work across organizations. A member's copies of books that others write are some seconds behind, but

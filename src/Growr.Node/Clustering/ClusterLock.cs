@@ -1,7 +1,7 @@
-using Growr.Host.Accounts;
+using Growr.Node.Storage;
 using Npgsql;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>Lets one member at a time do something that is more than a transaction.</summary>
 internal static class ClusterLock

@@ -3,11 +3,10 @@ using System.Diagnostics;
 using Akka.Actor;
 using Akka.Cluster;
 using Growr.Actors.Common;
-using Growr.Host.Cli;
-using Growr.Host.Node;
+using Growr.Node.Running;
 using Npgsql;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>
 /// This process as one of several members. They find each other through the database that they all use, one by one:

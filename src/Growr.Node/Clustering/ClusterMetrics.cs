@@ -1,8 +1,8 @@
 using System.Diagnostics.Metrics;
 using Akka.Cluster;
-using Growr.Host.Node;
+using Growr.Node.Running;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>What a member reports of its part in the cluster.</summary>
 internal sealed class ClusterMetrics : IDisposable

@@ -1,14 +1,17 @@
 using System.Data.Common;
 using System.Globalization;
 using Growr.Actors.Common;
-using Growr.Host.Cli;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>What the database knows of a cluster.</summary>
 /// <param name="Members">By name.</param>
 internal sealed record ClusterStatus(IReadOnlyList<ClusterStatus.Member> Members)
 {
+    public const string NoHomes =
+        "No running member has the role tenants, so no organization can work. Start one with --roles tenants, or "
+        + "without --roles.";
+
     /// <param name="Name">Of the member.</param>
     /// <param name="Address">Where the others reach it.</param>
     /// <param name="IsRunning">Whether its process is there.</param>
@@ -58,34 +61,4 @@ internal sealed record ClusterStatus(IReadOnlyList<ClusterStatus.Member> Members
             ]
         );
     }
-
-    public void Print(Output print)
-    {
-        if (print.IsJson)
-            print.Json(this);
-        print.Table(
-            "Members",
-            ["name", "address", "roles", "release", "state", "since", ">homes", "does not reach"],
-            Members.Select(member => (string[])
-                [
-                    member.Name,
-                    member.Address,
-                    string.Join(',', member.Roles),
-                    member.Release,
-                    member.IsRunning ? "running" : "not running",
-                    Time(member.IsRunning ? member.Since : member.Seen),
-                    member.Homes.Count.ToString(CultureInfo.InvariantCulture),
-                    string.Join(", ", member.Unreachable),
-                ]
-            ),
-            widthMin: 240 // names and addresses stay in one piece
-        );
-        var running = Members.Where(member => member.IsRunning).SelectMany(member => member.Roles).ToList();
-        if (running.Count > 0 && !running.Contains(MemberRoles.Tenants))
-            print.Say(RolesOption.NoHomes);
-        if (running.Count > 0 && !running.Contains(MemberRoles.Gateway))
-            print.Say("No running member has the role gateway, so no client is served. Start one with that role.");
-    }
-
-    private static string Time(DateTimeOffset at) => at.ToString("yyyy-MM-dd HH:mm 'UTC'", CultureInfo.InvariantCulture);
 }

@@ -2,7 +2,7 @@ using Akka.Actor;
 using Akka.Cluster;
 using Growr.Actors.Common;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>
 /// Tells a database that is away from one that this member alone cannot reach, by asking the other members. To them

@@ -5,7 +5,7 @@ using Akka.Event;
 using Growr.Actors.Common;
 using Growr.Hypercore.Crypto;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>
 /// Publishes this member's entry in distributed data, and reads those of the others. Each member has a set under
@@ -72,7 +72,7 @@ internal sealed class DirectoryActor : ReceiveActor, IWithTimers
             _cluster.SelfRoles.Contains(MemberRoles.Tenants)
             || _cluster.State.Members.Any(member => member.HasRole(MemberRoles.Tenants));
         if (_hadHomes && !hasHomes && _cluster.SelfMember.Status == MemberStatus.Up)
-            _log.Error(RolesOption.NoHomes);
+            _log.Error(ClusterStatus.NoHomes);
         _hadHomes = hasHomes;
     }
 

@@ -2,7 +2,7 @@ using Akka.Actor;
 using Akka.Cluster;
 using Growr.Actors.Common;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>
 /// Watches the home of every slot in use, and asks for the next one as soon as it is gone. Asking is what gives a slot

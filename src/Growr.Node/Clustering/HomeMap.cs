@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using Akka.Actor;
 using Growr.Actors.Common;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>What this member knows of the homes. <see cref="HomeFinderActor"/> writes it; any thread reads.</summary>
 internal sealed class HomeMap

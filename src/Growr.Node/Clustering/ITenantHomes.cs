@@ -1,6 +1,6 @@
 using Growr.Actors.Common;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>Knows on which member of the cluster each organization lives.</summary>
 internal interface ITenantHomes

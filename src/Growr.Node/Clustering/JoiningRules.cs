@@ -1,7 +1,7 @@
 using Growr.Actors.Common;
-using Growr.Host.Cli;
+using Growr.Node.Running;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>Who may not join, and what to do then.</summary>
 internal static class JoiningRules

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using Growr.Hypercore.Crypto;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>The newest genuine entry of each member. One thread writes, any can read.</summary>
 internal sealed class MemberDirectory(PublicKey node, TimeProvider clock)

@@ -1,8 +1,7 @@
 using Growr.Actors.Feeds;
-using Growr.Host.Cli;
-using Growr.Host.Node;
+using Growr.Node.Running;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>
 /// The books on a member's disk are copies of those in the database. So a member whose disk fails leaves its

@@ -3,10 +3,10 @@ using System.Text;
 using System.Text.Json;
 using Akka.Cluster;
 using Growr.Actors.Common;
-using Growr.Host.Node;
 using Growr.Hypercore.Crypto;
+using Growr.Node.Running;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>
 /// What a member publishes about itself. As text it is three parts of base64url with dots between them: the JSON, the

@@ -2,9 +2,10 @@ using Akka.Actor;
 using Akka.Cluster;
 using Akka.Cluster.Tools.PublishSubscribe;
 using Growr.Actors.Common;
-using Growr.Host.Node;
+using Growr.Node.Running;
+using Growr.Node.Storage;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>What a member learns from the others and tells them, wired: news and the directory.</summary>
 internal sealed class MemberGossip
@@ -52,7 +53,7 @@ internal sealed class MemberGossip
     }
 
     /// <summary>Asks the database instead of waiting for news.</summary>
-    /// <exception cref="Accounts.StorageException">The database is away.</exception>
+    /// <exception cref="StorageException">The database is away.</exception>
     public bool IsSuspendedNow(TenantId tenant)
     {
         _organizations.Refresh();
@@ -60,7 +61,7 @@ internal sealed class MemberGossip
     }
 
     /// <summary>Learns now what other members have written of all organizations and their books.</summary>
-    /// <exception cref="Accounts.StorageException">The database is away.</exception>
+    /// <exception cref="StorageException">The database is away.</exception>
     /// <exception cref="AskTimeoutException">The books are not up to date yet.</exception>
     public async Task CatchUpAsync()
     {

@@ -4,10 +4,9 @@ using Akka.Event;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Tenancy;
-using Growr.Host.Cli;
-using Growr.Host.Node;
+using Growr.Node.Running;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>
 /// Which organizations live on this member of a cluster, and on which members the others do. They come and go by slots.

@@ -1,11 +1,11 @@
 using System.Diagnostics;
 using Akka.Actor;
 using Growr.Actors.Common;
-using Growr.Host.Cli;
-using Growr.Host.Tenancy;
+using Growr.Node.Running;
+using Growr.Node.Tenancy;
 using Npgsql;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>
 /// Whether a member may answer from what it has in memory. It may while it reaches the majority, and the database has

@@ -2,9 +2,9 @@ using Akka.Actor;
 using Akka.Cluster.Tools.PublishSubscribe;
 using Akka.Event;
 using Growr.Actors.Common;
-using Growr.Host.Accounts;
+using Growr.Node.Storage;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>
 /// Publishes what changes on this member, and has it learn what changed on any. It also looks at the database at

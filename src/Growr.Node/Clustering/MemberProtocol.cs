@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>Tells all members what to read again. It has no content, so it can be lost, late or repeated.</summary>
 /// <param name="Entities">Those that stored events.</param>

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using Akka.Actor;
 using Growr.Actors.Common;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>
 /// How a member of a cluster asks entities: only while what it has in memory counts, and again when the entity has

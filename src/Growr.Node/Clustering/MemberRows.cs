@@ -2,7 +2,7 @@ using System.Data;
 using System.Data.Common;
 using Growr.Actors.Common;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>A member as the database knows it, running or not.</summary>
 internal sealed record MemberRow

@@ -5,8 +5,9 @@ using System.Net.Sockets;
 using Akka.Actor;
 using Akka.Cluster;
 using Growr.Actors.Common;
+using Growr.Node.Running;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>Looks for members that already form a cluster.</summary>
 internal sealed class MemberSearch(ActorSystem system, MemberSettings settings)
@@ -17,7 +18,7 @@ internal sealed class MemberSearch(ActorSystem system, MemberSettings settings)
     /// <param name="others">Reads the other members from the database.</param>
     /// <param name="stop">Gives up.</param>
     /// <returns>Empty when nobody else is running, so that this member begins a cluster.</returns>
-    /// <exception cref="Cli.UserError">Others are running, but cannot be reached.</exception>
+    /// <exception cref="UserError">Others are running, but cannot be reached.</exception>
     public async Task<IReadOnlyList<Address>> FindAsync(Func<List<MemberRow>> others, CancellationToken stop)
     {
         for (var began = Stopwatch.GetTimestamp(); ; await Task.Delay(BetweenLooks, stop))
@@ -34,7 +35,7 @@ internal sealed class MemberSearch(ActorSystem system, MemberSettings settings)
             // Whoever answers and never takes its name belongs to the cluster that this database was copied from.
             if (running.Count == 0 && (answering.Count == 0 || passed > NameTakenWithin))
                 return answering.Intersect(named).FirstOrDefault() is { } foreign
-                    ? throw new Cli.UserError(
+                    ? throw new UserError(
                         $"The member at {foreign.Host}:{foreign.Port} uses another database. Give all members the "
                             + "same --database, or correct --seed and --seed-dns."
                     )

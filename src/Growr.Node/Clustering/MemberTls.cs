@@ -3,10 +3,9 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Akka.Event;
 using Akka.Remote.Hosting;
-using Growr.Host.Api;
-using Growr.Host.Cli;
+using Growr.Node.Running;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>What a member shows to other members, and by what it knows them, as files in PEM.</summary>
 /// <param name="Own">The member's certificate, for servers and clients, and its key.</param>

@@ -1,7 +1,8 @@
 using System.Data.Common;
 using Growr.Actors.Common;
+using Growr.Node.Storage;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>
 /// Finds in the journal what <see cref="MemberNews"/> should have reported: one statement for all organizations.
@@ -18,7 +19,7 @@ internal sealed class MissedNews(SharedDatabase database, long newest, TimeProvi
     private bool _hasTable;
 
     /// <returns>The entities that stored events since the last look.</returns>
-    /// <exception cref="Accounts.StorageException">The database is away; the next look misses nothing.</exception>
+    /// <exception cref="StorageException">The database is away; the next look misses nothing.</exception>
     public List<EntityId> Look()
     {
         var began = clock.GetTimestamp();

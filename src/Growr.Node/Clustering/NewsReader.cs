@@ -1,8 +1,8 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Node;
+using Growr.Node.Running;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>Reads what <see cref="MemberNews"/> points to.</summary>
 internal sealed class NewsReader(GrowrNode node, NodeFolder folder, MissedNews missed)

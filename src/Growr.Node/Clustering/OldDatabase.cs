@@ -1,8 +1,8 @@
 using Growr.Actors.Books;
 using Growr.Actors.Feeds;
-using Growr.Host.Node;
+using Growr.Node.Running;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>Tells an operator what a database lacks that was restored from an old backup.</summary>
 internal static class OldDatabase

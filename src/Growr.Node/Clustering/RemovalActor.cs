@@ -2,7 +2,7 @@ using Akka.Actor;
 using Akka.Cluster;
 using Akka.Event;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>
 /// Lets the database decide when members have gone on without each other. After a link that came and went, two parts
@@ -28,7 +28,7 @@ internal sealed class RemovalActor : ReceiveActor, IWithTimers
                 if (!await Task.Run(Expel))
                     replaced();
             }
-            catch (Accounts.StorageException away)
+            catch (StorageException away)
             {
                 _log.Warning("The removal of {0} is not stored yet: {1}", removed.Member.Address, away.Message);
                 Timers!.StartSingleTimer(other, removed, TimeSpan.FromMilliseconds(200));

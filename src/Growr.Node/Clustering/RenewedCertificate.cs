@@ -1,7 +1,7 @@
 using System.Net.Security;
-using Growr.Host.Cli;
+using Growr.Node.Running;
 
-namespace Growr.Host.Api;
+namespace Growr.Node.Clustering;
 
 /// <summary>
 /// The API's certificate as its files have it: they are looked at once a minute when somebody connects, so that a renewed certificate counts without a restart. While the files do not fit

@@ -1,10 +1,10 @@
 using System.Data.Common;
 using System.Diagnostics;
 using Growr.Actors.Common;
-using Growr.Host.Accounts;
+using Growr.Node.Storage;
 using Npgsql;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>
 /// A PostgreSQL with what the members of a cluster share, and a single node has in files. A server that is away for a
@@ -71,9 +71,9 @@ internal sealed class SharedDatabase(string connectionString)
             }
             catch (Exception fault) when (StorageFaults.Of(fault) is { } kind)
             {
-                if (kind != StorageFault.Gap || Stopwatch.GetElapsedTime(began) > AccountsStore.GapMax)
+                if (kind != StorageFault.Gap || Stopwatch.GetElapsedTime(began) > StorageFaults.GapMax)
                     throw new StorageException(fault);
-                CancellationToken.None.WaitHandle.WaitOne(AccountsStore.GapWait);
+                CancellationToken.None.WaitHandle.WaitOne(StorageFaults.GapWait);
             }
     }
 

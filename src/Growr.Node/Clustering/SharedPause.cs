@@ -1,8 +1,7 @@
 using Growr.Actors.Books;
 using Growr.Actors.Common;
-using Growr.Host.Clustering;
 
-namespace Growr.Host.Backup;
+namespace Growr.Node.Clustering;
 
 /// <summary>Only one member has the restored folder, but the public books must wait on all of them.</summary>
 internal static class SharedPause

@@ -1,13 +1,11 @@
 using System.Data.Common;
 using System.Text;
 using Growr.Actors.Common;
-using Growr.Host.Accounts;
-using Growr.Host.Cli;
-using Growr.Host.Custody;
-using Growr.Host.Documents;
-using Growr.Host.Node;
+using Growr.Node.Custody;
+using Growr.Node.Documents;
+using Growr.Node.Running;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>
 /// The tables that members share instead of files. When a node of one process becomes the first member of a cluster,
@@ -48,7 +46,8 @@ internal static class SharedTables
                 {
                     OrganizationRows.MakeTable(connection, new OrganizationFile(folder).Read());
                     DocumentRows.MakeTable(connection, DocumentsIn(folder));
-                    SealingFence.MakeTable(connection);
+                    connection.Run(
+                        "CREATE TABLE IF NOT EXISTS growr_sealing (tenant text PRIMARY KEY, oldest integer NOT NULL)");
                 }
                 connection.Run($"CREATE TABLE {PairTable} (id text PRIMARY KEY)");
                 connection.Run($"INSERT INTO {PairTable} VALUES (@p1)", made);
@@ -81,7 +80,7 @@ internal static class SharedTables
             if (PairOf(connection) is not { } pair || pair.Id != id)
                 throw new UserError(
                     "The keys of this cluster are in another database. Name the one that all members use with "
-                        + $"--keys-database or {KeysDatabaseOption.Variable}."
+                        + $"--keys-database or {NodeSettings.KeysDatabaseVariable}."
                 );
             if (!pair.IsUsed)
                 connection.Run(
@@ -99,7 +98,7 @@ internal static class SharedTables
             if (PairOf(connection) is { IsUsed: true })
                 throw new UserError(
                     "The database for keys contains those of another cluster. Name an empty one with "
-                        + $"--keys-database or {KeysDatabaseOption.Variable}."
+                        + $"--keys-database or {NodeSettings.KeysDatabaseVariable}."
                 );
             connection.Run($"DROP TABLE IF EXISTS {CustodyRows.TableName}");
             CustodyRows.MakeTable(connection, KeysIn(folder).Append((CustodyRows.Pair, Encoding.UTF8.GetBytes(id))));

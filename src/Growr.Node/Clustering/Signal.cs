@@ -1,4 +1,4 @@
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>Something that happens again and again, and can be waited for.</summary>
 internal sealed class Signal

@@ -1,9 +1,9 @@
 using Akka.Actor;
 using Akka.Event;
 using Growr.Actors.Common;
-using Growr.Host.Node;
+using Growr.Node.Running;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>
 /// The organizations of one slot, for as long as it stays on this member. One that somebody asks for is opened at once.

@@ -3,7 +3,7 @@ using Akka.Actor;
 using Akka.Event;
 using Growr.Actors.Common;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>
 /// Makes this member the home of the organizations of one slot. It lives in the same shard as their entities, and comes

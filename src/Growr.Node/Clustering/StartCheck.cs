@@ -2,11 +2,10 @@ using System.Diagnostics;
 using System.Net;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
-using Growr.Host.Cli;
-using Growr.Host.Node;
+using Growr.Node.Running;
 using Npgsql;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Node.Clustering;
 
 /// <summary>Checks a member's clock, key, name, release and seeds before it writes anything.</summary>
 /// <param name="database">Connection string of the cluster's.</param>

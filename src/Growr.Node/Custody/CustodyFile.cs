@@ -1,9 +1,9 @@
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
-using Growr.Host.Cli;
+using Growr.Node.Running;
 
-namespace Growr.Host.Custody;
+namespace Growr.Node.Custody;
 
 /// <summary>
 /// One file of wrapped keys, readable by its owner only. It is replaced whole or not at all, and what it held before is overwritten, so

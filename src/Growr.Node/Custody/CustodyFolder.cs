@@ -1,4 +1,4 @@
-namespace Growr.Host.Custody;
+namespace Growr.Node.Custody;
 
 /// <summary>Wrapped keys in files, which one process at a time has.</summary>
 internal sealed class CustodyFolder(string folder) : ICustody, ICustodyChange

@@ -2,11 +2,11 @@ using System.Data.Common;
 using System.Diagnostics;
 using System.Text.Json;
 using Growr.Actors.Common;
-using Growr.Host.Cli;
-using Growr.Host.Clustering;
+using Growr.Node.Clustering;
+using Growr.Node.Running;
 using Npgsql;
 
-namespace Growr.Host.Custody;
+namespace Growr.Node.Custody;
 
 /// <summary>
 /// Wrapped keys in a table, which the members of a cluster share. What files would have is in the rows, so that either

@@ -4,7 +4,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Hypercore.Crypto;
 
-namespace Growr.Host.Custody;
+namespace Growr.Node.Custody;
 
 /// <summary>
 /// What people were named from before their records had a seed for it: the node's secret and the user. Loans of that time bear these names,

@@ -1,6 +1,6 @@
-using Growr.Host.Cli;
+using Growr.Node.Running;
 
-namespace Growr.Host.Custody;
+namespace Growr.Node.Custody;
 
 /// <summary>
 /// Where wrapped keys are kept, under names such as <c>keyring.json</c>: the folder of a node, or a table that the

@@ -6,7 +6,7 @@ using Growr.Actors.Feeds;
 using Growr.Actors.Identity.Custody;
 using Growr.Hypercore.Crypto;
 
-namespace Growr.Host.Custody;
+namespace Growr.Node.Custody;
 
 /// <summary>A key under the key of the layer above it.</summary>
 internal sealed record WrappedKey(string Id, SealedBox Box);

@@ -5,7 +5,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Identity.Custody;
 
-namespace Growr.Host.Custody;
+namespace Growr.Node.Custody;
 
 /// <summary>
 /// Keys of persons, one file each in the folder <c>custody</c>, apart from the journal and to be backed up apart from it: whose file is

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using System.Data.Common;
 using Growr.Actors.Common;
-using Growr.Host.Clustering;
+using Growr.Node.Clustering;
 
-namespace Growr.Host.Documents;
+namespace Growr.Node.Documents;
 
 /// <summary>Documents in a table that the members of a cluster share, a row each under its hash.</summary>
 internal sealed class DocumentRows(SharedDatabase database) : IDocuments

@@ -3,7 +3,7 @@ using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 
-namespace Growr.Host.Documents;
+namespace Growr.Node.Documents;
 
 /// <summary>Documents in a folder of a node, a file each under its hash.</summary>
 internal sealed class DocumentStore(string folder) : IDocuments

@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Growr.Actors.Common;
 
-namespace Growr.Host.Documents;
+namespace Growr.Node.Documents;
 
 /// <summary>
 /// The documents that were signed, and contracts that wait for it, each under its hash: what was signed stays readable

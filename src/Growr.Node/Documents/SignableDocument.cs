@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 
-namespace Growr.Host.Documents;
+namespace Growr.Node.Documents;
 
 /// <summary>A document as its parties sign it: these bytes and no others.</summary>
 internal sealed record SignableDocument(string Title, byte[] Content)

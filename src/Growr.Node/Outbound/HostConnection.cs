@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 
-namespace Growr.Host.Web;
+namespace Growr.Node.Outbound;
 
 /// <summary>
 /// Connects to a host that has several addresses, some of which may lead nowhere, such as one of IPv6 where the network has none: the next one is tried after a moment, beside the first

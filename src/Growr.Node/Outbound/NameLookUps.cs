@@ -1,6 +1,6 @@
 using System.Net;
 
-namespace Growr.Host.Web;
+namespace Growr.Node.Outbound;
 
 /// <summary>
 /// Finds the addresses of names. It blocks a thread until a name's server answers, for ten seconds and more when that is silent: so each look-up has a thread of its own, not one of

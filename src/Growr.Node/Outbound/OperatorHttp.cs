@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 
-namespace Growr.Host.Web;
+namespace Growr.Node.Outbound;
 
 /// <summary>Asks places that the operator named at the start, such as an identity provider or an SMS gateway. What others name goes by <see cref="OutsideWeb"/>.</summary>
 internal static class OperatorHttp

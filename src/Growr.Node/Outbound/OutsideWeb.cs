@@ -4,7 +4,7 @@ using System.Net.Sockets;
 using System.Text;
 using Growr.Actors.Identity.Elsewhere;
 
-namespace Growr.Host.Web;
+namespace Growr.Node.Outbound;
 
 /// <summary>
 /// Asks places that others named. Nobody can make the node ask what only it reaches: it speaks TLS to public addresses alone, looked at where the connection

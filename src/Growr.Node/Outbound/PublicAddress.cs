@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 
-namespace Growr.Host.Web;
+namespace Growr.Node.Outbound;
 
 /// <summary>Tells addresses that everybody reaches from those that only this machine or its network does (IANA's special-purpose registries).</summary>
 internal static class PublicAddress

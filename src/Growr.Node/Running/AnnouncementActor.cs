@@ -2,7 +2,7 @@ using System.Threading.Channels;
 using Akka.Actor;
 using Growr.Actors.Swarm;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>Hears what becomes of a node's announcements.</summary>
 internal sealed class AnnouncementActor : ReceiveActor

@@ -1,6 +1,6 @@
 using Growr.Actors.Common;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Node.Running;
 
 /// <summary>What was asked for, or why not.</summary>
 public abstract record Answer<T>

@@ -3,7 +3,7 @@ using Akka.Actor;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>The business dates of a node's organizations, beside the calendar of where each is.</summary>
 public sealed class BusinessDates(EntityGateway entities, TimeProvider clock)

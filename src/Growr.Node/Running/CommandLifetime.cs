@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Hosting;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>
 /// Leaves signals to the command line. A host that hears Ctrl-C by itself would end the actors under a command that is still at work.

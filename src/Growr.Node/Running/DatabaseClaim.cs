@@ -1,10 +1,9 @@
 using System.Data;
 using Growr.Actors.Common;
-using Growr.Host.Cli;
-using Growr.Host.Clustering;
+using Growr.Node.Clustering;
 using Npgsql;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>
 /// That a database belongs to this node and to this process. Two processes on one journal would each write its own

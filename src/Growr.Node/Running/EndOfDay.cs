@@ -9,7 +9,7 @@ using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>
 /// Closes a tenant's business days: ages every open loan, voids payments whose codes are too old, ends projects that are over and idle

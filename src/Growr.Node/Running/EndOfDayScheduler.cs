@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>
 /// Ends the business days of a node's organizations, each at midnight where it is, one by one and in order. Suspended organizations are

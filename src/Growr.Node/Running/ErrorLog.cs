@@ -2,7 +2,7 @@ using Akka.Actor;
 using Akka.Event;
 using Akka.Remote;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>What actors could not do and no answer tells of: one line on stderr each. Stdout belongs to what commands print.</summary>
 internal sealed class ErrorLog : ReceiveActor

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 
-namespace Growr.Host.Cli;
+namespace Growr.Node.Running;
 
 /// <summary>Reads files that people name on the command line.</summary>
 internal static class GivenFile

@@ -7,6 +7,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Funding;
 using Growr.Actors.Identity;
+using Growr.Actors.Identity.Custody;
 using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Identity.Elsewhere;
 using Growr.Actors.Identity.Issuing;
@@ -18,25 +19,26 @@ using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using Growr.Actors.Swarm;
 using Growr.Actors.Tenancy;
-using Growr.Host.Cli;
-using Growr.Host.Clustering;
-using Growr.Host.Custody;
-using Growr.Host.Documents;
-using Growr.Host.Tenancy;
-using Growr.Host.Ussd;
-using Growr.Host.Web;
+using Growr.Node.Clustering;
+using Growr.Node.Custody;
+using Growr.Node.Documents;
+using Growr.Node.Hosting;
+using Growr.Node.Outbound;
+using Growr.Node.Tenancy;
+using Growr.Node.Upgrades;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>
-/// One running node: the entities of its organizations, their books, and the peers that replicate the public ones. Composition
-/// only; what it can do is in the gateways.
+/// One running node: the entities of its organizations, their books, and the peers that replicate the public ones. Its
+/// features say which entities and parts it has; what it can do is in the gateways.
 /// </summary>
 public sealed class GrowrNode : IAsyncDisposable
 {
-    private static readonly TimeSpan Deadline = TimeSpan.FromSeconds(15);
+    /// <summary>How long an entity may take to answer.</summary>
+    internal static readonly TimeSpan Deadline = TimeSpan.FromSeconds(15);
 
     // Each waits for disk and journal; more would wait for each other longer than anybody is given.
     private const int OpenedAtATime = 16;
@@ -44,56 +46,23 @@ public sealed class GrowrNode : IAsyncDisposable
     private readonly NodeFolder _folder;
     private readonly IHost _host;
     private readonly ConcurrentDictionary<TenantId, TenantBooks> _books = [];
-    private readonly IActorRef _feeds;
-    private readonly JournalReader _journal;
-
-    // With connections of its own: what people ask at an issuer's place does not hold up its keys, for which all wait.
-    private readonly OutsideWeb _issuersWeb;
+    private IActorRef _feeds = ActorRefs.Nobody;
     private NodeSwarm? _swarm;
     private Task _resuming = Task.CompletedTask;
     private Task _publishing = Task.CompletedTask;
 
-    private GrowrNode(NodeFolder folder, IHost host, IActorRef feeds, NodeSettings settings)
+    private GrowrNode(NodeFolder folder, NodeSettings settings, NodeFeatures features)
     {
-        (_folder, _host, _feeds) = (folder, host, feeds);
-        Settings = settings;
-        _journal = new JournalReader(System, folder.Journal);
-        (Web, _issuersWeb) = (new OutsideWeb(settings.AsksLoopback), new OutsideWeb(settings.AsksLoopback));
-        Identities = new IssuerIdentities(folder.Keys, settings.PublicUrl);
-        Verifiers = new NodeVerifiers(Identities, new ForeignIssuers(_issuersWeb, settings.Clock), IsSandbox);
-        Entities = new EntityGateway(Router, Deadline);
-        Dates = new BusinessDates(Entities, settings.Clock);
-        Sandboxes = new SandboxDays(this);
-        Projects = new ProjectGateway(Router, CriteriaProblems.Of, Deadline);
-        Presentations = new PresentationGateway(Router, settings.Clock, Verifiers, Deadline);
-        Lending = new LendingGateway(Router, new TenantKeys(folder.Keys), Deadline);
-        Behalf = new BehalfGateway(Router, new TenantKeys(folder.Keys), Deadline);
-        Funding = new FundingGateway(Router, tenant => new ReceiptSigner(Verifiers.SignerOf(tenant), IsSandbox(tenant)),
-            Deadline);
-        Intents = new IntentGateway(Router, Deadline);
-        Payments = new PaymentGateway(Router, new TenantKeys(folder.Keys), Deadline);
-        Sessions = new SessionGateway(Router, Deadline);
-        Issuers = new NodeIssuers(this, folder.Journal);
-        StatusLists = new StatusListKeeper(Router, Issuers.StatusPlaces, StatusBook, settings.Clock, Deadline)
-        {
-            IsWithheld = tenant => WhyStopped(tenant) is not null,
-        };
-        Verifiers.UseOwnLists(StatusLists, Homes is null ? null : Issuers);
-        Issuing = new IssuingGateway(Router, Verifiers, new TenantKeys(folder.Keys), StatusLists, Deadline);
-        Wallets = new WalletGateway(Router, folder.UnlockedKeys, settings.Clock, Deadline, user => FormerNames.Of(folder.Keys, user));
-        Holders = new HolderGateway(Router, new TenantKeys(folder.Keys), Deadline);
-        WalletMoves = new WalletMoves(Wallets, Holders, folder.UnlockedKeys);
-        Tenancy = new NodeTenancy(this, folder, _journal);
-        Readiness = new Readiness(
-        [
-            new NodePart("the database", () => Task.FromResult(folder.Journal.NewestOffset())),
-            Homes is { } homes
-                ? new NodePart("the cluster", homes.AnswerAsync)
-                : new NodePart("the loans and payments", AskEntityAsync),
-            new NodePart("the books", () => _books.Values.FirstOrDefault(books => books.IsWritten)?.AnswerAsync() ?? Task.CompletedTask),
-        ]);
+        (_folder, Settings, Features, ProofGuard) = (folder, settings, features, new(folder.Journal));
+        _host = NodeActors.Build(this);
     }
 
+    /// <summary>A part that a feature has added with <see cref="NodeBuilder.Part"/>.</summary>
+    internal T Get<T>() where T : notnull => Parts.Get<T>();
+
+    internal IServiceProvider Parts => _host.Services;
+    public NodeFeatures Features { get; }
+    internal DateTimeOffset Now => Settings.Clock.GetUtcNow();
     public NodeSettings Settings { get; }
     public IPEndPoint Endpoint => _swarm!.Endpoint;
 
@@ -103,13 +72,13 @@ public sealed class GrowrNode : IAsyncDisposable
     /// <summary>What became of announcements so far: see <see cref="AnnouncementActor"/>.</summary>
     internal ChannelReader<object> Announcements => _swarm!.Announcements;
 
-    public NodeVerifiers Verifiers { get; }
+    public NodeVerifiers Verifiers => field ??= Get<NodeVerifiers>();
 
     /// <summary>Under which names the organizations issue.</summary>
-    internal IssuerIdentities Identities { get; }
+    internal IssuerIdentities Identities => field ??= Get<IssuerIdentities>();
 
     /// <summary>Keys, status lists and trust of the organizations.</summary>
-    internal NodeIssuers Issuers { get; }
+    internal NodeIssuers Issuers => field ??= Get<NodeIssuers>();
 
     /// <summary>What members learn from each other; null without a cluster.</summary>
     internal MemberGossip? Gossip { get; private set; }
@@ -120,41 +89,36 @@ public sealed class GrowrNode : IAsyncDisposable
     internal async Task<IReadOnlyList<IPEndPoint>> PeersAsync() => _swarm is null ? [] : await _swarm.PeersAsync();
 
     /// <summary>Asks places that people name.</summary>
-    internal OutsideWeb Web { get; }
+    internal OutsideWeb Web => field ??= Get<OutsideWeb>();
 
     /// <summary>Any command or query to any entity.</summary>
-    public EntityGateway Entities { get; }
+    public EntityGateway Entities => field ??= Get<EntityGateway>();
 
-    /// <summary>Where USSD dialogues find the use cases.</summary>
-    internal Switchboard Switchboard { get; private init; } = null!;
-
-    internal Task<object> AskAsync(Dial dial, TimeSpan deadline) => Router.Ask(dial, deadline);
-
-    public BusinessDates Dates { get; }
+    public BusinessDates Dates => field ??= Get<BusinessDates>();
 
     /// <summary>Moves the dates of those organizations that only try things out.</summary>
-    internal SandboxDays Sandboxes { get; }
+    internal SandboxDays Sandboxes => field ??= Get<SandboxDays>();
 
     /// <summary>Whether everything answers.</summary>
-    internal Readiness Readiness { get; }
+    internal Readiness Readiness => field ??= Get<Readiness>();
 
     /// <summary>Quotas and deletions.</summary>
-    internal NodeTenancy Tenancy { get; }
+    internal NodeTenancy Tenancy => field ??= Get<NodeTenancy>();
 
-    public ProjectGateway Projects { get; }
-    public PresentationGateway Presentations { get; }
-    public LendingGateway Lending { get; }
+    public ProjectGateway Projects => field ??= Get<ProjectGateway>();
+    public PresentationGateway Presentations => field ??= Get<PresentationGateway>();
+    public LendingGateway Lending => field ??= Get<LendingGateway>();
 
     /// <summary>Applications for borrowers who agree by a code.</summary>
-    public BehalfGateway Behalf { get; }
-    public FundingGateway Funding { get; }
+    public BehalfGateway Behalf => field ??= Get<BehalfGateway>();
+    public FundingGateway Funding => field ??= Get<FundingGateway>();
 
     /// <summary>Who means to invest, and what became of it.</summary>
-    public IntentGateway Intents { get; }
-    public PaymentGateway Payments { get; }
+    public IntentGateway Intents => field ??= Get<IntentGateway>();
+    public PaymentGateway Payments => field ??= Get<PaymentGateway>();
 
     /// <summary>Live sessions; only where <see cref="NodeSettings.Http"/> is set.</summary>
-    public SessionGateway Sessions { get; }
+    public SessionGateway Sessions => field ??= Get<SessionGateway>();
 
     /// <summary>The signed status list at an address, as everybody may read it: nobody outside meets a credential of a
     /// sandbox.</summary>
@@ -162,23 +126,26 @@ public sealed class GrowrNode : IAsyncDisposable
         ? StatusLists.Find(uri) : null;
 
     /// <summary>Issues credentials in the organizations' names.</summary>
-    public IssuingGateway Issuing { get; }
+    public IssuingGateway Issuing => field ??= Get<IssuingGateway>();
 
     /// <summary>The signed status lists of the node's organizations.</summary>
-    public StatusListKeeper StatusLists { get; }
+    public StatusListKeeper StatusLists => field ??= Get<StatusListKeeper>();
 
     /// <summary>People's credit records.</summary>
-    public WalletGateway Wallets { get; }
+    public WalletGateway Wallets => field ??= Get<WalletGateway>();
 
     /// <summary>Whose the keys of holders are.</summary>
-    public HolderGateway Holders { get; }
+    public HolderGateway Holders => field ??= Get<HolderGateway>();
 
     /// <summary>What changes who can open a record.</summary>
-    public WalletMoves WalletMoves { get; }
+    public WalletMoves WalletMoves => field ??= Get<WalletMoves>();
 
     public IReadOnlyList<Organization> Organizations => _folder.Organizations.Read();
 
     internal Organization? FindOrganization(TenantId tenant) => _folder.Organizations.Find(tenant);
+
+    /// <summary>ISO 3166-1 code of an organization's country; null for people who belong to none.</summary>
+    internal string? CountryOf(TenantId tenant) => Organizations.FirstOrDefault(one => one.Id == tenant)?.Country;
 
     /// <summary>Those that live on this member of a cluster; all where there is none.</summary>
     internal IEnumerable<Organization> OrganizationsHere => Organizations.Where(one => Homes?.IsHome(one.Id) != false);
@@ -202,12 +169,13 @@ public sealed class GrowrNode : IAsyncDisposable
     public bool IsSandbox(TenantId tenant) => _folder.Organizations.Find(tenant)?.IsSandbox == true;
 
     /// <summary>Ends with the node's work.</summary>
-    internal CancellationToken Stopping =>
-        _host.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
+    internal CancellationToken Stopping => Get<IHostApplicationLifetime>().ApplicationStopping;
 
+    internal NodeFolder Folder => _folder;
     internal KeyStore Keys => _folder.Keys;
+    internal UnlockedKeys UnlockedKeys => _folder.UnlockedKeys;
 
-    internal Upgrades.DataRelease Release => _folder.Release;
+    internal DataRelease Release => _folder.Release;
 
     /// <summary>By what the node's PostgreSQL knows this process; null with files.</summary>
     internal string? DatabaseHolder => _folder.Journal.Holder;
@@ -219,37 +187,34 @@ public sealed class GrowrNode : IAsyncDisposable
     /// <summary>What parties signed.</summary>
     internal IDocuments Documents => _folder.Documents;
 
-    internal JournalReader Journal => _journal;
-    internal ProofGuard ProofGuard => _host.Services.GetRequiredService<ProofGuard>();
+    internal JournalReader Journal => field ??= Get<JournalReader>();
+    internal ProofGuard ProofGuard { get; }
     internal ProofHolders ProofHolders => new(Entities, _folder.Journal);
 
     /// <summary>For actors beside the node's own.</summary>
-    internal ActorSystem Actors => System;
+    internal ActorSystem Actors => field ??= Get<ActorSystem>();
 
     /// <summary>Takes <see cref="FeedCommands"/>.</summary>
     internal IActorRef Feeds => _feeds;
 
-    private ActorSystem System => _host.Services.GetRequiredService<ActorSystem>();
-
-    private IEntityRouter Router => Settings.SendsAgain ? new PatientRouter(new EntityRouter(System))
-        : Homes is { } homes ? new MemberRouter(new EntityRouter(System), homes)
-        : new EntityRouter(System);
+    internal IEntityRouter Router => Settings.SendsAgain ? new PatientRouter(new EntityRouter(Actors))
+        : Homes is { } homes ? new MemberRouter(new EntityRouter(Actors), homes)
+        : new EntityRouter(Actors);
 
     /// <summary>Opens the folder, starts the actors and the listener, and opens the books of every organization.</summary>
     /// <exception cref="UserError">The port cannot be listened on, or the journal is an old copy.</exception>
     /// <exception cref="IOException">The folder is used by another process, or cannot be read or written.</exception>
-    public static async Task<GrowrNode> StartAsync(NodeSettings settings)
+    public static async Task<GrowrNode> StartAsync(NodeSettings settings, NodeFeatures features)
     {
         var folder = new NodeFolder(settings.DataFolder, settings.Database, settings.Member, settings.KeysDatabase);
         var newest = folder.Journal.NewestOffset();
         var homes = folder.Homes;
-        var switchboard = new Switchboard(folder.UnlockedKeys, settings.Clock);
-        var host = NodeActors.Build(folder, settings, homes, switchboard);
-        await host.StartAsync();
-        var system = host.Services.GetRequiredService<ActorSystem>();
-        var shared = new SharedCores();
-        var feeds = system.ActorOf(FeedCatalogActor.Props(folder.Cores, folder.Keys, shared, folder.Quarantine, settings.Patrol), "feeds");
-        var node = new GrowrNode(folder, host, feeds, settings) { Switchboard = switchboard };
+        var node = new GrowrNode(folder, settings, features);
+        await node._host.StartAsync();
+        var (system, shared) = (node.Actors, new SharedCores());
+        var feeds = node._feeds = system.ActorOf(
+            FeedCatalogActor.Props(folder.Cores, folder.Keys, shared, folder.Quarantine, settings.Patrol), "feeds");
+        node.Verifiers.UseOwnLists(node.StatusLists, homes is null ? null : node.Issuers);
         try
         {
             node.Tenancy.Deletions.Load();
@@ -313,6 +278,8 @@ public sealed class GrowrNode : IAsyncDisposable
         Has(tenant) && Homes?.IsHome(tenant) != false && WhyStopped(tenant) is null
         && Homes?.Lease.AwaitsStandby != true;
 
+    internal IReadOnlyDictionary<TenantId, TenantBooks> Books => _books;
+
     public TenantBooks BooksOf(TenantId tenant) => _books[tenant];
 
     /// <summary>Makes an organization a tenant of this node and opens its books.</summary>
@@ -326,7 +293,7 @@ public sealed class GrowrNode : IAsyncDisposable
     private async Task<TenantBooks> OpenBooksAsync(Organization organization)
     {
         var books = await TenantBooks.OpenAsync(_feeds, organization, Settings.SharesFullBooks);
-        return Homes is null ? books.Write(System, _feeds, _journal, _folder.Pause) : books;
+        return Homes is null ? books.Write(Actors, _feeds, Journal, _folder.Pause) : books;
     }
 
     /// <summary>Makes the books of an organization what they are in the cluster.</summary>
@@ -336,7 +303,7 @@ public sealed class GrowrNode : IAsyncDisposable
     internal TenantBooks WriteBooks(TenantId tenant)
     {
         _books[tenant].IsTakenOver = true;
-        return _books[tenant].Write(System, _feeds, _journal, _folder.Pause);
+        return _books[tenant].Write(Actors, _feeds, Journal, _folder.Pause);
     }
 
     /// <summary>Removes the books of a deleted organization from this process and its disk; can be repeated.</summary>
@@ -367,7 +334,7 @@ public sealed class GrowrNode : IAsyncDisposable
     }
 
     /// <summary>Changes what an organization is; what follows from it is the caller's.</summary>
-    internal Accounts.Answer<Organization> ChangeOrganization(TenantId tenant, OrganizationChange change) => _folder.Organizations.Change(tenant, change, Settings.Clock.GetUtcNow());
+    internal Answer<Organization> ChangeOrganization(TenantId tenant, OrganizationChange change) => _folder.Organizations.Change(tenant, change, Settings.Clock.GetUtcNow());
 
     /// <summary>Ends what is running: no new work, what was begun is stored, the folder is free again.</summary>
     public async ValueTask DisposeAsync()
@@ -377,24 +344,15 @@ public sealed class GrowrNode : IAsyncDisposable
         await _publishing;
         await Tenancy.Deletions.Running;
         _host.Dispose();
-        Web.Dispose();
-        _issuersWeb.Dispose();
         JournalPool.Clear(_folder.Journal, Settings.Database);
         if (Homes is not null) await Homes.DisposeAsync();
         _folder.Dispose();
     }
 
-    /// <summary>Asks an entity that never gets a command. It is made as every other one, and stays in memory.</summary>
-    private Task AskEntityAsync()
-    {
-        var tenant = _books.Keys.FirstOrDefault(new TenantId("health"));
-        return Entities.HasDone(EntityId.Of(tenant, EntityKinds.Loans, "health"), new CommandId("health"));
-    }
-
     /// <summary>What the node keeps in memory of an organization's identity.</summary>
     internal Task LearnAsync(TenantId tenant) => Issuers.LearnAsync(tenant);
 
-    /// <summary>The public book in which the same stands.</summary>
-    private string? StatusBook(TenantId tenant) =>
+    /// <summary>The public book that also has the status lists of an organization.</summary>
+    internal string? StatusBook(TenantId tenant) =>
         _books.GetValueOrDefault(tenant)?.Handles.FirstOrDefault(handle => handle.Kind is { Name: "projects", IsPublic: true })?.Key.ToHex();
 }

@@ -5,7 +5,7 @@ using Growr.Actors.Funding;
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>
 /// Tells an investment intent what the account of its project counts: after each movement, and at the end of each day in case that was cut short. The account's

@@ -3,7 +3,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Trust;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>What verifying needs to know of one organization: its keys, its status list, and whom it trusts.</summary>
 internal sealed record IssuerFacts(TrustList Trust)

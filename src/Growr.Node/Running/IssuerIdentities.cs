@@ -6,7 +6,7 @@ using Growr.Actors.Identity.Dids;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Jose;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>
 /// Under which names the organizations of this node issue, and with which keys. Where others reach the node an organization is a did:web, whose document is served

@@ -1,9 +1,10 @@
 using System.Data.Common;
 using System.Text.Json;
 using Growr.Actors.Common;
-using Growr.Host.Clustering;
+using Growr.Node.Clustering;
+using Growr.Node.Storage;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>Reads the events behind <see cref="IssuerFacts"/>: one statement for any number of entities.</summary>
 internal sealed class IssuerJournal(JournalDatabase database, WireSerializer wire)
@@ -14,7 +15,7 @@ internal sealed class IssuerJournal(JournalDatabase database, WireSerializer wir
     /// <returns>
     /// In the order of each entity. Its last row has no event, but the number from which to go on the next time.
     /// </returns>
-    /// <exception cref="Accounts.StorageException">The database is away.</exception>
+    /// <exception cref="StorageException">The database is away.</exception>
     public List<(EntityId Entity, long Seq, object? Event)> Read(Dictionary<string, long> known)
     {
         if (!database.IsFile)

@@ -2,7 +2,7 @@ using Growr.Actors.Common;
 using Microsoft.Data.Sqlite;
 using Npgsql;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>The idle connections to a journal, which would outlive their node.</summary>
 internal static class JournalPool

@@ -15,51 +15,31 @@ using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
-using Growr.Host.Clustering;
-using Growr.Host.Ussd;
+using Growr.Node.Clustering;
+using Growr.Node.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>The actor system of a node: its entities, their journal, and what they say to one another.</summary>
 internal static class NodeActors
 {
-    public static IHost Build(NodeFolder folder, NodeSettings settings, MemberHomes? homes, Switchboard switchboard)
+    public static IHost Build(GrowrNode node)
     {
+        var (folder, settings, homes) = (node.Folder, node.Settings, node.Homes);
         var app = Microsoft.Extensions.Hosting.Host.CreateEmptyApplicationBuilder(null);
         app.Logging.ClearProviders();
         app.Services.AddSingleton<IHostLifetime, CommandLifetime>();
-        var proofs = new ProofGuard(folder.Journal);
-        app.Services.AddSingleton(proofs);
-        var entities = new EntityActors { Admit = folder.Release.Admit, Steps = proofs.Around }
-            .Add<Project, IProjectCommand, IProjectEvent>(EntityKinds.Projects, settings.Clock)
-            .Add<Loan, ILoanCommand, ILoanEvent>(EntityKinds.Loans, settings.Clock)
-            .Add<FundingAccount, IFundingCommand, IFundingEvent>(EntityKinds.Funding, settings.Clock)
-            .Add<ProjectInvestor, IIntentCommand, IIntentEvent>(EntityKinds.Intents, settings.Clock)
-            .Add<Payment, IPaymentCommand, IPaymentEvent>(EntityKinds.Payments, settings.Clock)
-            .Add<Proof, IProofCommand, IProofEvent>(EntityKinds.Proofs, settings.Clock)
-            .Add<CashFloat, ICashFloatCommand, ICashFloatEvent>(EntityKinds.Floats, settings.Clock)
-            .Add<BusinessDay, IBusinessDayCommand, IBusinessDayEvent>(EntityKinds.Days, settings.Clock)
-            .Add<PresentationSession, IPresentationCommand, IPresentationEvent>(EntityKinds.Sessions, settings.Clock)
-            .Add<Issuer, IIssuerCommand, IIssuerEvent>(EntityKinds.Issuers, settings.Clock)
-            .Add<CreditRecord, ICreditRecordCommand, ICreditRecordEvent>(EntityKinds.Records, settings.Clock)
-            .Add<Behalf, IBehalfCommand, IBehalfEvent>(EntityKinds.Behalf, settings.Clock)
-            .Add<HolderClaim, IHolderCommand, IHolderEvent>(EntityKinds.Holders, settings.Clock)
-            .Add<Arrival, IArrivalCommand, IArrivalEvent>(EntityKinds.Arrivals, settings.Clock)
-            .Add<Expected, IExpectedCommand, IExpectedEvent>(EntityKinds.Expected, settings.Clock)
-            .Add<Payout, IPayoutCommand, IPayoutEvent>(EntityKinds.Payouts, settings.Clock)
-            .Add<TrustList, ITrustCommand, ITrustEvent>(EntityKinds.Trust, settings.Clock);
-        if (settings.Http is not null || settings.HasSessions)
-            entities.Add(EntityKinds.Logins, (_, _) =>
-                Props.Create(() => new IdentitySessionActor(settings.Clock, folder.UnlockedKeys))
-            );
-        entities.Add(EntityKinds.Dialogues, (_, _) => Props.Create(() => new UssdSessionActor(switchboard)));
-        if (homes is not null)
-            entities.Add(EntityKinds.Homes, (id, _) => Props.Create(() => new SlotHomeActor(id, homes)));
+        foreach (var part in node.Features.All<PartOfNode>())
+            app.Services.AddSingleton(part.Type, _ => part.Make(node));
+        var entities = new EntityActors { Admit = folder.Release.Admit, Steps = node.ProofGuard.Around };
+        foreach (var kind in node.Features.All<EntityKind>())
+            kind.AddTo(entities, node);
+        var messages = WireTypes.Of([.. node.Features.All<IEnumerable<WireType>>()]);
         app.Services.AddAkka(ClusterHosting.SystemName, akka =>
-            (settings.Member is { } member ? akka.WithCluster(member, AllWireTypes, TlsOf(settings)) : akka.WithClusterOfOne(port: 0, AllWireTypes))
+            (settings.Member is { } member ? akka.WithCluster(member, messages, TlsOf(settings)) : akka.WithClusterOfOne(port: 0, messages))
                 .WithGrowrJournal(folder.Journal, homes?.Fence)
                 .WithEntities(entities, homes is null ? null : homes.IsReady)
                 .AddHocon(FeedDispatcher.Hocon, HoconAddMode.Append)
@@ -78,26 +58,4 @@ internal static class NodeActors
 
     private static SslOptions? TlsOf(NodeSettings settings) =>
         settings.MemberTls is { } files ? new MemberTls(files, settings.Clock, Console.Error).AsActors() : null;
-
-    private static WireTypes AllWireTypes =>
-        WireTypes.Of(
-            CommonWire.Types,
-            MemberWire.Types,
-            ProjectWire.Types,
-            LoanWire.Types,
-            FundingWire.Types,
-            IntentWire.Types,
-            PaymentWire.Types,
-            ProofWire.Types,
-            CashFloatWire.Types,
-            BusinessDayWire.Types,
-            PresentationWire.Types,
-            IdentitySessionWire.Types,
-            IssuerWire.Types,
-            CreditRecordWire.Types,
-            TrustWire.Types,
-            BehalfWire.Types,
-            RailWire.Types,
-            UssdWire.Types
-        );
 }

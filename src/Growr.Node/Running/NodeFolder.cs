@@ -1,17 +1,15 @@
 using System.Globalization;
 using Growr.Actors.Books;
-using Growr.Actors.Feeds;
 using Growr.Actors.Common;
+using Growr.Actors.Feeds;
 using Growr.Actors.Identity.Custody;
-using Growr.Host.Backup;
-using Growr.Host.Cli;
-using Growr.Host.Clustering;
-using Growr.Host.Custody;
-using Growr.Host.Documents;
-using Growr.Host.Upgrades;
 using Growr.Hypercore.Log;
+using Growr.Node.Clustering;
+using Growr.Node.Custody;
+using Growr.Node.Documents;
+using Growr.Node.Upgrades;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>
 /// Everything a node keeps on disk: <c>cores/</c> (books), <c>journal.db</c> (events), <c>primary.key</c> (the secret all book keys
@@ -207,7 +205,7 @@ public sealed class NodeFolder : IDisposable
         var journal = System.IO.Path.Combine(folder, JournalName);
         if (database is null && System.IO.File.Exists(System.IO.Path.Combine(folder, DatabaseMark)))
             throw new UserError($"The events of {folder} are in a PostgreSQL database. Name it with --database or "
-                + $"{DatabaseOption.Variable}.");
+                + $"{NodeSettings.DatabaseVariable}.");
         if (database is not null && System.IO.File.Exists(journal))
             throw new UserError($"The events of {folder} are in {journal}. Leave out --database, or choose "
                 + "another folder with --data.");

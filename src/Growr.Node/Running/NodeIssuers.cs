@@ -3,8 +3,9 @@ using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Trust;
+using Growr.Node.Storage;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>
 /// Keeps the keys, status lists and trust of all organizations in memory, for verifying. They are read from the
@@ -18,7 +19,7 @@ internal sealed class NodeIssuers(GrowrNode node, JournalDatabase database)
     private readonly Lock _turn = new();
 
     /// <summary>When it returns, everything counts here that these organizations stored before the call.</summary>
-    /// <exception cref="Accounts.StorageException">The database is away.</exception>
+    /// <exception cref="StorageException">The database is away.</exception>
     public Task LearnAsync(params IReadOnlyCollection<TenantId> tenants) =>
         tenants.Count == 0 ? Task.CompletedTask : Task.Run(() => Learn(tenants));
 

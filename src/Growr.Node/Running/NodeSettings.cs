@@ -1,20 +1,23 @@
+using System.Collections.Immutable;
 using System.Net;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Swarm;
-using Growr.Host.Accounts.Delivery;
-using Growr.Host.Accounts.Social;
-using Growr.Host.Api;
-using Growr.Host.Clustering;
-using Growr.Host.Ussd;
+using Growr.Node.Clustering;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>What one process needs to know before it starts.</summary>
 public sealed record NodeSettings
 {
     /// <summary>For a node that nobody else asks.</summary>
     public const string PublicUrlDefault = "https://localhost";
+
+    /// <summary>The environment variable that gives <see cref="Database"/>, for messages that name it.</summary>
+    internal const string DatabaseVariable = "GROWR_DATABASE";
+
+    /// <summary>The environment variable that gives <see cref="KeysDatabase"/>.</summary>
+    internal const string KeysDatabaseVariable = "GROWR_KEYS_DATABASE";
 
     /// <summary>Where journal, books and keys are kept. One process at a time.</summary>
     public required string DataFolder { get; init; }
@@ -34,20 +37,11 @@ public sealed record NodeSettings
     /// <summary>Lets people sign in also without <see cref="Http"/>, for clients in this process.</summary>
     internal bool HasSessions { get; init; }
 
-    /// <summary>With TLS or without, and how much of it.</summary>
-    public HttpSettings HttpSettings { get; init; } = HttpSettings.Plain;
-
     /// <summary>Where others reach the API: stands in what the node signs, so it must stay the same. Without a slash at the end.</summary>
     public string PublicUrl { get; init; } = PublicUrlDefault;
 
     /// <summary>For tests: what others name on this machine may be asked, and without TLS. Nobody outside could then be kept from what only this machine reaches.</summary>
     public bool AsksLoopback { get; init; }
-
-    /// <summary>How invitations reach people.</summary>
-    public DeliverySettings Delivery { get; init; } = DeliverySettings.None;
-
-    /// <summary>Which USSD gateways are answered.</summary>
-    public UssdSettings Ussd { get; init; } = UssdSettings.None;
 
     /// <summary>Connection string of the PostgreSQL that has events and accounts; null for files in the data folder.</summary>
     public string? Database { get; init; }
@@ -64,9 +58,6 @@ public sealed record NodeSettings
     /// <summary>How members of a cluster know each other; null where all are on this machine.</summary>
     public MemberTlsFiles? MemberTls { get; init; }
 
-    /// <summary>Whose accounts let people in, besides their own here.</summary>
-    public IReadOnlyList<SocialProvider> Social { get; init; } = [];
-
     /// <summary>How fast stored blocks are verified again in the background.</summary>
     public FeedPatrol Patrol { get; init; } = FeedPatrol.Default;
 
@@ -77,4 +68,13 @@ public sealed record NodeSettings
     internal TimeSpan PauseAfterRestore { get; init; } = TimeSpan.FromHours(1);
 
     public TimeProvider Clock { get; init; } = TimeProvider.System;
+
+    private ImmutableDictionary<Type, object> OfFeatures { get; init; } = [];
+
+    /// <summary>These settings with those of one feature, which knows them by their type.</summary>
+    public NodeSettings With<T>(T feature) where T : class =>
+        this with { OfFeatures = OfFeatures.SetItem(typeof(T), feature) };
+
+    /// <summary>The settings of one feature; null where none were given.</summary>
+    public T? Find<T>() where T : class => (T?)OfFeatures.GetValueOrDefault(typeof(T));
 }

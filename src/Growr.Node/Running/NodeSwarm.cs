@@ -2,9 +2,8 @@ using System.Net;
 using System.Threading.Channels;
 using Akka.Actor;
 using Growr.Actors.Swarm;
-using Growr.Host.Cli;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>How peers reach a node's books: where it listens, and what it announces in the DHT.</summary>
 internal sealed class NodeSwarm

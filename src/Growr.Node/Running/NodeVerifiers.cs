@@ -15,7 +15,7 @@ using Growr.Actors.Identity.Status;
 using Growr.Actors.Identity.Trust;
 using Growr.Actors.Projects;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>What each organization signs with, whom it trusts to issue credentials, and what is known of these issuers.</summary>
 public sealed class NodeVerifiers : IVerifierSource, IStatusListSource, IIssuerSource, IDidResolver

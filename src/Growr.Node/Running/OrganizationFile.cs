@@ -2,9 +2,8 @@ using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Tenancy;
-using Growr.Host.Cli;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>The organizations of a node, in one file of its data folder, which is read once: one process at a time has the folder.</summary>
 public sealed class OrganizationFile(string folder) : OrganizationList

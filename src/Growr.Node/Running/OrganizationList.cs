@@ -1,10 +1,8 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Cli;
-using Growr.Host.UseCases;
+using Growr.Node.Upgrades;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>
 /// The organizations of a node, and the rules by which they are added and changed. The list is in memory, because every
@@ -63,7 +61,7 @@ public abstract class OrganizationList
             ? [.. known.Select(other => other.Id == next.Id ? next : other)]
             : [.. known, next];
 
-    /// <inheritdoc cref="Upgrades.DataRelease.Admit"/>
+    /// <inheritdoc cref="DataRelease.Admit"/>
     internal Func<Organization, Refusal?> Admit { get; set; } = _ => null;
 
     private void StoreAdmitted(Func<IReadOnlyList<Organization>, Organization?> rule) =>

@@ -2,10 +2,9 @@ using System.Data.Common;
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Cli;
-using Growr.Host.Clustering;
+using Growr.Node.Clustering;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>
 /// The organizations of a cluster, a row each. Every change has a version of its own, so one number shows whether

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using Akka.Actor;
 using Growr.Actors.Common;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>
 /// Sends the same again while nothing can be read or stored, for example because a backup holds the journal. For a node

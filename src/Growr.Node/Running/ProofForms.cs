@@ -1,9 +1,8 @@
 using Akka.Actor;
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
-using Growr.Host.Cli;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>
 /// Runs once on the data of earlier releases, before anybody can enter a payment: a proof that was used then is known by its canonical

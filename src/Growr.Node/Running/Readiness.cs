@@ -1,4 +1,4 @@
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>Whether a node can do its work. However many ask, its parts are asked once a second at most.</summary>
 internal sealed class Readiness(IReadOnlyList<NodePart> parts)

@@ -1,7 +1,7 @@
 using Growr.Actors.Funding;
 using Growr.Actors.Identity.Jose;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>Signs funding receipts with the organization's DID key.</summary>
 public sealed class ReceiptSigner(ISigner signer, bool isSandbox = false) : IReceiptSigner

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>
 /// Closes the days of sandboxes, which their admins move and no calendar. How far a date is to go is stored before its

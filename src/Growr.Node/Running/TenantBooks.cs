@@ -3,9 +3,9 @@ using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Tenancy;
-using Growr.Host.Clustering;
+using Growr.Node.Clustering;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>The books of one organization, open and following its journal.</summary>
 public sealed class TenantBooks

@@ -2,7 +2,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Hypercore.Crypto;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>Each organization's key for hashes of codes, derived from the node's seed.</summary>
 public sealed class TenantKeys(KeyStore keys) : ITenantKeys

@@ -1,6 +1,6 @@
 using Akka.Actor;
 
-namespace Growr.Host.Node;
+namespace Growr.Node.Running;
 
 /// <summary>What has to be done although whoever asked for it waits no more.</summary>
 internal static class UntilAnswered

@@ -1,4 +1,4 @@
-namespace Growr.Host.Cli;
+namespace Growr.Node.Running;
 
 /// <summary>Something the person at the terminal can mend: one line that says what happened and what to do.</summary>
 public sealed class UserError(string message, int exitCode = UserError.Failure) : Exception(message)

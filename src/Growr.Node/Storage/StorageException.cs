@@ -1,6 +1,6 @@
 using Growr.Actors.Common;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Node.Storage;
 
 /// <summary>
 /// The accounts' tables cannot be read or written. Nobody knows whether the last unit of work was stored; the same

@@ -2,7 +2,7 @@ using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Npgsql;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Node.Storage;
 
 /// <summary>Why a unit of work came to nothing.</summary>
 internal enum StorageFault
@@ -22,6 +22,10 @@ internal enum StorageFault
 /// </summary>
 internal static class StorageFaults
 {
+    // A server that is restarted is back within seconds.
+    public static readonly TimeSpan GapMax = TimeSpan.FromSeconds(6);
+    public static readonly TimeSpan GapWait = TimeSpan.FromMilliseconds(200);
+
     /// <returns>Null when the database is not at fault, or the fault is a <see cref="StorageException"/>
     /// already.</returns>
     public static StorageFault? Of(Exception? fault) =>

@@ -1,4 +1,7 @@
-namespace Growr.Host.Telemetry;
+using System.Diagnostics;
+using Growr.Actors.Common;
+
+namespace Growr.Node.Telemetry;
 
 /// <summary>A line for the log, with the fields that a <see cref="JsonLog"/> keeps apart.</summary>
 /// <param name="Level">info, warning or error.</param>
@@ -16,6 +19,10 @@ internal sealed record LogLine(string Level, string Message, string? TraceId = n
     /// <summary>Plain text is an error if it begins with the program's name, as on every command line.</summary>
     public static LogLine Of(string text) =>
         text.StartsWith(Prefix, StringComparison.Ordinal) ? new("error", text[Prefix.Length..]) : Info(text);
+
+    /// <summary>The ID of the current trace in the form that clients get, a UUID; null outside of one.</summary>
+    public static string? CurrentTraceId =>
+        Tracing.IsOn && Activity.Current is { IsStopped: false } span ? $"{Guid.Parse($"{span.TraceId}")}" : null;
 
     public void WriteTo(TextWriter log) => log.WriteLine(this);
 

@@ -1,10 +1,10 @@
 using System.Diagnostics.Metrics;
 using System.Security.Cryptography.X509Certificates;
 using Growr.Actors.Feeds;
-using Growr.Host.Api;
-using Growr.Host.Node;
+using Growr.Node.Clustering;
+using Growr.Node.Running;
 
-namespace Growr.Host.Telemetry;
+namespace Growr.Node.Telemetry;
 
 /// <summary>The state of a node as metrics. Nothing is looked at unless a collector asks.</summary>
 internal sealed class NodeMetrics : IDisposable
@@ -17,7 +17,7 @@ internal sealed class NodeMetrics : IDisposable
         _meter.CreateObservableGauge("growr.ready", () => _isReady ? 1 : 0, null, "1 while the node can do its work.");
 
     /// <summary>From now on a node that has started is measured.</summary>
-    public void Watch(GrowrNode node)
+    public void Watch(GrowrNode node, TlsFiles? ofApi = null)
     {
         _readiness = node.Readiness;
         var folder = Path.GetFullPath(node.Settings.DataFolder);
@@ -34,7 +34,7 @@ internal sealed class NodeMetrics : IDisposable
             "By",
             "Room that is left for the data folder."
         );
-        var certificates = Certificates(node.Settings).ToList();
+        var certificates = Certificates(node.Settings, ofApi).ToList();
         _meter.CreateObservableGauge(
             "growr.certificate.expiry",
             () => certificates.Select(expiry => expiry()),
@@ -48,9 +48,9 @@ internal sealed class NodeMetrics : IDisposable
 
     public void Dispose() => _meter.Dispose();
 
-    private static IEnumerable<Func<Measurement<long>>> Certificates(NodeSettings settings)
+    private static IEnumerable<Func<Measurement<long>>> Certificates(NodeSettings settings, TlsFiles? ofApi)
     {
-        if (settings.HttpSettings.Tls is { } files)
+        if (ofApi is { } files)
         {
             // The API logs files that cannot be used.
             var api = new RenewedCertificate(files, settings.Clock, TextWriter.Null);

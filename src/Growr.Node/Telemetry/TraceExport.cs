@@ -1,12 +1,12 @@
 using System.Diagnostics;
 using Growr.Actors.Common;
-using Growr.Host.Cli;
+using Growr.Node.Running;
 using OpenTelemetry;
 using OpenTelemetry.Exporter;
 using OpenTelemetry.Resources;
 using OpenTelemetry.Trace;
 
-namespace Growr.Host.Telemetry;
+namespace Growr.Node.Telemetry;
 
 /// <summary>Sends spans to a collector in the background. While it is away they are dropped.</summary>
 internal static class TraceExport

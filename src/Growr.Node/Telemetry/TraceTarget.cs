@@ -1,6 +1,6 @@
-using Growr.Host.Cli;
+using Growr.Node.Running;
 
-namespace Growr.Host.Telemetry;
+namespace Growr.Node.Telemetry;
 
 /// <summary>
 /// Where traces go, by the standard variables of OpenTelemetry. They are checked here because the library ignores a

@@ -1,7 +1,7 @@
 using System.Data.Common;
 using Growr.Actors.Common;
 
-namespace Growr.Host.Tenancy;
+namespace Growr.Node.Tenancy;
 
 /// <summary>
 /// Has the database refuse new rows of deleted organizations, whoever sends them: a request that was under way, or a
@@ -43,22 +43,9 @@ internal sealed class DeletionFence(TenantTables tables)
         new("journal", tables.OwnerOf("NEW.persistence_id")),
         new("book_commit", "encode(NEW.core, 'hex')"),
         new("growr_document", "NEW.tenant"),
-        new("users", "NEW.\"TenantId\""),
-        new("sessions", "NEW.\"TenantId\""),
-        new("subjects", "NEW.\"TenantId\""),
-        new("sent_messages", "NEW.\"TenantId\""),
-        new("help_requests", "NEW.\"TenantId\""),
-        new("followers", "NEW.\"TenantId\""),
-        new("rails", "NEW.\"TenantId\""),
-        new("rail_items", "NEW.\"TenantId\""),
-        new("texts", "NEW.\"TenantId\""),
-        new("api_keys", "NEW.\"TenantId\""),
-        new("webhooks", "NEW.\"TenantId\""),
-        new("webhook_messages", "NEW.\"TenantId\""),
-        new("dispatches", "NEW.\"FromTenant\""),
-        // Entries of all organizations are stored together, so a refusal would fail the requests of others.
-        new("audit", "NEW.\"TenantId\"",
-            """DELETE FROM audit WHERE "TenantId" = NEW."TenantId" AND "Seq" = NEW."Seq" """),
+        .. from table in tables.OfFeatures
+           where table.Owner.Column is not null
+           select new Guard(table.Name, $"NEW.\"{table.Owner.Column}\"", table.Owner.InsteadOfRefusal),
     ];
 
     private static void Install(DbConnection connection, bool isFile, Guard guard)

@@ -2,7 +2,7 @@ using System.Data;
 using System.Data.Common;
 using Growr.Actors.Common;
 
-namespace Growr.Host.Tenancy;
+namespace Growr.Node.Tenancy;
 
 /// <summary>
 /// The table of deletions, which is made with the first one. A row is written just before its organization leaves the

@@ -3,10 +3,10 @@ using System.Threading.Channels;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Node;
+using Growr.Node.Running;
+using Growr.Node.Storage;
 
-namespace Growr.Host.Tenancy;
+namespace Growr.Node.Tenancy;
 
 /// <summary>
 /// Deletes organizations. One is deleted from the moment it leaves the list of organizations; its data follows in the

@@ -1,6 +1,6 @@
 using Growr.Actors.Common;
 
-namespace Growr.Host.Tenancy;
+namespace Growr.Node.Tenancy;
 
 /// <summary>
 /// Decides when the requests of organizations are worked on. While the node is full, busy organizations get equal

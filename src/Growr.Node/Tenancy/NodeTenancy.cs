@@ -1,7 +1,8 @@
 using Growr.Actors.Common;
-using Growr.Host.Node;
+using Growr.Node.Hosting;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tenancy;
+namespace Growr.Node.Tenancy;
 
 /// <summary>
 /// What a node does with organizations as a whole: it measures them, limits them and deletes them. Quotas are stored
@@ -11,7 +12,7 @@ internal sealed class NodeTenancy
 {
     public NodeTenancy(GrowrNode node, NodeFolder folder, JournalReader journal)
     {
-        Tables = new TenantTables(folder.Journal, folder.Path);
+        Tables = new TenantTables(folder.Journal, folder.Path, node.Features.All<FeatureTable>());
         Quotas = new Quotas(folder.Organizations, Tables, folder.Documents, node.Settings.Clock);
         Deletions = new Deletions(node, folder, Tables, journal, Console.Error);
         if (folder.Homes is not null)

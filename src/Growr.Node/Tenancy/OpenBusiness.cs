@@ -3,7 +3,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Lending;
 
-namespace Growr.Host.Tenancy;
+namespace Growr.Node.Tenancy;
 
 /// <summary>
 /// Finds the money that would be forgotten with an organization. It reads the journal, because books can be late or

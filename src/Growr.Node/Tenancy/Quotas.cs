@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Documents;
-using Growr.Host.Node;
+using Growr.Node.Documents;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tenancy;
+namespace Growr.Node.Tenancy;
 
 /// <summary>
 /// Counts what organizations use, and holds it against their quotas. Everything is counted when a request comes: there

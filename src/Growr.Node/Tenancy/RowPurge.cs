@@ -2,7 +2,7 @@ using System.Data.Common;
 using Growr.Actors.Common;
 using Growr.Hypercore.Crypto;
 
-namespace Growr.Host.Tenancy;
+namespace Growr.Node.Tenancy;
 
 /// <summary>Deletes the rows of an organization in short transactions, between which the others write.</summary>
 internal sealed class RowPurge(TenantTables tables)
@@ -10,8 +10,10 @@ internal sealed class RowPurge(TenantTables tables)
     /// <summary>Can be cut short anywhere and run again, also by several members at once.</summary>
     public async Task RunAsync(TenantId tenant, IEnumerable<CoreKey> books, CancellationToken stop)
     {
-        foreach (var (table, condition) in AccountRows)
-            await DeleteAsync(tables.Accounts, table, condition, tenant.Value, stop);
+        // Rows that are found through others go before them.
+        foreach (var table in tables.OfFeatures.OrderBy(table => table.Owner.Where is null))
+            if (table.Owner.Condition is { } condition)
+                await DeleteAsync(tables.Accounts, table.Name, condition, tenant.Value, stop);
         foreach (var table in (string[])["journal", "open_steps"])
             await DeleteAsync(tables.Events, table, $"{tables.OwnerOf()} = @p1", tenant.Value, stop);
         foreach (var table in (string[])["growr_document", "growr_sealing"])
@@ -52,34 +54,6 @@ internal sealed class RowPurge(TenantTables tables)
 
     private static long Number(DbConnection connection, string pragma) =>
         connection.Rows($"PRAGMA {pragma}", row => row.GetInt64(0))[0];
-
-    private const string OfTenant = "\"TenantId\" = @p1";
-    private const string OfPeople = $"""  "UserId" IN (SELECT "Id" FROM users WHERE {OfTenant})""";
-
-    // Rows that are found through others go before them.
-    private static readonly (string Table, string Condition)[] AccountRows =
-    [
-        ("dispatches", $"""
-            "FromTenant" = @p1 OR {OfPeople} OR "UserId" IN (SELECT "ContactHash" FROM users WHERE {OfTenant})
-            """),
-        ("refresh_tokens", $""" "SessionId" IN (SELECT "Id" FROM sessions WHERE {OfTenant})"""),
-        ("sessions", OfTenant),
-        ("recovery_codes", OfPeople),
-        ("social_accounts", OfPeople),
-        ("identities", OfPeople),
-        ("subjects", OfTenant),
-        ("sent_messages", OfTenant),
-        ("help_requests", OfTenant),
-        ("followers", OfTenant),
-        ("rails", OfTenant),
-        ("rail_items", OfTenant),
-        ("texts", OfTenant),
-        ("api_keys", OfTenant),
-        ("webhook_messages", OfTenant),
-        ("webhooks", OfTenant),
-        ("users", OfTenant),
-        ("audit", OfTenant),
-    ];
 
     internal const int RowsMax = 1_000;
 

@@ -1,7 +1,7 @@
 using Growr.Actors.Common;
-using Growr.Host.Documents;
+using Growr.Node.Documents;
 
-namespace Growr.Host.Tenancy;
+namespace Growr.Node.Tenancy;
 
 /// <summary>Measures what one organization stores. Each event is read once.</summary>
 internal sealed class StorageMeter(TenantId tenant, TenantTables tables, IDocuments documents)

@@ -1,9 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Sessions;
-using Growr.Host.Documents;
-using Growr.Host.Node;
+using Growr.Node.Documents;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tenancy;
+namespace Growr.Node.Tenancy;
 
 /// <summary>Removes what a node has of a deleted organization. Every step can be done again.</summary>
 internal sealed class TenantPurge(GrowrNode node, NodeFolder folder, TenantTables tables)

@@ -1,18 +1,21 @@
 using System.Data.Common;
 using Growr.Actors.Common;
-using Growr.Host.Accounts;
-using Growr.Host.Clustering;
+using Growr.Node.Clustering;
+using Growr.Node.Hosting;
+using Growr.Node.Storage;
 using Microsoft.Data.Sqlite;
 
-namespace Growr.Host.Tenancy;
+namespace Growr.Node.Tenancy;
 
 /// <summary>Where the rows of organizations are: in two files of SQLite, or in one PostgreSQL.</summary>
 internal sealed class TenantTables
 {
-    public TenantTables(JournalDatabase journal, string folder)
+    public const string AccountsFile = "accounts.db";
+
+    public TenantTables(JournalDatabase journal, string folder, IEnumerable<FeatureTable> ofFeatures)
     {
-        Events = new SqlDatabase(journal);
-        var file = new SqliteConnectionStringBuilder { DataSource = Path.Combine(folder, AccountsStore.FileName) };
+        (Events, OfFeatures) = (new SqlDatabase(journal), [.. ofFeatures]);
+        var file = new SqliteConnectionStringBuilder { DataSource = Path.Combine(folder, AccountsFile) };
         Accounts = journal.IsFile ? new SqlDatabase(JournalDatabase.Sqlite(file.ToString())) : Events;
     }
 
@@ -21,6 +24,9 @@ internal sealed class TenantTables
 
     /// <summary>Has people, sessions, letters and the audit log.</summary>
     public SqlDatabase Accounts { get; }
+
+    /// <summary>The tables of <see cref="Accounts"/>.</summary>
+    public IReadOnlyList<FeatureTable> OfFeatures { get; }
 
     public IEnumerable<SqlDatabase> All => new[] { Events, Accounts }.Distinct();
 

@@ -3,7 +3,7 @@ using Akka.Actor;
 using Akka.Cluster;
 using Growr.Actors.Common;
 
-namespace Growr.Host.Tenancy;
+namespace Growr.Node.Tenancy;
 
 /// <summary>
 /// Tells other members of a cluster what an organization asks of this one. It takes the organization's ID and answers

@@ -1,11 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Payments;
-using Growr.Host.Cli;
-using Growr.Host.Clustering;
-using Growr.Host.UseCases;
+using Growr.Node.Clustering;
+using Growr.Node.Running;
 
-namespace Growr.Host.Upgrades;
+namespace Growr.Node.Upgrades;
 
 /// <summary>
 /// The oldest release that may run on a node's data. It is stored in the folder and in the database, and is raised
@@ -82,7 +81,7 @@ internal sealed class DataRelease
                     + $"that member, or remove it with growr cluster leave {behind.Name}."
                 : $"From now on the data needs release {needed} or newer.");
         }
-        catch (Exception fault) when (fault is Accounts.StorageException or IOException)
+        catch (Exception fault) when (fault is StorageException or IOException)
         {
             Tell($"A change has to wait, because the data cannot be marked with release {needed}: {fault.Message}");
         }

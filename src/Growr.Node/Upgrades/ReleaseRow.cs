@@ -1,10 +1,10 @@
 using System.Data.Common;
 using Growr.Actors.Common;
-using Growr.Host.Clustering;
-using Growr.Host.Node;
+using Growr.Node.Clustering;
+using Growr.Node.Running;
 using Npgsql;
 
-namespace Growr.Host.Upgrades;
+namespace Growr.Node.Upgrades;
 
 /// <summary>
 /// Where a database has its <see cref="DataRelease"/>: a required column of <c>growr_node</c>. The first release begins
@@ -13,7 +13,7 @@ namespace Growr.Host.Upgrades;
 internal static class ReleaseRow
 {
     /// <summary>The release that a database needs, and its members. It may be empty.</summary>
-    /// <exception cref="Cli.UserError">It cannot be used.</exception>
+    /// <exception cref="UserError">It cannot be used.</exception>
     public static (Version Oldest, List<MemberRow> Members) Look(string database)
     {
         try

@@ -1,0 +1,58 @@
+using Akka.Actor;
+using Growr.Actors.Common;
+using Growr.Actors.Identity;
+using Growr.Actors.Identity.Elsewhere;
+using Growr.Actors.Identity.Issuing;
+using Growr.Actors.Identity.Record;
+using Growr.Actors.Identity.Sessions;
+using Growr.Actors.Identity.Trust;
+using Growr.Node.Custody;
+using Growr.Node.Hosting;
+using Growr.Node.Outbound;
+
+namespace Growr.Node.Running;
+
+/// <summary>The entities of credentials, credit records and sessions, and the gateways to them.</summary>
+internal sealed class IdentityEntities : IFeature
+{
+    public void AddTo(NodeBuilder node) => node
+        .Entity<Issuer, IIssuerCommand, IIssuerEvent>(EntityKinds.Issuers).Messages(IssuerWire.Types)
+        .Entity<TrustList, ITrustCommand, ITrustEvent>(EntityKinds.Trust).Messages(TrustWire.Types)
+        .Part(on => new IssuerIdentities(on.Keys, on.Settings.PublicUrl))
+        .Part(on => new NodeIssuers(on, on.Folder.Journal))
+        .Part(on => new IssuersWeb(new OutsideWeb(on.Settings.AsksLoopback)))
+        .Part(on => new NodeVerifiers(
+            on.Identities, new ForeignIssuers(on.Get<IssuersWeb>().Web, on.Settings.Clock), on.IsSandbox))
+        .Part(on => new StatusListKeeper(
+            on.Router, on.Issuers.StatusPlaces, on.StatusBook, on.Settings.Clock, GrowrNode.Deadline)
+        {
+            IsWithheld = tenant => on.WhyStopped(tenant) is not null,
+        })
+        .Part(on => new IssuingGateway(
+            on.Router, on.Verifiers, new TenantKeys(on.Keys), on.StatusLists, GrowrNode.Deadline))
+        .Entity<PresentationSession, IPresentationCommand, IPresentationEvent>(EntityKinds.Sessions)
+        .Messages(PresentationWire.Types)
+        .Part(on => new PresentationGateway(on.Router, on.Settings.Clock, on.Verifiers, GrowrNode.Deadline))
+        .Entity<CreditRecord, ICreditRecordCommand, ICreditRecordEvent>(EntityKinds.Records)
+        .Entity<HolderClaim, IHolderCommand, IHolderEvent>(EntityKinds.Holders).Messages(CreditRecordWire.Types)
+        .Part(on => new WalletGateway(
+            on.Router, on.UnlockedKeys, on.Settings.Clock, GrowrNode.Deadline, user => FormerNames.Of(on.Keys, user)))
+        .Part(on => new HolderGateway(on.Router, new TenantKeys(on.Keys), GrowrNode.Deadline))
+        .Part(on => new WalletMoves(on.Wallets, on.Holders, on.UnlockedKeys))
+        .Actor(EntityKinds.Logins, SessionOf, when: on => on.Settings.Http is not null || on.Settings.HasSessions)
+        .Messages(IdentitySessionWire.Types)
+        .Part(on => new SessionGateway(on.Router, GrowrNode.Deadline));
+
+    private static Props SessionOf(GrowrNode node, EntityId id)
+    {
+        var (clock, keys) = (node.Settings.Clock, node.UnlockedKeys);
+        return Props.Create(() => new IdentitySessionActor(clock, keys));
+    }
+
+    /// <summary>Keys of issuers have connections of their own, so that what people ask there does not hold them up.
+    /// </summary>
+    private sealed record IssuersWeb(OutsideWeb Web) : IDisposable
+    {
+        public void Dispose() => Web.Dispose();
+    }
+}

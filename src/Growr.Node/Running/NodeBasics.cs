@@ -1,0 +1,40 @@
+using Akka.Actor;
+using Growr.Actors.Common;
+using Growr.Node.Clustering;
+using Growr.Node.Hosting;
+using Growr.Node.Outbound;
+using Growr.Node.Tenancy;
+
+namespace Growr.Node.Running;
+
+/// <summary>What every node has, whichever entities live on it.</summary>
+internal sealed class NodeBasics : IFeature
+{
+    public void AddTo(NodeBuilder node) => node
+        .Messages(CommonWire.Types).Messages(MemberWire.Types)
+        .Actor(EntityKinds.Homes, (on, id) => HomeOf(id, on.Homes!), when: on => on.Homes is not null)
+        .Part(on => new EntityGateway(on.Router, GrowrNode.Deadline))
+        .Part(on => new JournalReader(on.Actors, on.Folder.Journal))
+        .Part(on => new OutsideWeb(on.Settings.AsksLoopback))
+        .Part(on => new NodeTenancy(on, on.Folder, on.Journal))
+        .Part(ReadinessOf);
+
+    private static Props HomeOf(EntityId slot, MemberHomes homes) => Props.Create(() => new SlotHomeActor(slot, homes));
+
+    private static Readiness ReadinessOf(GrowrNode node) => new(
+    [
+        new NodePart("the database", () => Task.FromResult(node.Folder.Journal.NewestOffset())),
+        node.Homes is { } homes
+            ? new NodePart("the cluster", homes.AnswerAsync)
+            : new NodePart("the loans and payments", () => AskEntityAsync(node)),
+        new NodePart("the books", () =>
+            node.Books.Values.FirstOrDefault(books => books.IsWritten)?.AnswerAsync() ?? Task.CompletedTask),
+    ]);
+
+    /// <summary>Asks an entity that never gets a command. It is made as every other one, and stays in memory.</summary>
+    private static Task AskEntityAsync(GrowrNode node)
+    {
+        var tenant = node.Books.Keys.FirstOrDefault(new TenantId("health"));
+        return node.Entities.HasDone(EntityId.Of(tenant, EntityKinds.Loans, "health"), new CommandId("health"));
+    }
+}
