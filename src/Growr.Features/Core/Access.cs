@@ -1,7 +1,6 @@
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
 
-namespace Growr.Host.UseCases;
+namespace Growr.Features.Core;
 
 /// <summary>What a field of the API needs: a right of the table, a session, or nothing.</summary>
 /// <param name="Act">The right; null where the table has no row, which is one's own account.</param>

@@ -5,10 +5,11 @@ using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Identity.Custody;
-using Growr.Host.Custody;
+using Growr.Features.Accounts;
 using Growr.Hypercore.Crypto;
+using Growr.Node.Custody;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Core;
 
 /// <summary>
 /// Seals what tells who a person is with the data key of her organization, and makes the keyed hashes by which contacts are found with keys that derive from
@@ -22,7 +23,7 @@ internal sealed class AccountKeys(KeyStore keys, KeyRing ring)
     private readonly byte[] _ids = Key(keys, "accounts/ids");
 
     /// <summary>A <see cref="SealedBox"/> in UTF-8. It opens in this row and field alone.</summary>
-    public byte[] Seal(UserRow row, string field, string text)
+    public byte[] Seal(ISealedRow row, string field, string text)
     {
         var tenant = new TenantId(row.TenantId);
         var id = ring.NewestOf(tenant);
@@ -30,7 +31,7 @@ internal sealed class AccountKeys(KeyStore keys, KeyRing ring)
     }
 
     /// <exception cref="CryptographicException">Damaged, moved from another place, or sealed with a key that is gone.</exception>
-    public string Open(UserRow row, string field, byte[] box)
+    public string Open(ISealedRow row, string field, byte[] box)
     {
         // Until organizations had keys for this, boxes were nonce, cipher text and tag, under the node's.
         if (!box.AsSpan().StartsWith(BoxStart)) return Open(row.Id, field, box);
@@ -93,7 +94,7 @@ internal sealed class AccountKeys(KeyStore keys, KeyRing ring)
 
     private static byte[] Mac(byte[] key, string purpose, string text) => HMACSHA256.HashData(key, Encoding.UTF8.GetBytes($"{purpose}\0{text}"));
 
-    private static string Place(UserRow row, string field, string key) => Envelope.Place("account", row.TenantId, key, row.Id, field);
+    private static string Place(ISealedRow row, string field, string key) => Envelope.Place("account", row.TenantId, key, row.Id, field);
 
     private static byte[] Place(string place, string field) => Encoding.UTF8.GetBytes($"{place}/{field}");
 

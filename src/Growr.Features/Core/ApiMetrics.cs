@@ -1,6 +1,6 @@
 using System.Diagnostics.Metrics;
 
-namespace Growr.Host.Telemetry;
+namespace Growr.Features.Core;
 
 /// <summary>Figures of the API, each with words from short lists beside it: no ids, and nothing that anybody typed.</summary>
 internal sealed class ApiMetrics : IDisposable

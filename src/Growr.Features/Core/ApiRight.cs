@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 
-namespace Growr.Host.Integrations;
+namespace Growr.Features.Core;
 
 /// <summary>Something that an API key may do. No key can pay money out, decide about loans, or change accounts.
 /// </summary>

@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Sessions;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Core;
 
 /// <summary>
 /// One request by which somebody comes in, known again when it is repeated because its answer was lost. Nobody is signed in yet, so it is known by all it said, secrets

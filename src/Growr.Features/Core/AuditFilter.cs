@@ -1,4 +1,4 @@
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Core;
 
 /// <summary>Which entries of the audit log somebody looks for; what is null leaves all.</summary>
 /// <param name="Id">Who did it, or to whom or what it was done.</param>

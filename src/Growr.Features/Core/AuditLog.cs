@@ -2,9 +2,11 @@ using System.Globalization;
 using System.Numerics;
 using System.Threading.Channels;
 using Growr.Actors.Common;
+using Growr.Features.Core.Store;
+using Growr.Node.Storage;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Core;
 
 /// <summary>
 /// Who did what, when, and what came of it: one chain of rows for each organization, and one for the node. One writer makes the chains, and stores all that waits

@@ -1,4 +1,4 @@
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Core;
 
 /// <summary>One thing somebody did or tried. Only ever added; each names the one before by its hash. No contact, no claim, no secret stands here.</summary>
 internal sealed class AuditRow

@@ -1,10 +1,11 @@
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.UseCases.Tenancy;
+using Growr.Features.Accounts;
+using Growr.Features.Tenancy;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases;
+namespace Growr.Features.Core;
 
 /// <summary>
 /// Notes one command in the audit log. Of somebody who is not signed in only what succeeded is noted, because strangers
@@ -54,11 +55,11 @@ internal sealed class Audited(AuditLog log, UseCaseInfo info, Caller caller, Use
         Member(asked, "Reason") is Enum reason ? JsonNamingPolicy.SnakeCaseUpper.ConvertName($"{reason}") : null;
 
     /// <summary>The organization that an answer shows, or that of the person it shows.</summary>
-    private static TenantId? OrganizationIn(object? answer) => answer is OrganizationView organization
+    private static TenantId? OrganizationIn(object? answer) => answer is IAuditedOrganization organization
         ? organization.Id
         : Member(UserIn(answer) ?? answer, "OrganizationId") as TenantId?;
 
-    private static User? UserIn(object? answer) => Member(answer, "User") as User;
+    private static IAuditedPerson? UserIn(object? answer) => Member(answer, "User") as IAuditedPerson;
 
     private static object? Member(object? record, string name) => record?.GetType().GetProperty(name)?.GetValue(record);
 

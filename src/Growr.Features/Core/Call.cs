@@ -3,24 +3,22 @@ using System.Text;
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Integrations;
-using Growr.Host.Node;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Accounts;
+using Growr.Features.Loans;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases;
+namespace Growr.Features.Core;
 
 /// <summary>One run of a use case, for somebody who has the right to it.</summary>
-/// <param name="Desks">Everything that use cases share.</param>
+/// <param name="Gate">Which the caller came through.</param>
 /// <param name="Caller">Who asks.</param>
 /// <param name="Scope">How far the right goes; the use case keeps within it.</param>
-internal sealed record Call(Desks Desks, Caller Caller, Scope Scope)
+internal sealed record Call(Gate Gate, Caller Caller, Scope Scope)
 {
-    public GrowrNode Node => Desks.Node;
+    public GrowrNode Node => Gate.Node;
 
-    public AccountServices Accounts => Desks.Accounts;
-
-    public LendingDesk Lending => Desks.Lending;
+    /// <summary>A service that the use case needs.</summary>
+    public T Get<T>() where T : notnull => Gate.Get<T>();
 
     public ActorId User => Caller.User;
 
@@ -37,7 +35,7 @@ internal sealed record Call(Desks Desks, Caller Caller, Scope Scope)
     /// <inheritdoc cref="OwnTenant"/>
     public TenantBooks Books => Node.BooksOf(OwnTenant);
 
-    public DateTimeOffset Now => Node.Settings.Clock.GetUtcNow();
+    public DateTimeOffset Now => Node.Now;
 
     /// <summary>Ends when nobody waits for the answer any more.</summary>
     public CancellationToken Stop { get; init; }
@@ -62,16 +60,16 @@ internal sealed record Call(Desks Desks, Caller Caller, Scope Scope)
 
     /// <summary>This call as one by which somebody comes in: known again by all its arguments.</summary>
     public Attempt Attempt => Attempt.Of(
-        Accounts.Keys,
+        Get<AccountKeys>(),
         JsonSerializer.Serialize<object?[]>([Asked!.ToString(), User.Value, ClientId, Asked], Wire),
         Caller.From);
 
     /// <summary>An ID for something that this command makes; a repeat gets the same one.</summary>
-    public string NewId(string kind) => Accounts.Keys.MadeBy(kind, User, Command);
+    public string NewId(string kind) => Get<AccountKeys>().MadeBy(kind, User, Command);
 
     /// <summary>The business date of the caller's organization.</summary>
     /// <exception cref="RefusedError">NOT_FOUND, or ILLEGAL_STATE before its first day.</exception>
-    public Task<DateOnly> TodayAsync() => Lending.TodayAsync(OwnTenant);
+    public Task<DateOnly> TodayAsync() => Node.TodayAsync(OwnTenant);
 
     /// <summary>Refuses callers whose right goes elsewhere.</summary>
     /// <exception cref="RefusedError">FORBIDDEN.</exception>

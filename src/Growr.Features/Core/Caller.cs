@@ -1,10 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Sessions;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
-using Growr.Host.Wording;
+using Growr.Features.Core.Wording;
 
-namespace Growr.Host.UseCases;
+namespace Growr.Features.Core;
 
 /// <summary>Who asks, as the session says; nothing of it comes from the request itself.</summary>
 /// <param name="Role">For the table of rights.</param>

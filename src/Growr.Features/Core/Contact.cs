@@ -1,7 +1,7 @@
 using System.Net.Mail;
 using Growr.Actors.Common;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Core;
 
 /// <summary>How a person is reached and known: a phone number in E.164 form, or an e-mail address. Personal data: never logged.</summary>
 public sealed record Contact

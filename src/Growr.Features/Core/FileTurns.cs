@@ -1,8 +1,9 @@
 using System.Collections.Concurrent;
 using Growr.Actors.Common;
 using Growr.Actors.Statements;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases;
+namespace Growr.Features.Core;
 
 /// <summary>
 /// Turns for files that people send. Uploading a file and working on it take turns of its organization alone. All

@@ -1,4 +1,4 @@
-namespace Growr.Host.UseCases;
+namespace Growr.Features.Core;
 
 /// <summary>An upload or a download, as the gate knows it.</summary>
 /// <param name="Name">In the audit log.</param>

@@ -1,17 +1,20 @@
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases;
+namespace Growr.Features.Core;
 
 /// <summary>
 /// The one way into the node for every kind of client, and the one place where rights, quotas and the audit log are
 /// applied.
 /// </summary>
-internal sealed class Gate(Desks desks)
+internal sealed class Gate(IServiceProvider services, GrowrNode node, AuditLog log, SignInLimit signIns)
 {
-    public Desks Desks => desks;
+    public GrowrNode Node => node;
+
+    /// <summary>A service that a feature has added.</summary>
+    public T Get<T>() where T : notnull => services.Get<T>();
 
     /// <exception cref="RefusedError">The answer is no.</exception>
     public async Task<T> AskAsync<T>(Caller caller, Query<T> query, CancellationToken stop = default) =>
@@ -56,7 +59,6 @@ internal sealed class Gate(Desks desks)
     {
         if (use.IsChange)
             await TakeQuotaAsync(caller);
-        var log = desks.Accounts.Audit;
         T answer;
         try
         {
@@ -76,7 +78,7 @@ internal sealed class Gate(Desks desks)
 
     /// <summary>For reading what an answer leads to, with the right that its own query needs.</summary>
     /// <exception cref="RefusedError">The caller has none.</exception>
-    public Call Admit(Caller caller, Access access) => new(desks, caller, ScopeOf(caller, access));
+    public Call Admit(Caller caller, Access access) => new(this, caller, ScopeOf(caller, access));
 
     /// <summary>How far the caller's right goes.</summary>
     /// <exception cref="RefusedError">The caller has none.</exception>
@@ -107,21 +109,21 @@ internal sealed class Gate(Desks desks)
         using var span = Tracing.Begin(info.Name);
         if (!info.IsCommand)
             return await AnswerAsync();
-        if (!Essential.Names.Contains(info.Name))
+        if (!info.IsEssential)
             await TakeQuotaAsync(caller);
-        return await new Audited(desks.Accounts.Audit, info, caller, asked).RunAsync(AnswerAsync);
+        return await new Audited(log, info, caller, asked).RunAsync(AnswerAsync);
 
         Task<object?> AnswerAsync()
         {
             var call = Admit(caller, info.Access) with { Asked = asked, ClientId = commandId, Stop = stop };
-            return info.TakesSecret ? desks.SignIns.ThroughAsync(caller.From, () => answer(call)) : answer(call);
+            return info.TakesSecret ? signIns.ThroughAsync(caller.From, () => answer(call)) : answer(call);
         }
     }
 
     // What a quota refuses is not noted: the log would grow by it.
     private async Task TakeQuotaAsync(Caller caller)
     {
-        if (await desks.Node.Tenancy.Quotas.TakeCommandAsync(caller.Tenant) is { } full)
+        if (await node.Tenancy.Quotas.TakeCommandAsync(caller.Tenant) is { } full)
             throw new RefusedError(full);
     }
 }

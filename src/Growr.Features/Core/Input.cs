@@ -1,9 +1,10 @@
 using System.Runtime.CompilerServices;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
+using Growr.Features.Accounts;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases;
+namespace Growr.Features.Core;
 
 /// <summary>
 /// Checks texts that people typed. Each throws <see cref="RefusedError"/>, which names the argument: by default the
@@ -11,6 +12,9 @@ namespace Growr.Host.UseCases;
 /// </summary>
 internal static class Input
 {
+    /// <summary>Letters and digits of a recovery code.</summary>
+    public const int RecoveryCodeLength = 12;
+
     public static string Required(string? text, [CallerArgumentExpression(nameof(text))] string name = "") =>
         text ?? throw Invalid(name, $"{FieldOf(name)} is required here.");
 
@@ -43,10 +47,10 @@ internal static class Input
     public static string? Factor(
         string? text, string wrong, [CallerArgumentExpression(nameof(text))] string name = "") =>
         text is null ? null
-        : OneTimeCodes.Read(text) ?? (text.Count(char.IsAsciiLetterOrDigit) == SecondFactors.RecoveryLength
+        : OneTimeCodes.Read(text) ?? (text.Count(char.IsAsciiLetterOrDigit) == RecoveryCodeLength
             ? text
             : throw Mistyped(name, wrong, "A code of the authenticator has six digits, a recovery code "
-                + $"{SecondFactors.RecoveryLength} letters and digits."));
+                + $"{RecoveryCodeLength} letters and digits."));
 
     /// <summary>A PIN that somebody chooses; phones write digits of their own language.</summary>
     public static string NewPin(string text) => TypedText.WithPlainDigits(TypedText.Visible(text)).Trim();

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Growr.Actors.Common;
 
-namespace Growr.Host.Integrations;
+namespace Growr.Features.Core;
 
 /// <summary>An API key that was shown and works.</summary>
 /// <param name="Id">Of the key.</param>

@@ -1,10 +1,10 @@
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Core;
 
 /// <summary>
 /// Lets work under the same name go one after the other. Names share places, so that their number takes no memory; who
 /// shares one waits needlessly.
 /// </summary>
-internal sealed class KeyedLock
+internal class KeyedLock
 {
     private readonly SemaphoreSlim[] _places = [.. Enumerable.Range(0, Places).Select(_ => new SemaphoreSlim(1))];
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace Growr.Host.UseCases;
+namespace Growr.Features.Core;
 
 /// <summary>One page of a list.</summary>
 /// <param name="Edges">The items of this page.</param>

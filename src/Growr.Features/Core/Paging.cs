@@ -2,9 +2,9 @@ using System.Buffers.Text;
 using System.Text;
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
-using Growr.Host.Node;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases;
+namespace Growr.Features.Core;
 
 /// <summary>Which page of a list is wanted.</summary>
 internal interface IPaging

@@ -1,6 +1,6 @@
 using System.Threading.RateLimiting;
 
-namespace Growr.Host.UseCases;
+namespace Growr.Features.Core;
 
 /// <summary>So many requests a second for each sender, four times as many at once. Quiet ones are forgotten.</summary>
 /// <param name="perSecond">0 for no limit.</param>

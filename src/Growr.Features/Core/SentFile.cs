@@ -1,6 +1,6 @@
 using Growr.Actors.Statements;
 
-namespace Growr.Host.UseCases;
+namespace Growr.Features.Core;
 
 /// <summary>A file that has arrived whole. It is read in a turn of the node, and only while somebody waits.</summary>
 internal sealed class SentFile(Stream content, SemaphoreSlim readers, TimeSpan readWithin, CancellationToken stop)

@@ -1,6 +1,7 @@
 using Growr.Actors.Common;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Core;
 
 /// <summary>
 /// The room before the ways in that take a PIN, a password or a code: each has a secret derived, and leaves a row about its door. So many come in a second from one address, so

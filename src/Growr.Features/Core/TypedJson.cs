@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 
-namespace Growr.Host.UseCases;
+namespace Growr.Features.Core;
 
 /// <summary>
 /// How records are read that clients send: as from the wire, but amounts, rates and dates as people type them. What they mean is

@@ -1,7 +1,7 @@
 using Growr.Actors.Common;
 using PhoneNumbers;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Core;
 
 /// <summary>Phone numbers as people type them: with spaces or dashes, with 00 for the plus, or as they are dialled within a country.</summary>
 internal static class TypedPhone

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases;
+namespace Growr.Features.Core;
 
 /// <summary>
 /// One thing that people can ask of the node. A use case is a record of its arguments with the code that answers it.

@@ -1,7 +1,6 @@
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
 
-namespace Growr.Host.UseCases;
+namespace Growr.Features.Core;
 
 /// <summary>Who may call a use case. Each must have one of these.</summary>
 [AttributeUsage(AttributeTargets.Class)]
@@ -60,6 +59,13 @@ internal sealed class NamedAttribute(string name) : Attribute
 /// </summary>
 [AttributeUsage(AttributeTargets.Class)]
 internal sealed class ForDiallersAttribute : Attribute;
+
+/// <summary>
+/// A use case that a quota must never stop: signing in and out; money that comes back, goes back or has moved already;
+/// people's rights to their data; and stopping harm.
+/// </summary>
+[AttributeUsage(AttributeTargets.Class)]
+internal sealed class EssentialAttribute : Attribute;
 
 /// <summary>A query that goes through whole books, or asks servers elsewhere.</summary>
 [AttributeUsage(AttributeTargets.Class)]

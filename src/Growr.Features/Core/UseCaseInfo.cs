@@ -2,8 +2,9 @@ using System.Collections.Concurrent;
 using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases;
+namespace Growr.Features.Core;
 
 /// <summary>What the record of a use case says about it.</summary>
 internal sealed class UseCaseInfo
@@ -19,6 +20,7 @@ internal sealed class UseCaseInfo
         Access = access with { ForKeys = type.GetCustomAttribute<ForKeysAttribute>()?.Right };
         (IsCommand, IsWayIn, IsSubscription) = (Is(typeof(Command<>)), Is(typeof(WayIn<>)), Is(typeof(Subscription<>)));
         TakesSecret = type.IsDefined(typeof(TakesSecretAttribute));
+        IsEssential = type.IsDefined(typeof(EssentialAttribute));
         Arguments = [.. type.GetProperties().Where(property => property.CanWrite)];
         IdArguments = [.. Arguments.Where(IdAttribute.IsId)];
 
@@ -31,8 +33,9 @@ internal sealed class UseCaseInfo
         }
     }
 
-    public static IEnumerable<UseCaseInfo> All =>
-        typeof(UseCase).Assembly.GetTypes().Where(type => !type.IsAbstract && type.IsSubclassOf(typeof(UseCase)))
+    /// <summary>The use cases that are fields of the API.</summary>
+    public static IEnumerable<UseCaseInfo> In(NodeFeatures features) =>
+        features.Types.Where(type => type.IsSubclassOf(typeof(UseCase)))
             .Where(type => !type.IsDefined(typeof(ForDiallersAttribute)))
             .Select(Of);
 
@@ -50,6 +53,9 @@ internal sealed class UseCaseInfo
     public bool IsSubscription { get; }
 
     public bool TakesSecret { get; }
+
+    /// <inheritdoc cref="EssentialAttribute"/>
+    public bool IsEssential { get; }
 
     /// <summary>In the order of the record.</summary>
     public IReadOnlyList<PropertyInfo> Arguments { get; }

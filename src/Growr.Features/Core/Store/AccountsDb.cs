@@ -1,55 +1,43 @@
 using System.Data.Common;
 using System.Text.Json;
 using Growr.Actors.Common;
-using Growr.Host.Accounts.Delivery;
-using Growr.Host.Accounts.Social;
-using Growr.Host.Integrations;
-using Growr.Host.Node;
-using Growr.Host.Rails;
-using Growr.Host.Texts;
+using Growr.Features.Accounts;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Accounts.Social;
+using Growr.Features.Core.Work;
+using Growr.Features.Integrations;
+using Growr.Features.Rails;
+using Growr.Features.Texts;
+using Growr.Node.Storage;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 using Microsoft.EntityFrameworkCore.Storage.ValueConversion;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Core.Store;
 
 /// <summary>
-/// Users, their sessions and their locks as tables. Only types every database has: texts, whole numbers, bytes and truth values, with
+/// The tables of all features. Only types every database has: texts, whole numbers, bytes and truth values, with
 /// instants as milliseconds and enumerations as their upper-snake names. So the tables are the same in SQLite and PostgreSQL.
 /// </summary>
 internal sealed class AccountsDb(DbContextOptions<AccountsDb> options) : DbContext(options)
 {
+    private readonly NodeFeatures _features = options.FindExtension<FeatureModel>()!.Features;
     private readonly List<Func<Task>> _statements = [];
 
-    public DbSet<UserRow> Users => Set<UserRow>();
-    public DbSet<SessionRow> Sessions => Set<SessionRow>();
-    public DbSet<RefreshRow> RefreshTokens => Set<RefreshRow>();
-    public DbSet<LockRow> Locks => Set<LockRow>();
-    public DbSet<RecoveryRow> RecoveryCodes => Set<RecoveryRow>();
     public DbSet<AuditRow> Audit => Set<AuditRow>();
-    public DbSet<SocialRow> SocialAccounts => Set<SocialRow>();
-    public DbSet<CommandRow> Commands => Set<CommandRow>();
-    public DbSet<DispatchRow> Dispatches => Set<DispatchRow>();
-    public DbSet<IdentityRow> Identities => Set<IdentityRow>();
-    public DbSet<SubjectRow> Subjects => Set<SubjectRow>();
-    public DbSet<SentRow> SentMessages => Set<SentRow>();
-    public DbSet<HelpRow> HelpRequests => Set<HelpRow>();
     public DbSet<FollowerRow> Followers => Set<FollowerRow>();
-    public DbSet<RailRow> Rails => Set<RailRow>();
-    public DbSet<RailItemRow> RailItems => Set<RailItemRow>();
-    public DbSet<TextRow> Texts => Set<TextRow>();
-    public DbSet<ApiKeyRow> ApiKeys => Set<ApiKeyRow>();
-    public DbSet<WebhookRow> Webhooks => Set<WebhookRow>();
-    public DbSet<WebhookMessageRow> WebhookMessages => Set<WebhookMessageRow>();
 
-    public static DbContextOptions<AccountsDb> Sqlite(string connectionString) => Options(new DbContextOptionsBuilder<AccountsDb>().UseSqlite(connectionString));
+    public static DbContextOptions<AccountsDb> Sqlite(NodeFeatures features, string connectionString) =>
+        Options(features, new DbContextOptionsBuilder<AccountsDb>().UseSqlite(connectionString));
 
-    public static DbContextOptions<AccountsDb> PostgreSql(string connectionString) => Options(new DbContextOptionsBuilder<AccountsDb>().UseNpgsql(connectionString));
+    public static DbContextOptions<AccountsDb> PostgreSql(NodeFeatures features, string connectionString) =>
+        Options(features, new DbContextOptionsBuilder<AccountsDb>().UseNpgsql(connectionString));
 
-    private static DbContextOptions<AccountsDb> Options(DbContextOptionsBuilder<AccountsDb> database) => database
+    private static DbContextOptions<AccountsDb> Options(
+        NodeFeatures features, DbContextOptionsBuilder<AccountsDb> database) => (DbContextOptions<AccountsDb>)database
         // Migrations are written by hand for every database alike; a test compares what they make with the model.
         .ConfigureWarnings(warnings => warnings.Ignore(RelationalEventId.PendingModelChangesWarning))
-        .Options;
+        .Options.WithExtension(new FeatureModel(features));
 
     /// <summary>Whether there is anything to store.</summary>
     public bool HasChanges => _statements.Count > 0 || ChangeTracker.HasChanges();
@@ -110,130 +98,15 @@ internal sealed class AccountsDb(DbContextOptions<AccountsDb> options) : DbConte
 
     protected override void OnModelCreating(ModelBuilder modelBuilder)
     {
-        modelBuilder.Entity<UserRow>(user =>
-        {
-            user.ToTable("users").HasKey(row => row.Id);
-            user.HasIndex(row => row.ContactHash).IsUnique();
-            user.HasIndex(row => row.TenantId);
-            user.HasIndex(row => row.AgentId);
-            user.HasIndex(row => row.MemberNumberHash).IsUnique();
-            user.Property(row => row.Version).IsConcurrencyToken();
-        });
-        modelBuilder.Entity<SessionRow>(session =>
-        {
-            session.ToTable("sessions").HasKey(row => row.Id);
-            session.HasIndex(row => row.UserId);
-            session.Property(row => row.Version).IsConcurrencyToken();
-        });
-        modelBuilder.Entity<RefreshRow>(token =>
-        {
-            token.ToTable("refresh_tokens").HasKey(row => row.Hash);
-            token.HasIndex(row => row.SessionId);
-            token.Property(row => row.IsUsed).IsConcurrencyToken();
-        });
-        modelBuilder.Entity<LockRow>(door =>
-        {
-            door.ToTable("locks").HasKey(row => row.Door);
-            door.HasIndex(row => row.ForgottenAt);
-            door.Property(row => row.Version).IsConcurrencyToken();
-        });
-        modelBuilder.Entity<RecoveryRow>(code =>
-        {
-            code.ToTable("recovery_codes").HasKey(row => row.Hash);
-            code.HasIndex(row => row.UserId);
-        });
-        modelBuilder.Entity<AuditRow>().ToTable("audit").HasKey(row => new { row.TenantId, row.Seq });
-        modelBuilder.Entity<SocialRow>(account =>
-        {
-            account.ToTable("social_accounts").HasKey(row => row.Hash);
-            account.HasIndex(row => row.UserId);
-        });
-        modelBuilder.Entity<CommandRow>(command =>
-        {
-            command.ToTable("commands").HasKey(row => row.Id);
-            command.HasIndex(row => row.At);
-        });
-        modelBuilder.Entity<IdentityRow>(identity =>
-        {
-            identity.ToTable("identities").HasKey(row => new { row.Hash, row.UserId });
-            identity.HasIndex(row => row.UserId);
-        });
-        modelBuilder.Entity<SubjectRow>(subject =>
-        {
-            subject.ToTable("subjects").HasKey(row => row.Hash);
-            subject.HasIndex(row => row.TenantId);
-            subject.HasIndex(row => row.UserId);
-        });
-        modelBuilder.Entity<SentRow>(sent =>
-        {
-            sent.ToTable("sent_messages").HasIndex(row => row.UserId);
-            sent.Property(row => row.Kind).HasConversion<string>();
-        });
-        modelBuilder.Entity<HelpRow>(help =>
-        {
-            help.ToTable("help_requests").HasIndex(row => new { row.TenantId, row.AnsweredAt });
-            help.Property(row => row.Kind).HasConversion<string>();
-        });
-        modelBuilder.Entity<FollowerRow>(follower =>
-        {
-            follower.ToTable("followers").HasKey(row => new { row.TenantId, row.Name });
-            follower.Property(row => row.Offset).IsConcurrencyToken();
-        });
-        modelBuilder.Entity<RailRow>(rail =>
-        {
-            rail.ToTable("rails").HasKey(row => new { row.TenantId, row.Provider });
-            rail.Property(row => row.Version).IsConcurrencyToken();
-        });
-        modelBuilder.Entity<RailItemRow>(item =>
-        {
-            item.ToTable("rail_items").HasKey(row => new { row.TenantId, row.Kind, row.Key });
-            item.HasIndex(row => new { row.TenantId, row.DueAt });
-            item.HasIndex(row => new { row.TenantId, row.IsListed });
-            item.Property(row => row.Version).IsConcurrencyToken();
-        });
-        modelBuilder.Entity<TextRow>(text =>
-        {
-            text.ToTable("texts").HasIndex(row => new { row.TenantId, row.DueAt });
-            text.Property(row => row.Kind).HasConversion<string>();
-        });
-        modelBuilder.Entity<ApiKeyRow>().ToTable("api_keys").HasIndex(row => row.TenantId);
-        modelBuilder.Entity<WebhookRow>(webhook =>
-        {
-            webhook.ToTable("webhooks").HasIndex(row => row.TenantId);
-            webhook.Property(row => row.Version).IsConcurrencyToken();
-        });
-        modelBuilder.Entity<WebhookMessageRow>(message =>
-        {
-            message.ToTable("webhook_messages").HasKey(row => new { row.WebhookId, row.Offset });
-            message.HasIndex(row => new { row.WebhookId, row.LoanKey, row.Offset });
-        });
-        modelBuilder.Entity<DispatchRow>(dispatch =>
-        {
-            dispatch.ToTable("dispatches").HasKey(row => row.UserId);
-            dispatch.HasIndex(row => row.DueAt);
-            dispatch.Property(row => row.Version).IsConcurrencyToken();
-        });
+        foreach (var table in _features.All<TableForm>()) table.Apply(modelBuilder);
     }
 
     protected override void ConfigureConventions(ModelConfigurationBuilder configurationBuilder)
     {
         configurationBuilder.Properties<DateTimeOffset>().HaveConversion<InstantConverter>();
-        configurationBuilder.Properties<Actors.Tenancy.UserType>().HaveConversion<NameConverter<Actors.Tenancy.UserType>>();
-        configurationBuilder.Properties<Actors.Tenancy.UserStatus>().HaveConversion<NameConverter<Actors.Tenancy.UserStatus>>();
-        configurationBuilder.Properties<Notice>().HaveConversion<NameConverter<Notice>>();
-        configurationBuilder.Properties<Channel>().HaveConversion<NameConverter<Channel>>();
-        configurationBuilder.Properties<SessionEnd>().HaveConversion<NameConverter<SessionEnd>>();
+        foreach (var column in _features.All<ColumnForm>()) column.Apply(configurationBuilder);
     }
 
     private sealed class InstantConverter()
         : ValueConverter<DateTimeOffset, long>(at => at.ToUnixTimeMilliseconds(), stored => DateTimeOffset.FromUnixTimeMilliseconds(stored));
-
-    private sealed class NameConverter<TEnum>() : ValueConverter<TEnum, string>(value => Name(value), stored => Value(stored)) where TEnum : struct, Enum
-    {
-        private static readonly Dictionary<string, TEnum> ByName = Enum.GetValues<TEnum>().ToDictionary(Name);
-
-        private static string Name(TEnum value) => JsonNamingPolicy.SnakeCaseUpper.ConvertName(value.ToString());
-
-        private static TEnum Value(string stored) => ByName[stored];
-    }
 }

@@ -2,13 +2,14 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Security.Cryptography;
 using Growr.Actors.Common;
-using Growr.Host.Clustering;
+using Growr.Node.Clustering;
+using Growr.Node.Storage;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Npgsql;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Core.Store;
 
 /// <summary>
 /// The file <c>accounts.db</c> of a data folder, or the tables of a PostgreSQL. Work is done in units that are stored
@@ -33,29 +34,36 @@ internal sealed class AccountsStore : IDisposable
         if (file is not null) _writer = new AccountsWriter(new AccountsDb(options));
     }
 
+    private string? Server { get; init; }
+
     /// <summary>Whether other processes change the same tables.</summary>
     public bool IsShared => _fence is not null && _holder is null;
 
-    /// <summary>Opens the file or the database; makes the tables, or brings them to the form of this version.</summary>
+    /// <summary>The store in a file or a database; <see cref="MigrateAsync"/> comes before its first use.</summary>
+    /// <param name="features">Whose tables it has.</param>
     /// <param name="folder">Where the file is.</param>
     /// <param name="database">Connection string of a PostgreSQL, instead of the file.</param>
     /// <param name="holder">By what the PostgreSQL knows this process: nothing is stored once it knows another one.
     /// Null where nobody else comes, and for members of a cluster.</param>
     /// <param name="fence">For a member of a cluster.</param>
-    public static async Task<AccountsStore> OpenAsync(
+    public static AccountsStore Of(NodeFeatures features,
         string folder, string? database = null, string? holder = null, SealingFence? fence = null)
     {
-        var file = database is null ? $"{SqlJournal.Open(Path.Combine(folder, FileName))};Default Timeout={BusySecondsMax}" : null;
-        var options = database is null ? AccountsDb.Sqlite(file!) : AccountsDb.PostgreSql(database);
-        var store = new AccountsStore(file, options, holder, fence);
-        await using var db = store.Db();
-        if (!(await db.Database.GetPendingMigrationsAsync()).Any()) return store;
+        var file = database is null ? $"{SqlJournal.Open(Path.Combine(folder, TenantTables.AccountsFile))};Default Timeout={BusySecondsMax}" : null;
+        var options = database is null ? AccountsDb.Sqlite(features, file!) : AccountsDb.PostgreSql(features, database);
+        return new AccountsStore(file, options, holder, fence) { Server = database };
+    }
+
+    /// <summary>Makes the tables, or brings them to the form of this version.</summary>
+    public async Task MigrateAsync()
+    {
+        await using var db = Db();
+        if (!(await db.Database.GetPendingMigrationsAsync()).Any()) return;
         // EF Core locks a file by a row in this table, waits for it without a limit, and leaves it behind when the
         // process is killed. The data folder has one process, so a lock that is there now belongs to a dead one.
-        if (file is not null) await db.Database.ExecuteSqlRawAsync("DROP TABLE IF EXISTS \"__EFMigrationsLock\"");
-        await using var turn = database is null ? null : await TurnAsync(database);
+        if (_file is not null) await db.Database.ExecuteSqlRawAsync("DROP TABLE IF EXISTS \"__EFMigrationsLock\"");
+        await using var turn = Server is null ? null : await TurnAsync(Server);
         await db.Database.MigrateAsync();
-        return store;
     }
 
     /// <summary>Waits until no other process brings the tables to their form.</summary>
@@ -118,10 +126,10 @@ internal sealed class AccountsStore : IDisposable
             try { return await TryAsync(work, hasLost: conflicts > 0); }
             catch (Exception fault) when (StorageFaults.Of(fault) is { } kind)
             {
-                var isLong = Stopwatch.GetElapsedTime(began) > GapMax;
+                var isLong = Stopwatch.GetElapsedTime(began) > StorageFaults.GapMax;
                 if (kind == StorageFault.Failure || kind == StorageFault.Gap && isLong) throw new StorageException(fault);
                 if (kind == StorageFault.Conflict && ++conflicts == TriesMax) throw;
-                if (kind == StorageFault.Gap) await Task.Delay(GapWait);
+                if (kind == StorageFault.Gap) await Task.Delay(StorageFaults.GapWait);
             }
             // Another member has sealed it with a new key since it was read, and destroyed the old one.
             catch (CryptographicException) when (_fence is not null && !isReadAgain) { isReadAgain = true; }
@@ -169,15 +177,9 @@ internal sealed class AccountsStore : IDisposable
         return db;
     }
 
-    internal const string FileName = "accounts.db";
-
     // Each try loses to somebody who succeeded, and who has lost waits for a turn, so a few are enough.
     private const int TriesMax = 8;
 
     // Another program has the file, such as a backup. As long as the journal waits.
     private const int BusySecondsMax = 8;
-
-    // A server that is restarted is back within seconds.
-    internal static readonly TimeSpan GapMax = TimeSpan.FromSeconds(6);
-    internal static readonly TimeSpan GapWait = TimeSpan.FromMilliseconds(200);
 }

@@ -2,7 +2,7 @@ using System.Threading.Channels;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Storage;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Core.Store;
 
 /// <summary>
 /// The one writer of <c>accounts.db</c>, as the journal has one: whatever waits goes to the file in one commit. SQLite

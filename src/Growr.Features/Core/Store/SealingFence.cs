@@ -1,10 +1,11 @@
 using System.Data.Common;
 using Growr.Actors.Common;
-using Growr.Host.Clustering;
-using Growr.Host.Custody;
+using Growr.Features.Accounts;
+using Growr.Node.Clustering;
+using Growr.Node.Custody;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Core.Store;
 
 /// <summary>
 /// Keeps members of a cluster from storing what is sealed with an old data key while another member replaces that key:
@@ -15,17 +16,13 @@ namespace Growr.Host.Accounts;
 /// <param name="ring">The keys as this member knows them.</param>
 internal sealed class SealingFence(KeyRing ring)
 {
-    /// <summary>Makes the table, where there is none.</summary>
-    public static void MakeTable(DbConnection connection) =>
-        connection.Run("CREATE TABLE IF NOT EXISTS growr_sealing (tenant text PRIMARY KEY, oldest integer NOT NULL)");
-
     /// <summary>To be called first in a transaction that stores the changes of a unit of work.</summary>
     /// <exception cref="DbUpdateConcurrencyException">One is sealed with a key that is being replaced. Now this member
     /// knows the new one, and the unit can be done again.</exception>
     public async Task EnterAsync(AccountsDb db)
     {
         var used = (
-            from entry in db.ChangeTracker.Entries<UserRow>()
+            from entry in db.ChangeTracker.Entries<ISealedRow>()
             where entry.State is EntityState.Added or EntityState.Modified
             from column in entry.Properties
             where entry.State == EntityState.Added || column.IsModified

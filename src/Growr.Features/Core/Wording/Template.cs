@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Growr.Host.Wording;
+namespace Growr.Features.Core.Wording;
 
 /// <summary>A text with holes, written {0}, {1} and so on.</summary>
 internal sealed partial class Template

@@ -2,7 +2,7 @@ using System.Collections.Frozen;
 using System.Text.Json;
 using Growr.Actors.Common;
 
-namespace Growr.Host.Wording;
+namespace Growr.Features.Core.Wording;
 
 /// <summary>
 /// Says the node's messages in a language. Rules write English, and events keep it; so a message is recognized by its

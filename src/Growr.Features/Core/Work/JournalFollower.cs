@@ -1,8 +1,9 @@
 using System.Collections.Concurrent;
 using Growr.Actors.Common;
-using Growr.Host.Accounts;
+using Growr.Features.Core.Store;
+using Growr.Node.Running;
 
-namespace Growr.Host.Node;
+namespace Growr.Features.Core.Work;
 
 /// <summary>
 /// Turns the events of each organization into rows of tables, once: the rows are stored together with how far the

@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Core.Store.Migrations;
 
 /// <summary>The first tables. Names no type of a particular database, so that each makes its own of them. Never changed; a further one follows it.</summary>
 [DbContext(typeof(AccountsDb))]

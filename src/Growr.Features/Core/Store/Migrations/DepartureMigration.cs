@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Core.Store.Migrations;
 
 /// <summary>The address for a provider's reports that a former admin may know.</summary>
 [DbContext(typeof(AccountsDb))]

@@ -1,8 +1,7 @@
-using Growr.Host.Accounts;
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
-namespace Growr.Host.Integrations;
+namespace Growr.Features.Core.Store.Migrations;
 
 /// <summary>API keys and webhooks.</summary>
 [DbContext(typeof(AccountsDb))]

@@ -1,7 +1,8 @@
+using Growr.Features.Accounts;
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Core.Store.Migrations;
 
 /// <summary>What an organization's own list says of its members, and by which number it knows them.</summary>
 [DbContext(typeof(AccountsDb))]

@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Core.Store.Migrations;
 
 /// <summary>Letters that hold no code.</summary>
 [DbContext(typeof(AccountsDb))]

@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Core.Store.Migrations;
 
 /// <summary>When a PIN was replaced, and when the code ends that who signs in by phone is sent.</summary>
 [DbContext(typeof(AccountsDb))]

@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Core.Store.Migrations;
 
 /// <summary>Providers of mobile money with what waits for them, and text messages that wait.</summary>
 [DbContext(typeof(AccountsDb))]

@@ -1,7 +1,8 @@
+using Growr.Features.Accounts;
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Core.Store.Migrations;
 
 /// <summary>Why a user is blocked or was let in again, and what an investor says of himself.</summary>
 [DbContext(typeof(AccountsDb))]

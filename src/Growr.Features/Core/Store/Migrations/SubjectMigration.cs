@@ -1,7 +1,7 @@
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Core.Store.Migrations;
 
 /// <summary>Which borrower a name in a project belongs to.</summary>
 [DbContext(typeof(AccountsDb))]

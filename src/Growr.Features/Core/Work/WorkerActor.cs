@@ -2,31 +2,29 @@ using Akka.Actor;
 using Akka.Event;
 using Growr.Actors.Common;
 
-namespace Growr.Host.Node;
+namespace Growr.Features.Core.Work;
 
 /// <summary>
 /// Decides when each line of work gets a round: after events that concern it, and when something is due. One round at a
 /// time for each line, so a slow one holds up no other. It keeps nothing that the tables lack.
 /// </summary>
-internal sealed class RoundsActor : ReceiveActor, IWithTimers
+internal sealed class WorkerActor : ReceiveActor, IWithTimers
 {
     private readonly Dictionary<string, Line> _lines = [];
     private readonly List<Rest> _resting = [];
     private readonly ILoggingAdapter _log = Context.GetLogger();
-    private readonly Rounds _work;
+    private readonly Worker _work;
     private IActorRef? _ending;
 
-    /// <param name="work">What is done.</param>
-    /// <param name="nextArrival">Ends when another organization has come here.</param>
-    public RoundsActor(Rounds work, Func<Task> nextArrival)
+    public WorkerActor(Worker work)
     {
         _work = work;
         Receive<Arrived>(arrived =>
         {
-            _ = nextArrival().PipeTo(Self, success: () => arrived);
+            _ = work.NextArrival().PipeTo(Self, success: () => arrived);
             Self.Tell(new Look());
         });
-        Receive<Look>(look => _ = work.Find().PipeTo(Self));
+        Receive<Look>(look => _ = work.FindAsync().PipeTo(Self));
         Receive<Wake[]>(found =>
         {
             Array.ForEach(found, Run);
@@ -106,7 +104,7 @@ internal sealed class RoundsActor : ReceiveActor, IWithTimers
     }
 
     /// <summary>A line may have something to do.</summary>
-    internal sealed record Wake(string Line, TenantId Tenant) : INoSerializationVerificationNeeded;
+    internal sealed record Wake(string Line, TenantId? Tenant = null) : INoSerializationVerificationNeeded;
 
     internal sealed record Rest(Wake Wake, TaskCompletionSource Rested) : INoSerializationVerificationNeeded;
 
@@ -119,7 +117,7 @@ internal sealed class RoundsActor : ReceiveActor, IWithTimers
 
     private sealed record Ran(Wake Wake, TimeSpan? Wait, Exception? Fault) : INoSerializationVerificationNeeded;
 
-    private sealed record Line(TenantId Tenant, bool IsRunning = false, bool IsWoken = false);
+    private sealed record Line(TenantId? Tenant, bool IsRunning = false, bool IsWoken = false);
 
     private static readonly TimeSpan AfterFault = TimeSpan.FromSeconds(5);
 
