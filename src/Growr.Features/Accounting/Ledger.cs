@@ -4,32 +4,32 @@ using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Payments;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Loans;
+using Growr.Features.Payments;
+using Growr.Features.Registers;
 
-namespace Growr.Host.Accounting;
+namespace Growr.Features.Accounting;
 
 /// <summary>The double-entry journal of an organization, made from its books as they are now.</summary>
-internal static class Ledger
+internal sealed class Ledger(GrowrNode node, UnmatchedPostings unmatched, OfficeRegisters registers)
 {
     /// <returns>All postings, in the order of their days.</returns>
-    public static async Task<List<Posting>> ReadAsync(LendingDesk desk, Organization organization)
+    public async Task<List<Posting>> ReadAsync(Organization organization)
     {
-        var (register, books) = (desk.Registers.Of(organization.Id), desk.Node.BooksOf(organization.Id));
+        var (register, books) = (registers.Of(organization.Id), node.BooksOf(organization.Id));
         await books.CaughtUpAsync();
-        var floats = await CashSlips.OfAsync(desk.Node, organization.Id,
+        var floats = await CashSlips.OfAsync(node, organization.Id,
             from person in (await register.PeopleAsync()).Values
             where person.Type is UserType.OriginatorAgent or UserType.OriginatorAdmin
             select person.Id);
         var booked = Of(
             books.Read("loans"), books.Read("payments"), books.Read("funding"),
-            floats.SelectMany(one => one.Deposits), await desk.Node.Dates.DaysOfAsync(organization));
+            floats.SelectMany(one => one.Deposits), await node.Dates.DaysOfAsync(organization));
         // Cash is drawn before it is paid out.
         return
         [
             .. floats.SelectMany(one => one.Withdrawals ?? []).Select(OfficePostings.OfWithdrawal).Concat(booked)
-                .Concat(await UnmatchedPostings.ReadAsync(desk, organization.Id, booked))
+                .Concat(await unmatched.ReadAsync(organization.Id, booked))
                 .OrderBy(posting => posting.On),
         ];
     }

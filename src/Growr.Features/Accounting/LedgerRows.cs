@@ -3,9 +3,9 @@ using Growr.Actors.Accounting;
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Projects;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Registers;
 
-namespace Growr.Host.Accounting;
+namespace Growr.Features.Accounting;
 
 /// <summary>Reads what the journal needs from rows of the books.</summary>
 internal static class LedgerRows

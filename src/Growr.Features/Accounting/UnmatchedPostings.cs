@@ -1,22 +1,22 @@
 using Growr.Actors.Accounting;
 using Growr.Actors.Common;
 using Growr.Actors.Rails;
-using Growr.Host.Rails;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Loans;
+using Growr.Features.Rails;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Accounting;
+namespace Growr.Features.Accounting;
 
 /// <summary>The postings of mobile money that waits for an admin. No book has it.</summary>
-internal static class UnmatchedPostings
+internal sealed class UnmatchedPostings(GrowrNode node, AccountsStore store)
 {
     /// <param name="desk">Of the node.</param>
     /// <param name="tenant">Whose.</param>
     /// <param name="booked">The postings of the books.</param>
-    public static async Task<List<Posting>> ReadAsync(LendingDesk desk, TenantId tenant, IEnumerable<Posting> booked)
+    public async Task<List<Posting>> ReadAsync(TenantId tenant, IEnumerable<Posting> booked)
     {
-        var (reports, postings) = (new RailReports(desk.Node, desk.Accounts), new List<Posting>());
-        var rows = await desk.Accounts.Store.DoAsync(db => db.RailItems.AsNoTracking()
+        var (reports, postings) = (new RailReports(node, desk.Accounts), new List<Posting>());
+        var rows = await store.DoAsync(db => db.RailItems.AsNoTracking()
             .Where(row => row.TenantId == tenant.Value && row.IsListed && row.Kind == EntityKinds.Arrivals)
             .ToListAsync());
         if (rows is [])
@@ -25,7 +25,7 @@ internal static class UnmatchedPostings
         var repaid = booked.ToLookup(
             posting => Arrival.Behind(new(tenant, EntityKinds.Payments, posting.Document)), posting => posting.On);
         foreach (var id in rows.Select(row => row.Entity()))
-            if (await desk.Node.Entities.Query<ArrivalView>(new GetArrival(id)) is { Facts: var facts } arrival
+            if (await node.Entities.Query<ArrivalView>(new GetArrival(id)) is { Facts: var facts } arrival
                 && OfficePostings.IsWaiting(arrival) && !await reports.IsEnteredByHandAsync(tenant, facts.Proof))
                 postings.Add(
                     OfficePostings.Of(arrival, repaid[id].Append(await reports.DayAsync(tenant, facts.At)).Max()));

@@ -1,9 +1,10 @@
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>The tokens of a session. They are shown only once.</summary>
 /// <param name="AccessToken">Opens the API: send it with each request as `Authorization: Bearer TOKEN`.</param>

@@ -1,9 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Accounts.Delivery;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Invites a person: admins, investors and operators by e-mail address, agents and borrowers by phone number. The node
@@ -22,11 +23,11 @@ internal sealed record AddMember(NewMember Member) : Command<Invited>
             throw new RefusedError(Codes.NotFound, "No such organization.", "member.organizationId");
         if (call.Node.IsSuspended(tenant))
             throw new RefusedError(Suspension.Refusal);
-        var contact = Member.ContactIn(call.Accounts.CountryOf(tenant));
+        var contact = Member.ContactIn(call.Node.CountryOf(tenant));
         if (contact.IsPhone)
-            contact = (await call.Accounts.Users.KnownAsync(contact.Value))!;
+            contact = (await call.Get<UserAccounts>().KnownAsync(contact.Value))!;
         call.RequireReleaseFor(Member.Type);
-        var invited = (await call.Accounts.Invitations.InviteAsync(
+        var invited = (await call.Get<Invitations>().InviteAsync(
             Member.Type, tenant, Member.CheckedName, contact, NewMember.CheckedLocale(Member.Locale), call.User,
             call.InviterTo(tenant), call.Command, call.Scope == Scope.BorrowersToInvite ? call.User : null,
             mayKnowAll: call.Scope == Scope.AdminsOfAnyOrganization)).OrThrow();

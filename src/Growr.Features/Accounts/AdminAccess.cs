@@ -1,9 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Accounts.Delivery;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>What use cases share about the accounts of admins.</summary>
 internal static class AdminAccess
@@ -21,6 +21,6 @@ internal static class AdminAccess
     /// <summary>Tells all admins of an organization what has happened to an account, if it is an admin's.</summary>
     public static Task TellAdminsAsync(this Call call, Notice notice, User about) =>
         about.Type == UserType.OriginatorAdmin
-            ? call.Accounts.TellAsync(notice, null, about.Tenant, call.Command)
+            ? call.Get<Outbox>().TellAsync(notice, null, about.Tenant, call.Command)
             : Task.CompletedTask;
 }

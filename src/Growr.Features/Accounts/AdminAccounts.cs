@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core.Store;
+using Growr.Node.Running;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>Keeps who has set up the accounts of staff, as <see cref="AdminAccount"/> needs it.</summary>
 internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, DoneCommands commands)

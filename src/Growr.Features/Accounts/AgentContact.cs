@@ -1,4 +1,4 @@
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>The agent whom a borrower can call for help.</summary>
 /// <param name="Name">Name of the agent.</param>

@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Assigns a borrower to an agent. Of all agents, only this one sees and handles the borrower's loans. An agent who
@@ -14,5 +15,5 @@ namespace Growr.Host.UseCases.Accounts;
 internal sealed record AssignBorrower(ActorId BorrowerId, ActorId? AgentId = null) : Command<User>
 {
     protected override async Task<User> RunAsync(Call call) =>
-        (await call.Accounts.Members.AssignAsync(call.Tenant, BorrowerId, AgentId, call.Command)).OrThrow();
+        (await call.Get<Members>().AssignAsync(call.Tenant, BorrowerId, AgentId, call.Command)).OrThrow();
 }

@@ -1,9 +1,13 @@
 using System.Collections.Concurrent;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
+using Growr.Node.Running;
+using Growr.Node.Storage;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>Keeps the locks of all doors. The rules are those of <see cref="SecretLock"/>.</summary>
 internal sealed class AttemptLimits(AccountsStore store, TimeProvider clock)

@@ -1,6 +1,6 @@
-using Growr.Host.Accounts;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>Something that was done, or refused.</summary>
 /// <param name="Seq">Number of the entry, from 1 without gaps.</param>

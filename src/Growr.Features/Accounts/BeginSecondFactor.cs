@@ -1,15 +1,16 @@
 using Growr.Actors.Common;
-using Growr.Host.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Makes a secret for an authenticator app. To replace an authenticator, send one of its codes or a recovery code.
 /// </summary>
-[OwnAccount]
+[OwnAccount, Essential]
 internal sealed record BeginSecondFactor(string? SecondFactor = null) : Command<Authenticator>
 {
     protected override async Task<Authenticator> RunAsync(Call call) =>
-        (await call.Accounts.SecondFactors.BeginAsync(
+        (await call.Get<SecondFactors>().BeginAsync(
             call.User, Input.Factor(SecondFactor, Codes.OtpInvalid), call.Command)).OrThrow();
 }

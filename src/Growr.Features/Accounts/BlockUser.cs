@@ -1,19 +1,19 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Accounts.Delivery;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>Blocks an account and ends all its sessions.</summary>
-[Needs(Act.ManageUsers)]
+[Needs(Act.ManageUsers), Essential]
 internal sealed record BlockUser(ActorId UserId, string Reason) : Command<User>
 {
     protected override async Task<User> RunAsync(Call call)
     {
         var user = await call.StepAsync(UserId, UserStep.Block, Reason);
         if (user.Type == UserType.Borrower)
-            await call.Accounts.TellAsync(Notice.AccessPaused, user.Id, user.Tenant, call.Command);
+            await call.Get<Outbox>().TellAsync(Notice.AccessPaused, user.Id, user.Tenant, call.Command);
         return user;
     }
 }

@@ -1,9 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Accounts.Delivery;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Changes a person's phone number or e-mail address, with the code that `requestContactChange` sent there. All
@@ -21,7 +21,7 @@ internal sealed record ChangeContact(ActorId UserId, string Contact, string Otp)
     {
         var (found, contact) = await call.NewContactAsync(UserId, Contact);
         call.RequireReleaseFor(found.Type);
-        var user = await call.EndingSessionsAsync(await call.Accounts.ContactChanges.ChangeAsync(
+        var user = await call.EndingSessionsAsync(await call.Get<ContactChanges>().ChangeAsync(
             found, contact, Input.Code(Otp), call.Command, call.AsAdmin()));
         await call.TellAdminsAsync(Notice.AdminMoved, user);
         return user;

@@ -1,4 +1,4 @@
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>A command about accounts that was carried out, with the keyed hash of what it said.</summary>
 internal sealed class CommandRow

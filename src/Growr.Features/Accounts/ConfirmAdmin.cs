@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Confirms that an admin's account belongs to the person it names, after another admin has invited, moved or reset it.
@@ -16,6 +17,6 @@ internal sealed record ConfirmAdmin(ActorId UserId) : Command<User>
     protected override async Task<User> RunAsync(Call call)
     {
         await call.OtherAsync(UserId, "You cannot confirm your own account. Ask another admin or an operator.");
-        return (await call.Accounts.Admins.ConfirmAsync(UserId, call.AsAdmin(), call.Command)).OrThrow();
+        return (await call.Get<AdminAccounts>().ConfirmAsync(UserId, call.AsAdmin(), call.Command)).OrThrow();
     }
 }

@@ -1,21 +1,21 @@
 using Growr.Actors.Common;
-using Growr.Host.Accounts;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Turns on an authenticator with its first code. From then on signing in needs one of its codes. All sessions end, and
 /// a new one begins. If the answer with the recovery codes is lost, sign in with a code and set up the authenticator
 /// again.
 /// </summary>
-[OwnAccount]
+[OwnAccount, Essential]
 internal sealed record ConfirmSecondFactor(string Code) : Command<SecondFactorView>
 {
     protected override async Task<SecondFactorView> RunAsync(Call call)
     {
         var codes = await call.EndingSessionsAsync(
-            await call.Accounts.SecondFactors.ConfirmAsync(call.User, Input.Factor(Code, Codes.OtpInvalid)!));
-        var session = await call.Accounts.Logins.BeginAsync(call.User, Proof.SecondFactor, call.Attempt);
+            await call.Get<SecondFactors>().ConfirmAsync(call.User, Input.Factor(Code, Codes.OtpInvalid)!));
+        var session = await call.Get<Logins>().BeginAsync(call.User, Proof.SecondFactor, call.Attempt);
         return new SecondFactorView([.. codes], session.Shown());
     }
 }

@@ -1,10 +1,13 @@
 using System.Security.Cryptography;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts.Delivery;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
+using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Another phone number or address for somebody who lost hers: a code that is sent there shows that she has it, and whoever still reads the old one hears of it before. Who may

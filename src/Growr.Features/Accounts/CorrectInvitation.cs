@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Corrects the phone number of an agent or borrower who has not registered yet, and invites the person by the new one.
@@ -16,14 +17,14 @@ internal sealed record CorrectInvitation(ActorId UserId, string Phone) : Command
 {
     protected override async Task<Invited> RunAsync(Call call)
     {
-        if (await call.Accounts.Users.FindAsync(UserId) is not { } found || !call.MayBlock(found))
+        if (await call.Get<UserAccounts>().FindAsync(UserId) is not { } found || !call.MayBlock(found))
             throw MemberAccess.NoSuchUser;
         if (!UserLifecycle.UsesPhone(found.Type))
             throw RefusedError.Invalid("userId", "This person is invited by e-mail address. Withdraw the invitation, "
                 + "and invite the right address.");
-        var typed = Input.NewPhone(Phone, call.Accounts.CountryOf(found.Tenant));
-        var phone = (await call.Accounts.Users.KnownAsync(typed.Value))!;
-        var corrected = (await call.Accounts.Members.CorrectPhoneAsync(found, phone, call.Command)).OrThrow();
-        return (await call.Accounts.Invitations.ResendAsync(corrected, call.Tenant, call.Command)).OrThrow();
+        var typed = Input.NewPhone(Phone, call.Node.CountryOf(found.Tenant));
+        var phone = (await call.Get<UserAccounts>().KnownAsync(typed.Value))!;
+        var corrected = (await call.Get<Members>().CorrectPhoneAsync(found, phone, call.Command)).OrThrow();
+        return (await call.Get<Invitations>().ResendAsync(corrected, call.Tenant, call.Command)).OrThrow();
     }
 }

@@ -1,8 +1,10 @@
 using Growr.Actors.Common;
-using Growr.Host.Custody;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
+using Growr.Node.Custody;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>Gives an organization another data key, under which everything about its people is sealed anew before the old one is destroyed.</summary>
 internal sealed class DataKeys(AccountsStore store, AccountKeys keys, PersonKeyFiles persons)

@@ -1,7 +1,8 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>Ends what an admin has set up, in the unit of work that removes or blocks the admin.</summary>
 internal static class Departure

@@ -1,14 +1,15 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>What is known of somebody who dials, before any PIN.</summary>
 [Anyone, ForDiallers]
 internal sealed record GreetDialler(ActorId Id) : Query<Greeting>
 {
-    protected override Task<Greeting> RunAsync(Call call) => call.Accounts.DialIns.GreetAsync(Id);
+    protected override Task<Greeting> RunAsync(Call call) => call.Get<DialIns>().GreetAsync(Id);
 }
 
 /// <summary>Signs somebody in for one dialogue.</summary>
@@ -16,7 +17,7 @@ internal sealed record GreetDialler(ActorId Id) : Query<Greeting>
 internal sealed record LoginByUssd(ActorId Id, string Pin) : WayIn<DialledIn>
 {
     protected override async Task<DialledIn> RunAsync(Call call) =>
-        (await call.Accounts.DialIns.SignInAsync(Id, Input.Pin(Pin))).OrThrow();
+        (await call.Get<DialIns>().SignInAsync(Id, Input.Pin(Pin))).OrThrow();
 }
 
 /// <summary>Takes the code of an invitation, or one for a new PIN.</summary>
@@ -24,7 +25,7 @@ internal sealed record LoginByUssd(ActorId Id, string Pin) : WayIn<DialledIn>
 internal sealed record ProveCodeByUssd(ActorId Id, string Otp) : WayIn<ProvenCode>
 {
     protected override async Task<ProvenCode> RunAsync(Call call) =>
-        (await call.Accounts.DialIns.ProveCodeAsync(Id, Input.Code(Otp))).OrThrow();
+        (await call.Get<DialIns>().ProveCodeAsync(Id, Input.Code(Otp))).OrThrow();
 }
 
 /// <summary>A PIN that is good enough, as it would be stored.</summary>
@@ -33,14 +34,14 @@ internal sealed record HashNewPin(ActorId Id, string Pin) : Query<string>
 {
     protected override Task<string> RunAsync(Call call) => SecretRules.PinFault(Input.NewPin(Pin)) is { } fault
         ? throw new RefusedError(fault)
-        : call.Accounts.Users.HashAsync(Id.Value, Input.NewPin(Pin));
+        : call.Get<UserAccounts>().HashAsync(Id.Value, Input.NewPin(Pin));
 }
 
 /// <summary>Whether a PIN is the one that <see cref="HashNewPin"/> was given.</summary>
 [Anyone, TakesSecret, ForDiallers]
 internal sealed record IsSamePin(ActorId Id, string Pin, string Hash) : Query<bool>
 {
-    protected override Task<bool> RunAsync(Call call) => call.Accounts.DialIns.IsSameAsync(Id, Input.NewPin(Pin), Hash);
+    protected override Task<bool> RunAsync(Call call) => call.Get<DialIns>().IsSameAsync(Id, Input.NewPin(Pin), Hash);
 }
 
 /// <summary>Stores a new PIN: of somebody with a code, who so registers, or of the caller.</summary>
@@ -54,9 +55,9 @@ internal sealed record ChoosePin(string Hash, ProvenCode? Code) : WayIn<DialledI
         else if (Code.Step == UserStep.Register && call.Node.IsSuspended(new(Code.Row.TenantId)))
             throw new RefusedError(Suspension.Refusal);
         var chosen = await call.EndingSessionsAsync(
-            await call.Accounts.DialIns.ChooseAsync(Code is null ? call.User : new(Code.Row.Id), Hash, Code));
+            await call.Get<DialIns>().ChooseAsync(Code is null ? call.User : new(Code.Row.Id), Hash, Code));
         return chosen.User.Type == UserType.Borrower && Code?.Step == UserStep.Register
-            ? chosen with { User = await call.Desks.Borrowers.BeginAsync(chosen.User) }
+            ? chosen with { User = await call.Get<Borrowers>().BeginAsync(chosen.User) }
             : chosen;
     }
 }
@@ -66,5 +67,5 @@ internal sealed record ChoosePin(string Hash, ProvenCode? Code) : WayIn<DialledI
 internal sealed record ProvePin(string Pin) : Query<User>
 {
     protected override async Task<User> RunAsync(Call call) =>
-        (await call.Accounts.Logins.ProveAsync(call.User, Input.Pin(Pin))).OrThrow();
+        (await call.Get<Logins>().ProveAsync(call.User, Input.Pin(Pin))).OrThrow();
 }

@@ -1,7 +1,10 @@
 using Growr.Actors.Common;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
+using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// The commands about accounts of the last thirty days. One is noted in the unit of work that carries it out, so that neither is stored without the other; refusals are not noted,

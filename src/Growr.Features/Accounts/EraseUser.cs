@@ -1,13 +1,14 @@
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Rails;
-using Growr.Host.UseCases.Funding;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Payments;
+using Growr.Features.Core;
+using Growr.Features.Funding;
+using Growr.Features.Loans;
+using Growr.Features.Payments;
+using Growr.Features.Rails;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Erases a person for good, with their credit record: yourself, or with `userId` a person in your organization.
@@ -16,21 +17,21 @@ namespace Growr.Host.UseCases.Accounts;
 /// </summary>
 /// <param name="UserId">The person; by default yourself.</param>
 /// <param name="Secret">Your PIN or password, when you erase yourself.</param>
-[Needs(Act.ChangeUsers)]
+[Needs(Act.ChangeUsers), Essential]
 internal sealed record EraseUser(ActorId? UserId = null, string? Secret = null) : Command<ErasureReceipt>
 {
     protected override async Task<ErasureReceipt> RunAsync(Call call)
     {
-        var (accounts, found) = (call.Accounts, await call.SelfOrAsync(UserId));
+        var found = await call.SelfOrAsync(UserId);
         if (found.Status is UserStatus.Active or UserStatus.Blocked && await BondOfAsync(call, found) is { } bond)
             throw new RefusedError(Codes.IllegalState, bond);
-        if (found.Id == call.User && await accounts.Profiles.HasSecretAsync(found.Id))
-            (await accounts.Logins.ProveAsync(found.Id, Secret
+        if (found.Id == call.User && await call.Get<Profiles>().HasSecretAsync(found.Id))
+            (await call.Get<Logins>().ProveAsync(found.Id, Secret
                 ?? throw RefusedError.Invalid("secret", "Enter your PIN or password to erase your own account.")))
                     .OrThrow();
         var erased = found is { Type: UserType.Borrower, Status: not UserStatus.Erased }
             ? await EraseBorrowerAsync(call, found)
-            : await accounts.Profiles.EraseAsync(found.Id, call.Command);
+            : await call.Get<Profiles>().EraseAsync(found.Id, call.Command);
         return ErasureReceipt.Of(found, await call.EndingSessionsAsync(erased));
     }
 
@@ -43,7 +44,7 @@ internal sealed record EraseUser(ActorId? UserId = null, string? Secret = null) 
             when (await (await CashMovements.ReadAsync(call)).OfAsync(found.Id)).Any(cash => !cash.Held.IsZero) =>
             "This agent still holds cash. Bring it to the bank and enter it with `depositCash`, or have an admin "
                 + "remove the agent with `removeMember`.",
-        UserType.Investor when await call.Desks.Intents.IsInvestedAsync(found.Id) =>
+        UserType.Investor when await call.Get<IntentDesk>().IsInvestedAsync(found.Id) =>
             "This investor has a contract or capital in a project. Nothing can be erased until it is settled.",
         _ => null,
     };
@@ -52,35 +53,34 @@ internal sealed record EraseUser(ActorId? UserId = null, string? Secret = null) 
     private static async Task<Answer<(DateTimeOffset, IReadOnlyList<EntityId>)>> EraseBorrowerAsync(
         Call call, User borrower)
     {
-        (await call.Accounts.Profiles.RestrictAsync(borrower.Id, isRestricted: true)).OrThrow();
+        (await call.Get<Profiles>().RestrictAsync(borrower.Id, isRestricted: true)).OrThrow();
         // An application that had begun already is decided on first, and found here.
-        return await call.Lending.Applicants.RunAsync([borrower.Id.Value], async () =>
+        return await call.Get<ApplicantLocks>().RunAsync([borrower.Id.Value], async () =>
         {
-            if (await call.Accounts.Users.FindAsync(borrower.Id) is { IsRestricted: false })
+            if (await call.Get<UserAccounts>().FindAsync(borrower.Id) is { IsRestricted: false })
                 throw new RefusedError(Codes.Conflict, "The request to be erased was taken back meanwhile.");
             await EraseRecordAsync(call, borrower);
-            return await call.Accounts.Profiles.EraseAsync(borrower.Id, call.Command);
+            return await call.Get<Profiles>().EraseAsync(borrower.Id, call.Command);
         });
     }
 
     private static async Task EraseRecordAsync(Call call, User borrower)
     {
-        var loans = await call.Lending.LoansOfAsync(borrower.Tenant, borrower.Id);
-        if (loans.Any(LendingDesk.IsOpen))
+        var loans = await call.Get<LoanLookup>().LoansOfAsync(borrower.Tenant, borrower.Id);
+        if (loans.Any(LoanLookup.IsOpen))
             throw new RefusedError(Codes.IllegalState, "This borrower has an open loan. Nothing is erased and no new "
                 + "loan begins until it has ended. Ask again then, or take the request back with `withdrawErasure`.");
-        if (await call.Lending.IsAnyUnsettledAsync(loans))
+        if (await call.Get<FundedLoans>().IsAnyUnsettledAsync(loans))
             throw new RefusedError(Codes.IllegalState, "Money is still owed: the rest of a loan that was written off, "
                 + "or credit, cash-back or a deposit that the borrower has not got back. Nothing is erased and no new "
                 + "loan begins until it is paid. Ask again then, or take the request back with `withdrawErasure`.");
-        await new ErasedPayers(call.Lending, call.Desks.MobileMoney.Reports)
-            .ForgetAsync(borrower, [.. loans.Select(loan => loan.Key)]);
+        await call.Get<ErasedPayers>().ForgetAsync(borrower, [.. loans.Select(loan => loan.Key)]);
         var record = WalletGateway.IdOf(borrower.Tenant, borrower.Id);
-        call.Desks.OpenId.ForgetPerson(borrower.Tenant, borrower.Id);
-        await call.Desks.Histories.EndAsync(record, call.Command, call.User);
+        call.Get<OpenIdDesks>().ForgetPerson(borrower.Tenant, borrower.Id);
+        await call.Get<CreditHistories>().EndAsync(record, call.Command, call.User);
         // Also of a record that was erased: a cut may have left its key.
         if (await call.Node.Wallets.Find(record) is not null)
             (await call.Node.WalletMoves.EraseAsync(record, call.Command, call.User)).OrThrow();
-        await call.Lending.ForgetNamesAsync(borrower.Tenant, borrower.Id);
+        await call.Get<LoanLookup>().ForgetNamesAsync(borrower.Tenant, borrower.Id);
     }
 }

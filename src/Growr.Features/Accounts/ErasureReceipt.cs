@@ -1,9 +1,8 @@
 using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>What was erased of a person, and what stays and why.</summary>
 /// <param name="UserId">The ID under which the remaining data is kept.</param>

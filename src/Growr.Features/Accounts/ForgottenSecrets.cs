@@ -2,10 +2,13 @@ using System.Security.Cryptography;
 using System.Text;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts.Delivery;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
+using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// New secrets for people who forgot theirs. A PIN takes two: whoever serves them asks for a code, which goes to their phone, and with it they choose; who may ask for whom is

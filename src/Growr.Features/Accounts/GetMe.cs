@@ -1,11 +1,11 @@
-using Growr.Host.Accounts;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>Your own account.</summary>
-[Named("me"), OwnAccount]
+[Named("me"), OwnAccount, Essential]
 internal sealed record GetMe : Query<User>
 {
     protected override async Task<User> RunAsync(Call call) =>
-        await call.Desks.Borrowers.WithDidAsync((await call.Accounts.Profiles.OpenAsync(call.User))!);
+        await call.Get<Borrowers>().WithDidAsync((await call.Get<Profiles>().OpenAsync(call.User))!);
 }

@@ -1,14 +1,15 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>The agent who visits you as a borrower, with a phone number to call; null if there is none.</summary>
 [Named("myAgent"), OwnAccount]
 internal sealed record GetMyAgent : Query<AgentContact?>
 {
     protected override async Task<AgentContact?> RunAsync(Call call) =>
-        (await call.Accounts.Users.FindAsync(call.User))?.AgentId is { } id
-        && await call.Accounts.Users.FindAsync(id) is { Status: UserStatus.Active, Phone: { } phone } agent
+        (await call.Get<UserAccounts>().FindAsync(call.User))?.AgentId is { } id
+        && await call.Get<UserAccounts>().FindAsync(id) is { Status: UserStatus.Active, Phone: { } phone } agent
             ? new AgentContact(agent.Name, phone)
             : null;
 }

@@ -1,4 +1,4 @@
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>A code that <c>growr operator recover</c> has made, good once and for an hour.</summary>
 internal interface IRecoveryCode

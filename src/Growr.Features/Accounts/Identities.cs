@@ -1,7 +1,9 @@
 using Growr.Actors.Common;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Knows accounts of one person in an organization from keyed hashes of what identity credentials say. They are in a table and not in the journal,

@@ -1,4 +1,4 @@
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>A keyed hash of what an identity credential says of a user; it tells nobody who that is.</summary>
 internal sealed class IdentityRow

@@ -1,7 +1,8 @@
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
+using Growr.Features.Core;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>What becomes of a row of a list of members.</summary>
 [JsonConverter(typeof(CodeEnumConverter<MemberOutcome>))]

@@ -1,4 +1,4 @@
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>An investor's legal identity, which contracts name. This is personal data and is never logged.</summary>
 public sealed record InvestorProfile

@@ -1,4 +1,4 @@
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>Data that stays when a person is erased.</summary>
 /// <param name="What">What it is, in words.</param>

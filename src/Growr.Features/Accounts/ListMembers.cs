@@ -3,11 +3,11 @@ using System.Globalization;
 using System.Text;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Integrations;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Core;
+using Growr.Features.Registers;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// The people of an organization, oldest first. Agents see the borrowers they visit. Operators see its admins, or all
@@ -48,7 +48,7 @@ internal sealed record ListMembers(
         if (Search is not null || OrderBy is not null || Descending)
             return await SearchAsync(call, organization, type, agent, contact);
         var first = this.Size();
-        var (found, count) = await call.Accounts.Members.ListAsync(
+        var (found, count) = await call.Get<Members>().ListAsync(
             organization, type, Status, agent, contact, PlaceAfter(), first + 1);
         var edges = found.Take(first).Select(one => new Edge<User>(CursorOf(one.Place), one.User));
         return new(this.PageOf(edges, found.Count > first), count);
@@ -60,7 +60,7 @@ internal sealed record ListMembers(
     {
         var (search, order) = (SearchText.Of(Search), OrderBy ?? MemberOrder.Came);
         var found = (
-            from one in (await call.Lending.Registers.Of(organization).PeopleAsync()).Values
+            from one in (await call.Get<OfficeRegisters>().Of(organization).PeopleAsync()).Values
             where (type is null || one.Type == type) && (Status is null || one.Status == Status)
                 && (agent is null || one.AgentId == agent) && (contact is null || one.Contact == contact.Value)
                 && search?.Fits(one, [], one.Number) != false
@@ -68,7 +68,7 @@ internal sealed record ListMembers(
             select new Listed<PersonEntry>(place, one.Id.Value, one)
         ).ToList();
         var page = await Listed<PersonEntry>.PageAsync(
-            this, $"{order}", Descending, found, one => call.Accounts.Users.FindAsync(one.Id));
+            this, $"{order}", Descending, found, one => call.Get<UserAccounts>().FindAsync(one.Id));
         return new(page, found.Count);
     }
 
@@ -78,8 +78,8 @@ internal sealed record ListMembers(
             return null;
         if (Contact.Contains('@', StringComparison.Ordinal))
             return Input.Email(Contact);
-        var country = call.Accounts.CountryOf(organization);
-        return await call.Accounts.Users.KnownAsync(Contact, country) ?? Input.Phone(Contact, country);
+        var country = call.Node.CountryOf(organization);
+        return await call.Get<UserAccounts>().KnownAsync(Contact, country) ?? Input.Phone(Contact, country);
     }
 
     private static UserType? OnlyType(Scope scope, TenantId organization) => scope switch

@@ -1,9 +1,11 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts.Delivery;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
+using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// The text messages that went to a borrower in the last 90 days, newest first and without their texts: for admins, and
@@ -16,14 +18,14 @@ internal sealed record ListMessages(ActorId UserId) : ListQuery<Page<SentMessage
     protected override async Task<Page<SentMessage>> RunAsync(Call call)
     {
         call.Needs(Scope.UsersOfOwnOrganization, Scope.AssignedBorrowers);
-        if (await call.Accounts.Users.FindAsync(UserId) is not { Type: UserType.Borrower } person
+        if (await call.Get<UserAccounts>().FindAsync(UserId) is not { Type: UserType.Borrower } person
             || !call.MayRead(person))
             throw RefusedError.NotFound("No such borrower.");
-        var rows = await call.Accounts.Store.DoAsync(db =>
+        var rows = await call.Get<AccountsStore>().DoAsync(db =>
             db.SentMessages.AsNoTracking().Where(row => row.UserId == UserId.Value).ToListAsync());
         return this.PageOf(
             rows, "message/",
-            row => $"{long.MaxValue - row.At.UtcTicks:D20}/{call.Accounts.Keys.Lookup("sent message", row.Id)[..16]}",
+            row => $"{long.MaxValue - row.At.UtcTicks:D20}/{call.Get<AccountKeys>().Lookup("sent message", row.Id)[..16]}",
             row => new SentMessage(row.Kind, row.At, row.IsTaken, row.Parts ?? 1));
     }
 }

@@ -1,9 +1,11 @@
-namespace Growr.Host.UseCases.Accounts;
+using Growr.Features.Core;
+
+namespace Growr.Features.Accounts;
 
 /// <summary>Your open sessions, oldest first.</summary>
 [Named("sessions"), OwnAccount]
 internal sealed record ListSessions : Query<IReadOnlyList<SessionView>>
 {
     protected override async Task<IReadOnlyList<SessionView>> RunAsync(Call call) =>
-        [.. (await call.Accounts.Logins.ListAsync(call.User)).Select(row => SessionView.Of(row, call.Caller))];
+        [.. (await call.Get<Logins>().ListAsync(call.User)).Select(row => SessionView.Of(row, call.Caller))];
 }

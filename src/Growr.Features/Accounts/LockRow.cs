@@ -1,4 +1,4 @@
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>The lock of one door, by the keyed hash of the contact it belongs to; contacts nobody has get one, too.</summary>
 internal sealed class LockRow

@@ -1,9 +1,12 @@
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Sessions;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
+using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Signs people in, renews their tokens and signs them out. A session is an actor while it is used (<see cref="IdentitySession"/>) and a

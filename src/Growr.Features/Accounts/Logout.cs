@@ -1,14 +1,15 @@
-using Growr.Host.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>Ends this session.</summary>
-[OwnAccount]
+[OwnAccount, Essential]
 internal sealed record Logout : Command<bool>
 {
     protected override async Task<bool> RunAsync(Call call)
     {
-        (await call.Accounts.Logins.EndAsync(call.User, call.Caller.Session!, SessionEnd.SignedOut)).OrThrow();
+        (await call.Get<Logins>().EndAsync(call.User, call.Caller.Session!, SessionEnd.SignedOut)).OrThrow();
         return true;
     }
 }

@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>The people whom a caller may handle. Others are not known here, as far as the caller can tell.</summary>
 internal static class MemberAccess
@@ -28,7 +29,7 @@ internal static class MemberAccess
     /// <exception cref="RefusedError">NOT_FOUND; ILLEGAL_STATE with the given text for oneself.</exception>
     public static async Task<User> OtherAsync(this Call call, ActorId id, string notOneself)
     {
-        if (await call.Accounts.Users.FindAsync(id) is not { } found || !call.MayBlock(found))
+        if (await call.Get<UserAccounts>().FindAsync(id) is not { } found || !call.MayBlock(found))
             throw NoSuchUser;
         return id == call.User ? throw new RefusedError(Codes.IllegalState, notOneself) : found;
     }
@@ -36,7 +37,7 @@ internal static class MemberAccess
     /// <summary>Somebody whose profile the caller may change; by default the caller.</summary>
     /// <exception cref="RefusedError">NOT_FOUND.</exception>
     public static async Task<User> SelfOrAsync(this Call call, ActorId? id) =>
-        await call.Accounts.Users.FindAsync(id ?? call.User) is { } found
+        await call.Get<UserAccounts>().FindAsync(id ?? call.User) is { } found
             && (found.Id == call.User || call.MayRead(found))
             ? found
             : throw NoSuchUser;
@@ -47,7 +48,7 @@ internal static class MemberAccess
         var user = await call.OtherAsync(
             id, "You cannot change your own phone number or e-mail address. Ask another admin or an operator.");
         return (user, UserLifecycle.UsesPhone(user.Type)
-            ? Input.NewPhone(contact, call.Accounts.CountryOf(user.Tenant))
+            ? Input.NewPhone(contact, call.Node.CountryOf(user.Tenant))
             : Input.Email(contact));
     }
 
@@ -61,6 +62,6 @@ internal static class MemberAccess
     {
         await call.OtherAsync(id, "You cannot block or unblock yourself.");
         return await call.EndingSessionsAsync(
-            await call.Accounts.Users.StepAsync(id, step, Input.Words(reason), call.Command));
+            await call.Get<UserAccounts>().StepAsync(id, step, Input.Words(reason), call.Command));
     }
 }

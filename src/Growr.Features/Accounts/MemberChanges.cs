@@ -1,7 +1,8 @@
 using Growr.Actors.Common;
+using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Tells who keeps an organization's people in memory which of them changed. Rows stay when people go, and each change

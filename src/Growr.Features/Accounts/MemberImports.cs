@@ -1,10 +1,12 @@
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts.Delivery;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Takes over the members that an organization had before: each gets an account as by an invitation, and chooses a PIN

@@ -1,8 +1,11 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
+using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>The people of an organization: listed in the order in which they came, and let go. Who may do so is decided before.</summary>
 internal sealed class Members(AccountsStore store, AccountKeys keys, UserAccounts users, DoneCommands commands, TimeProvider clock)

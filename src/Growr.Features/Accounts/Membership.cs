@@ -1,4 +1,4 @@
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>What an organization's own list says of a member, as it was brought here.</summary>
 /// <param name="Number">By which the organization knows the member; 1 to 40 characters.</param>

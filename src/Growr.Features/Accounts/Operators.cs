@@ -1,8 +1,11 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
+using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>How people who run the node come in besides being invited by one another: the first by the setup code, and whoever has the data folder by a recovery code.</summary>
 internal sealed class Operators(AccountsStore store, AccountKeys keys, UserAccounts users, AttemptLimits doors, IRecoveryCode recovery, TimeProvider clock)

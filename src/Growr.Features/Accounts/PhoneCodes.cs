@@ -1,8 +1,11 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts.Delivery;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
+using Growr.Node.Running;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Where this node sends text messages, who signs in with a PIN shows a code, too, which goes to that phone: a PIN is short, so whoever tries the usual ones at many

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Growr.Actors.Tenancy;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>What is new of somebody; what is null or empty stays as it is.</summary>
 /// <param name="Name">What the person is called.</param>

@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>Why somebody looks at a borrower's profile.</summary>
 [JsonConverter(typeof(CodeEnumConverter<ProfileReason>))]

@@ -2,9 +2,12 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
+using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>What is said of a user, until it is erased. Who may change it is decided before.</summary>
 internal sealed class Profiles(AccountsStore store, AccountKeys keys, UserAccounts users, DoneCommands commands, TimeProvider clock)

@@ -1,4 +1,4 @@
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>By what somebody has just proven who he is.</summary>
 internal enum Proof

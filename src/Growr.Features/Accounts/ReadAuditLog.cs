@@ -1,9 +1,8 @@
 using System.Globalization;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Integrations;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// The audit log of your organization, or of the node for its operators, oldest first. Each entry contains the hash of
@@ -27,7 +26,7 @@ internal sealed record ReadAuditLog(
             || after == long.MaxValue)
             throw Paging.NoCursor;
         var filter = new AuditFilter(Id, Action, From, Until);
-        var rows = await call.Accounts.Audit.ReadAsync(call.Tenant, after, first + 1, filter);
+        var rows = await call.Get<AuditLog>().ReadAsync(call.Tenant, after, first + 1, filter);
         var entries = rows.Take(first).Select(read => AuditEntry.Of(read.Row, read.IsIntact));
         return this.PageOf(entries.Select(entry => new Edge<AuditEntry>($"{entry.Seq}", entry)), rows.Count > first);
     }

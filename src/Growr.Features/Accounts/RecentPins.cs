@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using System.Text;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Knows a PIN again that was right within the last day, without the 30 ms of Argon2: dialogues are cut and dialled

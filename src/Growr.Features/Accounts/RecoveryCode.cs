@@ -4,7 +4,7 @@ using System.Text;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// By which whoever has the data folder comes back as an operator: a file beside the keys with the hash of a code, good once and for an hour. The node looks at it when

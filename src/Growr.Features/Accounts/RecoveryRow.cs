@@ -1,4 +1,4 @@
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>A recovery code that was not used yet, by its keyed hash.</summary>
 internal sealed class RecoveryRow

@@ -1,6 +1,8 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>Registers an invited borrower and starts their credit record.</summary>
 [TakesSecret]
@@ -8,9 +10,9 @@ internal sealed record RegisterBorrower(string Phone, string Otp, string Pin) : 
 {
     protected override async Task<SignedInView> RunAsync(Call call)
     {
-        var registered = await call.Accounts.Users.RegisterAsync(
+        var registered = await call.Get<UserAccounts>().RegisterAsync(
             await call.PhoneAsync(Phone), [UserType.Borrower], Input.Code(Otp), Input.NewPin(Pin), call.Attempt);
-        var user = await call.Desks.Borrowers.BeginAsync(registered.OrThrow());
+        var user = await call.Get<Borrowers>().BeginAsync(registered.OrThrow());
         var signedIn = await call.EnterAsync(user);
         return signedIn with { User = signedIn.User with { Did = user.Did } };
     }

@@ -1,8 +1,9 @@
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.UseCases.Tenancy;
+using Growr.Features.Core;
+using Growr.Features.Tenancy;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>Registers an invited investor. Contracts name the legal identity given in `profile`.</summary>
 [TakesSecret]

@@ -1,6 +1,8 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Registers a borrower, agent, admin or investor as whatever they were invited for. For clients that know only what
@@ -15,12 +17,12 @@ internal sealed record RegisterInvited(string Contact, string Otp, string Secret
     protected override async Task<SignedInView> RunAsync(Call call)
     {
         var isEmail = Contact.Contains('@', StringComparison.Ordinal);
-        var user = (await call.Accounts.Users.RegisterAsync(
+        var user = (await call.Get<UserAccounts>().RegisterAsync(
             isEmail ? Input.Email(Contact) : await call.PhoneAsync(Contact),
             isEmail ? [UserType.OriginatorAdmin, UserType.Investor] : [UserType.Borrower, UserType.OriginatorAgent],
             Input.Code(Otp), isEmail ? Secret : Input.NewPin(Secret), call.Attempt)).OrThrow();
         if (user.Type == UserType.Borrower)
-            await call.Desks.Borrowers.BeginAsync(user);
+            await call.Get<Borrowers>().BeginAsync(user);
         return await call.EnterAsync(user);
     }
 }

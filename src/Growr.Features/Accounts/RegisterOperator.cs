@@ -1,6 +1,8 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Registers a node operator: the first one with the setup code that `growr run` prints, others with the code of their
@@ -12,9 +14,9 @@ internal sealed record RegisterOperator(
 {
     protected override async Task<SignedInView> RunAsync(Call call)
     {
-        var (name, email, operators) = (NewMember.Checked(Name), Input.Email(Email), call.Accounts.Operators);
+        var (name, email, operators) = (NewMember.Checked(Name), Input.Email(Email), call.Get<Operators>());
         var locale = NewMember.CheckedLocale(Locale ?? NewMember.LocaleDefault);
-        if (call.Desks.Setup.IsRight(SetupCode))
+        if (call.Get<SetupCode>().IsRight(SetupCode))
             return await call.EnterAsync(
                 (await operators.RegisterFirstAsync(name, email, Password, locale, call.Attempt)).OrThrow());
         return await operators.RecoverAsync(SetupCode, name, email, Password, locale, call.Attempt) is { } recovered

@@ -1,6 +1,7 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>Registers an invited admin (with `email` and `password`) or agent (with `phone` and `pin`).</summary>
 [TakesSecret]

@@ -1,24 +1,24 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Removes a person from your organization, or withdraws an invitation. Operators can only withdraw invitations: of
 /// admins, investors and other operators. All sessions end, and the phone number or e-mail address can be invited
 /// again.
 /// </summary>
-[Needs(Act.ManageUsers)]
+[Needs(Act.ManageUsers), Essential]
 internal sealed record RemoveMember(ActorId UserId) : Command<User>
 {
     protected override async Task<User> RunAsync(Call call)
     {
-        var found = await call.Accounts.Users.FindAsync(UserId) ?? throw MemberAccess.NoSuchUser;
+        var found = await call.Get<UserAccounts>().FindAsync(UserId) ?? throw MemberAccess.NoSuchUser;
         var mayRemove = MembershipRules.MayRemove(call.Scope, call.Tenant, found.Tenant);
         if (!mayRemove && !call.MayBlock(found))
             throw MemberAccess.NoSuchUser;
         return await call.EndingSessionsAsync(
-            await call.Accounts.Members.RemoveAsync(UserId, isInvitationOnly: !mayRemove, call.Command));
+            await call.Get<Members>().RemoveAsync(UserId, isInvitationOnly: !mayRemove, call.Command));
     }
 }

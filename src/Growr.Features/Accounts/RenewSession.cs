@@ -1,12 +1,14 @@
-namespace Growr.Host.UseCases.Accounts;
+using Growr.Features.Core;
+
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Exchanges a refresh token for new tokens. Each one works once; if it is used again with another `commandId`, the
 /// session ends.
 /// </summary>
-[Named("refreshToken")]
+[Named("refreshToken"), Essential]
 internal sealed record RenewSession(string RefreshToken) : WayIn<SignedInView>
 {
     protected override async Task<SignedInView> RunAsync(Call call) =>
-        (await call.Accounts.Logins.RefreshAsync(RefreshToken, call.Command)).Shown();
+        (await call.Get<Logins>().RefreshAsync(RefreshToken, call.Command)).Shown();
 }

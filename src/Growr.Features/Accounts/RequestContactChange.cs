@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Starts to change a person's phone number or e-mail address. A code, valid for ten minutes, goes to the new one, and
@@ -18,6 +19,6 @@ internal sealed record RequestContactChange(ActorId UserId, string Contact) : Co
     protected override async Task<ContactCode> RunAsync(Call call)
     {
         var (user, contact) = await call.NewContactAsync(UserId, Contact);
-        return (await call.Accounts.ContactChanges.AskAsync(user, contact, call.Command)).OrThrow();
+        return (await call.Get<ContactChanges>().AskAsync(user, contact, call.Command)).OrThrow();
     }
 }

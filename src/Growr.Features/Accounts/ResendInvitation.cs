@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Makes a new code for a person who has not registered yet, at most three times a day. The old code stops working.
@@ -12,10 +13,10 @@ internal sealed record ResendInvitation(ActorId UserId) : Command<Invited>
 {
     protected override async Task<Invited> RunAsync(Call call)
     {
-        if (await call.Accounts.Users.FindAsync(UserId) is not { } found || !MayResend(call, found))
+        if (await call.Get<UserAccounts>().FindAsync(UserId) is not { } found || !MayResend(call, found))
             throw MemberAccess.NoSuchUser;
         call.RequireReleaseFor(found.Type);
-        return (await call.Accounts.Invitations.ResendAsync(
+        return (await call.Get<Invitations>().ResendAsync(
             found, call.InviterTo(found.Tenant), call.Command, call.AsAdmin())).OrThrow();
     }
 

@@ -1,21 +1,22 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Sends a code to a person who forgot their PIN, who then chooses a new one with `setPIN` within ten minutes. Admins
 /// can do this for people of their organization, agents for the borrowers they visit. If this node sends no text
 /// messages, an admin gets the code and hands it over.
 /// </summary>
-[Needs(Act.ManageUsers)]
+[Needs(Act.ManageUsers), Essential]
 internal sealed record ResetPIN(string Phone) : Command<PinReset>
 {
     protected override async Task<PinReset> RunAsync(Call call)
     {
-        var (country, secrets) = (call.Accounts.CountryOf(call.Tenant), call.Accounts.ForgottenSecrets);
-        var phone = await call.Accounts.Users.KnownAsync(Phone, country) ?? Input.Phone(Phone, country);
+        var (country, secrets) = (call.Node.CountryOf(call.Tenant), call.Get<ForgottenSecrets>());
+        var phone = await call.Get<UserAccounts>().KnownAsync(Phone, country) ?? Input.Phone(Phone, country);
         if (await secrets.FindAsync(call.Tenant, phone) is not { } found
             || !MembershipRules.MayResetPin(call.Scope, call.Tenant, found.Type, found.Tenant,
                 found.AgentId == call.User))

@@ -1,16 +1,16 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Accounts.Delivery;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Removes the authenticator and the recovery codes of a person who lost them. All sessions end, and the password alone
 /// opens the account until a new authenticator is set up. Admins can do this for people of their organization,
 /// operators for admins, investors and other operators.
 /// </summary>
-[Needs(Act.ManageUsers)]
+[Needs(Act.ManageUsers), Essential]
 internal sealed record ResetSecondFactor(ActorId UserId) : Command<User>
 {
     protected override async Task<User> RunAsync(Call call)
@@ -20,7 +20,7 @@ internal sealed record ResetSecondFactor(ActorId UserId) : Command<User>
             + "`beginSecondFactor` and one of your codes or recovery codes.");
         call.RequireReleaseFor(found.Type);
         var user = await call.EndingSessionsAsync(
-            await call.Accounts.SecondFactors.TakeAwayAsync(UserId, call.Command, call.AsAdmin()));
+            await call.Get<SecondFactors>().TakeAwayAsync(UserId, call.Command, call.AsAdmin()));
         await call.TellAdminsAsync(Notice.AdminReset, user);
         return user;
     }

@@ -1,14 +1,15 @@
-using Growr.Host.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>Ends one of your sessions. Its tokens stop working.</summary>
-[OwnAccount]
+[OwnAccount, Essential]
 internal sealed record RevokeSession(string Id) : Command<bool>
 {
     protected override async Task<bool> RunAsync(Call call)
     {
-        (await call.Accounts.Logins.EndAsync(call.User, Input.Id(Id), SessionEnd.Revoked)).OrThrow();
+        (await call.Get<Logins>().EndAsync(call.User, Input.Id(Id), SessionEnd.Revoked)).OrThrow();
         return true;
     }
 }

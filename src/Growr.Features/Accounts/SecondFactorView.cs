@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>The result of setting up an authenticator.</summary>
 /// <param name="RecoveryCodes">Codes that each work once instead of the authenticator. They are shown only

@@ -1,10 +1,13 @@
 using System.Security.Cryptography;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
+using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 using SimpleBase;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Authenticators of people who sign in with an address: set up in two steps, so that nobody shuts himself out with one that does not work. Each code is
@@ -13,9 +16,6 @@ namespace Growr.Host.Accounts;
 internal sealed class SecondFactors(AccountsStore store, AccountKeys keys, UserAccounts users, AttemptLimits doors, DoneCommands commands, TimeProvider clock)
 {
     public const int RecoveryCodes = 10;
-
-    /// <summary>Letters and digits of a recovery code.</summary>
-    public const int RecoveryLength = 12;
 
     /// <summary>Makes a secret for an authenticator. It counts for nothing until a code of it was shown.</summary>
     /// <param name="user">Whose.</param>
@@ -113,7 +113,7 @@ internal sealed class SecondFactors(AccountsStore store, AccountKeys keys, UserA
     private string Hash(string user, string code) => keys.Lookup($"recovery {user}", new string([.. code.Where(char.IsAsciiLetterOrDigit)]).ToUpperInvariant());
 
     /// <summary>60 bits: nobody guesses one, even if nobody counted his tries.</summary>
-    private static string NewRecovery() => string.Join('-', Base32.Crockford.Encode(RandomNumberGenerator.GetBytes(RecoveryBytes))[..RecoveryLength].Chunk(4).Select(part => new string(part)));
+    private static string NewRecovery() => string.Join('-', Base32.Crockford.Encode(RandomNumberGenerator.GetBytes(RecoveryBytes))[..Input.RecoveryCodeLength].Chunk(4).Select(part => new string(part)));
 
     private const int RecoveryBytes = 8;
 

@@ -1,9 +1,10 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using Growr.Actors.Common;
+using Growr.Features.Core;
 using NSec.Cryptography;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Argon2id over peppered PINs and passwords, off the threads that serve requests and a few at a time: each takes 19 MiB for some tens of

@@ -1,4 +1,4 @@
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>A session as far as it survives a restart: a family of refresh tokens, of which the last one is good once.</summary>
 internal sealed class SessionRow

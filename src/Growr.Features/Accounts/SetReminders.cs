@@ -1,11 +1,11 @@
-using Growr.Host.Accounts;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>Starts or stops your reminders by text message. Codes and receipts still come.</summary>
 /// <param name="AreWanted">False to stop them.</param>
-[OwnAccount]
+[OwnAccount, Essential]
 internal sealed record SetReminders(bool AreWanted) : Command<User>
 {
-    protected override Task<User> RunAsync(Call call) => call.Accounts.Profiles.SetRemindersAsync(call.User, AreWanted);
+    protected override Task<User> RunAsync(Call call) => call.Get<Profiles>().SetRemindersAsync(call.User, AreWanted);
 }

@@ -4,7 +4,7 @@ using System.Text;
 using Growr.Actors.Feeds;
 using Growr.Hypercore.Crypto;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// What the first operator proves that he may see this node's terminal with. Made anew at each start and kept in memory; worth nothing

@@ -3,9 +3,10 @@ using System.Buffers.Text;
 using System.Security.Cryptography;
 using Growr.Actors.Feeds;
 using Growr.Actors.Identity.Jose;
+using Growr.Features.Core.Store;
 using Growr.Hypercore.Crypto;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// A recovery code for a member of a cluster. It may come from the machine of another member, so it is known by the

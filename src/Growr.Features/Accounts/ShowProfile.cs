@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Shows a borrower's profile to an admin of their organization, or to the agent who visits them. The audit log notes
@@ -14,7 +15,7 @@ namespace Growr.Host.UseCases.Accounts;
 internal sealed record ShowProfile(ActorId UserId, ProfileReason Reason) : Command<User>
 {
     protected override async Task<User> RunAsync(Call call) =>
-        await call.Accounts.Profiles.OpenAsync(UserId) is { Type: UserType.Borrower } found && call.MayRead(found)
+        await call.Get<Profiles>().OpenAsync(UserId) is { Type: UserType.Borrower } found && call.MayRead(found)
             ? found
             : throw RefusedError.NotFound("No such borrower.");
 }

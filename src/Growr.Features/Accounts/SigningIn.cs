@@ -1,25 +1,26 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>What the ways in share.</summary>
 internal static class SigningIn
 {
     /// <summary>Where somebody comes from is not known yet, so the number needs its country code.</summary>
     public static async Task<Contact> PhoneAsync(this Call call, string phone) =>
-        await call.Accounts.Users.KnownAsync(phone) ?? Input.Phone(phone, country: null);
+        await call.Get<UserAccounts>().KnownAsync(phone) ?? Input.Phone(phone, country: null);
 
     /// <summary>Registers an invited person, and begins a session.</summary>
     public static async Task<SignedInView> RegisterAsync(
         this Call call, UserType type, Contact contact, string code, string secret, InvestorProfile? profile = null) =>
         await call.EnterAsync(
-            (await call.Accounts.Users.RegisterAsync(contact, [type], code, secret, call.Attempt, profile)).OrThrow());
+            (await call.Get<UserAccounts>().RegisterAsync(contact, [type], code, secret, call.Attempt, profile)).OrThrow());
 
     /// <summary>Begins a session for somebody who has just shown a code.</summary>
     public static async Task<SignedInView> EnterAsync(this Call call, User user) =>
-        (await call.Accounts.Logins.BeginAsync(user.Id, Proof.Registration, call.Attempt)).Shown();
+        (await call.Get<Logins>().BeginAsync(user.Id, Proof.Registration, call.Attempt)).Shown();
 
     public static SignedInView Shown(this Answer<SignedIn> answer) => SignedInView.Of(answer.OrThrow());
 
@@ -28,7 +29,7 @@ internal static class SigningIn
         this Call call, Answer<(T Result, IReadOnlyList<EntityId> Ended)> change)
     {
         var (result, ended) = change.OrThrow();
-        await call.Accounts.Logins.EndLiveAsync(ended);
+        await call.Get<Logins>().EndLiveAsync(ended);
         return result;
     }
 }

@@ -1,4 +1,4 @@
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Whose a borrower's name in a project is, by a keyed hash of that name: the table alone tells nobody which loans are

@@ -1,7 +1,9 @@
 using Growr.Actors.Common;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Finds the borrower behind the name she has in a project, without opening credit records. Only keyed hashes of names

@@ -1,8 +1,8 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>Opens a blocked account again.</summary>
 [Needs(Act.ManageUsers)]

@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Changes a person's name, language or profile: your own, or with `userId` that of a person in your organization. A
@@ -20,7 +21,7 @@ internal sealed record UpdateUser(UserTexts Changes, int ExpectedVersion, ActorI
         var found = await call.SelfOrAsync(UserId);
         var form = found.Type == UserType.Borrower ? call.Node.FindOrganization(found.Tenant)?.ProfileForm : null;
         var isOwn = found.Id == call.User;
-        var updated = (await call.Accounts.Profiles.UpdateAsync(
+        var updated = (await call.Get<Profiles>().UpdateAsync(
             found.Id, Changes.Checked(form, isOwn), form, ExpectedVersion, call.Command)).OrThrow();
         return isOwn ? updated : updated with { Profile = null };
     }

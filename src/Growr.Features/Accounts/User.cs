@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>A person with an account. This is personal data and is never logged.</summary>
 /// <param name="Id">ID of the account.</param>
@@ -19,6 +19,7 @@ namespace Growr.Host.Accounts;
 /// <param name="Version">Version of the profile, to send as `expectedVersion` with `updateUser`.</param>
 public sealed record User(
     ActorId Id, [property: JsonIgnore] TenantId Tenant, UserType Type, UserStatus Status, string Name, string? Email, string? Phone, string Locale, ActorId? AgentId, bool IsRestricted, long Version)
+    : IAuditedPerson
 {
     /// <summary>The organization the person belongs to; null for operators and investors.</summary>
     public TenantId? OrganizationId => Tenant == UserAccounts.NodeTenant ? null : Tenant;

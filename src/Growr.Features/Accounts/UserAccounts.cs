@@ -1,9 +1,12 @@
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
+using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Registers people with a code and a secret of their own, blocks them and lets them in again; <see cref="Invitations"/> come before. Who may do so to whom is

@@ -1,9 +1,10 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>One user. What tells who the person is is sealed; contacts are found by their keyed hashes.</summary>
-internal sealed class UserRow
+internal sealed class UserRow : ISealedRow
 {
     public required string Id { get; init; }
 
@@ -59,7 +60,7 @@ internal sealed class UserRow
     /// <summary>Why the user was blocked or let in again, sealed.</summary>
     public byte[]? StatusReason { get; set; }
 
-    /// <summary>An <see cref="Accounts.InvestorProfile"/>, sealed.</summary>
+    /// <summary>An <see cref="InvestorProfile"/>, sealed.</summary>
     public byte[]? InvestorProfile { get; set; }
 
     /// <summary>What a borrower said of herself, sealed: a list of <see cref="Actors.Tenancy.ProfileAnswer"/>.</summary>
@@ -69,7 +70,7 @@ internal sealed class UserRow
     public string? ConsentVersion { get; set; }
     public DateTimeOffset? ConsentAt { get; set; }
 
-    /// <summary>What the organization's own list says of a member: a <see cref="Accounts.Membership"/>, sealed.
+    /// <summary>What the organization's own list says of a member: a <see cref="Membership"/>, sealed.
     /// </summary>
     public byte[]? Membership { get; set; }
 

@@ -1,9 +1,10 @@
 using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>Changes to a person's profile. What you leave out stays as it is.</summary>
 internal sealed record UserTexts

@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Accounts;
+namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Takes back a request to be erased that an open loan has stopped, so that the borrower can apply for loans again. By
@@ -16,10 +17,10 @@ internal sealed record WithdrawErasure(ActorId? UserId = null) : Command<User>
     {
         var id = (await call.SelfOrAsync(UserId)).Id;
         // In the borrower's turn: an erasure that has begun is finished first, and found here.
-        return await call.Lending.Applicants.RunAsync([id.Value], async () =>
+        return await call.Get<ApplicantLocks>().RunAsync([id.Value], async () =>
             (await call.SelfOrAsync(id)).Status == UserStatus.Erased
                 ? throw new RefusedError(Codes.IllegalState,
                     "This person was erased already. To work with them again, invite them as a new member.")
-                : (await call.Accounts.Profiles.RestrictAsync(id, isRestricted: false)).OrThrow());
+                : (await call.Get<Profiles>().RestrictAsync(id, isRestricted: false)).OrThrow());
     }
 }

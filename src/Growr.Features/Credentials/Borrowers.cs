@@ -1,15 +1,15 @@
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Node;
-using Growr.Host.UseCases.Accounts;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Loans;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>Finds the credit record of whom a field is about.</summary>
-internal sealed class Borrowers(GrowrNode node, AccountServices accounts)
+internal sealed class Borrowers(GrowrNode node, UserAccounts users)
 {
     /// <summary>The record of the one who asks; begun now if there is none.</summary>
     /// <exception cref="RefusedError">NOT_FOUND: it was erased.</exception>
@@ -28,7 +28,7 @@ internal sealed class Borrowers(GrowrNode node, AccountServices accounts)
     /// <exception cref="RefusedError">NOT_FOUND: no borrower, or one of somebody else, as far as the caller can tell.</exception>
     public async Task<(EntityId Id, CreditRecordView Record)> OfAsync(Call call, ActorId borrower)
     {
-        var user = await accounts.Users.FindAsync(borrower);
+        var user = await users.FindAsync(borrower);
         return user is { Type: UserType.Borrower, Status: UserStatus.Active } && user.Tenant == call.Caller.Tenant
             && !call.IsOthers(user)
             ? await RecordAsync(user.Tenant, user.Id, call.Caller.User)

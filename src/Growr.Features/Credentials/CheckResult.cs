@@ -2,9 +2,9 @@ using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Projects;
-using Growr.Host.UseCases.Projects;
+using Growr.Features.Projects;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>A check that was made, with its result.</summary>
 /// <param name="Check">Number of the check, 1 to 16. The rule, number 10, has an entry for each of its parts.</param>

@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Core;
+using Growr.Features.Loans;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>Your DID in a project. It is always the same there, and a different one in each project.</summary>
 [Needs(Act.ReadNames)]
@@ -11,7 +12,7 @@ internal sealed record CreatePairwiseDid(ProjectKey ProjectKey) : Command<Pairwi
     protected override async Task<PairwiseName> RunAsync(Call call)
     {
         await call.ProjectAsync(ProjectKey);
-        using var names = await call.Desks.Borrowers.NamesAsync(await call.Desks.Borrowers.OwnAsync(call));
+        using var names = await call.Get<Borrowers>().NamesAsync(await call.Get<Borrowers>().OwnAsync(call));
         return new PairwiseName(names.In(ProjectKey), ProjectKey);
     }
 }

@@ -2,9 +2,11 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Core;
+using Growr.Features.Loans;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>
 /// Creates a request that says what a borrower must show for a loan of a project. It can be answered once, within ten
@@ -24,7 +26,7 @@ internal sealed record CreatePresentationRequest(ProjectKey ProjectKey, ActorId?
             return Shown(made.Nonce, made.Audience, made.Criteria, made.ExpiresAt);
         var criteria = (await call.ProjectAsync(ProjectKey)).Offer.EligibilityCriteria;
         var opened = (PresentationReplies.Opened)(await call.Node.Presentations.Open(
-            PresentationGateway.IdOf(call.Tenant, id), call.Command, call.User, Presenting.NonceOf(call.Accounts, id),
+            PresentationGateway.IdOf(call.Tenant, id), call.Command, call.User, Presenting.NonceOf(call.Get<AccountKeys>(), id),
             ProjectKey, criteria, person)).OrThrow();
         return Shown(opened.Nonce, opened.Audience, criteria, opened.ExpiresAt);
 
@@ -40,7 +42,7 @@ internal sealed record CreatePresentationRequest(ProjectKey ProjectKey, ActorId?
                 ? call.User
                 : throw new RefusedError(Codes.Forbidden, "Borrowers can only ask for themselves.");
         var person = BorrowerId ?? throw RefusedError.Invalid("borrowerId", "Name the borrower who is to answer.");
-        await call.Desks.Borrowers.OfAsync(call, person);
+        await call.Get<Borrowers>().OfAsync(call, person);
         return person;
     }
 }

@@ -2,8 +2,10 @@ using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>Shows what a request asks for from your record, and nothing else.</summary>
 /// <param name="RequestId">ID of a request of this node.</param>
@@ -25,7 +27,7 @@ internal sealed record CreateVCPresentation(
 
     private async Task<VCPresentation> AnswerHereAsync(Call call)
     {
-        var (id, _) = await call.Desks.Borrowers.OwnAsync(call);
+        var (id, _) = await call.Get<Borrowers>().OwnAsync(call);
         if (await call.FindRequestAsync(Input.Id(RequestId!)) is not { } request || request.For != call.User)
             throw RefusedError.NotFound("There is no such request. Ask for a new one.");
         return new VCPresentation(RequestId!, await call.PresentAsync(new PresentOrder
@@ -44,7 +46,7 @@ internal sealed record CreateVCPresentation(
 
     private async Task<VCPresentation> AnswerAbroadAsync(Call call, string link)
     {
-        var ((id, _), abroad) = (await call.Desks.Borrowers.OwnAsync(call), call.Desks.OpenId.Abroad);
+        var ((id, _), abroad) = (await call.Get<Borrowers>().OwnAsync(call), call.Get<OpenIdDesks>().Abroad);
         if (Digest is null)
             throw RefusedError.Invalid(
                 "digest", "Read the request with `readVCRequest` first, and send the `digest` that it gives.");

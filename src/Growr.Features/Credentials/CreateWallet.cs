@@ -2,8 +2,10 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity.Dids;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>
 /// Starts your credit record, also after you have erased an earlier one. The node keeps it, or you keep it in a wallet
@@ -26,7 +28,7 @@ internal sealed record CreateWallet(Custodian? Custodian = null, string? Proof =
             return RecordOverview.Of(record);
         if (Proof is null)
             throw RefusedError.Invalid("proof", "A wallet of your own must prove its key. Send the proof, too.");
-        var wallet = DidKey.Format(call.Desks.OpenId.Issuance.ProvenKey(call.Tenant, Proof));
+        var wallet = DidKey.Format(call.Get<OpenIdDesks>().Issuance.ProvenKey(call.Tenant, Proof));
         (await call.Node.WalletMoves.LeaveToWalletAsync(id, leave, call.User, wallet)).OrThrow();
         return await call.OverviewAsync();
     }

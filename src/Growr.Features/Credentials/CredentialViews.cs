@@ -10,9 +10,10 @@ using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Identity.OpenId;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Identity.Status;
-using Growr.Host.Node;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>A credential that your organization issues to one of its borrowers.</summary>
 internal sealed record NewCredential

@@ -12,16 +12,19 @@ using Growr.Actors.Identity.Status;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Core;
+using Growr.Features.Loans;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>
 /// How a borrower's loans went, as a credential of her organization in her record. It is written when the record is
 /// looked into or shown, if loans have ended since: nothing has to find out whose a loan was, and nobody shows a
 /// history from before a default.
 /// </summary>
-internal sealed class CreditHistories(LendingDesk desk)
+internal sealed class CreditHistories(
+    GrowrNode node, AccountKeys keys, AttemptLimits attempts, LoanLookup lookup)
 {
     public const string Category = "credit-history";
 
@@ -32,9 +35,9 @@ internal sealed class CreditHistories(LendingDesk desk)
     public async Task<PresentOutcome> PresentAsync(PresentOrder order)
     {
         await UpdateForAsync(order.EntityId, order.Criteria);
-        var (verifiers, now) = (desk.Node.Verifiers, desk.Now);
+        var (verifiers, now) = (node.Verifiers, node.Now);
         var environment = verifiers.Of(order.EntityId.Tenant).Environment;
-        return await desk.Node.Wallets.PresentAsync(order with
+        return await node.Wallets.PresentAsync(order with
         {
             Counts = (wanted, held) =>
                 verifiers.StatusOf(held, now) is null or CredentialStatus.Valid
@@ -65,7 +68,7 @@ internal sealed class CreditHistories(LendingDesk desk)
     /// next record to the loans of this one.
     /// </summary>
     /// <exception cref="RefusedError">They stand yet, so nothing may be erased; the same again goes on.</exception>
-    public async Task EndAsync(EntityId record, CommandId command, ActorId by) => (await desk.Node.Issuing.EndAllAsync(
+    public async Task EndAsync(EntityId record, CommandId command, ActorId by) => (await node.Issuing.EndAllAsync(
         record.Tenant, new CommandId($"{command}:histories"), by, new ActorId(record.Key), Category,
             new JsonObject { ["source"] = Source })).OrThrow();
 
@@ -79,10 +82,10 @@ internal sealed class CreditHistories(LendingDesk desk)
 
     private async Task UpdateAsync(EntityId record, ImmutableArray<string> told)
     {
-        var (node, tenant) = (desk.Node, record.Tenant);
+        var (node, tenant) = (node, record.Tenant);
         using var names = await node.Wallets.NamesAsync(record);
         if (names is null || !node.Has(tenant)) return;
-        var loans = (await Task.WhenAll((await desk.LoanKeysAsync(tenant, names))
+        var loans = (await Task.WhenAll((await lookup.LoanKeysAsync(tenant, names))
             .Select(key => node.Lending.OutcomeOf(tenant, key)))).OfType<LoanOutcome>().ToList();
         using var opened = loans.Any(HasEnded) ? await node.Wallets.OpenAsync(record) : null;
         if (opened is null) return;
@@ -98,14 +101,14 @@ internal sealed class CreditHistories(LendingDesk desk)
         if (await node.Wallets.Find(record) is not { } kept) return;
         var made = Convert.ToHexStringLower(SHA256.HashData(
             Encoding.UTF8.GetBytes($"{record.Key}\0{kept.Version}\0{Jws.Compact(claims)}")).AsSpan(0, 16));
-        var door = desk.Accounts.Keys.Lookup("history door", record.Key);
-        (await desk.Accounts.Attempts.CountAsync<IssuedCredential>(door, LockPolicy.Reissue, async () =>
+        var door = keys.Lookup("history door", record.Key);
+        (await attempts.CountAsync<IssuedCredential>(door, LockPolicy.Reissue, async () =>
             await RecordIssuance.IssueAsync(node, record, new IssueOrder
         {
             Tenant = tenant,
             CommandId = new CommandId($"history:{made}"),
             By = ActorId.System,
-            CredentialId = desk.Accounts.Keys.MadeBy(Category, new ActorId(record.Key), new CommandId(made)),
+            CredentialId = keys.MadeBy(Category, new ActorId(record.Key), new CommandId(made)),
             Category = Category,
             Claims = claims,
             Person = new ActorId(record.Key),

@@ -1,7 +1,9 @@
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>Declines a borrower's request for a credential. Returns the requests that are still open.</summary>
 [Needs(Act.IssueCredentials)]

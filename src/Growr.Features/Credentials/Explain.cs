@@ -1,6 +1,8 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>The checks of a verification result, and why those that failed did, in plain words.</summary>
 [Needs(Act.ExplainResults)]

@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Identity;
-using Growr.Host.Wording;
+using Growr.Features.Core;
+using Growr.Features.Core.Wording;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>A verification result in plain words.</summary>
 /// <param name="ResultId">ID of the result.</param>
@@ -20,7 +22,7 @@ internal sealed record Explanation(string ResultId, ProjectKey ProjectKey, bool 
         var criteria = Presenting.CriteriaOf(request.Criteria);
         var failed = result.Failures.Select(one => FailedCheck.Of(one.Check, one.Code!, one.CredentialId, one.Reason!));
         return new Explanation(result.ResultId, result.Project, result.IsEligible, result.CheckedAt,
-            [.. failed.Select(one => ExplainedCheck.Of(one, criteria).In(language))],
+            [.. failed.Select(one => ExplainedChecks.Of(one, criteria).In(language))],
             [.. CheckResult.AllOf(result, criteria).Select(one => one with { Words = language.Say(one.Words) })]);
     }
 }

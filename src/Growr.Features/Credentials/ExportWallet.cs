@@ -1,16 +1,18 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>Exports your key and all credentials as a file that only the passphrase opens.</summary>
-[Needs(Act.ReadCreditRecord)]
+[Needs(Act.ReadCreditRecord), Essential]
 internal sealed record ExportWallet(string Passphrase) : Command<string>
 {
     protected override async Task<string> RunAsync(Call call)
     {
-        var ((id, _), passphrase) = (await call.Desks.Borrowers.OwnAsync(call), OwnRecord.Checked(Passphrase));
-        await call.Desks.Histories.TryUpdateAsync(id, isLook: false);
-        var (file, no) = await call.Desks.Passphrases.RunAsync(id,
+        var ((id, _), passphrase) = (await call.Get<Borrowers>().OwnAsync(call), OwnRecord.Checked(Passphrase));
+        await call.Get<CreditHistories>().TryUpdateAsync(id, isLook: false);
+        var (file, no) = await call.Get<PassphraseWork>().RunAsync(id,
             () => call.Node.WalletMoves.ExportAsync(id, passphrase));
         return file ?? throw new RefusedError(no!);
     }

@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Core;
+using Growr.Features.Loans;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>
 /// Your own user ID if the DID is yours: in a project, of your record or of your wallet. Null for every other DID.
@@ -12,7 +13,7 @@ internal sealed record FindByDid(string Did) : Query<ActorId?>
 {
     protected override async Task<ActorId?> RunAsync(Call call)
     {
-        var (_, record) = await call.Desks.Borrowers.OwnAsync(call);
+        var (_, record) = await call.Get<Borrowers>().OwnAsync(call);
         var isOwn = Did == record.Did || Did == record.Wallet || (await call.OwnSubjectsAsync()).Contains(Did);
         return isOwn ? call.User : null;
     }

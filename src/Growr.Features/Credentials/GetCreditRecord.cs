@@ -1,11 +1,12 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>Your credit record: who keeps it, who may use it, and who has used it.</summary>
 [Named("creditRecord"), Needs(Act.ReadCreditRecord)]
 internal sealed record GetCreditRecord : Query<RecordOverview>
 {
     protected override async Task<RecordOverview> RunAsync(Call call) =>
-        RecordOverview.Of((await call.Desks.Borrowers.OwnAsync(call)).Record);
+        RecordOverview.Of((await call.Get<Borrowers>().OwnAsync(call)).Record);
 }

@@ -1,6 +1,7 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>A kind of credential that your organization issues; null if it does not issue it.</summary>
 [Needs(Act.IssueCredentials)]

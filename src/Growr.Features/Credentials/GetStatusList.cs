@@ -1,4 +1,6 @@
-namespace Growr.Host.UseCases.Credentials;
+using Growr.Features.Core;
+
+namespace Growr.Features.Credentials;
 
 /// <summary>The signed status list of an issuer on this node; null if there is none.</summary>
 /// <param name="Uri">Address of the list, as the status of a credential names it.</param>

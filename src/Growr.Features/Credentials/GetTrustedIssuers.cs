@@ -1,7 +1,8 @@
 using Growr.Actors.Identity.Trust;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>Issuers that your organization trusts besides itself.</summary>
 [Needs(Act.ManageProjects)]

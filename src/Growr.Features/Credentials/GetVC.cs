@@ -3,8 +3,10 @@ using Growr.Actors.Identity;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>Verifies a credential that was issued to your key, and adds it to your record.</summary>
 /// <param name="Credential">The credential, as its issuer gave it.</param>
@@ -21,8 +23,8 @@ internal sealed record GetVC(string? Credential = null, string? Offer = null, st
     {
         Input.Either(Credential, Offer);
         var (node, abroad, (id, record)) =
-            (call.Node, call.Desks.OpenId.Abroad, await call.Desks.Borrowers.OwnAsync(call));
-        using var opened = await call.Desks.Borrowers.OpenOwnAsync(call);
+            (call.Node, call.Get<OpenIdDesks>().Abroad, await call.Get<Borrowers>().OwnAsync(call));
+        using var opened = await call.Get<Borrowers>().OpenOwnAsync(call);
         // An offer is good once: a repeat gets what came of it.
         if (record.Credentials.FirstOrDefault(one => one.StoredBy == call.Command) is { } before
             && opened.Credentials.FirstOrDefault(one => one.Id == before.Id) is { } known)

@@ -1,6 +1,7 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>One of your credentials, with its claims; null if there is none with this ID.</summary>
 [Needs(Act.ReadCreditRecord)]
@@ -8,7 +9,7 @@ internal sealed record GetVCDetails(string Id) : Query<CredentialDetails?>
 {
     protected override async Task<CredentialDetails?> RunAsync(Call call)
     {
-        using var opened = await call.Desks.Borrowers.OpenOwnAsync(call);
+        using var opened = await call.Get<Borrowers>().OpenOwnAsync(call);
         return opened.Credentials.FirstOrDefault(one => one.Id == Id) is { } held
             ? new CredentialDetails(CredentialView.Of(held, call.Node), held.Content.CategoryClaims())
             : null;

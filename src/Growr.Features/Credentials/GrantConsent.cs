@@ -1,7 +1,9 @@
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>
 /// Lets an organization or person see some of your credentials, for a purpose and a time. You confirm it with your PIN.
@@ -13,7 +15,7 @@ internal sealed record GrantConsent(NewConsent Consent, string Pin) : Command<Re
 {
     protected override async Task<RecordOverview> RunAsync(Call call)
     {
-        (await call.Accounts.Logins.ProveAsync(call.User, Input.Pin(Pin))).OrThrow();
+        (await call.Get<Logins>().ProveAsync(call.User, Input.Pin(Pin))).OrThrow();
         return await call.ChangeRecordAsync(record => call.Node.Wallets.Send(new CreditRecordCommands.GrantConsent(
             record, call.Command, call.User, call.NewId("consent"), Consent.Audience, Consent.Purpose, Consent.Types,
             Consent.Until, Consent.IsOnce)));

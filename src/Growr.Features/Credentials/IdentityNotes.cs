@@ -5,10 +5,10 @@ using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Identity.Schemas;
 using Growr.Actors.Projects;
-using Growr.Host.Accounts;
-using Growr.Host.Node;
+using Growr.Features.Accounts;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>Notes who somebody is as identity credentials say of issuers that are trusted, or that a project names; of what they say only a keyed hash is kept.</summary>
 internal sealed class IdentityNotes(GrowrNode node, Identities identities)

@@ -1,6 +1,7 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>Gives an exported wallet to this node, which keeps it from then on.</summary>
 [Needs(Act.ReadCreditRecord)]
@@ -9,7 +10,7 @@ internal sealed record ImportWallet(string File, string Passphrase) : Command<Re
     protected override Task<RecordOverview> RunAsync(Call call)
     {
         var passphrase = OwnRecord.Checked(Passphrase);
-        return call.ChangeRecordAsync(id => call.Desks.Passphrases.RunAsync(
+        return call.ChangeRecordAsync(id => call.Get<PassphraseWork>().RunAsync(
             id, () => call.Node.WalletMoves.ImportAsync(id, call.Command, call.User, File, passphrase)));
     }
 }

@@ -3,10 +3,12 @@ using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Identity.Schemas;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts.Delivery;
-using Growr.Host.Texts;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
+using Growr.Features.Texts;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>
 /// Issues a credential to a borrower in your organization's name, and puts it into their record. Only the borrower can
@@ -18,7 +20,7 @@ internal sealed record IssueVC(NewCredential Credential) : Command<IssuedCredent
     protected override async Task<IssuedCredential> RunAsync(Call call)
     {
         call.NeedsIssuer();
-        var (id, record) = await call.Desks.Borrowers.OfAsync(call, Credential.BorrowerId);
+        var (id, record) = await call.Get<Borrowers>().OfAsync(call, Credential.BorrowerId);
         if (record.Custodian == Custodian.Self)
             throw new RefusedError(Codes.IllegalState,
                 "This borrower keeps credentials in a wallet of their own. Use `offerCredential` instead.");
@@ -38,17 +40,17 @@ internal sealed record IssueVC(NewCredential Credential) : Command<IssuedCredent
         (await call.Node.Entities.Send(new IssuerCommands.AnswerWish(
             call.IssuerId(), new($"{call.Command}:answer"), call.User, Credential.BorrowerId, Credential.Category)))
                 .OrThrow();
-        if (call.Desks.Texts.AreSent)
+        if (call.Get<TextRounds>().AreSent)
             await TellAsync(call, issued);
         return issued;
     }
 
     private async Task TellAsync(Call call, IssuedCredential issued)
     {
-        var borrower = (await call.Accounts.Users.FindAsync(Credential.BorrowerId))!;
+        var borrower = (await call.Get<UserAccounts>().FindAsync(Credential.BorrowerId))!;
         var texts = PhoneTexts.Of(borrower.Locale);
-        await call.Desks.Texts.AddAsync(borrower, issued.Id, MessageKind.NewCredential, texts.Message(
-            "sms.cred", call.Accounts.SenderOf(call.Tenant),
+        await call.Get<TextRounds>().AddAsync(borrower, issued.Id, MessageKind.NewCredential, texts.Message(
+            "sms.cred", call.Get<Outbox>().NameOf(call.Tenant),
             [
                 ("cred", texts.Credential(CredentialCategory.VctOf(issued.Category))),
                 ("valid", DateOnly.FromDateTime(issued.ExpiresAt.UtcDateTime)),

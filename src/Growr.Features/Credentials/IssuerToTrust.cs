@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>What to accept from an issuer.</summary>
 internal sealed record IssuerToTrust

@@ -1,12 +1,13 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>
 /// Takes your record away from this node. Send the exported file to show that you have everything; then the node
 /// destroys its copy.
 /// </summary>
-[Needs(Act.ReadCreditRecord)]
+[Needs(Act.ReadCreditRecord), Essential]
 internal sealed record LeaveCustody(string File, string Passphrase) : Command<RecordOverview>
 {
     protected override Task<RecordOverview> RunAsync(Call call) =>
@@ -14,8 +15,8 @@ internal sealed record LeaveCustody(string File, string Passphrase) : Command<Re
         {
             var passphrase = OwnRecord.Checked(Passphrase);
             // From then on nobody here brings it up to date: what the borrower leaves with is true today.
-            await call.Desks.Histories.UpdateAsync(id);
-            return await call.Desks.Passphrases.RunAsync(
+            await call.Get<CreditHistories>().UpdateAsync(id);
+            return await call.Get<PassphraseWork>().RunAsync(
                 id, () => call.Node.WalletMoves.LeaveAsync(id, call.Command, call.User, File, passphrase));
         });
 }

@@ -4,8 +4,9 @@ using Growr.Actors.Identity.Dids;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>Credentials that your organization issued, oldest first, without their claims.</summary>
 /// <param name="BorrowerId">Only credentials that this borrower holds with their current keys.</param>

@@ -1,6 +1,7 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>Your credentials, without their claims.</summary>
 [Needs(Act.ReadCreditRecord)]
@@ -8,8 +9,8 @@ internal sealed record ListVC : Query<IReadOnlyList<CredentialView>>
 {
     protected override async Task<IReadOnlyList<CredentialView>> RunAsync(Call call)
     {
-        await call.Desks.Histories.TryUpdateAsync((await call.Desks.Borrowers.OwnAsync(call)).Id, isLook: true);
-        using var opened = await call.Desks.Borrowers.OpenOwnAsync(call);
+        await call.Get<CreditHistories>().TryUpdateAsync((await call.Get<Borrowers>().OwnAsync(call)).Id, isLook: true);
+        using var opened = await call.Get<Borrowers>().OpenOwnAsync(call);
         await call.Node.Verifiers.LearnAsync(call.Tenant, opened.Credentials);
         return [.. opened.Credentials.Select(held => CredentialView.Of(held, call.Node))];
     }

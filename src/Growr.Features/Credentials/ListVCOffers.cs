@@ -1,6 +1,7 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>All kinds of credentials that your organization issues.</summary>
 [Named("vcOffers"), Needs(Act.IssueCredentials)]

@@ -1,7 +1,8 @@
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>Borrowers who wait for a credential, oldest first. Borrowers see only their own requests.</summary>
 [Named("vcRequests"), Needs(Act.IssueCredentials)]

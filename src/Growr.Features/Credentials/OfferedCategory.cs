@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Schemas;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>A kind of credential that an organization issues.</summary>
 /// <param name="Category">One of the nine kinds, such as kyc.</param>

@@ -3,8 +3,10 @@ using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Schemas;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>The caller's organization as an issuer of credentials.</summary>
 internal static class OwnIssuer

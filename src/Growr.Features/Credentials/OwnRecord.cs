@@ -1,7 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Record;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>The caller's own credit record, as a borrower.</summary>
 internal static class OwnRecord
@@ -25,7 +27,7 @@ internal static class OwnRecord
     public static async Task<RecordOverview> ChangeRecordAsync(this Call call,
         Func<EntityId, Task<CommandReply>> change)
     {
-        var (id, _) = await call.Desks.Borrowers.OwnAsync(call);
+        var (id, _) = await call.Get<Borrowers>().OwnAsync(call);
         (await change(id)).OrThrow();
         return await call.OverviewAsync();
     }

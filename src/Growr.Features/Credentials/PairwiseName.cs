@@ -1,6 +1,6 @@
 using Growr.Actors.Common;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>A borrower's DID in a project.</summary>
 /// <param name="Did">A did:key that is used nowhere else.</param>

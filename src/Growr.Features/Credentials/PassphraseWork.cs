@@ -1,7 +1,9 @@
 using System.Collections.Concurrent;
 using Growr.Actors.Common;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>
 /// Work on files that a passphrase opens. Each takes 64 MiB for a good part of a second, off the threads that serve requests: as many at a time as there are processors, and one of a person.

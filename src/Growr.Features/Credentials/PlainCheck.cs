@@ -1,7 +1,7 @@
 using System.Collections.Frozen;
 using Growr.Actors.Common;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>What a failed check means, for who is not at home in credentials.</summary>
 internal static class PlainCheck

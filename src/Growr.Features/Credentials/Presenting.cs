@@ -3,9 +3,11 @@ using Growr.Actors.Identity;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Projects;
-using Growr.Host.Accounts;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>What use cases about requests and presentations share.</summary>
 internal static class Presenting
@@ -19,8 +21,8 @@ internal static class Presenting
     /// <summary>Made from the request, so that a repeat gets the same one; nobody without the node's secret can tell
     /// it.
     /// </summary>
-    public static string NonceOf(AccountServices accounts, string requestId) => Base64UrlText.Encode(
-        Convert.FromHexString(accounts.Keys.Lookup("presentation nonce", requestId))
+    public static string NonceOf(AccountKeys keys, string requestId) => Base64UrlText.Encode(
+        Convert.FromHexString(keys.Lookup("presentation nonce", requestId))
             .AsSpan(0, PresentationNonce.Bytes));
 
     /// <summary>Criteria that were checked when they were stored.</summary>
@@ -31,7 +33,7 @@ internal static class Presenting
 
     /// <summary>Shows credentials out of a record that the node keeps.</summary>
     public static async Task<ImmutableArray<Presentation>> PresentAsync(this Call call, PresentOrder order) =>
-        await call.Desks.Histories.PresentAsync(order) switch
+        await call.Get<CreditHistories>().PresentAsync(order) switch
         {
             PresentOutcome.Shown shown => shown.Presentations,
             var no => throw new RefusedError(((PresentOutcome.Refused)no).Refusal),
@@ -40,5 +42,5 @@ internal static class Presenting
     /// <summary>Asks a server elsewhere for the caller: a few at a time for each person, and never from a sandbox.
     /// </summary>
     public static Task<T> ElsewhereAsync<T>(this Call call, Func<Task<T>> ask) =>
-        call.Desks.OpenId.Real(call.Tenant).Elsewhere.RunAsync(call.OwnRecordId(), ask);
+        call.Get<OpenIdDesks>().Real(call.Tenant).Elsewhere.RunAsync(call.OwnRecordId(), ask);
 }

@@ -1,6 +1,7 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>
 /// Reads a request from a verifier outside this node, so that you see who asks for what before you answer.
@@ -9,5 +10,5 @@ namespace Growr.Host.UseCases.Credentials;
 internal sealed record ReadVCRequest(string Request) : Query<ForeignRequestView>
 {
     protected override async Task<ForeignRequestView> RunAsync(Call call) =>
-        ForeignRequestView.Of(await call.ElsewhereAsync(() => call.Desks.OpenId.Abroad.ReadRequestAsync(Request)));
+        ForeignRequestView.Of(await call.ElsewhereAsync(() => call.Get<OpenIdDesks>().Abroad.ReadRequestAsync(Request)));
 }

@@ -1,9 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Record;
-using Growr.Host.Node;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>
 /// Issues credentials into records that the node keeps. What a new one says anew ends once it is there: its holder is never without, and cannot go on showing

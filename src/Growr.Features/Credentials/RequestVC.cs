@@ -1,7 +1,9 @@
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>Asks your organization for a credential. Returns all your open requests.</summary>
 [Needs(Act.IssueCredentials)]

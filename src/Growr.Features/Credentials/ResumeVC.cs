@@ -1,7 +1,8 @@
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>Makes a suspended credential count again.</summary>
 [Needs(Act.IssueCredentials)]

@@ -1,10 +1,11 @@
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>Withdraws a consent.</summary>
-[Needs(Act.ReadCreditRecord)]
+[Needs(Act.ReadCreditRecord), Essential]
 internal sealed record RevokeConsent(string Id) : Command<RecordOverview>
 {
     protected override Task<RecordOverview> RunAsync(Call call) =>

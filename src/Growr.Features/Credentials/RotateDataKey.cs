@@ -1,7 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>
 /// Encrypts the personal data of your organization with a new key, and destroys the old one. For operators: the data of
@@ -16,7 +18,7 @@ internal sealed record RotateDataKey : Command<bool>
             throw new RefusedError(Codes.Forbidden, "Only an admin of the organization can do this.");
         // A repeat makes one more key, which does no harm.
         // LIMIT: no record of the organization opens meanwhile, a few milliseconds for each of its borrowers.
-        await Task.Run(() => call.Accounts.DataKeys.RotateAsync(call.Tenant));
+        await Task.Run(() => call.Get<DataKeys>().RotateAsync(call.Tenant));
         return true;
     }
 }

@@ -5,9 +5,10 @@ using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>
 /// Gives you a new key, for example because somebody else may know the old one. Credentials of your organization are
@@ -20,13 +21,13 @@ internal sealed record RotateHolderKey(bool GivesUp = false) : Command<RecordOve
     protected override async Task<RecordOverview> RunAsync(Call call)
     {
         // The new credentials come first, then the old ones end: at no moment is the borrower without.
-        var (id, record) = await call.Desks.Borrowers.OwnAsync(call);
-        var door = call.Accounts.Keys.Lookup("holder door", id.Key);
+        var (id, record) = await call.Get<Borrowers>().OwnAsync(call);
+        var door = call.Get<AccountKeys>().Lookup("holder door", id.Key);
         if (record.Moves.Contains(call.Command))
             await RotateAsync();
         else
-            (await call.Accounts.Attempts.CountAsync(door, LockPolicy.Reissue, RotateAsync)).OrThrow();
-        using var opened = await call.Desks.Borrowers.OpenOwnAsync(call);
+            (await call.Get<AttemptLimits>().CountAsync(door, LockPolicy.Reissue, RotateAsync)).OrThrow();
+        using var opened = await call.Get<Borrowers>().OpenOwnAsync(call);
         foreach (var held in opened.Credentials.Where(held => IsOfOwnIssuer(call, held)))
             await EndReplacedAsync(call, held);
         return await call.OverviewAsync();

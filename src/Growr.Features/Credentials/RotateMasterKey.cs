@@ -1,6 +1,7 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>Protects the organizations' keys with a new master key of the node, and destroys the old one.</summary>
 [Needs(Act.ManageNode)]

@@ -1,6 +1,7 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>Encrypts your record with a new key, and destroys the old one.</summary>
 [Needs(Act.ReadCreditRecord)]

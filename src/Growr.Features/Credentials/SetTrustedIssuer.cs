@@ -1,7 +1,9 @@
 using Growr.Actors.Identity.Trust;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>
 /// Sets what your organization accepts from an issuer, in the projects named or in all. Without categories, the issuer

@@ -1,8 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>
 /// Sets whether your organization issues a kind of credential, and for what price. Returns all kinds that it issues.

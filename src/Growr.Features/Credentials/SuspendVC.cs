@@ -1,10 +1,11 @@
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>Suspends a credential. It does not count until it is resumed.</summary>
-[Needs(Act.IssueCredentials)]
+[Needs(Act.IssueCredentials), Essential]
 internal sealed record SuspendVC(string Id, StatusReason Reason) : Command<IssuedCredential>
 {
     protected override Task<IssuedCredential> RunAsync(Call call) =>

@@ -4,9 +4,11 @@ using Growr.Actors.Identity;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Core;
+using Growr.Features.Loans;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Credentials;
+namespace Growr.Features.Credentials;
 
 /// <summary>
 /// Checks what a borrower showed, or what the node shows with the borrower's consent. This uses up the request. The
@@ -20,7 +22,7 @@ internal sealed record ValidateVC(VCToValidate Shown) : Command<VerificationResu
         if (!Ids.IsValid(Shown.RequestId))
             throw RefusedError.Invalid("shown.requestId", $"{TypedText.Quoted(Shown.RequestId)} is not the ID of a "
                 + "request. Send the one that `createPresentationRequest` gave.");
-        var (id, record) = await call.Desks.Borrowers.OfAsync(call, Shown.BorrowerId);
+        var (id, record) = await call.Get<Borrowers>().OfAsync(call, Shown.BorrowerId);
         var request = await call.FindRequestAsync(Shown.RequestId) ?? throw NoSuchRequest;
         // A repeat after a cut: what was found then stands.
         if (Shown.ConsentId is not null && request.UsedBy == call.Command && request.Result is { } earlier)
@@ -28,7 +30,7 @@ internal sealed record ValidateVC(VCToValidate Shown) : Command<VerificationResu
         var project = await call.Node.Projects.Find(call.Tenant, request.ProjectKey) ?? throw NoSuchRequest;
         var today = await call.TodayAsync();
         var planned = PlannedLoan.Nearest(project.Offer, Shown.Loan.Amount, Shown.Loan.Duration);
-        using var names = await call.Desks.Borrowers.NamesAsync((id, record));
+        using var names = await call.Get<Borrowers>().NamesAsync((id, record));
         var reply = await call.Node.Presentations.Submit(new SubmitPresentation
         {
             EntityId = PresentationGateway.IdOf(call.Tenant, Shown.RequestId),

@@ -3,8 +3,9 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
+using Growr.Node.Documents;
 
-namespace Growr.Host.Documents;
+namespace Growr.Features.Documents;
 
 /// <summary>What a borrower got, paid and still has to pay on one loan, in words that everybody knows.</summary>
 internal static class AccountStatement

@@ -4,7 +4,7 @@ using System.Text;
 using SixLabors.Fonts;
 using SixLabors.Fonts.Unicode;
 
-namespace Growr.Host.Documents;
+namespace Growr.Features.Documents;
 
 /// <summary>
 /// One of the fonts that the program brings for letters beyond Latin-1. It finds the glyphs of a text and their places: Arabic letters join, vowel signs

@@ -2,8 +2,9 @@ using Growr.Actors.Common;
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Node.Documents;
 
-namespace Growr.Host.Documents;
+namespace Growr.Features.Documents;
 
 /// <summary>
 /// What an investor and the originator sign before capital comes in. Here are the first two versions of its text, which

@@ -3,8 +3,9 @@ using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
+using Growr.Node.Documents;
 
-namespace Growr.Host.Documents;
+namespace Growr.Features.Documents;
 
 /// <summary>
 /// What a borrower signs before the payout. Here are the first three versions of its text, which signed papers keep; new loans

@@ -3,7 +3,7 @@ using System.Globalization;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 
-namespace Growr.Host.Documents;
+namespace Growr.Features.Documents;
 
 /// <summary>What a loan costs and asks for, in sentences that a borrower understands. They are part of signed papers:
 /// see <see cref="PlainLoanAgreement"/>.</summary>

@@ -2,7 +2,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Projects;
 
-namespace Growr.Host.Documents;
+namespace Growr.Features.Documents;
 
 /// <summary>Who loses how much of 1,000 that a project has lent. It is part of signed papers: see
 /// <see cref="PlainInvestorContract"/>.</summary>

@@ -1,8 +1,9 @@
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
-using static Growr.Host.Documents.LoanInWords;
+using Growr.Node.Documents;
+using static Growr.Features.Documents.LoanInWords;
 
-namespace Growr.Host.Documents;
+namespace Growr.Features.Documents;
 
 /// <summary>
 /// What a borrower signs before a new plan counts that can cost more. Its bytes are signed: other words get another

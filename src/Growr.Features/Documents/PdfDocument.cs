@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Growr.Actors.Common;
 
-namespace Growr.Host.Documents;
+namespace Growr.Features.Documents;
 
 /// <summary>
 /// Text as PDF 1.4 on A4 pages. The same text and time give the same bytes, on every machine and in every release of a runtime: nothing in

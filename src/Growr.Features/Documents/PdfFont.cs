@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 
-namespace Growr.Host.Documents;
+namespace Growr.Features.Documents;
 
 /// <summary>The glyphs of one font that a document uses, as the document takes them in.</summary>
 /// <remarks>Source: PDF 1.4, 5.6 (composite fonts) and 5.9 (ToUnicode, by which readers search and copy).</remarks>

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text;
 using Growr.Actors.Common;
 
-namespace Growr.Host.Documents;
+namespace Growr.Features.Documents;
 
 /// <summary>
 /// Text of a PDF with the letters of all scripts that the program has fonts for. What Windows-1252 has is written in the standard fonts; of the others

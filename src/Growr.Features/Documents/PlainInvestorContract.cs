@@ -4,8 +4,9 @@ using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Node.Documents;
 
-namespace Growr.Host.Documents;
+namespace Growr.Features.Documents;
 
 /// <summary>
 /// What an investor and an organization sign before money comes, in sentences for people who have never invested. What

@@ -3,8 +3,9 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Node.Documents;
 
-namespace Growr.Host.Documents;
+namespace Growr.Features.Documents;
 
 /// <summary>
 /// What a borrower signs before the payout, in sentences for people who have never read a contract. What does not apply

@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Text;
 
-namespace Growr.Host.Documents;
+namespace Growr.Features.Documents;
 
 /// <summary>A TrueType font: how wide its glyphs are, where their ink begins, and a font of some of them alone.</summary>
 /// <remarks>Source: OpenType 1.9, tables head, hhea, hmtx, loca, glyf and maxp.</remarks>

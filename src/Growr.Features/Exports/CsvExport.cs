@@ -2,7 +2,7 @@ using System.Globalization;
 using CsvHelper;
 using Growr.Actors.Common;
 
-namespace Growr.Host.Api.Exports;
+namespace Growr.Features.Exports;
 
 /// <summary>
 /// A table as CSV (RFC 4180) in UTF-8, with the byte order mark by which Excel knows that. A text that a spreadsheet

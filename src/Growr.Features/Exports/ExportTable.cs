@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace Growr.Host.Api.Exports;
+namespace Growr.Features.Exports;
 
 /// <summary>
 /// A table for a spreadsheet. Values are texts, amounts, days, times where the organization is, whole numbers, or null.

@@ -4,11 +4,11 @@ using Growr.Actors.Accounting;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounting;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Accounting;
+using Growr.Features.Loans;
+using Growr.Features.Registers;
 
-namespace Growr.Host.Api.Exports;
+namespace Growr.Features.Exports;
 
 /// <summary>
 /// What an organization's accountant takes away, each as one table of a period: loans, payments, capital, and the
@@ -16,8 +16,13 @@ namespace Growr.Host.Api.Exports;
 /// </summary>
 /// <param name="desk">Of lending.</param>
 /// <param name="organization">Whose.</param>
-internal sealed class ExportTables(LendingDesk desk, Organization organization)
+internal sealed class ExportTables(
+    GrowrNode node, Ledger ledger, OfficeRegisters registers, Organization organization)
 {
+    /// <summary>The tables of the caller's organization.</summary>
+    public static ExportTables Of(Call call) =>
+        new(call.Node, call.Get<Ledger>(), call.Get<OfficeRegisters>(), call.Organization);
+
     public static readonly ImmutableArray<string> Names = ["loans", "payments", "funding", "journal", "balances"];
 
     private readonly TimeZoneInfo _zone = TimeZoneInfo.FindSystemTimeZoneById(organization.TimeZone);
@@ -31,7 +36,7 @@ internal sealed class ExportTables(LendingDesk desk, Organization organization)
     /// <param name="until">The last day.</param>
     public async Task<ExportTable> ReadAsync(string name, DateOnly from, DateOnly until)
     {
-        var register = desk.Registers.Of(organization.Id);
+        var register = registers.Of(organization.Id);
         (_loans, _people) = (
             (await register.LoansTodayAsync(_ => true)).Values.ToDictionary(loan => loan.Key),
             await register.PeopleAsync()
@@ -45,8 +50,8 @@ internal sealed class ExportTables(LendingDesk desk, Organization organization)
             "loans" => Loans(from, until),
             "payments" => Payments(from, until),
             "funding" => Funding(from, until),
-            "journal" => Journal(await Ledger.ReadAsync(desk, organization), from, until),
-            _ => Balances(await Ledger.ReadAsync(desk, organization), from, until),
+            "journal" => Journal(await ledger.ReadAsync(organization), from, until),
+            _ => Balances(await ledger.ReadAsync(organization), from, until),
         };
     }
 
@@ -258,7 +263,7 @@ internal sealed class ExportTables(LendingDesk desk, Organization organization)
                 ]
         );
 
-    private BookReader Book(string name) => desk.Node.BooksOf(organization.Id).Read(name);
+    private BookReader Book(string name) => node.BooksOf(organization.Id).Read(name);
 
     private PersonEntry? BorrowerOf(LoanKey loan) =>
         _loans.TryGetValue(loan, out var entry) ? _borrowers.GetValueOrDefault(entry.UserDid) : null;

@@ -3,7 +3,7 @@ using SpreadCheetah;
 using SpreadCheetah.Styling;
 using SpreadCheetah.Worksheets;
 
-namespace Growr.Host.Api.Exports;
+namespace Growr.Features.Exports;
 
 /// <summary>
 /// A table as an Excel workbook, written row by row. Texts are texts, whatever they look like; amounts and days are

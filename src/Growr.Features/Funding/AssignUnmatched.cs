@@ -1,8 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Funding;
+namespace Growr.Features.Funding;
 
 /// <summary>Assigns unmatched money to a source. Senior capital earns from today on.</summary>
 [Needs(Act.HandleFunding)]

@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Core;
+using Growr.Features.Registers;
 
-namespace Growr.Host.UseCases.Funding;
+namespace Growr.Features.Funding;
 
 /// <summary>Money that went between you and a project.</summary>
 /// <param name="Key">Key of the entry; `getReceipt` has the receipt of what you paid in.</param>

@@ -2,8 +2,9 @@ using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Projects;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Funding;
+namespace Growr.Features.Funding;
 
 /// <summary>The capital of a project.</summary>
 /// <param name="ProjectKey">Key of the project.</param>
@@ -27,7 +28,7 @@ internal sealed record CapitalView(ProjectKey ProjectKey, Currency Currency, Mon
 {
     public static async Task<CapitalView> OfAsync(Call call, FundingView account)
     {
-        var loans = await call.Lending.SumsAsync(call.Tenant, account);
+        var loans = await call.Get<FundedLoans>().SumsAsync(call.Tenant, account);
         var income = account.Income - Money.Min(account.Income, loans.Lost - loans.DepositsUsed);
         return new(account.ProjectKey, account.Currency, account.Available, account.Reserved, income,
             account.JuniorInPlace, account.SeniorInPlace, account.Sources, account.IsClosed, account.Version,

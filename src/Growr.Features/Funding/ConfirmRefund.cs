@@ -1,8 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Funding;
+namespace Growr.Features.Funding;
 
 /// <summary>Confirms a refund that another admin has entered with `proposeRefund`.</summary>
 /// <param name="ProjectKey">Key of the project.</param>

@@ -1,9 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Funding;
+namespace Growr.Features.Funding;
 
 /// <summary>
 /// Enters money that arrived by bank. What cannot be assigned is kept as UNMATCHED, never refused; what counts gets a

@@ -3,9 +3,10 @@ using Growr.Actors.Funding;
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Host.Node;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Funding;
+namespace Growr.Features.Funding;
 
 /// <summary>The capital of projects, as far as a caller may handle or see it.</summary>
 internal static class FundingAccess
@@ -104,7 +105,7 @@ internal static class FundingAccess
     /// <summary>Only senior capital that comes in depends on how the loans stand.</summary>
     public static async Task<LoanSums?> SumsForAsync(this Call call, FundingView account, string? source) =>
         account.Sources.Any(one => one.Source.Id == source && one.Source.Tranche == Tranche.Senior)
-            ? await call.Lending.SumsAsync(call.Tenant, account)
+            ? await call.Get<FundedLoans>().SumsAsync(call.Tenant, account)
             : null;
 
     /// <summary>An entry as it is now; lists show it, and its intent knows of it.</summary>

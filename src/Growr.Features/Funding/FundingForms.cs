@@ -1,7 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 
-namespace Growr.Host.UseCases.Funding;
+namespace Growr.Features.Funding;
 
 /// <summary>Money that arrived, as the bank's statement shows it.</summary>
 internal sealed record IncomingFunding

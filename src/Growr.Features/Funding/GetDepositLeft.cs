@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Core;
+using Growr.Features.Loans;
 
-namespace Growr.Host.UseCases.Funding;
+namespace Growr.Features.Funding;
 
 /// <summary>
 /// What the losses of a community project have left of a loan's risk deposit. It goes back when the project is closed.
@@ -12,6 +13,6 @@ namespace Growr.Host.UseCases.Funding;
 internal sealed record GetDepositLeft(LoanKey LoanKey) : Query<Money?>
 {
     protected override async Task<Money?> RunAsync(Call call) => await call.FindLoanAsync(LoanKey) is { } loan
-        ? (await call.Lending.WithDepositLeftAsync(loan)).RiskDeposit
+        ? (await call.Get<FundedLoans>().WithDepositLeftAsync(loan)).RiskDeposit
         : null;
 }

@@ -1,8 +1,8 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Funding;
+namespace Growr.Features.Funding;
 
 /// <summary>
 /// The capital of a project; `fundingEntries` lists its movements. Null if there is none that you may see.

@@ -1,10 +1,12 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Tenancy;
-using Growr.Host.Documents;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Core;
+using Growr.Features.Documents;
+using Growr.Features.Loans;
+using Growr.Node.Documents;
 
-namespace Growr.Host.UseCases.Funding;
+namespace Growr.Features.Funding;
 
 /// <summary>What you paid in and received in a calendar year, as a PDF in English. Sandboxes are left out.</summary>
 /// <param name="Year">The year, such as 2026.</param>
@@ -17,7 +19,7 @@ internal sealed record GetInvestorStatement(int Year) : Query<DocumentView>
         var currencies = CapitalFlow.Of(call).Where(flow => !flow.IsSandbox && flow.On.Year <= Year)
             .GroupBy(flow => flow.Amount.Currency).ToList();
         pdf.Title(title);
-        pdf.Row("For", (await call.Accounts.Users.FindAsync(call.User))!.Name);
+        pdf.Row("For", (await call.Get<UserAccounts>().FindAsync(call.User))!.Name);
         pdf.Row("Date of this statement", LoanAgreement.Day(DateOnly.FromDateTime(call.Now.UtcDateTime)));
         if (currencies.Count == 0)
             pdf.Row("Investments", "none");

@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Core;
+using Growr.Features.Registers;
 
-namespace Growr.Host.UseCases.Funding;
+namespace Growr.Features.Funding;
 
 /// <summary>The signed receipt for money that arrived and counts; null if there is none that you may see.</summary>
 [Needs(Act.HandleFunding), Costly]

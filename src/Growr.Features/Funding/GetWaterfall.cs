@@ -1,14 +1,14 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Funding;
+namespace Growr.Features.Funding;
 
 /// <summary>How all cash of a project would be divided if it were paid back today.</summary>
 [Needs(Act.HandleFunding), ForKeys(ApiRight.ReadFunding)]
 internal sealed record GetWaterfall(ProjectKey ProjectKey) : Query<Waterfall?>
 {
     protected override async Task<Waterfall?> RunAsync(Call call) =>
-        (await call.Lending.PlanAsync(call.Tenant, await call.AccountAsync(ProjectKey))).Waterfall;
+        (await call.Get<FundedLoans>().PlanAsync(call.Tenant, await call.AccountAsync(ProjectKey))).Waterfall;
 }

@@ -1,6 +1,7 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Funding;
+namespace Growr.Features.Funding;
 
 /// <summary>What you have paid in and received as an investor, oldest first.</summary>
 /// <param name="Year">Only this calendar year.</param>

@@ -1,8 +1,9 @@
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Funding;
+namespace Growr.Features.Funding;
 
 /// <summary>The loans of a project that you have invested in, without their borrowers.</summary>
 [Named("fundedLoans"), Needs(Act.ReadLoans), Costly]

@@ -1,9 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Funding;
+namespace Growr.Features.Funding;
 
 /// <summary>All movements of a project's capital, oldest first. Investors see those of their own money.</summary>
 [Named("fundingEntries"), Needs(Act.HandleFunding), ForKeys(ApiRight.ReadFunding)]

@@ -1,6 +1,7 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Funding;
+namespace Growr.Features.Funding;
 
 /// <summary>Your investments: what you have paid in, where, and what came back.</summary>
 [Named("portfolio"), Needs(Act.HandleFunding), Costly]

@@ -3,8 +3,9 @@ using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Funding;
+namespace Growr.Features.Funding;
 
 /// <summary>What each project that you have invested in has paid, owes you, and returns in a year.</summary>
 [Named("returns"), Needs(Act.HandleFunding), Costly]
@@ -18,7 +19,7 @@ internal sealed record ListReturns : ListQuery<Page<ProjectReturn>>
     {
         var (first, none) = (flows[0], Money.Zero(flows[0].Amount.Currency));
         var (tenant, account) = (await call.FindAnyAccountAsync(first.ProjectKey))!.Value;
-        var (today, intents) = (await call.Lending.TodayAsync(tenant), account.IntentsOf(call.User));
+        var (today, intents) = (await call.Node.TodayAsync(tenant), account.IntentsOf(call.User));
         var (project, lender) =
             ((await call.Node.Projects.Find(tenant, first.ProjectKey))!, call.Node.FindOrganization(tenant)!);
         var ahead = today.AddDays(Math.Clamp(project.Offer.EndDate.DayNumber - today.DayNumber, 0, 365));
@@ -28,7 +29,7 @@ internal sealed record ListReturns : ListQuery<Page<ProjectReturn>>
             Status: FundingRowStatus.Confirmed,
             Row: { PaymentType: FundingDirection.Outgoing, IntentId: null, Reverts: null, OfImportedLoans: false },
         } && account.Rows.Any(own => own.Row.FundingId == one.Row.FundingId && own.Row.InvestorRef == call.User.Value));
-        var plan = await call.Lending.PlanAsync(tenant, account);
+        var plan = await call.Get<FundedLoans>().PlanAsync(tenant, account);
         var later = RepaymentPlan.Of(account, RepaymentPlan.LastDay(account, ahead)).Lines
             .ToDictionary(line => (line.SourceId, line.IntentId), line => line.Yield);
         var owed = Own(line => line.Expected);

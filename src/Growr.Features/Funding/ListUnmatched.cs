@@ -1,9 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Funding;
+namespace Growr.Features.Funding;
 
 /// <summary>Money that arrived for a project and is not assigned to a source yet, oldest first.</summary>
 /// <param name="ProjectKey">Key of the project; by default all projects of your organization.</param>
@@ -16,7 +16,7 @@ internal sealed record ListUnmatched(ProjectKey? ProjectKey = null) : ListQuery<
             return this.EntriesOf(await call.AccountAsync(project), IsUnmatched);
         call.Needs(Scope.OwnOrganization);
         await call.Books.CaughtUpAsync();
-        var accounts = await Task.WhenAll(call.Lending.ProjectKeys(call.Tenant).Select(call.FindAccountAsync));
+        var accounts = await Task.WhenAll(call.Get<LoanLookup>().ProjectKeys(call.Tenant).Select(call.FindAccountAsync));
         return this.PageOf(
             accounts.OfType<FundingView>().SelectMany(FundingAccess.Entries).Where(IsUnmatched), "unmatched/",
             one => $"{one.RecordedAt.UtcTicks:D20}/{one.Row.Key}");

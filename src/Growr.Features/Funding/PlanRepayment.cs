@@ -1,8 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Funding;
+namespace Growr.Features.Funding;
 
 /// <summary>
 /// What each intent is owed on a day, and how much of it the project's cash covers. Investors see only their own
@@ -25,7 +27,7 @@ internal sealed record PlanRepayment(ProjectKey ProjectKey, DateOnly? AsOf = nul
 
     private async Task<RepaymentPlan> PlanAsync(Call call, TenantId tenant, FundingView account)
     {
-        var loans = await call.Lending.SumsAsync(tenant, account);
+        var loans = await call.Get<FundedLoans>().SumsAsync(tenant, account);
         var today = loans.On;
         return AsOf < today.AddYears(-YearsMax) || AsOf > today.AddYears(YearsMax)
             ? throw RefusedError.Invalid("asOf", $"The day can be at most {YearsMax} years from today.")

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 
-namespace Growr.Host.UseCases.Funding;
+namespace Growr.Features.Funding;
 
 /// <summary>Your investment through one source of a project; `fundingEntries` lists its movements.</summary>
 /// <param name="OrganizationId">ID of the organization that lends.</param>

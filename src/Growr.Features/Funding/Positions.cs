@@ -1,8 +1,9 @@
 using System.Text.Json.Nodes;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Core;
+using Growr.Features.Registers;
 
-namespace Growr.Host.UseCases.Funding;
+namespace Growr.Features.Funding;
 
 /// <summary>What the caller has invested, in all organizations.</summary>
 internal static class Positions

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 
-namespace Growr.Host.UseCases.Funding;
+namespace Growr.Features.Funding;
 
 /// <summary>The result of checking a receipt.</summary>
 /// <param name="IsValid">True if it was signed by the organization that it names.</param>

@@ -1,6 +1,6 @@
 using Growr.Actors.Common;
 
-namespace Growr.Host.UseCases.Funding;
+namespace Growr.Features.Funding;
 
 /// <summary>A signed receipt for capital. Anybody can check it with the organization's DID.</summary>
 /// <param name="FundingKey">Key of the entry that it is for.</param>

@@ -1,14 +1,16 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Funding;
+namespace Growr.Features.Funding;
 
 /// <summary>
 /// Enters money that was paid back to an investor, up to what `planRepayment` gives them. For money that has left in
 /// another order there is `proposeRefund`.
 /// </summary>
-[Needs(Act.HandleFunding)]
+[Needs(Act.HandleFunding), Essential]
 internal sealed record Refund(ProjectKey ProjectKey, OutgoingFunding Funding) : Command<FundingRowView>
 {
     protected override async Task<FundingRowView> RunAsync(Call call)

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 
-namespace Growr.Host.UseCases.Funding;
+namespace Growr.Features.Funding;
 
 /// <summary>What a project owes to its investors.</summary>
 /// <param name="ProjectKey">Key of the project.</param>

@@ -2,9 +2,11 @@ using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Payments;
+using Growr.Features.Core;
+using Growr.Features.Payments;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Funding;
+namespace Growr.Features.Funding;
 
 /// <summary>Reverses an entry, once, by adding another one.</summary>
 /// <param name="ProjectKey">Key of the project.</param>

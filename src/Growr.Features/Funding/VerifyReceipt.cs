@@ -3,9 +3,10 @@ using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Identity.Dids;
 using Growr.Actors.Identity.Jose;
-using Growr.Host.Node;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Funding;
+namespace Growr.Features.Funding;
 
 /// <summary>
 /// Checks whether a receipt was signed by the organization that it names, and shows its content. A receipt cannot show

@@ -1,7 +1,8 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.UseCases.Help;
+namespace Growr.Features.Help;
 
 /// <summary>
 /// Notes that a borrower was called, and takes the request off the list. False if it does not wait for you any more.
@@ -16,7 +17,7 @@ internal sealed record AnswerHelpRequest(string Id) : Command<bool>
         var now = call.Now;
         if (!(await HelpRequest.WaitingAsync(call)).Exists(one => one.Id == Id))
             return false;
-        await call.Accounts.Store.ChangeAsync(db => db.HelpRequests.Where(row => row.Id == Id)
+        await call.Get<AccountsStore>().ChangeAsync(db => db.HelpRequests.Where(row => row.Id == Id)
             .ExecuteUpdateAsync(row => row.SetProperty(one => one.AnsweredAt, now)));
         return true;
     }

@@ -1,8 +1,9 @@
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.UseCases.Help;
+namespace Growr.Features.Help;
 
 /// <summary>
 /// Asks your organization to call you. While a request of the same kind waits, no second one is made. Always true.
@@ -15,7 +16,7 @@ internal sealed record AskForHelp(HelpKind Kind) : Command<bool>
     {
         call.Needs(Scope.Self);
         var (id, tenant, user) = (call.NewId("help"), call.OwnTenant.Value, call.User.Value);
-        return call.Accounts.Store.DoAsync(async db =>
+        return call.Get<AccountsStore>().DoAsync(async db =>
         {
             if (!await db.HelpRequests.AnyAsync(row => row.Id == id
                 || (row.TenantId == tenant && row.AnsweredAt == null && row.UserId == user && row.Kind == Kind)))

@@ -1,10 +1,11 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Registers;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.UseCases.Help;
+namespace Growr.Features.Help;
 
 /// <summary>A borrower's wish to be called by the organization.</summary>
 /// <param name="Id">ID of the request.</param>
@@ -18,12 +19,12 @@ internal sealed record HelpRequest(string Id, BorrowerName Borrower, HelpKind Ki
     {
         call.Needs(Scope.OwnOrganization, Scope.AssignedBorrowers, Scope.Self);
         var tenant = call.OwnTenant.Value;
-        var rows = await call.Accounts.Store.DoAsync(db =>
+        var rows = await call.Get<AccountsStore>().DoAsync(db =>
             db.HelpRequests.AsNoTracking().Where(row => row.TenantId == tenant && row.AnsweredAt == null)
                 .ToListAsync());
         if (rows.Count == 0)
             return [];
-        var people = await call.Lending.Registers.Of(call.Tenant).PeopleAsync();
+        var people = await call.Get<OfficeRegisters>().Of(call.Tenant).PeopleAsync();
         return
         [
             .. from row in rows

@@ -1,6 +1,7 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Help;
+namespace Growr.Features.Help;
 
 /// <summary>
 /// Borrowers who wait to be called, oldest first. Admins see all, agents those of the borrowers they visit but no

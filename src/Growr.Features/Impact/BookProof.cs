@@ -4,7 +4,7 @@ using Growr.Actors.Books;
 using Growr.Hypercore.Bee;
 using Growr.Hypercore.Log;
 
-namespace Growr.Host.UseCases.Impact;
+namespace Growr.Features.Impact;
 
 /// <summary>A part of a book, with everything that ties it to the book's key. Bytes are in Base64.</summary>
 /// <param name="Manifest">Names the key that signs; its hash is the book's key.</param>

@@ -1,4 +1,6 @@
-namespace Growr.Host.UseCases.Impact;
+using Growr.Features.Core;
+
+namespace Growr.Features.Impact;
 
 /// <summary>
 /// Rows of a public book with what proves them: the signed head, and the blocks of the book's index that lead to the
@@ -13,7 +15,7 @@ internal sealed record GetBookProof(string Book, string Prefix, string? After = 
     : Query<BookProof?>
 {
     protected override Task<BookProof?> RunAsync(Call call) => Task.FromResult(
-        call.Desks.Published.Books().Select(one => one.Book).FirstOrDefault(one => one.Key.ToId() == Book) is { } book
+        call.Get<PublishedProjects>().Books().Select(one => one.Book).FirstOrDefault(one => one.Key.ToId() == Book) is { } book
             ? BookProof.Of(book.Core, Prefix, After, (ulong)Math.Max(0, Since))
             : null);
 }

@@ -1,6 +1,7 @@
 using Growr.Actors.Common;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Impact;
+namespace Growr.Features.Impact;
 
 /// <summary>
 /// The monthly figures that organizations have published, by project. A project appears once it has five borrowers.
@@ -16,7 +17,7 @@ internal sealed record ListPublicFigures(
     DateOnly? Until = null) : ListQuery<Page<PublishedProject>>
 {
     protected override Task<Page<PublishedProject>> RunAsync(Call call) => Task.FromResult(this.PageOf(
-        call.Desks.Published.All().Where(IsWanted), "figures/", project => project.Key.Value,
+        call.Get<PublishedProjects>().All().Where(IsWanted), "figures/", project => project.Key.Value,
         project => project with { Months = project.Months.RemoveAll(IsOutside) }));
 
     private bool IsWanted(PublishedProject project) =>

@@ -1,16 +1,17 @@
 using System.Text.Json.Nodes;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Core;
+using Growr.Features.Registers;
 
-namespace Growr.Host.UseCases.Impact;
+namespace Growr.Features.Impact;
 
 /// <summary>The loans of a project as its public book has them: rounded, late, and without their borrowers.</summary>
 [Named("publicLoans"), Anyone, Costly]
 internal sealed record ListPublicLoans(ProjectKey ProjectKey) : ListQuery<Page<PublishedLoan>>
 {
     protected override Task<Page<PublishedLoan>> RunAsync(Call call) => Task.FromResult(this.PageOf(
-        call.Desks.Published.Books("loans").SelectMany(one => call.Node.BooksOf(one.Lender.Id)
+        call.Get<PublishedProjects>().Books("loans").SelectMany(one => call.Node.BooksOf(one.Lender.Id)
             .ReadIfSound("loans", book => book.Rows(BookKeys.Loan(ProjectKey, "")), isPublic: true)),
         "ref/", row => row.Value.Text("loanRef"), row => PublishedLoan.Of(row.Value)));
 }

@@ -4,9 +4,9 @@ using System.Text.Json.Nodes;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Registers;
 
-namespace Growr.Host.UseCases.Impact;
+namespace Growr.Features.Impact;
 
 /// <summary>What the public books say about one project.</summary>
 /// <param name="Key">Key of the project.</param>

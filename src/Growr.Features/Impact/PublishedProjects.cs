@@ -3,9 +3,9 @@ using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Tenancy;
-using Growr.Host.Node;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Impact;
+namespace Growr.Features.Impact;
 
 /// <summary>The published figures of all organizations. Anybody may ask, so a book is read only when it has grown.
 /// </summary>

@@ -1,10 +1,11 @@
 using Growr.Actors.Common;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Registers;
 
-namespace Growr.Host.Api.Imports;
+namespace Growr.Features.Imports;
 
 /// <summary>
 /// Finds the member whom a row names by number, phone or name. All that the row has must fit one person: a loan never

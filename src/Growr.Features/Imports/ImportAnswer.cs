@@ -2,10 +2,10 @@ using System.Collections.Immutable;
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Statements;
-using Growr.Host.Wording;
+using Growr.Features.Core.Wording;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Api.Imports;
+namespace Growr.Features.Imports;
 
 /// <summary>
 /// What became of a list, as JSON: how many rows of each outcome, what the columns were taken for, and every row.

@@ -1,7 +1,7 @@
 using Growr.Actors.Common;
-using Growr.Host.Wording;
+using Growr.Features.Core.Wording;
 
-namespace Growr.Host.Api.Imports;
+namespace Growr.Features.Imports;
 
 /// <summary>Why a row of a list is not taken.</summary>
 /// <param name="Code">One of the codes of refusals.</param>

@@ -1,10 +1,11 @@
 using Growr.Actors.Common;
 using Growr.Actors.Statements;
-using Growr.Host.Api.Statements;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Accounts;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Statements;
+using Growr.Node.Running;
 
-namespace Growr.Host.Api.Imports;
+namespace Growr.Features.Imports;
 
 /// <summary>What a client says beside a list, in fields of text.</summary>
 internal sealed record ImportForm

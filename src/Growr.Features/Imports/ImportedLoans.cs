@@ -1,8 +1,8 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Registers;
 
-namespace Growr.Host.Api.Imports;
+namespace Growr.Features.Imports;
 
 /// <summary>A row of a list of loans, and what becomes of it.</summary>
 /// <param name="Import">Brings the loan; null for a row that is none.</param>

@@ -2,9 +2,9 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using Growr.Actors.Common;
 using Growr.Actors.Statements;
-using static Growr.Host.Api.Imports.LoanWord;
+using static Growr.Features.Imports.LoanWord;
 
-namespace Growr.Host.Api.Imports;
+namespace Growr.Features.Imports;
 
 /// <summary>
 /// Reads the rate and the instalments of a listed loan in the unit that the cell names, or else its heading, or else a

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using Growr.Actors.Common;
 using Growr.Actors.Statements;
 
-namespace Growr.Host.Api.Imports;
+namespace Growr.Features.Imports;
 
 /// <summary>
 /// Which heading of a list of loans is which column, seen beside the others. Where that is open, the sender is asked.

@@ -1,9 +1,9 @@
 using System.Text.RegularExpressions;
 using Growr.Actors.Common;
 using Growr.Actors.Statements;
-using static Growr.Host.Api.Imports.LoanWord;
+using static Growr.Features.Imports.LoanWord;
 
-namespace Growr.Host.Api.Imports;
+namespace Growr.Features.Imports;
 
 /// <summary>
 /// What one heading of a list of loans says by itself. A figure is taken only if each word above it is understood.

@@ -5,15 +5,18 @@ using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Credentials;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Core;
+using Growr.Features.Credentials;
+using Growr.Features.Loans;
+using Growr.Features.Registers;
+using Growr.Node.Running;
 
-namespace Growr.Host.Api.Imports;
+namespace Growr.Features.Imports;
 
 /// <summary>An organization brings its running loans from a list.</summary>
-internal sealed class LoanImport(LendingDesk desk)
+internal sealed class LoanImport(
+    GrowrNode node, BorrowerTexts borrowerTexts, UserAccounts users, Subjects subjects, AccountKeys keys,
+    OfficeRegisters registers, ApplicantLocks applicants, LoanLookup lookup)
 {
     public static readonly FileUse Use = new("importLoans", Access.To(Act.MoveLoans)) { IsChange = true };
 
@@ -21,10 +24,10 @@ internal sealed class LoanImport(LendingDesk desk)
     /// list cannot be read, or not before the caller says more.</exception>
     public async Task<ImportAnswer> RunAsync(Caller caller, SentFile file, ImportForm form)
     {
-        var (node, tenant) = (desk.Node, caller.Tenant);
+        var (node, tenant) = (node, caller.Tenant);
         if (!node.Has(tenant))
             throw RefusedError.NotFound("No such organization.");
-        var (project, today) = (await ProjectAsync(tenant, form), await desk.TodayAsync(tenant));
+        var (project, today) = (await ProjectAsync(tenant, form), await node.TodayAsync(tenant));
         var (offer, on) = (project.Offer, form.On ?? today);
         if (on > today)
             throw RefusedError.Invalid("on", ValueDate.ToCome(on, today).Message);
@@ -36,7 +39,7 @@ internal sealed class LoanImport(LendingDesk desk)
                     + $"on={ValueDate.Text(today)}."
             );
         var lender = node.Organizations.First(one => one.Id == tenant);
-        var register = desk.Registers.Of(tenant);
+        var register = registers.Of(tenant);
         var run = new Run(
             caller,
             project.Key,
@@ -64,7 +67,7 @@ internal sealed class LoanImport(LendingDesk desk)
                 rows,
                 // Whoever is erased in the meantime waits for this turn, or has ended before.
                 (borrower, loans) =>
-                    desk.Applicants.RunAsync([borrower.Id.Value], () => TakeAsync(run, borrower, loans)),
+                    applicants.RunAsync([borrower.Id.Value], () => TakeAsync(run, borrower, loans)),
                 // What has begun to be stored is finished, also when its sender has gone.
                 CancellationToken.None
             );
@@ -83,10 +86,10 @@ internal sealed class LoanImport(LendingDesk desk)
                 "projectKey",
                 "Send the key of the project whose loans these are, as projects " + "gives it."
             );
-        var project = await desk.Node.Projects.Find(tenant, key) ?? throw RefusedError.NotFound("No such project.");
+        var project = await node.Projects.Find(tenant, key) ?? throw RefusedError.NotFound("No such project.");
         return
             project.Status is ProjectStatus.Activated or ProjectStatus.Deactivated
-            && await desk.Node.Funding.Find(tenant, key) is not null
+            && await node.Funding.Find(tenant, key) is not null
             ? project
             : throw new RefusedError(
                 new Refusal(
@@ -214,11 +217,11 @@ internal sealed class LoanImport(LendingDesk desk)
     private async Task<bool> CanTakeAsync(TenantId tenant, PersonEntry borrower, List<ReadRow> loans)
     {
         var why =
-            await desk.Accounts.Users.FindAsync(borrower.Id)
+            await users.FindAsync(borrower.Id)
                 is not { IsRestricted: false, Status: not (UserStatus.Erased or UserStatus.Left) }
                 ? $"{borrower.Name} has left or asked to be erased. Invite them again, or take the request back with "
                     + "withdrawErasure."
-            : await desk.Node.Wallets.Find(WalletGateway.IdOf(tenant, borrower.Id)) is { IsErased: true }
+            : await node.Wallets.Find(WalletGateway.IdOf(tenant, borrower.Id)) is { IsErased: true }
                 ? $"{borrower.Name} has erased the credit record, so nobody could be named as the borrower. Ask "
                     + "them to begin another one with createWallet, and send the list again."
             : null;
@@ -229,7 +232,7 @@ internal sealed class LoanImport(LendingDesk desk)
 
     private async Task<bool> TakeAsync(Run run, PersonEntry borrower, List<ReadRow> loans)
     {
-        var (node, tenant, by) = (desk.Node, run.Caller.Tenant, run.Caller.User);
+        var (node, tenant, by) = (node, run.Caller.Tenant, run.Caller.User);
         if (!await CanTakeAsync(tenant, borrower, loans))
             return false;
         var id = WalletGateway.IdOf(tenant, borrower.Id);
@@ -237,11 +240,11 @@ internal sealed class LoanImport(LendingDesk desk)
         using var names = await node.Wallets.NamesAsync(id, record) ?? throw Borrowers.Erased;
         using var applicant = new Applicant(node, by, (id, record), names, run.Project);
         await applicant.NoteProjectAsync();
-        await desk.Accounts.Subjects.NoteAsync(tenant, applicant.Subject, borrower.Id);
+        await subjects.NoteAsync(tenant, applicant.Subject, borrower.Id);
         foreach (var row in loans)
         {
             var number = row.Import!.Application.Reference is { } typed
-                ? BorrowerTexts.Seal(desk, tenant, row.Loan!.Key, borrower.Id, names, typed)
+                ? borrowerTexts.Seal(tenant, row.Loan!.Key, borrower.Id, names, typed)
                 : null;
             var import = row.Import with
             {
@@ -255,7 +258,7 @@ internal sealed class LoanImport(LendingDesk desk)
 
     private LoanCommands.Import ImportOf(Run run, LoanKey key, ListedLoan loan, string subject)
     {
-        var reference = desk.Accounts.Keys.MadeBy(
+        var reference = keys.MadeBy(
             "imported loan ref",
             new ActorId(run.Caller.Tenant.Value),
             new CommandId(key.Value)
@@ -289,12 +292,12 @@ internal sealed class LoanImport(LendingDesk desk)
 
     /// <summary>The same whenever the list is sent: by the number of the loan, or else by what stays of it.</summary>
     private LoanKey KeyOf(TenantId tenant, ActorId borrower, ListedLoan loan) =>
-        loan.Number is { } number && desk.ImportedKeyOf(tenant, number) is { } key
+        loan.Number is { } number && lookup.ImportedKeyOf(tenant, number) is { } key
             ? key
-            : desk.ImportedKeyFrom(tenant, $"{borrower}/{loan.PaidOutOn:yyyyMMdd}/{loan.Amount.MinorUnits}");
+            : lookup.ImportedKeyFrom(tenant, $"{borrower}/{loan.PaidOutOn:yyyyMMdd}/{loan.Amount.MinorUnits}");
 
     private EventMeta Meta(LoanCommands.Import import) =>
-        new(import.EntityId.Tenant, import.CommandId, "", import.By, desk.Now);
+        new(import.EntityId.Tenant, import.CommandId, "", import.By, node.Now);
 
     private ImportFault FaultOf(ListRow row, LoanCommands.Import import)
     {

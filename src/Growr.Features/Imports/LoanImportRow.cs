@@ -1,9 +1,9 @@
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Registers;
 
-namespace Growr.Host.Api.Imports;
+namespace Growr.Features.Imports;
 
 /// <summary>What becomes of a row of a list of loans.</summary>
 [JsonConverter(typeof(CodeEnumConverter<LoanOutcomeOfImport>))]

@@ -2,7 +2,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Statements;
 
-namespace Growr.Host.Api.Imports;
+namespace Growr.Features.Imports;
 
 /// <summary>A running loan as a list has it.</summary>
 /// <param name="Number">By which the organization knows it; null where the list has none.</param>

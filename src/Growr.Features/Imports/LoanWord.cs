@@ -1,4 +1,4 @@
-namespace Growr.Host.Api.Imports;
+namespace Growr.Features.Imports;
 
 /// <summary>What the words of a heading or a cell say of a loan's figure.</summary>
 [Flags]

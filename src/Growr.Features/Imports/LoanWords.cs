@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 using Growr.Actors.Common;
 using Growr.Actors.Statements;
 
-namespace Growr.Host.Api.Imports;
+namespace Growr.Features.Imports;
 
 /// <summary>The words of lists of loans, in English, French, Spanish, Portuguese, German and Swahili.</summary>
 internal static partial class LoanWords

@@ -2,11 +2,11 @@ using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Node;
-using Growr.Host.UseCases;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.Api.Imports;
+namespace Growr.Features.Imports;
 
 /// <summary>What became of a row of a list of members, or would.</summary>
 /// <param name="Line">Of the file or its sheet, from 1.</param>
@@ -35,7 +35,7 @@ internal sealed record MemberImportRow(int Line, int Sheet, MemberOutcome Outcom
 }
 
 /// <summary>An organization brings its members from a list.</summary>
-internal sealed class MemberImport(GrowrNode node, AccountServices accounts)
+internal sealed class MemberImport(GrowrNode node, MemberImports memberImports)
 {
     public static readonly FileUse Use = new("importMembers", Access.To(Act.ManageUsers)) { IsChange = true };
 
@@ -47,7 +47,7 @@ internal sealed class MemberImport(GrowrNode node, AccountServices accounts)
             throw new RefusedError(
                 new Refusal(Codes.Forbidden, "Only admins of an organization can bring its " + "members.")
             );
-        if (form.Invites && !accounts.MemberImports.CanInvite)
+        if (form.Invites && !memberImports.CanInvite)
             throw RefusedError.Invalid(
                 "invite",
                 "This node sends no text messages. Leave invite out, and get the code of each member with "
@@ -132,7 +132,7 @@ internal sealed class MemberImport(GrowrNode node, AccountServices accounts)
         {
             stop.ThrowIfCancellationRequested();
             var members = some.Select(row => row.Member!).ToList();
-            var fates = await accounts.MemberImports.TakeAsync(tenant, members, form.Locale, form.Invites, isDryRun);
+            var fates = await memberImports.TakeAsync(tenant, members, form.Locale, form.Invites, isDryRun);
             foreach (var (row, fate) in some.Zip(fates))
                 row.Shown = Shown(row, fate);
         }

@@ -1,9 +1,10 @@
 using System.Text.RegularExpressions;
 using Growr.Actors.Common;
 using Growr.Actors.Statements;
-using Growr.Host.Accounts;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
 
-namespace Growr.Host.Api.Imports;
+namespace Growr.Features.Imports;
 
 /// <summary>Reads the rows of a list of members.</summary>
 /// <param name="country">Whose national phone numbers are meant.</param>

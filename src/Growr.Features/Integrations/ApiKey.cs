@@ -1,8 +1,9 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
+using Growr.Features.Core;
 
-namespace Growr.Host.Integrations;
+namespace Growr.Features.Integrations;
 
 /// <summary>A key with which a program acts for the admin who made it, within narrow rights.</summary>
 /// <param name="Id">ID of the key. The audit log has it as `actor`.</param>

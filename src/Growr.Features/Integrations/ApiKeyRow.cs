@@ -1,4 +1,4 @@
-namespace Growr.Host.Integrations;
+namespace Growr.Features.Integrations;
 
 /// <summary>An API key without its secret, which follows from its ID and the node's own secret.</summary>
 internal sealed class ApiKeyRow

@@ -1,6 +1,6 @@
 using Growr.Actors.Common;
 
-namespace Growr.Host.Integrations;
+namespace Growr.Features.Integrations;
 
 /// <summary>What a program sends as its bearer token. Its beginning lets scanners find one that has leaked.</summary>
 /// <param name="Tenant">So that any member of a cluster knows where to pass the request.</param>

@@ -3,13 +3,15 @@ using System.Security.Cryptography;
 using System.Text;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Integrations;
+namespace Growr.Features.Integrations;
 
 /// <summary>The API keys of all organizations. Each use reads its key and owner, so an end counts at once.</summary>
-internal sealed class ApiKeys(AccountServices accounts, TimeProvider clock)
+internal sealed class ApiKeys(AccountsStore store, AccountKeys keys, TimeProvider clock)
 {
     /// <summary>Of one organization, neither revoked nor expired.</summary>
     public const int LiveMax = 50;
@@ -24,13 +26,13 @@ internal sealed class ApiKeys(AccountServices accounts, TimeProvider clock)
             return null;
         var now = clock.GetUtcNow();
         if (!(now - key.LastUsedAt < UseNotedEvery))
-            await accounts.Store.ChangeAsync(db => db.ApiKeys.Where(row => row.Id == shown.Id)
+            await store.ChangeAsync(db => db.ApiKeys.Where(row => row.Id == shown.Id)
                 .ExecuteUpdateAsync(set => set.SetProperty(row => row.LastUsedAt, now)));
         return new KeyGrant(key.Id, key.OwnerId, key.Rights);
     }
 
     public ApiKeyToken TokenOf(TenantId tenant, string id) =>
-        new(tenant, id, Base64Url.EncodeToString(accounts.Keys.TokenSecret("api key", $"{tenant}\0{id}")));
+        new(tenant, id, Base64Url.EncodeToString(keys.TokenSecret("api key", $"{tenant}\0{id}")));
 
     public async Task<ApiKey?> FindAsync(TenantId tenant, string id) =>
         (await ReadAsync(db => db.ApiKeys.Where(row => row.Id == id && row.TenantId == tenant.Value)))
@@ -41,7 +43,7 @@ internal sealed class ApiKeys(AccountServices accounts, TimeProvider clock)
 
     /// <summary>Does nothing where there is a key with its ID.</summary>
     /// <returns>False if the organization has too many.</returns>
-    public Task<bool> AddAsync(ApiKeyRow key) => accounts.Store.DoAsync(async db =>
+    public Task<bool> AddAsync(ApiKeyRow key) => store.DoAsync(async db =>
     {
         if (await db.ApiKeys.AnyAsync(row => row.Id == key.Id))
             return true;
@@ -56,13 +58,13 @@ internal sealed class ApiKeys(AccountServices accounts, TimeProvider clock)
     public Task RevokeAsync(TenantId tenant, string id)
     {
         var now = clock.GetUtcNow();
-        return accounts.Store.ChangeAsync(db => db.ApiKeys
+        return store.ChangeAsync(db => db.ApiKeys
             .Where(row => row.Id == id && row.TenantId == tenant.Value && row.RevokedAt == null)
             .ExecuteUpdateAsync(set => set.SetProperty(row => row.RevokedAt, now)));
     }
 
     private Task<List<ApiKey>> ReadAsync(Func<AccountsDb, IQueryable<ApiKeyRow>> wanted) =>
-        accounts.Store.DoAsync(async db => (await wanted(db).AsNoTracking().Select(row => new
+        store.DoAsync(async db => (await wanted(db).AsNoTracking().Select(row => new
         {
             Row = row,
             HasOwner = db.Users.Any(user => user.Id == row.OwnerId && user.TenantId == row.TenantId

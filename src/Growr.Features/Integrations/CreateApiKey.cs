@@ -1,9 +1,10 @@
 using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Integrations;
+namespace Growr.Features.Integrations;
 
 /// <summary>
 /// Makes a key with which a program acts in your name, within the rights that you give it. It stops working when it
@@ -19,7 +20,7 @@ internal sealed record CreateApiKey(string Name, ImmutableArray<ApiRight> Rights
     protected override async Task<CreatedApiKey> RunAsync(Call call)
     {
         Input.Plain(Name.Trim(), "name");
-        var keys = call.Desks.ApiKeys;
+        var keys = call.Get<ApiKeys>();
         var wanted = new ApiKeyRow
         {
             Id = $"key-{call.NewId("api key")}",
@@ -45,7 +46,7 @@ internal sealed record CreateApiKey(string Name, ImmutableArray<ApiRight> Rights
             throw RefusedError.Invalid("rights", "Give the key at least one right, such as READ_LOANS.");
         if (ExpiresAt <= call.Now || ExpiresAt > call.Now.AddYears(2))
             throw RefusedError.Invalid("expiresAt", "Give a time in the future, at most two years from now.");
-        if (!await call.Desks.ApiKeys.AddAsync(key))
+        if (!await call.Get<ApiKeys>().AddAsync(key))
             throw new RefusedError(
                 Codes.LimitExceeded, $"An organization can have at most {ApiKeys.LiveMax} API keys. Revoke one first.");
     }

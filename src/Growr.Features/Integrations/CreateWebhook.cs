@@ -1,9 +1,10 @@
 using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Integrations;
+namespace Growr.Features.Integrations;
 
 /// <summary>
 /// Has the node send a signed message to an address for each change from now on, in order for each loan, and again
@@ -16,7 +17,7 @@ internal sealed record CreateWebhook(string Url, ImmutableArray<WebhookTopic> To
 {
     protected override async Task<WebhookSecret> RunAsync(Call call)
     {
-        var (webhooks, id) = (call.Desks.Webhooks, call.NewId("webhook"));
+        var (webhooks, id) = (call.Get<Webhooks>(), call.NewId("webhook"));
         if (Url.Length > UrlLengthMax || !Uri.TryCreate(Url.Trim(), UriKind.Absolute, out var place)
             || !webhooks.Post.MayAsk(place))
             throw RefusedError.Invalid("url", "Give a public address that begins with https:// and has no user name "

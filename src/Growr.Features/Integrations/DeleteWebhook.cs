@@ -1,15 +1,16 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Integrations;
+namespace Growr.Features.Integrations;
 
 /// <summary>Deletes a webhook with all messages that wait. Answers true also if it is gone already.</summary>
 /// <param name="Id">ID of the webhook.</param>
-[Needs(Act.ManageOrganization)]
+[Needs(Act.ManageOrganization), Essential]
 internal sealed record DeleteWebhook(string Id) : Command<bool>
 {
     protected override async Task<bool> RunAsync(Call call)
     {
-        await call.Desks.Webhooks.DeleteAsync(call.OwnTenant, Input.Id(Id));
+        await call.Get<Webhooks>().DeleteAsync(call.OwnTenant, Input.Id(Id));
         return true;
     }
 }

@@ -1,8 +1,9 @@
 using System.Globalization;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Integrations;
+namespace Growr.Features.Integrations;
 
 /// <summary>The messages of a webhook that were not delivered yet, oldest first.</summary>
 /// <param name="Id">ID of the webhook.</param>
@@ -14,7 +15,7 @@ internal sealed record ListWebhookMessages(string Id) : ListQuery<Page<WebhookMe
         var (webhook, first) = (await Webhook.RowAsync(call, Input.Id(Id)), this.Size());
         if (!long.TryParse(After ?? "0", NumberStyles.None, CultureInfo.InvariantCulture, out var after))
             throw Paging.NoCursor;
-        var rows = await call.Desks.Webhooks.WaitingAsync(webhook.Id, after, first + 1);
+        var rows = await call.Get<Webhooks>().WaitingAsync(webhook.Id, after, first + 1);
         return this.PageOf(
             rows.Take(first).Select(row => new Edge<WebhookMessage>($"{row.Offset}", new(
                 row.MessageId, row.Type, new(row.LoanKey), row.Body, row.Tries, row.LastStatus, row.DueAt))),

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace Growr.Host.Integrations;
+namespace Growr.Features.Integrations;
 
 /// <summary>A set of an enumeration's values in one column: their names, with spaces between them.</summary>
 internal static class NameList

@@ -1,6 +1,7 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Integrations;
+namespace Growr.Features.Integrations;
 
 /// <summary>Tries all messages that wait now, without their pauses. A webhook that has stopped goes on.</summary>
 /// <param name="Id">ID of the webhook.</param>
@@ -8,5 +9,5 @@ namespace Growr.Host.UseCases.Integrations;
 internal sealed record RetryWebhook(string Id) : Command<Webhook>
 {
     protected override async Task<Webhook> RunAsync(Call call) => await Webhook.OfAsync(
-        call, await call.Desks.Webhooks.RetryAsync(call.OwnTenant, Input.Id(Id)) ?? throw Webhook.NotFound());
+        call, await call.Get<Webhooks>().RetryAsync(call.OwnTenant, Input.Id(Id)) ?? throw Webhook.NotFound());
 }

@@ -1,18 +1,19 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Integrations;
+namespace Growr.Features.Integrations;
 
 /// <summary>Ends an API key of your organization at once and for good, whoever has made it.</summary>
 /// <param name="Id">ID of the key.</param>
-[Needs(Act.ManageOrganization)]
+[Needs(Act.ManageOrganization), Essential]
 internal sealed record RevokeApiKey(ActorId Id) : Command<ApiKey>
 {
     protected override async Task<ApiKey> RunAsync(Call call)
     {
-        await call.Desks.ApiKeys.RevokeAsync(call.OwnTenant, Id.Value);
-        return await call.Desks.ApiKeys.FindAsync(call.Tenant, Id.Value)
+        await call.Get<ApiKeys>().RevokeAsync(call.OwnTenant, Id.Value);
+        return await call.Get<ApiKeys>().FindAsync(call.Tenant, Id.Value)
             ?? throw RefusedError.NotFound("No such API key.");
     }
 }

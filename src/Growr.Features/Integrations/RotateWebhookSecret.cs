@@ -1,6 +1,7 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Integrations;
+namespace Growr.Features.Integrations;
 
 /// <summary>
 /// Gives a webhook a new secret. For 24 hours its messages are signed with the previous one too, so that the receiver
@@ -13,7 +14,7 @@ internal sealed record RotateWebhookSecret(string Id) : Command<WebhookSecret>
     protected override async Task<WebhookSecret> RunAsync(Call call)
     {
         var command = call.NewId($"secret of webhook {Input.Id(Id)}");
-        var webhook = await call.Desks.Webhooks.RotateAsync(call.OwnTenant, Id, command, call.Now.AddHours(24));
+        var webhook = await call.Get<Webhooks>().RotateAsync(call.OwnTenant, Id, command, call.Now.AddHours(24));
         return await WebhookSecret.OfAsync(call, webhook ?? throw Webhook.NotFound(), command);
     }
 }

@@ -1,8 +1,8 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Integrations;
+namespace Growr.Features.Integrations;
 
 /// <summary>
 /// Sends one signed message of the type webhook.test now, and answers what came of it. It is not tried again.
@@ -16,9 +16,9 @@ internal sealed record TestWebhook(string Id) : Command<WebhookTest>
         var webhook = await Webhook.RowAsync(call, Input.Id(Id));
         var body = WebhookEvents.BodyOf(
             WebhookEvents.TestType, call.Now, call.Tenant, call.Node.IsSandbox(call.Tenant), []);
-        var answer = await call.Desks.OpenId.Elsewhere.RunAsync(
+        var answer = await call.Get<OpenIdDesks>().Elsewhere.RunAsync(
             EntityId.Of(call.Tenant, "webhooks", call.User.Value),
-            () => call.Desks.Webhooks.Post.SendAsync(webhook, call.NewId("webhook test"), body, call.Stop));
+            () => call.Get<Webhooks>().Post.SendAsync(webhook, call.NewId("webhook test"), body, call.Stop));
         return new(answer.IsTaken, answer.Status, ProblemOf(answer) is { } why ? call.Caller.Language.Say(why) : null);
     }
 

@@ -1,8 +1,9 @@
 using System.Collections.Immutable;
 using Growr.Actors.Common;
-using Growr.Host.Integrations;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Integrations;
+namespace Growr.Features.Integrations;
 
 /// <summary>A place to which the node sends signed messages about an organization's changes.</summary>
 /// <param name="Id">ID of the webhook.</param>
@@ -24,12 +25,12 @@ internal sealed record Webhook(
 
     /// <exception cref="RefusedError">NOT_FOUND.</exception>
     public static async Task<WebhookRow> RowAsync(Call call, string id) =>
-        (await call.Desks.Webhooks.ListAsync(call.OwnTenant)).Find(row => row.Id == id) ?? throw NotFound();
+        (await call.Get<Webhooks>().ListAsync(call.OwnTenant)).Find(row => row.Id == id) ?? throw NotFound();
 
     public static async Task<Webhook> OfAsync(Call call, WebhookRow row) => new(
-        row.Id, call.Desks.Webhooks.Post.UrlOf(row), NameList.Read<WebhookTopic>(row.Topics), new(row.CreatedBy),
+        row.Id, call.Get<Webhooks>().Post.UrlOf(row), NameList.Read<WebhookTopic>(row.Topics), new(row.CreatedBy),
         row.CreatedAt, row.IsStopped, row.LastDeliveredAt, row.FailingSince,
-        await call.Desks.Webhooks.CountWaitingAsync(row.Id));
+        await call.Get<Webhooks>().CountWaitingAsync(row.Id));
 
     public override string ToString() => Id;
 }
@@ -42,7 +43,7 @@ internal sealed record WebhookSecret([property: Id] string Id, string Secret, We
 {
     /// <exception cref="RefusedError">CONFLICT if the command's secret has been replaced twice since.</exception>
     public static async Task<WebhookSecret> OfAsync(Call call, WebhookRow row, string command) => new(
-        row.Id, call.Desks.Webhooks.Post.SecretOf(row.SecretMadeBy(command) ?? throw RefusedError.CommandReused),
+        row.Id, call.Get<Webhooks>().Post.SecretOf(row.SecretMadeBy(command) ?? throw RefusedError.CommandReused),
         await Webhook.OfAsync(call, row));
 
     public override string ToString() => Id;

@@ -1,17 +1,18 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
-using Growr.Host.Accounts;
-using Growr.Host.Node;
+using Growr.Features.Accounts;
+using Growr.Features.Core.Work;
+using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Integrations;
+namespace Growr.Features.Integrations;
 
 /// <summary>
 /// One round for one webhook: new events of the journal become messages, and those that are due are sent. Messages are
 /// stored together with the offset they came from, and deleted after their delivery, so none is lost; after a crash one
 /// may come twice.
 /// </summary>
-internal sealed class WebhookCourier(GrowrNode node, AccountServices accounts, WebhookPost post)
+internal sealed class WebhookCourier(GrowrNode node, AccountsStore store, AccountKeys keys, WebhookPost post)
 {
     /// <summary>Without any delivery; a receiver may be away for a long weekend.</summary>
     public static readonly TimeSpan StoppedAfter = TimeSpan.FromDays(5);
@@ -21,14 +22,14 @@ internal sealed class WebhookCourier(GrowrNode node, AccountServices accounts, W
     /// <returns>How long until the next round, unless something happens; null if the webhook needs no more.</returns>
     public async Task<TimeSpan?> RunAsync(string id, CancellationToken stop)
     {
-        var webhook = await accounts.Store.DoAsync(db =>
+        var webhook = await store.DoAsync(db =>
             db.Webhooks.AsNoTracking().SingleOrDefaultAsync(row => row.Id == id, stop));
         if (webhook is not { IsStopped: false } || !IsHere(new TenantId(webhook.TenantId)))
             return null;
         if (webhook.PausedUntil is { } pausedUntil && pausedUntil > Now)
             return Until(pausedUntil);
         var hasMore = await CollectAsync(webhook);
-        var next = await accounts.Store.DoAsync(db => db.WebhookMessages.AsNoTracking()
+        var next = await store.DoAsync(db => db.WebhookMessages.AsNoTracking()
             .Where(row => row.WebhookId == id && !db.WebhookMessages.Any(older =>
                 older.WebhookId == id && older.LoanKey == row.LoanKey && older.Offset < row.Offset))
             .OrderBy(row => row.DueAt).ThenBy(row => row.Offset).Take(AtOnceMax).ToListAsync(stop));
@@ -48,7 +49,7 @@ internal sealed class WebhookCourier(GrowrNode node, AccountServices accounts, W
     {
         var (tenant, topics) = (new TenantId(webhook.TenantId), NameList.Read<WebhookTopic>(webhook.Topics));
         // The rest waits in the journal.
-        var waiting = await accounts.Store.DoAsync(db =>
+        var waiting = await store.DoAsync(db =>
             db.WebhookMessages.CountAsync(row => row.WebhookId == webhook.Id));
         if (waiting >= WaitingMax || node.Journal.Read(tenant, webhook.Offset, EventsPerRead) is not [_, ..] events)
             return false;
@@ -56,7 +57,7 @@ internal sealed class WebhookCourier(GrowrNode node, AccountServices accounts, W
         foreach (var stored in events)
             if (WebhookEvents.Kinds.TryGetValue(stored.Event.GetType(), out var kind) && topics.Contains(kind.Topic))
                 messages.Add(await MessageOfAsync(webhook, stored, kind.Type));
-        await accounts.Store.DoAsync(async db =>
+        await store.DoAsync(async db =>
         {
             // A former home in a cluster may have been quicker.
             if (await db.Webhooks.FindAsync(webhook.Id) is not { } row || row.Offset != webhook.Offset)
@@ -85,7 +86,7 @@ internal sealed class WebhookCourier(GrowrNode node, AccountServices accounts, W
             TenantId = tenant.Value,
             LoanKey = payment?.LoanKey.Value ?? stored.Entity.Key,
             // With its time: after a restore another event may get the same number.
-            MessageId = accounts.Keys.MadeBy(
+            MessageId = keys.MadeBy(
                 "webhook message", new(webhook.Id), new($"{stored.Entity}:{stored.Seq}:{at.UtcTicks}")),
             Type = type,
             Body = WebhookEvents.BodyOf(
@@ -95,7 +96,7 @@ internal sealed class WebhookCourier(GrowrNode node, AccountServices accounts, W
     }
 
     private Task<bool> NoteAsync(string id, List<WebhookMessageRow> sent, WebhookAnswer[] answers) =>
-        accounts.Store.DoAsync(async db =>
+        store.DoAsync(async db =>
         {
             if (await db.Webhooks.FindAsync(id) is not { } webhook)
                 return false;
@@ -121,7 +122,7 @@ internal sealed class WebhookCourier(GrowrNode node, AccountServices accounts, W
             return true;
         });
 
-    private TimeSpan Until(DateTimeOffset due) => Rounds.Until(due, Now);
+    private TimeSpan Until(DateTimeOffset due) => Worker.Until(due, Now);
 
     private const int AtOnceMax = 8;
     private const int EventsPerRead = 500;

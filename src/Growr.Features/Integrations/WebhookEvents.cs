@@ -6,9 +6,9 @@ using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using static Growr.Actors.Lending.LoanEvents;
 using static Growr.Actors.Payments.PaymentEvents;
-using static Growr.Host.Integrations.WebhookTopic;
+using static Growr.Features.Integrations.WebhookTopic;
 
-namespace Growr.Host.Integrations;
+namespace Growr.Features.Integrations;
 
 /// <summary>A kind of change that a webhook can hear of.</summary>
 [JsonConverter(typeof(CodeEnumConverter<WebhookTopic>))]

@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
-using Growr.Host.Accounts;
-using Growr.Host.Web;
+using Growr.Features.Core;
+using Growr.Node.Outbound;
 
-namespace Growr.Host.Integrations;
+namespace Growr.Features.Integrations;
 
 /// <summary>
 /// Signs and sends one message as Standard Webhooks 1.0.0 has it, so that its libraries can check it.

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 
-namespace Growr.Host.Integrations;
+namespace Growr.Features.Integrations;
 
 /// <summary>A place that hears of an organization's changes, and how far it has heard.</summary>
 internal sealed class WebhookRow

@@ -1,13 +1,15 @@
 using Growr.Actors.Common;
-using Growr.Host.Accounts;
-using Growr.Host.Node;
-using Growr.Host.Web;
+using Growr.Features.Accounts;
+using Growr.Features.Core.Store;
+using Growr.Features.Core.Work;
+using Growr.Node.Outbound;
+using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Integrations;
+namespace Growr.Features.Integrations;
 
-/// <summary>The webhooks of all organizations: their tables, and the sending from <see cref="Start"/> on.</summary>
-internal sealed class Webhooks : IAsyncDisposable
+/// <summary>The webhooks of all organizations: their tables, and the sending of their messages.</summary>
+internal sealed class Webhooks : Worker
 {
     /// <summary>Of one organization.</summary>
     public const int CountMax = 10;
@@ -15,30 +17,22 @@ internal sealed class Webhooks : IAsyncDisposable
     private readonly GrowrNode _node;
     private readonly AccountsStore _store;
     private readonly WebhookCourier _courier;
-    private readonly Rounds _rounds;
 
     // With connections of its own, so that slow receivers do not hold up issuers and wallets.
     private readonly OutsideWeb _web;
 
-    public Webhooks(GrowrNode node, AccountServices accounts)
+    public Webhooks(GrowrNode node, AccountsStore store, AccountKeys keys) : base(node, "Webhook")
     {
-        (_node, _store) = (node, accounts.Store);
+        (_node, _store) = (node, store);
         // Each webhook limits itself. A limit for a server would let one hold up others at the same provider.
         _web = new OutsideWeb(node.Settings.AsksLoopback, atOnceMax: int.MaxValue);
-        Post = new WebhookPost(_web, accounts.Keys, node.Settings.Clock);
-        _courier = new WebhookCourier(node, accounts, Post);
-        _rounds = new(node, "Webhook", _courier.RunAsync, FindHereAsync)
-        {
-            Kinds = [EntityKinds.Loans, EntityKinds.Payments],
-        };
+        Post = new WebhookPost(_web, keys, node.Settings.Clock);
+        _courier = new WebhookCourier(node, store, keys, Post);
     }
 
     public WebhookPost Post { get; }
 
-    /// <inheritdoc cref="Rounds.RestAsync"/>
-    public Task RestAsync(string id, TenantId tenant) => _rounds.RestAsync(id, tenant);
-
-    public void Start() => _rounds.Start();
+    public override IReadOnlyCollection<string> Kinds { get; } = [EntityKinds.Loans, EntityKinds.Payments];
 
     public Task<List<WebhookRow>> ListAsync(TenantId tenant) => _store.DoAsync(db =>
         db.Webhooks.AsNoTracking().Where(row => row.TenantId == tenant.Value).ToListAsync());
@@ -86,11 +80,13 @@ internal sealed class Webhooks : IAsyncDisposable
         db.Webhooks.Remove(webhook);
     });
 
-    public async ValueTask DisposeAsync()
+    public override void Dispose()
     {
-        await _rounds.DisposeAsync();
+        base.Dispose();
         _web.Dispose();
     }
+
+    protected override Task<TimeSpan?> RunAsync(string line, CancellationToken stop) => _courier.RunAsync(line, stop);
 
     private async Task<WebhookRow?> ChangeAsync(TenantId tenant, string id, Action<AccountsDb, WebhookRow> change) =>
         Woken(await _store.DoAsync(async db =>
@@ -105,15 +101,15 @@ internal sealed class Webhooks : IAsyncDisposable
     private WebhookRow? Woken(WebhookRow? webhook)
     {
         if (webhook is not null)
-            _rounds.Wake(webhook.Id, new(webhook.TenantId));
+            Wake(webhook.Id, new TenantId(webhook.TenantId));
         return webhook;
     }
 
-    private async Task<RoundsActor.Wake[]> FindHereAsync() =>
+    public override async Task<WorkerActor.Wake[]> FindAsync() =>
     [
         .. (await _store.DoAsync(db =>
                 db.Webhooks.Where(row => !row.IsStopped).Select(row => new { row.Id, row.TenantId }).ToListAsync()))
-            .Select(row => new RoundsActor.Wake(row.Id, new(row.TenantId)))
-            .Where(found => _courier.IsHere(found.Tenant)),
+            .Where(row => _courier.IsHere(new(row.TenantId)))
+            .Select(row => new WorkerActor.Wake(row.Id, new TenantId(row.TenantId))),
     ];
 }

@@ -4,10 +4,12 @@ using Growr.Actors.Identity.Jose;
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Host.Documents;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Core;
+using Growr.Features.Documents;
+using Growr.Features.Loans;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Investing;
+namespace Growr.Features.Investing;
 
 /// <summary>
 /// Accepts an invitation with an amount, and returns the contract to sign. Calling this again makes a new contract, and
@@ -19,7 +21,7 @@ internal sealed record AcceptInvitation(IntentId IntentId, CommitmentForm Commit
     protected override async Task<DocumentView> RunAsync(Call call)
     {
         call.Needs(Scope.Own);
-        var (node, desk, form) = (call.Node, call.Desks.Intents, Commitment);
+        var (node, desk, form) = (call.Node, call.Get<IntentDesk>(), Commitment);
         var (id, intent) = await desk.IntentAsync(call, IntentId);
         var isRepeat = await node.Intents.HasDone(id, call.Command);
         var project = isRepeat
@@ -34,7 +36,7 @@ internal sealed record AcceptInvitation(IntentId IntentId, CommitmentForm Commit
         var did = form.InvestorDid ?? desk.KeptKeyOf(IntentId).Did();
         // A repeat gives the text that was offered, also after an update.
         var text = isRepeat ? intent.Contract?.Commitment.TextVersion : PlainInvestorContract.Version;
-        var today = await call.Lending.TodayAsync(id.Tenant);
+        var today = await call.Node.TodayAsync(id.Tenant);
         var contract = new InvestorContract(IntentId.Value, did, form.Amount, today) { TextVersion = text }
             .Write(node.FindOrganization(id.Tenant)!, node.Verifiers.SignerOf(id.Tenant).Did(), project, source);
         var commitment = new Commitment(

@@ -1,9 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Investing;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts.Delivery;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Investing;
+namespace Growr.Features.Investing;
 
 /// <summary>Approves an investor's request, and invites the investor.</summary>
 [Needs(Act.HandleIntents)]
@@ -12,10 +13,10 @@ internal sealed record ApproveInvestor(IntentId IntentId) : Command<IntentView>
     protected override async Task<IntentView> RunAsync(Call call)
     {
         call.Needs(Scope.OwnProjects);
-        var (id, intent) = await call.Desks.Intents.IntentAsync(call, IntentId);
-        var approved = await call.Desks.Intents.DoAsync(
+        var (id, intent) = await call.Get<IntentDesk>().IntentAsync(call, IntentId);
+        var approved = await call.Get<IntentDesk>().DoAsync(
             call, new IntentCommands.ApproveInvestor(id, call.Command, call.User, IntentId));
-        await call.Accounts.TellAsync(Notice.InvitedToInvest, intent.Investor, call.Tenant, call.Command);
+        await call.Get<Outbox>().TellAsync(Notice.InvitedToInvest, intent.Investor, call.Tenant, call.Command);
         return approved;
     }
 }

@@ -2,11 +2,12 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
-using Growr.Host.Documents;
-using Growr.Host.Node;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Core;
+using Growr.Features.Loans;
+using Growr.Node.Documents;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Investing;
+namespace Growr.Features.Investing;
 
 /// <summary>What use cases about the contract between an investor and an organization share.</summary>
 internal static class Contracts
@@ -46,5 +47,5 @@ internal static class Contracts
     /// <summary>Money may have come that the intent was not told of yet.</summary>
     public static async Task LookForMoneyAsync(this Call call, TenantId lender, Intent intent) =>
         (await IntentMoney.TellAsync(
-            call.Node, lender, intent.ProjectKey, intent.Id, await call.Lending.TodayAsync(lender)))?.OrThrow();
+            call.Node, lender, intent.ProjectKey, intent.Id, await call.Node.TodayAsync(lender)))?.OrThrow();
 }

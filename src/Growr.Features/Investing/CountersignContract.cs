@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Investing;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Investing;
+namespace Growr.Features.Investing;
 
 /// <summary>Signs the contract for the organization, after the investor has signed.</summary>
 [Needs(Act.HandleIntents)]
@@ -11,11 +12,11 @@ internal sealed record CountersignContract(IntentId IntentId, string ContractHas
     protected override async Task<IntentView> RunAsync(Call call)
     {
         call.Needs(Scope.OwnProjects);
-        var (id, intent) = await call.Desks.Intents.IntentAsync(call, IntentId);
+        var (id, intent) = await call.Get<IntentDesk>().IntentAsync(call, IntentId);
         var contract = Contracts.Current(intent, ContractHash);
         var signature = contract.Originator
             ?? call.Sign(call.Node.Verifiers.SignerOf(id.Tenant), call.DocumentOf(id.Tenant, contract).Content);
-        return await call.Desks.Intents.DoAsync(
+        return await call.Get<IntentDesk>().DoAsync(
             call, new IntentCommands.CountersignContract(id, call.Command, call.User, IntentId, ContractHash,
                 signature));
     }

@@ -1,6 +1,7 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Investing;
+namespace Growr.Features.Investing;
 
 /// <summary>Your own intents as an investor, oldest first.</summary>
 [Needs(Act.HandleIntents)]
@@ -10,8 +11,8 @@ internal sealed record FindByInvestor : ListQuery<Page<IntentView>>
     {
         call.Needs(Scope.Own);
         return await this.PageOfAsync(
-            await call.Desks.Intents.OwnAsync(call), "own/",
+            await call.Get<IntentDesk>().OwnAsync(call), "own/",
             one => $"{one.Intent.History[0].At.UtcTicks:D20}/{one.Intent.Id}",
-            one => call.Desks.Intents.ShownAsync(call, one.Tenant, one.Intent));
+            one => call.Get<IntentDesk>().ShownAsync(call, one.Tenant, one.Intent));
     }
 }

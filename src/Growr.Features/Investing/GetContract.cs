@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Core;
+using Growr.Features.Loans;
 
-namespace Growr.Host.UseCases.Investing;
+namespace Growr.Features.Investing;
 
 /// <summary>The current contract with its signatures so far; null if there is none yet.</summary>
 [Needs(Act.HandleIntents)]
@@ -10,7 +11,7 @@ internal sealed record GetContract(IntentId IntentId) : Query<DocumentView?>
 {
     protected override async Task<DocumentView?> RunAsync(Call call)
     {
-        var (id, intent) = await call.Desks.Intents.IntentAsync(call, IntentId);
+        var (id, intent) = await call.Get<IntentDesk>().IntentAsync(call, IntentId);
         return intent.Contract is { } contract ? call.Shown(id.Tenant, contract) : null;
     }
 }

@@ -3,23 +3,22 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Investing;
 using Growr.Actors.Tenancy;
-using Growr.Host.Node;
-using Growr.Host.UseCases.Funding;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Core;
+using Growr.Features.Funding;
+using Growr.Features.Loans;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Investing;
+namespace Growr.Features.Investing;
 
 /// <summary>What every field about investment intents needs: which of them the caller reaches, and what people wrote, sealed and opened.</summary>
-internal sealed class IntentDesk(LendingDesk desk)
+internal sealed class IntentDesk(GrowrNode node, AccountKeys keys, UserAccounts users, FundedLoans funded)
 {
     private const string Said = "message";
 
-    public GrowrNode Node => desk.Node;
-    public LendingDesk Lending => desk;
-
+    public GrowrNode Node => node;
     /// <summary>Where everything between an investor and a project is.</summary>
     public EntityId Between(ActorId investor, TenantId tenant, ProjectKey project) =>
-        IntentGateway.IdOf(tenant, desk.Accounts.Keys.MadeBy("investor in a project", investor, new CommandId(project.Value)));
+        IntentGateway.IdOf(tenant, keys.MadeBy("investor in a project", investor, new CommandId(project.Value)));
 
     /// <summary>An intent by its id: an investor's own, or one in a project of the organization.</summary>
     /// <exception cref="RefusedError">NOT_FOUND.</exception>
@@ -60,7 +59,7 @@ internal sealed class IntentDesk(LendingDesk desk)
     private async Task<bool> CanPayAsync(TenantId tenant, ProjectKey project, IntentId intent)
     {
         var account = (await Node.Funding.Find(tenant, project))!;
-        return !account.IsClosed || (await desk.PlanAsync(tenant, account)).Lines
+        return !account.IsClosed || (await funded.PlanAsync(tenant, account)).Lines
             .Any(line => line.IntentId == intent.Value && (line.PrincipalNow + line.YieldNow).IsPositive);
     }
 
@@ -87,16 +86,16 @@ internal sealed class IntentDesk(LendingDesk desk)
             ? (await Node.Projects.Find(tenant, intent.ProjectKey))?.Funding.FirstOrDefault(one => one.Source.Id == terms!.SourceId)?.Source
             : null;
         return new IntentView(intent.Id, tenant, Node.Organizations.First(one => one.Id == tenant).Name, intent.ProjectKey, intent.Investor,
-            isKnown ? (await desk.Accounts.Users.FindAsync(intent.Investor))?.Name : null, intent.Status, intent.AmountHint, terms?.Amount, terms?.SourceId,
+            isKnown ? (await users.FindAsync(intent.Investor))?.Name : null, intent.Status, intent.AmountHint, terms?.Amount, terms?.SourceId,
             Opened("address", terms?.Address), Opened("tax", terms?.TaxData), source is null ? null : CapitalDestination.Of(source),
             intent.Capital?.Funded, intent.Capital?.RepaidPrincipal, intent.Capital?.RepaidYield, [.. intent.Contracts.Select(ContractVersion.Of)],
             [.. intent.Messages.Select(message => message with { Text = Opened(Said, message.Text)! })], intent.History, Node.IsSandbox(tenant));
 
-        string? Opened(string field, string? box) => box is null ? null : desk.Accounts.Keys.OpenAlike(place, field, box);
+        string? Opened(string field, string? box) => box is null ? null : keys.OpenAlike(place, field, box);
     }
 
     /// <summary>Seals what somebody wrote, for a place that <see cref="Between"/> names.</summary>
-    public string Sealed(EntityId between, string text, string field = Said) => desk.Accounts.Keys.SealAlike(between.Key, field, text);
+    public string Sealed(EntityId between, string text, string field = Said) => keys.SealAlike(between.Key, field, text);
 
     /// <summary>The key the node keeps for an investor who signs with none of his own: one for each intent, so that contracts do not lead to each other.</summary>
     public ISigner KeptKeyOf(IntentId intent) => new Ed25519Signer(Node.Keys.Writer($"investor/{intent}").KeyPair);

@@ -2,9 +2,10 @@ using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
-using Growr.Host.Accounts.Delivery;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Investing;
+namespace Growr.Features.Investing;
 
 /// <summary>What an investor commits to by accepting an invitation.</summary>
 internal sealed record CommitmentForm

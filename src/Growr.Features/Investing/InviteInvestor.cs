@@ -2,12 +2,13 @@ using Growr.Actors.Common;
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Accounts.Delivery;
-using Growr.Host.UseCases.Accounts;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Accounts;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
+using Growr.Features.Loans;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Investing;
+namespace Growr.Features.Investing;
 
 /// <summary>
 /// Invites an investor to a project, also without a request: by ID, or by e-mail address, which creates an account if
@@ -30,28 +31,28 @@ internal sealed record InviteInvestor(
             throw new RefusedError(Codes.IllegalState, "This project is closed.");
         if (InvestorId is null == Email is null)
             throw RefusedError.Invalid("email", "Give either `investorId` or `email`.");
-        var (desk, (investor, invited)) = (call.Desks.Intents, await InvestorAsync(call));
+        var (desk, (investor, invited)) = (call.Get<IntentDesk>(), await InvestorAsync(call));
         var id = desk.Between(investor, call.Tenant, ProjectKey);
         var note = Note is null ? null : desk.Sealed(id, Input.Words(Note));
         var intent = await desk.DoAsync(
             call, new IntentCommands.InviteInvestor(id, call.Command, call.User, ProjectKey, investor, note));
-        await call.Accounts.TellAsync(Notice.InvitedToInvest, investor, call.Tenant, call.Command);
+        await call.Get<Outbox>().TellAsync(Notice.InvitedToInvest, investor, call.Tenant, call.Command);
         return new InvitedInvestor(intent, invited?.Otp, invited?.SentBy);
     }
 
     private async Task<(ActorId Id, Invited? Invited)> InvestorAsync(Call call)
     {
         if (InvestorId is { } id)
-            return await call.Accounts.Users.FindAsync(id)
+            return await call.Get<UserAccounts>().FindAsync(id)
                 is { Type: UserType.Investor, Status: UserStatus.Invited or UserStatus.Active } known
                 ? (await RenewedAsync(call, known), null)
                 : throw RefusedError.NotFound("No such investor.");
         var (email, name) = (Input.Email(Email), NewMember.Checked(Name ?? Email!.Split('@')[0]));
-        var made = await call.Accounts.Invitations.InviteAsync(
+        var made = await call.Get<Invitations>().InviteAsync(
             UserType.Investor, MembershipRules.Node, name, email, NewMember.LocaleDefault, call.User, call.Tenant,
             call.Command);
         if (made is Answer<Invited>.Refused { Refusal.Code: Codes.Duplicate }
-            && await call.Accounts.Users.FindAsync(email) is { Type: UserType.Investor } there)
+            && await call.Get<UserAccounts>().FindAsync(email) is { Type: UserType.Investor } there)
             return (await RenewedAsync(call, there), null);
         var invited = made.OrThrow();
         return (invited.User.Id, invited);
@@ -65,8 +66,8 @@ internal sealed record InviteInvestor(
     {
         // Refused after three in a day, of which the last is good.
         if (investor.Status == UserStatus.Invited
-            && call.Accounts.ForgottenSecrets.Reaches(Contact.Email(investor.Email!)!))
-            await call.Accounts.Invitations.ResendAsync(investor, call.Tenant, call.Command);
+            && call.Get<ForgottenSecrets>().Reaches(Contact.Email(investor.Email!)!))
+            await call.Get<Invitations>().ResendAsync(investor, call.Tenant, call.Command);
         return investor.Id;
     }
 }

@@ -1,9 +1,10 @@
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Core;
+using Growr.Features.Registers;
 
-namespace Growr.Host.UseCases.Investing;
+namespace Growr.Features.Investing;
 
 /// <summary>The intents of investors in the projects of your organization.</summary>
 /// <param name="ProjectKey">Key of the project; by default all.</param>
@@ -17,7 +18,7 @@ internal sealed record ListIntents(ProjectKey? ProjectKey = null) : ListQuery<Pa
         var prefix = ProjectKey is { } project ? BookKeys.IntentsOf(project) : BookKeys.AllIntents;
         return await this.ReadAsync(call.Books, "funding", prefix, async (_, row) =>
             await call.Node.Intents.Find(call.Tenant, new IntentId(row.Text("intentId"))) is { } found
-                ? await call.Desks.Intents.ShownAsync(call, call.Tenant, found)
+                ? await call.Get<IntentDesk>().ShownAsync(call, call.Tenant, found)
                 : null);
     }
 }

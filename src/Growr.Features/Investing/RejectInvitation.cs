@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Investing;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Investing;
+namespace Growr.Features.Investing;
 
 /// <summary>Declines an invitation. This is possible until the contract is signed.</summary>
 [Needs(Act.HandleIntents)]
@@ -11,7 +12,7 @@ internal sealed record RejectInvitation(IntentId IntentId, string Reason) : Comm
     protected override async Task<IntentView> RunAsync(Call call)
     {
         call.Needs(Scope.Own);
-        var (desk, (id, _)) = (call.Desks.Intents, await call.Desks.Intents.IntentAsync(call, IntentId));
+        var (desk, (id, _)) = (call.Get<IntentDesk>(), await call.Get<IntentDesk>().IntentAsync(call, IntentId));
         var reason = desk.Sealed(id, Input.Words(Reason));
         return await desk.DoAsync(call,
             new IntentCommands.RejectInvitation(id, call.Command, call.User, IntentId, reason));

@@ -2,10 +2,12 @@ using Growr.Actors.Common;
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts.Delivery;
-using Growr.Host.UseCases.Projects;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
+using Growr.Features.Projects;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Investing;
+namespace Growr.Features.Investing;
 
 /// <summary>
 /// Asks a public project to invite you as an investor. FORBIDDEN if the project is `isInviteOnly`: its organization
@@ -21,18 +23,18 @@ internal sealed record RequestInvitation(ProjectKey ProjectKey, string Message, 
     protected override async Task<IntentView> RunAsync(Call call)
     {
         call.Needs(Scope.Own);
-        var (desk, lender) = (call.Desks.Intents, await LenderAsync(call));
+        var (desk, lender) = (call.Get<IntentDesk>(), await LenderAsync(call));
         var id = desk.Between(call.User, lender, ProjectKey);
         var asked = await desk.DoAsync(call, new IntentCommands.RequestInvitation(
             id, call.Command, call.User, ProjectKey, Amount, desk.Sealed(id, Input.Words(Message))));
-        await call.Accounts.TellAsync(Notice.InvitationRequested, null, lender, call.Command);
+        await call.Get<Outbox>().TellAsync(Notice.InvitationRequested, null, lender, call.Command);
         return asked;
     }
 
     /// <summary>Whose project takes the request, or has taken it before.</summary>
     private async Task<TenantId> LenderAsync(Call call)
     {
-        var desk = call.Desks.Intents;
+        var desk = call.Get<IntentDesk>();
         if (desk.LenderOf(call.User, ProjectKey) is { } known
             && await call.Node.Intents.HasDone(desk.Between(call.User, known, ProjectKey), call.Command))
             return known;

@@ -2,9 +2,11 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Investing;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts.Delivery;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Investing;
+namespace Growr.Features.Investing;
 
 /// <summary>
 /// Signs the contract with this hash as the investor: with your password if the node keeps the key, or with a signature
@@ -21,14 +23,14 @@ internal sealed record SignContract(
     protected override async Task<IntentView> RunAsync(Call call)
     {
         call.Needs(Scope.Own);
-        var (desk, (id, intent)) = (call.Desks.Intents, await call.Desks.Intents.IntentAsync(call, IntentId));
+        var (desk, (id, intent)) = (call.Get<IntentDesk>(), await call.Get<IntentDesk>().IntentAsync(call, IntentId));
         var contract = Contracts.Current(intent, ContractHash);
         // A repeat must say the same.
         var signature = contract.Investor ?? await SignAsync(call, id.Tenant, intent, contract);
         await desk.DoAsync(
             call, new IntentCommands.SignContract(id, call.Command, call.User, IntentId, ContractHash, signature));
         await call.LookForMoneyAsync(id.Tenant, intent);
-        await call.Accounts.TellAsync(Notice.ContractSigned, null, id.Tenant, call.Command);
+        await call.Get<Outbox>().TellAsync(Notice.ContractSigned, null, id.Tenant, call.Command);
         return await desk.ShownAsync(call, id.Tenant, (await call.Node.Intents.Find(id.Tenant, IntentId))!);
     }
 
@@ -41,15 +43,15 @@ internal sealed record SignContract(
                 ? new ContractSignature(did, jws, call.Now)
                 : throw RefusedError.Invalid(
                     "signature", "This is not a detached signature (JWS) of the contract by the key that it names.");
-        var kept = call.Desks.Intents.KeptKeyOf(IntentId);
+        var kept = call.Get<IntentDesk>().KeptKeyOf(IntentId);
         if (did != kept.Did())
             throw RefusedError.Invalid(
                 "signature", "The contract names a key of your own. Sign with that key, and send the signature.");
-        if (!await call.Accounts.Profiles.HasSecretAsync(call.User))
+        if (!await call.Get<Profiles>().HasSecretAsync(call.User))
             throw RefusedError.Invalid("signature", "You have no password, so you need a key of your own to sign. "
                 + "Accept the invitation again, with `investorDid`.");
         var password = Password ?? throw RefusedError.Invalid("password", "Enter your password to sign the contract.");
-        (await call.Accounts.Logins.ProveAsync(call.User, password)).OrThrow();
+        (await call.Get<Logins>().ProveAsync(call.User, password)).OrThrow();
         return call.Sign(kept, bytes);
     }
 }

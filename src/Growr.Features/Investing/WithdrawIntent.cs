@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Investing;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Investing;
+namespace Growr.Features.Investing;
 
 /// <summary>Withdraws from a signed contract, as long as no money has arrived.</summary>
 [Needs(Act.HandleIntents)]
@@ -11,9 +12,9 @@ internal sealed record WithdrawIntent(IntentId IntentId) : Command<IntentView>
     protected override async Task<IntentView> RunAsync(Call call)
     {
         call.Needs(Scope.Own);
-        var (id, intent) = await call.Desks.Intents.IntentAsync(call, IntentId);
+        var (id, intent) = await call.Get<IntentDesk>().IntentAsync(call, IntentId);
         await call.LookForMoneyAsync(id.Tenant, intent);
-        return await call.Desks.Intents.DoAsync(call,
+        return await call.Get<IntentDesk>().DoAsync(call,
             new IntentCommands.WithdrawIntent(id, call.Command, call.User, IntentId));
     }
 }

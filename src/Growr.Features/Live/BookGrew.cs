@@ -1,6 +1,8 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Live;
+namespace Growr.Features.Live;
 
 /// <summary>Sends a book as it is now, and again when it has grown. One message can cover several additions.</summary>
 /// <param name="Key">Public key of the book.</param>

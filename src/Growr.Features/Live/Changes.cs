@@ -1,8 +1,10 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Growr.Actors.Common;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Live;
+namespace Growr.Features.Live;
 
 /// <summary>
 /// Values of subscriptions. Each is read as the query of the same thing reads it for the same caller.
@@ -24,7 +26,7 @@ internal static class Changes
         where T : class
     {
         string? last = null;
-        await foreach (var key in call.Desks.News.KeysAsync(topic, stop))
+        await foreach (var key in call.Get<LiveNews>().KeysAsync(topic, stop))
         {
             var found = await find(key);
             if (found is null && last is null && topic is not Topic.All)

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace Growr.Host.UseCases.Live;
+namespace Growr.Features.Live;
 
 /// <summary>One process of a cluster.</summary>
 /// <param name="Name">Name that it was started with.</param>

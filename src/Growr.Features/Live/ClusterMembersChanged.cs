@@ -1,7 +1,8 @@
 using System.Runtime.CompilerServices;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Live;
+namespace Growr.Features.Live;
 
 /// <summary>Sends `clusterMembers` as it is now, and again after changes, at most once a second.</summary>
 [Needs(Act.ManageNode)]

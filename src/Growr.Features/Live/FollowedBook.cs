@@ -1,8 +1,9 @@
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Live;
+namespace Growr.Features.Live;
 
 /// <summary>A book of an organization. Anybody can fetch a public one from the network by its key.</summary>
 /// <param name="Key">Public key of the book, in z-base-32. It is found on the network by this key.</param>

@@ -1,10 +1,11 @@
 using Akka.Cluster;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Clustering;
-using Growr.Host.Node;
+using Growr.Features.Core;
+using Growr.Node.Clustering;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Live;
+namespace Growr.Features.Live;
 
 /// <summary>
 /// The processes of this node's cluster, by name; empty without a cluster. One that has ended is listed for up to two

@@ -1,8 +1,8 @@
 using System.Runtime.CompilerServices;
 using Akka.Actor;
-using Growr.Host.Node;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Live;
+namespace Growr.Features.Live;
 
 /// <summary>What subscriptions are made of: keys of what changed, from the node's actors.</summary>
 internal sealed class LiveNews : IDisposable
@@ -14,11 +14,14 @@ internal sealed class LiveNews : IDisposable
 
     internal LiveNews(GrowrNode node, ActorSystem system, IActorRef feeds, LiveSessions sessions)
     {
-        (_system, Node) = (system, node);
+        (_system, Node, Sessions) = (system, node, sessions);
         _news = system.ActorOf(Props.Create(() => new NewsActor(feeds, sessions)));
     }
 
     public GrowrNode Node { get; }
+
+    /// <summary>The sessions whose end this hears of.</summary>
+    public LiveSessions Sessions { get; }
 
     /// <summary>Keys of what changed since the listening began; it ends with the enumeration.</summary>
     public async IAsyncEnumerable<string> KeysAsync(Topic topic, [EnumeratorCancellation] CancellationToken stop)

@@ -1,8 +1,10 @@
 using Akka.Actor;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Sessions;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Live;
+namespace Growr.Features.Live;
 
 /// <summary>
 /// Sessions in which something is open, and how much. What is open closes with its session, be that ended, idle or run out; being open does

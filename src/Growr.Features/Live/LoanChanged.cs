@@ -1,9 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Core;
+using Growr.Features.Loans;
 
-namespace Growr.Host.UseCases.Live;
+namespace Growr.Features.Live;
 
 /// <summary>
 /// Sends a loan as it is now, and again after each change. Without `key`, sends each loan of your organization that

@@ -2,8 +2,9 @@ using Akka.Actor;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Identity.Sessions;
+using Growr.Node.Clustering;
 
-namespace Growr.Host.UseCases.Live;
+namespace Growr.Features.Live;
 
 /// <summary>
 /// Hears what happens on this node and tells those who listen which keys to look at; the content they fetch themselves, with the rights they
@@ -35,7 +36,7 @@ internal sealed class NewsActor : ReceiveActor
             Tell(new Topic.All(grew.TenantId, grew.Entity.Kind), grew.Entity.Key);
         });
         // People outside an organization follow its projects one by one, on any member.
-        Receive<Clustering.MemberNews>(news =>
+        Receive<MemberNews>(news =>
         {
             foreach (var entity in news.Entities) Tell(new Topic.One(entity), entity.Key);
         });
@@ -48,7 +49,7 @@ internal sealed class NewsActor : ReceiveActor
     {
         Context.System.EventStream.Subscribe(Self, typeof(JournalGrew));
         Context.System.EventStream.Subscribe(Self, typeof(SessionEnded));
-        Context.System.EventStream.Subscribe(Self, typeof(Clustering.MemberNews));
+        Context.System.EventStream.Subscribe(Self, typeof(MemberNews));
     }
 
     protected override void PostStop() => Context.System.EventStream.Unsubscribe(Self);

@@ -1,8 +1,10 @@
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using Growr.Actors.Common;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Live;
+namespace Growr.Features.Live;
 
 /// <summary>
 /// What has changed and was not looked at yet. Only keys wait here, each once however often it changed: whoever is slow sees fewer states,

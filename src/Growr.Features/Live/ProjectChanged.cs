@@ -1,9 +1,10 @@
 using System.Runtime.CompilerServices;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Projects;
+using Growr.Features.Core;
+using Growr.Features.Projects;
 
-namespace Growr.Host.UseCases.Live;
+namespace Growr.Features.Live;
 
 /// <summary>
 /// Sends a project as it is now, and again after each change. Without `key`, sends each project of your organization

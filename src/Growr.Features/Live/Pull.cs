@@ -1,4 +1,4 @@
-namespace Growr.Host.UseCases.Live;
+namespace Growr.Features.Live;
 
 /// <summary>Values one by one, from a source that may be left while it still makes the next one: it is told to stop, and ends before it is disposed.</summary>
 internal sealed class Pull<T> : IAsyncDisposable

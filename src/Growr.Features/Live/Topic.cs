@@ -1,7 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Hypercore.Crypto;
 
-namespace Growr.Host.UseCases.Live;
+namespace Growr.Features.Live;
 
 /// <summary>What somebody listens to.</summary>
 internal abstract record Topic

@@ -2,12 +2,14 @@ using System.Text.Json.Nodes;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
-using Growr.Host.Accounting;
-using Growr.Host.Documents;
-using Growr.Host.UseCases.Funding;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Accounting;
+using Growr.Features.Core;
+using Growr.Features.Documents;
+using Growr.Features.Funding;
+using Growr.Features.Registers;
+using Growr.Node.Documents;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>
 /// Gathers what a statement of account shows: the payout, payments with their split, and what being late cost.
@@ -16,7 +18,7 @@ internal static class AccountStatements
 {
     public static async Task<SignableDocument> OfAsync(Call call, LoanView loan)
     {
-        var (desk, books, lender) = (call.Lending, call.Books, call.Organization);
+        var (books, lender) = (call.Books, call.Organization);
         await books.CaughtUpAsync();
         var events = books.Read("loans").Rows(BookKeys.LoanEvents(loan.Key)).Select(row => row.Value).ToList();
         var payments = books
@@ -44,18 +46,18 @@ internal static class AccountStatements
             var agreed = paidOut!.Amount("commitmentAmount", payout.Amount.Currency);
             movements.Add(new AccountMovement(payout.On, "You got", payout.Amount, agreed));
         }
-        var today = await desk.TodayAsync(lender.Id);
+        var today = await call.Node.TodayAsync(lender.Id);
         movements.AddRange([.. AccountMovement.LateCharges(loan, today), .. payments]);
         if (loan.Disbursement is not null)
             movements.AddRange(events.SelectMany(one => Reductions(one, loan.ContractAmount.Currency)));
-        var project = await desk.Node.Projects.Find(lender.Id, loan.ProjectKey);
+        var project = await call.Node.Projects.Find(lender.Id, loan.ProjectKey);
         return AccountStatement.Of(
             lender,
-            (await desk.BorrowerOfAsync(lender.Id, loan))?.Name,
+            (await call.Get<LoanLookup>().BorrowerOfAsync(lender.Id, loan))?.Name,
             project!.Offer.Name,
-            await desk.WithDepositLeftAsync(loan),
+            await call.Get<FundedLoans>().WithDepositLeftAsync(loan),
             [.. movements.OrderBy(one => one.On)],
-            desk.Now,
+            call.Now,
             today
         );
     }

@@ -2,9 +2,10 @@ using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
-using Growr.Host.Node;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>
 /// Who is to get a loan of a project: her credit record, read once for the whole application, and her names, which are closed with it. What must still be true when

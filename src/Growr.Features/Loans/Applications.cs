@@ -4,9 +4,10 @@ using Growr.Actors.Identity;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
-using Growr.Host.UseCases.Credentials;
+using Growr.Features.Core;
+using Growr.Features.Credentials;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>
 /// Sends applications to where they are decided, each with the checks that need more than credentials and one project:
@@ -14,7 +15,8 @@ namespace Growr.Host.UseCases.Loans;
 /// borrows under another account (16). Those of one person go one after the other, so that two at once do not both find
 /// nothing.
 /// </summary>
-internal sealed class Applications(LendingDesk desk)
+internal sealed class Applications(
+    GrowrNode node, Identities identities, Subjects subjects, ApplicantLocks applicants, LoanLookup lookup)
 {
     /// <param name="call">Of whom applies.</param>
     /// <param name="borrower">For whom.</param>
@@ -28,28 +30,28 @@ internal sealed class Applications(LendingDesk desk)
         var (tenant, id) = (call.OwnTenant, call.IdOf(key));
         await borrower.NoteProjectAsync();
         // Hashes of who she is, as credentials say that the node keeps for her or that she shows.
-        var identities = await new IdentityNotes(desk.Node, desk.Accounts.Identities)
+        var identities = await new IdentityNotes(node, identities)
             .NoteAsync(tenant, borrower.Id, project.Key, shown, await borrower.CredentialsAsync());
-        var answer = await desk.Applicants.RunAsync([borrower.Id.Value, .. identities], async () =>
+        var answer = await applicants.RunAsync([borrower.Id.Value, .. identities], async () =>
         {
             var reply = await ApplyAsync(With(application.Verification,
                 [.. await FailuresAsync(tenant, borrower, project, application, identities)]));
             // A repeat finds other things by now. It says what was said first, so that it gets the first answer.
             return reply is Replies.Refused { Refusal.Code: Codes.Conflict }
-                && await desk.Node.Lending.FindApplication(id) is { Application.Verification: var first }
+                && await node.Lending.FindApplication(id) is { Application.Verification: var first }
                 && first.ResultHash == application.Verification.ResultHash
                 ? await ApplyAsync(first)
                 : reply;
         });
         // Whoever lists next sees that it was declined.
-        if (answer is Replies.Refused && await desk.Node.Lending.FindApplication(id) is { Declined: not null } declined)
-            desk.Node.BooksOf(tenant).Promise(id, declined.Version);
+        if (answer is Replies.Refused && await node.Lending.FindApplication(id) is { Declined: not null } declined)
+            node.BooksOf(tenant).Promise(id, declined.Version);
         return answer;
 
         async Task<CommandReply> ApplyAsync(VerificationOutcome verification)
         {
-            await desk.Accounts.Subjects.NoteAsync(tenant, borrower.Subject, borrower.Id);
-            return await desk.Node.Lending.Send(new LoanCommands.Apply(id, call.Command,
+            await subjects.NoteAsync(tenant, borrower.Subject, borrower.Id);
+            return await node.Lending.Send(new LoanCommands.Apply(id, call.Command,
                 call.ActorAs(application.SubjectDid), application with { Verification = verification }));
         }
     }
@@ -75,7 +77,7 @@ internal sealed class Applications(LendingDesk desk)
         var own = await LoansAsync(tenant, names);
         failures.AddRange(own.Faults(project.Offer.OpenLoansPerBorrowerMax)
             .Select(fault => new FailedCheck(Checks.OtherLoans, Codes.NotEligible, fault)));
-        foreach (var other in await desk.Accounts.Identities.OthersAsync(borrower.Id, identities))
+        foreach (var other in await identities.OthersAsync(borrower.Id, identities))
         {
             using var others = await NamesAsync(tenant, other);
             if (others is null || !(await LoansAsync(tenant, others)).AreAny) continue;
@@ -87,18 +89,18 @@ internal sealed class Applications(LendingDesk desk)
     }
 
     private async Task<Money> FreeAsync(TenantId tenant, ProjectView project) =>
-        await desk.Node.Funding.Find(tenant, project.Key) is { } funds
+        await node.Funding.Find(tenant, project.Key) is { } funds
             ? funds.Available
             : Money.Zero(project.Offer.Amount.Currency);
 
     private Task<PersonNames?> NamesAsync(TenantId tenant, ActorId person) =>
-        desk.Node.Wallets.NamesAsync(WalletGateway.IdOf(tenant, person));
+        node.Wallets.NamesAsync(WalletGateway.IdOf(tenant, person));
 
     /// <summary>What a person has in all projects, applications that are still decided on included.</summary>
     private async Task<BorrowerLoans> LoansAsync(TenantId tenant, PersonNames names)
     {
         var found =
-            await Task.WhenAll((await desk.LoanKeysAsync(tenant, names)).Select(key => StandingAsync(tenant, key)));
+            await Task.WhenAll((await lookup.LoanKeysAsync(tenant, names)).Select(key => StandingAsync(tenant, key)));
         var standing = found.ToLookup(status => status);
         return new BorrowerLoans(standing[LoanStatus.Draft].Count() + standing[LoanStatus.Approved].Count(),
             standing[LoanStatus.Disbursed].Count(), standing[LoanStatus.Defaulted].Count(),
@@ -110,10 +112,10 @@ internal sealed class Applications(LendingDesk desk)
     /// </summary>
     private async Task<LoanStatus?> StandingAsync(TenantId tenant, LoanKey key)
     {
-        if (await desk.Node.Lending.FindApplication(LendingGateway.IdOf(tenant, key)) is not { Declined: null } found)
+        if (await node.Lending.FindApplication(LendingGateway.IdOf(tenant, key)) is not { Declined: null } found)
             return null;
         if (found.Status != LoanStatus.WrittenOff) return found.Status ?? LoanStatus.Draft;
-        var loan = (await desk.Node.Lending.Find(tenant, key, await desk.Node.Dates.OfAsync(tenant)))!;
+        var loan = (await node.Lending.Find(tenant, key, await node.Dates.OfAsync(tenant)))!;
         return loan.DaysPastDue > 0 ? loan.Status
             : loan.OutstandingAmount.IsPositive ? LoanStatus.Disbursed
             : LoanStatus.Repaid;

@@ -1,9 +1,11 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Credentials;
+using Growr.Features.Core;
+using Growr.Features.Credentials;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>
 /// Applies for a borrower who has agreed with their code, with the credentials that the node keeps for them. The checks
@@ -21,7 +23,7 @@ internal sealed record ApplyForBorrower(
     protected override async Task<LoanView> RunAsync(Call call)
     {
         var (user, record) = await OnBehalf.BorrowerAsync(call, BorrowerId);
-        var payoutTo = PayoutTargets.CheckedOnBehalf(call.Lending, user, PayoutTo);
+        var payoutTo = call.Get<PayoutTargets>().CheckedOnBehalf(user, PayoutTo);
         var (id, today) = (BehalfGateway.IdOf(call.Tenant, Input.Id(Key)), await call.TodayAsync());
         if (await call.Node.Behalf.Find(id) is not { } asked || asked.Borrower != user.Id || asked.By != call.User)
             throw RefusedError.NotFound(
@@ -30,8 +32,8 @@ internal sealed record ApplyForBorrower(
         var loan = OnBehalf.LoanOf(call, Key);
         var project = await call.OpenProjectAsync(asked.ProjectKey, loan);
         (await call.Node.Behalf.Agree(id, call.Command, call.User, Input.Code(Otp))).OrThrow();
-        call.Lending.WaitingCodes.Forget(Key);
-        using var applicant = await call.Desks.Borrowers.ApplicantAsync(call, record, project.Key);
+        call.Get<PendingCodes>().Forget(Key);
+        using var applicant = await call.Get<Borrowers>().ApplicantAsync(call, record, project.Key);
         var planned = PlannedLoan.Dated(
             PlannedLoan.Nearest(project.Offer, asked.Amount, asked.Duration), call.Organization,
             asked.DueDates?.FirstOn, asked.DueDates?.DayOfMonth, today, isRepeat: true);
@@ -42,7 +44,7 @@ internal sealed record ApplyForBorrower(
         {
             DueDates = planned.DueDates,
         };
-        var reply = await new Applications(call.Lending)
+        var reply = await call.Get<Applications>()
             .SendAsync(call, applicant, loan, project, application, new ShownCredentials(shown.Criteria, []));
         return reply is Replies.Refused declined
             ? throw Declines.ErrorOf(declined.Refusal, shown.Criteria)

@@ -4,10 +4,12 @@ using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Credentials;
-using Growr.Host.UseCases.OpenId;
+using Growr.Features.Core;
+using Growr.Features.Credentials;
+using Growr.Features.OpenId;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>
 /// Applies for a loan with your credentials: shown here, or already by your own wallet after `askWallet`. If a check
@@ -19,14 +21,14 @@ internal sealed record ApplyForLoan(LoanForm Application) : Command<LoanView>
     protected override async Task<LoanView> RunAsync(Call call)
     {
         call.Needs(Scope.Self);
-        if (await call.Accounts.Users.FindAsync(call.User) is not { IsRestricted: false } borrower)
+        if (await call.Get<UserAccounts>().FindAsync(call.User) is not { IsRestricted: false } borrower)
             throw new RefusedError(Codes.IllegalState, "You asked to be erased, so no new loan can begin. Take the "
                 + "request back with withdrawErasure if you want one.");
-        var (form, borrowers) = (Application, call.Desks.Borrowers);
-        var payoutTo = PayoutTargets.Checked(call.Lending, borrower, form.PayoutTo);
+        var (form, borrowers) = (Application, call.Get<Borrowers>());
+        var payoutTo = call.Get<PayoutTargets>().Checked(borrower, form.PayoutTo);
         // One answer of a wallet is good for one application: whoever applies with it again finds the key taken.
         var key = new LoanKey(form.Presentations.IsEmpty
-            ? call.Accounts.Keys.MadeBy("loan of answer", call.User, new CommandId(form.RequestId.Value))
+            ? call.Get<AccountKeys>().MadeBy("loan of answer", call.User, new CommandId(form.RequestId.Value))
             : call.NewId("loan"));
         var (project, today) = (await call.OpenProjectAsync(form.ProjectKey, key), await call.TodayAsync());
         var planned = PlannedLoan.Dated(
@@ -48,7 +50,7 @@ internal sealed record ApplyForLoan(LoanForm Application) : Command<LoanView>
             DueDates = planned.DueDates,
         };
         var shown = new ShownCredentials(criteria, Applications.AreProven(result) ? form.Presentations : []);
-        var reply = await new Applications(call.Lending).SendAsync(call, applicant, key, project, application, shown);
+        var reply = await call.Get<Applications>().SendAsync(call, applicant, key, project, application, shown);
         return reply is Replies.Refused { Refusal: var no }
             ? throw Declines.ErrorOf(no.Code == Codes.Duplicate ? PresentationRefusals.Used : no, criteria)
             : await call.ShownAsync(key);
@@ -73,7 +75,7 @@ internal sealed record ApplyForLoan(LoanForm Application) : Command<LoanView>
         Call call, PresentationView request, EligibilityCriteria criteria, LoanContract planned, Applicant applicant,
         DateOnly today)
     {
-        await call.Desks.Histories.UpdateForAsync(applicant.Record, criteria);
+        await call.Get<CreditHistories>().UpdateForAsync(applicant.Record, criteria);
         var reply = await call.Node.Presentations.Submit(new SubmitPresentation
         {
             EntityId = PresentationGateway.IdOf(call.Tenant, Application.RequestId.Value),

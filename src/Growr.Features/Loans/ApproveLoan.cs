@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>Approves a loan in status DRAFT. Its money is reserved from then on.</summary>
 /// <param name="Key">Key of the loan.</param>

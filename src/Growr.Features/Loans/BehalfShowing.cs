@@ -5,9 +5,11 @@ using Growr.Actors.Identity.Record;
 using Growr.Actors.Identity.Schemas;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
-using Growr.Host.UseCases.Credentials;
+using Growr.Features.Core;
+using Growr.Features.Credentials;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>
 /// Shows and checks, for somebody who has the borrower's code, what she herself would have shown. Her code is a consent for one use, which her
@@ -17,11 +19,11 @@ internal sealed class BehalfShowing(Call call, Applicant borrower, string key)
 {
     public async Task<(VerificationOutcome Evidence, EligibilityCriteria Criteria)> VerifyAsync(ProjectView project, BehalfView asked, LoanContract planned, DateOnly today)
     {
-        var (node, keys) = (call.Node, call.Accounts.Keys);
+        var (node, keys) = (call.Node, call.Get<AccountKeys>());
         var requestId = keys.MadeBy("behalf request", call.Caller.User, new CommandId(key));
         var request = PresentationGateway.IdOf(call.Caller.Tenant, requestId);
         if (await node.Presentations.Find(request) is null)
-            (await node.Presentations.Open(request, new CommandId($"{call.Command}:open"), call.Caller.User, Presenting.NonceOf(call.Accounts, requestId), project.Key, project.Offer.EligibilityCriteria, borrower.Id)).OrThrow();
+            (await node.Presentations.Open(request, new CommandId($"{call.Command}:open"), call.Caller.User, Presenting.NonceOf(call.Get<AccountKeys>(), requestId), project.Key, project.Offer.EligibilityCriteria, borrower.Id)).OrThrow();
         var opened = (await node.Presentations.Find(request))!;
         var criteria = Presenting.CriteriaOf(opened.Criteria);
         // A repeat after a cut: what was found then stands.
@@ -37,7 +39,7 @@ internal sealed class BehalfShowing(Call call, Applicant borrower, string key)
 
     private async Task<System.Collections.Immutable.ImmutableArray<Presentation>> ShownAsync(PresentationView opened, EligibilityCriteria criteria, BehalfView asked)
     {
-        var consent = call.Accounts.Keys.MadeBy("behalf consent", call.Caller.User, new CommandId(key));
+        var consent = call.Get<AccountKeys>().MadeBy("behalf consent", call.Caller.User, new CommandId(key));
         var types = criteria.Credentials.SelectMany(one => one.Types).Select(type => CredentialCategory.OfType(type)?.Name).OfType<string>().Distinct();
         (await call.Node.Wallets.Send(new CreditRecordCommands.GrantConsent(borrower.Record, new CommandId($"{call.Command}:agreed"), borrower.Id, consent, opened.Audience, Presenting.ApplyPurpose, [.. types],
             asked.ExpiresAt + Grace, IsOnce: true))).OrThrow();

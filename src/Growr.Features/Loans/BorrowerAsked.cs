@@ -1,4 +1,4 @@
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>A borrower was asked whether somebody may apply in their name.</summary>
 /// <param name="Key">Send this key with `applyForBorrower`, together with the borrower's code.</param>

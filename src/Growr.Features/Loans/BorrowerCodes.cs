@@ -1,10 +1,11 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Accounts.Delivery;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>
 /// Gives codes to the borrower of a loan: where she looks, and by text message, as who cannot sign in must still be
@@ -34,7 +35,7 @@ internal static class BorrowerCodes
     /// <summary>Makes a code, unless too many were made at this door. One that is refused does not count.</summary>
     public static async Task<CodeSent> CountAsync(
         this Call call, string door, LockPolicy policy, Func<Task<CodeSent>> make) =>
-        (await call.Accounts.Attempts.CountAsync<CodeSent>(door, policy, async () =>
+        (await call.Get<AttemptLimits>().CountAsync<CodeSent>(door, policy, async () =>
             await make() is var made && made.Reply is Replies.Refused no ? no.Refusal : made)).OrThrow();
 
     private static Letter LetterOf(string locale, Sender organization, WaitingCode code) => code.Purpose switch

@@ -2,9 +2,11 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
-using Growr.Host.Documents;
+using Growr.Features.Core;
+using Growr.Node.Documents;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>How a borrower signs a paper of a loan.</summary>
 internal static class BorrowerSigning
@@ -17,7 +19,7 @@ internal static class BorrowerSigning
     {
         if (signature is null)
         {
-            (await call.Accounts.Logins.ProveAsync(call.User, Input.Pin(pin!))).OrThrow();
+            (await call.Get<Logins>().ProveAsync(call.User, Input.Pin(pin!))).OrThrow();
             return SignatureMethod.Pin;
         }
         var record = await call.Node.Wallets.Find(WalletGateway.IdOf(call.Tenant, call.User));

@@ -2,62 +2,52 @@ using System.Text.RegularExpressions;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>
 /// Texts of a loan that can tell who its borrower is: where the money goes, the number it had before an import, reasons
 /// that people type. They are sealed on their way in; events and books have the box alone, which nothing opens once the
 /// borrower's record is erased.
 /// </summary>
-internal static partial class BorrowerTexts
+internal sealed partial class BorrowerTexts(GrowrNode node, AccountKeys keys, LoanLookup lookup)
 {
     public const string Mark = "sealed:";
 
     /// <summary>The same box for the same text, as a repeated command needs.</summary>
-    public static string Seal(
-        LendingDesk desk, TenantId tenant, LoanKey loan, ActorId borrower, PersonNames names, string text)
+    public string Seal(
+        TenantId tenant, LoanKey loan, ActorId borrower, PersonNames names, string text)
     {
         var place = PlaceOf(tenant, loan.Value);
         // Whose it is is sealed, too: the books must not show which loans are one person's.
-        var whose = desk.Accounts.Keys.SealAlike(place, Borrower, borrower.Value);
+        var whose = keys.SealAlike(place, Borrower, borrower.Value);
         return $"{Mark}{loan}:{whose}:{PersonalText.Seal(names, place, text)}";
     }
 
-    /// <summary>A typed reason as commands about a loan and its payments take it.</summary>
-    /// <exception cref="RefusedError">VALIDATION: it is empty or too long. NOT_FOUND: no such loan.</exception>
-    public static async Task<string> ReasonAsync(this Call call, LoanKey loan, string reason)
-    {
-        var (found, words) = (await call.LoanAsync(loan), Input.Words(reason));
-        if (await call.Lending.BorrowerOfAsync(call.Tenant, found) is not { } borrower)
-            return words;
-        using var names = await call.Node.Wallets.NamesAsync(WalletGateway.IdOf(call.Tenant, borrower.Id));
-        return names is null ? words : Seal(call.Lending, call.Tenant, loan, borrower.Id, names, words);
-    }
-
     /// <summary>Null once its borrower's record is erased. A text that is not sealed stays as it is.</summary>
-    public static async Task<string?> OpenedAsync(LendingDesk desk, TenantId tenant, string text)
+    public async Task<string?> OpenedAsync(TenantId tenant, string text)
     {
         if (Box().Match(text) is not { Success: true, Groups: var parts })
             return text;
-        using var names = await desk.Node.Wallets.NamesAsync(
-            WalletGateway.IdOf(tenant, OwnerOf(desk, tenant, text)!.Value));
+        using var names = await node.Wallets.NamesAsync(
+            WalletGateway.IdOf(tenant, OwnerOf(tenant, text)!.Value));
         return names is null ? null : PersonalText.Open(names, PlaceOf(tenant, parts[1].Value), parts[3].Value);
     }
 
     /// <summary>The same, but what an earlier release has stored unsealed is not shown after an erasure either.
     /// </summary>
-    public static async Task<string?> ShownAsync(LendingDesk desk, LoanView loan, string text) =>
-        IsSealed(text) ? await OpenedAsync(desk, loan.OrganizationId, text)
-        : await desk.BorrowerOfAsync(loan.OrganizationId, loan) is null ? null
+    public async Task<string?> ShownAsync(LoanView loan, string text) =>
+        IsSealed(text) ? await OpenedAsync(loan.OrganizationId, text)
+        : await lookup.BorrowerOfAsync(loan.OrganizationId, loan) is null ? null
         : text;
 
     public static bool IsSealed(string text) => Box().IsMatch(text);
 
     /// <summary>Null for a text that is not sealed.</summary>
-    public static ActorId? OwnerOf(LendingDesk desk, TenantId tenant, string text) =>
+    public ActorId? OwnerOf(TenantId tenant, string text) =>
         Box().Match(text) is { Success: true, Groups: var parts }
-            ? new ActorId(desk.Accounts.Keys.OpenAlike(PlaceOf(tenant, parts[1].Value), Borrower, parts[2].Value))
+            ? new ActorId(keys.OpenAlike(PlaceOf(tenant, parts[1].Value), Borrower, parts[2].Value))
             : null;
 
     // Stored boxes are bound to this text.

@@ -1,13 +1,14 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>Cancels a loan before it is paid out.</summary>
 /// <param name="Key">Key of the loan.</param>
 /// <param name="Reason">The reason in words, up to 500 characters.</param>
-[Needs(Act.ApplyForLoans)]
+[Needs(Act.ApplyForLoans), Essential]
 internal sealed record CancelLoan(LoanKey Key, string Reason) : Command<LoanView>
 {
     protected override async Task<LoanView> RunAsync(Call call)

@@ -2,8 +2,10 @@ using Growr.Actors.Common;
 using Growr.Actors.Investing;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>The one form in which a payout target is stored, shown to whoever approves, and paid.</summary>
 internal static class CanonicalTarget

@@ -1,8 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>
 /// Confirms the change that another admin has proposed. The loan shows it as `proposal`. A new plan that can cost more
@@ -16,7 +18,7 @@ internal sealed record ConfirmLoanChange(LoanKey Key, int Proposal) : Command<Lo
     protected override async Task<LoanView> RunAsync(Call call)
     {
         if ((await call.LoanAsync(Key)).Proposal is { } open && open.Number == Proposal
-            && await call.Accounts.Users.IsGoneAsync(open.By))
+            && await call.Get<UserAccounts>().IsGoneAsync(open.By))
             throw new RefusedError(Codes.IllegalState,
                 "The admin who proposed this change has left or is blocked. Reject it, and propose it again.");
         var loan = await call.DecideAsync(Key, (id, today) =>

@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>Declines the new plan that waits as `planOffer`, as the borrower. The present plan stays.</summary>
 /// <param name="Key">Key of the loan.</param>

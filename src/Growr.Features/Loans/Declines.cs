@@ -1,9 +1,10 @@
 using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
-using Growr.Host.UseCases.Credentials;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>Says why an application was declined, in the project's own words where it has some.</summary>
 internal static class Declines
@@ -23,7 +24,7 @@ internal static class Declines
 
     /// <summary>Empty for an application that release 1.0.0 has declined.</summary>
     public static ImmutableArray<ExplainedCheck> Explained(Refusal refusal, EligibilityCriteria criteria) =>
-        [.. (refusal.FailedChecks ?? []).Select(failed => ExplainedCheck.Of(failed, criteria))];
+        [.. (refusal.FailedChecks ?? []).Select(failed => ExplainedChecks.Of(failed, criteria))];
 
     // Release 1.0.0 has stored only texts, which end with the cause.
     private static string OfRelease100(string reason, EligibilityCriteria criteria) =>

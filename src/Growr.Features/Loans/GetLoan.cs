@@ -1,9 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>A loan by its key; null if there is none that you may see.</summary>
 /// <param name="Key">Key of the loan.</param>

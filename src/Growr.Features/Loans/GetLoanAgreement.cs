@@ -1,7 +1,8 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>
 /// The agreement that the borrower of a loan signs. Once signed, it stays as it was and has both signatures. Null for

@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>The amount that settles a loan on a day.</summary>
 /// <param name="Key">Key of the loan.</param>

@@ -1,9 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>The instalments of a loan. Until it is paid out, this is the plan.</summary>
 /// <param name="Key">Key of the loan.</param>

@@ -1,11 +1,11 @@
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
-using Growr.Host.UseCases.Payments;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Core;
+using Growr.Features.Payments;
+using Growr.Features.Registers;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>Everything that happened to a loan, oldest first. Reasons are empty once the borrower is erased.</summary>
 /// <param name="Key">Key of the loan.</param>
@@ -21,7 +21,7 @@ internal sealed record GetStatement(LoanKey Key) : ListQuery<Page<LoanEventView>
         {
             var row = stored.DeepClone().AsObject();
             if (row["data"]!["reason"] is { } reason)
-                row["data"]!["reason"] = await BorrowerTexts.ShownAsync(call.Lending, loan, $"{reason}") ?? "";
+                row["data"]!["reason"] = await call.Get<BorrowerTexts>().ShownAsync(loan, $"{reason}") ?? "";
             return (LoanEventView?)LoanEventView.Of(row, loan, key => payments.Value.GetValueOrDefault(key));
         });
     }

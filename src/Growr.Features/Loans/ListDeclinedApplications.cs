@@ -3,11 +3,11 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
-using Growr.Host.UseCases.Credentials;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Core;
+using Growr.Features.Credentials;
+using Growr.Features.Registers;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>Applications that were declined, with the reasons.</summary>
 /// <param name="ProjectKey">Key of the project.</param>
@@ -20,7 +20,7 @@ internal sealed record ListDeclinedApplications(ProjectKey? ProjectKey = null, s
     protected override async Task<CountedPage<DeclinedApplication>> RunAsync(Call call)
     {
         call.Needs(Scope.OwnOrganization);
-        var register = call.Lending.Registers.Of(call.OwnTenant);
+        var register = call.Get<OfficeRegisters>().Of(call.OwnTenant);
         var found = (await register.DeclinedAsync())
             .Where(one => ProjectKey is null || one.Value.ProjectKey == ProjectKey)
             .Select(one => new Listed<DeclinedEntry>("", one.Key, one.Value)).ToList();

@@ -1,10 +1,11 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Core;
+using Growr.Features.Registers;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>
 /// Loans and applications: for borrowers their own, for agents those of the borrowers they visit, for admins those of
@@ -37,7 +38,7 @@ internal sealed record ListLoans(
         if ((Search ?? BorrowerName) is not null || (BorrowerId ?? AgentId) is not null || Order == LoanOrder.Borrower)
             call.NeedsPeople();
         var records = await ListedRecords.OfAsync(call);
-        var found = await FindAsync(call, call.Lending.Registers.Of(call.Tenant));
+        var found = await FindAsync(call, call.Get<OfficeRegisters>().Of(call.Tenant));
         var page = await Listed<LoanEntry>.PageAsync(
             this, $"{Order}", Descending, found, loan => records.LoanAsync(loan.Key));
         return new(page, found.Count, LoanTotals.Of(found.Select(one => one.Item)));
@@ -59,7 +60,7 @@ internal sealed record ListLoans(
             || search is not null || name.Length > 0 || Order == LoanOrder.Borrower;
         var people = await register.BorrowersAsync(isByName ? loans.Select(loan => loan.Value.UserDid) : []);
         // The number that an imported loan had before leads to its key, and is in no book.
-        var numbered = Search is null ? null : call.Lending.ImportedKeyOf(call.Tenant, Search);
+        var numbered = Search is null ? null : call.Get<LoanLookup>().ImportedKeyOf(call.Tenant, Search);
         var found = new List<Listed<LoanEntry>>();
         foreach (var (key, loan) in loans)
         {

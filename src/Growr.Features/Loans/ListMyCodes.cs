@@ -1,17 +1,18 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>
 /// Codes that wait for you as a borrower. Tell one to the agent, or enter it yourself, only if what it confirms is
 /// true.
 /// </summary>
-[Named("myCodes"), Needs(Act.ReadLoans)]
+[Named("myCodes"), Needs(Act.ReadLoans), Essential]
 internal sealed record ListMyCodes : Query<IReadOnlyList<WaitingCode>>
 {
     protected override async Task<IReadOnlyList<WaitingCode>> RunAsync(Call call)
     {
         call.Needs(Scope.Self);
-        return [.. call.Lending.WaitingCodes.Of(await call.OwnSubjectsAsync(), call.Now)];
+        return [.. call.Get<PendingCodes>().Of(await call.OwnSubjectsAsync(), call.Now)];
     }
 }

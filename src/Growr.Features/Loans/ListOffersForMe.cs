@@ -2,10 +2,11 @@ using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Credentials;
-using Growr.Host.UseCases.Projects;
+using Growr.Features.Core;
+using Growr.Features.Credentials;
+using Growr.Features.Projects;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>The projects that give you a loan today, each with the credentials that you still need for it.</summary>
 [Named("offersForMe"), Needs(Act.ReadCreditRecord), Costly]
@@ -13,12 +14,12 @@ internal sealed record ListOffersForMe : ListQuery<Page<OfferForMe>>
 {
     protected override async Task<Page<OfferForMe>> RunAsync(Call call)
     {
-        var (gate, today, open) = (new Gate(call.Desks), await call.TodayAsync(), new List<ProjectShown>());
+        var (gate, today, open) = (call.Gate, await call.TodayAsync(), new List<ProjectShown>());
         var held = (await OwnRecord.UnlessGoneAsync(gate.AskAsync(call.Caller, new ListVC(), call.Stop)) ?? [])
             .Where(one => one.LocalStatus == LocalStatus.Valid).Select(one => one.Type).ToHashSet();
         var (issued, projects) = (await call.OffersAsync(), gate.Admit(call.Caller, Access.To(Act.ReadProjects)));
         await call.Books.CaughtUpAsync();
-        foreach (var key in call.Lending.ProjectKeys(call.Tenant))
+        foreach (var key in call.Get<LoanLookup>().ProjectKeys(call.Tenant))
             if (await projects.FindOwnProjectAsync(key) is { Status: ProjectStatus.Activated } project
                 && project.Offer.StartDate <= today && today <= project.Offer.EndDate)
                 open.Add(project);

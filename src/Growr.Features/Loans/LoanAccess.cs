@@ -4,11 +4,14 @@ using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Host.Documents;
-using Growr.Host.UseCases.Projects;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Core;
+using Growr.Features.Documents;
+using Growr.Features.Projects;
+using Growr.Features.Registers;
+using Growr.Node.Documents;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>The projects and loans of the caller's organization that the caller's right reaches.</summary>
 internal static class LoanAccess
@@ -18,7 +21,7 @@ internal static class LoanAccess
     {
         if (!call.Node.Has(call.Tenant))
             return null;
-        call.Lending.Metrics.Read(EntityKinds.Projects);
+        call.Get<ApiMetrics>().Read(EntityKinds.Projects);
         return await call.Node.Projects.Find(call.Tenant, key) is { } found
             ? ProjectVisibility.Of(Rights.Of(call.Caller.Role, Act.ReadProjects), found)
             : null;
@@ -79,7 +82,7 @@ internal static class LoanAccess
         var all = loans.ToList();
         if (call.Scope == Scope.OwnOrganization)
             return all;
-        var people = await call.Lending.Registers.Of(call.Tenant).BorrowersAsync(all.Select(loan => loan.UserDid));
+        var people = await call.Get<OfficeRegisters>().Of(call.Tenant).BorrowersAsync(all.Select(loan => loan.UserDid));
         return all.FindAll(loan => people.GetValueOrDefault(loan.UserDid)?.AgentId == call.User);
     }
 
@@ -88,7 +91,7 @@ internal static class LoanAccess
     {
         if (!call.Node.Has(call.Tenant))
             return null;
-        call.Lending.Metrics.Read(EntityKinds.Loans);
+        call.Get<ApiMetrics>().Read(EntityKinds.Loans);
         return await ReadAsync(call, key);
     }
 
@@ -148,12 +151,12 @@ internal static class LoanAccess
     public static async Task<HashSet<string>> OwnSubjectsAsync(this Call call)
     {
         using var names = await call.OwnNamesAsync();
-        return names is null ? [] : [.. call.Lending.ProjectKeys(call.Tenant).Select(names.In)];
+        return names is null ? [] : [.. call.Get<LoanLookup>().ProjectKeys(call.Tenant).Select(names.In)];
     }
 
     /// <summary>What the borrower of a loan signs.</summary>
     public static Task<SignableDocument> AgreementAsync(this Call call, LoanView loan) =>
-        call.Lending.AgreementAsync(call.OwnTenant, loan);
+        call.Get<LoanLookup>().AgreementAsync(call.OwnTenant, loan);
 
     /// <summary>What the borrower signs for the new plan that waits; null if none does.</summary>
     public static SignableDocument? NewPlanAgreementOf(this Call call, LoanView loan) => loan.PlanOffer is { } offer
@@ -169,7 +172,7 @@ internal static class LoanAccess
     {
         // An agent handles loans of assigned borrowers alone, whatever for.
         if (Rights.Of(call.Caller.Role, Act.ReadLoans) == Scope.AssignedBorrowers)
-            return (await call.Lending.BorrowerOfAsync(call.Tenant, loan))?.AgentId == call.User;
+            return (await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan))?.AgentId == call.User;
         if (call.Scope is not (Scope.Self or Scope.Confirming))
             return call.Scope
                 is Scope.OwnOrganization or Scope.OwnOrganizationTwoPersons or Scope.OnBehalfWithCode or Scope.Any;

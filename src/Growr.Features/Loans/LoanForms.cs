@@ -4,11 +4,12 @@ using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Lending;
-using Growr.Host.Documents;
-using Growr.Host.UseCases.Credentials;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Core;
+using Growr.Features.Registers;
+using Growr.Node.Documents;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>An application for a loan.</summary>
 internal sealed record LoanForm

@@ -1,9 +1,11 @@
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>What both steps of an application in a borrower's name need.</summary>
 internal static class OnBehalf
@@ -13,8 +15,8 @@ internal static class OnBehalf
         Call call, ActorId borrower)
     {
         call.Needs(Scope.OnBehalfWithCode, Scope.Assisting);
-        var record = await call.Desks.Borrowers.OfAsync(call, borrower);
-        var user = (await call.Accounts.Users.FindAsync(borrower))!;
+        var record = await call.Get<Borrowers>().OfAsync(call, borrower);
+        var user = (await call.Get<UserAccounts>().FindAsync(borrower))!;
         return user.IsRestricted
             ? throw new RefusedError(Codes.IllegalState, "This borrower asked to be erased, so no new loan can begin. "
                 + "The request can be taken back with withdrawErasure.")
@@ -23,5 +25,5 @@ internal static class OnBehalf
 
     /// <summary>One agreement is good for one loan, whichever command applies with it.</summary>
     public static LoanKey LoanOf(Call call, string key) =>
-        new(call.Accounts.Keys.MadeBy("loan of behalf", call.User, new CommandId(key)));
+        new(call.Get<AccountKeys>().MadeBy("loan of behalf", call.User, new CommandId(key)));
 }

@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>
 /// Days from `fromOn` to the day before `untilOn` do not count as late. A pause that begins before the last change of

@@ -3,47 +3,50 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>
 /// Phones, accounts and addresses that borrowers have their money sent to. <see cref="BorrowerTexts"/> seals them.
 /// </summary>
-internal static class PayoutTargets
+internal sealed class PayoutTargets(
+    GrowrNode node, BorrowerTexts borrowerTexts, UserAccounts users, LoanLookup lookup)
 {
     /// <returns>As <see cref="CanonicalTarget"/> writes it.</returns>
     /// <exception cref="RefusedError">
     /// ILLEGAL_STATE: not there, so soon after the borrower's PIN was replaced. VALIDATION: no money can go there, or a
     /// sandbox sends none.
     /// </exception>
-    public static PayoutTo? Checked(LendingDesk desk, User borrower, PayoutTo? to)
+    public PayoutTo? Checked(User borrower, PayoutTo? to)
     {
-        CheckSandbox(desk, borrower.Tenant, to);
-        if (PayoutHold.RefusalOf(borrower.PinResetAt, to?.Rail ?? PaymentRail.Cash, desk.Now) is { } refusal) throw new RefusedError(refusal);
-        return CanonicalTarget.Of(to, desk.Accounts.CountryOf(borrower.Tenant));
+        CheckSandbox(borrower.Tenant, to);
+        if (PayoutHold.RefusalOf(borrower.PinResetAt, to?.Rail ?? PaymentRail.Cash, node.Now) is { } refusal) throw new RefusedError(refusal);
+        return CanonicalTarget.Of(to, node.CountryOf(borrower.Tenant));
     }
 
     /// <summary>Her code agrees to an amount, not to where it goes: so it goes into her hands or to her phone, unless that may be the phone of who applies.</summary>
     /// <exception cref="RefusedError">VALIDATION: it would go elsewhere. ILLEGAL_STATE: to a phone, so soon after her PIN or number was replaced.</exception>
-    public static PayoutTo? CheckedOnBehalf(LendingDesk desk, User borrower, PayoutTo? to)
+    public PayoutTo? CheckedOnBehalf(User borrower, PayoutTo? to)
     {
-        CheckSandbox(desk, borrower.Tenant, to);
-        if (to is { Rail: not PaymentRail.Cash } && !(to is { Rail: PaymentRail.MobileMoney } && IsNumberOf(desk, borrower, to.Target)) || to?.Receiver is not null and not DisbursementTarget.Borrower)
+        CheckSandbox(borrower.Tenant, to);
+        if (to is { Rail: not PaymentRail.Cash } && !(to is { Rail: PaymentRail.MobileMoney } && IsNumberOf(borrower, to.Target)) || to?.Receiver is not null and not DisbursementTarget.Borrower)
             throw RefusedError.Invalid("payoutTo", "A loan that you apply for in a borrower's name is paid in cash, or by "
                 + "mobile money to the borrower's own number.");
-        if (to is { Rail: PaymentRail.MobileMoney } && desk.Now < borrower.PinResetAt + PayoutHold.Length)
+        if (to is { Rail: PaymentRail.MobileMoney } && node.Now < borrower.PinResetAt + PayoutHold.Length)
             throw new RefusedError(new Refusal(Codes.IllegalState, "The borrower's PIN or phone number was replaced "
                 + "less than a day ago. Until then choose cash, or let the borrower apply.")
             { Field = "payoutTo" });
-        return CanonicalTarget.Of(to, desk.Accounts.CountryOf(borrower.Tenant));
+        return CanonicalTarget.Of(to, node.CountryOf(borrower.Tenant));
     }
 
     /// <summary>Cash and transfers that an admin enters are tried out without money; whoever sees another order might
     /// send some.</summary>
-    private static void CheckSandbox(LendingDesk desk, TenantId tenant, PayoutTo? to)
+    private void CheckSandbox(TenantId tenant, PayoutTo? to)
     {
-        if (to is { Rail: not (PaymentRail.Cash or PaymentRail.Bank) } && desk.Node.IsSandbox(tenant))
+        if (to is { Rail: not (PaymentRail.Cash or PaymentRail.Bank) } && node.IsSandbox(tenant))
             throw RefusedError.Invalid("payoutTo.rail",
                 $"{CodeOf(to.Rail)} would send real money, and a sandbox has none. Name CASH, or BANK for a transfer "
                 + "that an admin enters.");
@@ -55,48 +58,48 @@ internal static class PayoutTargets
     public static PayoutTo Sealed(Call call, Applicant borrower, LoanKey loan, PayoutTo? to)
     {
         if (to?.Target is not { } target) return to ?? new PayoutTo(PaymentRail.Cash);
-        var box = BorrowerTexts.Seal(call.Lending, call.Tenant, loan, borrower.Id, borrower.Names, target);
+        var box = call.Get<BorrowerTexts>().Seal(call.Tenant, loan, borrower.Id, borrower.Names, target);
         return to with { Target = box };
     }
 
     /// <summary>How money goes back to the borrower of a loan: as the loan went out, or in cash where that was to somebody else, or to a phone that she may have lost since.</summary>
-    public static async Task<PayoutTo> BackAsync(LendingDesk desk, TenantId tenant, LoanView loan)
+    public async Task<PayoutTo> BackAsync(TenantId tenant, LoanView loan)
     {
         var (to, cash) = (loan.PayoutTo, new PayoutTo(PaymentRail.Cash));
         if (to.Receiver is not null and not DisbursementTarget.Borrower) return cash;
-        if (await desk.BorrowerOfAsync(tenant, loan) is { Status: UserStatus.Blocked }) return cash;
-        return await IsGivenUpAsync(desk, tenant, to, DateTimeOffset.MinValue) ? cash : to;
+        if (await lookup.BorrowerOfAsync(tenant, loan) is { Status: UserStatus.Blocked }) return cash;
+        return await IsGivenUpAsync(tenant, to, DateTimeOffset.MinValue) ? cash : to;
     }
 
     /// <summary>Nobody sends a loan to a phone that its borrower lost after she had signed. Whose a target of before they were sealed is nobody can tell, so it stands.</summary>
     /// <returns>ILLEGAL_STATE if she has another number, or a new PIN, since; otherwise null.</returns>
-    public static async Task<Refusal?> GivenUpAsync(LendingDesk desk, TenantId tenant, LoanView loan) =>
+    public async Task<Refusal?> GivenUpAsync(TenantId tenant, LoanView loan) =>
         loan is { PayoutTo: { Receiver: null or DisbursementTarget.Borrower, Target: { } target } }
         && loan.Signature is { } signed && BorrowerTexts.IsSealed(target)
-        && await IsGivenUpAsync(desk, tenant, loan.PayoutTo, signed.At)
+        && await IsGivenUpAsync(tenant, loan.PayoutTo, signed.At)
             ? new Refusal(Codes.IllegalState,
                 "The borrower has replaced their PIN or phone number since signing, so the loan would go to a phone "
                     + "that may not be theirs. Cancel the loan; the borrower can apply again.")
             : null;
 
     /// <summary>Whether money would go to a phone that is not the borrower's, of whom a PIN or a number was replaced since a time.</summary>
-    private static async Task<bool> IsGivenUpAsync(LendingDesk desk, TenantId tenant, PayoutTo to, DateTimeOffset after)
+    private async Task<bool> IsGivenUpAsync(TenantId tenant, PayoutTo to, DateTimeOffset after)
     {
         if (to is not { Rail: PaymentRail.MobileMoney, Target: { } target }) return false;
-        var borrower = BorrowerTexts.OwnerOf(desk, tenant, target) is { } whose
-            ? await desk.Accounts.Users.FindAsync(whose)
+        var borrower = borrowerTexts.OwnerOf(tenant, target) is { } whose
+            ? await users.FindAsync(whose)
             : null;
         return borrower is null
-            || (borrower.PinResetAt >= after && !IsNumberOf(desk, borrower, await OpenedAsync(desk, tenant, target)));
+            || (borrower.PinResetAt >= after && !IsNumberOf(borrower, await OpenedAsync(tenant, target)));
     }
 
     /// <summary>People write a number with spaces, with 00 for the plus, or as it is dialled within their country.</summary>
-    public static bool IsNumberOf(LendingDesk desk, User borrower, string? written) =>
+    public bool IsNumberOf(User borrower, string? written) =>
         written is not null && borrower.Phone is { } own && (written == own
-            || Contact.Phone(written, desk.Accounts.CountryOf(borrower.Tenant))?.Value == Contact.Stored(own).Reached);
+            || Contact.Phone(written, node.CountryOf(borrower.Tenant))?.Value == Contact.Stored(own).Reached);
 
     /// <summary>Null once its borrower's record is erased. Earlier releases took characters that turn digits round.
     /// </summary>
-    public static async Task<string?> OpenedAsync(LendingDesk desk, TenantId tenant, string target) =>
-        await BorrowerTexts.OpenedAsync(desk, tenant, target) is { } text ? TypedText.Visible(text) : null;
+    public async Task<string?> OpenedAsync(TenantId tenant, string target) =>
+        await borrowerTexts.OpenedAsync(tenant, target) is { } text ? TypedText.Visible(text) : null;
 }

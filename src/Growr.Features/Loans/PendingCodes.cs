@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>What a borrower's code confirms.</summary>
 [JsonConverter(typeof(CodeEnumConverter<CodePurpose>))]

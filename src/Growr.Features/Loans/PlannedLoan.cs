@@ -3,8 +3,10 @@ using Growr.Actors.Identity;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>What a wish for a loan would become.</summary>
 internal static class PlannedLoan

@@ -1,8 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>
 /// Schedule and cost of a loan that is paid out today under an offer that is not saved yet. `projectKey` of the answer

@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>Rejects a proposed change, or withdraws a new plan that the borrower has not signed yet.</summary>
 /// <param name="Key">Key of the loan.</param>

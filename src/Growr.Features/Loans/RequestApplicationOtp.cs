@@ -1,9 +1,11 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts.Delivery;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>
 /// Asks a borrower whether you may apply for a loan in their name. The borrower gets a code by text message, and sees
@@ -25,19 +27,19 @@ internal sealed record RequestApplicationOtp(ActorId BorrowerId, ProjectKey Proj
         var planned = PlannedLoan.Dated(
             PlannedLoan.Nearest(project.Offer, Loan.Amount, Loan.Duration), call.Organization, Loan.FirstDueOn,
             Loan.DueDay, await call.TodayAsync(), isRepeat: earlier is not null);
-        var door = call.Accounts.Keys.Lookup("behalf door", user.Id.Value);
+        var door = call.Get<AccountKeys>().Lookup("behalf door", user.Id.Value);
         var sent = await (earlier is null ? call.CountAsync(door, LockPolicy.Agreement, SendAsync) : SendAsync());
         sent.Reply.OrThrow();
         var asked = (await call.Node.Behalf.Find(id))!;
-        using var names = await call.Desks.Borrowers.NamesAsync(record);
+        using var names = await call.Get<Borrowers>().NamesAsync(record);
         if (asked.IsAgreed)
             return new BorrowerAsked(key, asked.ExpiresAt, IsSent: false);
         var code = new WaitingCode(CodePurpose.LoanWanted, OnBehalf.LoanOf(call, key), key, sent.Code!,
             asked.ExpiresAt);
-        call.Lending.WaitingCodes.Put(names.In(ProjectKey), code with { Amount = Loan.Amount }, call.Now);
+        call.Get<PendingCodes>().Put(names.In(ProjectKey), code with { Amount = Loan.Amount }, call.Now);
         var letter = Letter.Agreement(
             user.Locale, Sender.Of(call.Organization), $"{Loan.Amount}", project.Offer.Name, sent.Code!);
-        return new BorrowerAsked(key, asked.ExpiresAt, (await call.Accounts.TellAsync(user, letter, key)).OrThrow());
+        return new BorrowerAsked(key, asked.ExpiresAt, (await call.Get<TextMessages>().TellAsync(user, letter, key)).OrThrow());
 
         Task<CodeSent> SendAsync() => call.Node.Behalf.Ask(
             id, call.Command, call.User, user.Id, ProjectKey, Loan.Amount, Loan.Duration, planned.DueDates?.Chosen());

@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
 /// <summary>
 /// Proposes to undo a write-off; another admin must confirm it. The loan then goes on as if it had not been written

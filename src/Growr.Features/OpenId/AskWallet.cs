@@ -1,8 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Core;
+using Growr.Features.Loans;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.OpenId;
+namespace Growr.Features.OpenId;
 
 /// <summary>
 /// Asks your own wallet (OpenID4VP) for what a loan of a project needs. Returns a link for the wallet, which can answer
@@ -13,11 +15,11 @@ internal sealed record AskWallet(ProjectKey ProjectKey, LoanWish Loan) : Command
 {
     protected override async Task<WalletLink> RunAsync(Call call)
     {
-        var wallets = call.Desks.OpenId.Real(call.Tenant).Wallets;
+        var wallets = call.Get<OpenIdDesks>().Real(call.Tenant).Wallets;
         if (call.Scope != Scope.Self)
             throw new RefusedError(Codes.Forbidden, "Only borrowers can ask a wallet, and only their own.");
         var project = await call.OpenProjectAsync(ProjectKey);
-        using var names = await call.Desks.Borrowers.NamesAsync(await call.Desks.Borrowers.OwnAsync(call));
+        using var names = await call.Get<Borrowers>().NamesAsync(await call.Get<Borrowers>().OwnAsync(call));
         var today = await call.TodayAsync();
         var planned = PlannedLoan.Dated(
             PlannedLoan.Nearest(project.Offer, Loan.Amount, Loan.Duration), call.Organization, Loan.FirstDueOn,

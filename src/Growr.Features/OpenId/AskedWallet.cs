@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Lending;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.OpenId;
+namespace Growr.Features.OpenId;
 
 /// <summary>A borrower's request to a wallet of her own, while it waits.</summary>
 /// <param name="Id">The request in the presentation room, which has nonce and criteria.</param>

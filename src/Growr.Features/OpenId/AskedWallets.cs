@@ -1,7 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Identity.OpenId;
 
-namespace Growr.Host.UseCases.OpenId;
+namespace Growr.Features.OpenId;
 
 /// <summary>
 /// Requests to wallets that wait for an answer. They live in this process for ten minutes: after a restart the borrower asks for

@@ -1,7 +1,9 @@
 using System.Collections.Concurrent;
 using Growr.Actors.Common;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.OpenId;
+namespace Growr.Features.OpenId;
 
 /// <summary>Calls that ask places elsewhere, which may take their time: a few of each person at once, so that nobody's take the connections of all.</summary>
 internal sealed class CallsElsewhere

@@ -1,4 +1,4 @@
-namespace Growr.Host.UseCases.OpenId;
+namespace Growr.Features.OpenId;
 
 /// <summary>A credential that is offered to a wallet.</summary>
 /// <param name="Link">Link that opens the wallet. Show it as a link or a QR code.</param>

@@ -1,6 +1,6 @@
 using Growr.Actors.Identity.OpenId;
 
-namespace Growr.Host.UseCases.OpenId;
+namespace Growr.Features.OpenId;
 
 /// <summary>What the code of an offer was exchanged for. The code is good once; this is good until the credential is there, however often its issuer has to be asked.</summary>
 /// <param name="Issuer">The credential issuer's identifier, as it writes it.</param>

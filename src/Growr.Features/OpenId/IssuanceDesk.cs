@@ -9,10 +9,11 @@ using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.OpenId;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Identity.Schemas;
-using Growr.Host.Node;
-using Growr.Host.UseCases.Credentials;
+using Growr.Features.Core;
+using Growr.Features.Credentials;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.OpenId;
+namespace Growr.Features.OpenId;
 
 /// <summary>
 /// Offers credentials to wallets that are not the node's and issues what they take up (OpenID4VCI 1.0). Offers live in this process until

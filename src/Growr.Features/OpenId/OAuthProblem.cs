@@ -1,7 +1,7 @@
 using System.Net;
 using Growr.Actors.Identity.OpenId;
 
-namespace Growr.Host.UseCases.OpenId;
+namespace Growr.Features.OpenId;
 
 /// <summary>An error as wallets expect it: a JSON object with error and error_description (RFC 6749, 5.2).</summary>
 internal sealed class OAuthProblem(HttpStatusCode status, OAuthFault fault) : Exception(fault.Description)

@@ -1,10 +1,12 @@
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.OpenId;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts.Delivery;
-using Growr.Host.UseCases.Credentials;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
+using Growr.Features.Credentials;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.OpenId;
+namespace Growr.Features.OpenId;
 
 /// <summary>
 /// Offers a credential to a borrower's own wallet (OpenID4VCI). Returns a link for the wallet. The borrower also needs
@@ -15,15 +17,15 @@ internal sealed record OfferCredential(NewCredential Credential) : Command<Crede
 {
     protected override async Task<CredentialOfferView> RunAsync(Call call)
     {
-        var issuance = call.Desks.OpenId.Real(call.Tenant).Issuance;
+        var issuance = call.Get<OpenIdDesks>().Real(call.Tenant).Issuance;
         call.NeedsIssuer();
-        await call.Desks.Borrowers.OfAsync(call, Credential.BorrowerId);
+        await call.Get<Borrowers>().OfAsync(call, Credential.BorrowerId);
         var terms = TermsOf(call, call.NewId("offer"));
         var (link, expiresAt) = issuance.Offer(terms);
         // Where the borrower can be sent the code, the issuer does not see it, and so cannot take up the offer.
-        var borrower = (await call.Accounts.Users.FindAsync(Credential.BorrowerId))!;
+        var borrower = (await call.Get<UserAccounts>().FindAsync(Credential.BorrowerId))!;
         var letter = Letter.Credential(borrower.Locale, Sender.Of(call.Organization), terms.TransactionCode);
-        var isSent = (await call.Accounts.TellAsync(borrower, letter, terms.OfferId)).OrThrow();
+        var isSent = (await call.Get<TextMessages>().TellAsync(borrower, letter, terms.OfferId)).OrThrow();
         return new CredentialOfferView(link, isSent ? null : terms.TransactionCode, expiresAt);
     }
 
@@ -34,9 +36,9 @@ internal sealed record OfferCredential(NewCredential Credential) : Command<Crede
     {
         Tenant = call.Tenant,
         OfferId = id,
-        Code = Base64UrlText.Encode(Convert.FromHexString(call.Accounts.Keys.Lookup("pre-authorized code", id))),
+        Code = Base64UrlText.Encode(Convert.FromHexString(call.Get<AccountKeys>().Lookup("pre-authorized code", id))),
         TransactionCode =
-            $"{Convert.ToUInt64(call.Accounts.Keys.Lookup("transaction code", id)[..16], 16) % 1_000_000:D6}",
+            $"{Convert.ToUInt64(call.Get<AccountKeys>().Lookup("transaction code", id)[..16], 16) % 1_000_000:D6}",
         CommandId = call.Command,
         By = call.User,
         Person = Credential.BorrowerId,

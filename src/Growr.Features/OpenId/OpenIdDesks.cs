@@ -1,15 +1,16 @@
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Record;
-using Growr.Host.Accounts;
-using Growr.Host.Node;
-using Growr.Host.UseCases.Credentials;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Credentials;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.OpenId;
+namespace Growr.Features.OpenId;
 
 /// <summary>What fields of the API and the places of wallets share.</summary>
-internal sealed class OpenIdDesks(GrowrNode node, AccountServices accounts)
+internal sealed class OpenIdDesks(GrowrNode node, Identities identities)
 {
-    public WalletDesk Wallets { get; } = new(node, new IdentityNotes(node, accounts.Identities), node.Settings.PublicUrl);
+    public WalletDesk Wallets { get; } = new(node, new IdentityNotes(node, identities), node.Settings.PublicUrl);
 
     public IssuanceDesk Issuance { get; } = new(node, node.Settings.PublicUrl);
 

@@ -1,7 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Identity.OpenId;
 
-namespace Growr.Host.UseCases.OpenId;
+namespace Growr.Features.OpenId;
 
 /// <summary>
 /// What came of offers of issuers elsewhere, until it is in a record: the token for a credential, then the credential itself. They give each once, and a credential may have to wait for its

@@ -8,10 +8,11 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.OpenId;
-using Growr.Host.Node;
-using Growr.Host.UseCases.Credentials;
+using Growr.Features.Core;
+using Growr.Features.Credentials;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.OpenId;
+namespace Growr.Features.OpenId;
 
 /// <summary>The node as the wallet of a borrower whose record it keeps, towards issuers and verifiers elsewhere (OpenID4VCI and OpenID4VP 1.0).</summary>
 internal sealed class WalletAbroad(GrowrNode node)

@@ -7,10 +7,11 @@ using Growr.Actors.Identity.OpenId;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
-using Growr.Host.Node;
-using Growr.Host.UseCases.Credentials;
+using Growr.Features.Core;
+using Growr.Features.Credentials;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.OpenId;
+namespace Growr.Features.OpenId;
 
 /// <summary>What a borrower asks her own wallet for.</summary>
 /// <param name="Tenant">The organization that verifies.</param>

@@ -1,9 +1,10 @@
 using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Node;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Operating;
+namespace Growr.Features.Operating;
 
 /// <summary>What this process is, how it is set up, and what does not work. It has no secrets.</summary>
 [Named("nodeStatus"), Needs(Act.ManageNode), Costly]

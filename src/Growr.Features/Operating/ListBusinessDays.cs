@@ -1,7 +1,8 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Operating;
+namespace Growr.Features.Operating;
 
 /// <summary>The day that each organization is at. Sandboxes are left out: their days pass on request.</summary>
 [Named("businessDays"), Needs(Act.ManageNode), Costly]

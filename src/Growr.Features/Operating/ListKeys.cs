@@ -1,8 +1,9 @@
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Operating;
+namespace Growr.Features.Operating;
 
 /// <summary>
 /// The keys that protect personal data, without their secrets. A key is made when it is first needed.

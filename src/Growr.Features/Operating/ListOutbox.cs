@@ -1,8 +1,9 @@
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts.Delivery;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.UseCases.Operating;
+namespace Growr.Features.Operating;
 
 /// <summary>
 /// E-mails and text messages that wait to be sent, without their receivers and texts. Those that were given up are only
@@ -26,8 +27,8 @@ internal sealed record ListOutbox(bool Failed = false) : ListQuery<Page<UnsentMe
 internal sealed record UnsentMessage(string Id, string? Organization, Channel Channel, int Tries, DateTimeOffset DueAt)
 {
     public static async Task<IEnumerable<(UnsentMessage Message, DispatchRow Row)>> AllAsync(Call call) =>
-        from row in await call.Accounts.Store.DoAsync(db => db.Dispatches.AsNoTracking().ToListAsync())
-        let id = call.Accounts.Keys.Lookup("unsent message", $"{row.UserId}\0{row.Command}")[..32]
+        from row in await call.Get<AccountsStore>().DoAsync(db => db.Dispatches.AsNoTracking().ToListAsync())
+        let id = call.Get<AccountKeys>().Lookup("unsent message", $"{row.UserId}\0{row.Command}")[..32]
         let sender = call.Node.Organizations.FirstOrDefault(one => one.Id.Value == row.FromTenant)
         select (new UnsentMessage(id, sender?.Name, row.Channel, row.Tries, row.DueAt), row);
 }

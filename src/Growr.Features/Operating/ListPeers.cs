@@ -1,6 +1,7 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Operating;
+namespace Growr.Features.Operating;
 
 /// <summary>The peers that are connected to this process, to copy books.</summary>
 [Named("peers"), Needs(Act.ManageNode)]

@@ -1,6 +1,7 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Operating;
+namespace Growr.Features.Operating;
 
 /// <summary>Tries a message of `outbox` now, instead of after its pause. False if it does not wait any more.</summary>
 /// <param name="Id">ID of the message.</param>
@@ -11,7 +12,7 @@ internal sealed record SendAgain(string Id) : Command<bool>
     {
         if ((await UnsentMessage.AllAsync(call)).FirstOrDefault(one => one.Message.Id == Id).Row is not { } row)
             return false;
-        await call.Accounts.HurryAsync(row);
+        await call.Get<Outbox>().HurryAsync(row);
         return true;
     }
 }

@@ -2,10 +2,12 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Rails;
+using Growr.Features.Core;
+using Growr.Features.Loans;
+using Growr.Features.Rails;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Payments;
+namespace Growr.Features.Payments;
 
 /// <summary>
 /// Pays out a signed loan. For cash, the borrower gets a code by text message, and sees it under `myCodes`.
@@ -37,7 +39,7 @@ internal sealed record AddDisbursement(LoanKey LoanKey, DateOnly? ValueDate = nu
     private static async Task CheckBorrowerAsync(Call call, LoanView loan)
     {
         await call.RequireNotPaidAsync(loan.Key);
-        if (await PayoutObstacles.OfLoanAsync(call.Lending, loan) is { } obstacle)
+        if (await call.Get<PayoutObstacles>().OfLoanAsync(loan) is { } obstacle)
             throw new RefusedError(obstacle);
     }
 }

@@ -1,12 +1,13 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
-using Growr.Host.UseCases.Funding;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Tenancy;
+using Growr.Features.Core;
+using Growr.Features.Funding;
+using Growr.Features.Loans;
+using Growr.Features.Tenancy;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Payments;
+namespace Growr.Features.Payments;
 
 /// <summary>
 /// Enters money that has arrived, with its proof. It counts at once, from its value date; for a date in the past, late
@@ -20,7 +21,7 @@ namespace Growr.Host.UseCases.Payments;
 /// once.</param>
 /// <param name="ValueDate">The day the money moved, from which it counts; by default the business date. Not in the
 /// future, and not before the loan.</param>
-[Needs(Act.MoveLoans), ForKeys(ApiRight.RecordRepayments)]
+[Needs(Act.MoveLoans), ForKeys(ApiRight.RecordRepayments), Essential]
 internal sealed record AddRepayment(
     LoanKey LoanKey, Money Amount, PaymentRail Rail, string Proof, DateOnly? ValueDate = null) : Command<PaymentView>
 {
@@ -30,7 +31,7 @@ internal sealed record AddRepayment(
         var entry = new PaymentCommands.AddRepayment(
             call.IdOf(key), call.Command, call.User, LoanKey, loan.ProjectKey, Rail, Amount, today, Input.Words(Proof));
         // Money that a provider has reported is booked by its arrival alone, or it would count twice.
-        if (await call.Desks.MobileMoney.Reports.FindAsync(call.Tenant, entry.Proof) is not null
+        if (await call.Get<RailReports>().FindAsync(call.Tenant, entry.Proof) is not null
             && await call.Node.Payments.Find(call.Tenant, key) is null)
             throw new RefusedError(Codes.Duplicate,
                 "A provider has reported this payment already. Look for it under mobile money.", "proof");

@@ -2,10 +2,12 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Funding;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Core;
+using Growr.Features.Funding;
+using Growr.Features.Loans;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Payments;
+namespace Growr.Features.Payments;
 
 /// <summary>
 /// Gives cash-back, a deposit or credit back to the borrower, in the way the loan was paid out. If that was to somebody
@@ -16,7 +18,7 @@ namespace Growr.Host.UseCases.Payments;
 /// <param name="Amount">The amount, more than zero.</param>
 /// <param name="ValueDate">The day the money moved, from which it counts; by default the business date of the
 /// confirmation. Not in the future, and not before the loan.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), Essential]
 internal sealed record AddReturn(LoanKey LoanKey, PaymentDirection Direction, Money Amount, DateOnly? ValueDate = null)
     : Command<PaymentView>
 {
@@ -29,7 +31,7 @@ internal sealed record AddReturn(LoanKey LoanKey, PaymentDirection Direction, Mo
         // A repeat says the same, also when the borrower's number has changed since.
         var to = await payments.Find(call.Tenant, key) is { Facts: var known }
             ? new PayoutTo(known.Rail, known.Target)
-            : await PayoutTargets.BackAsync(call.Lending, call.Tenant, loan);
+            : await call.Get<PayoutTargets>().BackAsync(call.Tenant, loan);
         await payments.Lapse(loan);
         if (to.Rail == PaymentRail.Cash)
             return await call.WaitingAsync(loan, key, await payments.AddCashReturn(

@@ -1,6 +1,6 @@
 using Growr.Actors.Common;
 
-namespace Growr.Host.UseCases.Payments;
+namespace Growr.Features.Payments;
 
 /// <summary>The cash of a person in one currency.</summary>
 /// <param name="AgentId">ID of the person's account.</param>

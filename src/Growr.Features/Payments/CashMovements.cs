@@ -1,8 +1,9 @@
 using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Payments;
+namespace Growr.Features.Payments;
 
 /// <summary>
 /// Cash that the people of an organization took from borrowers and, below zero, gave back to them. Loans are paid out
@@ -15,7 +16,7 @@ internal sealed class CashMovements(Call call, ILookup<ActorId, Money> moved)
     public static async Task<CashMovements> ReadAsync(Call call)
     {
         var moved = new List<(ActorId By, Money Amount)>();
-        foreach (var payment in (await call.Lending.Registers.Of(call.OwnTenant).PaymentsAsync()).Values)
+        foreach (var payment in (await call.Get<OfficeRegisters>().Of(call.OwnTenant).PaymentsAsync()).Values)
             if (payment is not { Rail: PaymentRail.Cash, Status: PaymentStatus.Confirmed })
                 continue;
             else if (payment.Direction == PaymentDirection.Repayment)

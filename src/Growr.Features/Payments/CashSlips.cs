@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
-using Growr.Host.Node;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Payments;
+namespace Growr.Features.Payments;
 
 /// <summary>Cash that goes to the bank or comes from it, each time with a reference that counts once.</summary>
 internal static class CashSlips

@@ -1,9 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Rails;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Core;
+using Growr.Features.Loans;
+using Growr.Features.Rails;
 
-namespace Growr.Host.UseCases.Payments;
+namespace Growr.Features.Payments;
 
 /// <summary>What the second person should know before money is sent for a payment that waits.</summary>
 /// <param name="Key">Key of the payment.</param>
@@ -13,16 +14,16 @@ internal sealed record CheckPayment(PaymentKey Key) : Query<PaymentCheck>
     protected override async Task<PaymentCheck> RunAsync(Call call)
     {
         var (payment, loan) = await call.PaymentAsync(Key);
-        var (facts, desk) = (payment.Facts, call.Lending);
+        var facts = payment.Facts;
         var phone = facts.Rail == PaymentRail.MobileMoney
-            ? await PayoutErrands.PhoneOfAsync(desk, call.Tenant, payment)
+            ? await call.Get<PayoutErrands>().PhoneOfAsync(call.Tenant, payment)
             : null;
-        var isOwn = await desk.BorrowerOfAsync(call.Tenant, loan) is { } borrower
-            && PayoutTargets.IsNumberOf(desk, borrower, phone);
-        var obstacle = await PayoutObstacles.OfPaymentAsync(call.Lending, facts, loan);
+        var isOwn = await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan) is { } borrower
+            && call.Get<PayoutTargets>().IsNumberOf(borrower, phone);
+        var obstacle = await call.Get<PayoutObstacles>().OfPaymentAsync(facts, loan);
         return new(
-            phone ?? (facts.Target is { } box ? await PayoutTargets.OpenedAsync(desk, call.Tenant, box) : null),
-            phone is not null && !isOwn, await call.Accounts.Admins.AreApartAsync(facts.By, call.User),
+            phone ?? (facts.Target is { } box ? await call.Get<PayoutTargets>().OpenedAsync(call.Tenant, box) : null),
+            phone is not null && !isOwn, await call.Get<AdminAccounts>().AreApartAsync(facts.By, call.User),
             obstacle is null ? null : call.Caller.Language.Say(obstacle.Message));
     }
 }

@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Payments;
+namespace Growr.Features.Payments;
 
 /// <summary>
 /// Confirms a payout that another person has started: with the borrower's code for cash, with a proof for other rails.
@@ -12,7 +13,7 @@ namespace Growr.Host.UseCases.Payments;
 /// <param name="Proof">Reference of the payment at the provider or the bank, for all other rails.</param>
 /// <param name="ValueDate">The day the money moved, from which it counts; by default the one given with the order, else
 /// the business date. For payments confirmed by a proof. Not in the future, and not before the loan.</param>
-[Needs(Act.CollectCash)]
+[Needs(Act.CollectCash), Essential]
 internal sealed record ConfirmDisbursement(
     PaymentKey Key, string? Code = null, string? Proof = null, DateOnly? ValueDate = null) : Command<PaymentView>
 {

@@ -1,7 +1,8 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Payments;
+namespace Growr.Features.Payments;
 
 /// <summary>
 /// Confirms a payment that waits: cash with the borrower's code, entered by the borrower or by the person who took the
@@ -10,7 +11,7 @@ namespace Growr.Host.UseCases.Payments;
 /// <param name="Key">Key of the payment.</param>
 /// <param name="Code">The borrower's code, for cash.</param>
 /// <param name="Proof">Reference of the payment at the provider or the bank, for all other rails.</param>
-[ForRepaying]
+[ForRepaying, Essential]
 internal sealed record ConfirmRepayment(PaymentKey Key, string? Code = null, string? Proof = null)
     : Command<PaymentView>
 {

@@ -2,11 +2,13 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Funding;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Tenancy;
+using Growr.Features.Core;
+using Growr.Features.Funding;
+using Growr.Features.Loans;
+using Growr.Features.Tenancy;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Payments;
+namespace Growr.Features.Payments;
 
 /// <summary>What makes a payment count: the borrower's code for cash, for the rest a proof from an admin.</summary>
 internal sealed record Confirmation(PaymentKey Key, string? Code, string? Proof, DateOnly? ValueDate)
@@ -24,14 +26,14 @@ internal sealed record Confirmation(PaymentKey Key, string? Code, string? Proof,
                 "valueDate", "Leave this out: cash counts from the day that was named when its code was requested.");
         // Nothing but the word of two admins says that this money came.
         if (payment.Facts is { Direction: PaymentDirection.Repayment, NeedsChecker: true }
-            && payment.Status == PaymentStatus.Pending && await call.Accounts.Users.IsGoneAsync(payment.Facts.By))
+            && payment.Status == PaymentStatus.Pending && await call.Get<UserAccounts>().IsGoneAsync(payment.Facts.By))
             throw new RefusedError(PayoutObstacles.FirstIsGone);
         var today = await call.TodayAsync();
         (await (Code is null ? ByProofAsync(call, today) : ByCodeAsync(call, loan, today))).OrThrow();
-        call.Lending.WaitingCodes.Forget(Key.Value);
+        call.Get<PendingCodes>().Forget(Key.Value);
         // Once: a repeat confirms nothing, and must not give another five codes.
         if (payment is { Facts.Direction: PaymentDirection.Repayment, Status: PaymentStatus.Pending })
-            await call.Accounts.Attempts.ForgiveAsync(call.CashDoorOf(loan.Key));
+            await call.Get<AttemptLimits>().ForgiveAsync(call.CashDoorOf(loan.Key));
         await call.ShownAsync(loan.Key);
         return await call.ShownAsync(Key);
     }

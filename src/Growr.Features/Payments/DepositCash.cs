@@ -1,14 +1,16 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Payments;
+namespace Growr.Features.Payments;
 
 /// <summary>Enters cash that was brought to the bank: your own, or for admins also that of others.</summary>
 /// <param name="Amount">The amount, more than zero.</param>
 /// <param name="Reference">The bank's reference for the deposit. Each counts once.</param>
 /// <param name="AgentId">The person whose cash it was, also one who has left; by default yourself.</param>
-[Needs(Act.CollectCash)]
+[Needs(Act.CollectCash), Essential]
 internal sealed record DepositCash(Money Amount, string Reference, ActorId? AgentId = null) : Command<CashFloatOf>
 {
     protected override async Task<CashFloatOf> RunAsync(Call call)

@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Payments;
+namespace Growr.Features.Payments;
 
 /// <summary>Enters cash from `withdrawCash` that was brought back to the bank.</summary>
 /// <param name="Amount">The amount, more than zero and at most what was drawn and not brought back.</param>

@@ -1,14 +1,15 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Core;
+using Growr.Features.Loans;
 
-namespace Growr.Host.UseCases.Payments;
+namespace Growr.Features.Payments;
 
 /// <summary>Marks a payment as failed, because the provider refused it or nobody came for the money.</summary>
 /// <param name="Key">Key of the payment.</param>
 /// <param name="Reason">The reason in words, up to 500 characters.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), Essential]
 internal sealed record FailPayment(PaymentKey Key, string Reason) : Command<PaymentView>
 {
     protected override async Task<PaymentView> RunAsync(Call call)

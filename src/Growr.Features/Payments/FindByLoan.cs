@@ -2,11 +2,11 @@ using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Core;
+using Growr.Features.Loans;
+using Growr.Features.Registers;
 
-namespace Growr.Host.UseCases.Payments;
+namespace Growr.Features.Payments;
 
 /// <summary>The payments of a loan.</summary>
 [Needs(Act.ReadLoans), ForKeys(ApiRight.ReadPayments)]

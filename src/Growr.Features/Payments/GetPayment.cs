@@ -1,9 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Payments;
+namespace Growr.Features.Payments;
 
 /// <summary>A payment by its key; null if there is none that you may see.</summary>
 /// <param name="Key">Key of the payment.</param>

@@ -1,6 +1,7 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Payments;
+namespace Growr.Features.Payments;
 
 /// <summary>
 /// Cash that was collected, given back and brought to the bank: for agents their own, for admins that of everybody in

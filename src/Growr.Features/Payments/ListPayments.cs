@@ -1,10 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Core;
+using Growr.Features.Registers;
 
-namespace Growr.Host.UseCases.Payments;
+namespace Growr.Features.Payments;
 
 /// <summary>
 /// Payments of all loans: for admins those of their organization, for agents those of the borrowers they visit. By
@@ -38,7 +38,7 @@ internal sealed record ListPayments(
         if (Search is not null || Order == PaymentOrder.Borrower)
             call.NeedsPeople();
         var records = await ListedRecords.OfAsync(call);
-        var (register, search) = (call.Lending.Registers.Of(call.Tenant), SearchText.Of(Search));
+        var (register, search) = (call.Get<OfficeRegisters>().Of(call.Tenant), SearchText.Of(Search));
         var payments = (await register.PaymentsAsync()).Where(one => IsWanted(one.Value)).ToList();
         // There are many payments: whose they are is looked up only where it matters.
         var isByName = call.Scope == Scope.AssignedBorrowers || search is not null || Order == PaymentOrder.Borrower;

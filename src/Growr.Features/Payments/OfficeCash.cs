@@ -1,7 +1,8 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Payments;
+namespace Growr.Features.Payments;
 
 /// <summary>The organization's own cash in one currency, out of which it pays loans out.</summary>
 /// <param name="Withdrawn">Drawn from the bank so far.</param>

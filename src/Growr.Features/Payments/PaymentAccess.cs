@@ -2,10 +2,12 @@ using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Core;
+using Growr.Features.Loans;
+using Growr.Features.Registers;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Payments;
+namespace Growr.Features.Payments;
 
 /// <summary>What use cases about payments share: whose they are, their codes, and their confirmation.</summary>
 internal static class PaymentAccess
@@ -59,13 +61,13 @@ internal static class PaymentAccess
     {
         var fail = new PaymentCommands.FailPayment(call.IdOf(key), call.Command, call.User, reason);
         (await call.Node.Payments.Send(fail)).OrThrow();
-        call.Lending.WaitingCodes.Forget(key.Value);
+        call.Get<PendingCodes>().Forget(key.Value);
         return await call.ShownAsync(key);
     }
 
     /// <summary>What counts the codes for cash on a loan that nobody has confirmed.</summary>
     public static string CashDoorOf(this Call call, LoanKey loan) =>
-        call.Accounts.Keys.Lookup("cash codes", loan.Value);
+        call.Get<AccountKeys>().Lookup("cash codes", loan.Value);
 
     /// <summary>Frees the reference of an entry that was typed wrongly and taken back, for the right one.</summary>
     /// <param name="call">Of who took the entry back.</param>

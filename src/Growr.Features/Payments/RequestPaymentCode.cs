@@ -1,9 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Core;
+using Growr.Features.Loans;
 
-namespace Growr.Host.UseCases.Payments;
+namespace Growr.Features.Payments;
 
 /// <summary>
 /// Starts a repayment in cash. Count the cash before you call this. The borrower gets a code by text message, and sees
@@ -14,7 +15,7 @@ namespace Growr.Host.UseCases.Payments;
 /// <param name="Amount">The amount, more than zero.</param>
 /// <param name="ValueDate">The day the money moved, from which it counts; by default the business date. Cash is entered
 /// within 7 days. Not in the future, and not before the loan.</param>
-[ForRepaying]
+[ForRepaying, Essential]
 internal sealed record RequestPaymentCode(LoanKey LoanKey, Money Amount, DateOnly? ValueDate = null)
     : Command<PaymentView>
 {
@@ -39,13 +40,13 @@ internal sealed record RequestPaymentCode(LoanKey LoanKey, Money Amount, DateOnl
         var others = call.PaymentsOf(LoanKey)
             .Where(one => one is { Direction: PaymentDirection.Repayment, Rail: PaymentRail.Cash })
             .Where(one => one.Status == PaymentStatus.Pending).Select(one => one.Key.Value)
-            .Concat(call.Lending.WaitingCodes.Others(LoanKey, CodePurpose.MoneyPaid, key));
+            .Concat(call.Get<PendingCodes>().Others(LoanKey, CodePurpose.MoneyPaid, key));
         foreach (var other in others.Where(one => one != key).ToHashSet())
         {
             // One that is being confirmed in this moment stays: its money counts.
             await call.Node.Payments.Send(new PaymentCommands.FailPayment(
                 call.IdOf(new PaymentKey(other)), new($"instead:{key}"), call.User, "Another code was asked for."));
-            call.Lending.WaitingCodes.Forget(other);
+            call.Get<PendingCodes>().Forget(other);
         }
     }
 }

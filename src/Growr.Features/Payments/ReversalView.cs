@@ -1,6 +1,6 @@
 using Growr.Actors.Payments;
 
-namespace Growr.Host.UseCases.Payments;
+namespace Growr.Features.Payments;
 
 /// <summary>The result of asking for a reversal.</summary>
 /// <param name="Payment">The payment as it is now.</param>

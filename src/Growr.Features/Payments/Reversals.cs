@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using Growr.Actors.Common;
 
-namespace Growr.Host.UseCases.Payments;
+namespace Growr.Features.Payments;
 
 /// <summary>Who wants a payment taken back, until another admin wants it, too. In memory: after a restart both say it again.</summary>
 internal sealed class Reversals

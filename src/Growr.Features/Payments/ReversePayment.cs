@@ -1,9 +1,11 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Core;
+using Growr.Features.Loans;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Payments;
+namespace Growr.Features.Payments;
 
 /// <summary>
 /// Reverses a confirmed payment. Two admins must ask for it within a day; the second request carries it out.
@@ -12,7 +14,7 @@ namespace Growr.Host.UseCases.Payments;
 /// <param name="Reason">The reason in words, up to 500 characters.</param>
 /// <param name="EnteredWrongly">True if the money did arrive but was entered for the wrong purpose: its reference can
 /// then be used again. False for money that bounced.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), Essential]
 internal sealed record ReversePayment(PaymentKey Key, string Reason, bool EnteredWrongly = false)
     : Command<ReversalView>
 {
@@ -22,10 +24,10 @@ internal sealed record ReversePayment(PaymentKey Key, string Reason, bool Entere
         var reason = await call.ReasonAsync(loan.Key, Reason);
         // Only a payment that counts can be wanted back. Of one that was taken back already everybody hears just that.
         var counts = payment.Status == PaymentStatus.Confirmed;
-        var other = counts ? call.Lending.Reversals.OtherThan(call.User, id, call.Now) : null;
-        if (other is { } first && await call.Accounts.Users.IsGoneAsync(first))
+        var other = counts ? call.Get<Reversals>().OtherThan(call.User, id, call.Now) : null;
+        if (other is { } first && await call.Get<UserAccounts>().IsGoneAsync(first))
         {
-            call.Lending.Reversals.Replace(call.User, id, call.Now);
+            call.Get<Reversals>().Replace(call.User, id, call.Now);
             other = null;
         }
         if (counts && other is null)

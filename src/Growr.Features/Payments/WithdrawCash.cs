@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Payments;
+namespace Growr.Features.Payments;
 
 /// <summary>Enters cash that the office has drawn from the bank, such as for payouts.</summary>
 /// <param name="Amount">The amount, more than zero.</param>

@@ -1,15 +1,17 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Payments;
+namespace Growr.Features.Payments;
 
 /// <summary>
 /// Cancels a code for cash that was requested by mistake, for example with a wrong amount. Nothing counts as paid. Only
 /// the person who requested the code, and admins, can do this.
 /// </summary>
 /// <param name="Key">Key of the payment.</param>
-[ForRepaying]
+[ForRepaying, Essential]
 internal sealed record WithdrawPaymentCode(PaymentKey Key) : Command<PaymentView>
 {
     protected override async Task<PaymentView> RunAsync(Call call)

@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Projects;
+namespace Growr.Features.Projects;
 
 /// <summary>Activates a project, which gives loans from then on.</summary>
 /// <param name="Key">Key of the project.</param>

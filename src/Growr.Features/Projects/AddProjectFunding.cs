@@ -2,8 +2,10 @@ using Growr.Actors.Common;
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Projects;
+namespace Growr.Features.Projects;
 
 /// <summary>Adds a source of capital to a project.</summary>
 /// <param name="Key">Key of the project.</param>
@@ -21,7 +23,7 @@ internal sealed record AddProjectFunding(ProjectKey Key, FundingSource Source) :
             throw RefusedError.Invalid("source.networkName",
                 $"{Source.NetworkName.ToString().ToUpperInvariant()} would "
                 + "take real money, and a sandbox has none. Name BANK; what comes in is entered by hand.");
-        return call.Desks.FundingAddresses.AddAsync(ProjectGateway.IdOf(call.Tenant, Key), Source, () =>
+        return call.Get<FundingAddresses>().AddAsync(ProjectGateway.IdOf(call.Tenant, Key), Source, () =>
             call.ChangeAsync(Key, id => new ProjectCommands.AddProjectFunding(id, call.Command, call.User, Source)));
     }
 }

@@ -1,9 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Funding;
+using Growr.Features.Core;
+using Growr.Features.Funding;
 
-namespace Growr.Host.UseCases.Projects;
+namespace Growr.Features.Projects;
 
 /// <summary>
 /// Closes a project that has no open loans. If senior capital has not been paid back, you must accept its loss.

@@ -2,8 +2,9 @@ using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Projects;
+namespace Growr.Features.Projects;
 
 /// <summary>Creates a project in status DRAFT.</summary>
 [Needs(Act.ManageProjects)]

@@ -1,13 +1,14 @@
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Projects;
+namespace Growr.Features.Projects;
 
 /// <summary>Stops new loans from a project. Running loans continue.</summary>
 /// <param name="Key">Key of the project.</param>
 /// <param name="Reason">The reason in words, up to 500 characters.</param>
-[Needs(Act.ManageProjects)]
+[Needs(Act.ManageProjects), Essential]
 internal sealed record DeactivateProject(ProjectKey Key, string Reason) : Command<ProjectShown>
 {
     protected override Task<ProjectShown> RunAsync(Call call) =>

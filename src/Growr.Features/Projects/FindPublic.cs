@@ -3,9 +3,10 @@ using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Core;
+using Growr.Features.Registers;
 
-namespace Growr.Host.UseCases.Projects;
+namespace Growr.Features.Projects;
 
 /// <summary>
 /// Public projects of all organizations that give loans now. Investors also see projects that they were invited to.

@@ -1,10 +1,11 @@
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
-using Growr.Host.Clustering;
-using Growr.Host.Node;
+using Growr.Features.Core;
+using Growr.Node.Clustering;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Projects;
+namespace Growr.Features.Projects;
 
 /// <summary>
 /// Keeps each address that capital is sent to at one project of the whole node, so that money that arrives says whose it is. Sources with an address are

@@ -1,11 +1,11 @@
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
-using Growr.Host.Node;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Core;
+using Growr.Features.Loans;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Projects;
+namespace Growr.Features.Projects;
 
 /// <summary>
 /// How a project performs. Admins of its organization see the figures of today, everybody else those that were
@@ -19,7 +19,7 @@ internal sealed record GetProjectPerformance(ProjectKey Key) : Query<ProjectPerf
     {
         if (call.Scope != Scope.OwnOrganization || await call.FindProjectAsync(Key) is not { } project)
             return Published(call.Node);
-        var loans = (await call.Lending.Registers.Of(call.Tenant).LoansTodayAsync(one => one.ProjectKey == Key))
+        var loans = (await call.Get<OfficeRegisters>().Of(call.Tenant).LoansTodayAsync(one => one.ProjectKey == Key))
             .Values;
         var capital = await call.Node.Funding.Find(call.Tenant, Key);
         return ProjectPerformance.Of(

@@ -1,9 +1,9 @@
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Projects;
+namespace Growr.Features.Projects;
 
 /// <summary>Names and dates of the projects on this node, for its operators.</summary>
 [Named("projectSummaries"), Needs(Act.ReadProjects), ForKeys(ApiRight.ReadProjects), Costly]

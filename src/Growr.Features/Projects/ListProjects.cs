@@ -1,10 +1,10 @@
 using Growr.Actors.Books;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Core;
+using Growr.Features.Registers;
 
-namespace Growr.Host.UseCases.Projects;
+namespace Growr.Features.Projects;
 
 /// <summary>The projects of your organization. Their order does not change.</summary>
 [Named("projects"), Needs(Act.ReadProjects), ForKeys(ApiRight.ReadProjects)]

@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Projects;
+namespace Growr.Features.Projects;
 
 /// <summary>
 /// Changes the conditions of a project. Once it is activated, you can only raise the amount, move the end to a later

@@ -3,10 +3,11 @@ using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Investing;
 using Growr.Actors.Tenancy;
-using Growr.Host.Node;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Core;
+using Growr.Features.Registers;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Projects;
+namespace Growr.Features.Projects;
 
 /// <summary>Projects of all organizations: public ones that give loans, and those an investor was invited to.</summary>
 internal static class OpenProjects

@@ -1,8 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Core;
+using Growr.Features.Loans;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Projects;
+namespace Growr.Features.Projects;
 
 /// <summary>Projects as a caller may see and change them.</summary>
 internal static class ProjectAccess

@@ -3,9 +3,9 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Registers;
 
-namespace Growr.Host.UseCases.Projects;
+namespace Growr.Features.Projects;
 
 /// <summary>How a project performs. Figures that are not published are null.</summary>
 /// <param name="ProjectKey">Key of the project.</param>

@@ -4,9 +4,9 @@ using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Rules;
 using Growr.Actors.Projects;
-using Growr.Host.Node;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Projects;
+namespace Growr.Features.Projects;
 
 /// <summary>A project, as far as you may see it.</summary>
 /// <param name="Key">Key of the project. It is the same outside this node.</param>

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 
-namespace Growr.Host.UseCases.Projects;
+namespace Growr.Features.Projects;
 
 /// <summary>What the operators of this node can see of a project.</summary>
 /// <param name="Key">Key of the project.</param>

@@ -1,4 +1,4 @@
-namespace Growr.Host.UseCases.Projects;
+namespace Growr.Features.Projects;
 
 /// <summary>Changes to the texts and pictures of a project. What you leave out stays as it is.</summary>
 internal sealed record ProjectTexts

@@ -1,7 +1,7 @@
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 
-namespace Growr.Host.UseCases.Projects;
+namespace Growr.Features.Projects;
 
 /// <summary>What of an organization's own project each scope of <see cref="Act.ReadProjects"/> shows.</summary>
 internal static class ProjectVisibility

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 
-namespace Growr.Host.UseCases.Projects;
+namespace Growr.Features.Projects;
 
 /// <summary>What a project that was made on a page asks of a kind of credential, unless its admin leaves it out.
 /// </summary>

@@ -1,12 +1,12 @@
 using Growr.Actors.Common;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Rails;
-using Growr.Host.Rails.Providers;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Core;
+using Growr.Features.Loans;
+using Growr.Features.Rails.Providers;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>
 /// Starts a repayment by mobile money: gives a code to pay with, which the borrower also gets by text message, or asks
@@ -16,7 +16,7 @@ namespace Growr.Host.UseCases.Rails;
 /// <param name="Amount">The amount, more than zero and at most 10 % above what is owed.</param>
 /// <param name="Prompt">True to ask the borrower on their phone. Providers without a paybill always do.</param>
 /// <param name="Provider">One of `paymentWays`; by default the first that can do it.</param>
-[ForRepaying]
+[ForRepaying, Essential]
 internal sealed record AnnouncePayment(LoanKey LoanKey, Money Amount, bool Prompt = false, string? Provider = null)
     : Command<AnnouncedPayment>
 {
@@ -33,7 +33,7 @@ internal sealed record AnnouncePayment(LoanKey LoanKey, Money Amount, bool Promp
         var facts = new ExpectedFacts(rail.Kind.Name, LoanKey, amount, Prompt || rail.Provider.Paybill is null);
         for (var tries = 0; ; tries++)
         {
-            var code = PaybillCode.Of(call.Accounts.Keys.TokenSecret("paybill code", $"{call.Command}:{tries}"));
+            var code = PaybillCode.Of(call.Get<AccountKeys>().TokenSecret("paybill code", $"{call.Command}:{tries}"));
             var id = Expected.IdOf(call.Tenant, code);
             var order = new ExpectedCommands.Announce(id, call.Command, call.ActorAs(loan.UserDid), facts);
             if (await call.Node.Entities.HasDone(id, call.Command))
@@ -56,8 +56,8 @@ internal sealed record AnnouncePayment(LoanKey LoanKey, Money Amount, bool Promp
     }
 
     private Task<Answer<bool>> CountedAsync(Call call, IExpectedCommand order) =>
-        call.Accounts.Attempts.CountAsync<bool>(
-            call.Accounts.Keys.Lookup($"paybill codes {call.User}", $"{LoanKey} {call.Now:yyyyMMddHH}"),
+        call.Get<AttemptLimits>().CountAsync<bool>(
+            call.Get<AccountKeys>().Lookup($"paybill codes {call.User}", $"{LoanKey} {call.Now:yyyyMMddHH}"),
             LockPolicy.PaybillCode,
             async () => await call.Node.Entities.Send(order) is Replies.Refused no ? no.Refusal : true);
 }

@@ -1,19 +1,19 @@
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
-using Growr.Host.Rails.Providers;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Loans;
+using Growr.Features.Rails.Providers;
 
-namespace Growr.Host.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>What the node does about money that has arrived: check it, find its loan, give it back.</summary>
-internal sealed class ArrivalErrands(LendingDesk desk, RailReports reports)
+internal sealed class ArrivalErrands(GrowrNode node, AccountsStore store, RailReports reports, LoanFinder finder)
 {
     private static readonly TimeSpan CheckedWithin = TimeSpan.FromHours(1);
     private static readonly TimeSpan AskedAgainFor = TimeSpan.FromDays(6);
 
     public async Task RunAsync(Errand errand, CancellationToken stop)
     {
-        if (await desk.Node.Entities.Query<ArrivalView>(new GetArrival(errand.Id)) is not { } arrival)
+        if (await node.Entities.Query<ArrivalView>(new GetArrival(errand.Id)) is not { } arrival)
             return;
         (errand.IsKnown, errand.IsListed) = (true, IsListed(arrival));
         errand.NeedsPayer = errand.IsListed || arrival.Status is ArrivalStatus.Seen or ArrivalStatus.Booking;
@@ -33,7 +33,7 @@ internal sealed class ArrivalErrands(LendingDesk desk, RailReports reports)
                 await ReturnAsync(errand, arrival, stop);
                 break;
             case ArrivalStatus.Booked when arrival.PaymentKey is { } key
-                && await desk.Node.Payments.Find(errand.Id.Tenant, key) is { Status: PaymentStatus.Reversed }:
+                && await node.Payments.Find(errand.Id.Tenant, key) is { Status: PaymentStatus.Reversed }:
                 await reports.SendAsync((command, by) => new ArrivalCommands.Unbook(errand.Id, command, by, key));
                 errand.DueAt = errand.Now + RailRounds.AfterFault;
                 break;
@@ -50,11 +50,11 @@ internal sealed class ArrivalErrands(LendingDesk desk, RailReports reports)
     {
         var (id, facts) = (errand.Id, arrival.Facts);
         var code = facts.Code is null ? default : Expected.IdOf(id.Tenant, facts.Code);
-        var expected = facts.Code is null ? null : await desk.Node.Entities.Query<ExpectedView>(new GetExpected(code));
+        var expected = facts.Code is null ? null : await node.Entities.Query<ExpectedView>(new GetExpected(code));
         if (expected is { Facts.WantsPrompt: true })
             await reports.SendAsync((command, by) => new ExpectedCommands.EndPrompt(code, command, by));
         var (loan, doubt) =
-            await new LoanFinder(desk).FindAsync(id.Tenant, facts, reports.PayerOf(errand.Row), expected);
+            await finder.FindAsync(id.Tenant, facts, reports.PayerOf(errand.Row), expected);
         if (await reports.IsEnteredByHandAsync(id.Tenant, facts.Proof))
             doubt = ArrivalDoubt.ReferenceUsed;
         var (today, day) = (await reports.TodayAsync(id.Tenant), await reports.DayAsync(id.Tenant, facts.At));
@@ -92,7 +92,7 @@ internal sealed class ArrivalErrands(LendingDesk desk, RailReports reports)
         if (errand.RailOf(arrival.Facts.Provider) is not { } rail)
             return;
         var order = OrderOf(rail, OrderKind.Return, arrival);
-        var news = await new RestoreHolds(desk.Accounts.Store).AreOnAsync(rail)
+        var news = await new RestoreHolds(store).AreOnAsync(rail)
             ? null
             : await rail.Provider.SendAsync(order, stop);
         if (news is null || (news.Outcome == RailOutcome.Waiting && errand.Row.TriedAt >= arrival.Since))

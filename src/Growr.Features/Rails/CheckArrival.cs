@@ -1,21 +1,22 @@
 using Growr.Actors.Tenancy;
-using Growr.Host.Rails.Providers;
+using Growr.Features.Core;
+using Growr.Features.Rails.Providers;
 
-namespace Growr.Host.UseCases.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>
 /// Asks the provider whether a payment stands. The answer takes a moment: a payment that the provider has taken back
 /// is then reversed, and one that it confirms at last is booked.
 /// </summary>
 /// <param name="Key">Key of the arrival.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), Essential]
 internal sealed record CheckArrival([property: Id] string Key) : Command<ArrivedMoney>
 {
     protected override async Task<ArrivedMoney> RunAsync(Call call)
     {
         var money = await call.ArrivalAsync(Key);
         await call.RailAsync(money.Provider, provider => provider.Takes(OrderKind.Check));
-        await call.Desks.MobileMoney.HurryAsync(call.ArrivalId(Key));
+        await call.Get<MobileMoney>().HurryAsync(call.ArrivalId(Key));
         return money;
     }
 }

@@ -2,10 +2,11 @@ using System.Collections.Immutable;
 using System.Net;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Rails;
-using Growr.Host.Rails.Providers;
+using Growr.Features.Core;
+using Growr.Features.Rails.Providers;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>
 /// Connects your organization's account with a provider of mobile money, or replaces its settings. Give all settings
@@ -27,25 +28,25 @@ internal sealed record ConnectRail(
 {
     protected override async Task<RailView> RunAsync(Call call)
     {
-        var (kind, money, own) = (RailAccess.KindOf(Provider), call.Desks.MobileMoney, call.Organization);
+        var (kind, money, own) = (RailAccess.KindOf(Provider), call.Get<MobileMoney>(), call.Organization);
         if (own.IsSandbox)
             throw new RefusedError(Codes.IllegalState, "A sandbox moves no money, so it cannot connect a provider.");
         if (!Uri.TryCreate($"{Url.Trim().TrimEnd('/')}/", UriKind.Absolute, out var url) || url.Query.Length > 0
-            || !money.Rails.MayAsk(url))
+            || !call.Get<RailAccounts>().MayAsk(url))
             throw RefusedError.Invalid("url", "Give the public https address of the provider's API.");
         var trusted = TrustedUpTo ?? new Money(10_000 * own.Currency.MinorUnitsPerUnit, own.Currency);
         var setup = new RailSetup(url, Checked(kind), trusted, [.. (Callers ?? []).Select(Network)])
         {
             IsPayoutsOnly = PayoutsOnly,
         };
-        if (money.Rails.NodeUrl is null)
+        if (call.Get<RailAccounts>().NodeUrl is null)
             throw new RefusedError(Codes.IllegalState,
                 "Providers cannot reach this node yet. Ask its operator to start it with --public-url.");
         call.Node.Release.Require(PayoutsOnly ? Releases.Third : Releases.Second);
         // A try whose answer was lost has made the address, and nobody has seen it yet.
         var made = (await call.RailsAsync()).Find(rail => rail.Kind == kind && rail.Setup.FormerAddressId is not null)
             ?.Row.AddressId ?? call.NewId("rail");
-        if (await money.Rails.ConnectAsync(own.Id, kind, setup, call.NewId("rail"), RenewAddress) is { } fault)
+        if (await call.Get<RailAccounts>().ConnectAsync(own.Id, kind, setup, call.NewId("rail"), RenewAddress) is { } fault)
             throw new RefusedError(Codes.RailUnavailable, fault);
         money.Wake(own.Id);
         return RailView.Of(kind, (await call.RailsAsync()).Find(rail => rail.Kind == kind), made);

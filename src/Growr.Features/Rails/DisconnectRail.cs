@@ -1,19 +1,20 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>
 /// Removes the credentials of a provider. From then on its callbacks are refused: money that still comes is found only
 /// in statements, and payouts that are under way wait for an admin.
 /// </summary>
 /// <param name="Provider">Name of the provider, as `rails` lists it.</param>
-[Needs(Act.ManageOrganization)]
+[Needs(Act.ManageOrganization), Essential]
 internal sealed record DisconnectRail(string Provider) : Command<RailView>
 {
     protected override async Task<RailView> RunAsync(Call call)
     {
         var kind = RailAccess.KindOf(Provider);
-        await call.Desks.MobileMoney.Rails.DisconnectAsync(call.OwnTenant, kind.Name);
+        await call.Get<RailAccounts>().DisconnectAsync(call.OwnTenant, kind.Name);
         return RailView.Of(kind, null);
     }
 }

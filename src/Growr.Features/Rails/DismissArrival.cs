@@ -1,7 +1,8 @@
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>
 /// Takes money off the list and leaves it as it is, such as a payment that is not for a loan or was entered by hand.
@@ -9,7 +10,7 @@ namespace Growr.Host.UseCases.Rails;
 /// </summary>
 /// <param name="Key">Key of the arrival.</param>
 /// <param name="Reason">The reason in words, up to 500 characters. Name no person: it is kept for good.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), Essential]
 internal sealed record DismissArrival([property: Id] string Key, string Reason) : Command<ArrivedMoney>
 {
     protected override Task<ArrivedMoney> RunAsync(Call call) =>

@@ -1,15 +1,17 @@
 using Growr.Actors.Common;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>
 /// Takes a payout off the list that was over when its provider said otherwise. Then put its loan right: until now it
 /// could not be paid out again.
 /// </summary>
 /// <param name="Key">Key of the payment.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), Essential]
 internal sealed record DismissPayout(PaymentKey Key) : Command<SentMoney>
 {
     protected override async Task<SentMoney> RunAsync(Call call)

@@ -1,11 +1,13 @@
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>Takes a prompt off `promptsWithoutReceipt`. Always true.</summary>
 /// <param name="Code">Its code.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), Essential]
 internal sealed record DismissPrompt([property: Id] string Code) : Command<bool>
 {
     protected override async Task<bool> RunAsync(Call call)

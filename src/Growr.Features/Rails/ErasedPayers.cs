@@ -1,19 +1,21 @@
 using Growr.Actors.Common;
-using Growr.Host.Accounts;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Loans;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>Takes a borrower who is erased out of what is kept about money that has found no loan.</summary>
-internal sealed class ErasedPayers(LendingDesk desk, RailReports reports)
+internal sealed class ErasedPayers(
+    PayoutTargets targets, AccountsStore accountsStore, LoanLookup lookup, RailReports reports)
 {
     /// <summary>The money stays on the list, and can still be given back by its reference.</summary>
     /// <param name="borrower">Whose account still has its number.</param>
     /// <param name="loans">Theirs, for old numbers that were typed as the account.</param>
     public async Task ForgetAsync(User borrower, IReadOnlyCollection<LoanKey> loans)
     {
-        var (store, tenant) = (desk.Accounts.Store, borrower.Tenant.Value);
+        var (store, tenant) = (accountsStore, borrower.Tenant.Value);
         var rows = await store.DoAsync(db =>
             db.RailItems.AsNoTracking().Where(row => row.TenantId == tenant && row.Payer != null).ToListAsync());
         foreach (var own in rows.Where(row => Names(reports.PayerOf(row)!, borrower, loans)))
@@ -24,8 +26,8 @@ internal sealed class ErasedPayers(LendingDesk desk, RailReports reports)
 
     private bool Names(Payer payer, User borrower, IReadOnlyCollection<LoanKey> loans) =>
         (borrower.Phone is { } phone && LoanFinder.IsOf(payer.Phone, Contact.Stored(phone).Reached.TrimStart('+')))
-        || PayoutTargets.IsNumberOf(desk, borrower, payer.Reference)
+        || targets.IsNumberOf(borrower, payer.Reference)
         || (borrower.Membership?.Number is { } number
             && Reference.Canonical(number) == Reference.Canonical(payer.Reference))
-        || (desk.ImportedKeyOf(borrower.Tenant, payer.Reference) is { } loan && loans.Contains(loan));
+        || (lookup.ImportedKeyOf(borrower.Tenant, payer.Reference) is { } loan && loans.Contains(loan));
 }

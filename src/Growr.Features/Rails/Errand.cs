@@ -1,6 +1,6 @@
 using Growr.Actors.Common;
 
-namespace Growr.Host.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>One look at an arrival, a prompt or a payout, and what is noted for the next.</summary>
 /// <param name="row">As it was read.</param>

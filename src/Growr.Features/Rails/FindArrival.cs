@@ -1,7 +1,8 @@
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>What became of money that a provider has reported; null if it has reported none with this ID.</summary>
 /// <param name="Provider">Name of the provider, such as MPESA.</param>

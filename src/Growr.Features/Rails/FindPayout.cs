@@ -1,7 +1,8 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>What became of a payment that the node was to send; null for other payments.</summary>
 /// <param name="Key">Key of the payment.</param>

@@ -1,7 +1,8 @@
 using Growr.Actors.Tenancy;
-using Growr.Host.Rails.Providers;
+using Growr.Features.Core;
+using Growr.Features.Rails.Providers;
 
-namespace Growr.Host.UseCases.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>The providers of mobile money that your organization has connected, for borrowers and staff.</summary>
 [Named("paymentWays"), Needs(Act.ReadLoans)]

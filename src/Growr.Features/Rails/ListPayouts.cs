@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>Payments that the node is sending, and those that need an admin, oldest first.</summary>
 [Named("payouts"), Needs(Act.MoveLoans)]

@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>
 /// Prompts that a provider calls paid, although it has reported no payment for them. Enter these from its statement,

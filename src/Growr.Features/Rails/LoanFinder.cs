@@ -4,18 +4,18 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Core;
+using Growr.Features.Loans;
+using Growr.Features.Registers;
 
-namespace Growr.Host.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>
 /// Finds the loan that money is for: by its code; without a good code by the number of a loan, a member or a phone that
 /// was typed as the account; by the payer's own number if the account says nothing else. It never chooses between two
 /// loans.
 /// </summary>
-internal sealed class LoanFinder(LendingDesk desk)
+internal sealed class LoanFinder(GrowrNode node, OfficeRegisters registers, LoanLookup lookup)
 {
     /// <returns>Without a doubt the loan; with one a likely loan, or none.</returns>
     public async Task<(LoanView? Loan, ArrivalDoubt? Doubt)> FindAsync(
@@ -23,12 +23,12 @@ internal sealed class LoanFinder(LendingDesk desk)
     {
         if (expected is not null)
         {
-            var loan = (await desk.Node.Lending.Find(tenant, expected.Facts.LoanKey, null))!;
+            var loan = (await node.Lending.Find(tenant, expected.Facts.LoanKey, null))!;
             if (!IsBeingRepaid(loan))
                 return (loan, ArrivalDoubt.NoOpenLoan);
             // Relatives pay for each other, so a good code counts from any phone.
             return facts.At <= expected.Until
-                || IsOf(payer?.Phone, (await desk.BorrowerOfAsync(tenant, loan))?.Phone?.TrimStart('+'))
+                || IsOf(payer?.Phone, (await lookup.BorrowerOfAsync(tenant, loan))?.Phone?.TrimStart('+'))
                     ? (loan, null)
                     : (loan, ArrivalDoubt.ExpiredCode);
         }
@@ -39,13 +39,13 @@ internal sealed class LoanFinder(LendingDesk desk)
 
     private async Task<(LoanView? Loan, ArrivalDoubt? Doubt)> ByAccountAsync(TenantId tenant, Payer payer)
     {
-        var people = (await desk.Registers.Of(tenant).PeopleAsync()).Values
+        var people = (await registers.Of(tenant).PeopleAsync()).Values
             .Where(one => one.Type == UserType.Borrower).ToList();
         var (typed, phone) =
-            (Reference.Canonical(payer.Reference), Contact.Phone(payer.Reference, desk.Accounts.CountryOf(tenant)));
+            (Reference.Canonical(payer.Reference), Contact.Phone(payer.Reference, node.CountryOf(tenant)));
         var named = people.FindAll(one => one.Contact == phone?.Value || (typed.Length > 0 && one.Number == typed));
-        var numbered = desk.ImportedKeyOf(tenant, payer.Reference) is { } key
-            ? await desk.Node.Lending.Find(tenant, key, null)
+        var numbered = lookup.ImportedKeyOf(tenant, payer.Reference) is { } key
+            ? await node.Lending.Find(tenant, key, null)
             : null;
         if (numbered is null && named is [])
         {
@@ -54,7 +54,7 @@ internal sealed class LoanFinder(LendingDesk desk)
                 return (null, ArrivalDoubt.UnknownPayer);
             return Doubted(await LoanOfAsync(tenant, own.Id), !MeansOwnLoan(payer.Reference, own.Name));
         }
-        var meant = numbered is null ? named[0].Id : (await desk.BorrowerOfAsync(tenant, numbered))?.Id;
+        var meant = numbered is null ? named[0].Id : (await lookup.BorrowerOfAsync(tenant, numbered))?.Id;
         // From another borrower, bare digits may be anything, such as the number of an instalment.
         var isUnclear = named.Exists(one => one.Id != meant)
             || (phone is null && typed.All(char.IsAsciiDigit) && Paying() is { } other && other.Id != meant);
@@ -69,7 +69,7 @@ internal sealed class LoanFinder(LendingDesk desk)
     }
 
     private async Task<(LoanView? Loan, ArrivalDoubt? Doubt)> LoanOfAsync(TenantId tenant, ActorId borrower) =>
-        (await desk.LoansOfAsync(tenant, borrower)).Where(IsBeingRepaid).ToList() switch
+        (await lookup.LoansOfAsync(tenant, borrower)).Where(IsBeingRepaid).ToList() switch
         {
             [var only] => (only, null),
             [] => (null, ArrivalDoubt.NoOpenLoan),

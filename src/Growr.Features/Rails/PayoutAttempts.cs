@@ -2,10 +2,10 @@ using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
-using Growr.Host.Node;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Registers;
+using Growr.Node.Running;
 
-namespace Growr.Host.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>The payouts of one loan in one direction, one after the other.</summary>
 internal sealed class PayoutAttempts(GrowrNode node)

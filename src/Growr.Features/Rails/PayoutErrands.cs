@@ -1,15 +1,17 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
-using Growr.Host.Accounts;
-using Growr.Host.Rails.Providers;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Payments;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Loans;
+using Growr.Features.Payments;
+using Growr.Features.Rails.Providers;
 
-namespace Growr.Host.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>Sends a payout when it allows that, and asks about it until it is settled.</summary>
-internal sealed class PayoutErrands(LendingDesk desk, RailReports reports)
+internal sealed class PayoutErrands(
+    GrowrNode node, PayoutTargets targets, PayoutObstacles obstacles, AccountsStore store, RailReports reports)
 {
     private static readonly TimeSpan AskedFor = TimeSpan.FromDays(30);
     private static readonly TimeSpan FailedAskedFor = TimeSpan.FromDays(2);
@@ -17,7 +19,7 @@ internal sealed class PayoutErrands(LendingDesk desk, RailReports reports)
     public async Task RunAsync(Errand errand, CancellationToken stop)
     {
         var id = errand.Id;
-        if (await desk.Node.Entities.Query<PayoutView>(new GetPayout(id)) is not { } payout)
+        if (await node.Entities.Query<PayoutView>(new GetPayout(id)) is not { } payout)
             return;
         errand.IsKnown = true;
         errand.IsListed = IsListed(payout);
@@ -31,16 +33,16 @@ internal sealed class PayoutErrands(LendingDesk desk, RailReports reports)
             return;
         var order = rail.OrderOf(payout);
         if (payout.Status != PayoutStatus.Ready || waited >= Payout.SentWithin
-            || await new RestoreHolds(desk.Accounts.Store).AreOnAsync(rail))
+            || await new RestoreHolds(store).AreOnAsync(rail))
         {
             await reports.HearAsync(id, OrderKind.Payout, await rail.Provider.AskAsync(order, stop));
             return;
         }
-        var payment = (await desk.Node.Payments.Find(id.Tenant, payout.Key))!;
-        var loan = (await desk.Node.Lending.Find(id.Tenant, payment.Facts.LoanKey, null))!;
-        if (await PayoutObstacles.OfPaymentAsync(desk, payment.Facts, loan) is null
+        var payment = (await node.Payments.Find(id.Tenant, payout.Key))!;
+        var loan = (await node.Lending.Find(id.Tenant, payment.Facts.LoanKey, null))!;
+        if (await obstacles.OfPaymentAsync(payment.Facts, loan) is null
             && await AreEarlierUnpaidAsync(errand, payment, stop)
-            && await PhoneOfAsync(desk, id.Tenant, payment) is { } phone
+            && await PhoneOfAsync(id.Tenant, payment) is { } phone
             && await reports.SendAsync((command, by) => new PayoutCommands.BeginSend(id, command, by))
                 is Replies.Done granted)
             await reports.HearAsync(id, OrderKind.Payout,
@@ -50,15 +52,15 @@ internal sealed class PayoutErrands(LendingDesk desk, RailReports reports)
     public static bool IsListed(PayoutView payout) => IsOpen(payout) || payout.Doubt is not null;
 
     /// <summary>Where a payment goes; null if that is no phone number, or its borrower was erased.</summary>
-    public static async Task<string?> PhoneOfAsync(LendingDesk desk, TenantId tenant, PaymentView payment) =>
-        payment.Facts.Target is { } box && await PayoutTargets.OpenedAsync(desk, tenant, box) is { } target
-            ? Contact.Phone(target, desk.Accounts.CountryOf(tenant))?.Value
+    public async Task<string?> PhoneOfAsync(TenantId tenant, PaymentView payment) =>
+        payment.Facts.Target is { } box && await targets.OpenedAsync(tenant, box) is { } target
+            ? Contact.Phone(target, node.CountryOf(tenant))?.Value
             : null;
 
     // Asks once more about the loan's failed payouts. If one was paid after all, this one is withdrawn.
     private async Task<bool> AreEarlierUnpaidAsync(Errand errand, PaymentView payment, CancellationToken stop)
     {
-        foreach (var earlier in await new PayoutAttempts(desk.Node).BeforeAsync(errand.Id.Tenant, payment))
+        foreach (var earlier in await new PayoutAttempts(node).BeforeAsync(errand.Id.Tenant, payment))
         {
             var isPaid = earlier.Doubt == PayoutDoubt.PaidAfterAll;
             if (RailOf(errand, earlier) is { } rail && MayBePaid(earlier, rail))

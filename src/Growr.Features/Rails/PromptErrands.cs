@@ -1,13 +1,13 @@
 using Growr.Actors.Common;
 using Growr.Actors.Rails;
-using Growr.Host.Accounts;
-using Growr.Host.Rails.Providers;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Core;
+using Growr.Features.Loans;
+using Growr.Features.Rails.Providers;
 
-namespace Growr.Host.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>Sends a prompt to a borrower's phone, once, and asks what became of it.</summary>
-internal sealed class PromptErrands(LendingDesk desk, RailReports reports)
+internal sealed class PromptErrands(GrowrNode node, LoanLookup lookup, RailReports reports)
 {
     /// <summary>A phone shows no prompt while its USSD dialogue is still open.</summary>
     private static readonly TimeSpan SentAfter = TimeSpan.FromSeconds(4);
@@ -20,7 +20,7 @@ internal sealed class PromptErrands(LendingDesk desk, RailReports reports)
     public async Task RunAsync(Errand errand, CancellationToken stop)
     {
         var id = errand.Id;
-        if (await desk.Node.Entities.Query<ExpectedView>(new GetExpected(id)) is not { } expected)
+        if (await node.Entities.Query<ExpectedView>(new GetExpected(id)) is not { } expected)
             return;
         (errand.IsKnown, errand.IsListed) = (true, expected.Prompt == PromptStatus.PaidWithoutReceipt);
         var (isDue, isOpen) =
@@ -44,7 +44,7 @@ internal sealed class PromptErrands(LendingDesk desk, RailReports reports)
     }
 
     private async Task<string?> PhoneAsync(TenantId tenant, LoanKey loan) =>
-        await desk.BorrowerOfAsync(tenant, (await desk.Node.Lending.Find(tenant, loan, null))!) is { Phone: { } phone }
+        await lookup.BorrowerOfAsync(tenant, (await node.Lending.Find(tenant, loan, null))!) is { Phone: { } phone }
             ? Contact.Stored(phone).Reached
             : null;
 }

@@ -3,10 +3,10 @@ using System.Security.Cryptography;
 using System.Text;
 using Growr.Actors.Common;
 using Growr.Actors.Rails;
-using Growr.Host.Accounts;
-using Growr.Host.Rails.Providers;
+using Growr.Features.Core;
+using Growr.Features.Rails.Providers;
 
-namespace Growr.Host.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>What an admin has entered to connect a provider.</summary>
 /// <param name="Url">The provider's API.</param>

@@ -1,14 +1,15 @@
 using Growr.Actors.Common;
 using Growr.Actors.Rails;
-using Growr.Host.Rails;
-using Growr.Host.Rails.Providers;
+using Growr.Features.Core;
+using Growr.Features.Rails.Providers;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>What use cases about mobile money share.</summary>
 internal static class RailAccess
 {
-    public static Task<List<Rail>> RailsAsync(this Call call) => call.Desks.MobileMoney.Rails.OfAsync(call.OwnTenant);
+    public static Task<List<Rail>> RailsAsync(this Call call) => call.Get<RailAccounts>().OfAsync(call.OwnTenant);
 
     /// <summary>The named provider if it can do something, or else the first that can.</summary>
     /// <exception cref="RefusedError">RAIL_UNAVAILABLE.</exception>
@@ -22,7 +23,7 @@ internal static class RailAccess
     public static async Task<Rail> PayingRailAsync(this Call call, string? provider, OrderKind kind)
     {
         var rail = await call.RailAsync(provider, one => one.Takes(kind));
-        return await call.Desks.MobileMoney.Holds.AreOnAsync(rail)
+        return await call.Get<RestoreHolds>().AreOnAsync(rail)
             ? throw new RefusedError(Codes.RailUnavailable, "The node was restored from a backup, and may have sent "
                 + "this money before. Compare the provider's statement first: under Mobile money in the office, or "
                 + "with resumePayouts.")
@@ -39,9 +40,9 @@ internal static class RailAccess
     {
         if (await call.Node.Entities.Query<ArrivalView>(new GetArrival(id)) is not { Facts: var facts } view)
             return null;
-        var row = await call.Accounts.Store.DoAsync(db =>
+        var row = await call.Get<AccountsStore>().DoAsync(db =>
             db.RailItems.FindAsync(id.Tenant.Value, id.Kind, id.Key).AsTask());
-        var payer = row is null ? null : call.Desks.MobileMoney.Reports.PayerOf(row);
+        var payer = row is null ? null : call.Get<RailReports>().PayerOf(row);
         // A hash tells people nothing.
         return new(view.Key, facts.Provider, facts.Proof, facts.Amount, facts.At, view.Status, view.Doubt, view.LoanKey,
             view.PaymentKey, payer?.Reference, payer?.Phone.Length is > 0 and <= 20 ? payer.Phone : null);
@@ -69,7 +70,7 @@ internal static class RailAccess
     /// </exception>
     public static async Task RequireNotPaidAsync(this Call call, LoanKey loan)
     {
-        foreach (var row in await call.Desks.MobileMoney.ListedAsync(call.OwnTenant, EntityKinds.Payouts))
+        foreach (var row in await call.Get<MobileMoney>().ListedAsync(call.OwnTenant, EntityKinds.Payouts))
             if (await call.FindPayoutAsync(new(row.Key)) is { Doubt: PayoutDoubt.PaidAfterAll } paid
                 && paid.LoanKey == loan)
                 throw new RefusedError(Codes.IllegalState,
@@ -79,7 +80,7 @@ internal static class RailAccess
     /// <exception cref="RefusedError">ILLEGAL_STATE: a repayment that people have entered is this money.</exception>
     public static async Task RequireNotEnteredAsync(this Call call, ArrivedMoney money)
     {
-        if (await call.Desks.MobileMoney.Reports.IsEnteredByHandAsync(call.Tenant, money.Proof))
+        if (await call.Get<RailReports>().IsEnteredByHandAsync(call.Tenant, money.Proof))
             throw new RefusedError(Codes.IllegalState, "A repayment has this reference. Reverse it first.");
     }
 
@@ -87,7 +88,7 @@ internal static class RailAccess
     public static async Task<CountedPage<T>> ListedAsync<T>(
         this Call call, IPaging paging, string kind, Func<EntityId, Task<T?>> shown) where T : class
     {
-        var rows = await call.Desks.MobileMoney.ListedAsync(call.OwnTenant, kind);
+        var rows = await call.Get<MobileMoney>().ListedAsync(call.OwnTenant, kind);
         var page = paging.PageOf(rows, $"{kind}/", row => $"{row.At.UtcTicks:D20}/{row.Key}");
         var edges = (await Task.WhenAll(page.Edges.Select(async edge =>
             await shown(edge.Node.Entity()) is { } item ? new Edge<T>(edge.Cursor, item) : null))).OfType<Edge<T>>();

@@ -1,16 +1,16 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using Growr.Actors.Common;
-using Growr.Host.Accounts;
-using Growr.Host.Node;
-using Growr.Host.Rails.Providers;
-using Growr.Host.Web;
+using Growr.Features.Accounts;
+using Growr.Features.Rails.Providers;
+using Growr.Node.Outbound;
+using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>The providers that organizations have connected. Their credentials are stored sealed.</summary>
-internal sealed class RailAccounts(GrowrNode node, AccountServices accounts) : IDisposable
+internal sealed class RailAccounts(GrowrNode node, AccountsStore store, AccountKeys keys, OwnAddress own) : IDisposable
 {
     // Adapters are kept for their tokens.
     private readonly ConcurrentDictionary<(string, string), Rail> _open = [];
@@ -19,13 +19,18 @@ internal sealed class RailAccounts(GrowrNode node, AccountServices accounts) : I
     private readonly OutsideWeb _web = new(node.Settings.AsksLoopback, atOnceMax: int.MaxValue);
 
     /// <summary>Where providers reach this node; null if it does not know.</summary>
-    public string? NodeUrl { get; set; }
+    public string? NodeUrl
+    {
+        // A simulator on this machine needs no other address than where the node listens.
+        get => field ?? (node.Settings.AsksLoopback ? own.Find()?.AbsoluteUri.TrimEnd('/') : null);
+        set;
+    } = node.Settings.PublicUrl is not NodeSettings.PublicUrlDefault and var url ? url : null;
 
     public bool MayAsk(Uri place) => _web.MayAsk(place);
 
     public async Task<List<Rail>> OfAsync(TenantId tenant) =>
     [
-        .. (await accounts.Store.DoAsync(db => db.Rails.AsNoTracking()
+        .. (await store.DoAsync(db => db.Rails.AsNoTracking()
                 .Where(row => row.TenantId == tenant.Value && row.Setup != null).OrderBy(row => row.Provider)
                 .ToListAsync()))
             .Select(row => _open.AddOrUpdate((row.TenantId, row.Provider), _ => Open(row),
@@ -42,7 +47,7 @@ internal sealed class RailAccounts(GrowrNode node, AccountServices accounts) : I
     public async Task<string?> ConnectAsync(
         TenantId tenant, ProviderKind kind, RailSetup setup, string addressId, bool isRenewed)
     {
-        var known = await accounts.Store.DoAsync(db => db.Rails.AsNoTracking()
+        var known = await store.DoAsync(db => db.Rails.AsNoTracking()
             .FirstOrDefaultAsync(row => row.TenantId == tenant.Value && row.Provider == kind.Name))
             ?? new() { TenantId = tenant.Value, Provider = kind.Name, AddressId = addressId };
         var before = known.Setup is null ? null : Open(known);
@@ -73,14 +78,14 @@ internal sealed class RailAccounts(GrowrNode node, AccountServices accounts) : I
         {
             TenantId = tenant.Value,
             Provider = kind.Name,
-            Setup = accounts.Keys.SealAlike($"rail|{tenant}", kind.Name, JsonSerializer.Serialize(entered)),
+            Setup = keys.SealAlike($"rail|{tenant}", kind.Name, JsonSerializer.Serialize(entered)),
             AddressId = address,
             ConnectedAt = before is null ? node.Settings.Clock.GetUtcNow() : known.ConnectedAt,
             IsPaused = isPaused,
         };
     }
 
-    public Task DisconnectAsync(TenantId tenant, string provider) => accounts.Store.DoAsync(async db =>
+    public Task DisconnectAsync(TenantId tenant, string provider) => store.DoAsync(async db =>
     {
         if (await db.Rails.FindAsync(tenant.Value, provider) is { } row)
             (row.Setup, row.Version) = (null, row.Version + 1);
@@ -89,7 +94,7 @@ internal sealed class RailAccounts(GrowrNode node, AccountServices accounts) : I
 
     public void Dispose() => _web.Dispose();
 
-    private Task<bool> StoreAsync(RailRow wanted) => accounts.Store.DoAsync(async db =>
+    private Task<bool> StoreAsync(RailRow wanted) => store.DoAsync(async db =>
     {
         var row = await db.Rails.FindAsync(wanted.TenantId, wanted.Provider)
             ?? db.Rails.Add(new() { TenantId = wanted.TenantId, Provider = wanted.Provider }).Entity;
@@ -102,12 +107,12 @@ internal sealed class RailAccounts(GrowrNode node, AccountServices accounts) : I
     {
         var kind = MoneyProviders.Named(row.Provider)!;
         var setup = JsonSerializer.Deserialize<RailSetup>(
-            accounts.Keys.OpenAlike($"rail|{row.TenantId}", row.Provider, row.Setup!))!;
+            keys.OpenAlike($"rail|{row.TenantId}", row.Provider, row.Setup!))!;
         var provider = kind.Open(new(setup.Url, setup.Settings, _web, node.Settings.Clock)
         {
             IsRegistered = isRegistered,
             IsPayoutsOnly = setup.IsPayoutsOnly,
         });
-        return new Rail(row, kind, setup, provider, accounts.Keys) { NodeUrl = NodeUrl };
+        return new Rail(row, kind, setup, provider, keys) { NodeUrl = NodeUrl };
     }
 }

@@ -1,15 +1,15 @@
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Rails;
-using Growr.Host.Accounts;
-using Growr.Host.Node;
-using Growr.Host.Rails.Providers;
+using Growr.Features.Accounts;
+using Growr.Features.Rails.Providers;
+using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>Tells entities what a provider has said, the same whether by a callback or as an answer.</summary>
-internal sealed class RailReports(GrowrNode node, AccountServices accounts)
+internal sealed class RailReports(GrowrNode node, AccountsStore store, AccountKeys accountKeys)
 {
     /// <summary>An old date would take back late charges, so a report with one is checked.</summary>
     private static readonly TimeSpan LateAfter = TimeSpan.FromDays(2);
@@ -33,12 +33,12 @@ internal sealed class RailReports(GrowrNode node, AccountServices accounts)
         var (id, at) = (Arrival.IdOf(rail.Tenant, rail.Kind.Name, paid.Proof), paid.At < Now ? paid.At.Value : Now);
         var payer = JsonSerializer.Serialize(new Payer(paid.Reference, paid.Payer));
         // First, so that it is there when the loan is looked for.
-        await accounts.Store.DoAsync(async db =>
+        await store.DoAsync(async db =>
         {
             if (await db.RailItems.FindAsync(id.Tenant.Value, id.Kind, id.Key) is not null)
                 return false;
             var row = db.RailItems.Add(RailItemRow.New(id, Now)).Entity;
-            (row.Payer, row.DueAt) = (accounts.Keys.SealAlike($"{id}", "payer", payer), Now.AddDays(1));
+            (row.Payer, row.DueAt) = (accountKeys.SealAlike($"{id}", "payer", payer), Now.AddDays(1));
             return true;
         });
         var trust = isProven ? ReportTrust.Proven
@@ -59,7 +59,7 @@ internal sealed class RailReports(GrowrNode node, AccountServices accounts)
     public async Task<ArrivalView?> FindAsync(TenantId tenant, string proof)
     {
         var keys = MoneyProviders.All.Select(kind => Arrival.IdOf(tenant, kind.Name, proof).Key).ToList();
-        return await accounts.Store.DoAsync(db => db.RailItems.AsNoTracking().FirstOrDefaultAsync(row =>
+        return await store.DoAsync(db => db.RailItems.AsNoTracking().FirstOrDefaultAsync(row =>
             row.TenantId == tenant.Value && row.Kind == EntityKinds.Arrivals && keys.Contains(row.Key))) is { } found
             ? await node.Entities.Query<ArrivalView>(new GetArrival(found.Entity()))
             : null;
@@ -67,7 +67,7 @@ internal sealed class RailReports(GrowrNode node, AccountServices accounts)
 
     public Payer? PayerOf(RailItemRow row) => row.Payer is null
         ? null
-        : JsonSerializer.Deserialize<Payer>(accounts.Keys.OpenAlike($"{row.Entity()}", "payer", row.Payer));
+        : JsonSerializer.Deserialize<Payer>(accountKeys.OpenAlike($"{row.Entity()}", "payer", row.Payer));
 
     /// <param name="id">The entity that has given the order.</param>
     /// <param name="kind">Of the order.</param>

@@ -2,28 +2,30 @@ using System.Collections.Concurrent;
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
-using Growr.Host.Accounts;
-using Growr.Host.Node;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Core.Store;
+using Growr.Features.Core.Work;
+using Growr.Features.Loans;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>
 /// One round of mobile money for one organization: new events make their entities due, those that are due are looked
 /// at, and the provider's list is read for payments whose callbacks were lost.
 /// </summary>
-internal sealed class RailRounds(LendingDesk desk, RailAccounts accounts, RailReports reports, TextWriter log)
+internal sealed class RailRounds(
+    GrowrNode node, AccountsStore store, RailAccounts accounts, RailReports reports, ArrivalErrands arrivals,
+    PayoutErrands payouts, PromptErrands prompts, TextWriter log)
 {
     public const string Follower = "rails";
     public static readonly TimeSpan AfterFault = TimeSpan.FromSeconds(10);
 
-    private readonly JournalFollower _journal = new(desk.Node, desk.Accounts.Store, Follower);
+    private readonly JournalFollower _journal = new(node, store, Follower);
     private readonly ConcurrentDictionary<EntityId, bool> _hurried = [];
     private readonly ConcurrentDictionary<(TenantId, string), (DateTimeOffset Tried, DateTimeOffset Until)> _listed =
         [];
 
-    private AccountsStore Store => desk.Accounts.Store;
+    private AccountsStore Store => store;
 
     /// <summary>Has the next round ask the provider about an entity.</summary>
     public Task HurryAsync(EntityId id)
@@ -35,10 +37,10 @@ internal sealed class RailRounds(LendingDesk desk, RailAccounts accounts, RailRe
     public async Task<TimeSpan?> RunAsync(string line, CancellationToken stop)
     {
         var tenant = new TenantId(line);
-        if (!desk.Node.Serves(tenant))
+        if (!node.Serves(tenant))
             return null;
         var hasMore = await _journal.NextAsync(tenant, events => Task.FromResult(ChangeFor(events)));
-        var (rails, now) = (await accounts.OfAsync(tenant), desk.Now);
+        var (rails, now) = (await accounts.OfAsync(tenant), node.Now);
         // What is new goes first, and questions about old arrivals last: a silent provider makes them many.
         var due = await Store.DoAsync(db => db.RailItems.AsNoTracking()
             .Where(row => row.TenantId == line && row.DueAt <= now)
@@ -51,7 +53,7 @@ internal sealed class RailRounds(LendingDesk desk, RailAccounts accounts, RailRe
         return hasMore || due.Count > 0 ? TimeSpan.Zero
             : await Store.DoAsync(db => db.RailItems.Where(row => row.TenantId == line && row.DueAt != null)
                 .OrderBy(row => row.DueAt).Select(row => row.DueAt).FirstOrDefaultAsync(stop)) is { } next
-                ? Rounds.Until(next, desk.Now)
+                ? Worker.Until(next, node.Now)
             : Timeout.InfiniteTimeSpan;
     }
 
@@ -74,7 +76,7 @@ internal sealed class RailRounds(LendingDesk desk, RailAccounts accounts, RailRe
     private async Task<RailItemRow> MakeDueAsync(AccountsDb db, EntityId id)
     {
         var row = await db.RailItems.FindAsync(id.Tenant.Value, id.Kind, id.Key)
-            ?? db.RailItems.Add(RailItemRow.New(id, desk.Now)).Entity;
+            ?? db.RailItems.Add(RailItemRow.New(id, node.Now)).Entity;
         (row.DueAt, row.Version) = (AtOnce, row.Version + 1);
         return row;
     }
@@ -85,15 +87,15 @@ internal sealed class RailRounds(LendingDesk desk, RailAccounts accounts, RailRe
         {
             await (errand.Id.Kind switch
             {
-                EntityKinds.Arrivals => new ArrivalErrands(desk, reports).RunAsync(errand, stop),
-                EntityKinds.Payouts => new PayoutErrands(desk, reports).RunAsync(errand, stop),
-                _ => new PromptErrands(desk, reports).RunAsync(errand, stop),
+                EntityKinds.Arrivals => arrivals.RunAsync(errand, stop),
+                EntityKinds.Payouts => payouts.RunAsync(errand, stop),
+                _ => prompts.RunAsync(errand, stop),
             });
         }
         // One that cannot be looked at must not hold up the others.
         catch (Exception fault) when (!stop.IsCancellationRequested)
         {
-            (errand.DueAt, errand.NeedsPayer, errand.IsKnown) = (desk.Now + AfterFault, true, true);
+            (errand.DueAt, errand.NeedsPayer, errand.IsKnown) = (node.Now + AfterFault, true, true);
             errand.IsListed |= errand.Row.IsListed;
             await log.WriteLineAsync($"growr: {errand.Id} waits and is tried again ({fault.GetType().Name})");
         }
@@ -114,7 +116,7 @@ internal sealed class RailRounds(LendingDesk desk, RailAccounts accounts, RailRe
 
     private async Task FetchAsync(Rail rail, CancellationToken stop)
     {
-        var (name, now) = ((rail.Tenant, rail.Kind.Name), desk.Now);
+        var (name, now) = ((rail.Tenant, rail.Kind.Name), node.Now);
         var (tried, until) = _listed.GetValueOrDefault(name);
         if (now < tried + FetchedEvery)
             return;

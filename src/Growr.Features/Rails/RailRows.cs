@@ -1,6 +1,6 @@
 using Growr.Actors.Common;
 
-namespace Growr.Host.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>An organization's account with a provider. The row stays when it is disconnected.</summary>
 internal sealed class RailRow

@@ -1,10 +1,10 @@
 using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Rails;
-using Growr.Host.Rails;
-using Growr.Host.Rails.Providers;
+using Growr.Features.Core;
+using Growr.Features.Rails.Providers;
 
-namespace Growr.Host.UseCases.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>A provider of mobile money, and how your organization has connected it.</summary>
 /// <param name="Provider">Name of the provider, such as MPESA.</param>

@@ -1,9 +1,11 @@
 using Growr.Actors.Common;
 using Growr.Actors.Statements;
-using Growr.Host.Rails.Providers;
-using Growr.Host.UseCases.Statements;
+using Growr.Features.Core;
+using Growr.Features.Rails.Providers;
+using Growr.Features.Statements;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>A provider through which no money leaves until its statement was compared with the books.</summary>
 /// <param name="Provider">Name of the provider, such as MPESA.</param>
@@ -12,7 +14,7 @@ namespace Growr.Host.UseCases.Rails;
 internal sealed record RestoreHold(string Provider, string Title, DateOnly Since)
 {
     public static async Task<RestoreHold?> FindAsync(Call call, ProviderKind kind) =>
-        await call.Desks.MobileMoney.Holds.SinceAsync(call.OwnTenant, kind.Name) is { } since
+        await call.Get<RestoreHolds>().SinceAsync(call.OwnTenant, kind.Name) is { } since
             ? new(kind.Name, kind.Title, (await call.Node.Dates.DaysOfAsync(call.Organization))(since - Margin))
             : null;
 
@@ -35,8 +37,8 @@ internal sealed record RestoreHold(string Provider, string Title, DateOnly Since
             throw new RefusedError(Codes.IllegalState, "The statement shows money going out that the books do not "
                 + $"have: {string.Join(", ", lines.Take(NamedMax))}. Confirm each payout of a loan with its reference, "
                 + "and name the others as not for loans.");
-        await call.Desks.MobileMoney.Holds.LiftAsync(call.Tenant, provider);
-        call.Desks.MobileMoney.Wake(call.Tenant);
+        await call.Get<RestoreHolds>().LiftAsync(call.Tenant, provider);
+        call.Get<MobileMoney>().Wake(call.Tenant);
         return true;
 
         Statement Recent(Statement statement) =>

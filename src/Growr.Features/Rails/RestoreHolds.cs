@@ -1,8 +1,8 @@
 using Growr.Actors.Common;
-using Growr.Host.Accounts;
-using Growr.Host.Node;
+using Growr.Features.Core.Store;
+using Growr.Features.Core.Work;
 
-namespace Growr.Host.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>
 /// After a restore no money leaves through a provider until its statement was compared. A hold is a row among the

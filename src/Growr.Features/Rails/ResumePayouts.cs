@@ -1,9 +1,11 @@
 using System.Collections.Immutable;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Statements;
+using Growr.Features.Core;
+using Growr.Features.Statements;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>
 /// Lets money leave through a provider again after a restore. ILLEGAL_STATE names the payments that have left since the

@@ -1,12 +1,13 @@
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
-using Growr.Host.Rails.Providers;
+using Growr.Features.Core;
+using Growr.Features.Rails.Providers;
 
-namespace Growr.Host.UseCases.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>Asks the provider to give unmatched money back to its payer.</summary>
 /// <param name="Key">Key of the arrival.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), Essential]
 internal sealed record ReturnArrival([property: Id] string Key) : Command<ArrivedMoney>
 {
     protected override async Task<ArrivedMoney> RunAsync(Call call)

@@ -2,11 +2,12 @@ using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
-using Growr.Host.Rails;
-using Growr.Host.Rails.Providers;
-using Growr.Host.UseCases.Payments;
+using Growr.Features.Core;
+using Growr.Features.Payments;
+using Growr.Features.Rails.Providers;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>
 /// Lets the node send a payment by mobile money that another admin has entered with `addDisbursement` or `addReturn`.
@@ -23,7 +24,7 @@ internal sealed record SendPayout(PaymentKey Key, string? Provider = null) : Com
         var ((payment, loan), id) = (await call.PaymentAsync(Key), Payout.IdOf(call.Tenant, Key));
         if (await call.Node.Entities.HasDone(id, call.Command) && await call.FindPayoutAsync(Key) is { } known)
             return known;
-        if (payment.Facts.By != call.User && !await call.Accounts.Admins.AreApartAsync(payment.Facts.By, call.User))
+        if (payment.Facts.By != call.User && !await call.Get<AdminAccounts>().AreApartAsync(payment.Facts.By, call.User))
             throw new RefusedError(Codes.Forbidden, "One person may be behind your account and the one that entered "
                 + "this payment. Ask a third admin or an operator to confirm the account that was invited or changed.");
         await call.RequireNotPaidAsync(loan.Key);
@@ -32,9 +33,9 @@ internal sealed record SendPayout(PaymentKey Key, string? Provider = null) : Com
         {
             if (rail.Provider.FaultOf(payment.Facts.Amount) is { } fault)
                 throw new RefusedError(Codes.RailUnavailable, fault);
-            if (await PayoutErrands.PhoneOfAsync(call.Lending, call.Tenant, payment) is null)
+            if (await call.Get<PayoutErrands>().PhoneOfAsync(call.Tenant, payment) is null)
                 throw new RefusedError(Codes.IllegalState, "This payment does not go to a phone number.");
-            if (await PayoutObstacles.OfPaymentAsync(call.Lending, payment.Facts, loan) is { } obstacle)
+            if (await call.Get<PayoutObstacles>().OfPaymentAsync(payment.Facts, loan) is { } obstacle)
                 throw new RefusedError(obstacle);
         }
         var order = await new PayoutAttempts(call.Node).OrderAsync(rail, payment, await call.TodayAsync());

@@ -1,9 +1,11 @@
 using Growr.Actors.Common;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Payments;
+using Growr.Features.Core;
+using Growr.Features.Payments;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Rails;
+namespace Growr.Features.Rails;
 
 /// <summary>
 /// Says what became of a payout that has a `doubt`, or withdraws one that has not reached its provider. Look in the
@@ -12,7 +14,7 @@ namespace Growr.Host.UseCases.Rails;
 /// <param name="Key">Key of the payment.</param>
 /// <param name="Proof">The provider's ID of the transfer, if the money has moved; leave it out if none has.</param>
 /// <param name="ValueDate">The day the money moved; by default the day of the order.</param>
-[Needs(Act.MoveLoans)]
+[Needs(Act.MoveLoans), Essential]
 internal sealed record SettlePayout(PaymentKey Key, string? Proof = null, DateOnly? ValueDate = null)
     : Command<SentMoney>
 {

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using Growr.Actors.Books;
 
-namespace Growr.Host.UseCases.Registers;
+namespace Growr.Features.Registers;
 
 /// <summary>
 /// The rows of a book below one prefix as records in memory: read once, and after that only what was written since.

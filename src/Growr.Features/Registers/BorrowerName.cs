@@ -1,8 +1,8 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Registers;
+namespace Growr.Features.Registers;
 
 /// <summary>The name of a borrower, for people who deal with them.</summary>
 /// <param name="Id">ID of the borrower's account.</param>
@@ -24,7 +24,7 @@ internal sealed record BorrowerName(ActorId Id, string Name)
     {
         if (call.Scope is not (Scope.OwnOrganization or Scope.AssignedBorrowers) || !call.Node.Has(call.Tenant))
             return new Dictionary<string, BorrowerName>();
-        return (await call.Lending.Registers.Of(call.Tenant).BorrowersAsync(subjectDids))
+        return (await call.Get<OfficeRegisters>().Of(call.Tenant).BorrowersAsync(subjectDids))
             .Where(one => call.Scope == Scope.OwnOrganization || one.Value.AgentId == call.User)
             .ToDictionary(one => one.Key, one => Of(one.Value));
     }
@@ -37,7 +37,7 @@ internal sealed record BorrowerName(ActorId Id, string Name)
     {
         if (!call.Node.Has(call.Tenant))
             return new Dictionary<string, BorrowerName>();
-        var loans = await call.Lending.Registers.Of(call.Tenant).LoansAsync();
+        var loans = await call.Get<OfficeRegisters>().Of(call.Tenant).LoansAsync();
         var subjects = rows.Where(loans.ContainsKey).ToDictionary(row => row, row => loans[row].UserDid);
         var people = await OfSubjectsAsync(call, subjects.Values);
         return subjects.Where(one => people.ContainsKey(one.Value))

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 
-namespace Growr.Host.UseCases.Registers;
+namespace Growr.Features.Registers;
 
 /// <summary>Applications that came to nothing, as a row of the loan book has them.</summary>
 /// <param name="Key">Of the application.</param>

@@ -2,8 +2,10 @@ using System.Buffers.Text;
 using System.Globalization;
 using System.Text;
 using Growr.Actors.Common;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Registers;
+namespace Growr.Features.Registers;
 
 /// <summary>Something on a list that has an order of its own.</summary>
 /// <param name="Place">Where it stands: a text that sorts, byte by byte, as the order goes.</param>

@@ -5,9 +5,10 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Core;
+using Growr.Features.Loans;
 
-namespace Growr.Host.UseCases.Registers;
+namespace Growr.Features.Registers;
 
 /// <summary>
 /// Loans and payments for lists, from the states that the books keep in memory. Entities are asked only while those

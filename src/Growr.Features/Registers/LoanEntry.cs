@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 
-namespace Growr.Host.UseCases.Registers;
+namespace Growr.Features.Registers;
 
 /// <summary>What lists, searches and sums need of a loan.</summary>
 /// <param name="Key">Of the loan.</param>

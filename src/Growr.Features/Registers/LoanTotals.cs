@@ -1,6 +1,6 @@
 using Growr.Actors.Common;
 
-namespace Growr.Host.UseCases.Registers;
+namespace Growr.Features.Registers;
 
 /// <summary>Sums of the loans on a list that have the same currency.</summary>
 /// <param name="Count">Number of loans.</param>

@@ -3,28 +3,29 @@ using System.Security.Cryptography;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Record;
-using Growr.Host.Accounts;
-using Growr.Host.Node;
-using Growr.Host.Telemetry;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Registers;
+namespace Growr.Features.Registers;
 
 /// <summary>
 /// Whose names in projects are. Applications note theirs; loans from before that was so are looked for once in the
 /// credit records of all borrowers, and what was found is noted, also that a name is nobody's.
 /// </summary>
-internal sealed class NameSearch(GrowrNode node, AccountServices accounts, ApiMetrics metrics, TenantId tenant)
+internal sealed class NameSearch(GrowrNode node, Subjects subjects, Members members, ApiMetrics metrics)
 {
     /// <summary>The borrower behind each name; null for nobody.</summary>
-    public async Task<IReadOnlyDictionary<string, ActorId?>> OwnersAsync(IReadOnlyCollection<string> names)
+    public async Task<IReadOnlyDictionary<string, ActorId?>> OwnersAsync(
+        TenantId tenant, IReadOnlyCollection<string> names)
     {
-        var known = await accounts.Subjects.FindAsync(tenant, names);
+        var known = await subjects.FindAsync(tenant, names);
         var missing = names.Where(name => !known.ContainsKey(name)).ToHashSet();
         if (missing.Count == 0)
             return known;
-        var (found, areAllRead) = await InRecordsAsync(missing);
+        var (found, areAllRead) = await InRecordsAsync(tenant, missing);
         // Only when every record was read is it certain that a name is nobody's.
-        await accounts.Subjects.NoteAsync(
+        await subjects.NoteAsync(
             tenant,
             areAllRead ? missing.ToDictionary(name => name, name => found.GetValueOrDefault(name)) : found
         );
@@ -34,12 +35,12 @@ internal sealed class NameSearch(GrowrNode node, AccountServices accounts, ApiMe
     }
 
     private async Task<(IReadOnlyDictionary<string, ActorId?> Found, bool AreAllRead)> InRecordsAsync(
-        HashSet<string> wanted
+        TenantId tenant, HashSet<string> wanted
     )
     {
-        var (found, projects, unread) = (new ConcurrentDictionary<string, ActorId?>(), ProjectKeys(), 0);
+        var (found, projects, unread) = (new ConcurrentDictionary<string, ActorId?>(), ProjectKeys(tenant), 0);
         await Parallel.ForEachAsync(
-            await accounts.Members.BorrowersAsync(tenant),
+            await members.BorrowersAsync(tenant),
             new ParallelOptions { MaxDegreeOfParallelism = AtOnce },
             async (borrower, _) =>
             {
@@ -62,7 +63,7 @@ internal sealed class NameSearch(GrowrNode node, AccountServices accounts, ApiMe
         return (found, unread == 0);
     }
 
-    private HashSet<ProjectKey> ProjectKeys() =>
+    private HashSet<ProjectKey> ProjectKeys(TenantId tenant) =>
         [
             .. node.BooksOf(tenant)
                 .Read("projects")

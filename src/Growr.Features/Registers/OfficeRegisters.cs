@@ -1,15 +1,15 @@
 using System.Collections.Concurrent;
 using Growr.Actors.Common;
-using Growr.Host.Accounts;
-using Growr.Host.Node;
-using Growr.Host.Telemetry;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Registers;
+namespace Growr.Features.Registers;
 
 /// <summary>
 /// The registers of organizations whose people are at work. One that nobody used for a while is given up.
 /// </summary>
-internal sealed class OfficeRegisters(GrowrNode node, AccountServices accounts, ApiMetrics metrics)
+internal sealed class OfficeRegisters(GrowrNode node, MemberChanges changes, NameSearch names)
 {
     private readonly ConcurrentDictionary<TenantId, (Register Register, DateTimeOffset UsedAt)> _open = [];
 
@@ -22,7 +22,7 @@ internal sealed class OfficeRegisters(GrowrNode node, AccountServices accounts, 
         return _open
             .AddOrUpdate(
                 tenant,
-                _ => (new Register(node, accounts, metrics, tenant), now),
+                _ => (new Register(node, changes, names, tenant), now),
                 (_, open) => (open.Register, now)
             )
             .Register;

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 
-namespace Growr.Host.UseCases.Registers;
+namespace Growr.Features.Registers;
 
 /// <summary>What lists, searches and sums need of a payment.</summary>
 /// <param name="Key">Of the payment.</param>

@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 
-namespace Growr.Host.UseCases.Registers;
+namespace Growr.Features.Registers;
 
 /// <summary>What a list of payments is sorted by.</summary>
 [JsonConverter(typeof(CodeEnumConverter<PaymentOrder>))]

@@ -1,7 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 
-namespace Growr.Host.UseCases.Registers;
+namespace Growr.Features.Registers;
 
 /// <summary>Sums of the payments on a list that have the same currency, direction and status.</summary>
 /// <param name="Direction">Whether the money went to the borrower or came from them.</param>

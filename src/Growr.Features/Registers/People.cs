@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using Growr.Actors.Common;
-using Growr.Host.Accounts;
+using Growr.Features.Accounts;
 
-namespace Growr.Host.UseCases.Registers;
+namespace Growr.Features.Registers;
 
 /// <summary>
 /// The people of one organization with their names and contacts, opened once and kept in memory, as the tables have

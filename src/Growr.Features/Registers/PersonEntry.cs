@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Registers;
+namespace Growr.Features.Registers;
 
 /// <summary>What lists and searches need of a person of an organization: personal data, in memory alone.</summary>
 /// <param name="Id">Of the account.</param>

@@ -4,17 +4,17 @@ using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Node;
-using Growr.Host.Telemetry;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Registers;
+namespace Growr.Features.Registers;
 
 /// <summary>
 /// What one organization's office looks things up in: its loans, payments and people, in memory and always as the books
 /// and tables have them. So that a list can be searched, sorted and counted without asking each loan.
 /// </summary>
-internal sealed class Register(GrowrNode node, AccountServices accounts, ApiMetrics metrics, TenantId tenant)
+internal sealed class Register(GrowrNode node, MemberChanges changes, NameSearch names, TenantId tenant)
 {
     private readonly BookTable<LoanEntry> _loans = new(
         () => node.BooksOf(tenant).Read("loans"),
@@ -31,7 +31,7 @@ internal sealed class Register(GrowrNode node, AccountServices accounts, ApiMetr
         BookKeys.AllDeclined,
         DeclinedEntry.Of
     );
-    private readonly People _people = new(tenant, accounts.MemberChanges);
+    private readonly People _people = new(tenant, changes);
     private readonly ConcurrentDictionary<string, ActorId?> _owners = [];
 
     public TenantId Tenant => tenant;
@@ -87,7 +87,7 @@ internal sealed class Register(GrowrNode node, AccountServices accounts, ApiMetr
             return ImmutableDictionary<string, PersonEntry>.Empty;
         var missing = names.Where(name => !_owners.ContainsKey(name)).ToList();
         if (missing.Count > 0)
-            foreach (var (name, owner) in await new NameSearch(node, accounts, metrics, tenant).OwnersAsync(missing))
+            foreach (var (name, owner) in await names.OwnersAsync(tenant, missing))
                 _owners[name] = owner;
         var (people, found) = (await PeopleAsync(), new Dictionary<string, PersonEntry>(names.Count));
         foreach (var name in names)

@@ -3,7 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 
-namespace Growr.Host.UseCases.Registers;
+namespace Growr.Features.Registers;
 
 /// <summary>Reads the fields of a book's row.</summary>
 internal static class RowFields

@@ -1,6 +1,6 @@
 using Growr.Actors.Common;
 
-namespace Growr.Host.UseCases.Registers;
+namespace Growr.Features.Registers;
 
 /// <summary>
 /// What somebody typed to find a person or a payment. Every word must fit: the beginning of a part of the name, some

@@ -1,9 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Reports;
+namespace Growr.Features.Reports;
 
 /// <summary>
 /// What an office needs to know in the morning: for admins of their whole organization, for agents of the borrowers
@@ -22,7 +22,7 @@ internal sealed record GetLendingFigures(
         var (portfolio, today) = (await ReportedLoans.ReadAsync(call, ProjectKey), await call.TodayAsync());
         var seesFunds = call.Scope == Scope.OwnOrganization && call.Caller.Key?.RefusalOf(ApiRight.ReadFunding) is null;
         var free = seesFunds ? await FreeAsync(call) : null;
-        var waiting = (await call.Lending.Registers.Of(call.Tenant).PaymentsAsync()).Values
+        var waiting = (await call.Get<OfficeRegisters>().Of(call.Tenant).PaymentsAsync()).Values
             .Where(payment => payment is { Status: PaymentStatus.Pending, NeedsChecker: true })
             .ToLookup(payment => payment.LoanKey);
         return
@@ -41,7 +41,7 @@ internal sealed record GetLendingFigures(
 
     private async Task<ILookup<Currency, Money>> FreeAsync(Call call)
     {
-        var projects = ProjectKey is { } only ? [only] : call.Lending.ProjectKeys(call.Tenant);
+        var projects = ProjectKey is { } only ? [only] : call.Get<LoanLookup>().ProjectKeys(call.Tenant);
         var found = await Task.WhenAll(projects.Select(key => call.Node.Funding.Find(call.Tenant, key)));
         return found.Where(funds => funds is { IsClosed: false })
             .ToLookup(funds => funds!.Currency, funds => funds!.Available);

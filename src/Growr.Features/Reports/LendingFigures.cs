@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
-using Growr.Host.UseCases.Projects;
+using Growr.Features.Projects;
 
-namespace Growr.Host.UseCases.Reports;
+namespace Growr.Features.Reports;
 
 /// <summary>The loans of one currency, in figures.</summary>
 internal sealed record LendingFigures

@@ -1,9 +1,10 @@
 using Growr.Actors.Accounting;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounting;
+using Growr.Features.Accounting;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Reports;
+namespace Growr.Features.Reports;
 
 /// <summary>
 /// What your organization earned and spent in a period, by account of the exported journal and by currency.
@@ -17,7 +18,7 @@ internal sealed record ListIncome(DateOnly From, DateOnly Until) : ListQuery<Pag
     {
         call.Needs(Scope.OwnOrganization);
         return this.PageOf(
-            from posting in await Ledger.ReadAsync(call.Lending, call.Organization)
+            from posting in await call.Get<Ledger>().ReadAsync(call.Organization)
             where posting.On >= From && posting.On <= Until
             from line in posting.Lines
             where line.Account.Number >= LedgerAccount.Interest.Number

@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Reports;
+namespace Growr.Features.Reports;
 
 /// <summary>
 /// How loans have fared, by the month in which they were paid out and by currency, newest first: for admins of their

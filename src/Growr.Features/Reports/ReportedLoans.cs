@@ -1,10 +1,12 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Core;
+using Growr.Features.Loans;
+using Growr.Features.Registers;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Reports;
+namespace Growr.Features.Reports;
 
 /// <summary>The loans that a report is about.</summary>
 /// <param name="own">The currency of their project or organization.</param>

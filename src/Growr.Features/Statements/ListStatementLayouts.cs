@@ -1,7 +1,8 @@
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Statements;
+namespace Growr.Features.Statements;
 
 /// <summary>The layouts of statements that the organization has saved, at most 50.</summary>
 [Named("statementLayouts"), Needs(Act.MoveLoans)]

@@ -1,8 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Statements;
+namespace Growr.Features.Statements;
 
 /// <summary>
 /// Compares a statement with the books: which of its entries the books have or wait for, which not, and what the

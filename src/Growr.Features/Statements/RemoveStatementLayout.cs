@@ -1,8 +1,9 @@
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Tenancy;
+using Growr.Features.Core;
+using Growr.Features.Tenancy;
 
-namespace Growr.Host.UseCases.Statements;
+namespace Growr.Features.Statements;
 
 /// <summary>Removes a layout of statements.</summary>
 /// <param name="Name">Name of the layout.</param>

@@ -1,8 +1,9 @@
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Tenancy;
+using Growr.Features.Core;
+using Growr.Features.Tenancy;
 
-namespace Growr.Host.UseCases.Statements;
+namespace Growr.Features.Statements;
 
 /// <summary>
 /// Saves what the columns of a provider's statements contain, under a name; one of that name is replaced. It is used

@@ -5,10 +5,11 @@ using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
-using Growr.Host.Node;
-using Growr.Host.UseCases.Payments;
+using Growr.Features.Core;
+using Growr.Features.Payments;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Statements;
+namespace Growr.Features.Statements;
 
 /// <summary>Lays statements beside the books of the caller's organization, by whichever way they come in.</summary>
 internal sealed class StatementDesk(GrowrNode node)

@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Text.Json;
 using Growr.Actors.Statements;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Statements;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.Api.Statements;
+namespace Growr.Features.Statements;
 
 /// <summary>What a client says beside a file, in fields of text.</summary>
 /// <param name="Wishes">Of the file.</param>

@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 
-namespace Growr.Host.UseCases.Statements;
+namespace Growr.Features.Statements;
 
 /// <summary>Format of a statement. You can leave it out: the node recognizes it.</summary>
 [JsonConverter(typeof(CodeEnumConverter<StatementFormat>))]

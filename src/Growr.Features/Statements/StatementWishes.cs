@@ -1,7 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Statements;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Statements;
+namespace Growr.Features.Statements;
 
 /// <summary>What a client says of the statement it sends.</summary>
 internal sealed record StatementWishes

@@ -5,7 +5,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using Growr.Actors.Common;
 
-namespace Growr.Host.Api.Tenancy;
+namespace Growr.Features.Tenancy;
 
 /// <summary>
 /// A ZIP file that is written as it is sent, and ends with the checksums of its files. Until it is finished it has no

@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Cli;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Tenancy;
+namespace Growr.Features.Tenancy;
 
 /// <summary>
 /// Creates an organization with its own books. With `admin`, its first admin is invited too, as by `addMember`.
@@ -14,13 +15,13 @@ internal sealed record CreateOrganization(NewOrganization Organization, NewAdmin
     protected override async Task<CreatedOrganization> RunAsync(Call call)
     {
         var (wanted, admin) = (Organization.With(new TenantId(call.NewId("organization"))), Admin?.Checked());
-        if (admin is not null && await call.Accounts.Invitations.IsTakenAsync(admin.Contact, call.User, call.Command))
+        if (admin is not null && await call.Get<Invitations>().IsTakenAsync(admin.Contact, call.User, call.Command))
             throw new RefusedError(Codes.Duplicate, "Another account already uses this e-mail address.", "admin.email");
-        await call.Desks.Founding.WaitAsync();
+        await call.Get<FoundingTurn>().WaitAsync();
         try { await MakeAsync(call, wanted); }
-        finally { call.Desks.Founding.Release(); }
+        finally { call.Get<FoundingTurn>().Release(); }
         var made = await call.ShownAsync(call.Node.FindOrganization(wanted.Id)!);
-        return new CreatedOrganization(made, admin is null ? null : (await call.Accounts.Invitations.InviteAsync(
+        return new CreatedOrganization(made, admin is null ? null : (await call.Get<Invitations>().InviteAsync(
             UserType.OriginatorAdmin, made.Id, admin.Name, admin.Contact, admin.Locale, call.User, made.Id,
             call.Command, mayKnowAll: true)).OrThrow());
     }

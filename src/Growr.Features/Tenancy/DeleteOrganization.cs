@@ -1,8 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
+using Growr.Node.Tenancy;
 
-namespace Growr.Host.UseCases.Tenancy;
+namespace Growr.Features.Tenancy;
 
 /// <summary>
 /// Deletes an organization for good, with its people, events, documents, keys and books. It must be suspended and,

@@ -1,10 +1,11 @@
 using System.Data.Common;
 using Growr.Actors.Common;
-using Growr.Host.Accounts;
-using Growr.Host.Tenancy;
+using Growr.Features.Accounts;
+using Growr.Features.Core.Store;
+using Growr.Node.Tenancy;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Api.Tenancy;
+namespace Growr.Features.Tenancy;
 
 /// <summary>
 /// An organization at one moment. Events and audit entries never change, so it is enough to know where they ended:
@@ -15,11 +16,12 @@ namespace Growr.Host.Api.Tenancy;
 /// <param name="People">All its people, with their profiles.</param>
 internal sealed record ExportMoment(long LastEvent, long LastAuditEntry, IReadOnlyList<User> People)
 {
-    public static Task<ExportMoment> ReadAsync(TenantId tenant, TenantTables tables, AccountServices accounts) =>
-        accounts.Store.DoAsync(async db =>
+    public static Task<ExportMoment> ReadAsync(
+        TenantId tenant, TenantTables tables, AccountsStore store, Profiles profiles) =>
+        store.DoAsync(async db =>
         {
             var (lastEvent, lastEntry, people) = await SnapshotAsync(db, tenant.Value, tables);
-            return new ExportMoment(lastEvent, lastEntry, people.ConvertAll(accounts.Profiles.Opened));
+            return new ExportMoment(lastEvent, lastEntry, people.ConvertAll(profiles.Opened));
         });
 
     private static async Task<(long, long, List<UserRow>)> SnapshotAsync(

@@ -2,11 +2,11 @@ using System.Text;
 using System.Text.Json.Nodes;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
-using Growr.Host.Node;
 using Growr.Hypercore.Bee;
 using Growr.Hypercore.Log;
+using Growr.Node.Running;
 
-namespace Growr.Host.Api.Tenancy;
+namespace Growr.Features.Tenancy;
 
 /// <summary>A book as it was at one signed head, however much is added while it is read.</summary>
 internal sealed class ExportedBook(GrowrNode node, TenantId tenant, BookKind kind, LogHead head)

@@ -1,7 +1,8 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Tenancy;
+namespace Growr.Features.Tenancy;
 
 /// <summary>
 /// An organization by ID; null if there is none that you may see. Operators can see all, other people their own.

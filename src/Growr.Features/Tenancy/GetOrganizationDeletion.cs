@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Tenancy;
 
-namespace Growr.Host.UseCases.Tenancy;
+namespace Growr.Features.Tenancy;
 
 /// <summary>How far the deletion of an organization is; null if it was not deleted.</summary>
 [Named("organizationDeletion"), Needs(Act.ManageNode)]

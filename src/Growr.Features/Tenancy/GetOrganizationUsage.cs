@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Tenancy;
 
-namespace Growr.Host.UseCases.Tenancy;
+namespace Growr.Features.Tenancy;
 
 /// <summary>
 /// The quota of an organization and what it uses; null if there is none that you may see. Operators can see all, admins

@@ -1,7 +1,8 @@
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Tenancy;
+namespace Growr.Features.Tenancy;
 
 /// <summary>Number of people in each organization, by kind and status of account.</summary>
 [Named("memberCounts"), Needs(Act.ManageNode)]
@@ -9,6 +10,6 @@ internal sealed record ListMemberCounts : ListQuery<Page<MemberCount>>
 {
     protected override async Task<Page<MemberCount>> RunAsync(Call call) =>
         this.PageOf(
-            await call.Accounts.Members.CountAsync(), "member-count/",
+            await call.Get<Members>().CountAsync(), "member-count/",
             one => $"{one.OrganizationId}/{one.Type}/{one.Status}");
 }

@@ -1,4 +1,6 @@
-namespace Growr.Host.UseCases.Tenancy;
+using Growr.Features.Core;
+
+namespace Growr.Features.Tenancy;
 
 /// <summary>The organizations you belong to.</summary>
 [Named("myOrganizations"), OwnAccount]

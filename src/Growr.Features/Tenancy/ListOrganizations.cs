@@ -1,6 +1,7 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Tenancy;
+namespace Growr.Features.Tenancy;
 
 /// <summary>All organizations of this node. Their order does not change.</summary>
 [Named("organizations"), Needs(Act.ManageNode)]

@@ -1,8 +1,9 @@
 using System.Text.Json.Serialization;
-using Growr.Host.Accounts;
-using Growr.Host.UseCases.Accounts;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Tenancy;
+namespace Growr.Features.Tenancy;
 
 /// <summary>The first admin of a new organization.</summary>
 internal sealed record NewAdmin

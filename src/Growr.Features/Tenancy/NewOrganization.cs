@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Accounts;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Tenancy;
+namespace Growr.Features.Tenancy;
 
 /// <summary>A new organization.</summary>
 internal sealed record NewOrganization

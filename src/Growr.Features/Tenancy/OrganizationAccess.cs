@@ -1,8 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Tenancy;
+namespace Growr.Features.Tenancy;
 
 /// <summary>The organizations that a caller may see, and how they are shown.</summary>
 internal static class OrganizationAccess

@@ -3,21 +3,21 @@ using System.Text.Json;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Investing;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Investing;
+using Growr.Features.Loans;
+using Growr.Features.Registers;
 
-namespace Growr.Host.Api.Tenancy;
+namespace Growr.Features.Tenancy;
 
 /// <summary>Everything of one organization that its admins may see, as the files of docs/tenancy.md.</summary>
 internal sealed class OrganizationExport
 {
-    private readonly LendingDesk _desk;
+    private readonly Gate _gate;
     private readonly Organization _organization;
     private readonly HashSet<string> _boxes = [];
 
-    private OrganizationExport(LendingDesk desk, Organization organization) =>
-        (_desk, _organization) = (desk, organization);
+    private OrganizationExport(Gate gate, Organization organization) =>
+        (_gate, _organization) = (gate, organization);
 
     public required DateTimeOffset At { get; init; }
     public required IReadOnlyList<ExportedBook> Books { get; init; }
@@ -30,16 +30,16 @@ internal sealed class OrganizationExport
     private TenantId Tenant => _organization.Id;
 
     /// <summary>Fixes the moment. What refers to something is looked at before it, so nothing leads nowhere.</summary>
-    public static async Task<OrganizationExport> BeginAsync(LendingDesk desk, TenantId tenant)
+    public static async Task<OrganizationExport> BeginAsync(Gate gate, TenantId tenant)
     {
-        var node = desk.Node;
+        var node = gate.Node;
         var books = node.BooksOf(tenant);
         await books.CaughtUpAsync();
-        return new OrganizationExport(desk, node.Organizations.First(one => one.Id == tenant))
+        return new OrganizationExport(gate, node.Organizations.First(one => one.Id == tenant))
         {
             At = node.Settings.Clock.GetUtcNow(),
             Books = [.. books.Handles.Select(book => new ExportedBook(node, tenant, book.Kind, book.Core.Head))],
-            Moment = await ExportMoment.ReadAsync(tenant, node.Tenancy.Tables, desk.Accounts),
+            Moment = await ExportMoment.ReadAsync(tenant, node.Tenancy.Tables, gate.Get<AccountsStore>(), gate.Get<Profiles>()),
             Documents = node.Documents.HashesOf(tenant),
             Damaged = [.. books.OutOfService.Select(book => $"books/{ExportedBook.NameOf(book.Kind)}")],
         };
@@ -50,9 +50,9 @@ internal sealed class OrganizationExport
     {
         var zip = new ChecksumZip(output, stop);
         await zip.AddJsonAsync("organization.json", _organization with { Done = [] });
-        await zip.AddLinesAsync("intents.jsonl", IntentsAsync());
         await zip.AddLinesAsync("people.jsonl", Moment.People);
-        await zip.AddLinesAsync("borrowers.jsonl", await BorrowersAsync());
+        foreach (var file in _gate.Get<IEnumerable<IExportedFile>>())
+            await zip.AddLinesAsync(file.Name, file.LinesAsync(Tenant, Values));
         await zip.AddLinesAsync("events.jsonl", Events());
         await zip.AddLinesAsync("texts.jsonl", TextsAsync());
         await zip.AddLinesAsync("audit.jsonl", AuditAsync());
@@ -66,7 +66,7 @@ internal sealed class OrganizationExport
         }
         await zip.AddJsonAsync("export.json",
             new { Format = 1, Organization = Tenant, At, Moment.LastEvent, Moment.LastAuditEntry, Damaged });
-        if (_desk.Node.Tenancy.Deletions.Find(Tenant) is not null)
+        if (_gate.Node.Tenancy.Deletions.Find(Tenant) is not null)
             throw new InvalidOperationException("The organization was deleted during its export.");
         await zip.FinishAsync();
     }
@@ -103,7 +103,7 @@ internal sealed class OrganizationExport
     {
         try
         {
-            return await BorrowerTexts.OpenedAsync(_desk, Tenant, box);
+            return await _gate.Get<BorrowerTexts>().OpenedAsync(Tenant, box);
         }
         catch (Exception fault) when (fault is CryptographicException or FormatException)
         {
@@ -114,7 +114,7 @@ internal sealed class OrganizationExport
 
     private List<EventLine> EventsAfter(long offset)
     {
-        var tables = _desk.Node.Tenancy.Tables;
+        var tables = _gate.Node.Tenancy.Tables;
         return tables.Events.Use(connection => connection.Rows(
             $"""
             SELECT ordering, persistence_id, sequence_number, manifest, message FROM journal
@@ -128,7 +128,7 @@ internal sealed class OrganizationExport
     private async IAsyncEnumerable<object> AuditAsync()
     {
         var after = 0L;
-        while (await _desk.Accounts.Audit.ReadAsync(Tenant, after, RowsPerRead) is [_, ..] entries)
+        while (await _gate.Get<AuditLog>().ReadAsync(Tenant, after, RowsPerRead) is [_, ..] entries)
             foreach (var (row, isIntact) in entries)
             {
                 if ((after = row.Seq) > Moment.LastAuditEntry)
@@ -149,22 +149,6 @@ internal sealed class OrganizationExport
             }
     }
 
-    /// <summary>Loans name their borrowers by DIDs, which only this node can trace to people.</summary>
-    private async Task<IEnumerable<object>> BorrowersAsync()
-    {
-        var names = Values("loans", BookKeys.AllLoans, "userDid").ToHashSet();
-        var owners = await new NameSearch(_desk.Node, _desk.Accounts, _desk.Metrics, Tenant).OwnersAsync(names);
-        return owners.Select(owner => new { UserDid = owner.Key, UserId = owner.Value });
-    }
-
-    /// <summary>In events, what investors wrote is encrypted with a key of this node.</summary>
-    private async IAsyncEnumerable<object> IntentsAsync()
-    {
-        foreach (var id in Values("funding", BookKeys.AllIntents, "intentId"))
-            if (await _desk.Node.Intents.Find(Tenant, new IntentId(id)) is { } intent)
-                yield return await new IntentDesk(_desk).ShownAsync(ActorId.System, Tenant, intent);
-    }
-
     private IEnumerable<string> Values(string book, string prefix, string field) =>
         Books.Where(one => one.Name == book).SelectMany(one => one.Rows(prefix))
             .Select(row => row.Value![field]!.GetValue<string>());
@@ -173,7 +157,7 @@ internal sealed class OrganizationExport
     {
         try
         {
-            var document = _desk.Node.Documents.Find(Tenant, hash) ?? throw new InvalidDataException();
+            var document = _gate.Node.Documents.Find(Tenant, hash) ?? throw new InvalidDataException();
             await zip.AddAsync($"documents/{hash}.pdf", document.Content);
             await zip.AddJsonAsync($"documents/{hash}.json", new { document.Title, document.Signatures });
         }

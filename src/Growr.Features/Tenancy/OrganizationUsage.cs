@@ -1,7 +1,7 @@
 using Growr.Actors.Tenancy;
-using Growr.Host.Tenancy;
+using Growr.Node.Tenancy;
 
-namespace Growr.Host.UseCases.Tenancy;
+namespace Growr.Features.Tenancy;
 
 /// <summary>What an organization may use of the node, and what it uses.</summary>
 /// <param name="Quota">Its limits.</param>

@@ -1,9 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.UseCases.Accounts;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Tenancy;
+namespace Growr.Features.Tenancy;
 
 /// <summary>An organization that lends to its members on this node.</summary>
 /// <param name="Id">ID of the organization.</param>
@@ -31,7 +32,7 @@ namespace Growr.Host.UseCases.Tenancy;
 /// business date.</param>
 internal record OrganizationView(TenantId Id, string Name, string LegalName, OrganizationKind Kind, string Country, string TimeZone, string Locale, Currency Currency,
     OrganizationStatus Status, string? StatusReason, DateOnly? BusinessDate, string Did, ProfileForm? ProfileForm, DateTimeOffset? SupportUntil, long Version, WorkingDays? WorkingDays,
-    string? HelpContact, bool IsSandbox)
+    string? HelpContact, bool IsSandbox) : IAuditedOrganization
 {
     public static OrganizationView Of(Organization one, DateOnly? businessDate, string did) =>
         new(one.Id, one.Name, one.LegalName, one.Kind, one.Country, one.TimeZone, one.Locale, one.Currency, one.Status, one.StatusReason, businessDate, did, one.ProfileForm, one.SupportUntil, one.Version, one.WorkingDays,

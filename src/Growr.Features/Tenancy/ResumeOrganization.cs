@@ -1,7 +1,8 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Tenancy;
+namespace Growr.Features.Tenancy;
 
 /// <summary>Ends a suspension. Projects stay deactivated until an admin activates them.</summary>
 [Needs(Act.ManageNode)]

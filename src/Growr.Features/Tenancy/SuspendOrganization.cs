@@ -1,8 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Tenancy;
+namespace Growr.Features.Tenancy;
 
 /// <summary>
 /// Suspends an organization. Its admins are signed out and cannot sign in, its projects are deactivated, and nobody can
@@ -17,7 +19,7 @@ internal sealed record SuspendOrganization(TenantId Id, string Reason) : Command
         var suspended = call.Change(Id, new OrganizationChange.Suspend(Input.Words(Reason)) { Command = call.Command });
         if (suspended.Status == OrganizationStatus.Suspended)
         {
-            await call.Accounts.Logins.EndSuspendedAsync(Id);
+            await call.Get<Logins>().EndSuspendedAsync(Id);
             await DeactivateProjectsAsync(call, new CommandId($"suspended:{suspended.Version}"));
         }
         return await call.ShownAsync(suspended);
@@ -27,7 +29,7 @@ internal sealed record SuspendOrganization(TenantId Id, string Reason) : Command
     {
         var (projects, books) = (call.Node.Projects, call.Node.BooksOf(Id));
         await books.CaughtUpIfHereAsync();
-        foreach (var key in call.Lending.ProjectKeys(Id))
+        foreach (var key in call.Get<LoanLookup>().ProjectKeys(Id))
         {
             if (await projects.Find(Id, key) is not { Status: ProjectStatus.Activated })
                 continue;

@@ -1,6 +1,7 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
 
-namespace Growr.Host.UseCases.Tenancy;
+namespace Growr.Features.Tenancy;
 
 /// <summary>Changes the details of your organization. CONFLICT if they have changed since you read them.</summary>
 [Needs(Act.ManageOrganization)]

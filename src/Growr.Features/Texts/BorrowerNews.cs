@@ -1,16 +1,16 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Rails;
-using Growr.Host.Accounts;
-using Growr.Host.Documents;
-using Growr.Host.Rails;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Accounts;
+using Growr.Features.Documents;
+using Growr.Features.Loans;
+using Growr.Features.Rails;
 using static Growr.Actors.Lending.LoanEvents;
 
-namespace Growr.Host.Texts;
+namespace Growr.Features.Texts;
 
 /// <summary>What a borrower is told of their loan: for an event, or as a reminder.</summary>
-internal sealed class BorrowerNews(LendingDesk desk, RailAccounts rails)
+internal sealed class BorrowerNews(GrowrNode node, Outbox outbox, LoanLookup lookup, RailAccounts rails)
 {
     public static bool IsTold(IDomainEvent happened) => happened is ApplicationDeclined or LoanApproved
         or LoanCancelled { Cause: CancelCause.Declined } or LoanDisbursed or RepaymentRegistered or RecoveryReceived
@@ -27,11 +27,11 @@ internal sealed class BorrowerNews(LendingDesk desk, RailAccounts rails)
     {
         var tenant = stored.Entity.Tenant;
         var key = stored.Event is ExpectedEvents.Announced code ? code.Facts.LoanKey : new(stored.Entity.Key);
-        var loan = await desk.Node.Lending.Find(tenant, key, await desk.Node.Dates.OfAsync(tenant));
-        var subject = loan?.UserDid ?? (await desk.Node.Lending.FindApplication(stored.Entity))?.Application.SubjectDid;
-        if (subject is null || await desk.BorrowerOfAsync(tenant, subject) is not { Phone: not null } to)
+        var loan = await node.Lending.Find(tenant, key, await node.Dates.OfAsync(tenant));
+        var subject = loan?.UserDid ?? (await node.Lending.FindApplication(stored.Entity))?.Application.SubjectDid;
+        if (subject is null || await lookup.BorrowerOfAsync(tenant, subject) is not { Phone: not null } to)
             return null;
-        var (texts, from) = (PhoneTexts.Of(to.Locale), desk.Accounts.SenderOf(tenant));
+        var (texts, from) = (PhoneTexts.Of(to.Locale), outbox.NameOf(tenant));
         var text = stored.Event switch
         {
             ApplicationDeclined declined => Say(
@@ -61,7 +61,7 @@ internal sealed class BorrowerNews(LendingDesk desk, RailAccounts rails)
                 .Find(rail => rail.Kind.Name == e.Facts.Provider)?.Provider.Paybill is { } paybill => Say("sms.mm.code",
                 [
                     ("inst", e.Facts.Amount), ("paybill", paybill), ("code", stored.Entity.Key),
-                    ("due", (await desk.Node.Dates.DaysOfAsync(desk.Node.FindOrganization(tenant)!))(e.Until)),
+                    ("due", (await node.Dates.DaysOfAsync(node.FindOrganization(tenant)!))(e.Until)),
                 ]),
             _ => null,
         };
@@ -74,7 +74,7 @@ internal sealed class BorrowerNews(LendingDesk desk, RailAccounts rails)
 
         async Task<string> ReceiptAsync(PaymentKey payment, Money amount, Money rest)
         {
-            var proof = (await desk.Node.Payments.Find(tenant, payment))?.Proof ?? payment.Value[..8];
+            var proof = (await node.Payments.Find(tenant, payment))?.Proof ?? payment.Value[..8];
             var next = rest.IsPositive ? loan!.NextDue : null;
             return Say(next is null ? "sms.receipt.last" : "sms.receipt",
             [
@@ -88,14 +88,14 @@ internal sealed class BorrowerNews(LendingDesk desk, RailAccounts rails)
     public async Task<(User To, string Text)?> ReminderAsync(
         TenantId tenant, LoanKey key, DateOnly remindedOn, DateOnly today)
     {
-        if (await desk.Node.Lending.Find(tenant, key, today) is not { } loan
+        if (await node.Lending.Find(tenant, key, today) is not { } loan
             || Reminders.Of(loan, remindedOn, today) is not var (id, due, amount)
-            || await desk.BorrowerOfAsync(tenant, loan) is not { Phone: not null, WantsReminders: true } to)
+            || await lookup.BorrowerOfAsync(tenant, loan) is not { Phone: not null, WantsReminders: true } to)
             return null;
-        var from = desk.Accounts.SenderOf(tenant);
+        var from = outbox.NameOf(tenant);
         return (to, PhoneTexts.Of(to.Locale).Message(
             id, from, [("inst", amount), ("due", due), ("bal", loan.OutstandingAmount)],
-            desk.Node.Settings.Delivery.Sms?.ReplySecret is null ? null : "add.stop",
+            node.Settings.Delivery.Sms?.ReplySecret is null ? null : "add.stop",
             from.DialCode is null ? null : "add.pay"));
     }
 
@@ -135,7 +135,7 @@ internal sealed class BorrowerNews(LendingDesk desk, RailAccounts rails)
             : $"{stored.Entity}:{stored.Seq}:{stored.Event.Meta.At.UtcTicks}";
 
         async Task<string?> ProofAsync(PaymentKey of) =>
-            (await desk.Node.Payments.Find(stored.Entity.Tenant, of))?.Proof;
+            (await node.Payments.Find(stored.Entity.Tenant, of))?.Proof;
 
         // After "taken back" the borrower has to hear that the same money counts again.
         async Task<bool> IsCorrectionAsync(string receipt) => (await Task.WhenAll(
@@ -144,5 +144,5 @@ internal sealed class BorrowerNews(LendingDesk desk, RailAccounts rails)
 
     /// <summary>By what a borrower knows a loan: the beginning of its agreement's hash.</summary>
     private async Task<string> NumberAsync(TenantId tenant, LoanView loan) => (loan.Signature?.ContractHash
-        ?? (loan.Opening is null ? (await desk.AgreementAsync(tenant, loan)).Hash : loan.Key.Value))[..8];
+        ?? (loan.Opening is null ? (await lookup.AgreementAsync(tenant, loan)).Hash : loan.Key.Value))[..8];
 }

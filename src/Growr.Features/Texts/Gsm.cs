@@ -2,7 +2,7 @@ using System.Buffers;
 using System.Text;
 using AnyAscii;
 
-namespace Growr.Host.Texts;
+namespace Growr.Features.Texts;
 
 /// <summary>The alphabet of phones (GSM 03.38), and in how many parts a text message is sent and paid for.</summary>
 internal static class Gsm

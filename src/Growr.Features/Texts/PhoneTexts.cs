@@ -3,12 +3,11 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Growr.Actors.Common;
-using Growr.Host.Accounts.Delivery;
-using Growr.Host.Portals;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.Wording;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core.Wording;
+using Growr.Features.Loans;
 
-namespace Growr.Host.Texts;
+namespace Growr.Features.Texts;
 
 /// <summary>The screens of USSD and the text messages about loans, in one language.</summary>
 internal sealed partial class PhoneTexts

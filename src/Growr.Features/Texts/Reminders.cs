@@ -1,7 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 
-namespace Growr.Host.Texts;
+namespace Growr.Features.Texts;
 
 /// <summary>When a borrower is reminded of an instalment, and at which hours nobody is disturbed.</summary>
 internal static class Reminders

@@ -1,53 +1,44 @@
 using System.Collections.Concurrent;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Accounts.Delivery;
-using Growr.Host.Node;
-using Growr.Host.Rails;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Accounts;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core.Store;
+using Growr.Features.Core.Work;
+using Growr.Features.Loans;
+using Growr.Features.Rails;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Texts;
+namespace Growr.Features.Texts;
 
 /// <summary>
 /// The text messages about loans. In each round of an organization its new events and, once a day, its reminders become
 /// messages that wait, and those that are due are sent. After a crash one may come twice, with the same key.
 /// </summary>
-internal sealed class TextRounds : IAsyncDisposable
+internal sealed class TextRounds(
+    GrowrNode node, TextMessages messages, AccountKeys keys, UserAccounts users, OfficeRegisters registers,
+    AccountsStore store, BorrowerNews news, DeliverySettings delivery, TextWriter log)
+    : Worker(node, "Text messages of")
 {
     public const string Follower = "texts";
 
-    private readonly LendingDesk _desk;
-    private readonly BorrowerNews _news;
-    private readonly JournalFollower _journal;
-    private readonly TextWriter _log;
+    private readonly GrowrNode _node = node;
+    private readonly JournalFollower _journal = new(node, store, Follower);
     private readonly ConcurrentDictionary<TenantId, DateOnly> _reminded = [];
 
-    public TextRounds(LendingDesk desk, RailAccounts rails, TextWriter log)
-    {
-        (_desk, _news, _journal, _log) = (desk, new(desk, rails), new(desk.Node, desk.Accounts.Store, Follower), log);
-        Rounds = new(desk.Node, "Text messages of", RunAsync, FindHereAsync)
-        {
-            Kinds = [EntityKinds.Loans, EntityKinds.Expected],
-            IsForEveryOrganization = true,
-        };
-    }
+    public override IReadOnlyCollection<string> Kinds { get; } = [EntityKinds.Loans, EntityKinds.Expected];
 
-    public Rounds Rounds { get; }
+    public override bool IsForEveryOrganization => true;
 
     /// <summary>Whether this node sends more than codes.</summary>
-    public bool AreSent => _desk.Node.Settings.Delivery.Sms?.SendsNews == true;
+    public bool AreSent => delivery.Sms?.SendsNews == true;
 
-    private AccountsStore Store => _desk.Accounts.Store;
+    private AccountsStore Store { get; } = store;
 
-    public void Start()
-    {
-        if (AreSent)
-            Rounds.Start();
-    }
+    public override Task StartedAsync(CancellationToken cancellationToken) =>
+        AreSent ? base.StartedAsync(cancellationToken) : Task.CompletedTask;
 
-    public void Wake(TenantId tenant) => Rounds.Wake(tenant.Value, tenant);
+    public void Wake(TenantId tenant) => Wake(tenant.Value, tenant);
 
     /// <summary>Has a message sent that no event leads to; one with the same ID is sent once.</summary>
     public async Task AddAsync(User to, string id, MessageKind kind, string text)
@@ -65,21 +56,19 @@ internal sealed class TextRounds : IAsyncDisposable
         Wake(to.Tenant);
     }
 
-    public ValueTask DisposeAsync() => Rounds.DisposeAsync();
-
-    private async Task<TimeSpan?> RunAsync(string line, CancellationToken stop)
+    protected override async Task<TimeSpan?> RunAsync(string line, CancellationToken stop)
     {
         var tenant = new TenantId(line);
-        if (!_desk.Node.Serves(tenant) || _desk.Node.FindOrganization(tenant) is not { } organization)
+        if (!_node.Serves(tenant) || _node.FindOrganization(tenant) is not { } organization)
             return null;
         var hasMore = await _journal.NextAsync(tenant, NewsAsync);
         await RemindAsync(organization, stop);
         var next = await Store.DoAsync(db => db.Texts.AsNoTracking().Where(row => row.TenantId == line)
             .OrderBy(row => row.DueAt).ThenBy(row => row.Order).Take(AtOnceMax).ToListAsync(stop));
-        var due = next.FindAll(row => row.DueAt <= _desk.Now);
+        var due = next.FindAll(row => row.DueAt <= _node.Now);
         // One person's messages keep their order.
         await Task.WhenAll(due.DistinctBy(row => row.UserId).Select(row => SendAsync(organization, row)));
-        return hasMore || due.Count > 0 ? TimeSpan.Zero : next is [var first, ..] ? Rounds.Until(first.DueAt, _desk.Now)
+        return hasMore || due.Count > 0 ? TimeSpan.Zero : next is [var first, ..] ? Until(first.DueAt, _node.Now)
             : null;
     }
 
@@ -87,13 +76,13 @@ internal sealed class TextRounds : IAsyncDisposable
     {
         var rows = new List<TextRow>();
         foreach (var stored in events)
-            if (BorrowerNews.IsTold(stored.Event) && _desk.Now < stored.Event.Meta.At + NewsFor
-                && await _news.OfAsync(stored) is var (to, text, id))
+            if (BorrowerNews.IsTold(stored.Event) && _node.Now < stored.Event.Meta.At + NewsFor
+                && await news.OfAsync(stored) is var (to, text, id))
             {
                 rows.Add(RowOf(to, id, MessageKind.News, text));
                 rows[^1].Order = stored.Offset;
                 if (!BorrowerNews.IsAwaited(stored.Event))
-                    rows[^1].DueAt = Reminders.NextDecent(_desk.Now, _desk.Node.FindOrganization(to.Tenant)!.TimeZone);
+                    rows[^1].DueAt = Reminders.NextDecent(_node.Now, _node.FindOrganization(to.Tenant)!.TimeZone);
             }
         var told = rows.ConvertAll(row => row.UserId);
         return rows.Count == 0 ? null : async db =>
@@ -109,20 +98,20 @@ internal sealed class TextRounds : IAsyncDisposable
 
     private async Task RemindAsync(Organization organization, CancellationToken stop)
     {
-        var (tenant, today) = (organization.Id, _desk.Node.Dates.DayAt(organization));
+        var (tenant, today) = (organization.Id, _node.Dates.DayAt(organization));
         // Not before yesterday is closed: until then nobody is late by it.
-        if (!IsTimeToRemind(organization) || await _desk.Node.Dates.OfAsync(tenant) != today)
+        if (!IsTimeToRemind(organization) || await _node.Dates.OfAsync(tenant) != today)
             return;
         var last = await Store.DoAsync(db => FollowerRow.ReadAsync(db, tenant, RemindedOn));
         if (last < today.DayNumber)
         {
             var (since, rows) =
                 (last == 0 ? today.AddDays(-1) : DateOnly.FromDayNumber((int)last), new List<TextRow>());
-            foreach (var loan in (await _desk.Registers.Of(tenant).LoansAsync()).Values.ToList())
+            foreach (var loan in (await registers.Of(tenant).LoansAsync()).Values.ToList())
             {
                 stop.ThrowIfCancellationRequested();
                 if (loan.NextDueOn <= today.AddDays(Reminders.DaysBefore)
-                    && await _news.ReminderAsync(tenant, loan.Key, since, today) is var (to, text))
+                    && await news.ReminderAsync(tenant, loan.Key, since, today) is var (to, text))
                     rows.Add(RowOf(to, $"{loan.Key}:{today:O}", MessageKind.Reminder, text));
             }
             await Store.DoAsync(async db =>
@@ -136,33 +125,33 @@ internal sealed class TextRounds : IAsyncDisposable
     }
 
     private bool IsTimeToRemind(Organization organization) =>
-        !organization.IsSandbox && _reminded.GetValueOrDefault(organization.Id) < _desk.Node.Dates.DayAt(organization)
-        && Reminders.NextDecent(_desk.Now, organization.TimeZone) <= _desk.Now;
+        !organization.IsSandbox && _reminded.GetValueOrDefault(organization.Id) < _node.Dates.DayAt(organization)
+        && Reminders.NextDecent(_node.Now, organization.TimeZone) <= _node.Now;
 
     private TextRow RowOf(User to, string id, MessageKind kind, string text)
     {
-        var (key, now) = (_desk.Accounts.Keys.MadeBy("text", to.Id, new(id)), _desk.Now);
+        var (key, now) = (keys.MadeBy("text", to.Id, new(id)), _node.Now);
         return new()
         {
             Id = key,
             TenantId = to.Tenant.Value,
             UserId = to.Id.Value,
             Kind = kind,
-            Text = _desk.Accounts.Keys.SealAlike(key, "text", text),
+            Text = keys.SealAlike(key, "text", text),
             DueAt = now,
             // A reminder speaks of today.
             EndsAt = now + (kind != MessageKind.Reminder ? NewsFor : Reminders.Evening
-                - Reminders.TimeAt(now, _desk.Node.FindOrganization(to.Tenant)!.TimeZone)),
+                - Reminders.TimeAt(now, _node.FindOrganization(to.Tenant)!.TimeZone)),
         };
     }
 
     private async Task SendAsync(Organization organization, TextRow row)
     {
-        var (now, isOptional) = (_desk.Now, row.Kind is MessageKind.Reminder or MessageKind.NewCredential);
+        var (now, isOptional) = (_node.Now, row.Kind is MessageKind.Reminder or MessageKind.NewCredential);
         // At night only the answer to what somebody has just done goes out.
         var isAwaited = !isOptional && now < row.EndsAt - NewsFor + AwaitedFor;
         DateTimeOffset? again = null;
-        if (now < row.EndsAt && await _desk.Accounts.Users.FindAsync(new ActorId(row.UserId)) is { Phone: not null } to
+        if (now < row.EndsAt && await users.FindAsync(new ActorId(row.UserId)) is { Phone: not null } to
             && (to.WantsReminders || !isOptional))
             again = !isAwaited && Reminders.NextDecent(now, organization.TimeZone) is var morning && morning > now
                 ? morning
@@ -177,30 +166,30 @@ internal sealed class TextRounds : IAsyncDisposable
     private async Task<TimeSpan?> TryAsync(User to, TextRow row)
     {
         // First: with a disk that takes no change the message would go out again and again.
-        var claimed = _desk.Now + Outbox.NowWithin + Outbox.ClaimedFor;
+        var claimed = _node.Now + Outbox.NowWithin + Outbox.ClaimedFor;
         await Store.ChangeAsync(db => db.Texts.Where(one => one.Id == row.Id)
             .ExecuteUpdateAsync(set => set.SetProperty(one => one.DueAt, claimed)));
         try
         {
-            await _desk.Accounts.SendAsync(
-                to, new Letter("", _desk.Accounts.Keys.OpenAlike(row.Id, "text", row.Text)), row.Id, row.Kind);
+            await messages.SendAsync(
+                to, new Letter("", keys.OpenAlike(row.Id, "text", row.Text)), row.Id, row.Kind);
             return null;
         }
         catch (UndeliveredException fault)
         {
             var wait = fault.IsFinal ? null : RetryPlan.After(++row.Tries, fault.NotBefore);
-            await _log.WriteLineAsync($"growr: the message to user {row.UserId} was not delivered, {fault.Message}; "
+            await log.WriteLineAsync($"growr: the message to user {row.UserId} was not delivered, {fault.Message}; "
                 + (wait is { } again ? $"trying again in {again.TotalMinutes:0} min" : "given up"));
             return wait;
         }
     }
 
     // Each organization has a round when its day begins, which also finds events that nobody has announced.
-    private async Task<RoundsActor.Wake[]> FindHereAsync() =>
+    public override async Task<WorkerActor.Wake[]> FindAsync() =>
     [
         .. (await Store.DoAsync(db => db.Texts.Select(row => row.TenantId).Distinct().ToListAsync()))
-            .Union(_desk.Node.OrganizationsHere.Where(IsTimeToRemind).Select(one => one.Id.Value))
-            .Select(id => new RoundsActor.Wake(id, new(id))),
+            .Union(_node.OrganizationsHere.Where(IsTimeToRemind).Select(one => one.Id.Value))
+            .Select(id => new WorkerActor.Wake(id, new TenantId(id))),
     ];
 
     private const string RemindedOn = "reminders";

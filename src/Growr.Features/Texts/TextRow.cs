@@ -1,6 +1,6 @@
-using Growr.Host.Accounts.Delivery;
+using Growr.Features.Accounts.Delivery;
 
-namespace Growr.Host.Texts;
+namespace Growr.Features.Texts;
 
 /// <summary>A text message that waits. It is removed when it was sent, and noted as a <see cref="SentRow"/>.</summary>
 internal sealed class TextRow

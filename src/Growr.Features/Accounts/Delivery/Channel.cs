@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 
-namespace Growr.Host.Accounts.Delivery;
+namespace Growr.Features.Accounts.Delivery;
 
 /// <summary>How a code reaches a person.</summary>
 [JsonConverter(typeof(CodeEnumConverter<Channel>))]

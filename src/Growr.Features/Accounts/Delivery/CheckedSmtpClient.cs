@@ -2,7 +2,7 @@ using System.Net.Security;
 using System.Security.Cryptography.X509Certificates;
 using MailKit.Net.Smtp;
 
-namespace Growr.Host.Accounts.Delivery;
+namespace Growr.Features.Accounts.Delivery;
 
 /// <summary>A client that checks as told whether the mail server's certificate was revoked. By itself MailKit sends nothing where that cannot be found out.</summary>
 internal sealed class CheckedSmtpClient(RevocationCheck check) : SmtpClient

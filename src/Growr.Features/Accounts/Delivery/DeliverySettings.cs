@@ -1,9 +1,12 @@
-namespace Growr.Host.Accounts.Delivery;
+namespace Growr.Features.Accounts.Delivery;
 
 /// <summary>How this node reaches people; what is null it does not use.</summary>
 public sealed record DeliverySettings(SmtpSettings? Smtp, SmsSettings? Sms)
 {
     public static readonly DeliverySettings None = new(null, null);
+
+    /// <summary>What people dial, for text messages that say so.</summary>
+    public string? DialCode { get; init; }
 }
 
 /// <summary>A mail server.</summary>

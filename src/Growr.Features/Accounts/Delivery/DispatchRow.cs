@@ -1,4 +1,4 @@
-namespace Growr.Host.Accounts.Delivery;
+namespace Growr.Features.Accounts.Delivery;
 
 /// <summary>
 /// An invitation or a notice that is still to be sent: one a user, the last one. Neither the code nor the contact stands here; both are made from the

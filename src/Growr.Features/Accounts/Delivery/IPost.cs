@@ -1,4 +1,6 @@
-namespace Growr.Host.Accounts.Delivery;
+using Growr.Features.Core;
+
+namespace Growr.Features.Accounts.Delivery;
 
 /// <summary>One way to people: a mail server, or a gateway of text messages.</summary>
 internal interface IPost : IDisposable

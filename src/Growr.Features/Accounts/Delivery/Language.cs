@@ -1,4 +1,4 @@
-namespace Growr.Host.Accounts.Delivery;
+namespace Growr.Features.Accounts.Delivery;
 
 /// <summary>
 /// What letters say in one language. Text messages follow the name of the organization, for which they leave room, and are written in letters of seven bits alone, without accents.

@@ -1,7 +1,7 @@
-using Growr.Host.Texts;
+using Growr.Features.Texts;
 using static Growr.Actors.Common.TypedText;
 
-namespace Growr.Host.Accounts.Delivery;
+namespace Growr.Features.Accounts.Delivery;
 
 /// <summary>What somebody is told, in a language of his own. It holds a code: never stored, never logged.</summary>
 internal sealed record Letter(string Subject, string Text)

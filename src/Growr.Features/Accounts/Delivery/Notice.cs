@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 
-namespace Growr.Host.Accounts.Delivery;
+namespace Growr.Features.Accounts.Delivery;
 
 /// <summary>That something waits for somebody who has an account. What it is stands behind the sign-in, never in a letter.</summary>
 [JsonConverter(typeof(CodeEnumConverter<Notice>))]

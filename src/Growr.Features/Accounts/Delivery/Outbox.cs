@@ -1,16 +1,19 @@
 using System.Data.Common;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
+using Growr.Node.Storage;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Accounts.Delivery;
+namespace Growr.Features.Accounts.Delivery;
 
 /// <summary>
 /// Sends what is to be sent, in the order it became due, a few letters at once, and again when it was not taken. What is to be sent is stored with the change that
 /// caused it, so neither is there without the other; when a node starts that shares it with nobody, all of it is due at once. Whoever sends a letter claims it before, for
 /// a minute at a time, so that other members of a cluster leave it alone until they must take it over. A letter may be sent twice, with the same code.
 /// </summary>
-internal sealed class Outbox : IAsyncDisposable
+internal sealed class Outbox : Worker
 {
     private readonly AccountsStore _store;
     private readonly UserAccounts _users;
@@ -19,11 +22,14 @@ internal sealed class Outbox : IAsyncDisposable
     private readonly Func<TenantId, Sender> _nameOf;
     private readonly TimeProvider _clock;
     private readonly TextWriter _log;
-    private readonly Dictionary<Channel, SemaphoreSlim> _work = Enum.GetValues<Channel>().ToDictionary(channel => channel, _ => new SemaphoreSlim(0));
-    private readonly CancellationTokenSource _stopping = new();
-    private Task _running = Task.CompletedTask;
 
-    public Outbox(AccountsStore store, UserAccounts users, OneTimeCodes codes, IEnumerable<IPost> posts, Func<TenantId, Sender> nameOf, TimeProvider clock, TextWriter log)
+    // What is being sent by each channel, by user. Only the rounds of that channel touch it.
+    private readonly Dictionary<Channel, Dictionary<string, Task>> _sending =
+        Enum.GetValues<Channel>().ToDictionary(channel => channel, _ => new Dictionary<string, Task>());
+
+    public Outbox(ActorSystem actors, AccountsStore store, UserAccounts users, OneTimeCodes codes,
+        IEnumerable<IPost> posts, Func<TenantId, Sender> nameOf, TimeProvider clock, TextWriter log)
+        : base(actors, "Letters by")
     {
         (_store, _users, _codes, _nameOf, _clock, _log) = (store, users, codes, nameOf, clock, log);
         _posts = posts.ToDictionary(post => post.Channel);
@@ -37,14 +43,21 @@ internal sealed class Outbox : IAsyncDisposable
     /// <summary>By what a contact is reached; null when this node has no way there.</summary>
     public Channel? ChannelTo(Contact contact) => _posts.Keys.Cast<Channel?>().FirstOrDefault(channel => channel == (contact.IsPhone ? Channel.Sms : Channel.Email));
 
-    /// <summary>Begins to send, with all that was left.</summary>
-    public async Task StartAsync()
+    /// <summary>Makes all that was left due.</summary>
+    public override async Task StartAsync(CancellationToken cancellationToken)
     {
         var now = _clock.GetUtcNow();
         if (!_store.IsShared) await _store.ChangeAsync(db => db.Dispatches.Where(row => row.DueAt > now).ExecuteUpdateAsync(row => row.SetProperty(one => one.DueAt, now)));
-        // Each by itself: a mail server that hangs holds up no text message.
-        _running = Task.WhenAll(_work.Keys.Select(channel => Task.Run(() => RunAsync(channel, _stopping.Token))));
     }
+
+    public override async Task StartedAsync(CancellationToken cancellationToken)
+    {
+        await base.StartedAsync(cancellationToken);
+        Wake();
+    }
+
+    // Each channel is a line that never ends, so a mail server that hangs holds up no text message.
+    public override Task<WorkerActor.Wake[]> FindAsync() => Task.FromResult<WorkerActor.Wake[]>([]);
 
     /// <summary>Notes as part of a unit of work that somebody is to get a code; an earlier one that was not sent yet is not sent any more.</summary>
     public Task AddAsync(AccountsDb db, UserRow user, Channel channel, TenantId from, CommandId command, Notice? notice = null) => AddAsync(db, user.Id, channel, from.Value, command, notice);
@@ -89,10 +102,10 @@ internal sealed class Outbox : IAsyncDisposable
     public async Task<bool> SendNowAsync(Contact to, Letter letter, string id, TimeSpan? within = null)
     {
         if (ChannelTo(to) is not { } channel) return false;
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(_stopping.Token);
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(Stopping);
         stop.CancelAfter(within ?? NowWithin);
         try { await _posts[channel].SendAsync(to, letter, id, stop.Token); }
-        catch (OperationCanceledException late) when (!_stopping.IsCancellationRequested) { throw new UndeliveredException("not taken in time", isFinal: false, late); }
+        catch (OperationCanceledException late) when (!Stopping.IsCancellationRequested) { throw new UndeliveredException("not taken in time", isFinal: false, late); }
         return true;
     }
 
@@ -126,16 +139,21 @@ internal sealed class Outbox : IAsyncDisposable
     /// <summary>There is something new to be sent.</summary>
     public void Wake()
     {
-        foreach (var work in _work.Values) work.Release();
+        foreach (var channel in _sending.Keys) Wake($"{channel}");
     }
 
-    public async ValueTask DisposeAsync()
+    public override async Task StopAsync(CancellationToken cancellationToken)
     {
-        await _stopping.CancelAsync();
-        await _running;
+        await base.StopAsync(cancellationToken);
+        // What was cut short is still due, and sent after the next start.
+        await Task.WhenAll(_sending.Values.SelectMany(letters => letters.Values))
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    public override void Dispose()
+    {
+        base.Dispose();
         foreach (var post in _posts.Values) post.Dispose();
-        _stopping.Dispose();
-        foreach (var work in _work.Values) work.Dispose();
     }
 
     /// <summary>Tries everything once that is due by a channel, one letter after the other.</summary>
@@ -173,7 +191,12 @@ internal sealed class Outbox : IAsyncDisposable
             }
             return (due, later);
         });
-        foreach (var row in claimed) sending.Add(row.UserId, TryAsync(row, stop));
+        foreach (var row in claimed)
+        {
+            sending.Add(row.UserId, TryAsync(row, stop));
+            // Then there is room for another one.
+            _ = sending[row.UserId].ContinueWith(_ => Wake($"{channel}"), TaskScheduler.Default);
+        }
         return next;
     }
 
@@ -186,38 +209,26 @@ internal sealed class Outbox : IAsyncDisposable
         row.Version++;
     }
 
-    private async Task RunAsync(Channel channel, CancellationToken stop)
+    protected override async Task<TimeSpan?> RunAsync(string line, CancellationToken stop)
     {
-        var sending = new Dictionary<string, Task>();
+        var channel = Enum.Parse<Channel>(line);
+        var sending = _sending[channel];
         try
         {
-            while (true)
-            {
-                TimeSpan wait;
-                try
-                {
-                    var done = sending.Where(one => one.Value.IsCompleted).ToList();
-                    foreach (var (user, _) in done) sending.Remove(user);
-                    await Task.WhenAll(done.Select(one => one.Value));
-                    var next = await BeginDueAsync(channel, sending, AtOnceMax, stop);
-                    wait = next is null || sending.Count == AtOnceMax ? TimeSpan.MaxValue : Wait(next.Value - _clock.GetUtcNow());
-                    if (wait > LookAgain) wait = LookAgain;
-                }
-                // Mostly the database is away, which says so in many ways; whatever it is, who waits for a code is not to wait for the next start.
-                catch (Exception fault) when (fault is not OperationCanceledException || !stop.IsCancellationRequested)
-                {
-                    await _log.WriteLineAsync("growr: messages wait and are tried again, probably because the database "
-                        + $"cannot be reached ({fault.GetType().Name})");
-                    wait = WaitMin;
-                    while (await _work[channel].WaitAsync(0, stop)) { }
-                }
-                await _work[channel].WaitAsync(wait, stop);
-                while (await _work[channel].WaitAsync(0, stop)) { }
-            }
+            var done = sending.Where(one => one.Value.IsCompleted).ToList();
+            foreach (var (user, _) in done) sending.Remove(user);
+            await Task.WhenAll(done.Select(one => one.Value));
+            var next = await BeginDueAsync(channel, sending, AtOnceMax, stop);
+            var wait = next is null || sending.Count == AtOnceMax ? LookAgain : Wait(next.Value - _clock.GetUtcNow());
+            return wait < LookAgain ? wait : LookAgain;
         }
-        catch (OperationCanceledException) when (stop.IsCancellationRequested) { }
-        // What was cut short is still due, and sent after the next start.
-        await Task.WhenAll(sending.Values).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        // Mostly the database is away, which says so in many ways. The next round comes after a pause.
+        catch (Exception fault) when (fault is not OperationCanceledException || !stop.IsCancellationRequested)
+        {
+            await _log.WriteLineAsync("growr: messages wait and are tried again, probably because the database "
+                + $"cannot be reached ({fault.GetType().Name})");
+            throw;
+        }
     }
 
     private async Task TryAsync(DispatchRow row, CancellationToken stop)
@@ -229,7 +240,6 @@ internal sealed class Outbox : IAsyncDisposable
         {
             await isOver.CancelAsync();
             await claiming;
-            _work[row.Channel].Release();       // there is room for another one
         }
     }
 

@@ -1,4 +1,4 @@
-namespace Growr.Host.Accounts.Delivery;
+namespace Growr.Features.Accounts.Delivery;
 
 /// <summary>
 /// When what was not delivered is tried again, and when that ends: after five days, as RFC 5321 (4.5.4.1) asks for mail, since a server may be away for a weekend. A code that is worth nothing

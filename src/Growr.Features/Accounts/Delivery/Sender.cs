@@ -1,6 +1,6 @@
 using Growr.Actors.Tenancy;
 
-namespace Growr.Host.Accounts.Delivery;
+namespace Growr.Features.Accounts.Delivery;
 
 /// <summary>Whom a letter is from. What a sandbox sends begins with a mark, so that nobody takes it for real.</summary>
 /// <param name="Name">As people know it.</param>

@@ -1,8 +1,9 @@
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core.Store;
 
-namespace Growr.Host.Accounts.Delivery;
+namespace Growr.Features.Accounts.Delivery;
 
 /// <summary>That a message went to a borrower, or did not. Its text is not kept: most have a code.</summary>
 internal sealed class SentRow

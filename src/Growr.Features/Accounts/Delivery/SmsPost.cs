@@ -1,8 +1,9 @@
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
-using Growr.Host.Web;
+using Growr.Features.Core;
+using Growr.Node.Outbound;
 
-namespace Growr.Host.Accounts.Delivery;
+namespace Growr.Features.Accounts.Delivery;
 
 /// <summary>A gateway of text messages: takes JSON <c>{"to", "text"}</c> by POST and answers 2xx when it has it. The header <c>Idempotency-Key</c> tells repeats.</summary>
 internal sealed class SmsPost(SmsSettings settings) : IPost

@@ -1,13 +1,14 @@
 using System.Net;
 using System.Net.Mail;
 using System.Net.Sockets;
-using Growr.Host.Web;
+using Growr.Features.Core;
+using Growr.Node.Outbound;
 using MailKit;
 using MailKit.Net.Smtp;
 using MailKit.Security;
 using MimeKit;
 
-namespace Growr.Host.Accounts.Delivery;
+namespace Growr.Features.Accounts.Delivery;
 
 /// <summary>
 /// A mail server. Its connection is encrypted, by TLS from the start (<c>smtps</c>) or by STARTTLS (<c>smtp</c>, where a server without it is refused);

@@ -1,4 +1,4 @@
-namespace Growr.Host.Accounts.Delivery;
+namespace Growr.Features.Accounts.Delivery;
 
 internal sealed class Swahili : Language
 {

@@ -4,9 +4,12 @@ using System.Text;
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
+using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Accounts.Social;
+namespace Growr.Features.Accounts.Social;
 
 /// <summary>
 /// The third way in: an account elsewhere, by the authorization code flow with PKCE. An invited admin or investor whose verified address is the one that was invited comes

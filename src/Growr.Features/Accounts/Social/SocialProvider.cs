@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Growr.Actors.Common;
-using Growr.Host.Cli;
+using Growr.Node.Running;
 
-namespace Growr.Host.Accounts.Social;
+namespace Growr.Features.Accounts.Social;
 
 /// <summary>Somebody whose accounts are let in here: an OpenID Connect provider, and this node as its client.</summary>
 public sealed record SocialProvider

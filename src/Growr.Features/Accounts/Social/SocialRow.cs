@@ -1,4 +1,4 @@
-namespace Growr.Host.Accounts.Social;
+namespace Growr.Features.Accounts.Social;
 
 /// <summary>An account elsewhere, by the keyed hash of its provider and subject, and whose it is.</summary>
 internal sealed class SocialRow

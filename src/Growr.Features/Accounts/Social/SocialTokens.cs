@@ -2,13 +2,14 @@ using System.Net.Http.Headers;
 using System.Text;
 using System.Text.Json;
 using Growr.Actors.Common;
-using Growr.Host.Web;
+using Growr.Features.Core;
+using Growr.Node.Outbound;
 using Microsoft.IdentityModel.JsonWebTokens;
 using Microsoft.IdentityModel.Protocols;
 using Microsoft.IdentityModel.Protocols.OpenIdConnect;
 using Microsoft.IdentityModel.Tokens;
 
-namespace Growr.Host.Accounts.Social;
+namespace Growr.Features.Accounts.Social;
 
 /// <summary>Talks to one provider: exchanges codes for ID tokens and believes those only that it signed for this node and this sign-in.</summary>
 internal sealed class SocialTokens(SocialProvider provider, TimeProvider clock) : IDisposable

@@ -4,7 +4,7 @@ using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Rails;
 
-namespace Growr.Host.Rails.Providers;
+namespace Growr.Features.Rails.Providers;
 
 /// <summary>M-Pesa in Kenya, through Safaricom's Daraja API.</summary>
 internal sealed class Daraja : IMoneyProvider

@@ -3,7 +3,7 @@ using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Rails;
 
-namespace Growr.Host.Rails.Providers;
+namespace Growr.Features.Rails.Providers;
 
 /// <summary>What Daraja's results and payments mean. Each reader gives null for another form.</summary>
 internal static class DarajaJson

@@ -2,7 +2,7 @@ using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Rails;
 
-namespace Growr.Host.Rails.Providers;
+namespace Growr.Features.Rails.Providers;
 
 /// <summary>
 /// One organization's account with a provider of mobile money: the requests that the provider takes, and what its

@@ -1,4 +1,4 @@
-namespace Growr.Host.Rails.Providers;
+namespace Growr.Features.Rails.Providers;
 
 /// <summary>The providers that the node has adapters for.</summary>
 internal static class MoneyProviders

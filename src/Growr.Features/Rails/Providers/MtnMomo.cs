@@ -2,7 +2,7 @@ using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Rails;
 
-namespace Growr.Host.Rails.Providers;
+namespace Growr.Features.Rails.Providers;
 
 /// <summary>MTN Mobile Money, through the products Collection and Disbursement of its open API.</summary>
 internal sealed class MtnMomo : IMoneyProvider

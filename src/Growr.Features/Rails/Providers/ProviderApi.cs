@@ -4,7 +4,7 @@ using System.Text;
 using System.Text.Json;
 using Growr.Actors.Rails;
 
-namespace Growr.Host.Rails.Providers;
+namespace Growr.Features.Rails.Providers;
 
 /// <summary>Sends requests with a bearer token, which it fetches, keeps and renews. Thread-safe.</summary>
 /// <param name="account">Where to send them.</param>

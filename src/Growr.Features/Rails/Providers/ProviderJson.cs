@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using Growr.Actors.Common;
 
-namespace Growr.Host.Rails.Providers;
+namespace Growr.Features.Rails.Providers;
 
 /// <summary>Reads the JSON of providers, in which a field may be a number today and a string tomorrow.</summary>
 internal static class ProviderJson

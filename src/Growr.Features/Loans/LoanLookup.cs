@@ -3,35 +3,22 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
-using Growr.Host.Accounts;
-using Growr.Host.Documents;
-using Growr.Host.Node;
-using Growr.Host.Telemetry;
-using Growr.Host.UseCases.Payments;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Documents;
+using Growr.Features.Payments;
+using Growr.Features.Registers;
+using Growr.Node.Documents;
+using Growr.Node.Running;
 
-namespace Growr.Host.UseCases.Loans;
+namespace Growr.Features.Loans;
 
-/// <summary>What use cases about loans share, whoever calls. What a caller may see is in <see cref="LoanAccess"/>.
+/// <summary>Finds loans and their borrowers, whoever asks. What a caller may see is in <see cref="LoanAccess"/>.
 /// </summary>
-internal sealed class LendingDesk(
-    GrowrNode node, AccountServices accounts, ApiMetrics metrics, OfficeRegisters registers)
+internal sealed class LoanLookup(
+    GrowrNode node, UserAccounts users, Subjects subjects, AccountKeys accountKeys, NameSearch search,
+    OfficeRegisters registers)
 {
-    public ApiMetrics Metrics => metrics;
-    public GrowrNode Node => node;
-    public AccountServices Accounts => accounts;
-    public OfficeRegisters Registers => registers;
-    public PendingCodes WaitingCodes { get; } = new();
-    public Reversals Reversals { get; } = new();
-
-    /// <summary>What is done for one person, by their ID or identity, is done one at a time.</summary>
-    public KeyedLock Applicants { get; } = new();
-    public DateTimeOffset Now => node.Settings.Clock.GetUtcNow();
-
-    /// <exception cref="RefusedError">ILLEGAL_STATE: no day was opened yet.</exception>
-    public async Task<DateOnly> TodayAsync(TenantId tenant) => await node.Dates.TodayAsync(tenant)
-        ?? throw new RefusedError(Codes.IllegalState, "The organization's first business day was not opened yet.");
-
     /// <summary>Whether a loan or application is not over.</summary>
     public static bool IsOpen(LoanView loan) =>
         loan.Status is LoanStatus.Draft or LoanStatus.Approved or LoanStatus.Disbursed or LoanStatus.Defaulted;
@@ -65,8 +52,8 @@ internal sealed class LendingDesk(
     /// <summary>Who is behind a name in a project.</summary>
     public async Task<User?> BorrowerOfAsync(TenantId tenant, string subject)
     {
-        var owners = await new NameSearch(node, accounts, metrics, tenant).OwnersAsync([subject]);
-        return owners.GetValueOrDefault(subject) is { } owner ? await accounts.Users.FindAsync(owner) : null;
+        var owners = await search.OwnersAsync(tenant, [subject]);
+        return owners.GetValueOrDefault(subject) is { } owner ? await users.FindAsync(owner) : null;
     }
 
     /// <summary>What the borrower of a loan signs.</summary>
@@ -79,7 +66,7 @@ internal sealed class LendingDesk(
     /// <summary>A record is erased: from now on no loan leads to its person.</summary>
     public async Task ForgetNamesAsync(TenantId tenant, ActorId person)
     {
-        await accounts.Subjects.ForgetAsync(person);
+        await subjects.ForgetAsync(person);
         registers.Forget(tenant);
     }
 
@@ -94,7 +81,7 @@ internal sealed class LendingDesk(
     /// </summary>
     public LoanKey ImportedKeyFrom(TenantId tenant, string name)
     {
-        var key = new LoanKey(accounts.Keys.MadeBy("imported loan", new ActorId(tenant.Value), new CommandId(name)));
+        var key = new LoanKey(accountKeys.MadeBy("imported loan", new ActorId(tenant.Value), new CommandId(name)));
         return node.Has(tenant) && LoanBook.Has(node.BooksOf(tenant).Read("loans"), key, LoanStatus.Cancelled)
             ? ImportedKeyFrom(tenant, $"after:{key}")
             : key;

@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Features.Help;
 
 /// <summary>A borrower's wish to be called. It has no words of theirs, so nothing in it is sealed.</summary>
 internal sealed class HelpRow

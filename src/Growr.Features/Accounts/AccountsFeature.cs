@@ -1,0 +1,107 @@
+using Growr.Features.Core.Store;
+using Growr.Node.Hosting;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Features.Accounts;
+
+/// <summary>People, how they come in, and their sessions.</summary>
+internal sealed class AccountsFeature : IFeature
+{
+    public void AddTo(NodeBuilder node) => node
+        .Service<SecretHasher>().Service<AttemptLimits>().Service<DoneCommands>()
+        .Service<UserAccounts>(on => [CodesOf(on, Invitation), on.IsSuspended])
+        .Service<Members>().Service<AdminAccounts>().Service<MemberChanges>().Service<Profiles>()
+        .Service<Invitations>(on => [CodesOf(on, Invitation)])
+        .Service<MemberImports>(on => [CodesOf(on, Invitation)])
+        .Service<ForgottenSecrets>(on => [CodesOf(on, Invitation)])
+        .Service<ContactChanges>(on => [CodesOf(on, "contact")])
+        .Service<PhoneCodes>(on => [CodesOf(on, "sign-in")])
+        .Service<Identities>().Service<Subjects>().Service<DataKeys>(on => [on.PersonKeys])
+        .Service<Operators>().Made(RecoveryOf)
+        .Made(services => SetupCodeOf(services.Get<GrowrNode>()))
+        .Service<SecondFactors>().Service<DialIns>()
+        .Service<Logins>(on => [on.Gossip is { } gossip ? gossip.IsSuspendedNow : (Func<TenantId, bool>)on.IsSuspended])
+        .Service<Retention>(on => [() => on.Gossip?.IsOldest != false]).Hosted<Retention>()
+        .BeforeServing(services =>
+            services.Get<GrowrNode>().Release.AllowsFirst ? services.Get<Subjects>().ClearAsync() : Task.CompletedTask)
+        .StoredByName<UserType>().StoredByName<UserStatus>().StoredByName<SessionEnd>()
+        .Table<UserRow>("users", TableOwner.Organization, user =>
+        {
+            user.HasIndex(row => row.ContactHash).IsUnique();
+            user.HasIndex(row => row.TenantId);
+            user.HasIndex(row => row.AgentId);
+            user.HasIndex(row => row.MemberNumberHash).IsUnique();
+            user.Property(row => row.Version).IsConcurrencyToken();
+        })
+        .Table<SessionRow>("sessions", TableOwner.Organization, session =>
+        {
+            session.HasIndex(row => row.UserId);
+            session.Property(row => row.Version).IsConcurrencyToken();
+        })
+        .Table<RefreshRow>("refresh_tokens", OfSessions, token =>
+        {
+            token.HasKey(row => row.Hash);
+            token.HasIndex(row => row.SessionId);
+            token.Property(row => row.IsUsed).IsConcurrencyToken();
+        })
+        .Table<LockRow>("locks", TableOwner.Nobody, door =>
+        {
+            door.HasKey(row => row.Door);
+            door.HasIndex(row => row.ForgottenAt);
+            door.Property(row => row.Version).IsConcurrencyToken();
+        })
+        .Table<RecoveryRow>("recovery_codes", OfPeople, code =>
+        {
+            code.HasKey(row => row.Hash);
+            code.HasIndex(row => row.UserId);
+        })
+        .Table<CommandRow>("commands", TableOwner.Nobody, command => command.HasIndex(row => row.At))
+        .Table<IdentityRow>("identities", OfPeople, identity =>
+        {
+            identity.HasKey(row => new { row.Hash, row.UserId });
+            identity.HasIndex(row => row.UserId);
+        })
+        .Table<SubjectRow>("subjects", TableOwner.Organization, subject =>
+        {
+            subject.HasKey(row => row.Hash);
+            subject.HasIndex(row => row.TenantId);
+            subject.HasIndex(row => row.UserId);
+        });
+
+    /// <summary>For rows with a <c>UserId</c>: the organization of that person.</summary>
+    public static TableOwner OfPeople { get; } =
+        new() { Where = """ "UserId" IN (SELECT "Id" FROM users WHERE "TenantId" = @p1)""" };
+
+    /// <summary>The purpose of the codes that let somebody come in.</summary>
+    public const string Invitation = "invitation";
+
+    public static OneTimeCodes CodesOf(GrowrNode node, string purpose) => new(new TenantKeys(node.Keys), purpose);
+
+    private static TableOwner OfSessions =>
+        new() { Where = """ "SessionId" IN (SELECT "Id" FROM sessions WHERE "TenantId" = @p1)""" };
+
+    private static SetupCode SetupCodeOf(GrowrNode node) => new(node.PersonKeys.Ring.IsShared ? node.Keys : null);
+
+    private static IRecoveryCode RecoveryOf(IServiceProvider services)
+    {
+        var (node, store) = (services.Get<GrowrNode>(), services.Get<AccountsStore>());
+        return store.IsShared
+            ? new SharedRecoveryCode(node.Keys, store, node.Settings.Clock)
+            : new RecoveryCode(node.Settings.DataFolder, node.Settings.Clock, services.Get<TextWriter>());
+    }
+}
+
+internal static class AccountsTables
+{
+    extension(AccountsDb db)
+    {
+        public DbSet<UserRow> Users => db.Set<UserRow>();
+        public DbSet<SessionRow> Sessions => db.Set<SessionRow>();
+        public DbSet<RefreshRow> RefreshTokens => db.Set<RefreshRow>();
+        public DbSet<LockRow> Locks => db.Set<LockRow>();
+        public DbSet<RecoveryRow> RecoveryCodes => db.Set<RecoveryRow>();
+        public DbSet<CommandRow> Commands => db.Set<CommandRow>();
+        public DbSet<IdentityRow> Identities => db.Set<IdentityRow>();
+        public DbSet<SubjectRow> Subjects => db.Set<SubjectRow>();
+    }
+}

@@ -1,0 +1,60 @@
+using Growr.Features.Core.Store;
+using Growr.Node.Hosting;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Features.Accounts.Delivery;
+
+/// <summary>Mail and text messages to people who have an account, or are invited to one.</summary>
+internal sealed class DeliveryFeature : IFeature
+{
+    public void AddTo(NodeBuilder node) => node
+        .Settings(DeliverySettings.None)
+        .Service<Outbox>(OutboxOf).Hosted<Outbox>()
+        .Service<TextMessages>()
+        .StoredByName<Notice>().StoredByName<Channel>()
+        .Table<DispatchRow>("dispatches", OfLetters, dispatch =>
+        {
+            dispatch.HasKey(row => row.UserId);
+            dispatch.HasIndex(row => row.DueAt);
+            dispatch.Property(row => row.Version).IsConcurrencyToken();
+        })
+        .Table<SentRow>("sent_messages", TableOwner.Organization, sent =>
+        {
+            sent.HasIndex(row => row.UserId);
+            sent.Property(row => row.Kind).HasConversion<string>();
+        });
+
+    private static TableOwner OfLetters => new()
+    {
+        Column = "FromTenant",
+        Where = $"""
+            "FromTenant" = @p1 OR {AccountsFeature.OfPeople.Where}
+                OR "UserId" IN (SELECT "ContactHash" FROM users WHERE "TenantId" = @p1)
+            """,
+    };
+
+    private static object[] OutboxOf(GrowrNode node)
+    {
+        var settings = node.Settings.Find<DeliverySettings>() ?? DeliverySettings.None;
+        return [AccountsFeature.CodesOf(node, AccountsFeature.Invitation), Posts(settings), NameOf];
+
+        Sender NameOf(TenantId tenant) => node.FindOrganization(tenant) is { } known
+            ? Sender.Of(known) with { DialCode = settings.DialCode }
+            : "This node";
+    }
+
+    private static IEnumerable<IPost> Posts(DeliverySettings settings)
+    {
+        if (settings.Smtp is { } smtp) yield return new SmtpPost(smtp, SmtpPatience.Usual);
+        if (settings.Sms is { } sms) yield return new SmsPost(sms);
+    }
+}
+
+internal static class DeliveryTables
+{
+    extension(AccountsDb db)
+    {
+        public DbSet<DispatchRow> Dispatches => db.Set<DispatchRow>();
+        public DbSet<SentRow> SentMessages => db.Set<SentRow>();
+    }
+}

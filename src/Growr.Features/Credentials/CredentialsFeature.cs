@@ -1,0 +1,10 @@
+using Growr.Node.Hosting;
+
+namespace Growr.Features.Credentials;
+
+/// <summary>Credentials, and the credit records that keep them.</summary>
+internal sealed class CredentialsFeature : IFeature
+{
+    public void AddTo(NodeBuilder node) => node
+        .Service<Borrowers>().Service<CreditHistories>().Service<PassphraseWork>();
+}

@@ -1,0 +1,40 @@
+using System.Runtime.CompilerServices;
+using System.Text.Json.Nodes;
+using Growr.Actors.Books;
+using Growr.Actors.Common;
+using Growr.Actors.Funding;
+using Growr.Actors.Lending;
+using Growr.Features.Core;
+using Growr.Features.Loans;
+using Growr.Features.Registers;
+using Growr.Node.Running;
+
+namespace Growr.Features.Funding;
+
+/// <summary>How risk deposits cover the losses of a project, and what is left to return.</summary>
+internal static class DepositUse
+{
+    /// <summary>Gives the account the deposits that cover its losses now. Call it before money leaves.</summary>
+    public static async Task<LoanSums> UseDepositsAsync(this Call call, FundingView account)
+    {
+        var loans = await call.Get<FundedLoans>().SumsAsync(call.Tenant, account);
+        var id = new CommandId($"deposits:{account.Version}:{loans.DepositsUsed.MinorUnits}:{loans.On.DayNumber}");
+        if (loans.DepositsUsed != (account.DepositsUsed ?? Money.Zero(account.Currency)))
+            (await call.Node.Funding.Send(new FundingCommands.UseDeposits(
+                call.FundsOf(account.ProjectKey), id, ActorId.System, loans.DepositsUsed, loans.On))).OrThrow();
+        return loans;
+    }
+
+    /// <exception cref="RefusedError">The project has not ended, or its losses have left less.</exception>
+    public static async Task CheckDepositReturnAsync(this Call call, LoanView loan, Money amount)
+    {
+        if (!loan.RiskDeposit.IsPositive) return;
+        var account = (await call.Node.Funding.Find(call.Tenant, loan.ProjectKey))!;
+        // The loan's last payment may not be in the book yet.
+        await call.Books.RequireShownAsync(LendingGateway.IdOf(call.Tenant, loan.Key), loan.Version);
+        var loans = await call.Get<FundedLoans>().PositionsAsync(call.Tenant, loan.ProjectKey);
+        if (RiskDeposits.ReturnFault(loans, loan.Key, amount, account.IsClosed) is { } fault)
+            throw new RefusedError(fault);
+        await call.UseDepositsAsync(account);
+    }
+}

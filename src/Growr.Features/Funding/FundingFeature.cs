@@ -1,0 +1,9 @@
+using Growr.Node.Hosting;
+
+namespace Growr.Features.Funding;
+
+/// <summary>The capital of projects.</summary>
+internal sealed class FundingFeature : IFeature
+{
+    public void AddTo(NodeBuilder node) => node.Service<FundedLoans>();
+}

@@ -1,0 +1,9 @@
+using Growr.Node.Hosting;
+
+namespace Growr.Features.Imports;
+
+/// <summary>Lists of the members and loans that an organization had before.</summary>
+internal sealed class ImportsFeature : IFeature
+{
+    public void AddTo(NodeBuilder node) => node.Service<MemberImport>().Service<LoanImport>();
+}

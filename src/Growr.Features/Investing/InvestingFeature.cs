@@ -1,0 +1,9 @@
+using Growr.Node.Hosting;
+
+namespace Growr.Features.Investing;
+
+/// <summary>Investors, from their request to the signed contract.</summary>
+internal sealed class InvestingFeature : IFeature
+{
+    public void AddTo(NodeBuilder node) => node.Service<IntentDesk>().Exported<IntentsFile>();
+}

@@ -1,0 +1,11 @@
+using Growr.Node.Hosting;
+
+namespace Growr.Features.Loans;
+
+/// <summary>Loans, from the application to their end.</summary>
+internal sealed class LoansFeature : IFeature
+{
+    public void AddTo(NodeBuilder node) => node
+        .Service<LoanLookup>().Service<Applications>().Service<ApplicantLocks>().Service<PendingCodes>()
+        .Service<BorrowerTexts>().Service<PayoutTargets>();
+}

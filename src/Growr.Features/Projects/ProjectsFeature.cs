@@ -1,0 +1,9 @@
+using Growr.Node.Hosting;
+
+namespace Growr.Features.Projects;
+
+/// <summary>Lending projects and their offers.</summary>
+internal sealed class ProjectsFeature : IFeature
+{
+    public void AddTo(NodeBuilder node) => node.Service<FundingAddresses>();
+}

@@ -1,0 +1,43 @@
+using Growr.Actors.Common;
+using Growr.Actors.Rails;
+using Growr.Features.Core.Store;
+using Growr.Node.Hosting;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Features.Rails;
+
+/// <summary>Mobile money: what came, what is expected, and what is sent.</summary>
+internal sealed class RailsFeature : IFeature
+{
+    public void AddTo(NodeBuilder node) => node
+        .Entity<Arrival, IArrivalCommand, IArrivalEvent>(EntityKinds.Arrivals)
+        .Entity<Expected, IExpectedCommand, IExpectedEvent>(EntityKinds.Expected)
+        .Entity<Payout, IPayoutCommand, IPayoutEvent>(EntityKinds.Payouts)
+        .Messages(RailWire.Types)
+        .Service<RailAccounts>().Service<RailReports>().Service<RestoreHolds>().Service<RailRounds>()
+        .Service<ArrivalErrands>().Service<PromptErrands>().Service<PayoutErrands>()
+        .Service<LoanFinder>().Service<ErasedPayers>()
+        .Worker<MobileMoney>()
+        .Table<RailRow>("rails", TableOwner.Organization, rail =>
+        {
+            rail.HasKey(row => new { row.TenantId, row.Provider });
+            rail.Property(row => row.Version).IsConcurrencyToken();
+        })
+        .Table<RailItemRow>("rail_items", TableOwner.Organization, item =>
+        {
+            item.HasKey(row => new { row.TenantId, row.Kind, row.Key });
+            item.HasIndex(row => new { row.TenantId, row.DueAt });
+            item.HasIndex(row => new { row.TenantId, row.IsListed });
+            item.Property(row => row.Version).IsConcurrencyToken();
+        })
+        .AfterRestore("rails", RestoredRails.Stop);
+}
+
+internal static class RailsTables
+{
+    extension(AccountsDb db)
+    {
+        public DbSet<RailRow> Rails => db.Set<RailRow>();
+        public DbSet<RailItemRow> RailItems => db.Set<RailItemRow>();
+    }
+}

@@ -1,0 +1,10 @@
+using Growr.Node.Hosting;
+
+namespace Growr.Features.Registers;
+
+/// <summary>The office's lists, and the search in them.</summary>
+internal sealed class RegistersFeature : IFeature
+{
+    public void AddTo(NodeBuilder node) => node
+        .Service<OfficeRegisters>().Service<NameSearch>().Exported<BorrowersFile>();
+}

@@ -1,0 +1,9 @@
+using Growr.Node.Hosting;
+
+namespace Growr.Features.Tenancy;
+
+/// <summary>Organizations as a whole.</summary>
+internal sealed class TenancyFeature : IFeature
+{
+    public void AddTo(NodeBuilder node) => node.Service<FoundingTurn>();
+}
