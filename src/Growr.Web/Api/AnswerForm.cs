@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
+using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Net.Http.Headers;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Api;
 
 /// <summary>The media types of answers, and which of them a client takes.</summary>
 internal static class AnswerForm

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using GraphQL.Instrumentation;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Api;
 
 /// <summary>
 /// Counts what an answer says while its fields say it: a document may name one long text often, or give a short one a long name, and an answer is in memory as a whole

@@ -1,17 +1,17 @@
 using System.Diagnostics;
 using Akka.Actor;
-using Growr.Actors.Common;
-using Growr.Host.Accounts;
-using Growr.Host.Telemetry;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Credentials;
-using Growr.Host.Wording;
 using GraphQL;
 using GraphQL.Execution;
 using GraphQLParser.Exceptions;
+using Growr.Actors.Common;
+using Growr.Features.Core;
+using Growr.Features.Core.Wording;
+using Growr.Node.Running;
+using Growr.Node.Storage;
+using Growr.Node.Telemetry;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Api;
 
 /// <summary>
 /// An error as clients are told it: a stable code, whether a repeat can help, and the id under which the node has it.

@@ -1,8 +1,9 @@
 using System.Collections.Concurrent;
 using GraphQL.DataLoader;
-using Growr.Host.UseCases;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Api;
 
 /// <summary>One request, as fields see it.</summary>
 internal sealed class ApiRequest(Caller caller) : Dictionary<string, object?>

@@ -1,6 +1,6 @@
 using GraphQL.DataLoader;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Api;
 
 /// <summary>
 /// What the fields of one level of an answer lead to, asked for together when all of them are known, each thing once. Nothing is kept for later: the next

@@ -2,9 +2,9 @@ using GraphQL.Validation.Complexity;
 using GraphQL.Validation.Errors.Custom;
 using GraphQL.Validation.Rules.Custom;
 using GraphQLParser.AST;
-using Growr.Host.UseCases;
+using Growr.Features.Core;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Api;
 
 /// <summary>
 /// What a document may cost, so that small texts cannot ask for much: its depth, and the sum over its fields, a list counting as often as

@@ -1,7 +1,7 @@
 using Growr.Actors.Common;
 using GraphQLParser.AST;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Api;
 
 /// <summary>
 /// How much a document is, with each fragment counted as often as it is used. Looked at before anything else, as validating takes the square

@@ -1,8 +1,9 @@
 using Growr.Actors.Common;
-using Growr.Host.Api.Live;
+using Growr.Web.Api.Live;
+using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Api;
 
 /// <summary>
 /// /graphql as the GraphQL-over-HTTP specification has it, by POST; event streams, of subscriptions above all, are
@@ -11,7 +12,13 @@ namespace Growr.Host.Api;
 /// JSON.
 /// </summary>
 internal sealed class GraphQLEndpoint(GraphQLRunner runner, CallerReader callers, EventStreams streams)
+    : IEndpoint
 {
+    public const string Path = "/graphql";
+
+    public IEnumerable<HttpRoute> Routes =>
+        [new(Path, HandleAsync) { Name = Path, TryTellTooLate = TryTellTooLateAsync }];
+
     public async Task HandleAsync(HttpContext http)
     {
         if (EventStreams.IsFor(http.Request))
@@ -43,7 +50,7 @@ internal sealed class GraphQLEndpoint(GraphQLRunner runner, CallerReader callers
 
     /// <summary>Whether a request is a document that gets one result, and not events.</summary>
     public static bool IsForOneResult(HttpRequest request) =>
-        request.Path == HttpFront.GraphQLPath
+        request.Path == GraphQLEndpoint.Path
         && HttpMethods.IsPost(request.Method)
         && !EventStreams.IsFor(request)
         && AnswerForm.Of(request) != AnswerForm.EventStream;

@@ -1,10 +1,11 @@
 using System.Text.Json;
-using Growr.Actors.Common;
 using GraphQL;
 using GraphQL.SystemTextJson;
+using Growr.Actors.Common;
+using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Api;
 
 /// <summary>The body of a request: what is asked. Its document is empty where it is named by its hash.</summary>
 internal sealed record GraphQLRequest(string Query, string? OperationName, Inputs? Variables, JsonElement? Extensions)

@@ -1,13 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text.Encodings.Web;
 using System.Threading.Channels;
-using Growr.Actors.Common;
-using Growr.Host.Api.Tenancy;
-using Growr.Host.Telemetry;
-using Growr.Host.Tenancy;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Live;
-using Growr.Host.Wording;
 using GraphQL;
 using GraphQL.Execution;
 using GraphQL.SystemTextJson;
@@ -17,8 +10,16 @@ using GraphQL.Validation.Rules.Custom;
 using GraphQLParser;
 using GraphQLParser.AST;
 using GraphQLParser.Exceptions;
+using Growr.Actors.Common;
+using Growr.Features.Core;
+using Growr.Features.Core.Wording;
+using Growr.Features.Live;
+using Growr.Features.Tenancy;
+using Growr.Node.Running;
+using Growr.Node.Tenancy;
+using Growr.Web.Http;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Api;
 
 /// <summary>
 /// Runs documents, within what they may cost and how long they may take, and tells errors as clients hear them.
@@ -39,6 +40,16 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
 
     /// <summary>Gives the documents of organizations their turns.</summary>
     public Quotas? Quotas { get; init; }
+
+    /// <inheritdoc cref="GrowrSchema.Essential"/>
+    public IReadOnlySet<string> Essential { get; init; } = new HashSet<string>();
+
+    private bool IsEssential(GraphQLDocument? document) =>
+        document is not null
+        && document.Definitions.OfType<GraphQLOperationDefinition>()
+            .SelectMany(operation => operation.SelectionSet.Selections)
+            .All(one => one is GraphQLField { Name.StringValue: var name }
+                && (name == "__typename" || Essential.Contains(name)));
 
     /// <summary>The one result of a query or a mutation.</summary>
     public async Task<ExecutionResult> OneAsync(
@@ -119,7 +130,7 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
         deadline.CancelAfter(offered.AnswerWithin);
         try
         {
-            using var turn = Quotas is null ? null : await Quotas.AdmitAsync(request.Caller, document, deadline.Token);
+            using var turn = Quotas is null ? null : await Quotas.AdmitAsync(request.Caller, IsEssential(document), deadline.Token);
             var result = await _executer.ExecuteAsync(new ExecutionOptions
             {
                 Schema = schema, Query = asked.Query, Document = document, OperationName = asked.OperationName,

@@ -1,9 +1,10 @@
+using System.Collections.Frozen;
 using GraphQL.Resolvers;
 using GraphQL.Types;
-using Growr.Host.Api.Federation;
-using Growr.Host.UseCases;
+using Growr.Features.Core;
+using Growr.Web.Api.Federation;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Api;
 
 /// <summary>
 /// The API as clients see it: a field for each use case. <c>schema.graphql</c> beside this file is its text, and a test
@@ -20,8 +21,10 @@ internal sealed class GrowrSchema : Schema
         var live = Root("Subscription", "Changes that the node sends as they happen, by graphql-sse.");
         var types = new RecordTypes();
         var fields = new UseCaseFields(gate, types);
-        foreach (var info in UseCaseInfo.All)
+        var useCases = UseCaseInfo.In(gate.Node.Features).ToList();
+        foreach (var info in useCases)
             (info.IsCommand ? mutation : info.IsSubscription ? live : query).AddField(fields.Of(info));
+        Essential = useCases.Where(info => info.IsEssential).Select(info => info.Name).ToFrozenSet();
         new LinkedFields(gate, types).AddAll();
         FederationFields.Add(this, query, types, gate);
         (Query, Mutation, Subscription) = (query, mutation, live);
@@ -33,6 +36,9 @@ internal sealed class GrowrSchema : Schema
         var counted = AnswerLength.Counted(TypeNameMetaFieldType.Resolver!.ResolveAsync);
         TypeNameMetaFieldType.Resolver = new FuncFieldResolver<object>(context => counted(context));
     }
+
+    /// <summary>The fields that no quota stops.</summary>
+    public IReadOnlySet<string> Essential { get; }
 
     /// <summary>As text, in an order that does not depend on the order of the code.</summary>
     public string Text() => FederationFields.TextOf(this);

@@ -2,7 +2,7 @@ using GraphQL.Resolvers;
 using GraphQL.Types;
 using GraphQL.Utilities;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Api;
 
 /// <summary>
 /// Adds to what can be asked of the schema the parts of the GraphQL specification of October 2021 that the library lacks and tools ask for: <c>specifiedByURL</c> of types, which is always

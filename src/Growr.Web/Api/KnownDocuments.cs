@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
-using Growr.Host.Cli;
+using Growr.Node.Running;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Api;
 
 /// <summary>The documents an operator lets clients send, each under its hash, and no others.</summary>
 public sealed class KnownDocuments

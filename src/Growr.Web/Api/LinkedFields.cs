@@ -1,17 +1,16 @@
+using GraphQL.Resolvers;
+using GraphQL.Types;
 using Growr.Actors.Books;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Investing;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Projects;
-using Growr.Host.UseCases.Registers;
-using GraphQL.Resolvers;
-using GraphQL.Types;
+using Growr.Features.Core;
+using Growr.Features.Investing;
+using Growr.Features.Loans;
+using Growr.Features.Projects;
+using Growr.Features.Registers;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Api;
 
 /// <summary>
 /// Fields that lead from one record to another. Each needs the right of the other record's query. What the records of
@@ -44,17 +43,17 @@ internal sealed class LinkedFields(Gate gate, RecordTypes types)
             Description = "Whether the lender is a sandbox, which moves no real money.",
             ResolvedType = RecordTypes.Required(new BooleanGraphType()),
             Resolver = new FuncFieldResolver<object?>(context =>
-                gate.Desks.Node.IsSandbox(((ApiRequest)context.UserContext).Caller.Tenant)),
+                gate.Node.IsSandbox(((ApiRequest)context.UserContext).Caller.Tenant)),
         });
         Open<PayoutTo>(to => to.Target);
         Open<PaymentFacts>(facts => facts.Target);
         types.Object<LoanView>().Fields.Find("reference")!.Resolver = new FuncFieldResolver<string?>(async context =>
             context.Source is LoanView { Reference: { } number } loan
-                ? await BorrowerTexts.ShownAsync(gate.Desks.Lending, loan, number)
+                ? await gate.Get<BorrowerTexts>().ShownAsync(loan, number)
                 : null);
         types.Object<LoanProposal>().Fields.Find("reason")!.Resolver = new FuncFieldResolver<string?>(async context =>
-            await BorrowerTexts.OpenedAsync(
-                gate.Desks.Lending, ((ApiRequest)context.UserContext).Caller.Tenant,
+            await gate.Get<BorrowerTexts>().OpenedAsync(
+                ((ApiRequest)context.UserContext).Caller.Tenant,
                 ((LoanProposal)context.Source!).Reason) ?? "");
     }
 
@@ -62,8 +61,8 @@ internal sealed class LinkedFields(Gate gate, RecordTypes types)
     private void Open<T>(Func<T, string?> target) =>
         types.Object<T>().Fields.Find("target")!.Resolver = new FuncFieldResolver<string?>(async context =>
             target((T)context.Source!) is { } box && ((ApiRequest)context.UserContext).Caller.KnowsPeople
-                ? await PayoutTargets.OpenedAsync(
-                    gate.Desks.Lending, ((ApiRequest)context.UserContext).Caller.Tenant, box)
+                ? await gate.Get<PayoutTargets>().OpenedAsync(
+                    ((ApiRequest)context.UserContext).Caller.Tenant, box)
                 : null);
 
     private void One<TFrom, TTo>(

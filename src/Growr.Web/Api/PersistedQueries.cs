@@ -1,8 +1,9 @@
 using System.Text.Json;
 using Growr.Actors.Common;
-using Growr.Host.UseCases;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Api;
 
 /// <summary>
 /// Documents by their SHA-256, so that a client sends a long one once: automatic persisted queries as Apollo's clients speak of them. A hash names

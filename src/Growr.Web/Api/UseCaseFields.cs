@@ -3,10 +3,10 @@ using System.Text.Json.Nodes;
 using GraphQL;
 using GraphQL.Resolvers;
 using GraphQL.Types;
-using Growr.Host.Api.Live;
-using Growr.Host.UseCases;
+using Growr.Features.Core;
+using Growr.Web.Api.Live;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Api;
 
 /// <summary>Makes a field of the API from a use case. Nothing is decided here: all goes to the gate.</summary>
 internal sealed class UseCaseFields(Gate gate, RecordTypes types)

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using GraphQLParser;
 using GraphQLParser.AST;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Api;
 
 /// <summary>Documents that were parsed and found valid, so that neither is done again. Safe for many threads.</summary>
 internal sealed class ValidDocuments

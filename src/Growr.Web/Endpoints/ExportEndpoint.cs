@@ -1,28 +1,30 @@
 using System.Globalization;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Api.Tenancy;
-using Growr.Host.UseCases;
+using Growr.Features.Core;
+using Growr.Features.Exports;
+using Growr.Node.Running;
+using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 
-namespace Growr.Host.Api.Exports;
+namespace Growr.Web.Endpoints;
 
 /// <summary>
 /// Files for the accountant: <c>/export/payments.csv?from=2026-01-01&amp;until=2026-01-31</c>, by GET or POST, with the
 /// session of the API. For admins of an organization; each is in the audit log before its first byte leaves.
 /// </summary>
-internal sealed class ExportEndpoint(CallerReader callers, Gate gate)
+internal sealed class ExportEndpoint(CallerReader callers, Gate gate) : IEndpoint
 {
     private const string Path = "/export";
     private readonly SemaphoreSlim _atOnce = new(AtOnceMax);
     private readonly OrganizationDownload _whole = new(gate);
 
-    /// <returns>False for another place.</returns>
-    public async Task<bool> TryHandleAsync(HttpContext http)
+    public IEnumerable<HttpRoute> Routes => [new($"{Path}/{{*file}}", HandleAsync) { Name = Path }];
+
+    private async Task HandleAsync(HttpContext http)
     {
-        if (!http.Request.Path.StartsWithSegments(Path, out var file))
-            return false;
+        var file = http.Value("file");
         if (!HttpMethods.IsGet(http.Request.Method) && !HttpMethods.IsPost(http.Request.Method))
         {
             http.Response.Headers.Allow = "GET, POST";
@@ -33,13 +35,13 @@ internal sealed class ExportEndpoint(CallerReader callers, Gate gate)
             );
         }
         var caller = await callers.ReadAsync(http);
-        if (file == $"/{OrganizationDownload.FileName}")
+        if (file == OrganizationDownload.FileName)
         {
             await _whole.HandleAsync(http, caller);
-            return true;
+            return;
         }
         var name =
-            file.Value!.TrimStart('/').Split('.') is [var wanted, "csv" or "xlsx"]
+            file.Split('.') is [var wanted, "csv" or "xlsx"]
             && ExportTables.Names.Contains(wanted)
                 ? wanted
                 : throw new HttpProblem(
@@ -58,10 +60,10 @@ internal sealed class ExportEndpoint(CallerReader callers, Gate gate)
                 var (from, until) = Period(http.Request.Query);
                 if (!(hasTurn = await _atOnce.WaitAsync(0, http.RequestAborted)))
                     throw Busy(http);
-                return await new ExportTables(call.Lending, call.Organization).ReadAsync(name, from, until);
+                return await ExportTables.Of(call).ReadAsync(name, from, until);
             });
-            var ending = file.Value![file.Value!.LastIndexOf('.')..];
-            if (gate.Desks.Node.IsSandbox(caller.Tenant))
+            var ending = file[file.LastIndexOf('.')..];
+            if (gate.Node.IsSandbox(caller.Tenant))
                 await SendAsync(http, table.Marked(), $"{ExportTable.SandboxMark}-{name}{ending}");
             else
                 await SendAsync(http, table, $"{name}{ending}");
@@ -71,7 +73,6 @@ internal sealed class ExportEndpoint(CallerReader callers, Gate gate)
             if (hasTurn)
                 _atOnce.Release();
         }
-        return true;
     }
 
     private static HttpProblem Busy(HttpContext http)

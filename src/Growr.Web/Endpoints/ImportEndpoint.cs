@@ -1,22 +1,26 @@
 using Growr.Actors.Common;
-using Growr.Host.UseCases;
+using Growr.Features.Core;
+using Growr.Features.Imports;
+using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Api.Imports;
+namespace Growr.Web.Endpoints;
 
 /// <summary>
 /// POST /imports/members and /imports/loans take what an organization has in a spreadsheet when it begins here, as the
 /// body or as the file of a form. They tell what would become of each row: only dryRun=false takes them.
 /// </summary>
 internal sealed class ImportEndpoint(MemberImport members, LoanImport loans, Gate gate, CallerReader callers)
+    : IEndpoint
 {
-    /// <summary>Answers a request to one of its places.</summary>
-    /// <returns>False for any other place.</returns>
-    public async Task<bool> TryHandleAsync(HttpContext http)
+    public IEnumerable<HttpRoute> Routes =>
+    [
+        new(MembersPath, http => HandleAsync(http, isOfLoans: false)) { Name = MembersPath },
+        new(LoansPath, http => HandleAsync(http, isOfLoans: true)) { Name = LoansPath },
+    ];
+
+    private async Task HandleAsync(HttpContext http, bool isOfLoans)
     {
-        var isOfLoans = http.Request.Path == LoansPath;
-        if (!isOfLoans && http.Request.Path != MembersPath)
-            return false;
         if (!HttpMethods.IsPost(http.Request.Method))
         {
             http.Response.Headers.Allow = HttpMethods.Post;
@@ -30,7 +34,6 @@ internal sealed class ImportEndpoint(MemberImport members, LoanImport loans, Gat
                 isOfLoans ? loans.RunAsync(caller, file, form) : members.RunAsync(caller, call.Scope, file, form)),
             done => done.IsDone);
         await answer.WriteAsync(http, caller.Language);
-        return true;
     }
 
     private async Task<ImportAnswer> AnswerAsync(
@@ -38,7 +41,7 @@ internal sealed class ImportEndpoint(MemberImport members, LoanImport loans, Gat
     {
         if (http.Request.ContentLength > BytesMax)
             throw TooLarge;
-        var (files, stop) = (gate.Desks.Files, http.RequestAborted);
+        var (files, stop) = (gate.Get<FileTurns>(), http.RequestAborted);
         try
         {
             return await files.ReceiveAsync(tenant, async () =>

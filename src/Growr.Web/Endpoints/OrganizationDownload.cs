@@ -1,10 +1,12 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases;
+using Growr.Features.Core;
+using Growr.Features.Tenancy;
+using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 
-namespace Growr.Host.Api.Tenancy;
+namespace Growr.Web.Endpoints;
 
 /// <summary>
 /// <c>/export/organization.zip</c>: the whole organization, for its admins. Operators may see neither its people nor
@@ -22,7 +24,7 @@ internal sealed class OrganizationDownload(Gate gate)
         try
         {
             await gate.HandleFileAsync(caller, Use, _ => Task.FromResult(hasTurn = TakeTurn(http, caller.Tenant)));
-            await SendAsync(http, await OrganizationExport.BeginAsync(gate.Desks.Lending, caller.Tenant));
+            await SendAsync(http, await OrganizationExport.BeginAsync(gate, caller.Tenant));
         }
         finally
         {

@@ -1,31 +1,39 @@
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Rails;
-using Growr.Host.Api;
-using Growr.Host.Node;
-using Growr.Host.UseCases;
+using Growr.Features.Core;
+using Growr.Features.Rails;
+using Growr.Node.Running;
+using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Rails;
+namespace Growr.Web.Endpoints;
 
 /// <summary>Takes the callbacks of providers. A callback is granted only when what it says is stored.</summary>
-internal sealed class RailEndpoint(GrowrNode node, MobileMoney money)
+internal sealed class RailEndpoint(GrowrNode node, RailAccounts rails, RailReports reports, MobileMoney money)
+    : IEndpoint
 {
-    /// <summary>The organization that an address is for; null for other addresses.</summary>
-    public static string? OwnerOf(PathString path) => PartsOf(path)?[0];
+    public IEnumerable<HttpRoute> Routes =>
+    [
+        new($"{Rail.Path}/{{tenant}}/{{token}}/{{subject}}/{{ending}}", HandleAsync)
+        {
+            // A provider stands for many people, and has shown a secret.
+            IsCounted = async http => await FindAsync(http) is null,
+            Name = Rail.Path,
+        },
+    ];
 
     /// <summary>The provider that calls; null for an address that is none of a provider, or a caller that is not.
     /// </summary>
-    public async ValueTask<Rail?> FindAsync(HttpContext http) =>
-        PartsOf(http.Request.Path) is [var owner, var token, var subject, _] && node.Has(new(owner))
-            ? (await money.Rails.OfAsync(new(owner)))
-                .Find(rail => rail.Opens(token, subject, http.Connection.RemoteIpAddress))
-            : null;
+    private async Task<Rail?> FindAsync(HttpContext http) => node.Has(new(http.Value("tenant")))
+        ? (await rails.OfAsync(new(http.Value("tenant"))))
+            .Find(rail => rail.Opens(http.Value("token"), http.Value("subject"), http.Connection.RemoteIpAddress))
+        : null;
 
-    public async Task HandleAsync(HttpContext http, Rail rail)
+    private async Task HandleAsync(HttpContext http)
     {
-        var parts = PartsOf(http.Request.Path)!;
-        var (subject, ending) = (parts[2], parts[3]);
+        var rail = await FindAsync(http) ?? throw HttpProblem.NothingHere;
+        var (subject, ending) = (http.Value("subject"), http.Value("ending"));
         using var body = await ReadAsync(http);
         var isTaken = true;
         if (subject != Rail.Payments)
@@ -36,7 +44,7 @@ internal sealed class RailEndpoint(GrowrNode node, MobileMoney money)
             isTaken = PaybillCode.Read(paid.Reference) is not { } code
                 || await node.Entities.Query<ExpectedView>(new GetExpected(Expected.IdOf(rail.Tenant, code))) != null;
         else if (ending == Rail.Confirmation)
-            Stored(await money.Reports.ReportAsync(rail, paid, isProven: false));
+            Stored(await reports.ReportAsync(rail, paid, isProven: false));
         else
             throw NotUnderstood;
         http.Response.ContentType = "application/json";
@@ -49,7 +57,7 @@ internal sealed class RailEndpoint(GrowrNode node, MobileMoney money)
         var id = RailReports.IdOf(rail.Tenant, kind, key);
         var news = rail.Provider.ReadNews(kind, ending, body) ?? throw NotUnderstood;
         if (news.Outcome != RailOutcome.Unknown)
-            Stored(await money.Reports.HearAsync(id, kind, news, caller: rail));
+            Stored(await reports.HearAsync(id, kind, news, caller: rail));
         else if (news.CallsForQuestion)
             await money.HurryAsync(id);
     }
@@ -72,11 +80,6 @@ internal sealed class RailEndpoint(GrowrNode node, MobileMoney money)
             throw NotUnderstood;
         }
     }
-
-    private static string[]? PartsOf(PathString path) =>
-        path.StartsWithSegments(Rail.Path, out var rest) && rest.Value?.Split('/') is ["", _, _, _, _] parts
-            ? parts[1..]
-            : null;
 
     private static HttpProblem NotUnderstood =>
         new(StatusCodes.Status400BadRequest, Codes.Validation, "The request could not be read.");

@@ -1,18 +1,18 @@
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Accounts.Delivery;
-using Growr.Host.Api;
-using Growr.Host.Cli;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Accounts;
+using Growr.Features.Accounts;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
+using Growr.Features.Texts;
+using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Texts;
+namespace Growr.Web.Endpoints;
 
 /// <summary>Takes the text messages that people send back: STOP, START and INFO. Others are not read or kept.</summary>
-internal sealed class ReplyEndpoint(Gate gate, string secret)
+internal sealed class ReplyEndpoint(
+    Gate gate, DeliverySettings delivery, UserAccounts users, TextRounds messages, Outbox outbox) : IEndpoint
 {
     public const string Path = "/sms";
 
@@ -23,34 +23,41 @@ internal sealed class ReplyEndpoint(Gate gate, string secret)
 
     private static readonly string[] Starts = ["START", "UNSTOP", "ANZA", "ALTA"];
 
-    public async Task<bool> TryHandleAsync(HttpContext http)
+    public IEnumerable<HttpRoute> Routes =>
+    [
+        new($"{Path}/{{secret}}", HandleAsync)
+        {
+            When = (_, value) => delivery.Sms?.ReplySecret is { } own && AddressSecret.IsSame(own, value("secret")),
+            AnsweredBy = AnsweredBy.Gateway,
+            // A gateway stands for many people, and has shown a secret.
+            IsCounted = HttpRoute.Never,
+            Name = Path,
+        },
+    ];
+
+    private async Task HandleAsync(HttpContext http)
     {
-        if (!http.Request.Path.StartsWithSegments(Path, out var rest)
-            || !AddressSecret.IsSame($"/{secret}", rest.Value))
-            return false;
         var (from, text) = await ReadAsync(http.Request);
         var word = Reference.Canonical(text.Split([' ', '\n'], 2, StringSplitOptions.RemoveEmptyEntries)
             .FirstOrDefault() ?? "");
-        var accounts = gate.Desks.Accounts;
         if ((Stops.Contains(word) || Starts.Contains(word) || word == "INFO")
-            && await accounts.Users.KnownAsync($"+{from.Trim().TrimStart('+')}") is { } phone
-            && await accounts.Users.FindAsync(phone) is { Type: UserType.Borrower } user)
+            && await users.KnownAsync($"+{from.Trim().TrimStart('+')}") is { } phone
+            && await users.FindAsync(phone) is { Type: UserType.Borrower } user)
             await AnswerAsync(user, word);
         await http.Response.WriteAsync("ok\n");
-        return true;
     }
 
     private async Task AnswerAsync(User user, string word)
     {
-        var (desks, texts) = (gate.Desks, PhoneTexts.Of(user.Locale));
+        var texts = PhoneTexts.Of(user.Locale);
         var id = word == "INFO" ? "sms.info" : Starts.Contains(word) ? "sms.started" : "sms.stopped";
         if (word != "INFO")
             await gate.DoAsync(new Caller(UserLifecycle.RoleOf(user.Type), user.Id, user.Tenant, Session: "sms"),
                 Ids.NewRandom(), new SetReminders(Starts.Contains(word)));
-        var help = word == "INFO" ? desks.Node.FindOrganization(user.Tenant)?.HelpContact : null;
+        var help = word == "INFO" ? gate.Node.FindOrganization(user.Tenant)?.HelpContact : null;
         // Once a day: each answer is paid for, and a machine may answer it again.
-        await desks.Texts.AddAsync(user, $"{id}:{desks.Lending.Now:yyyyMMdd}", MessageKind.News,
-            $"{texts.Message(id, desks.Accounts.SenderOf(user.Tenant), [])} {help}".TrimEnd());
+        await messages.AddAsync(user, $"{id}:{gate.Node.Now:yyyyMMdd}", MessageKind.News,
+            $"{texts.Message(id, outbox.NameOf(user.Tenant), [])} {help}".TrimEnd());
     }
 
     /// <summary>A form, as Africa's Talking and Twilio send it, or the same in JSON.</summary>

@@ -1,9 +1,10 @@
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Statements;
+using Growr.Features.Statements;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Api.Statements;
+namespace Growr.Web.Endpoints;
 
 /// <summary>
 /// What became of a file, as JSON: how many of each kind, then the lists of <c>reconcile</c>, each with at most as many

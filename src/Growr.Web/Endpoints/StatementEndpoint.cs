@@ -1,21 +1,24 @@
 using Growr.Actors.Common;
 using Growr.Actors.Statements;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Statements;
+using Growr.Features.Core;
+using Growr.Features.Statements;
+using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Api.Statements;
+namespace Growr.Web.Endpoints;
 
 /// <summary>
 /// POST /statements takes a file as the bank gives it, as the body or as the file of a form, from those who may ask
 /// <c>reconcile</c>. The file waits in a temporary one that is deleted with the request; the answer is written entry by
 /// entry.
 /// </summary>
-internal sealed class StatementEndpoint(Gate gate, CallerReader callers)
+internal sealed class StatementEndpoint(Gate gate, CallerReader callers) : IEndpoint
 {
     public const string Path = "/statements";
 
-    public async Task HandleAsync(HttpContext http)
+    public IEnumerable<HttpRoute> Routes => [new(Path, HandleAsync) { Name = Path }];
+
+    private async Task HandleAsync(HttpContext http)
     {
         if (!HttpMethods.IsPost(http.Request.Method))
         {
@@ -31,13 +34,13 @@ internal sealed class StatementEndpoint(Gate gate, CallerReader callers)
     {
         if (http.Request.ContentLength > BytesMax)
             throw TooLarge;
-        var (files, stop) = (gate.Desks.Files, http.RequestAborted);
+        var (files, stop) = (gate.Get<FileTurns>(), http.RequestAborted);
         try
         {
             return await files.ReceiveAsync(caller.Tenant, async () =>
             {
                 await using var sent = await UploadedFile.ReadAsync(http, StatementException.File, BytesMax);
-                var (form, desk) = (StatementForm.Of(sent.Field), new StatementDesk(gate.Desks.Node));
+                var (form, desk) = (StatementForm.Of(sent.Field), new StatementDesk(gate.Node));
                 var found = await files.WorkAsync(caller.Tenant, sent.Content,
                     file => desk.ReconcileAsync(caller, file.ReadStatementAsync, form.Wishes), stop);
                 return new StatementAnswer(found, form);

@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Http;
 
 /// <summary>So many requests from one address, before anything of a request is read. Of IPv6 the network counts, as a household has one.</summary>
 internal sealed class AddressLimit(int requestsPerSecond) : IDisposable

@@ -1,7 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
+using Growr.Node.Running;
 
-namespace Growr.Host.Cli;
+namespace Growr.Web.Http;
 
 /// <summary>The secret end of an address, by which the node knows a gateway that signs nothing.</summary>
 internal static class AddressSecret

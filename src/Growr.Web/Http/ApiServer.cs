@@ -1,22 +1,18 @@
 using System.Net;
 using System.Net.Security;
-using Growr.Host.Accounts;
-using Growr.Host.Api.Credentials;
-using Growr.Host.Api.Exports;
-using Growr.Host.Api.Forwarding;
-using Growr.Host.Api.GraphiQL;
-using Growr.Host.Api.Imports;
-using Growr.Host.Api.Live;
-using Growr.Host.Api.OpenId;
-using Growr.Host.Api.Statements;
-using Growr.Host.Cli;
-using Growr.Host.Clustering;
-using Growr.Host.Node;
-using Growr.Host.Portals;
-using Growr.Host.Rails;
-using Growr.Host.Telemetry;
-using Growr.Host.UseCases;
-using Growr.Host.Ussd;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Imports;
+using Growr.Node.Clustering;
+using Growr.Node.Running;
+using Growr.Web.Api;
+using Growr.Web.Api.GraphiQL;
+using Growr.Web.Api.Live;
+using Growr.Web.Endpoints;
+using Growr.Web.Http.Forwarding;
+using Growr.Web.OpenId;
+using Growr.Web.Portals;
+using Growr.Web.Ussd;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
@@ -28,39 +24,31 @@ using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Http;
 
-/// <summary>The HTTP side of a node: people, sessions and the GraphQL API before its services. Ends before the node does.</summary>
+/// <summary>The services of a node behind its HTTP server. They end before the node does.</summary>
 internal sealed class ApiServer : IAsyncDisposable
 {
     private readonly WebApplication _app;
-    private readonly AccountServices _accounts;
-
-    private readonly LiveServices _live;
     private readonly HomeForwarder? _homes;
-    private readonly MemberDoor? _door;
+    private ClusterListener? _listener;
 
-    private ApiServer(WebApplication app, AccountServices accounts, LiveServices live, ApiMetrics metrics, string? setupCode, HomeForwarder? homes, MemberDoor? door) =>
-        (_app, _accounts, _live, Metrics, SetupCode, _homes, _door) = (app, accounts, live, metrics, setupCode, homes, door);
+    private ApiServer(WebApplication app, HomeForwarder? homes) => (_app, _homes) = (app, homes);
 
     /// <summary>Where GraphQL requests go.</summary>
-    public Uri Endpoint => new($"{_app.Services.GetRequiredService<IServer>().Features.GetRequiredFeature<IServerAddressesFeature>().Addresses.First()}{HttpFront.GraphQLPath}");
+    public Uri Endpoint => new(Pages, GraphQLEndpoint.Path);
 
     /// <summary>Where other members pass requests on to; null without a cluster.</summary>
-    public Uri? MemberAddress => _door?.Address;
-
-    public ApiMetrics Metrics { get; }
+    public Uri? MemberAddress => _listener?.Address;
 
     /// <summary>The same use cases, for clients in this process.</summary>
-    public required Gate Gate { get; init; }
+    public Gate Gate => field ??= _app.Services.Get<Gate>();
 
     /// <summary>For whoever becomes the node's first operator; null when there is one.</summary>
-    public string? SetupCode { get; }
-
-    internal PortalFront Portals { get; private init; } = null!;
+    public string? SetupCode { get; private set; }
 
     /// <summary>Where people open the portals.</summary>
-    public Uri Pages => new(Endpoint, "/");
+    public Uri Pages => field ??= AddressOf(_app.Services)!;
 
     /// <param name="node">Started with sessions; see <see cref="NodeSettings.Http"/>.</param>
     /// <param name="at">A loopback address; port 0 takes any free one.</param>
@@ -70,63 +58,68 @@ internal sealed class ApiServer : IAsyncDisposable
     public static async Task<ApiServer> StartAsync(GrowrNode node, IPEndPoint at, TextWriter log, MemberHttp? member = null)
     {
         var membersTls = member?.Tls is { } shown ? new MemberTls(shown, node.Settings.Clock, log) : null;
-        var accounts = await AccountServices.OpenAsync(node, log);
+        var offered = node.Settings.Find<HttpSettings>() ?? HttpSettings.Plain;
+        var tls = offered.Tls is { } files ? new RenewedCertificate(files, node.Settings.Clock, log) : null;
+        var builder = Listening(at, offered, tls);
         var homes = member is null ? null : new HomeForwarder(member, membersTls, log);
-        MemberDoor? door = null;
+        ApiServer? server = null;
+        builder.Services.AddRoutingCore().AddFeatures(node, log)
+            .AddSingleton(services => new OwnAddress(() => AddressOf(services)))
+            .AddSingleton(services => new HttpFront(services.Get<AddressLimit>(), services.Get<ApiMetrics>(), log, homes)
+            {
+                TakesClients = node.Settings.Has(MemberRoles.Gateway),
+            })
+            .AddSingleton<IHostedService>(new StartStep(
+                () => server!.JoinAsync(member, membersTls), () => server!.LeaveAsync()));
+        server = new ApiServer(builder.Build(), homes);
         try
         {
-            var (offered, metrics) = (node.Settings.HttpSettings, new ApiMetrics());
-            var live = new LiveServices(node);
-            var desks = new Desks(node, accounts, metrics, live.News, log);
-            var gate = new Gate(desks);
-            var callers = new CallerReader(accounts.Sessions, node.IsSuspended, new RequestLimit(offered.RequestsPerSecondOfUser, "You send too many requests. Wait a second."), node.Settings.PublicUrl)
-            {
-                IsDeleted = node.Tenancy.Deletions.Has,
-                WhyStopped = node.WhyStopped,
-                Gossip = node.Gossip,
-                Keys = desks.ApiKeys,
-            };
-            var schema = new GrowrSchema(gate);
-            var runner = new GraphQLRunner(schema, offered, metrics, log) { Quotas = node.Tenancy.Quotas };
-            var graphQL = new GraphQLEndpoint(runner, callers, new EventStreams(runner, callers, live.Sessions, live.Stopping));
-            var browsers = new BrowserDoor(callers, accounts.Logins, node.Settings.PublicUrl);
-            var portals = new PortalFront(gate, callers, browsers);
-            var front = new HttpFront(graphQL, browsers, new OpenIdEndpoint(desks.OpenId), new IssuerEndpoint(node),
-                new ExportEndpoint(callers, gate), new AddressLimit(offered.RequestsPerSecond),
-                offered.HasPage ? new GraphiQLPage() : null, metrics, log, new StatementEndpoint(gate, callers),
-                new ImportEndpoint(new MemberImport(node, accounts), new LoanImport(desks.Lending), gate, callers),
-                new HealthEndpoint(node.Readiness, log), homes)
-            {
-                TakesClients = node.Settings.Has(Actors.Common.MemberRoles.Gateway),
-                Portals = portals,
-                Rails = new RailEndpoint(node, desks.MobileMoney),
-                Ussd = new UssdEndpoint(node, accounts),
-                Replies = node.Settings.Delivery.Sms?.ReplySecret is { } secret ? new(gate, secret) : null,
-            };
-            node.Switchboard.Serve(gate, log);
-            var app = Build(at, offered, front, offered.Tls is { } files ? new RenewedCertificate(files, node.Settings.Clock, log) : null);
-            if (node.Homes is not null) await WarmUp.RunAsync(node.Actors, schema, accounts.Store);
-            if (member is not null) door = await MemberDoor.OpenAsync(member.At, membersTls, RequestSpan.OfMembers(front.HandlePassedOnAsync));
-            await app.StartAsync();
-            var setupCode = await accounts.Operators.AnyAsync() ? null : desks.Setup.Reveal();
-            desks.Webhooks.Start();
-            var server = new ApiServer(app, accounts, live, metrics, setupCode, homes, door)
-            {
-                Gate = gate,
-                Portals = portals,
-            };
-            desks.MobileMoney.Start(server.Pages);
-            desks.Texts.Start();
+            await server.ServeAsync(offered);
             return server;
         }
         catch
         {
-            if (door is not null) await door.DisposeAsync();
-            homes?.Dispose();
-            await accounts.DisposeAsync();
+            await server.DisposeAsync();
             throw;
         }
     }
+
+    private IReadOnlyList<HttpRoute> Routes =>
+        field ??= [.. Gate.Get<IEnumerable<IEndpoint>>().SelectMany(endpoint => endpoint.Routes)];
+
+    private async Task ServeAsync(HttpSettings offered)
+    {
+        if (offered.Proxies.Count > 0)
+        {
+            // As many in a row as are known.
+            var known = new ForwardedHeadersOptions { ForwardedHeaders = ForwardedHeaders.XForwardedFor, ForwardLimit = null };
+            known.KnownProxies.Clear();
+            known.KnownIPNetworks.Clear();
+            foreach (var proxy in offered.Proxies) known.KnownIPNetworks.Add(proxy);
+            _app.UseForwardedHeaders(known);
+        }
+        _app.Serve(Routes, Gate.Get<HttpFront>().ForClients);
+        await _app.StartAsync();
+        SetupCode = await Gate.Get<Operators>().AnyAsync() ? null : Gate.Get<SetupCode>().Reveal();
+    }
+
+    /// <summary>Prepares a member of a cluster, when the tables are ready and before it takes clients.</summary>
+    private async Task JoinAsync(MemberHttp? member, MemberTls? tls)
+    {
+        if (Gate.Node.Homes is not null)
+            await WarmUp.RunAsync(Gate.Node.Actors, Gate.Get<GrowrSchema>(), Gate.Get<AccountsStore>());
+        if (member is not null)
+            _listener = await ClusterListener.OpenAsync(member.At, tls, Routes, Gate.Get<HttpFront>());
+    }
+
+    private async Task LeaveAsync()
+    {
+        if (_listener is not null) await _listener.DisposeAsync();
+    }
+
+    private static Uri? AddressOf(IServiceProvider services) =>
+        services.Get<IServer>().Features.GetRequiredFeature<IServerAddressesFeature>().Addresses
+            .Select(address => new Uri(address)).FirstOrDefault();
 
     /// <summary>A plain connection would show passwords and tokens to everybody on the way.</summary>
     /// <exception cref="UserError">Not an address of this machine alone.</exception>
@@ -138,23 +131,16 @@ internal sealed class ApiServer : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        _live.Dispose();        // first: a stream that is open would hold the end up
+        // Open streams end first, because they would hold the end up.
         _homes?.EndStreams();
         await _app.StopAsync();
         await _app.DisposeAsync();
-        if (_door is not null) await _door.DisposeAsync();
         _homes?.Dispose();
-        await Gate.Desks.Webhooks.DisposeAsync();
-        await Gate.Desks.MobileMoney.DisposeAsync();
-        await Gate.Desks.Texts.DisposeAsync();
-        await _accounts.DisposeAsync();
-        Metrics.Dispose();
     }
 
-    private static WebApplication Build(IPEndPoint at, HttpSettings offered, HttpFront front, RenewedCertificate? tls)
+    private static WebApplicationBuilder Listening(IPEndPoint at, HttpSettings offered, RenewedCertificate? tls)
     {
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
-        builder.Services.AddSingleton<IHostLifetime, CommandLifetime>();
         builder.WebHost.UseKestrelCore().UseKestrelHttpsConfiguration().ConfigureKestrel(kestrel =>
         {
             kestrel.Listen(at, listen =>
@@ -171,17 +157,7 @@ internal sealed class ApiServer : IAsyncDisposable
             kestrel.Limits.RequestHeadersTimeout = offered.HeadWithin;
             kestrel.Limits.MinRequestBodyDataRate = kestrel.Limits.MinResponseDataRate = new MinDataRate(HttpSettings.BytesPerSecondMin, offered.SlowFor);
         });
-        var app = builder.Build();
-        if (offered.Proxies.Count > 0)
-        {
-            var known = new ForwardedHeadersOptions { ForwardedHeaders = ForwardedHeaders.XForwardedFor, ForwardLimit = null };      // as many in a row as are known
-            known.KnownProxies.Clear();
-            known.KnownIPNetworks.Clear();
-            foreach (var proxy in offered.Proxies) known.KnownIPNetworks.Add(proxy);
-            app.UseForwardedHeaders(known);
-        }
-        app.Run(RequestSpan.OfClients(front.HandleAsync));
-        return app;
+        return builder;
     }
 
     // Each costs some tens of kilobytes; a proxy in front needs far fewer.

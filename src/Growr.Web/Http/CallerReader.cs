@@ -2,11 +2,13 @@ using System.Net;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Sessions;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
-using Growr.Host.UseCases;
+using Growr.Features.Core;
+using Growr.Features.Integrations;
+using Growr.Node.Clustering;
+using Growr.Node.Running;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Http;
 
 /// <summary>
 /// Finds out who asks: the live session of the bearer token, or of a browser's cookie, or nobody in particular when
@@ -16,12 +18,12 @@ internal sealed class CallerReader(
     SessionGateway sessions, Func<TenantId, bool> isSuspended, RequestLimit users, string publicUrl)
 {
     /// <summary>In a cluster: investors and operators read organizations that live on other members.</summary>
-    public Clustering.MemberGossip? Gossip { get; init; }
+    public MemberGossip? Gossip { get; init; }
 
     /// <summary>Sessions of a deleted organization open nothing, also before they have ended.</summary>
     public Func<TenantId, bool> IsDeleted { get; init; } = _ => false;
 
-    /// <inheritdoc cref="Node.GrowrNode.WhyStopped"/>
+    /// <inheritdoc cref="GrowrNode.WhyStopped"/>
     public Func<TenantId, string?> WhyStopped { get; init; } = _ => null;
 
     /// <summary>Of programs of others.</summary>
@@ -32,11 +34,11 @@ internal sealed class CallerReader(
     public async Task<Caller> ReadAsync(HttpContext http)
     {
         var isBearer = http.Request.Headers.Authorization.Count > 0;
-        var shown = isBearer ? TokenOf(http.Request) : BrowserDoor.TokenOf(http.Request, publicUrl);
+        var shown = isBearer ? TokenOf(http.Request) : SessionEndpoint.TokenOf(http.Request, publicUrl);
         if (!isBearer && shown is null) return Completed(Caller.Public, http);
         if (await FindAsync(http, shown, isBearer) is { } caller) return await AdmitAsync(http, caller);
         if (isBearer) http.Response.Headers.WWWAuthenticate = "Bearer error=\"invalid_token\"";
-        else BrowserDoor.Forget(http);
+        else SessionEndpoint.Forget(http);
         throw new HttpProblem(StatusCodes.Status401Unauthorized, Codes.Unauthenticated,
             ApiKeyToken.Read(shown) is null
                 ? "This token is wrong or has expired. Refresh it, or sign in again."
@@ -48,7 +50,7 @@ internal sealed class CallerReader(
     /// changes nothing and forms have a token.
     /// </summary>
     public async Task<Caller> ReadCookieAsync(HttpContext http) =>
-        await FindAsync(http, BrowserDoor.ShownIn(http.Request), isBearer: false) is { } caller
+        await FindAsync(http, SessionEndpoint.ShownIn(http.Request), isBearer: false) is { } caller
             ? await AdmitAsync(http, caller)
             : Completed(Caller.Public, http);
 

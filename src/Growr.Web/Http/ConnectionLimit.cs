@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using Microsoft.AspNetCore.Connections;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Http;
 
 /// <summary>
 /// So many connections at once from one network, before a byte of them is read: one host alone cannot take all there are. This machine and known proxies stand for many clients

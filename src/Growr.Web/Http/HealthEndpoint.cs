@@ -1,27 +1,27 @@
-using Growr.Host.Node;
-using Growr.Host.Telemetry;
+using Growr.Node.Running;
+using Growr.Node.Telemetry;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Http;
 
 /// <summary>
 /// Tells whoever runs the node whether it must be restarted (live) and whether it can take requests (ready). A database
 /// that is away makes it unready and not dead: a restart would not bring the database back.
 /// </summary>
-internal sealed class HealthEndpoint(Readiness readiness, TextWriter log)
+internal sealed class HealthEndpoint(Readiness readiness, TextWriter log) : IEndpoint
 {
     private string? _told;
 
-    public async Task<bool> TryHandleAsync(HttpContext http)
-    {
-        if (http.Request.Path == "/health/live")
-            await http.Response.WriteAsync("alive\n");
-        else if (http.Request.Path == "/health/ready")
-            await TellReadyAsync(http);
-        else
-            return false;
-        return true;
-    }
+    // A flood must not look like a node that has to be restarted, so the first two are not counted.
+    public IEnumerable<HttpRoute> Routes =>
+    [
+        OfAnyMember("/health/live", http => http.Response.WriteAsync("alive\n")) with { IsCounted = HttpRoute.Never },
+        OfAnyMember("/health/ready", TellReadyAsync) with { IsCounted = HttpRoute.Never },
+        OfAnyMember("/health", http => http.Response.WriteAsync("ok\n")),
+    ];
+
+    private static HttpRoute OfAnyMember(string path, RequestDelegate answer) =>
+        new(path, answer) { AnsweredBy = AnsweredBy.AnyMember };
 
     private async Task TellReadyAsync(HttpContext http)
     {

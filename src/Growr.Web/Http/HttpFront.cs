@@ -1,66 +1,53 @@
 using Akka.Actor;
 using Growr.Actors.Common;
-using Growr.Host.Accounts;
-using Growr.Host.Api.Credentials;
-using Growr.Host.Api.Exports;
-using Growr.Host.Api.Forwarding;
-using Growr.Host.Api.GraphiQL;
-using Growr.Host.Api.Imports;
-using Growr.Host.Api.OpenId;
-using Growr.Host.Api.Statements;
-using Growr.Host.Portals;
-using Growr.Host.Rails;
-using Growr.Host.Telemetry;
-using Growr.Host.Texts;
-using Growr.Host.UseCases;
-using Growr.Host.Ussd;
+using Growr.Features.Core;
+using Growr.Node.Running;
+using Growr.Node.Storage;
+using Growr.Node.Telemetry;
+using Growr.Web.Api;
+using Growr.Web.Api.GraphiQL;
+using Growr.Web.Endpoints;
+using Growr.Web.Http.Forwarding;
+using Growr.Web.OpenId;
+using Growr.Web.Portals;
+using Growr.Web.Ussd;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Http;
 
-/// <summary>Every request comes by here: it gets an id, its answer gets the headers that protect browsers, and what is no place is told so.</summary>
-internal sealed class HttpFront(GraphQLEndpoint graphQL, BrowserDoor browsers, OpenIdEndpoint openId, IssuerEndpoint issuers, ExportEndpoint exports, AddressLimit addresses, GraphiQLPage? page, ApiMetrics metrics, TextWriter log, StatementEndpoint? statements = null,
-    ImportEndpoint? imports = null, HealthEndpoint? health = null, HomeForwarder? homes = null)
+/// <summary>
+/// Every request comes by here once its route is known. It gets an ID, is counted and perhaps passed on to another
+/// member, and its answer gets the headers that protect browsers.
+/// </summary>
+internal sealed class HttpFront(AddressLimit addresses, ApiMetrics metrics, TextWriter log, HomeForwarder? homes = null)
 {
-    public const string GraphQLPath = "/graphql";
-
     /// <summary>False for a member without the role gateway.</summary>
     public bool TakesClients { get; init; } = true;
 
-    public PortalFront? Portals { get; init; }
-    public RailEndpoint? Rails { get; init; }
-    public UssdEndpoint? Ussd { get; init; }
-    public ReplyEndpoint? Replies { get; init; }
-
     /// <summary>Answers a client, or has it answered by the home of the organization it asks for.</summary>
-    public Task HandleAsync(HttpContext http) => AnswerAsync(http, RequestSpan.TraceId ?? Ids.NewRandom(), async () =>
-    {
-        // Before requests are counted: a flood must not look like a node that has to be restarted.
-        if (health is not null && await health.TryHandleAsync(http)) return true;
-        if (!TakesClients && http.Request.Path != "/health")
-            throw new HttpProblem(StatusCodes.Status421MisdirectedRequest, Codes.NotFound,
-                "This member does not serve clients. Send the request to a member with the role gateway.");
-        // A village behind one address shares its limit, and a first visit takes three files.
-        if (await PortalFiles.TryServeAsync(http)) return true;
-        // Gateways and providers stand for many people, and have shown a secret.
-        if (Ussd is not null && await Ussd.TryHandleAsync(http)) return true;
-        if (Replies is not null && await Replies.TryHandleAsync(http)) return true;
-        if (Rails is null || await Rails.FindAsync(http) is null) addresses.Take(http);
-        if (page is not null && await page.TryServeAsync(http)) return true;
-        return homes is not null && await PassOnAsync(http, homes);
-    });
+    public Task ForClients(HttpContext http, RequestDelegate answer) => RequestSpan.OfClient(http, () =>
+        AnswerAsync(http, LogLine.CurrentTraceId ?? Ids.NewRandom(), async route =>
+        {
+            if (!TakesClients && route.AnsweredBy != AnsweredBy.AnyMember)
+                throw new HttpProblem(StatusCodes.Status421MisdirectedRequest, Codes.NotFound,
+                    "This member does not serve clients. Send the request to a member with the role gateway.");
+            if (await route.IsCounted(http)) addresses.Take(http);
+            if (homes is null || route.AnsweredBy != AnsweredBy.Home || !await PassOnAsync(http, route, homes))
+                await answer(http);
+        }));
 
     /// <summary>Answers a client of another member, which has counted the request and passed it on.</summary>
-    public Task HandlePassedOnAsync(HttpContext http) => AnswerAsync(http, TakenIn.Read(http), async () =>
-    {
-        await homes!.RequireHereAsync(http);
-        return false;
-    });
+    public Task ForMembers(HttpContext http, RequestDelegate answer) => RequestSpan.OfMember(http, () =>
+        AnswerAsync(http, TakenIn.Read(http), async _ =>
+        {
+            await homes!.RequireHereAsync(http);
+            await answer(http);
+        }));
 
     /// <param name="http">The request.</param>
     /// <param name="traceId">Names it in the answer and in the log.</param>
-    /// <param name="begin">Says whether that was already the whole answer.</param>
-    private async Task AnswerAsync(HttpContext http, string traceId, Func<Task<bool>> begin)
+    /// <param name="answer">Writes the answer.</param>
+    private async Task AnswerAsync(HttpContext http, string traceId, Func<HttpRoute, Task> answer)
     {
         http.TraceIdentifier = traceId;
         var headers = http.Response.Headers;
@@ -75,18 +62,8 @@ internal sealed class HttpFront(GraphQLEndpoint graphQL, BrowserDoor browsers, O
         try
         {
             // Before anything is refused: without this a browser keeps the refusal from its page.
-            if (OpenIdEndpoint.TryWelcome(http)) return;
-            if (await begin()) return;
-            if (http.Request.Path == GraphQLPath) await graphQL.HandleAsync(http);
-            else if (http.Request.Path == BrowserDoor.Path) await browsers.HandleAsync(http);
-            else if (statements is not null && http.Request.Path == StatementEndpoint.Path) await statements.HandleAsync(http);
-            else if (http.Request.Path == "/health") await http.Response.WriteAsync("ok\n");
-            else if (Rails is not null && await Rails.FindAsync(http) is { } rail) await Rails.HandleAsync(http, rail);
-            else if (!await openId.TryHandleAsync(http) && !await issuers.TryServeAsync(http)
-                && !await exports.TryHandleAsync(http) && !(imports is not null && await imports.TryHandleAsync(http))
-                && !(Portals is not null && await Portals.TryHandleAsync(http)))
-                throw new HttpProblem(StatusCodes.Status404NotFound,
-                Codes.NotFound, $"There is nothing at this address. The API is at {GraphQLPath}.");
+            var route = HttpRoute.Of(http);
+            if (!route.IsForEverySite || !TryWelcome(http)) await answer(route);
         }
         catch (HttpProblem problem) { await TellAsync(http, problem); }
         catch (RefusedError refused) { await TellAsync(http, HttpProblem.Of(refused.Refusal)); }
@@ -111,15 +88,30 @@ internal sealed class HttpFront(GraphQLEndpoint graphQL, BrowserDoor browsers, O
         }
     }
 
-    private async Task<bool> PassOnAsync(HttpContext http, HomeForwarder to)
+    private static async Task<bool> PassOnAsync(HttpContext http, HttpRoute route, HomeForwarder to)
     {
         try { return await to.TryAsync(http); }
         catch (AskTimeoutException)
         {
-            if (!GraphQLEndpoint.IsForOneResult(http.Request)) throw;
-            await graphQL.TellTooLateAsync(http);
+            if (route.TryTellTooLate is not { } tell || !await tell(http)) throw;
             return true;
         }
+    }
+
+    /// <summary>Lets pages of every site read the answer, also a refusal.</summary>
+    /// <returns>True when a browser asked only whether a page may ask: it has its answer.</returns>
+    private static bool TryWelcome(HttpContext http)
+    {
+        var headers = http.Response.Headers;
+        headers.AccessControlAllowOrigin = "*";
+        headers.AccessControlExposeHeaders = "Retry-After";
+        headers["Cross-Origin-Resource-Policy"] = "cross-origin";
+        if (!HttpMethods.IsOptions(http.Request.Method)) return false;
+        headers.AccessControlAllowMethods = "GET, POST";
+        headers.AccessControlAllowHeaders = "Authorization, Content-Type";
+        headers.AccessControlMaxAge = "7200";       // the most that Chromium takes
+        http.Response.StatusCode = StatusCodes.Status204NoContent;
+        return true;
     }
 
     private Task TellAsync(HttpContext http, HttpProblem problem)

@@ -1,11 +1,11 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
-using Growr.Host.UseCases;
+using Growr.Features.Core;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.WebUtilities;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Http;
 
 /// <summary>An error of a request as such, before any field was asked for: application/problem+json.</summary>
 internal sealed class HttpProblem(int status, string code, string message) : Exception(message), INotBegun
@@ -18,6 +18,9 @@ internal sealed class HttpProblem(int status, string code, string message) : Exc
     public string? Field { get; init; }
 
     /// <summary>A refusal of the same as an answer to a plain request.</summary>
+    public static HttpProblem NothingHere => new(StatusCodes.Status404NotFound, Codes.NotFound,
+        $"There is nothing at this address. The API is at {GraphQLEndpoint.Path}.");
+
     public static HttpProblem Of(Refusal refusal) => new(refusal.Code switch
     {
         Codes.Unauthenticated => StatusCodes.Status401Unauthorized,

@@ -2,9 +2,10 @@ using System.Net;
 using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Growr.Host.Cli;
+using Growr.Node.Running;
+using Growr.Web.Api;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Http;
 
 /// <summary>How the API is offered.</summary>
 /// <param name="Tls">Null for plain connections, which only this machine and <see cref="Proxies"/> can make.</param>
@@ -44,26 +45,4 @@ public sealed record HttpSettings(TlsFiles? Tls, int RequestsPerSecond)
 
     /// <summary>The only documents that are run; null for any.</summary>
     public KnownDocuments? Documents { get; init; }
-}
-
-/// <summary>A certificate with its chain, and its key, as files in PEM.</summary>
-public sealed record TlsFiles(string Certificate, string Key)
-{
-    /// <exception cref="UserError">A file is missing or holds no certificate, or the key is another's.</exception>
-    internal SslStreamCertificateContext Read()
-    {
-        try
-        {
-            var chain = new X509Certificate2Collection();
-            chain.ImportFromPemFile(Certificate);
-            using var read = X509Certificate2.CreateFromPemFile(Certificate, Key);
-            // TLS of Windows takes no key that is in the memory of this process alone, as one read from PEM is.
-            return SslStreamCertificateContext.Create(X509CertificateLoader.LoadPkcs12(read.Export(X509ContentType.Pkcs12), null), chain);
-        }
-        catch (Exception wrong) when (wrong is CryptographicException or IOException or UnauthorizedAccessException or ArgumentException)
-        {
-            throw new UserError($"{Certificate} and {Key} cannot be read, or are not a certificate and its private key "
-                + "in PEM.");
-        }
-    }
 }

@@ -1,8 +1,8 @@
 using System.Net;
-using Growr.Host.Cli;
+using Growr.Node.Running;
 using Microsoft.AspNetCore.Connections;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Http;
 
 /// <summary>Proxies in front of this node, by their addresses or by the network in which containers get one.</summary>
 internal static class KnownProxies

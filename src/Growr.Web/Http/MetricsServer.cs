@@ -1,5 +1,5 @@
-using Growr.Host.Api;
-using Growr.Host.Telemetry;
+using Growr.Node.Running;
+using Growr.Node.Telemetry;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
@@ -11,7 +11,7 @@ using Microsoft.Extensions.Hosting;
 using OpenTelemetry;
 using OpenTelemetry.Metrics;
 
-namespace Growr.Host.Node;
+namespace Growr.Web.Http;
 
 /// <summary>The figures of this process as Prometheus reads them, at a place of their own: who may see them is not who may use the API.</summary>
 internal sealed class MetricsServer : IAsyncDisposable

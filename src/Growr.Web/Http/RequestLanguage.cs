@@ -1,8 +1,8 @@
-using Growr.Host.Wording;
+using Growr.Features.Core.Wording;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Net.Http.Headers;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Http;
 
 /// <summary>The language of a request's refusals: the one it asks for, else that of its account, else English.
 /// </summary>

@@ -1,8 +1,8 @@
 using Growr.Actors.Common;
-using Growr.Host.UseCases;
+using Growr.Features.Core;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Http;
 
 /// <summary>A <see cref="RateLimit"/> that refuses by HTTP.</summary>
 /// <param name="requestsPerSecond">0 for no limit.</param>

@@ -1,10 +1,11 @@
 using Growr.Actors.Common;
-using Growr.Host.UseCases;
+using Growr.Features.Core;
+using Growr.Node.Running;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.WebUtilities;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Http;
 
 /// <summary>
 /// A file that a client sends as the body, or as the one file of a form. It waits in a temporary one that is deleted

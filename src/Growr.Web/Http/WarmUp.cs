@@ -1,10 +1,12 @@
 using Akka.Actor;
 using Growr.Actors.Common;
-using Growr.Host.Accounts;
-using Growr.Host.Api;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
+using Growr.Web.Api;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Web.Http;
 
 /// <summary>
 /// What a single node sets up at its first use, a member does before it is ready. Its first use is a take-over, and the

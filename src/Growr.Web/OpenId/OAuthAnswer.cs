@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text.Json;
-using Growr.Host.UseCases.OpenId;
+using Growr.Features.OpenId;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Api.OpenId;
+namespace Growr.Web.OpenId;
 
 internal static class OAuthAnswer
 {

@@ -3,12 +3,12 @@ using System.Text;
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.OpenId;
-using Growr.Host.UseCases.OpenId;
+using Growr.Features.OpenId;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.WebUtilities;
 using Microsoft.Net.Http.Headers;
 
-namespace Growr.Host.Api.OpenId;
+namespace Growr.Web.OpenId;
 
 /// <summary>Reads what wallets send: forms in which each field stands once, and JSON objects. A field without a value counts as left out (RFC 6749, 3.2).</summary>
 internal static class OpenIdBody

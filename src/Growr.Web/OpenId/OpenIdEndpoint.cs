@@ -3,105 +3,93 @@ using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Identity.OpenId;
-using Growr.Host.UseCases.OpenId;
+using Growr.Features.OpenId;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Api.OpenId;
+namespace Growr.Web.OpenId;
 
 /// <summary>The places foreign wallets come to, those in browsers, too: no cookie counts here, so pages of every site may ask. Errors here have the form of OAuth, as the specifications of these places ask.</summary>
-internal sealed class OpenIdEndpoint(OpenIdDesks desks)
+internal sealed class OpenIdEndpoint(OpenIdDesks desks) : IEndpoint
 {
-    /// <summary>Lets pages of every site read what its places answer, refusals, too.</summary>
-    /// <returns>True when a browser asked only whether a page may ask: it has its answer.</returns>
-    public static bool TryWelcome(HttpContext http)
-    {
-        if (PlaceOf(http) is null) return false;
-        var headers = http.Response.Headers;
-        headers.AccessControlAllowOrigin = "*";
-        headers.AccessControlExposeHeaders = "Retry-After";
-        headers["Cross-Origin-Resource-Policy"] = "cross-origin";
-        if (!HttpMethods.IsOptions(http.Request.Method)) return false;
-        headers.AccessControlAllowMethods = "GET, POST";
-        headers.AccessControlAllowHeaders = "Authorization, Content-Type";
-        headers.AccessControlMaxAge = "7200";       // the most that Chromium takes
-        http.Response.StatusCode = StatusCodes.Status204NoContent;
-        return true;
-    }
+    public IEnumerable<HttpRoute> Routes =>
+    [
+        Get("/openid4vp/{tenant}/{id}/request", RequestAsync),
+        Post("/openid4vp/{tenant}/{id}/response", AnswerAsync),
+        Get("/openid4vci/{tenant}/offers/{offer}",
+            http => JsonAsync(http, desks.Issuance.OfferOf(TenantOf(http), http.Value("offer")))),
+        Post("/openid4vci/{tenant}/token", async http =>
+            await JsonAsync(http, desks.Issuance.Token(TenantOf(http), await OpenIdBody.FormAsync(http.Request)))),
+        Post("/openid4vci/{tenant}/nonce", http => JsonAsync(http, desks.Issuance.Nonce())),
+        Post("/openid4vci/{tenant}/credential", http => IssueAsync(http, TenantOf(http))),
+        WellKnown("openid-credential-issuer", AsIssuerAsync),
+        WellKnown("oauth-authorization-server", AsServerAsync),
+        // Wallets that are older than the final specification look here.
+        Get("/openid4vci/{tenant}/.well-known/openid-credential-issuer", AsIssuerAsync),
+        Get("/openid4vci/{tenant}/.well-known/oauth-authorization-server", AsServerAsync),
+        Get("/openid4vci/{tenant}/.well-known/openid-configuration", AsServerAsync),
+        // A wallet in a browser can read that there is nothing.
+        .. from start in Starts
+           select HttpRoute.Nothing with { Pattern = $"{start}/{{*rest}}", IsForEverySite = true },
+    ];
 
-    /// <summary>Answers what is asked of one of its places.</summary>
-    /// <returns>False when it is none of them; then nothing was done.</returns>
-    public async Task<bool> TryHandleAsync(HttpContext http)
+    private static readonly string[] Starts =
+    [
+        "/openid4vp", "/openid4vci", "/.well-known/openid-credential-issuer", "/.well-known/oauth-authorization-server",
+    ];
+
+    // The public URL may have a path, which these addresses have in their middle.
+    private static HttpRoute WellKnown(string name, RequestDelegate answer) =>
+        Get($"/.well-known/{name}/{{*path}}", answer) with
+        {
+            When = (_, value) => value("path").Split('/') is [.., "openid4vci", _],
+            IsPreferred = true,
+            Organization = http => http.Value("path").Split('/')[^1],
+        };
+
+    private static HttpRoute Get(string pattern, RequestDelegate answer) => Route(HttpMethods.Get, pattern, answer);
+
+    private static HttpRoute Post(string pattern, RequestDelegate answer) => Route(HttpMethods.Post, pattern, answer);
+
+    private static HttpRoute Route(string method, string pattern, RequestDelegate answer) =>
+        new(pattern, http => InFormOfOAuthAsync(http, method, answer))
+        {
+            IsForEverySite = true,
+            Name = pattern[..pattern.IndexOf('/', 1)],
+        };
+
+    private static async Task InFormOfOAuthAsync(HttpContext http, string method, RequestDelegate answer)
     {
-        if (PlaceOf(http) is not { } place) return false;
         try
         {
-            switch (place)
-            {
-                case ["", "openid4vp", var tenant, var id, "request"]:
-                    Require(http, HttpMethods.Get);
-                    http.Response.ContentType = WalletRequest.MediaType;
-                    await http.Response.WriteAsync(await desks.Wallets.RequestAsync(IdOf(tenant, id)), http.RequestAborted);
-                    return true;
-                case ["", "openid4vp", var tenant, var id, "response"]:
-                    Require(http, HttpMethods.Post);
-                    var request = IdOf(tenant, id);
-                    if (!WalletAnswer.TryParse(await OpenIdBody.FormAsync(http.Request), out var answer, out var fault)) throw OAuthProblem.BadRequest(fault);
-                    await desks.Wallets.AnswerAsync(request, answer);
-                    await JsonAsync(http, new { });
-                    return true;
-                // The public URL may have a path, which these places have in their middle.
-                case ["", ".well-known", "openid-credential-issuer", .., "openid4vci", var tenant]:
-                    Require(http, HttpMethods.Get);
-                    await JsonAsync(http, desks.Issuance.MetadataOf(TenantOf(tenant)).AsIssuer());
-                    return true;
-                case ["", ".well-known", "oauth-authorization-server", .., "openid4vci", var tenant]:
-                    Require(http, HttpMethods.Get);
-                    await JsonAsync(http, desks.Issuance.MetadataOf(TenantOf(tenant)).AsAuthorizationServer());
-                    return true;
-                case ["", "openid4vci", var tenant, "offers", var offer]:
-                    Require(http, HttpMethods.Get);
-                    await JsonAsync(http, desks.Issuance.OfferOf(TenantOf(tenant), offer));
-                    return true;
-                case ["", "openid4vci", var tenant, "token"]:
-                    Require(http, HttpMethods.Post);
-                    await JsonAsync(http, desks.Issuance.Token(TenantOf(tenant), await OpenIdBody.FormAsync(http.Request)));
-                    return true;
-                case ["", "openid4vci", _, "nonce"]:
-                    Require(http, HttpMethods.Post);
-                    await JsonAsync(http, desks.Issuance.Nonce());
-                    return true;
-                case ["", "openid4vci", var tenant, "credential"]:
-                    Require(http, HttpMethods.Post);
-                    await IssueAsync(http, TenantOf(tenant));
-                    return true;
-                default:
-                    return false;
-            }
+            Require(http, method);
+            await answer(http);
         }
         catch (OAuthProblem problem) when (!http.Response.HasStarted)
         {
             await problem.WriteAsync(http);
-            return true;
         }
     }
 
-    /// <summary>The organization that one of its places belongs to; null for other places.</summary>
-    public static string? OwnerOf(HttpContext http) => PlaceOf(http) switch
+    private async Task RequestAsync(HttpContext http)
     {
-        ["", ".well-known", .., "openid4vci", var tenant] => tenant,
-        ["", "openid4vp" or "openid4vci", var tenant, ..] => tenant,
-        _ => null,
-    };
+        http.Response.ContentType = WalletRequest.MediaType;
+        await http.Response.WriteAsync(await desks.Wallets.RequestAsync(IdOf(http)), http.RequestAborted);
+    }
 
-    /// <summary>The parts of a path that may be one of its places; null for others.</summary>
-    private static string[]? PlaceOf(HttpContext http) => http.Request.Path.Value?.Split('/') switch
+    private async Task AnswerAsync(HttpContext http)
     {
-        // Where wallets look that are older than the specification's last word.
-        ["", "openid4vci", var tenant, ".well-known", "openid-credential-issuer"] => ["", ".well-known", "openid-credential-issuer", "openid4vci", tenant],
-        ["", "openid4vci", var tenant, ".well-known", "oauth-authorization-server" or "openid-configuration"] => ["", ".well-known", "oauth-authorization-server", "openid4vci", tenant],
-        (["", "openid4vp" or "openid4vci", ..] or ["", ".well-known", "openid-credential-issuer" or "oauth-authorization-server", ..]) and var place => place,
-        _ => null,
-    };
+        var request = IdOf(http);
+        if (!WalletAnswer.TryParse(await OpenIdBody.FormAsync(http.Request), out var answer, out var fault))
+            throw OAuthProblem.BadRequest(fault);
+        await desks.Wallets.AnswerAsync(request, answer);
+        await JsonAsync(http, new { });
+    }
+
+    private Task AsIssuerAsync(HttpContext http) =>
+        JsonAsync(http, desks.Issuance.MetadataOf(TenantOf(http)).AsIssuer());
+
+    private Task AsServerAsync(HttpContext http) =>
+        JsonAsync(http, desks.Issuance.MetadataOf(TenantOf(http)).AsAuthorizationServer());
 
     // Who asks is looked at before the body is.
     private async Task IssueAsync(HttpContext http, TenantId tenant)
@@ -111,10 +99,13 @@ internal sealed class OpenIdEndpoint(OpenIdDesks desks)
         await JsonAsync(http, await desks.Issuance.IssueAsync(tenant, token, await OpenIdBody.JsonAsync(http.Request, "invalid_credential_request")));
     }
 
-    private static TenantId TenantOf(string tenant) => Ids.IsValid(tenant) ? new TenantId(tenant) : throw OAuthProblem.NotFound("There is no such issuer.");
+    private static TenantId TenantOf(HttpContext http) =>
+        HttpRoute.Of(http).Organization(http) is { } tenant && Ids.IsValid(tenant)
+            ? new TenantId(tenant)
+            : throw OAuthProblem.NotFound("There is no such issuer.");
 
-    private static EntityId IdOf(string tenant, string id) => Ids.IsValid(tenant) && Ids.IsValid(id)
-        ? PresentationGateway.IdOf(new TenantId(tenant), id)
+    private static EntityId IdOf(HttpContext http) => Ids.IsValid(http.Value("tenant")) && Ids.IsValid(http.Value("id"))
+        ? PresentationGateway.IdOf(new TenantId(http.Value("tenant")), http.Value("id"))
         : throw OAuthProblem.NotFound("There is no such request, or it has expired.");
 
     private static void Require(HttpContext http, string method)

@@ -1,10 +1,10 @@
 using System.Text.Json;
 using Growr.Actors.Common;
-using Growr.Host.Api.Exports;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Exports;
+using Growr.Features.Loans;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Portals;
+namespace Growr.Web.Portals;
 
 /// <summary>A file that a page answers with.</summary>
 /// <param name="Name">Made by the page, never of what somebody typed.</param>

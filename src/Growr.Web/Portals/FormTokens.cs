@@ -1,10 +1,10 @@
 using System.Security.Cryptography;
 using System.Text;
 using Growr.Actors.Common;
-using Growr.Host.Accounts;
+using Growr.Features.Core;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Portals;
+namespace Growr.Web.Portals;
 
 /// <summary>
 /// The hidden field of every form: a new command ID, so that a form sent twice is done once, signed for one browser and

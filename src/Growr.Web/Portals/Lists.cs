@@ -1,10 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Accounts;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
 
-namespace Growr.Host.Portals;
+namespace Growr.Web.Portals;
 
 /// <summary>Reads the pages of the lists that use cases answer with.</summary>
 internal static class Lists

@@ -1,8 +1,8 @@
-using Growr.Host.Api;
-using Growr.Host.Wording;
+using Growr.Features.Core.Wording;
+using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Portals;
+namespace Growr.Web.Portals;
 
 /// <summary>What a reader chooses by a link, and this browser then keeps: the language and the size of the text.
 /// </summary>

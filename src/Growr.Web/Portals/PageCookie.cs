@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Portals;
+namespace Growr.Web.Portals;
 
 /// <summary>The cookies of the pages themselves. Unlike a session's, they come with a link from another site.</summary>
 internal static class PageCookie

@@ -1,6 +1,6 @@
 using Growr.Actors.Tenancy;
 
-namespace Growr.Host.Portals;
+namespace Growr.Web.Portals;
 
 /// <summary>The navigation: the places that the table of rights opens to a person.</summary>
 internal static class Places

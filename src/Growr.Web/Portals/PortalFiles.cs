@@ -2,13 +2,13 @@ using System.Collections.Frozen;
 using System.Security.Cryptography;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Portals;
+namespace Growr.Web.Portals;
 
 /// <summary>The style sheet, scripts and picture of the portals. Browsers keep them until their content changes.
 /// </summary>
 internal static class PortalFiles
 {
-    private static readonly FrozenDictionary<string, Asset> All = new Dictionary<string, string>
+    private static readonly FrozenDictionary<string, Lazy<Asset>> All = new Dictionary<string, string>
     {
         ["growr.css"] = "text/css; charset=utf-8",
         ["growr.js"] = "text/javascript; charset=utf-8",
@@ -16,22 +16,27 @@ internal static class PortalFiles
         ["count.js"] = "text/javascript; charset=utf-8",
         ["offline.js"] = "text/javascript; charset=utf-8",
         ["leaf.svg"] = "image/svg+xml",
-    }.ToFrozenDictionary(file => $"/{file.Key}", file => Read(file.Key, file.Value));
+    }.ToFrozenDictionary(file => $"/{file.Key}", file => new Lazy<Asset>(() => Read(file.Key, file.Value)));
 
-    public static string AddressOf(string name) => $"{name}?{All[$"/{name}"].Version}";
+    public static string AddressOf(string name) => $"{name}?{All[$"/{name}"].Value.Version}";
 
-    /// <returns>False for a request that is not for one of them.</returns>
-    public static async Task<bool> TryServeAsync(HttpContext http)
+    public static IEnumerable<HttpRoute> Routes =>
+        All.Select(file => new HttpRoute(file.Key, http => ServeAsync(http, file.Value.Value))
+        {
+            When = (http, _) => HttpMethods.IsGet(http.Request.Method),
+            AnsweredBy = AnsweredBy.Gateway,
+            // A village behind one address shares its limit, and a first visit takes three files.
+            IsCounted = HttpRoute.Never,
+        });
+
+    private static async Task ServeAsync(HttpContext http, Asset file)
     {
-        if (!HttpMethods.IsGet(http.Request.Method) || !All.TryGetValue(http.Request.Path.Value ?? "", out var file))
-            return false;
         // During an upgrade a member may be asked for the file of another release.
         http.Response.Headers.CacheControl =
             http.Request.QueryString.Value == $"?{file.Version}" ? "public, max-age=31536000, immutable" : "no-cache";
         // A service worker runs under the policy of its own file.
         http.Response.Headers.ContentSecurityPolicy = "default-src 'none'; connect-src 'self'";
         await Compressed.WriteAsync(http, file.MediaType, file.Content, file.Packed);
-        return true;
     }
 
     private static Asset Read(string name, string mediaType)

@@ -1,43 +1,49 @@
 using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Unicode;
-using Growr.Host.Api;
-using Growr.Host.Api.Tenancy;
-using Growr.Host.Portals.Access;
-using Growr.Host.UseCases;
+using Growr.Features.Core;
+using Growr.Features.Tenancy;
+using Growr.Web.Http;
+using Growr.Web.Portals.Access;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Web;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging.Abstractions;
 
-namespace Growr.Host.Portals;
+namespace Growr.Web.Portals;
 
 /// <summary>
 /// Answers requests for pages. A page is a component with a <c>@page</c>; it asks the gate as the person who looks at
 /// it. Forms post to their own page, and what they did is followed by a redirect.
 /// </summary>
-internal sealed class PortalFront(Gate gate, CallerReader callers, BrowserDoor browsers)
+internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoint browsers) : IEndpoint
 {
-    private readonly FormTokens _tokens = new(gate.Desks.Accounts.Keys);
+    private readonly FormTokens _tokens = new(gate.Get<AccountKeys>());
 
     /// <summary>Null on every real node.</summary>
     public ReadyAccounts? Demo { get; set; }
 
-    /// <returns>False for a request that is not for a page.</returns>
-    public async Task<bool> TryHandleAsync(HttpContext http)
+    public IEnumerable<HttpRoute> Routes => PortalFiles.Routes.Concat(
+        PortalRoute.In(gate.Node.Features).Select(page => new HttpRoute(page.Template, http => HandleAsync(http, page))
+        {
+            When = (http, value) => IsForPages(http.Request.Method) && page.Values.Select(value).All(Ids.IsValid),
+            Organization = _ => null,
+            IgnoresBearer = true,
+        }));
+
+    private static bool IsForPages(string method) =>
+        HttpMethods.IsGet(method) || HttpMethods.IsHead(method) || HttpMethods.IsPost(method);
+
+    private async Task HandleAsync(HttpContext http, PortalRoute route)
     {
-        var (method, isPost) = (http.Request.Method, HttpMethods.IsPost(http.Request.Method));
-        if (!(isPost || HttpMethods.IsGet(method) || HttpMethods.IsHead(method))
-            || PortalRoutes.Find(http.Request.Path) is not { } route)
-            return false;
         var caller = await callers.ReadCookieAsync(http);
         if (!caller.IsSignedIn && !route.IsOpen)
         {
             browsers.SendToRenewal(http);
-            return true;
+            return;
         }
         var visit = new Visit(gate, browsers, http, caller, _tokens) { Demo = Demo };
-        var html = await RenderAsync(visit, route, isPost);
+        var html = await RenderAsync(visit, route, http);
         http.Response.Headers.ContentSecurityPolicy = Policy;
         if (visit.GoesTo is { } next)
             (http.Response.StatusCode, http.Response.Headers.Location) = (StatusCodes.Status303SeeOther, next);
@@ -49,20 +55,20 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, BrowserDoor b
             http.Response.StatusCode = visit.Status;
             await Compressed.WriteAsync(http, "text/html; charset=utf-8", Encoding.UTF8.GetBytes(page));
         }
-        return true;
     }
 
-    private async Task<string> RenderAsync(Visit visit, PortalRoute route, bool isPost)
+    private async Task<string> RenderAsync(Visit visit, PortalRoute route, HttpContext http)
     {
+        var values = route.Values.ToDictionary(name => name, name => (object?)http.Value(name));
         try
         {
-            using var turn = await gate.Desks.Node.Tenancy.Quotas.AdmitAsync(visit.Caller, route.IsEssential,
+            using var turn = await gate.Node.Tenancy.Quotas.AdmitAsync(visit.Caller, route.IsEssential,
                 visit.Stop);
-            await visit.BeginAsync(isPost, route.TakesFile && Places.IsOffice(visit));
+            await visit.BeginAsync(HttpMethods.IsPost(http.Request.Method), route.TakesFile && Places.IsOffice(visit));
             if (visit.Caller.IsLimited && !route.IsOpen && route.Page != typeof(SecondFactor)
                 && route.Page != typeof(SignOut))
                 visit.GoTo("me/authenticator");
-            return visit.GoesTo is null ? await RenderAsync(visit, route.Page, route.Values) : "";
+            return visit.GoesTo is null ? await RenderAsync(visit, route.Page, values) : "";
         }
         catch (Exception fault) when (visit.RefusalOf(fault) is { } refusal)
         {

@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Components;
 
-namespace Growr.Host.Portals;
+namespace Growr.Web.Portals;
 
 /// <summary>
 /// A page does what its form says, loads what it shows, and is drawn once. A form that was refused comes back as it was

@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Components;
 
-namespace Growr.Host.Portals;
+namespace Growr.Web.Portals;
 
 /// <summary>What pages are made of. Components must be public, so they get what is internal by injection.</summary>
 public abstract class PortalPart : ComponentBase

@@ -1,7 +1,6 @@
-using Growr.Host.Accounts;
-using Growr.Host.UseCases.Accounts;
+using Growr.Features.Accounts;
 
-namespace Growr.Host.Portals;
+namespace Growr.Web.Portals;
 
 /// <summary>The invented people of the demo, whom a visitor becomes with one click.</summary>
 /// <param name="People">Who they are.</param>

@@ -1,9 +1,10 @@
 using System.Globalization;
 using Growr.Actors.Common;
-using Growr.Host.UseCases;
+using Growr.Features.Core;
+using Growr.Node.Running;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Portals;
+namespace Growr.Web.Portals;
 
 /// <summary>
 /// What a person has filled in. A value that cannot be read throws <see cref="RefusedError"/>, which names its field.

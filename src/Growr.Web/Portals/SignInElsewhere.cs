@@ -1,7 +1,7 @@
-using Growr.Host.Accounts.Social;
+using Growr.Features.Accounts.Social;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Portals;
+namespace Growr.Web.Portals;
 
 /// <summary>What a browser needs for signing in with an account at another provider.</summary>
 /// <param name="http">The request.</param>

@@ -1,19 +1,22 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Accounts.Social;
-using Growr.Host.Api;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Accounts;
-using Growr.Host.UseCases.Registers;
-using Growr.Host.UseCases.Tenancy;
+using Growr.Features.Accounts;
+using Growr.Features.Accounts.Social;
+using Growr.Features.Core;
+using Growr.Features.Loans;
+using Growr.Features.Registers;
+using Growr.Features.Tenancy;
+using Growr.Node.Running;
+using Growr.Node.Storage;
+using Growr.Web.Api;
+using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 
-namespace Growr.Host.Portals;
+namespace Growr.Web.Portals;
 
 /// <summary>One request for one page: who looks, in which language, what was sent, and what came of it.</summary>
-internal sealed class Visit(Gate gate, BrowserDoor browsers, HttpContext http, Caller caller, FormTokens tokens)
+internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext http, Caller caller, FormTokens tokens)
 {
     private readonly string _browser = FormTokens.BrowserOf(http);
     private string? _command;
@@ -30,7 +33,7 @@ internal sealed class Visit(Gate gate, BrowserDoor browsers, HttpContext http, C
 
     public bool HasLargeText { get; } = PageChoices.HasLargeText(http);
 
-    public SignInElsewhere Elsewhere => new(http, gate.Desks.Node.Settings.Social, Absolute(SignInElsewhere.Return));
+    public SignInElsewhere Elsewhere => new(http, gate.Get<SocialSettings>().Providers, Absolute(SignInElsewhere.Return));
 
     /// <summary>Null without a session.</summary>
     public User? Me { get; private set; }
@@ -40,7 +43,7 @@ internal sealed class Visit(Gate gate, BrowserDoor browsers, HttpContext http, C
 
     /// <summary>The organization's business date.</summary>
     public DateOnly Today =>
-        Organization?.BusinessDate ?? DateOnly.FromDateTime(gate.Desks.Node.Settings.Clock.GetUtcNow().UtcDateTime);
+        Organization?.BusinessDate ?? DateOnly.FromDateTime(gate.Node.Settings.Clock.GetUtcNow().UtcDateTime);
 
     /// <summary>What all addresses of pages are relative to; it ends with a slash.</summary>
     public string Root => browsers.Root;
@@ -121,13 +124,13 @@ internal sealed class Visit(Gate gate, BrowserDoor browsers, HttpContext http, C
     /// organizations of the node are in one country; otherwise they are asked for the country's code.
     /// </summary>
     public string Dialled(string contact) =>
-        gate.Desks.Node.Organizations.Select(one => one.Country).Distinct().ToList() is [var only]
+        gate.Node.Organizations.Select(one => one.Country).Distinct().ToList() is [var only]
         && contact.TrimStart() is not ['+', ..] && !contact.Contains('@', StringComparison.Ordinal)
             ? TypedPhone.Read(contact, only) ?? contact
             : contact;
 
     /// <summary>An address as somebody can be given it.</summary>
-    public string Absolute(string path) => gate.Desks.Node.Settings.PublicUrl is var url
+    public string Absolute(string path) => gate.Node.Settings.PublicUrl is var url
         && url != Node.NodeSettings.PublicUrlDefault
             ? $"{url.TrimEnd('/')}/{path}"
             : $"{http.Request.Scheme}://{http.Request.Host}/{path}";
@@ -145,7 +148,7 @@ internal sealed class Visit(Gate gate, BrowserDoor browsers, HttpContext http, C
 
     /// <summary>A file with people's names is in the audit log before it leaves.</summary>
     public Task<Download> ExportAsync(string name, Func<Task<Download>> make) =>
-        gate.HandleFileAsync(Caller, new FileUse("export", UseCases.Access.To(Act.ReadLoans)) { Target = name },
+        gate.HandleFileAsync(Caller, new FileUse("export", Access.To(Act.ReadLoans)) { Target = name },
             _ => make());
 
     /// <inheritdoc cref="Gate.HandleFileAsync"/>
@@ -153,7 +156,7 @@ internal sealed class Visit(Gate gate, BrowserDoor browsers, HttpContext http, C
         gate.HandleFileAsync(Caller, use, async call =>
         {
             await using var file = Form!.OpenFile();
-            return await gate.Desks.Files.WorkAsync(caller.Tenant, file, sent => work(call, sent), Stop);
+            return await gate.Get<FileTurns>().WorkAsync(caller.Tenant, file, sent => work(call, sent), Stop);
         }, isDone);
 
     /// <summary>For the one way in that a link begins, because a form may not lead to another site. It stores nothing.
@@ -172,11 +175,11 @@ internal sealed class Visit(Gate gate, BrowserDoor browsers, HttpContext http, C
     /// <summary>As <c>PayoutTo.target</c> has it.</summary>
     public async Task<string?> TargetAsync(string? box) => box is null
         ? null
-        : await UseCases.Loans.PayoutTargets.OpenedAsync(gate.Desks.Lending, caller.Tenant, box);
+        : await gate.Get<PayoutTargets>().OpenedAsync(caller.Tenant, box);
 
     /// <summary>As <c>LoanProposal.reason</c> has it.</summary>
     public Task<string?> ReasonAsync(string box) =>
-        UseCases.Loans.BorrowerTexts.OpenedAsync(gate.Desks.Lending, caller.Tenant, box);
+        gate.Get<BorrowerTexts>().OpenedAsync(caller.Tenant, box);
 
     /// <summary>A form that may have been done keeps its token, so that sending it again cannot do it twice.</summary>
     public string TokenOf(string form) =>
@@ -225,10 +228,10 @@ internal sealed class Visit(Gate gate, BrowserDoor browsers, HttpContext http, C
     }
 
     /// <summary>The page from which somebody was sent to sign in.</summary>
-    public string Wanted => BrowserDoor.OwnPlace(Asked("to"));
+    public string Wanted => SessionEndpoint.OwnPlace(Asked("to"));
 
     private Task<T> InTimeAsync<T>(Task<T> answer) =>
-        answer.WaitAsync(gate.Desks.Node.Settings.HttpSettings.AnswerWithin, Stop);
+        answer.WaitAsync(gate.Get<HttpSettings>().AnswerWithin, Stop);
 
     // Phones are shared: the offline copy of one person's loan is not for the next.
     private void EmptyBrowser() => http.Response.Headers["Clear-Site-Data"] = "\"storage\"";

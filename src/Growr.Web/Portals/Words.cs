@@ -4,9 +4,9 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Schemas;
-using Growr.Host.Wording;
+using Growr.Features.Core.Wording;
 
-namespace Growr.Host.Portals;
+namespace Growr.Web.Portals;
 
 /// <summary>
 /// The words of the pages in one language, and how it writes numbers and days. Pages write English, which is the key

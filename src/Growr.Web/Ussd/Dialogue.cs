@@ -1,17 +1,18 @@
 using Akka.Actor;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Accounts.Delivery;
-using Growr.Host.Telemetry;
-using Growr.Host.Texts;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Accounts;
-using Growr.Host.UseCases.Registers;
-using Growr.Host.Ussd.Gateways;
-using Growr.Host.Ussd.Menu;
+using Growr.Features.Accounts;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
+using Growr.Features.Registers;
+using Growr.Features.Texts;
+using Growr.Node.Running;
+using Growr.Node.Storage;
+using Growr.Node.Telemetry;
+using Growr.Web.Ussd.Gateways;
+using Growr.Web.Ussd.Menu;
 
-namespace Growr.Host.Ussd;
+namespace Growr.Web.Ussd;
 
 /// <summary>
 /// One person's way through the menu. The menu's steps ask it for texts and use cases; it sees to what is the same on
@@ -35,11 +36,11 @@ internal sealed class Dialogue(Switchboard board, Gate gate, TextWriter log, Dia
     public string Name { get; private set; } = "";
     public bool IsAgent => _caller.Role == Role.OriginatorAgent;
     public PhoneTexts Texts { get; set; } = PhoneTexts.All[0];
-    public Organization Organization => gate.Desks.Node.FindOrganization(_tenant)!;
-    public bool SendsNews => gate.Desks.Texts.AreSent;
-    public bool SendsCodes => gate.Desks.Accounts.SendsSms;
+    public Organization Organization => gate.Node.FindOrganization(_tenant)!;
+    public bool SendsNews => gate.Get<TextRounds>().AreSent;
+    public bool SendsCodes => gate.Get<TextMessages>().SendsSms;
     public bool WantsSame => _step?.WantsSame == true;
-    public DateTimeOffset Now => gate.Desks.Lending.Now;
+    public DateTimeOffset Now => gate.Node.Now;
 
     /// <param name="dial">The request.</param>
     /// <param name="input">What is new in it; null at the start.</param>
@@ -113,7 +114,7 @@ internal sealed class Dialogue(Switchboard board, Gate gate, TextWriter log, Dia
         }
     }
 
-    private Caller Caller => _caller with { IsSuspended = gate.Desks.Node.IsSuspended(_tenant) };
+    private Caller Caller => _caller with { IsSuspended = gate.Node.IsSuspended(_tenant) };
 
     private string Say(string id, params (string, object?)[] values) =>
         Texts.Say(id, [("org", PhoneTexts.NameOf(Sender.Of(Organization))), .. values]);
@@ -174,8 +175,8 @@ internal sealed class Dialogue(Switchboard board, Gate gate, TextWriter log, Dia
         var text = step.Next is null ? step.Text : $"{step.Text.Split('\n')[0]} {Say("again")}";
         try
         {
-            if (_mayHaveChanged && await gate.Desks.Accounts.Users.FindAsync(_user) is { } user)
-                await gate.Desks.Texts.AddAsync(user, $"{_id}:late", MessageKind.News,
+            if (_mayHaveChanged && await gate.Get<UserAccounts>().FindAsync(_user) is { } user)
+                await gate.Get<TextRounds>().AddAsync(user, $"{_id}:late", MessageKind.News,
                     $"{PhoneTexts.NameOf(Sender.Of(Organization))}: {text}");
         }
         catch (StorageException)

@@ -1,4 +1,4 @@
-namespace Growr.Host.Ussd;
+namespace Growr.Web.Ussd;
 
 /// <summary>One screen, and what follows from an answer to it.</summary>
 /// <param name="Text">What is shown.</param>

@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Custody;
-using Growr.Host.UseCases;
+using Growr.Features.Core;
 
-namespace Growr.Host.Ussd;
+namespace Growr.Web.Ussd;
 
 /// <summary>What the dialogues of one process share: the use cases, and the forms that people have left unfinished.
 /// </summary>

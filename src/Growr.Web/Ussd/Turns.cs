@@ -1,9 +1,9 @@
 using System.Buffers.Binary;
 using System.Security.Cryptography;
 using System.Text;
-using Growr.Host.Ussd.Gateways;
+using Growr.Web.Ussd.Gateways;
 
-namespace Growr.Host.Ussd;
+namespace Growr.Web.Ussd;
 
 /// <summary>What a request is to its dialogue.</summary>
 internal enum Turn

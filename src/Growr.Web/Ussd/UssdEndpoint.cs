@@ -1,44 +1,51 @@
 using System.Diagnostics;
 using Akka.Actor;
 using Growr.Actors.Common;
-using Growr.Host.Accounts;
-using Growr.Host.Accounts.Delivery;
-using Growr.Host.Api;
-using Growr.Host.Cli;
-using Growr.Host.Node;
-using Growr.Host.Texts;
-using Growr.Host.Ussd.Gateways;
+using Growr.Features.Accounts;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Texts;
+using Growr.Node.Running;
+using Growr.Node.Storage;
+using Growr.Web.Http;
+using Growr.Web.Ussd.Gateways;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Ussd;
+namespace Growr.Web.Ussd;
 
 /// <summary>
 /// Takes the requests of USSD gateways. A gateway says who dials, so it is known by a secret address and, if the
 /// operator names them, by its networks. It stands for many people, and so is not held to the limit of one address.
 /// </summary>
-internal sealed class UssdEndpoint(GrowrNode node, AccountServices accounts)
+internal sealed class UssdEndpoint(GrowrNode node, DialIns dialIns, AccountKeys keys, UssdSettings settings)
+    : IEndpoint
 {
     public const string Path = "/ussd";
 
-    private readonly UssdSettings _settings = node.Settings.Ussd;
+    public IEnumerable<HttpRoute> Routes =>
+    [
+        new($"{Path}/{{gateway}}/{{secret}}", HandleAsync)
+        {
+            When = (http, value) => IsGateway(http, value("gateway"), value("secret")),
+            AnsweredBy = AnsweredBy.Gateway,
+            IsCounted = HttpRoute.Never,
+            Name = Path,
+        },
+    ];
 
-    /// <returns>False for an address that is no gateway's, or a caller that is not.</returns>
-    public async Task<bool> TryHandleAsync(HttpContext http)
+    private bool IsGateway(HttpContext http, string name, string secret) =>
+        settings.Doors.Any(door => door.Gateway == name && AddressSecret.IsSame(door.Secret, secret))
+        && (settings.Callers.Count == 0
+            || (http.Connection.RemoteIpAddress is { } from && settings.Callers.Include(from)));
+
+    private async Task HandleAsync(HttpContext http)
     {
-        if (!http.Request.Path.StartsWithSegments(Path, out var rest)
-            || rest.Value!.TrimEnd('/').Split('/') is not ["", var name, var secret]
-            || !_settings.Doors.Any(door => door.Gateway == name && AddressSecret.IsSame(door.Secret, secret))
-            || (_settings.Callers.Count > 0
-                && !(http.Connection.RemoteIpAddress is { } from && _settings.Callers.Include(from))))
-            return false;
-        var (gateway, began) = (UssdGateways.Named(name)!, Stopwatch.GetTimestamp());
+        var (gateway, began) = (UssdGateways.Named(http.Value("gateway"))!, Stopwatch.GetTimestamp());
         using var body = new MemoryStream();
         await http.Request.Body.CopyToAsync(body, http.RequestAborted);
         var dialled = (body.Length <= BodyBytesMax ? gateway.Read(http.Request, body.ToArray()) : null)
             ?? throw new HttpProblem(
                 StatusCodes.Status400BadRequest, Codes.Validation, "The request could not be read.");
         await gateway.WriteAsync(http.Response, dialled, await AnswerAsync(gateway, dialled, began));
-        return true;
     }
 
     private async Task<Screen> AnswerAsync(IUssdGateway gateway, Dialled dialled, long began)
@@ -46,16 +53,16 @@ internal sealed class UssdEndpoint(GrowrNode node, AccountServices accounts)
         var isAsked = false;
         try
         {
-            if (await accounts.DialIns.FindAsync(dialled.Phone).WaitAsync(_settings.AnswerWithin) is not { } owner
+            if (await dialIns.FindAsync(dialled.Phone).WaitAsync(settings.AnswerWithin) is not { } owner
                 || !node.Has(new(owner.TenantId)))
                 return Last("start.unknown");
             if (node.WhyStopped(new(owner.TenantId)) is not null)
                 return Last("err");
-            var key = accounts.Keys.Lookup("dialogue", $"{gateway.Name}\0{owner.Id}\0{dialled.Session}")[..32];
+            var key = keys.Lookup("dialogue", $"{gateway.Name}\0{owner.Id}\0{dialled.Session}")[..32];
             var left =
-                TimeSpan.FromTicks(Math.Max(0, (_settings.AnswerWithin - Stopwatch.GetElapsedTime(began)).Ticks));
+                TimeSpan.FromTicks(Math.Max(0, (settings.AnswerWithin - Stopwatch.GetElapsedTime(began)).Ticks));
             isAsked = true;
-            return (Screen)await node.AskAsync(
+            return (Screen)await node.Router.Ask(
                 new Dial(new(new(owner.TenantId), EntityKinds.Dialogues, key), new(owner.Id), owner.Stamp(),
                     dialled.Step, dialled.Input, dialled.Sequence, gateway.LengthMax, (int)left.TotalMilliseconds),
                 left + WayBack);

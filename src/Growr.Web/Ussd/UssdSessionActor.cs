@@ -1,9 +1,9 @@
 using Akka.Actor;
 using Akka.Cluster.Sharding;
-using Growr.Host.Texts;
-using Growr.Host.Ussd.Gateways;
+using Growr.Features.Texts;
+using Growr.Web.Ussd.Gateways;
 
-namespace Growr.Host.Ussd;
+namespace Growr.Web.Ussd;
 
 /// <summary>One dialogue of one gateway. It takes one request at a time, and answers a repeat as before.</summary>
 internal sealed class UssdSessionActor : ReceiveActor

@@ -1,6 +1,6 @@
 using System.Net;
 
-namespace Growr.Host.Ussd;
+namespace Growr.Web.Ussd;
 
 /// <summary>How the node answers USSD.</summary>
 public sealed record UssdSettings
@@ -12,9 +12,6 @@ public sealed record UssdSettings
 
     /// <summary>The networks from which gateways call; empty for all.</summary>
     public IReadOnlyList<IPNetwork> Callers { get; init; } = [];
-
-    /// <summary>What people dial, for text messages that say so.</summary>
-    public string? DialCode { get; init; }
 
     /// <summary>How long a screen may take. Networks cut a dialogue after 5 to 10 seconds.</summary>
     public TimeSpan AnswerWithin { get; init; } = TimeSpan.FromSeconds(2.5);

@@ -1,15 +1,16 @@
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
-using Growr.Host.Ussd.Gateways;
+using Growr.Features.Accounts;
+using Growr.Web.Ussd.Gateways;
 
-namespace Growr.Host.Ussd;
+namespace Growr.Web.Ussd;
 
 /// <summary>
 /// One request on its way to its dialogue, which lives with its organization. Answered with a screen.
 /// </summary>
 /// <param name="EntityId">The dialogue.</param>
 /// <param name="User">Whose the number is.</param>
-/// <param name="Stamp">See <see cref="Accounts.Dialler.Stamp"/>.</param>
+/// <param name="Stamp">See <see cref="Dialler.Stamp"/>.</param>
 /// <param name="Step">Where the dialogue is.</param>
 /// <param name="Input">May be a PIN.</param>
 /// <param name="Sequence">The gateway's count.</param>

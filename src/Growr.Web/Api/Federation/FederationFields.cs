@@ -7,15 +7,16 @@ using GraphQL.Types;
 using GraphQLParser.AST;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Funding;
-using Growr.Host.UseCases.Live;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Payments;
-using Growr.Host.UseCases.Projects;
-using Growr.Host.UseCases.Tenancy;
+using Growr.Features.Core;
+using Growr.Features.Funding;
+using Growr.Features.Live;
+using Growr.Features.Loans;
+using Growr.Features.Payments;
+using Growr.Features.Projects;
+using Growr.Features.Tenancy;
+using Growr.Node.Running;
 
-namespace Growr.Host.Api.Federation;
+namespace Growr.Web.Api.Federation;
 
 /// <summary>What a gateway of Apollo Federation 2 asks of a service: its schema, and records of the types it owns by their keys.</summary>
 internal static class FederationFields
@@ -51,7 +52,7 @@ internal static class FederationFields
             ResolvedType = new StringGraphType(),
             Resolver = new FuncFieldResolver<object?>(_ => text.Value) });
         Add("_service", "This service as a subgraph, for a gateway. Refused if this node does not show its schema.",
-            service, Access.Anyone, _ => gate.Desks.Node.Settings.HttpSettings.IsSchemaTold ? text
+            service, Access.Anyone, _ => gate.Get<HttpSettings>().IsSchemaTold ? text
             : throw new RefusedError(Codes.Forbidden, "This node does not show its schema."))
             .Metadata[Cost.Key] = Cost.WayIn;
 

@@ -2,9 +2,10 @@ using GraphQL.DataLoader;
 using GraphQL.Federation;
 using GraphQL.Types;
 using Growr.Actors.Common;
-using Growr.Host.UseCases;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.Api.Federation;
+namespace Growr.Web.Api.Federation;
 
 /// <summary>
 /// The types this node owns in a graph of several services (Apollo Federation 2): others name one of their records by its key, and it is looked up

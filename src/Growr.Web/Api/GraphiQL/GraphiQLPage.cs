@@ -1,15 +1,16 @@
 using System.Collections.Frozen;
 using System.Reflection;
+using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Net.Http.Headers;
 
-namespace Growr.Host.Api.GraphiQL;
+namespace Growr.Web.Api.GraphiQL;
 
 /// <summary>
 /// A page to try the API with, in a browser that opens /graphql: GraphiQL out of the program itself. It loads nothing from elsewhere, is told to load nothing
 /// from elsewhere, and can do what whoever uses it can. Assets/NOTICE.md says what is in it.
 /// </summary>
-internal sealed class GraphiQLPage
+internal sealed class GraphiQLPage(HttpSettings offered) : IEndpoint
 {
     public const string Folder = "/graphiql/";
 
@@ -18,22 +19,29 @@ internal sealed class GraphiQLPage
     /// <summary>Nothing written into a page by anybody runs; the fonts are in the styles.</summary>
     private const string Policy = "default-src 'none'; script-src 'self'; style-src 'self'; font-src data:; img-src 'self' data:; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-    private readonly FrozenDictionary<string, byte[]> _files = Read().ToFrozenDictionary();
+    public IEnumerable<HttpRoute> Routes => !offered.HasPage ? [] :
+        from file in Read()
+        from route in RoutesOf(file.Key, http => ServeAsync(http, file.Key, file.Value))
+        select route with { AnsweredBy = AnsweredBy.Gateway, IsPreferred = true };
 
-    /// <summary>Whether a request was for the page or one of its files, and has its answer.</summary>
-    public async Task<bool> TryServeAsync(HttpContext http)
+    private static IEnumerable<HttpRoute> RoutesOf(string name, RequestDelegate serve)
     {
-        if (!HttpMethods.IsGet(http.Request.Method) || NameOf(http.Request) is not { } name || !_files.TryGetValue(name, out var content)) return false;
+        yield return new(Folder + name, serve) { When = (http, _) => HttpMethods.IsGet(http.Request.Method) };
+        if (name == "page.html")
+            yield return new(GraphQLEndpoint.Path, serve)
+            {
+                When = (http, _) => HttpMethods.IsGet(http.Request.Method) && IsBrowsers(http.Request),
+                Name = GraphQLEndpoint.Path,
+            };
+    }
+
+    private static async Task ServeAsync(HttpContext http, string name, byte[] content)
+    {
         http.Response.ContentType = $"{MediaTypes[Path.GetExtension(name)]}; charset=utf-8";
         http.Response.Headers.ContentSecurityPolicy = Policy;
         http.Response.ContentLength = content.Length;
         await http.Response.Body.WriteAsync(content, http.RequestAborted);
-        return true;
     }
-
-    private static string? NameOf(HttpRequest request) => request.Path == HttpFront.GraphQLPath
-        ? IsBrowsers(request) ? "page.html" : null
-        : request.Path.StartsWithSegments(Folder.TrimEnd('/'), out var rest) ? rest.Value?.TrimStart('/') : null;
 
     /// <summary>Programs say that they take anything, too; only browsers name the page.</summary>
     private static bool IsBrowsers(HttpRequest request) =>

@@ -1,10 +1,12 @@
 using GraphQL;
 using Growr.Actors.Common;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Live;
+using Growr.Features.Core;
+using Growr.Features.Live;
+using Growr.Node.Running;
+using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Api.Live;
+namespace Growr.Web.Api.Live;
 
 /// <summary>
 /// GraphQL over server-sent events, as the protocol of graphql-sse has it. Distinct: a POST that takes an event stream is answered with one. Single:

@@ -3,7 +3,7 @@ using GraphQL;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 
-namespace Growr.Host.Api.Live;
+namespace Growr.Web.Api.Live;
 
 /// <summary>An answer that goes on: server-sent events, one writer. Waits with the client; a client that reads too slowly for long is cut off.</summary>
 internal sealed class EventWriter(HttpContext http, GraphQLRunner runner, CancellationToken stop)

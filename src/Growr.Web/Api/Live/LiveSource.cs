@@ -1,4 +1,4 @@
-namespace Growr.Host.Api.Live;
+namespace Growr.Web.Api.Live;
 
 /// <summary>
 /// A stream of values as GraphQL takes it, at the pace of who reads it: the next value is fetched when the one before was written to the

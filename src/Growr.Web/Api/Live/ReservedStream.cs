@@ -3,10 +3,11 @@ using System.Security.Cryptography;
 using System.Threading.Channels;
 using GraphQL;
 using Growr.Actors.Common;
-using Growr.Host.UseCases.Live;
+using Growr.Features.Live;
+using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Api.Live;
+namespace Growr.Web.Api.Live;
 
 /// <summary>
 /// A stream of the single mode: reserved, then opened once, with the operations whose results it carries. Each operation waits until its result

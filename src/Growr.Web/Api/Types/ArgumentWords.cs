@@ -1,7 +1,7 @@
 using GraphQL.Types;
 using Growr.Actors.Tenancy;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Api.Types;
 
 /// <summary>What arguments mean that have one meaning in every field; a field says the rest itself.</summary>
 internal static class ArgumentWords

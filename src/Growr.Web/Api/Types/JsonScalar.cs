@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 using GraphQL.Types;
 using GraphQLParser.AST;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Api.Types;
 
 /// <summary>A JSON object as it is: claims of a credential, a query. What it must look like says who reads it.</summary>
 internal sealed class JsonScalar : ScalarGraphType

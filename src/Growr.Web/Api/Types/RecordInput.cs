@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 using GraphQL;
 using GraphQL.Types;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Api.Types;
 
 /// <summary>Takes what a client sent as JSON, to be read as the record it stands for.</summary>
 internal sealed class RecordInput : InputObjectGraphType

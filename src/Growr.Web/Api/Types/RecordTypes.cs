@@ -8,9 +8,9 @@ using System.Text.Json.Serialization;
 using GraphQL.Resolvers;
 using GraphQL.Types;
 using Growr.Actors.Common;
-using Growr.Host.UseCases;
+using Growr.Features.Core;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Api.Types;
 
 /// <summary>
 /// Makes the API's types from records, so that a field of a record is a field of the API under the same name. Values
@@ -24,8 +24,6 @@ internal sealed class RecordTypes
 
     public RecordTypes()
     {
-        Comments.Read(typeof(Money).Assembly);
-        Comments.Read(typeof(RecordTypes).Assembly);
     }
 
     public XmlComments Comments { get; } = new();

@@ -3,9 +3,9 @@ using System.Collections.Concurrent;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
-using Growr.Host.UseCases;
+using Growr.Features.Core;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Api.Types;
 
 /// <summary>
 /// Turns values into what GraphQL writes. Records stay as they are, so only fields that are asked for cost anything.

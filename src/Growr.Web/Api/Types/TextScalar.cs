@@ -1,7 +1,7 @@
 using System.Globalization;
 using GraphQL.Types;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Api.Types;
 
 /// <summary>A value that travels as text in a form of its own; the domain's own readers check it.</summary>
 internal sealed class TextScalar : StringGraphType

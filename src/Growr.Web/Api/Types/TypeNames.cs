@@ -3,19 +3,19 @@ using Growr.Actors.Identity.Trust;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Projects;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Accounts;
-using Growr.Host.UseCases.Credentials;
-using Growr.Host.UseCases.Funding;
-using Growr.Host.UseCases.Investing;
-using Growr.Host.UseCases.Live;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.OpenId;
-using Growr.Host.UseCases.Payments;
-using Growr.Host.UseCases.Projects;
-using Growr.Host.UseCases.Tenancy;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Credentials;
+using Growr.Features.Funding;
+using Growr.Features.Investing;
+using Growr.Features.Live;
+using Growr.Features.Loans;
+using Growr.Features.OpenId;
+using Growr.Features.Payments;
+using Growr.Features.Projects;
+using Growr.Features.Tenancy;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Api.Types;
 
 /// <summary>What records that clients read are called in the schema.</summary>
 internal static class TypeNames

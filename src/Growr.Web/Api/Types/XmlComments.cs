@@ -3,16 +3,18 @@ using System.Text;
 using System.Text.Json;
 using System.Xml;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Api.Types;
 
 /// <summary>What the comments in the code say of types and their members; the compiler writes them beside each assembly.</summary>
 internal sealed class XmlComments
 {
     private readonly Dictionary<string, string> _summaries = [];
+    private readonly HashSet<Assembly> _read = [];
 
     /// <summary>The comments of one assembly. Where its file was not installed with it there are none.</summary>
-    public void Read(Assembly assembly)
+    private void Read(Assembly assembly)
     {
+        if (!_read.Add(assembly)) return;
         var file = Path.Combine(AppContext.BaseDirectory, $"{assembly.GetName().Name}.xml");
         if (!File.Exists(file)) return;
         using var reader = XmlReader.Create(file);
@@ -25,9 +27,16 @@ internal sealed class XmlComments
         }
     }
 
-    public string? Of(Type type) => _summaries.GetValueOrDefault($"T:{NameOf(type)}");
+    public string? Of(Type type) => Find(type, $"T:{NameOf(type)}");
 
-    public string? Of(MemberInfo member) => _summaries.GetValueOrDefault($"{(member is FieldInfo ? 'F' : 'P')}:{NameOf(member.DeclaringType!)}.{member.Name}");
+    public string? Of(MemberInfo member) => Find(
+        member.DeclaringType!, $"{(member is FieldInfo ? 'F' : 'P')}:{NameOf(member.DeclaringType!)}.{member.Name}");
+
+    private string? Find(Type type, string name)
+    {
+        Read(type.Assembly);
+        return _summaries.GetValueOrDefault(name);
+    }
 
     private static string NameOf(Type type) =>
         (type.IsGenericType ? type.GetGenericTypeDefinition() : type).FullName!.Replace('+', '.');

@@ -3,13 +3,14 @@ using System.Diagnostics;
 using System.Net;
 using Akka.Actor;
 using Growr.Actors.Common;
-using Growr.Host.Clustering;
+using Growr.Node.Clustering;
+using Growr.Web.Api;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.DependencyInjection;
 using Yarp.ReverseProxy.Forwarder;
 
-namespace Growr.Host.Api.Forwarding;
+namespace Growr.Web.Http.Forwarding;
 
 /// <summary>
 /// Passes requests on to the members on which their organizations live. A home that is away or moving is looked for
@@ -62,10 +63,9 @@ internal sealed class HomeForwarder : IDisposable
     /// </exception>
     public async Task<bool> TryAsync(HttpContext http)
     {
-        if (RequestTenant.Of(http.Request) is not { } tenant)
+        if (RequestTenant.Of(http) is not { } tenant)
         {
-            if (http.Request.Path != "/health")
-                await _member.Homes.RequireCurrentAsync();
+            await _member.Homes.RequireCurrentAsync();
             return false;
         }
         var began = Stopwatch.GetTimestamp();
@@ -89,7 +89,7 @@ internal sealed class HomeForwarder : IDisposable
     /// <exception cref="HttpProblem">421: its organization does not live here.</exception>
     public async Task RequireHereAsync(HttpContext http)
     {
-        if (RequestTenant.Of(http.Request) is { } tenant && await FindAsync(tenant) is not (true, null))
+        if (RequestTenant.Of(http) is { } tenant && await FindAsync(tenant) is not (true, null))
             throw new HttpProblem(
                 StatusCodes.Status421MisdirectedRequest,
                 Codes.Timeout,

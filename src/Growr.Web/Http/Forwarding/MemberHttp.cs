@@ -1,8 +1,8 @@
 using System.Net;
-using Growr.Host.Clustering;
-using Growr.Host.Node;
+using Growr.Node.Clustering;
+using Growr.Node.Running;
 
-namespace Growr.Host.Api.Forwarding;
+namespace Growr.Web.Http.Forwarding;
 
 /// <summary>How a member of a cluster passes requests on, and takes those of others.</summary>
 /// <param name="Homes">Where organizations live.</param>

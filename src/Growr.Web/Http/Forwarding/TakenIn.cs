@@ -3,7 +3,7 @@ using System.Net;
 using Growr.Actors.Common;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Api.Forwarding;
+namespace Growr.Web.Http.Forwarding;
 
 /// <summary>
 /// What the member that took a request in tells the home about it, because the home does not see the client's

@@ -1,6 +1,6 @@
 using Akka.Actor;
 
-namespace Growr.Host.Api.Forwarding;
+namespace Growr.Web.Http.Forwarding;
 
 /// <summary>A request that waits with others, of which there can be so many.</summary>
 internal sealed class Waiting : IDisposable

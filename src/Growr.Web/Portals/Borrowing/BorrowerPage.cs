@@ -1,9 +1,9 @@
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Loans;
+using Growr.Features.Registers;
 
-namespace Growr.Host.Portals.Borrowing;
+namespace Growr.Web.Portals.Borrowing;
 
 /// <summary>A page for borrowers.</summary>
 public abstract class BorrowerPage : PortalPage

@@ -1,7 +1,7 @@
 using Growr.Actors.Common;
-using Growr.Host.UseCases.Impact;
+using Growr.Features.Impact;
 
-namespace Growr.Host.Portals.Impact;
+namespace Growr.Web.Portals.Impact;
 
 /// <summary>
 /// The figures of some projects in one currency, added up. Sums come from each project's newest month that has what it

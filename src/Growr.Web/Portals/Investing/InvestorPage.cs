@@ -1,9 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Projects;
+using Growr.Features.Core;
+using Growr.Features.Projects;
+using Growr.Node.Running;
 
-namespace Growr.Host.Portals.Investing;
+namespace Growr.Web.Portals.Investing;
 
 /// <summary>A page for investors.</summary>
 public abstract class InvestorPage : PortalPage

@@ -4,7 +4,7 @@ using Growr.Actors.Statements;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
 
-namespace Growr.Host.Portals.Office;
+namespace Growr.Web.Portals.Office;
 
 /// <summary>Turns the fields of a credential's form into claims, which its schema then checks.</summary>
 internal static class ClaimsForm

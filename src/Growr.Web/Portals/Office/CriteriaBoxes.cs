@@ -3,10 +3,11 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Schemas;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Projects;
+using Growr.Features.Core;
+using Growr.Features.Projects;
+using Growr.Node.Running;
 
-namespace Growr.Host.Portals.Office;
+namespace Growr.Web.Portals.Office;
 
 /// <summary>
 /// Criteria as the boxes of a form say them. A box leaves a usual check out, so that a form without it checks.

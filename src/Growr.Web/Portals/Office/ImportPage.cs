@@ -1,7 +1,7 @@
 using Growr.Actors.Statements;
-using Growr.Host.Api.Imports;
+using Growr.Features.Imports;
 
-namespace Growr.Host.Portals.Office;
+namespace Growr.Web.Portals.Office;
 
 /// <summary>What the pages that take a list share.</summary>
 internal static class ImportPage

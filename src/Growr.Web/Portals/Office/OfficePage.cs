@@ -2,13 +2,12 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.UseCases.Accounts;
-using Growr.Host.UseCases.Payments;
-using Growr.Host.UseCases.Projects;
-using Growr.Host.UseCases.Rails;
+using Growr.Features.Accounts;
+using Growr.Features.Payments;
+using Growr.Features.Projects;
+using Growr.Features.Rails;
 
-namespace Growr.Host.Portals.Office;
+namespace Growr.Web.Portals.Office;
 
 /// <summary>A page for admins and agents.</summary>
 public abstract class OfficePage : PortalPage

@@ -2,7 +2,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Statements;
 
-namespace Growr.Host.Portals.Office;
+namespace Growr.Web.Portals.Office;
 
 /// <summary>An entry of a statement that the office can settle. The node keeps no statement, so the form carries it.
 /// </summary>

@@ -1,9 +1,10 @@
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Projects;
+using Growr.Features.Core;
+using Growr.Features.Projects;
+using Growr.Node.Running;
 using Microsoft.AspNetCore.Components;
 
-namespace Growr.Host.Portals.Office;
+namespace Growr.Web.Portals.Office;
 
 /// <summary>A page about one project of the admin's organization.</summary>
 public abstract class OwnProjectPage : OfficePage

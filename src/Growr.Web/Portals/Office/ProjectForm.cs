@@ -1,7 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
 
-namespace Growr.Host.Portals.Office;
+namespace Growr.Web.Portals.Office;
 
 /// <summary>Reads the parts of a project's forms. What a part has no field for stays as it is.</summary>
 internal static class ProjectForm

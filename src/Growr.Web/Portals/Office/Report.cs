@@ -1,11 +1,11 @@
 using Growr.Actors.Common;
-using Growr.Host.Documents;
-using Growr.Host.Portals.Parts;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Projects;
-using Growr.Host.UseCases.Reports;
+using Growr.Features.Documents;
+using Growr.Features.Loans;
+using Growr.Features.Projects;
+using Growr.Features.Reports;
+using Growr.Web.Portals.Parts;
 
-namespace Growr.Host.Portals.Office;
+namespace Growr.Web.Portals.Office;
 
 /// <summary>One table of the reports, as the page and the PDF both show it.</summary>
 internal sealed record Report(string Title, string[] Head, IReadOnlyList<TableRow> Rows, string[]? Total = null)

@@ -1,6 +1,6 @@
 using Growr.Actors.Tenancy;
 
-namespace Growr.Host.Portals.Operating;
+namespace Growr.Web.Portals.Operating;
 
 /// <summary>A page for the operators of the node.</summary>
 public abstract class OperatorPage : PortalPage

@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Components;
 
-namespace Growr.Host.Portals.Parts;
+namespace Growr.Web.Portals.Parts;
 
 /// <summary>What all fields share: a label, the value that was sent last, and a mark when it was refused.</summary>
 public abstract class FieldPart : PortalPart

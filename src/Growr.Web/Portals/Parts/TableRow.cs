@@ -1,4 +1,4 @@
-namespace Growr.Host.Portals.Parts;
+namespace Growr.Web.Portals.Parts;
 
 /// <summary>A row of a table of figures.</summary>
 /// <param name="Head">What the row is about.</param>

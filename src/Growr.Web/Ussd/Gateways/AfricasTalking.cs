@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Ussd.Gateways;
+namespace Growr.Web.Ussd.Gateways;
 
 /// <summary>Africa's Talking: a form with all answers so far, answered by text that begins with CON or END.</summary>
 internal sealed class AfricasTalking : IUssdGateway

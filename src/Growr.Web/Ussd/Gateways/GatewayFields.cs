@@ -1,9 +1,9 @@
 using System.Text;
 using System.Text.Json;
-using Growr.Host.Accounts;
+using Growr.Features.Core;
 using Microsoft.AspNetCore.WebUtilities;
 
-namespace Growr.Host.Ussd.Gateways;
+namespace Growr.Web.Ussd.Gateways;
 
 /// <summary>
 /// The fields of a gateway's request, by names in any case. A request that cannot be read, or has a field twice,

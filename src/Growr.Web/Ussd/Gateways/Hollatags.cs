@@ -1,6 +1,6 @@
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Ussd.Gateways;
+namespace Growr.Web.Ussd.Gateways;
 
 /// <summary>Hollatags in Nigeria: a query or a form with the last answer, answered by JSON.</summary>
 internal sealed class Hollatags : IUssdGateway

@@ -1,7 +1,7 @@
 using System.Globalization;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Ussd.Gateways;
+namespace Growr.Web.Ussd.Gateways;
 
 /// <summary>Hubtel in Ghana: JSON with the last answer, by Programmable Services or the older USSD API.</summary>
 internal sealed class Hubtel : IUssdGateway

@@ -1,7 +1,7 @@
 using Growr.Actors.Common;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Ussd.Gateways;
+namespace Growr.Web.Ussd.Gateways;
 
 /// <summary>The form in which one gateway speaks. Nothing else in the node knows a gateway.</summary>
 internal interface IUssdGateway

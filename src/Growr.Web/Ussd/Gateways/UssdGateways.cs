@@ -1,4 +1,4 @@
-namespace Growr.Host.Ussd.Gateways;
+namespace Growr.Web.Ussd.Gateways;
 
 /// <summary>The gateways whose forms the node speaks.</summary>
 internal static class UssdGateways

@@ -2,18 +2,18 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Portals;
-using Growr.Host.Rails;
-using Growr.Host.Texts;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Accounts;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Payments;
-using Growr.Host.UseCases.Registers;
-using Growr.Host.UseCases.Tenancy;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Loans;
+using Growr.Features.Payments;
+using Growr.Features.Rails;
+using Growr.Features.Registers;
+using Growr.Features.Tenancy;
+using Growr.Features.Texts;
+using Growr.Node.Running;
+using Growr.Web.Portals;
 
-namespace Growr.Host.Ussd.Menu;
+namespace Growr.Web.Ussd.Menu;
 
 /// <summary>The menu of an agent.</summary>
 internal static class AgentRound
@@ -21,7 +21,7 @@ internal static class AgentRound
     public static Step AgentMain(this Dialogue d) => d.Ask("agent.main", [], choice => choice switch
     {
         "1" => d.Member(LoanFinder.IsBeingRepaid, d.CollectAsync),
-        "2" => d.Member(LendingDesk.IsOpen, d.WaitingCodeAsync),
+        "2" => d.Member(LoanLookup.IsOpen, d.WaitingCodeAsync),
         "3" => d.Member(loan => loan.Status != LoanStatus.Draft, (who, loan) => d.Service(who, loan)),
         "4" => d.ListAsync("a.due", "duelist", d.DueAsync, d.MainAsync),
         "5" => d.Invite("a.inv"),

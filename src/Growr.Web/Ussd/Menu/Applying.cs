@@ -1,16 +1,17 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
-using Growr.Host.Portals;
-using Growr.Host.Texts;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Accounts;
-using Growr.Host.UseCases.Credentials;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Projects;
-using Growr.Host.UseCases.Rails;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Credentials;
+using Growr.Features.Loans;
+using Growr.Features.Projects;
+using Growr.Features.Rails;
+using Growr.Features.Texts;
+using Growr.Node.Running;
+using Growr.Web.Portals;
 
-namespace Growr.Host.Ussd.Menu;
+namespace Growr.Web.Ussd.Menu;
 
 /// <summary>"Apply for loan". Whoever is cut off and dials again goes on with what they had chosen.</summary>
 internal static class Applying

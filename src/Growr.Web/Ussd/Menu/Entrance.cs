@@ -1,13 +1,13 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Texts;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Accounts;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Loans;
+using Growr.Features.Texts;
+using Growr.Node.Running;
 
-namespace Growr.Host.Ussd.Menu;
+namespace Growr.Web.Ussd.Menu;
 
 /// <summary>From the first screen to the main menu: registering, the PIN, and what waits for somebody.</summary>
 internal static class Entrance

@@ -1,9 +1,8 @@
-using Growr.Host.Accounts;
-using Growr.Host.Texts;
-using Growr.Host.UseCases.Accounts;
-using Growr.Host.UseCases.Help;
+using Growr.Features.Accounts;
+using Growr.Features.Help;
+using Growr.Features.Texts;
 
-namespace Growr.Host.Ussd.Menu;
+namespace Growr.Web.Ussd.Menu;
 
 /// <summary>"Language/Help".</summary>
 internal static class Helping

@@ -1,14 +1,14 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
-using Growr.Host.Accounts;
-using Growr.Host.Portals;
-using Growr.Host.Texts;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Accounts;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Projects;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Loans;
+using Growr.Features.Projects;
+using Growr.Features.Texts;
+using Growr.Node.Running;
+using Growr.Web.Portals;
 
-namespace Growr.Host.Ussd.Menu;
+namespace Growr.Web.Ussd.Menu;
 
 /// <summary>"My loan": signing it, what is owed, the plan and the payments.</summary>
 internal static class MyLoan
@@ -16,7 +16,7 @@ internal static class MyLoan
     /// <summary>The open loans of the caller, or for an agent those of a borrower.</summary>
     public static async Task<List<LoanView>> LoansAsync(this Dialogue d, ActorId? borrower = null) =>
         (await d.AskAsync(new ListLoans(BorrowerId: borrower) { First = Paging.SizeMax })).Items()
-            .FindAll(LendingDesk.IsOpen);
+            .FindAll(LoanLookup.IsOpen);
 
     public static async Task<LoanView> LoanAsync(this Dialogue d, LoanKey key) =>
         await d.AskAsync(new GetLoan(key)) ?? throw RefusedError.NotFound("No such loan.");

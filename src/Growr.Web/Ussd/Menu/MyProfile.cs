@@ -1,10 +1,11 @@
 using Growr.Actors.Common;
-using Growr.Host.Portals;
-using Growr.Host.Texts;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Accounts;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Texts;
+using Growr.Node.Running;
+using Growr.Web.Portals;
 
-namespace Growr.Host.Ussd.Menu;
+namespace Growr.Web.Ussd.Menu;
 
 /// <summary>"My profile": the organization's questions. Each answer is stored at once.</summary>
 internal static class MyProfile

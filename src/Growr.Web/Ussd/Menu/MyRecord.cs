@@ -1,12 +1,12 @@
 using Growr.Actors.Common;
-using Growr.Host.Accounts;
-using Growr.Host.Texts;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Accounts;
-using Growr.Host.UseCases.Credentials;
-using Growr.Host.UseCases.Tenancy;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Credentials;
+using Growr.Features.Tenancy;
+using Growr.Features.Texts;
+using Growr.Node.Running;
 
-namespace Growr.Host.Ussd.Menu;
+namespace Growr.Web.Ussd.Menu;
 
 /// <summary>"My record": credentials, who has seen them, and erasing.</summary>
 internal static class MyRecord

@@ -1,9 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
-using Growr.Host.Texts;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Loans;
+using Growr.Features.Texts;
 
-namespace Growr.Host.Ussd.Menu;
+namespace Growr.Web.Ussd.Menu;
 
 /// <summary>A new plan that waits for the borrower: what it asks for, what being late costs, and the PIN.</summary>
 internal static class NewPlan

@@ -1,11 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
-using Growr.Host.Rails;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Payments;
-using Growr.Host.UseCases.Rails;
+using Growr.Features.Loans;
+using Growr.Features.Payments;
+using Growr.Features.Rails;
 
-namespace Growr.Host.Ussd.Menu;
+namespace Growr.Web.Ussd.Menu;
 
 /// <summary>"Pay": how much, and by which way. Nothing is booked here but cash that is confirmed by its code.</summary>
 internal static class Paying

@@ -1,9 +1,10 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Growr.Actors.Common;
-using Growr.Host.UseCases;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.Ussd.Menu;
+namespace Growr.Web.Ussd.Menu;
 
 /// <summary>The kinds of screens that all parts of the menu use.</summary>
 internal static partial class Questions

@@ -1,19 +1,23 @@
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Sessions;
-using Growr.Host.Accounts;
+using Growr.Features.Accounts;
+using Growr.Node.Running;
+using Growr.Web.Portals;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Api;
+namespace Growr.Web.Http;
 
 /// <summary>
 /// /session, for pages in browsers: PUT with a bearer token puts it into a cookie that no script can read and no other site can send, and the refresh token with it into another, which
 /// comes to this place alone; POST renews both, DELETE takes them away. Cookies are believed only in requests that a page of this very origin made; the session stays what it
 /// is, made at sign-in.
 /// </summary>
-internal sealed class BrowserDoor(CallerReader callers, Logins logins, string publicUrl)
+internal sealed class SessionEndpoint(CallerReader callers, Logins logins, string publicUrl) : IEndpoint
 {
     public const string Path = "/session";
+
+    public IEnumerable<HttpRoute> Routes => [new(Path, HandleAsync) { Name = Path }];
 
     /// <summary>Other sites cannot send it without asking first, and are never allowed to. Its value says nothing.</summary>
     public const string Header = "X-Growr-Browser";
@@ -131,7 +135,7 @@ internal sealed class BrowserDoor(CallerReader callers, Logins logins, string pu
     {
         var wanted = OwnPlace(http.Request.Query[Back].FirstOrDefault());
         // A second press, or a bad network, loses the first answer. The same browser gets the same cookies again.
-        var command = Portals.FormTokens.KnownBrowser(http) is { } browser ? new CommandId(browser) : Renewal;
+        var command = FormTokens.KnownBrowser(http) is { } browser ? new CommandId(browser) : Renewal;
         if (http.Request.Cookies.TryGetValue(RefreshCookie, out var refresh)
             && await logins.RefreshAsync(refresh, command) is Answer<SignedIn>.Granted { Value: var renewed }
             && !(renewed.IsRepeat && command == Renewal))

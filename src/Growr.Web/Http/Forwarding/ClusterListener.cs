@@ -1,7 +1,7 @@
 using System.Net;
-using Growr.Host.Cli;
-using Growr.Host.Clustering;
-using Growr.Host.Node;
+using Growr.Node.Clustering;
+using Growr.Node.Running;
+using Growr.Web.Api;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
@@ -13,17 +13,17 @@ using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
-namespace Growr.Host.Api.Forwarding;
+namespace Growr.Web.Http.Forwarding;
 
 /// <summary>
 /// Where a member of a cluster takes the requests that other members pass on. A server of its own, because its clients
 /// are trusted: they have counted and limited the requests, and cut off who is slow.
 /// </summary>
-internal sealed class MemberDoor : IAsyncDisposable
+internal sealed class ClusterListener : IAsyncDisposable
 {
     private readonly WebApplication _app;
 
-    private MemberDoor(WebApplication app) => _app = app;
+    private ClusterListener(WebApplication app) => _app = app;
 
     public Uri Address =>
         new(_app.Services.GetRequiredService<IServer>().Features.GetRequiredFeature<IServerAddressesFeature>()
@@ -31,7 +31,8 @@ internal sealed class MemberDoor : IAsyncDisposable
 
     /// <exception cref="IOException">The port is taken.</exception>
     /// <exception cref="UserError">Others than this machine could reach it without TLS.</exception>
-    public static async Task<MemberDoor> OpenAsync(IPEndPoint at, MemberTls? tls, RequestDelegate answer)
+    public static async Task<ClusterListener> OpenAsync(IPEndPoint at, MemberTls? tls,
+        IReadOnlyList<HttpRoute> routes, HttpFront front)
     {
         if (tls is null && !IPAddress.IsLoopback(at.Address))
             throw new UserError(
@@ -40,7 +41,7 @@ internal sealed class MemberDoor : IAsyncDisposable
                 UserError.Usage
             );
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
-        builder.Services.AddSingleton<IHostLifetime, CommandLifetime>();
+        builder.Services.AddSingleton<IHostLifetime, CommandLifetime>().AddRoutingCore();
         builder.WebHost.UseKestrelCore().UseKestrelHttpsConfiguration().ConfigureKestrel(kestrel =>
         {
             kestrel.Listen(at, listen =>
@@ -55,9 +56,9 @@ internal sealed class MemberDoor : IAsyncDisposable
             Widen(kestrel.Limits);
         });
         var app = builder.Build();
-        app.Run(answer);
+        app.Serve(routes, front.ForMembers);
         await app.StartAsync();
-        return new MemberDoor(app);
+        return new ClusterListener(app);
     }
 
     public async ValueTask DisposeAsync()

@@ -1,0 +1,25 @@
+using Growr.Node.Hosting;
+
+namespace Growr.Web.Api;
+
+/// <summary>The GraphQL API, which is made from the use cases.</summary>
+internal sealed class ApiFeature : IFeature
+{
+    public void AddTo(NodeBuilder node) => node
+        .Service<GrowrSchema>()
+        .Made(RunnerOf)
+        // Streams end first when the node stops: an open one would hold the end up.
+        .Made(services => new EventStreams(
+            services.Get<GraphQLRunner>(), services.Get<CallerReader>(), services.Get<LiveNews>().Sessions,
+            services.Get<IHostApplicationLifetime>().ApplicationStopping))
+        .Endpoint<GraphQLEndpoint>()
+        .Endpoint<GraphiQLPage>();
+
+    private static GraphQLRunner RunnerOf(IServiceProvider services) => new(
+        services.Get<GrowrSchema>(), services.Get<HttpSettings>(), services.Get<ApiMetrics>(),
+        services.Get<TextWriter>())
+    {
+        Quotas = services.Get<NodeTenancy>().Quotas,
+        Essential = services.Get<GrowrSchema>().Essential,
+    };
+}

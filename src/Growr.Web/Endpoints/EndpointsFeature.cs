@@ -1,0 +1,12 @@
+using Growr.Node.Hosting;
+
+namespace Growr.Web.Endpoints;
+
+/// <summary>Addresses for files, for published documents, and for the calls of providers.</summary>
+internal sealed class EndpointsFeature : IFeature
+{
+    public void AddTo(NodeBuilder node) => node
+        .Endpoint<ExportEndpoint>().Endpoint<ImportEndpoint>().Endpoint<StatementEndpoint>()
+        .Endpoint<IssuerEndpoint>()
+        .Endpoint<RailEndpoint>().Endpoint<ReplyEndpoint>();
+}

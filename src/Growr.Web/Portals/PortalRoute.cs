@@ -1,0 +1,41 @@
+using System.Reflection;
+using Growr.Actors.Common;
+using Growr.Features.Core;
+using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Http;
+
+namespace Growr.Web.Portals;
+
+/// <summary>A page at an address, as its <c>@page</c> line has it. Values in an address are IDs.</summary>
+internal sealed record PortalRoute(string Template, Type Page)
+{
+    public static IEnumerable<PortalRoute> In(NodeFeatures features) =>
+        from page in features.Types
+        where page.IsSubclassOf(typeof(PortalPage))
+        from route in page.GetCustomAttributes<RouteAttribute>()
+        select new PortalRoute(route.Template, page);
+
+    /// <summary>The names of the values in the address.</summary>
+    public IReadOnlyList<string> Values { get; } =
+        [.. Template.Split('/').Where(part => part.StartsWith('{')).Select(part => part[1..^1])];
+
+    public bool IsOpen => Page.IsDefined(typeof(OpenToAllAttribute));
+
+    public bool IsEssential => Page.IsDefined(typeof(EssentialPageAttribute));
+
+    public bool TakesFile => Page.IsDefined(typeof(TakesFileAttribute));
+}
+
+/// <summary>Marks a page that is shown without a session, too.</summary>
+[AttributeUsage(AttributeTargets.Class)]
+internal sealed class OpenToAllAttribute : Attribute;
+
+/// <summary>Marks a page whose form may come with a file.</summary>
+[AttributeUsage(AttributeTargets.Class)]
+internal sealed class TakesFileAttribute : Attribute;
+
+/// <summary>
+/// Marks a page for use cases with <see cref="EssentialAttribute"/>, which no quota of requests turns away.
+/// </summary>
+[AttributeUsage(AttributeTargets.Class)]
+internal sealed class EssentialPageAttribute : Attribute;

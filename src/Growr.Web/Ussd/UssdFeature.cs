@@ -1,0 +1,20 @@
+using Growr.Node.Hosting;
+
+namespace Growr.Web.Ussd;
+
+/// <summary>Dialogues with feature phones.</summary>
+internal sealed class UssdFeature : IFeature
+{
+    public void AddTo(NodeBuilder node) => node
+        .Settings(UssdSettings.None)
+        .Part(on => new Switchboard(on.UnlockedKeys, on.Settings.Clock))
+        .Actor(EntityKinds.Dialogues, (on, _) => DialogueAt(on.Get<Switchboard>())).Messages(UssdWire.Types)
+        .BeforeServing(services =>
+        {
+            services.Get<Switchboard>().Serve(services.Get<Gate>(), services.Get<TextWriter>());
+            return Task.CompletedTask;
+        })
+        .Endpoint<UssdEndpoint>();
+
+    private static Props DialogueAt(Switchboard board) => Props.Create(() => new UssdSessionActor(board));
+}
