@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.Globalization;
 using Growr.Host.Cli;
-using Growr.Host.Clustering;
-using Growr.Host.Custody;
-using Growr.Host.Node;
+using Growr.Host.Run;
+using Growr.Node.Custody;
+using Growr.Node.Running;
 
 namespace Growr.Host.Backup;
 

@@ -2,7 +2,7 @@ using System.Formats.Tar;
 using System.IO.Compression;
 using System.Security.Cryptography;
 using System.Text;
-using Growr.Host.Cli;
+using Growr.Node.Running;
 
 namespace Growr.Host.Backup;
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using Growr.Host.Cli;
+using Growr.Node.Running;
 
 namespace Growr.Host.Backup;
 

@@ -4,8 +4,8 @@ using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Identity.Custody;
 using Growr.Host.Cli;
-using Growr.Host.Custody;
-using Growr.Host.Node;
+using Growr.Node.Custody;
+using Growr.Node.Running;
 
 namespace Growr.Host.Backup;
 

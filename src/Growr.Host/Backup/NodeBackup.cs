@@ -1,10 +1,11 @@
 using System.Reflection;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
-using Growr.Host.Accounts;
-using Growr.Host.Cli;
-using Growr.Host.Clustering;
-using Growr.Host.Node;
+using Growr.Features.Accounts;
+using Growr.Features.Core.Store;
+using Growr.Node.Clustering;
+using Growr.Node.Running;
+using Growr.Node.Storage;
 using Microsoft.Data.Sqlite;
 using Npgsql;
 
@@ -159,7 +160,7 @@ internal static class NodeBackup
         typeof(NodeBackup).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()!.InformationalVersion;
 
     // Held in this order: an account may be newer than the events, never the other way round.
-    private static readonly string[] Databases = [NodeFolder.JournalName, AccountsStore.FileName];
+    private static readonly string[] Databases = [NodeFolder.JournalName, TenantTables.AccountsFile];
 
     private static readonly string[] Files =
     [

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text;
 using Growr.Actors.Feeds;
-using Growr.Host.Accounts;
-using Growr.Host.Cli;
-using Growr.Host.Node;
+using Growr.Features.Core.Store;
+using Growr.Host.Run;
+using Growr.Node.Running;
 using Microsoft.Data.Sqlite;
 using Npgsql;
 
@@ -65,7 +65,7 @@ internal static class NodeRestore
         // Last, because a database that is filled is not emptied again.
         if (database is not null)
             PostgresCopy.Load(database, Path.Combine(folder, PostgresCopy.FolderName), note.Events, stop);
-        else if (Path.Combine(folder, AccountsStore.FileName) is var accounts && File.Exists(accounts))
+        else if (Path.Combine(folder, TenantTables.AccountsFile) is var accounts && File.Exists(accounts))
             SqliteCopy.Load(accounts, note.Events);
         File.Delete(mark);
         FolderFlush.Flush(folder);

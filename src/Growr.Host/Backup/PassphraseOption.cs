@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Text;
 using Growr.Actors.Identity.Record;
-using Growr.Host.Cli;
+using Growr.Node.Running;
 
 namespace Growr.Host.Backup;
 

@@ -1,9 +1,8 @@
 using System.Data;
 using System.Globalization;
-using Growr.Host.Cli;
-using Growr.Host.Clustering;
-using Growr.Host.Custody;
-using Growr.Host.Node;
+using Growr.Node.Clustering;
+using Growr.Node.Custody;
+using Growr.Node.Running;
 using Npgsql;
 
 namespace Growr.Host.Backup;
@@ -86,10 +85,7 @@ internal static class PostgresCopy
             Do(connection, $"ANALYZE {table}");
         }
         Do(connection, File.ReadAllText(Path.Combine(folder, AfterName)));
-        if (File.Exists(Path.Combine(folder, RestoredWebhooks.Table + RowsSuffix)))
-            RestoredWebhooks.Stop(connection, events);
-        if (File.Exists(Path.Combine(folder, RestoredPhoneWork.Table + RowsSuffix)))
-            RestoredPhoneWork.Stop(connection, events);
+        RestoredTables.Prepare(connection, events);
         Directory.Delete(folder, recursive: true);
         whole.Commit();
     }

@@ -1,4 +1,4 @@
-using Growr.Host.Cli;
+using Growr.Node.Running;
 using Microsoft.Data.Sqlite;
 
 namespace Growr.Host.Backup;
@@ -52,10 +52,7 @@ internal static class SqliteCopy
     public static void Load(string accounts, long events)
     {
         using var connection = Open(accounts, SqliteOpenMode.ReadWrite);
-        if (Ask(connection, $"SELECT 1 FROM sqlite_master WHERE name = '{RestoredWebhooks.Table}'") is not null)
-            RestoredWebhooks.Stop(connection, events);
-        if (Ask(connection, $"SELECT 1 FROM sqlite_master WHERE name = '{RestoredPhoneWork.Table}'") is not null)
-            RestoredPhoneWork.Stop(connection, events);
+        RestoredTables.Prepare(connection, events);
     }
 
     private static SqliteConnection Open(string path, SqliteOpenMode mode)

@@ -3,9 +3,9 @@ using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Host.Cli;
-using Growr.Host.Clustering;
-using Growr.Host.Node;
-using Growr.Host.Upgrades;
+using Growr.Node.Clustering;
+using Growr.Node.Running;
+using Growr.Node.Upgrades;
 
 namespace Growr.Host.Books;
 

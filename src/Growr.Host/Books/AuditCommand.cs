@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Diagnostics;
 using System.Globalization;
 using Growr.Host.Cli;
+using Growr.Node.Running;
 
 namespace Growr.Host.Books;
 

@@ -5,6 +5,7 @@ using Growr.Actors.Books;
 using Growr.Host.Cli;
 using Growr.Hypercore.Bee;
 using Growr.Hypercore.Log;
+using Growr.Node.Running;
 
 namespace Growr.Host.Books;
 

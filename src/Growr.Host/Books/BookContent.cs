@@ -1,9 +1,9 @@
 using System.Diagnostics;
 using System.Security.Cryptography;
 using Growr.Actors.Books;
-using Growr.Host.Cli;
 using Growr.Hypercore.Bee;
 using Growr.Hypercore.Log;
+using Growr.Node.Running;
 
 namespace Growr.Host.Books;
 

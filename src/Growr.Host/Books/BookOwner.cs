@@ -2,9 +2,8 @@ using System.Data.Common;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Tenancy;
-using Growr.Host.Cli;
-using Growr.Host.Clustering;
-using Growr.Host.Node;
+using Growr.Node.Clustering;
+using Growr.Node.Running;
 using Npgsql;
 
 namespace Growr.Host.Books;

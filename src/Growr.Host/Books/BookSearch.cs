@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Net;
 using Growr.Actors.Swarm;
-using Growr.Host.Cli;
 using Growr.Hypercore.Crypto;
+using Growr.Node.Running;
 
 namespace Growr.Host.Books;
 

@@ -1,4 +1,4 @@
-using Growr.Host.Cli;
+using Growr.Node.Running;
 
 namespace Growr.Host.Books;
 

@@ -5,6 +5,7 @@ using Growr.Actors.Feeds;
 using Growr.Host.Cli;
 using Growr.Hypercore.Crypto;
 using Growr.Hypercore.Log;
+using Growr.Node.Running;
 
 namespace Growr.Host.Books;
 

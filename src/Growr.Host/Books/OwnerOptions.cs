@@ -1,7 +1,6 @@
 using System.CommandLine;
-using Growr.Host.Cli;
-using Growr.Host.Clustering;
-using Growr.Host.Node;
+using Growr.Host.Run;
+using Growr.Node.Running;
 
 namespace Growr.Host.Books;
 

@@ -1,7 +1,7 @@
 using System.Net;
 using Growr.Actors.Swarm;
-using Growr.Host.Cli;
 using Growr.Hypercore.Crypto;
+using Growr.Node.Running;
 
 namespace Growr.Host.Books;
 

@@ -2,9 +2,9 @@ using System.CommandLine;
 using System.Globalization;
 using Growr.Actors.Feeds;
 using Growr.Host.Cli;
-using Growr.Host.Node;
 using Growr.Hypercore.Crypto;
 using Growr.Hypercore.Log;
+using Growr.Node.Running;
 
 namespace Growr.Host.Books;
 

@@ -8,6 +8,7 @@ using Growr.Hypercore.Bee;
 using Growr.Hypercore.Crypto;
 using Growr.Hypercore.Log;
 using Growr.Hypercore.Replication;
+using Growr.Node.Running;
 
 namespace Growr.Host.Books;
 

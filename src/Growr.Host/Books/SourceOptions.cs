@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Growr.Host.Cli;
+using Growr.Node.Running;
 
 namespace Growr.Host.Books;
 

@@ -2,10 +2,9 @@ using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Tenancy;
-using Growr.Host.Cli;
-using Growr.Host.Node;
 using Growr.Hypercore.Crypto;
 using Growr.Hypercore.Log;
+using Growr.Node.Running;
 
 namespace Growr.Host.Books;
 

@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using Growr.Hypercore.Crypto;
+using Growr.Node.Running;
 
 namespace Growr.Host.Cli;
 

@@ -1,17 +1,14 @@
 using System.CommandLine;
 using System.CommandLine.Help;
 using System.CommandLine.Parsing;
-using Growr.Host.Accounts;
 using Growr.Host.Backup;
 using Growr.Host.Books;
-using Growr.Host.Clustering;
+using Growr.Host.Commands;
 using Growr.Host.Demo;
 using Growr.Host.Dht;
-using Growr.Host.Documents;
-using Growr.Host.Node;
-using Growr.Host.Telemetry;
-using Growr.Host.Ussd;
+using Growr.Host.Run;
 using Growr.Hypercore.Log;
+using Growr.Node.Running;
 
 namespace Growr.Host.Cli;
 

@@ -1,9 +1,9 @@
 using System.Collections;
 using System.CommandLine;
-using Growr.Host.Accounts.Delivery;
 using Growr.Host.Books;
-using Growr.Host.Node;
-using Growr.Host.Telemetry;
+using Growr.Host.Run;
+using Growr.Node.Running;
+using Growr.Node.Telemetry;
 
 namespace Growr.Host.Cli;
 

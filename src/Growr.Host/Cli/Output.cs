@@ -1,6 +1,6 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using Growr.Host.Telemetry;
+using Growr.Host.Run;
 using Spectre.Console;
 
 namespace Growr.Host.Cli;

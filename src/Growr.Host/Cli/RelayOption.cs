@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Growr.Hypercore.Crypto;
+using Growr.Node.Running;
 
 namespace Growr.Host.Cli;
 

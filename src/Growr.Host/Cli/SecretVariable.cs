@@ -1,4 +1,5 @@
 using System.Text;
+using Growr.Node.Running;
 
 namespace Growr.Host.Cli;
 

@@ -1,9 +1,11 @@
 using System.CommandLine;
 using Growr.Host.Cli;
-using Growr.Host.Node;
+using Growr.Host.Run;
+using Growr.Node.Clustering;
+using Growr.Node.Running;
 using Npgsql;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Host.Commands;
 
 /// <summary><c>growr cluster</c>: works from any machine that reaches the members' database, whoever is running.</summary>
 internal static class ClusterCommand

@@ -1,6 +1,6 @@
 using System.CommandLine;
 
-namespace Growr.Host.Documents;
+namespace Growr.Host.Commands;
 
 /// <summary><c>growr document</c>: documents that parties signed.</summary>
 internal static class DocumentCommand

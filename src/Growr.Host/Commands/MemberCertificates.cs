@@ -2,8 +2,9 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Growr.Actors.Common;
 using Growr.Host.Cli;
+using Growr.Node.Running;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Host.Commands;
 
 /// <summary>Certificates for a first try of TLS between members. Real ones come from the operator's own authority.</summary>
 /// <param name="Authority">Its certificate, which every member gets.</param>

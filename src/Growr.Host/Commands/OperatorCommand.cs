@@ -1,8 +1,10 @@
 using System.CommandLine;
 using Growr.Actors.Feeds;
+using Growr.Features.Accounts;
 using Growr.Host.Cli;
+using Growr.Node.Running;
 
-namespace Growr.Host.Accounts;
+namespace Growr.Host.Commands;
 
 /// <summary><c>growr operator</c>: for who has the data folder of a node, running or not.</summary>
 internal static class OperatorCommand

@@ -4,10 +4,10 @@ using Growr.Actors.Identity;
 using Growr.Actors.Identity.Dids;
 using Growr.Actors.Identity.Elsewhere;
 using Growr.Actors.Identity.Jose;
-using Growr.Host.Cli;
-using Growr.Host.Web;
+using Growr.Node.Outbound;
+using Growr.Node.Running;
 
-namespace Growr.Host.Documents;
+namespace Growr.Host.Commands;
 
 /// <summary>Finds the keys of who signed: a did:key is its own, those of a did:web stand in a document, which comes from a file or from its place.</summary>
 /// <param name="given">Documents of signers whose places are not asked.</param>

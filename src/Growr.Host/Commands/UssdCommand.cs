@@ -2,12 +2,13 @@ using System.CommandLine;
 using System.Net;
 using System.Security.Cryptography;
 using System.Text;
-using Growr.Host.Accounts;
+using Growr.Features.Core;
 using Growr.Host.Cli;
-using Growr.Host.Ussd.Gateways;
-using Growr.Host.Web;
+using Growr.Node.Outbound;
+using Growr.Node.Running;
+using Growr.Web.Ussd.Gateways;
 
-namespace Growr.Host.Ussd;
+namespace Growr.Host.Commands;
 
 /// <summary><c>growr ussd</c>: a phone in the terminal, which calls a node as Africa's Talking does.</summary>
 public static class UssdCommand

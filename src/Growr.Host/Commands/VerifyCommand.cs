@@ -4,8 +4,10 @@ using Growr.Actors.Identity;
 using Growr.Actors.Identity.Dids;
 using Growr.Actors.Identity.Jose;
 using Growr.Host.Cli;
+using Growr.Node.Documents;
+using Growr.Node.Running;
 
-namespace Growr.Host.Documents;
+namespace Growr.Host.Commands;
 
 /// <summary><c>growr document verify</c>: who signed these bytes. Takes no node, and a network only for the keys of a did:web that is not given.</summary>
 internal static class VerifyCommand

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using Growr.Actors.Identity.Jose;
-using Growr.Host.UseCases.Credentials;
+using Growr.Features.Credentials;
 using Growr.Hypercore.Crypto;
 
 namespace Growr.Host.Demo;

@@ -4,9 +4,10 @@ using System.Net;
 using Growr.Actors.Common;
 using Growr.Actors.Swarm;
 using Growr.Actors.Tenancy;
-using Growr.Host.Api;
 using Growr.Host.Cli;
-using Growr.Host.Node;
+using Growr.Host.Run;
+using Growr.Node.Running;
+using Growr.Web.Http;
 
 namespace Growr.Host.Demo;
 
@@ -103,7 +104,8 @@ public static class DemoCommand
         var elapsed = Stopwatch.StartNew();
         var clock = new DemoClock(FirstMorning);
         print.Progress("Starting a node ...");
-        await using var node = await GrowrNode.StartAsync(settings with { Clock = clock, HasSessions = true });
+        await using var node = await GrowrNode.StartAsync(
+            settings with { Clock = clock, HasSessions = true }, Composition.Features);
         var tenant = new TenantId(Ids.NewOrdered());
         await node.AddOrganizationAsync(Cooperative(tenant, node.Organizations.Count));
         using var cast = new Cast(node.Verifiers.SignerOf(tenant), clock.GetUtcNow());
@@ -117,7 +119,7 @@ public static class DemoCommand
         {
             print.Progress($"{stage.Today:yyyy-MM-dd}  That borrower catches up. For the rest of the year, two more "
                 + "members borrow each week ...");
-            api.Portals.Demo = await guests.MakeAsync();
+            api.Gate.Get<PortalFront>().Demo = await guests.MakeAsync();
         }
 
         var report = DemoReport.Read(node, stage.Books, story, elapsed.ElapsedMilliseconds) with

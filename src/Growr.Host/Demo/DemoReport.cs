@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Growr.Host.Cli;
-using Growr.Host.Node;
+using Growr.Host.Run;
+using Growr.Node.Running;
 
 namespace Growr.Host.Demo;
 

@@ -1,9 +1,9 @@
 using System.Security.Cryptography;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Portals;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Accounts;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
+using Growr.Web.Portals;
 
 namespace Growr.Host.Demo;
 
@@ -23,7 +23,7 @@ internal sealed class Guests(Stage stage, Cast cast, Story story) : IDisposable
     public async Task<ReadyAccounts> MakeAsync()
     {
         var admin = await JoinAsync("Grace Atieno");
-        (await stage.Accounts.Admins.ConfirmAsync(admin.Id, by: null, new($"confirm:{admin.Id}"))).OrThrow();
+        (await stage.Get<AdminAccounts>().ConfirmAsync(admin.Id, by: null, new($"confirm:{admin.Id}"))).OrThrow();
         stage.Admin = stage.Admin with { User = admin.Id };
         var investor = await JoinAsync("Lakeside Fund", UserType.Investor);
         var (borrower, newcomer) =
@@ -32,11 +32,11 @@ internal sealed class Guests(Stage stage, Cast cast, Story story) : IDisposable
             new Caller(Role.Investor, investor.Id, investor.Tenant, stage.Admin.Session), borrower, newcomer);
         List<User> people = [admin];
         foreach (var one in (Caller[])[stage.Agent, borrower, newcomer])
-            people.Add((await stage.Accounts.Users.FindAsync(one.User))!);
+            people.Add((await stage.Get<UserAccounts>().FindAsync(one.User))!);
         people.Add(investor);
         // Anybody can sign in to the demo, so not as an operator of data that a real one has taken over.
-        if (!await stage.Accounts.Operators.AnyAsync())
-            people.Add(await stage.Accounts.Operators.GuestAsync("Kofi Mensah", Contact.Email(NewAddress())!));
+        if (!await stage.Get<Operators>().AnyAsync())
+            people.Add(await stage.Get<Operators>().GuestAsync("Kofi Mensah", Contact.Email(NewAddress())!));
         return new ReadyAccounts(people, stage.Pin, _password, SignInAsync);
     }
 
@@ -81,7 +81,7 @@ internal sealed class Guests(Stage stage, Cast cast, Story story) : IDisposable
             return _morning.PlayAsync();
         });
         // As right after registering, when no authenticator is asked for yet.
-        return (await stage.Accounts.Logins.BeginAsync(person.Id, Proof.Registration, Attempt.New())).Shown();
+        return (await stage.Get<Logins>().BeginAsync(person.Id, Proof.Registration, Attempt.New())).Shown();
     }
 
     private async Task<User> JoinAsync(string name, UserType type = UserType.OriginatorAdmin)

@@ -1,8 +1,8 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Funding;
-using Growr.Host.UseCases.Investing;
+using Growr.Features.Core;
+using Growr.Features.Funding;
+using Growr.Features.Investing;
 
 namespace Growr.Host.Demo;
 

@@ -1,6 +1,6 @@
-using Growr.Host.Accounts;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Help;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Help;
 
 namespace Growr.Host.Demo;
 

@@ -1,4 +1,4 @@
-using Growr.Host.UseCases;
+using Growr.Features.Core;
 
 namespace Growr.Host.Demo;
 

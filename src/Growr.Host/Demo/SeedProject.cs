@@ -2,11 +2,12 @@ using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Projects;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Credentials;
-using Growr.Host.UseCases.Funding;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Projects;
+using Growr.Features.Core;
+using Growr.Features.Credentials;
+using Growr.Features.Funding;
+using Growr.Features.Loans;
+using Growr.Features.Projects;
+using Growr.Web.Portals.Office;
 
 namespace Growr.Host.Demo;
 
@@ -26,7 +27,7 @@ internal sealed class SeedProject(Stage stage, Visits visits)
             Description = "For the next planting, for every member of the cooperative.",
             StartDate = stage.Today,
             ApprovalMode = ApprovalMode.Manual,
-            EligibilityCriteria = new Portals.Office.CriteriaBoxes([Membership], []).Criteria(),
+            EligibilityCriteria = new CriteriaBoxes([Membership], []).Criteria(),
             Impact = model.Offer.Impact! with { Sector = "Crops" },
         }))).Key;
         var own = model.Funding.First(one => one.Source.Id == "own").Source;

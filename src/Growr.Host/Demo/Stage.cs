@@ -2,12 +2,10 @@ using System.Globalization;
 using System.Security.Cryptography;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Node;
-using Growr.Host.Telemetry;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Accounts;
-using Growr.Host.UseCases.Live;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Live;
+using Growr.Node.Running;
 
 namespace Growr.Host.Demo;
 
@@ -20,13 +18,13 @@ internal sealed class Stage : IAsyncDisposable
     private readonly DemoClock _clock;
     private readonly EndOfDay _endOfDay;
     private readonly Gate _gate;
-    private readonly bool _ownsGate;
+    private readonly LocalServices? _own;
     private int _phones;
 
-    private Stage(Gate gate, bool ownsGate, DemoClock clock, TenantId tenant)
+    private Stage(Gate gate, LocalServices? own, DemoClock clock, TenantId tenant)
     {
-        _ownsGate = ownsGate;
-        (_gate, _clock, Tenant, _endOfDay) = (gate, clock, tenant, new EndOfDay(gate.Desks.Node, tenant));
+        _own = own;
+        (_gate, _clock, Tenant, _endOfDay) = (gate, clock, tenant, new EndOfDay(gate.Node, tenant));
         Admin = new Caller(Role.OriginatorAdmin, new ActorId("admin"), tenant, Session);
     }
 
@@ -42,8 +40,9 @@ internal sealed class Stage : IAsyncDisposable
     /// <summary>Of everybody here. Only a served demo shows it, so data that is kept lets nobody in.</summary>
     public string Pin { get; } = NewPin();
 
-    public AccountServices Accounts => _gate.Desks.Accounts;
-    public GrowrNode Node => _gate.Desks.Node;
+    public T Get<T>() where T : notnull => _gate.Get<T>();
+
+    public GrowrNode Node => _gate.Node;
     public TenantId Tenant { get; }
     public DateOnly Today => _clock.Today;
     public DateTimeOffset Now => _clock.GetUtcNow();
@@ -55,7 +54,8 @@ internal sealed class Stage : IAsyncDisposable
     /// <param name="served">That of the node's API, if it has one.</param>
     public static async Task<Stage> OpenAsync(GrowrNode node, DemoClock clock, TenantId tenant, Gate? served = null)
     {
-        var stage = new Stage(served ?? await OwnGateAsync(node), served is null, clock, tenant);
+        var own = served is null ? await LocalServices.StartAsync(node, Console.Error) : null;
+        var stage = new Stage(served ?? own!.Gate, own, clock, tenant);
         try
         {
             if (await node.Dates.OfAsync(tenant) is null)
@@ -102,23 +102,7 @@ internal sealed class Stage : IAsyncDisposable
             throw new InvalidOperationException($"The story went wrong: {_endOfDay.Late.First().Value.Message}");
     }
 
-    public async ValueTask DisposeAsync()
-    {
-        if (!_ownsGate)
-            return;
-        var desks = _gate.Desks;
-        desks.News.Dispose();
-        await desks.Webhooks.DisposeAsync();
-        await desks.Accounts.DisposeAsync();
-        desks.Lending.Metrics.Dispose();
-    }
-
-    private static async Task<Gate> OwnGateAsync(GrowrNode node)
-    {
-        var news = new LiveNews(node, new LiveSessions(node.Sessions, node.Settings.Clock));
-        var accounts = await AccountServices.OpenAsync(node, Console.Error);
-        return new(new Desks(node, accounts, new ApiMetrics(), news, Console.Error));
-    }
+    public ValueTask DisposeAsync() => _own?.DisposeAsync() ?? default;
 
     private async Task<(string Phone, string Code)> InviteAsync(UserType type, string name)
     {
@@ -130,7 +114,7 @@ internal sealed class Stage : IAsyncDisposable
             phone = string.Create(CultureInfo.InvariantCulture, $"+1{201 + area}55501{line:D2}");
         }
         while (!TypedPhone.IsMobile(phone)
-            || await _gate.Desks.Accounts.Users.FindAsync(Contact.Phone(phone)!) is not null);
+            || await _gate.Get<UserAccounts>().FindAsync(Contact.Phone(phone)!) is not null);
         var invited = await DoAsync(Admin, new AddMember(new NewMember { Type = type, Name = name, Phone = phone }));
         return (phone, invited.Otp!);
     }

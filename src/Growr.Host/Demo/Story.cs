@@ -1,9 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
+using Growr.Features.Core;
+using Growr.Features.Funding;
+using Growr.Features.Projects;
 using Growr.Host.Cli;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Funding;
-using Growr.Host.UseCases.Projects;
+using Growr.Node.Running;
 
 namespace Growr.Host.Demo;
 

@@ -5,10 +5,11 @@ using Growr.Actors.Identity.Credentials;
 using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Credentials;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Payments;
+using Growr.Features.Core;
+using Growr.Features.Credentials;
+using Growr.Features.Loans;
+using Growr.Features.Payments;
+using Growr.Node.Running;
 
 namespace Growr.Host.Demo;
 

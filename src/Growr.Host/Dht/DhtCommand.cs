@@ -5,6 +5,7 @@ using Growr.Actors.Feeds;
 using Growr.Actors.Swarm;
 using Growr.Host.Cli;
 using Growr.Hypercore.Crypto;
+using Growr.Node.Running;
 
 namespace Growr.Host.Dht;
 

@@ -1,8 +1,9 @@
 using Growr.Actors.Swarm;
 using Growr.Host.Cli;
 using Growr.Hypercore.Crypto;
+using Growr.Node.Running;
 
-namespace Growr.Host.Node;
+namespace Growr.Host.Run;
 
 /// <summary>Tells what becomes of a node's announcements: a line each, and how to find the books once all are known.</summary>
 internal static class AnnouncementReport

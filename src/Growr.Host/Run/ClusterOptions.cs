@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.Net;
 using Growr.Actors.Common;
-using Growr.Host.Cli;
+using Growr.Node.Running;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Host.Run;
 
 /// <summary>What makes a node one member of a cluster, as arguments.</summary>
 internal sealed class ClusterOptions

@@ -1,14 +1,15 @@
 using System.CommandLine;
 using System.Net;
 using Growr.Host.Cli;
+using Growr.Node.Running;
 using Npgsql;
 
-namespace Growr.Host.Node;
+namespace Growr.Host.Run;
 
 /// <summary>Whether a node keeps events and accounts in a PostgreSQL instead of files.</summary>
 internal sealed class DatabaseOption(string purpose = "Keep events and accounts in this PostgreSQL instead of files")
 {
-    public const string Variable = "GROWR_DATABASE";
+    public const string Variable = NodeSettings.DatabaseVariable;
 
     private readonly Option<string?> _database = new("--database")
     {

@@ -1,8 +1,11 @@
 using System.CommandLine;
-using Growr.Host.Cli;
 using System.Net.Mail;
+using Growr.Features.Accounts.Delivery;
+using Growr.Host.Cli;
+using Growr.Node.Running;
+using Growr.Web.Http;
 
-namespace Growr.Host.Accounts.Delivery;
+namespace Growr.Host.Run;
 
 /// <summary>By what a node sends invitations. Secrets come from the environment: arguments are seen by everybody on a machine.</summary>
 internal sealed class DeliveryOptions

@@ -1,8 +1,11 @@
 using System.CommandLine;
 using System.Net;
 using Growr.Host.Cli;
+using Growr.Node.Running;
+using Growr.Web.Api;
+using Growr.Web.Http;
 
-namespace Growr.Host.Api;
+namespace Growr.Host.Run;
 
 /// <summary>How the API is offered, as arguments.</summary>
 internal sealed class HttpOptions

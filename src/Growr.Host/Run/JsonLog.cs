@@ -1,8 +1,10 @@
 using System.Text;
 using System.Text.Json;
 using Growr.Host.Cli;
+using Growr.Node.Telemetry;
+using Growr.Web.Http;
 
-namespace Growr.Host.Telemetry;
+namespace Growr.Host.Run;
 
 /// <summary>Turns each line that is written into one JSON object on one line. Safe for many threads.</summary>
 internal sealed class JsonLog(TextWriter target, string? member, TimeProvider clock) : TextWriter
@@ -43,7 +45,7 @@ internal sealed class JsonLog(TextWriter target, string? member, TimeProvider cl
 
     private void Add(LogLine line)
     {
-        var (time, traceId) = (clock.GetUtcNow().UtcDateTime, line.TraceId ?? RequestSpan.TraceId);
+        var (time, traceId) = (clock.GetUtcNow().UtcDateTime, line.TraceId ?? LogLine.CurrentTraceId);
         var entry = new { time, line.Level, member, traceId, line.Message };
         lock (_begun)
             target.WriteLine(JsonSerializer.Serialize(entry, Output.JsonOptions));

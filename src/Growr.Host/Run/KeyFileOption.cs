@@ -1,6 +1,6 @@
 using System.CommandLine;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Host.Run;
 
 /// <summary>For commands on the data of a member, whose key need not be in its folder.</summary>
 internal sealed class KeyFileOption

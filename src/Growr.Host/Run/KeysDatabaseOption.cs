@@ -1,14 +1,15 @@
 using System.CommandLine;
 using Growr.Host.Cli;
+using Growr.Node.Running;
 
-namespace Growr.Host.Node;
+namespace Growr.Host.Run;
 
 /// <summary>
 /// Where the members of a cluster keep the keys of organizations and people, if apart from everything else.
 /// </summary>
 internal sealed class KeysDatabaseOption
 {
-    public const string Variable = "GROWR_KEYS_DATABASE";
+    public const string Variable = NodeSettings.KeysDatabaseVariable;
 
     private const string Name = "--keys-database";
 

@@ -1,7 +1,8 @@
 using System.CommandLine;
 using Growr.Host.Cli;
+using Growr.Node.Running;
 
-namespace Growr.Host.Telemetry;
+namespace Growr.Host.Run;
 
 /// <summary>
 /// The option <c>--log-format</c>. It is read before all others, so that what is wrong with them is in the log, too.

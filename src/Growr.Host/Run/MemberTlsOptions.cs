@@ -1,10 +1,11 @@
 using System.CommandLine;
 using System.Net;
 using Growr.Actors.Common;
-using Growr.Host.Api;
-using Growr.Host.Cli;
+using Growr.Node.Clustering;
+using Growr.Node.Running;
+using Growr.Web.Http;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Host.Run;
 
 /// <summary>TLS between members, as arguments.</summary>
 internal sealed class MemberTlsOptions

@@ -1,12 +1,10 @@
 using System.CommandLine;
 using System.Net;
-using Growr.Host.Api;
 using Growr.Host.Cli;
+using Growr.Node.Running;
+using Growr.Web.Http;
 
-namespace Growr.Host.Telemetry;
-
-/// <summary>Where metrics are offered, and to whom besides this machine.</summary>
-internal sealed record MetricsSettings(IPEndPoint At, IReadOnlyList<IPNetwork> Collectors);
+namespace Growr.Host.Run;
 
 /// <summary>The same as arguments. Metrics show how much a node does, and need no password.</summary>
 internal sealed class MetricsOptions

@@ -1,16 +1,13 @@
 using System.CommandLine;
 using Growr.Actors.Common;
 using Growr.Host.Cli;
+using Growr.Node.Running;
 
-namespace Growr.Host.Clustering;
+namespace Growr.Host.Run;
 
 /// <summary><c>--roles</c>: what a member does.</summary>
 internal static class RolesOption
 {
-    public const string NoHomes =
-        "No running member has the role tenants, so no organization can work. Start one with --roles tenants, or "
-        + "without --roles.";
-
     public static Option<string?> Make() =>
         new("--roles")
         {

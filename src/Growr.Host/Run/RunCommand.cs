@@ -1,15 +1,14 @@
 using System.CommandLine;
 using Growr.Actors.Feeds;
-using Growr.Host.Accounts.Delivery;
-using Growr.Host.Accounts.Social;
-using Growr.Host.Api;
-using Growr.Host.Api.Forwarding;
+using Growr.Features.Accounts.Social;
 using Growr.Host.Cli;
-using Growr.Host.Clustering;
-using Growr.Host.Telemetry;
-using Growr.Host.Ussd;
+using Growr.Node.Clustering;
+using Growr.Node.Running;
+using Growr.Node.Telemetry;
+using Growr.Web.Http;
+using Growr.Web.Http.Forwarding;
 
-namespace Growr.Host.Node;
+namespace Growr.Host.Run;
 
 /// <summary><c>growr run</c>: a node that serves the public books of the organizations in its data folder, and the full ones where it is told to.</summary>
 public static class RunCommand
@@ -70,11 +69,13 @@ public static class RunCommand
                     Discovery = await swarm.ReadAsync(arguments, print.Progress, stop),
                     KeysDatabase = keysDatabase.Read(arguments),
                     Database = database.Read(arguments), Member = member, MemberTls = member is null ? null : membersTls.Read(arguments, member),
-                    Social = arguments.GetValue(social) is { } file ? SocialProvider.Read(file) : [],
-                    Delivery = delivery.Read(arguments), Ussd = ussd.Read(arguments, at is not null),
                     PublicUrl = arguments.GetValue(publicUrl)!, AsksLoopback = arguments.GetValue(loopback),
-                    Http = at, HttpSettings = offered,
-                },
+                    Http = at,
+                }
+                .With(offered)
+                .With(new SocialSettings(arguments.GetValue(social) is { } file ? SocialProvider.Read(file) : []))
+                .With(delivery.Read(arguments) with { DialCode = ussd.DialCodeIn(arguments) })
+                .With(ussd.Read(arguments, at is not null)),
                 metrics.Read(arguments),
                 print, stop);
         });
@@ -93,11 +94,11 @@ public static class RunCommand
             await new StartCheck(settings.Database!, TimeProvider.System, print.Progress).RequireAsync(member, stop);
         using var traces = TraceExport.Start(settings.Member?.Name, Console.Error);
         await using var metrics = metricsAt is null ? null : await MetricsServer.StartAsync(metricsAt);     // before what is measured
-        await using var node = await GrowrNode.StartAsync(settings);
+        await using var node = await GrowrNode.StartAsync(settings, Composition.Features);
         await using var days = EndOfDayScheduler.Start(node, Console.Error, stop);
         await using var api = settings.Http is { } at ? await ApiServer.StartAsync(node, at, Console.Error, await MemberHttp.OfAsync(node)) : null;
         if (api?.MemberAddress is { } door) node.Homes!.TakeRequestsAt(door);
-        metrics?.Node.Watch(node);
+        metrics?.Node.Watch(node, settings.Find<HttpSettings>()?.Tls);
         Introduce(node, api, metrics, print);
         await AnnouncementReport.TellAsync(node, print, stop);
         var stopped = new TaskCompletionSource();
@@ -138,7 +139,7 @@ public static class RunCommand
         if (api is not null) print.Say($"API at {api.Endpoint}.{(api.SetupCode is { } code ? $" Setup code for the first operator: {code}" : "")}");
         if (api is not null)
             print.Say($"Open {api.Pages}{(api.SetupCode is null ? "" : "setup")} in a browser.");
-        foreach (var gateway in node.Settings.Ussd.Doors.Select(door => door.Gateway).Distinct())
+        foreach (var gateway in node.Settings.Find<UssdSettings>()!.Doors.Select(door => door.Gateway).Distinct())
             print.Say($"USSD at {api!.Pages}ussd/{gateway}/SECRET.");
         if (metrics is not null) print.Say($"Metrics at {metrics.Endpoint}.");
         if (books.Count == 0) print.Say("There are no books yet. The first organization starts them.");

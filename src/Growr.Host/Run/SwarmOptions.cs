@@ -1,8 +1,9 @@
 using System.CommandLine;
 using Growr.Actors.Swarm;
 using Growr.Host.Cli;
+using Growr.Node.Running;
 
-namespace Growr.Host.Node;
+namespace Growr.Host.Run;
 
 /// <summary>Whether and where a node announces its public books, so that they are found by their keys. Unless it is asked to, it announces nothing.</summary>
 internal sealed class SwarmOptions

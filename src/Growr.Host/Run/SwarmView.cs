@@ -1,4 +1,6 @@
-namespace Growr.Host.Node;
+using Growr.Node.Running;
+
+namespace Growr.Host.Run;
 
 /// <summary>How a node is found in the DHT, for programs.</summary>
 /// <param name="NodeKey">The key it proves to its peers, in hex.</param>

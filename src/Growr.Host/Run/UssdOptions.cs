@@ -1,9 +1,10 @@
 using System.CommandLine;
-using Growr.Host.Api;
-using Growr.Host.Cli;
-using Growr.Host.Ussd.Gateways;
+using Growr.Node.Running;
+using Growr.Web.Http;
+using Growr.Web.Ussd;
+using Growr.Web.Ussd.Gateways;
 
-namespace Growr.Host.Ussd;
+namespace Growr.Host.Run;
 
 /// <summary>How the node answers USSD, as arguments.</summary>
 internal sealed class UssdOptions
@@ -49,9 +50,11 @@ internal sealed class UssdOptions
         {
             Doors = [.. doors.Select(Door)],
             Callers = [.. callers.Select(one => KnownProxies.Parse(one, "a gateway"))],
-            DialCode = code,
         };
     }
+
+    /// <summary>What people dial; <see cref="Read"/> checks it.</summary>
+    public string? DialCodeIn(ParseResult arguments) => arguments.GetValue(_code);
 
     private static (string, string) Door(string text) =>
         text.Split(':', 2) is [var name, var secret] && UssdGateways.Named(name) is { } gateway
