@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
-using Growr.Benchmarks;
 using Growr.Benchmarks.Workloads;
 using Growr.Benchmarks.Workloads.Applying;
 using Growr.Benchmarks.Workloads.Clustering;

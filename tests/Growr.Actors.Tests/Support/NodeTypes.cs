@@ -1,5 +1,6 @@
 using System.Reflection;
 using Growr.Actors.Common;
+using Growr.Node.Running;
 
 namespace Growr.Actors.Tests.Support;
 
@@ -9,7 +10,7 @@ public static class NodeTypes
     public static WireTypes All { get; } = WireTypes.Of([.. Rooms(typeof(Money))]);
 
     /// <summary>The same with what the members of a cluster tell each other.</summary>
-    public static WireTypes WithMembers { get; } = WireTypes.Of([All.All, .. Rooms(typeof(Growr.Host.Node.GrowrNode))]);
+    public static WireTypes WithMembers { get; } = WireTypes.Of([All.All, .. Rooms(typeof(GrowrNode))]);
 
     private static IEnumerable<IEnumerable<WireType>> Rooms(Type beside) => beside.Assembly.GetTypes()
         .Where(type => type.Name.EndsWith("Wire", StringComparison.Ordinal))

@@ -10,8 +10,8 @@ using Growr.Actors.Identity.Sessions;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Host.Demo;
-using Growr.Host.Node;
 using Growr.Hypercore.Crypto;
+using Growr.Node.Running;
 
 namespace Growr.Benchmarks.Workloads;
 

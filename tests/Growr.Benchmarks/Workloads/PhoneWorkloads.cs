@@ -2,11 +2,11 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Net;
 using System.Net.Http.Json;
-using Growr.Host.Api;
-using Growr.Host.Node;
-using Growr.Host.Rails.Providers;
-using Growr.Host.Tests.Rails;
+using Growr.Features.Rails.Providers;
+using Growr.Host.Tests.Features.Rails;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
+using Growr.Web.Http;
 
 namespace Growr.Benchmarks.Workloads;
 

@@ -2,10 +2,9 @@ using System.Diagnostics;
 using Growr.Actors.Feeds;
 using Growr.Host.Backup;
 using Growr.Host.Books;
-using Growr.Host.Cli;
-using Growr.Host.Custody;
-using Growr.Host.Node;
 using Growr.Host.Tests.Support;
+using Growr.Node.Custody;
+using Growr.Node.Running;
 using static Growr.Host.Tests.Backup.BackupBytes;
 
 namespace Growr.Host.Tests.Backup;

@@ -1,8 +1,8 @@
 using Growr.Actors.Common;
-using Growr.Host.Clustering;
-using Growr.Host.Custody;
-using Growr.Host.Tests.Clustering;
+using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Support;
+using Growr.Node.Clustering;
+using Growr.Node.Custody;
 
 namespace Growr.Host.Tests.Backup;
 

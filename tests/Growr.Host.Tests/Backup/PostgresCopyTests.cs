@@ -1,8 +1,9 @@
 using System.Diagnostics;
-using Growr.Host.Accounts;
+using Growr.Features.Core.Store;
 using Growr.Host.Backup;
-using Growr.Host.Node;
+using Growr.Host.Run;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
 using Npgsql;
 
 namespace Growr.Host.Tests.Backup;

@@ -1,12 +1,11 @@
 using Akka.Actor;
 using Growr.Actors.Feeds;
 using Growr.Host.Books;
-using Growr.Host.Cli;
 using Growr.Host.Demo;
-using Growr.Host.Node;
 using Growr.Host.Tests.Support;
 using Growr.Hypercore.Crypto;
 using Growr.Hypercore.Log;
+using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Backup;
 

@@ -1,7 +1,7 @@
-using Growr.Host.Accounts;
-using Growr.Host.Integrations;
-using Growr.Host.Node;
+using Growr.Features.Core.Store;
+using Growr.Features.Integrations;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Host.Tests.Backup;

@@ -4,11 +4,11 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
-using Growr.Host.Api;
-using Growr.Host.Node;
-using Growr.Host.Tests.Api;
-using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
+using Growr.Node.Running;
+using Growr.Web.Http;
 
 namespace Growr.Host.Tests.Backup;
 

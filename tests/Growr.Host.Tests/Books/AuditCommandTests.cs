@@ -1,6 +1,6 @@
 using System.Text.Json;
-using Growr.Host.Cli;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Books;
 

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text.Json;
-using Growr.Host.Cli;
 using Growr.Host.Tests.Demo;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Books;
 

@@ -6,6 +6,7 @@ using Growr.Host.Books;
 using Growr.Host.Cli;
 using Growr.Host.Tests.Support;
 using Growr.Hypercore.Crypto;
+using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Books;
 
@@ -119,7 +120,7 @@ public sealed class EncryptedBookTests(ToldFolder told)
         Assert.NotEmpty(entries);
         Assert.Equal(told.Key("loans", isPublic: false), book.Key);
         using var derivation = new Corestore(File.ReadAllBytes(Path.Combine(folder.Path, KeyStore.FileName)));
-        var organization = new Host.Node.OrganizationFile(folder.Path).Read().Single();
+        var organization = new OrganizationFile(folder.Path).Read().Single();
         using var pair = derivation.DeriveKeyPair(
             Corestore.Namespace(Corestore.RootNamespace, "block encryption"), BookCores.NameOf(organization.Id, book.Kind!));
         var secret = new byte[32];

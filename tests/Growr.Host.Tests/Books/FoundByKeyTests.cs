@@ -4,6 +4,7 @@ using System.Text.Json;
 using Growr.Host.Cli;
 using Growr.Host.Tests.Demo;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Books;
 

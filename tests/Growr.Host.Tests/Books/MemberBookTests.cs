@@ -1,10 +1,10 @@
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
-using Growr.Host.Cli;
-using Growr.Host.Tests.Clustering;
+using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Support;
 using Growr.Hypercore.Log;
+using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Books;
 

@@ -1,8 +1,7 @@
 using System.Text.Json;
 using Growr.Actors.Tenancy;
-using Growr.Host.Cli;
-using Growr.Host.Node;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Books;
 

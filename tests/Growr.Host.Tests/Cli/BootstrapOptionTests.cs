@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Growr.Host.Cli;
+using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Cli;
 

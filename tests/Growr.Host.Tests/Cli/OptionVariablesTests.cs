@@ -1,6 +1,7 @@
 using System.Collections;
 using Growr.Host.Cli;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Cli;
 

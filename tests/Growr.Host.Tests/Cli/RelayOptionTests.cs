@@ -1,6 +1,6 @@
 using System.CommandLine;
 using Growr.Host.Books;
-using Growr.Host.Node;
+using Growr.Host.Run;
 
 namespace Growr.Host.Tests.Cli;
 

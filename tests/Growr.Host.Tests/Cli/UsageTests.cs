@@ -1,5 +1,5 @@
-using Growr.Host.Cli;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Cli;
 

@@ -1,13 +1,14 @@
 using Growr.Actors.Identity.Dids;
 using Growr.Actors.Identity.Jose;
-using Growr.Host.Cli;
+using Growr.Host.Tests.Features.Documents;
 using Growr.Host.Tests.Support;
 using Growr.Hypercore.Crypto;
+using Growr.Node.Running;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 
-namespace Growr.Host.Tests.Documents;
+namespace Growr.Host.Tests.Commands;
 
 public sealed class VerifyCommandTests : IDisposable
 {

@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using Growr.Host.Tests.Support;
 using Growr.Hypercore.Crypto;
+using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Demo;
 
@@ -38,7 +39,7 @@ public sealed partial class DemoJsonTests(ServedStory story, ToldFolder told)
     [InlineData("demo --http 127.0.0.1:0", "--http works only with --serve.")]
     [InlineData("demo --serve --http 0.0.0.0:0", "listens on loopback only")]
     public async Task Accounts_that_anybody_can_use_are_offered_to_this_machine_alone(string command, string said) =>
-        (await InProcess.RunAsync(command.Split(' '))).Fails(said, Host.Cli.UserError.Usage);
+        (await InProcess.RunAsync(command.Split(' '))).Fails(said, UserError.Usage);
 
     [Fact]
     public void Every_public_book_is_announced_in_a_line_of_its_own()

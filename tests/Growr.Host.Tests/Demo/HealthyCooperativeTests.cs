@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Growr.Host.Demo;
-using Growr.Host.Tests.Portals;
+using Growr.Host.Tests.Web.Portals;
 
 namespace Growr.Host.Tests.Demo;
 

@@ -1,9 +1,9 @@
 using System.Diagnostics;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Growr.Host.Tests.Api;
+using Growr.Host.Tests.Node.Telemetry;
 using Growr.Host.Tests.Support;
-using Growr.Host.Tests.Telemetry;
+using Growr.Host.Tests.Web.Api;
 
 namespace Growr.Host.Tests.Deploy;
 

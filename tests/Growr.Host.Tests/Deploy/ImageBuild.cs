@@ -1,4 +1,3 @@
-using Growr.Host.Tests.Deploy;
 using Growr.Host.Tests.Support;
 
 [assembly: AssemblyFixture(typeof(ImageBuild))]

@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
+using Growr.Host.Tests.Node.Telemetry;
 using Growr.Host.Tests.Support;
-using Growr.Host.Tests.Telemetry;
 
 namespace Growr.Host.Tests.Deploy;
 

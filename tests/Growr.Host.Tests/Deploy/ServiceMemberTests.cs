@@ -1,5 +1,5 @@
+using Growr.Host.Tests.Node.Telemetry;
 using Growr.Host.Tests.Support;
-using Growr.Host.Tests.Telemetry;
 
 namespace Growr.Host.Tests.Deploy;
 

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
-using Growr.Host.Cli;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Dht;
 

@@ -1,8 +1,8 @@
 using System.CommandLine;
 using System.Text.RegularExpressions;
 using Growr.Host.Cli;
-using Growr.Host.Tests.Api;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
 
 namespace Growr.Host.Tests.Manual;
 

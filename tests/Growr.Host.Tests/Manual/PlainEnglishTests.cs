@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
-using Growr.Host.Tests.Api;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
 
 namespace Growr.Host.Tests.Manual;
 

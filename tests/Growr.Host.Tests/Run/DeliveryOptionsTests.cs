@@ -1,8 +1,8 @@
-using Growr.Host.Accounts.Delivery;
-using Growr.Host.Cli;
+using Growr.Host.Run;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Accounts.Delivery;
+namespace Growr.Host.Tests.Run;
 
 public sealed class DeliveryOptionsTests
 {

@@ -1,12 +1,13 @@
 using System.Text.Json.Nodes;
-using Growr.Host.Api;
-using Growr.Host.Cli;
-using Growr.Host.Telemetry;
-using Growr.Host.Tests.Support;
 using GraphQL.Execution;
+using Growr.Features.Core.Wording;
+using Growr.Host.Run;
+using Growr.Host.Tests.Support;
+using Growr.Node.Running;
+using Growr.Web.Api;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Growr.Host.Tests.Telemetry;
+namespace Growr.Host.Tests.Run;
 
 public sealed class JsonLogTests(ToldFolder told)
 {
@@ -16,7 +17,7 @@ public sealed class JsonLogTests(ToldFolder told)
         using var text = new StringWriter();
         using var log = TextWriter.Synchronized(new JsonLog(text, "node-1", new FakeTimeProvider()));
         ApiError.Of([new UnhandledError("failed", new InvalidOperationException())], "t-1",
-            Growr.Host.Wording.Translation.English, log);
+            Translation.English, log);
         Assert.StartsWith(
             """{"time":"2000-01-01T00:00:00Z","level":"error","member":"node-1","traceId":"t-1","message":"request""",
             text.ToString(),

@@ -1,7 +1,8 @@
-using Growr.Host.Cli;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Run;
 
 public sealed class RunHttpTests
 {

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Growr.Host.Node;
+using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Support;
 

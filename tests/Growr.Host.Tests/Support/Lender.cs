@@ -4,17 +4,18 @@ using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounting;
+using Growr.Features.Accounting;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Credentials;
+using Growr.Features.Funding;
+using Growr.Features.Loans;
+using Growr.Features.Payments;
+using Growr.Features.Projects;
+using Growr.Features.Rails;
+using Growr.Features.Rails.Providers;
 using Growr.Host.Demo;
-using Growr.Host.Rails.Providers;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Accounts;
-using Growr.Host.UseCases.Credentials;
-using Growr.Host.UseCases.Funding;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Payments;
-using Growr.Host.UseCases.Projects;
-using Growr.Host.UseCases.Rails;
+using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Support;
 
@@ -42,7 +43,7 @@ internal sealed class Lender(Gate gate, TenantId tenant)
 
     public static async Task<Lender> FoundAsync(Gate gate, Func<string, Task<string>>? codeOf = null)
     {
-        var node = gate.Desks.Node;
+        var node = gate.Node;
         var organization = DemoCommand.Cooperative(new(Ids.NewOrdered()), 0);
         await node.AddOrganizationAsync(organization);
         (await node.Dates.OpenAsync(organization, new("open"), ActorId.System)).OrThrow();
@@ -60,7 +61,7 @@ internal sealed class Lender(Gate gate, TenantId tenant)
     public async Task<LoanView> LoanAsync(LoanKey key) => (await AskAsync(new GetLoan(key)))!;
 
     public Task<List<Posting>> JournalAsync() =>
-        Ledger.ReadAsync(gate.Desks.Lending, gate.Desks.Node.FindOrganization(tenant)!);
+        gate.Get<Ledger>().ReadAsync(gate.Node.FindOrganization(tenant)!);
 
     /// <summary>What an account of the journal holds; credits are below zero.</summary>
     public async Task<Money> BalanceAsync(LedgerAccount account) => (await JournalAsync())
@@ -69,7 +70,7 @@ internal sealed class Lender(Gate gate, TenantId tenant)
 
     public async Task<ProjectKey> ProjectAsync(string name)
     {
-        var today = (await gate.Desks.Node.Dates.OfAsync(tenant))!.Value;
+        var today = (await gate.Node.Dates.OfAsync(tenant))!.Value;
         var key = (await DoAsync(new CreateProject(new()
         {
             Name = name,

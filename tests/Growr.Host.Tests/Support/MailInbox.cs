@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Threading.Channels;
-using Growr.Host.Accounts.Delivery;
+using Growr.Features.Accounts.Delivery;
 
 namespace Growr.Host.Tests.Support;
 

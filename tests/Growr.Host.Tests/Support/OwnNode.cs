@@ -1,4 +1,4 @@
-using Growr.Host.Node;
+using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Support;
 

@@ -3,14 +3,14 @@ using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
-using Growr.Host.Accounts.Delivery;
-using Growr.Host.Node;
-using Growr.Host.Rails.Providers;
-using Growr.Host.Tests.Portals;
-using Growr.Host.Tests.Rails;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Payments;
-using Growr.Host.UseCases.Rails;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
+using Growr.Features.Payments;
+using Growr.Features.Rails;
+using Growr.Features.Rails.Providers;
+using Growr.Host.Tests.Features.Rails;
+using Growr.Host.Tests.Web.Portals;
+using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Support;
 

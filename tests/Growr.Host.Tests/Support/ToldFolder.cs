@@ -1,11 +1,10 @@
 using System.Text.Json;
-using Growr.Host.Tests.Support;
 using Growr.Actors.Books;
 using Growr.Actors.Feeds;
 using Growr.Host.Books;
-using Growr.Host.Node;
 using Growr.Hypercore.Crypto;
 using Growr.Hypercore.Log;
+using Growr.Node.Running;
 using RocksDbSharp;
 
 [assembly: AssemblyFixture(typeof(ToldFolder))]

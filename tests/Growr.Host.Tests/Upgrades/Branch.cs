@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Growr.Actors.Common;
-using Growr.Host.Tests.Api;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
 
 namespace Growr.Host.Tests.Upgrades;
 

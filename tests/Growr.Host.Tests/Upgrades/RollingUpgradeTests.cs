@@ -1,11 +1,11 @@
 using System.Collections.Concurrent;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Cli;
-using Growr.Host.Tests.Clustering;
+using Growr.Features.Core;
+using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Support;
-using Growr.Host.UseCases;
 using Growr.Hypercore.Log;
+using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Upgrades;
 

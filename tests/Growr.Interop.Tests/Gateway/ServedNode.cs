@@ -1,5 +1,5 @@
-using Growr.Host.Tests.Api;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
 
 namespace Growr.Interop.Tests.Gateway;
 

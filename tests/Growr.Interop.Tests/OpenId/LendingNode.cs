@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Growr.Host.Tests.Api;
+using Growr.Host.Tests.Web.Api;
 using Growr.Interop.Tests.Gateway;
 
 namespace Growr.Interop.Tests.OpenId;

@@ -1,5 +1,5 @@
 using System.Text;
-using Growr.Host.Tests.Api;
+using Growr.Host.Tests.Web.Api;
 using Growr.Interop.Tests.Support;
 
 namespace Growr.Interop.Tests.OpenId;

@@ -4,10 +4,10 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Identity.Sessions;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Api;
-using Growr.Host.Node;
-using Growr.Host.UseCases;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
+using Growr.Web.Http;
 
 namespace Growr.Benchmarks.Workloads.Applying;
 

@@ -3,10 +3,10 @@ using System.Net;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Benchmarks.Workloads.Sizes;
-using Growr.Host.Accounts;
-using Growr.Host.Node;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
 using Growr.Host.Tests.Support;
-using Growr.Host.UseCases;
+using Growr.Node.Running;
 using Npgsql;
 
 namespace Growr.Benchmarks.Workloads.Clustering;

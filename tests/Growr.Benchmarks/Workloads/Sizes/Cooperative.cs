@@ -2,10 +2,10 @@ using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
 using Growr.Host.Demo;
-using Growr.Host.Node;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Accounts;
+using Growr.Node.Running;
 
 namespace Growr.Benchmarks.Workloads.Sizes;
 

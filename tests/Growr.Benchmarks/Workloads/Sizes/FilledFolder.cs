@@ -1,7 +1,7 @@
 using System.Net;
-using Growr.Host.Accounts;
-using Growr.Host.Node;
-using Growr.Host.UseCases;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
 namespace Growr.Benchmarks.Workloads.Sizes;
 

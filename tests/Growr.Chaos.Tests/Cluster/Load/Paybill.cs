@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Growr.Host.Tests.Rails;
+using Growr.Host.Tests.Features.Rails;
 
 namespace Growr.Chaos.Tests.Cluster;
 

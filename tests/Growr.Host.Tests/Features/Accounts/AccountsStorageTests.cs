@@ -1,11 +1,13 @@
 using System.Data.Common;
-using Growr.Host.Accounts;
+using Growr.Features.Accounts;
+using Growr.Features.Core.Store;
 using Growr.Host.Tests.Support;
+using Growr.Node.Storage;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 
-namespace Growr.Host.Tests.Accounts;
+namespace Growr.Host.Tests.Features.Accounts;
 
 /// <summary>Units of work when others write too, and when the database is full or away.</summary>
 public sealed class AccountsStorageTests(PostgresServer server)

@@ -1,9 +1,9 @@
-using Growr.Host.Accounts;
+using Growr.Features.Core.Store;
 using Growr.Host.Tests.Support;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Tests.Accounts;
+namespace Growr.Host.Tests.Features.Accounts;
 
 public sealed class AccountsStoreTests(PostgresServer server)
 {

@@ -1,10 +1,13 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Tests.Accounts.Delivery;
+using Growr.Features.Accounts;
+using Growr.Features.Core.Store;
+using Growr.Host.Tests.Features.Accounts.Delivery;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
+using Growr.Node.Storage;
 
-namespace Growr.Host.Tests.Accounts;
+namespace Growr.Host.Tests.Features.Accounts;
 
 /// <summary>What counts at a door: wrong secrets and things that were made, and nothing else.</summary>
 public sealed class AttemptLimitsTests : IAsyncLifetime

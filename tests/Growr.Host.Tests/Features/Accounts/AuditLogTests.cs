@@ -1,14 +1,15 @@
 using System.Data.Common;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
-using Growr.Host.Accounts;
-using Growr.Host.Custody;
-using Growr.Host.Tests.Accounts.Delivery;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
+using Growr.Host.Tests.Features.Accounts.Delivery;
 using Growr.Host.Tests.Support;
+using Growr.Node.Custody;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 
-namespace Growr.Host.Tests.Accounts;
+namespace Growr.Host.Tests.Features.Accounts;
 
 public sealed class AuditLogTests
 {

@@ -4,11 +4,12 @@ using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Tests.Accounts.Delivery;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Host.Tests.Features.Accounts.Delivery;
 using Growr.Host.Tests.Support;
 
-namespace Growr.Host.Tests.Accounts;
+namespace Growr.Host.Tests.Features.Accounts;
 
 public sealed class DataKeysTests(PostgresServer server)
 {

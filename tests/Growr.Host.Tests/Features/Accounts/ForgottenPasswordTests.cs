@@ -1,10 +1,12 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Accounts.Delivery;
-using Growr.Host.Tests.Accounts.Delivery;
+using Growr.Features.Accounts;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
+using Growr.Host.Tests.Features.Accounts.Delivery;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Accounts;
+namespace Growr.Host.Tests.Features.Accounts;
 
 public sealed class ForgottenPasswordTests
 {

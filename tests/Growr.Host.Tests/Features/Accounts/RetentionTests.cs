@@ -1,10 +1,12 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Tests.Accounts.Delivery;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Host.Tests.Features.Accounts.Delivery;
+using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Host.Tests.Accounts;
+namespace Growr.Host.Tests.Features.Accounts;
 
 public sealed class RetentionTests
 {
@@ -43,10 +45,10 @@ public sealed class RetentionTests
         world.Clock.Now += Invitation.Lifetime + Retention.InvitationKept;
         await using var retention = new Retention(world.Store, world.Members, world.Clock, TextWriter.Null);
         retention.Start(() => ++asked > 0 && isInCharge);
-        await Clustering.TestCluster.UntilAsync(() => asked > 1);
+        await TestCluster.UntilAsync(() => asked > 1);
         Assert.Equal(UserStatus.Invited, (await world.RowAsync(late)).Status);
         isInCharge = true;
-        await Clustering.TestCluster.UntilAsync(async () => (await world.RowAsync(late)).Status == UserStatus.Left);
+        await TestCluster.UntilAsync(async () => (await world.RowAsync(late)).Status == UserStatus.Left);
     }
 
     [Fact]

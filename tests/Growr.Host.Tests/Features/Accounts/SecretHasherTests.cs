@@ -1,7 +1,7 @@
-using Growr.Host.Accounts;
-using Growr.Host.Tests.Accounts.Delivery;
+using Growr.Features.Accounts;
+using Growr.Host.Tests.Features.Accounts.Delivery;
 
-namespace Growr.Host.Tests.Accounts;
+namespace Growr.Host.Tests.Features.Accounts;
 
 public sealed class SecretHasherTests
 {

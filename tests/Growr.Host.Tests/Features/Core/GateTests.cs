@@ -1,10 +1,12 @@
 using GraphQL.Types;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Api;
-using Growr.Host.UseCases;
+using Growr.Features.Core;
+using Growr.Host.Tests.Web.Api;
+using Growr.Node.Running;
+using Growr.Web.Api;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Features.Core;
 
 public sealed class GateTests(ApiNode node)
 {

@@ -2,17 +2,18 @@ using System.Diagnostics.Metrics;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
-using Growr.Host.Tests.Api;
-using Growr.Host.Tests.Api.Investing;
-using Growr.Host.Tests.Api.Loans;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Funding;
-using Growr.Host.UseCases.Investing;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Payments;
-using Growr.Host.UseCases.Reports;
+using Growr.Features.Core;
+using Growr.Features.Funding;
+using Growr.Features.Investing;
+using Growr.Features.Loans;
+using Growr.Features.Payments;
+using Growr.Features.Reports;
+using Growr.Host.Tests.Features.Investing;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Web.Api;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.UseCases;
+namespace Growr.Host.Tests.Features.Core;
 
 /// <summary>What the pages of an office ask first, asked as they do: without HTTP.</summary>
 public sealed class OfficeMorningTests : IAsyncDisposable

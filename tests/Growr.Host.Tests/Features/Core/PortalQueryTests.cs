@@ -1,17 +1,17 @@
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
-using Growr.Host.Accounts.Delivery;
-using Growr.Host.Portals.Impact;
-using Growr.Host.Tests.Api;
-using Growr.Host.Tests.Api.Investing;
-using Growr.Host.Tests.Api.Loans;
-using Growr.Host.Tests.Portals;
-using Growr.Host.UseCases.Funding;
-using Growr.Host.UseCases.Impact;
-using Growr.Host.UseCases.Loans;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Funding;
+using Growr.Features.Impact;
+using Growr.Features.Loans;
+using Growr.Host.Tests.Features.Investing;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Web.Api;
+using Growr.Host.Tests.Web.Portals;
+using Growr.Web.Portals.Impact;
 
-namespace Growr.Host.Tests.UseCases;
+namespace Growr.Host.Tests.Features.Core;
 
 /// <summary>The queries that came with the portals, as any client asks them.</summary>
 public sealed class PortalQueryTests(LendingHouse house) : IClassFixture<LendingHouse>
@@ -141,7 +141,7 @@ public sealed class PortalQueryTests(LendingHouse house) : IClassFixture<Lending
         var owner = PageClient.Of(mail.Operator);
         (await owner.GetAsync("node")).Says("Nothing is wrong.");
         var later = mail.Clock.GetUtcNow().AddHours(1);
-        await mail.Gate.Desks.Accounts.Store.DoAsync(db => Task.FromResult(db.Dispatches.Add(
+        await mail.Gate.Get<AccountsStore>().DoAsync(db => Task.FromResult(db.Dispatches.Add(
             new()
             {
                 UserId = "u",

@@ -2,12 +2,13 @@ using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Host.Tests.Api.Loans;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Accounts;
-using Growr.Host.UseCases.Projects;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Projects;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.UseCases;
+namespace Growr.Host.Tests.Features.Core;
 
 /// <summary>Use cases are called as functions, the way a page or a menu calls them.</summary>
 public sealed class UseCaseTests(LendingHouse house) : IClassFixture<LendingHouse>

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Growr.Actors.Identity.OpenId;
-using Growr.Host.UseCases.Credentials;
+using Growr.Features.Credentials;
 
-namespace Growr.Host.Tests.Api.Credentials;
+namespace Growr.Host.Tests.Features.Credentials;
 
 public sealed class ForeignRequestViewTests
 {

@@ -1,9 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Record;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Credentials;
+using Growr.Features.Core;
+using Growr.Features.Credentials;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Api.Credentials;
+namespace Growr.Host.Tests.Features.Credentials;
 
 public sealed class PassphraseWorkTests
 {

@@ -4,10 +4,10 @@ using Growr.Actors.Accounting;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
-using Growr.Host.Documents;
-using static Growr.Host.Tests.Documents.DocumentSamples;
+using Growr.Features.Documents;
+using static Growr.Host.Tests.Features.Documents.DocumentSamples;
 
-namespace Growr.Host.Tests.Documents;
+namespace Growr.Host.Tests.Features.Documents;
 
 public sealed partial class AccountStatementTests
 {

@@ -3,7 +3,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Lending;
 
-namespace Growr.Host.Tests.Documents;
+namespace Growr.Host.Tests.Features.Documents;
 
 /// <summary>The text of papers that were signed must never change: another hash here means another template number.</summary>
 public sealed class AgreementTests

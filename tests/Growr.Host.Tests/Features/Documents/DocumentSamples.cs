@@ -5,10 +5,11 @@ using Growr.Actors.Identity.Jose;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Host.Documents;
+using Growr.Features.Documents;
 using Growr.Hypercore.Crypto;
+using Growr.Node.Documents;
 
-namespace Growr.Host.Tests.Documents;
+namespace Growr.Host.Tests.Features.Documents;
 
 /// <summary>Parties and papers that are always the same.</summary>
 internal static partial class DocumentSamples

@@ -1,8 +1,8 @@
 using Growr.Actors.Common;
-using Growr.Host.Documents;
 using Growr.Host.Tests.Support;
+using Growr.Node.Documents;
 
-namespace Growr.Host.Tests.Documents;
+namespace Growr.Host.Tests.Features.Documents;
 
 public sealed class DocumentStoreTests : IDisposable
 {

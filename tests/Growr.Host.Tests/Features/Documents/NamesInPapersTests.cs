@@ -1,8 +1,8 @@
 using System.Text;
-using Growr.Host.Tests.Api.Loans;
-using Growr.Host.Tests.Portals;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Web.Portals;
 
-namespace Growr.Host.Tests.Documents;
+namespace Growr.Host.Tests.Features.Documents;
 
 public sealed class NamesInPapersTests(LendingHouse house)
 {

@@ -1,8 +1,9 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using Growr.Host.Documents;
+using Growr.Features.Documents;
+using Growr.Node.Documents;
 
-namespace Growr.Host.Tests.Documents;
+namespace Growr.Host.Tests.Features.Documents;
 
 public sealed partial class PdfDocumentTests
 {

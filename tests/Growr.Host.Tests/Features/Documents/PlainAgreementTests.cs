@@ -4,9 +4,10 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
-using Growr.Host.Documents;
+using Growr.Features.Documents;
+using Growr.Node.Documents;
 
-namespace Growr.Host.Tests.Documents;
+namespace Growr.Host.Tests.Features.Documents;
 
 /// <summary>The agreement in plain words: its figures add up, and it says what a borrower must know.</summary>
 public sealed class PlainAgreementTests

@@ -2,10 +2,10 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
-using Growr.Host.Documents;
-using static Growr.Host.Tests.Documents.DocumentSamples;
+using Growr.Features.Documents;
+using static Growr.Host.Tests.Features.Documents.DocumentSamples;
 
-namespace Growr.Host.Tests.Documents;
+namespace Growr.Host.Tests.Features.Documents;
 
 /// <summary>The investor's contract in plain words: it warns, its figures add up, and it says where money goes.</summary>
 public sealed partial class PlainContractTests

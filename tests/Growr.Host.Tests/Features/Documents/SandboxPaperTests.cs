@@ -1,10 +1,10 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using Growr.Actors.Identity.Jose;
-using Growr.Host.Documents;
-using static Growr.Host.Tests.Documents.DocumentSamples;
+using Growr.Features.Documents;
+using static Growr.Host.Tests.Features.Documents.DocumentSamples;
 
-namespace Growr.Host.Tests.Documents;
+namespace Growr.Host.Tests.Features.Documents;
 
 /// <summary>Papers of a sandbox say on each page that nothing in them is real.</summary>
 public sealed partial class SandboxPaperTests

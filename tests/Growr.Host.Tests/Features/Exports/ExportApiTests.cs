@@ -1,8 +1,9 @@
 using System.Globalization;
 using System.Net;
-using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Web.Api;
 
-namespace Growr.Host.Tests.Api.Exports;
+namespace Growr.Host.Tests.Features.Exports;
 
 public sealed class ExportApiTests(LendingHouse house)
 {

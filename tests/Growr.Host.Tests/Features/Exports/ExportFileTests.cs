@@ -1,9 +1,9 @@
 using System.Text;
 using ExcelDataReader;
 using Growr.Actors.Common;
-using Growr.Host.Api.Exports;
+using Growr.Features.Exports;
 
-namespace Growr.Host.Tests.Api.Exports;
+namespace Growr.Host.Tests.Features.Exports;
 
 /// <summary>
 /// What others met when their exports were opened in a spreadsheet: formulas that ran, numbers with apostrophes,

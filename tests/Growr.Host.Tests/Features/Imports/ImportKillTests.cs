@@ -1,10 +1,11 @@
 using System.Text;
 using System.Text.Json;
 using Growr.Host.Demo;
-using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
 
-namespace Growr.Host.Tests.Api.Imports;
+namespace Growr.Host.Tests.Features.Imports;
 
 [Slow]
 public sealed class ImportKillTests

@@ -4,10 +4,10 @@ using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
-using Growr.Host.Tests.Api.Loans;
-using Growr.Host.Tests.Integrations;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Web.Api;
 
-namespace Growr.Host.Tests.Api.Imports;
+namespace Growr.Host.Tests.Features.Imports;
 
 public sealed class LoanImportTests(LendingHouse house)
 {

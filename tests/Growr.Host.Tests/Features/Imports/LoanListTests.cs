@@ -2,9 +2,9 @@ using System.Text;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Statements;
-using Growr.Host.Api.Imports;
+using Growr.Features.Imports;
 
-namespace Growr.Host.Tests.Api.Imports;
+namespace Growr.Host.Tests.Features.Imports;
 
 /// <summary>Words that change what a figure means are obeyed, or asked about.</summary>
 public sealed class LoanListTests

@@ -1,10 +1,11 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
+using Growr.Host.Tests.Web.Api;
+using Growr.Host.Tests.Web.Http.Forwarding;
 using Microsoft.Data.Sqlite;
-using Growr.Host.Tests.Api.Forwarding;
 
-namespace Growr.Host.Tests.Api.Imports;
+namespace Growr.Host.Tests.Features.Imports;
 
 public sealed class MemberImportTests(ApiNode node) : MemberImportStories(node);
 

@@ -1,10 +1,11 @@
 using System.Net;
 using System.Text.Json;
-using Growr.Host.Tests.Api.Loans;
-using Growr.Host.Tests.Portals;
-using static Growr.Host.Tests.Api.Loans.LendingHouse;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Web.Api;
+using Growr.Host.Tests.Web.Portals;
+using static Growr.Host.Tests.Features.Loans.LendingHouse;
 
-namespace Growr.Host.Tests.Api.Imports;
+namespace Growr.Host.Tests.Features.Imports;
 
 /// <summary>Lists with the quirks of an office, and what the dry run says of them.</summary>
 public sealed class OfficeListsTests(LendingHouse house)

@@ -2,9 +2,9 @@ using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 using Growr.Actors.Common;
-using Growr.Host.Api.Exports;
+using Growr.Features.Exports;
 
-namespace Growr.Host.Tests.Api.Imports;
+namespace Growr.Host.Tests.Features.Imports;
 
 /// <summary>A sheet as an office has it, saved in the ways that spreadsheets offer.</summary>
 /// <param name="Lines">Values with bars between them; a line without one is a title or a note.</param>

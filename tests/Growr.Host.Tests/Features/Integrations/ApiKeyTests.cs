@@ -1,15 +1,15 @@
 using System.Net;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
-using Growr.Host.Tests.Api;
-using Growr.Host.Tests.Api.Loans;
+using Growr.Features.Core;
+using Growr.Features.Integrations;
+using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Support;
-using Growr.Host.UseCases;
-using static Growr.Host.Tests.Api.Loans.LendingHouse;
-using static Growr.Host.Tests.Integrations.IntegrationCalls;
+using Growr.Host.Tests.Web.Api;
+using static Growr.Host.Tests.Features.Loans.LendingHouse;
+using static Growr.Host.Tests.Features.Integrations.IntegrationCalls;
 
-namespace Growr.Host.Tests.Integrations;
+namespace Growr.Host.Tests.Features.Integrations;
 
 public sealed class ApiKeyTests(LendingHouse house) : IClassFixture<LendingHouse>
 {
@@ -36,7 +36,7 @@ public sealed class ApiKeyTests(LendingHouse house) : IClassFixture<LendingHouse
         {
             var key = new KeyGrant(new("key"), new("owner"), [right]);
             var program = new Caller(Role.OriginatorAdmin, key.Owner, new("coop"), Session: null) { Key = key };
-            var open = UseCaseInfo.All.Where(info => Record.Exception(() => Gate.ScopeOf(program, info.Access)) is null)
+            var open = UseCaseInfo.In(Composition.Features).Where(info => Record.Exception(() => Gate.ScopeOf(program, info.Access)) is null)
                 .Select(info => $"`{info.Name}`").Order(StringComparer.Ordinal);
             var name = System.Text.Json.JsonNamingPolicy.SnakeCaseUpper.ConvertName($"{right}");
             Assert.Contains($"| `{name}` | {string.Join(", ", open)} |", manual, StringComparison.Ordinal);

@@ -1,8 +1,8 @@
-using Growr.Host.Tests.Api;
-using Growr.Host.Tests.Api.Loans;
-using static Growr.Host.Tests.Api.Loans.LendingHouse;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Web.Api;
+using static Growr.Host.Tests.Features.Loans.LendingHouse;
 
-namespace Growr.Host.Tests.Integrations;
+namespace Growr.Host.Tests.Features.Integrations;
 
 /// <summary>What an admin sends to make keys and webhooks.</summary>
 internal static class IntegrationCalls

@@ -1,10 +1,10 @@
 using Growr.Actors.Common;
-using Growr.Host.Integrations;
-using Growr.Host.Tests.Api.Loans;
-using Growr.Host.Web;
-using static Growr.Host.Tests.Integrations.IntegrationCalls;
+using Growr.Features.Integrations;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Node.Outbound;
+using static Growr.Host.Tests.Features.Integrations.IntegrationCalls;
 
-namespace Growr.Host.Tests.Integrations;
+namespace Growr.Host.Tests.Features.Integrations;
 
 /// <summary>Making a webhook sends nothing, and none is made here.</summary>
 public sealed class WebhookAddressTests(LendingHouse house)

@@ -1,14 +1,14 @@
 using System.Net;
 using System.Text.Json;
 using System.Threading.Channels;
-using Growr.Host.Node;
+using Growr.Node.Running;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
-namespace Growr.Host.Tests.Integrations;
+namespace Growr.Host.Tests.Features.Integrations;
 
 /// <summary>One try of a webhook's message.</summary>
 internal sealed record Heard(string Id, string Timestamp, string Signature, string Body)

@@ -1,11 +1,11 @@
 using System.Diagnostics;
 using System.Text.Json;
 using Growr.Host.Demo;
-using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Support;
-using static Growr.Host.Tests.Api.Loans.LendingHouse;
+using static Growr.Host.Tests.Features.Loans.LendingHouse;
 
-namespace Growr.Host.Tests.Integrations;
+namespace Growr.Host.Tests.Features.Integrations;
 
 /// <summary>The receiver is the JavaScript library of Standard Webhooks, which refuses signatures that are old.
 /// </summary>

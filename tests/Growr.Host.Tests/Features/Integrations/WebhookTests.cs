@@ -2,17 +2,17 @@ using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
-using Growr.Host.Integrations;
-using Growr.Host.Tests.Api;
-using Growr.Host.Tests.Api.Loans;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
+using Growr.Features.Integrations;
+using Growr.Features.Tenancy;
+using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Support;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Integrations;
-using Growr.Host.UseCases.Tenancy;
+using Growr.Host.Tests.Web.Api;
 using Microsoft.AspNetCore.Http;
-using static Growr.Host.Tests.Api.Loans.LendingHouse;
+using static Growr.Host.Tests.Features.Loans.LendingHouse;
 
-namespace Growr.Host.Tests.Integrations;
+namespace Growr.Host.Tests.Features.Integrations;
 
 public sealed class WebhookTests : IAsyncLifetime
 {
@@ -223,7 +223,7 @@ public sealed class WebhookTests : IAsyncLifetime
         Assert.Equal($"{_inbox.Url}", Assert.Single(await AskAsync(new ListWebhooks())).Url);
         await DoAsync("deleteWebhook", id, "");
         Assert.Empty(await AskAsync(new ListWebhooks()));
-        Assert.Equal(0, await _house.Gate.Desks.Webhooks.CountWaitingAsync(id));
+        Assert.Equal(0, await _house.Gate.Get<Webhooks>().CountWaitingAsync(id));
     }
 
     [Fact]
@@ -260,7 +260,7 @@ public sealed class WebhookTests : IAsyncLifetime
             await server.StopAsync();
             isAway.SetResult();
             // Longer than the tables wait for it.
-            await Task.Delay(Host.Accounts.AccountsStore.GapMax * 1.3, TestContext.Current.CancellationToken);
+            await Task.Delay(StorageFaults.GapMax * 1.3, TestContext.Current.CancellationToken);
             await server.ContinueAsync();
             Assert.Equal(first.Id, (await _inbox.NextAsync()).Id);
             await WaitingAsync(id, waiting => waiting is []);
@@ -284,7 +284,7 @@ public sealed class WebhookTests : IAsyncLifetime
         return (await _house.AppliedAsync(borrower, person), borrower);
     }
 
-    private Task RestAsync(string id) => _house.Gate.Desks.Webhooks.RestAsync(id, new(_house.Organization));
+    private Task RestAsync(string id) => _house.Gate.Get<Webhooks>().RestAsync(id, new(_house.Organization));
 
     private Task<JsonElement> ApproveAsync(string loan) =>
         _house.Admin.DataAsync($$"""mutation { approveLoan(commandId: "a{{loan}}", key: "{{loan}}") { key } }""");

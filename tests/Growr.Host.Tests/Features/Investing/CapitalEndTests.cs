@@ -2,12 +2,13 @@ using System.Net.Http.Headers;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Growr.Host.Demo;
-using Growr.Host.Tests.Api.Loans;
-using Growr.Host.Tests.Api.Sandboxes;
-using Growr.Host.Tests.Portals;
-using static Growr.Host.Tests.Api.Loans.LendingHouse;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Features.Tenancy;
+using Growr.Host.Tests.Web.Api;
+using Growr.Host.Tests.Web.Portals;
+using static Growr.Host.Tests.Features.Loans.LendingHouse;
 
-namespace Growr.Host.Tests.Api.Investing;
+namespace Growr.Host.Tests.Features.Investing;
 
 /// <summary>Projects from the first capital to their end, with real loans, in a sandbox.</summary>
 public sealed class CapitalEndTests(LendingHouse house)

@@ -4,13 +4,14 @@ using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Investing;
-using Growr.Host.Documents;
-using Growr.Host.Tests.Api.Loans;
-using Growr.Host.Tests.Documents;
+using Growr.Features.Documents;
+using Growr.Host.Tests.Features.Documents;
+using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Support;
-using static Growr.Host.Tests.Api.Investing.Deals;
+using Growr.Host.Tests.Web.Api;
+using static Growr.Host.Tests.Features.Investing.Deals;
 
-namespace Growr.Host.Tests.Api.Investing;
+namespace Growr.Host.Tests.Features.Investing;
 
 public sealed class ContractApiTests(LendingHouse house) : IDisposable
 {

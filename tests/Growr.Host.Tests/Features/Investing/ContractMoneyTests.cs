@@ -1,9 +1,10 @@
 using System.Text.Json;
-using Growr.Host.Tests.Api.Loans;
-using Growr.Host.Tests.Portals;
-using static Growr.Host.Tests.Api.Loans.LendingHouse;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Web.Api;
+using Growr.Host.Tests.Web.Portals;
+using static Growr.Host.Tests.Features.Loans.LendingHouse;
 
-namespace Growr.Host.Tests.Api.Investing;
+namespace Growr.Host.Tests.Features.Investing;
 
 /// <summary>Capital counts as its contract says, and once.</summary>
 public sealed class ContractMoneyTests(LendingHouse house)

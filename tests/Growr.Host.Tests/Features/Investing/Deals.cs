@@ -1,7 +1,8 @@
 using System.Text.Json;
-using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Web.Api;
 
-namespace Growr.Host.Tests.Api.Investing;
+namespace Growr.Host.Tests.Features.Investing;
 
 /// <summary>The steps between an investor and a project, as both sides take them over the API.</summary>
 internal static class Deals

@@ -4,12 +4,13 @@ using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Funding;
-using Growr.Host.Node;
-using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Web.Api;
 using Growr.Hypercore.Log;
-using static Growr.Host.Tests.Api.Investing.Deals;
+using Growr.Node.Running;
+using static Growr.Host.Tests.Features.Investing.Deals;
 
-namespace Growr.Host.Tests.Api.Investing;
+namespace Growr.Host.Tests.Features.Investing;
 
 public sealed class IntentApiTests(LendingHouse house)
 {

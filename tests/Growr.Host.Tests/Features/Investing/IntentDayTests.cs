@@ -1,9 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Investing;
-using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Features.Loans;
 
-namespace Growr.Host.Tests.Api.Investing;
+namespace Growr.Host.Tests.Features.Investing;
 
 public sealed class IntentDayTests
 {

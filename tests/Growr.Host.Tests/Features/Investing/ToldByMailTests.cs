@@ -1,7 +1,8 @@
-using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
 
-namespace Growr.Host.Tests.Api.Investing;
+namespace Growr.Host.Tests.Features.Investing;
 
 /// <summary>On a node that sends mail.</summary>
 public sealed class ToldByMailTests : IAsyncLifetime

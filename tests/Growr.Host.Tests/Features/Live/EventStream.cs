@@ -1,8 +1,9 @@
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Text.Json;
+using Growr.Host.Tests.Web.Api;
 
-namespace Growr.Host.Tests.Api.Live;
+namespace Growr.Host.Tests.Features.Live;
 
 /// <summary>An open answer of server-sent events, read line by line.</summary>
 internal sealed class EventStream : IDisposable

@@ -1,9 +1,9 @@
 using Akka.Actor;
 using Growr.Actors.Feeds;
-using Growr.Host.UseCases.Live;
+using Growr.Features.Live;
 using Growr.Hypercore.Crypto;
 
-namespace Growr.Host.Tests.Api.Live;
+namespace Growr.Host.Tests.Features.Live;
 
 public sealed class LiveNewsTests
 {

@@ -1,11 +1,12 @@
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Sessions;
 using Growr.Actors.Tenancy;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Live;
+using Growr.Features.Core;
+using Growr.Features.Live;
+using Growr.Node.Running;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Growr.Host.Tests.Api.Live;
+namespace Growr.Host.Tests.Features.Live;
 
 public sealed class LiveSessionsTests
 {

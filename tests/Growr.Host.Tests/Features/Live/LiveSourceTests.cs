@@ -1,7 +1,7 @@
 using System.Threading.Channels;
-using Growr.Host.Api.Live;
+using Growr.Web.Api.Live;
 
-namespace Growr.Host.Tests.Api.Live;
+namespace Growr.Host.Tests.Features.Live;
 
 public sealed class LiveSourceTests
 {

@@ -1,6 +1,7 @@
-using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Web.Api;
 
-namespace Growr.Host.Tests.Api.Live;
+namespace Growr.Host.Tests.Features.Live;
 
 public sealed class LoanSubscriptionTests(LendingHouse house)
 {

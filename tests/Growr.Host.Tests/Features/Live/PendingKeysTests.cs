@@ -1,7 +1,8 @@
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Live;
+using Growr.Features.Core;
+using Growr.Features.Live;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Api.Live;
+namespace Growr.Host.Tests.Features.Live;
 
 public sealed class PendingKeysTests
 {

@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
-using Growr.Host.UseCases.Live;
+using Growr.Features.Live;
 
-namespace Growr.Host.Tests.Api.Live;
+namespace Growr.Host.Tests.Features.Live;
 
 public sealed class PullTests
 {

@@ -1,10 +1,11 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Growr.Host.Tests.Api.Forwarding;
-using Growr.Host.UseCases.Live;
+using Growr.Features.Live;
+using Growr.Host.Tests.Web.Api;
+using Growr.Host.Tests.Web.Http.Forwarding;
 
-namespace Growr.Host.Tests.Api.Live;
+namespace Growr.Host.Tests.Features.Live;
 
 public sealed class SubscriptionTests(ApiNode node) : SubscriptionStories(node);
 

@@ -5,9 +5,10 @@ using Growr.Actors.Identity.Credentials;
 using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Projects;
 using Growr.Host.Demo;
-using Growr.Host.Tests.Api.OpenId;
+using Growr.Host.Tests.Web.Api;
+using Growr.Host.Tests.Web.OpenId;
 
-namespace Growr.Host.Tests.Api.Loans;
+namespace Growr.Host.Tests.Features.Loans;
 
 /// <summary>Applications with what a wallet that is not the node's has answered (OpenID4VP).</summary>
 public sealed class AnsweredApplicationTests(LendingHouse house)

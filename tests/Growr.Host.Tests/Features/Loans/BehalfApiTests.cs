@@ -1,4 +1,6 @@
-namespace Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Web.Api;
+
+namespace Growr.Host.Tests.Features.Loans;
 
 /// <summary>An agent or admin applies for a borrower who agrees by her code.</summary>
 public sealed class BehalfApiTests(LendingHouse house)

@@ -3,9 +3,10 @@ using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Host.Demo;
+using Growr.Host.Tests.Web.Api;
 using Microsoft.Data.Sqlite;
 
-namespace Growr.Host.Tests.Api.Loans;
+namespace Growr.Host.Tests.Features.Loans;
 
 /// <summary>What an organization knows of a borrower beyond the project she applies to, and of its funds.</summary>
 public sealed class BorrowerCheckTests(LendingHouse house)

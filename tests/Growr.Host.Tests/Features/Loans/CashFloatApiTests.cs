@@ -1,4 +1,6 @@
-namespace Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Web.Api;
+
+namespace Growr.Host.Tests.Features.Loans;
 
 public sealed class CashFloatApiTests(LendingHouse house)
 {

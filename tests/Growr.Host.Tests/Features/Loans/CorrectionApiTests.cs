@@ -1,12 +1,13 @@
 using System.Text;
 using System.Text.Json;
-using Growr.Host.Documents;
-using Growr.Host.Tests.Api.Sandboxes;
-using Growr.Host.Tests.Documents;
-using Growr.Host.Tests.Portals;
-using static Growr.Host.Tests.Api.Loans.LendingHouse;
+using Growr.Host.Tests.Features.Documents;
+using Growr.Host.Tests.Features.Tenancy;
+using Growr.Host.Tests.Web.Api;
+using Growr.Host.Tests.Web.Portals;
+using Growr.Node.Documents;
+using static Growr.Host.Tests.Features.Loans.LendingHouse;
 
-namespace Growr.Host.Tests.Api.Loans;
+namespace Growr.Host.Tests.Features.Loans;
 
 /// <summary>Loans that end badly, and what two admins put right.</summary>
 public sealed class CorrectionApiTests(LendingHouse house)
@@ -91,7 +92,7 @@ public sealed class CorrectionApiTests(LendingHouse house)
             (TextOf(now, "loan", "status"), TextOf(Assert.Single(now.GetProperty("loans").Nodes()), "key"),
                 TextOf(now, "getProjectPerformance", "outstandingPrincipal", "amount")));
         Assert.DoesNotContain(wrong, await ExportAsync(house.Admin, "journal"), StringComparison.Ordinal);
-        await Clustering.TestCluster.UntilAsync(async () =>
+        await TestCluster.UntilAsync(async () =>
             (await house.Node.Projects.Find(new(house.Organization), new(project)))!.OpenLoans == 1);
 
         async Task<string> LoanAsync(int amount)

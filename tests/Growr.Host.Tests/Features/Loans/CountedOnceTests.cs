@@ -2,15 +2,15 @@ using Growr.Actors.Accounting;
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Statements;
+using Growr.Features.Core;
+using Growr.Features.Funding;
+using Growr.Features.Payments;
+using Growr.Features.Statements;
 using Growr.Host.Tests.Support;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Funding;
-using Growr.Host.UseCases.Payments;
-using Growr.Host.UseCases.Statements;
-using static Growr.Host.Tests.Rails.ArrivalTests;
+using static Growr.Host.Tests.Features.Rails.ArrivalTests;
 using static Growr.Host.Tests.Support.Lender;
 
-namespace Growr.Host.Tests.Api.Loans;
+namespace Growr.Host.Tests.Features.Loans;
 
 /// <summary>Money that people enter counts once, and is in one account.</summary>
 public sealed class CountedOnceTests(CashPhoneHouse house) : IClassFixture<CashPhoneHouse>

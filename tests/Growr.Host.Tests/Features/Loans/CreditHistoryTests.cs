@@ -4,8 +4,9 @@ using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
+using Growr.Host.Tests.Web.Api;
 
-namespace Growr.Host.Tests.Api.Loans;
+namespace Growr.Host.Tests.Features.Loans;
 
 public sealed class CreditHistoryTests(LendingHouse shared)
 {

@@ -1,8 +1,9 @@
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Record;
+using Growr.Host.Tests.Web.Api;
 
-namespace Growr.Host.Tests.Api.Loans;
+namespace Growr.Host.Tests.Features.Loans;
 
 public sealed class EraseUserTests(LendingHouse house)
 {

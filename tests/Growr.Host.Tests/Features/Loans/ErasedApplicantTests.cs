@@ -8,10 +8,11 @@ using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Schemas;
 using Growr.Actors.Identity.Status;
 using Growr.Actors.Projects;
-using Growr.Host.Tests.Api.OpenId;
+using Growr.Host.Tests.Web.Api;
+using Growr.Host.Tests.Web.OpenId;
 using Growr.Hypercore.Crypto;
 
-namespace Growr.Host.Tests.Api.Loans;
+namespace Growr.Host.Tests.Features.Loans;
 
 public sealed class ErasedApplicantTests
 {

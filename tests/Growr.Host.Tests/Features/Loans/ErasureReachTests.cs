@@ -2,12 +2,13 @@ using System.IO.Compression;
 using System.Text;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
-using Growr.Host.Tests.Documents;
-using Growr.Host.UseCases.Loans;
-using static Growr.Host.Tests.Api.Loans.LendingHouse;
-using static Growr.Host.Tests.Tenancy.TenancyCalls;
+using Growr.Features.Loans;
+using Growr.Host.Tests.Features.Documents;
+using Growr.Host.Tests.Web.Api;
+using static Growr.Host.Tests.Features.Loans.LendingHouse;
+using static Growr.Host.Tests.Features.Tenancy.TenancyCalls;
 
-namespace Growr.Host.Tests.Api.Loans;
+namespace Growr.Host.Tests.Features.Loans;
 
 /// <summary>What an erasure waits for, and what it reaches.</summary>
 public sealed class ErasureReachTests(LendingHouse house) : IClassFixture<LendingHouse>
@@ -25,13 +26,13 @@ public sealed class ErasureReachTests(LendingHouse house) : IClassFixture<Lendin
             CashBackDue = none,
             RiskDeposit = none,
         };
-        Assert.False(LendingDesk.IsUnsettled(over));
+        Assert.False(LoanLookup.IsUnsettled(over));
         Assert.All(
             [
                 over with { Status = LoanStatus.WrittenOff, OutstandingAmount = some },
                 over with { CreditBalance = some }, over with { CashBackDue = some }, over with { RiskDeposit = some },
             ],
-            one => Assert.True(LendingDesk.IsUnsettled(one)));
+            one => Assert.True(LoanLookup.IsUnsettled(one)));
     }
 
     [Fact]

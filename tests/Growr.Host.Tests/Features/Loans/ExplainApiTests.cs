@@ -1,7 +1,8 @@
 using System.Text.Json;
 using Growr.Actors.Identity.Jose;
+using Growr.Host.Tests.Web.Api;
 
-namespace Growr.Host.Tests.Api.Loans;
+namespace Growr.Host.Tests.Features.Loans;
 
 /// <summary>Why somebody was declined, in plain words; and what borrowers are called.</summary>
 public sealed class ExplainApiTests(LendingHouse house)

@@ -1,9 +1,10 @@
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Host.Tests.Support;
-using static Growr.Host.Tests.Api.Loans.LendingHouse;
+using Growr.Host.Tests.Web.Api;
+using static Growr.Host.Tests.Features.Loans.LendingHouse;
 
-namespace Growr.Host.Tests.Api.Loans;
+namespace Growr.Host.Tests.Features.Loans;
 
 public sealed class FailedCheckTests(LendingHouse house)
 {

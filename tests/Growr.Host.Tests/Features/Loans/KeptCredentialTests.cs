@@ -1,4 +1,6 @@
-namespace Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Web.Api;
+
+namespace Growr.Host.Tests.Features.Loans;
 
 /// <summary>Loans of people whose credentials the node keeps, from the issuing on.</summary>
 public sealed class KeptCredentialTests(LendingHouse house)

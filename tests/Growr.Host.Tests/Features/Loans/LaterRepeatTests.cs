@@ -1,9 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Host.Demo;
-using Growr.Host.Node;
-using Growr.Host.Tests.Api.Investing;
+using Growr.Host.Tests.Features.Investing;
+using Growr.Host.Tests.Web.Api;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Api.Loans;
+namespace Growr.Host.Tests.Features.Loans;
 
 public sealed class LaterRepeatTests
 {

@@ -4,17 +4,18 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity.Credentials;
 using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Projects;
-using Growr.Host.Accounts.Delivery;
-using Growr.Host.Api;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
 using Growr.Host.Demo;
-using Growr.Host.Node;
-using Growr.Host.Telemetry;
-using Growr.Host.Tests.Api.Loans;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
+using Growr.Node.Running;
+using Growr.Web.Http;
+using Growr.Web.Http.Forwarding;
 
 [assembly: AssemblyFixture(typeof(LendingHouse))]
 
-namespace Growr.Host.Tests.Api.Loans;
+namespace Growr.Host.Tests.Features.Loans;
 
 /// <summary>A node on which a cooperative lends: two admins, an agent, an investor, a funded project, and borrowers with wallets of their own.</summary>
 public sealed class LendingHouse : IAsyncLifetime
@@ -40,7 +41,7 @@ public sealed class LendingHouse : IAsyncLifetime
     internal string Organization { get { _shared.Wait(); return field; } private set; } = null!;
     internal string Project { get { _shared.Wait(); return field; } private set; } = null!;
     internal GrowrNode Node { get { _shared.Wait(); return _node; } }
-    internal Host.UseCases.Gate Gate { get { _shared.Wait(); return _api.Gate; } }
+    internal Gate Gate { get { _shared.Wait(); return _api.Gate; } }
     internal ApiMetrics Metrics { get { _shared.Wait(); return _api.Metrics; } }
     internal string DataFolder => Node.Settings.DataFolder;
     internal StringWriter Log { get; } = new();
@@ -63,7 +64,7 @@ public sealed class LendingHouse : IAsyncLifetime
     {
         var at = new IPEndPoint(IPAddress.Loopback, 0);
         _node = await OwnNode.StartAsync(Changed(new NodeSettings { DataFolder = Path.Combine(_folder.Path, "data"), Http = at, Clock = Clock, Database = Database, Delivery = new DeliverySettings(Mail?.Settings, Inbox is null ? null : new SmsSettings(Inbox.Url, null)) }));
-        _api = await ApiServer.StartAsync(_node, at, Log, await Host.Api.Forwarding.MemberHttp.OfAsync(_node));
+        _api = await ApiServer.StartAsync(_node, at, Log, await MemberHttp.OfAsync(_node));
         if (_api.MemberAddress is { } door) _node.Homes!.TakeRequestsAt(door);
         Public = new ApiClient(_api.Endpoint);
         Operator = await Public.SignedInAsync("registerOperator", $"""setupCode: "{_api.SetupCode}", name: "Operator", email: "operator@node.example", password: "{ApiClient.Password}" """);

@@ -2,10 +2,11 @@ using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
 using Growr.Host.Demo;
-using Growr.Host.Documents;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
+using Growr.Node.Documents;
 
-namespace Growr.Host.Tests.Api.Loans;
+namespace Growr.Host.Tests.Features.Loans;
 
 public sealed class LoanApiTests(LendingHouse house)
 {

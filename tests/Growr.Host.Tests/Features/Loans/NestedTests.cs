@@ -1,7 +1,8 @@
 using System.Diagnostics.Metrics;
 using System.Text.Json;
+using Growr.Host.Tests.Web.Api;
 
-namespace Growr.Host.Tests.Api.Loans;
+namespace Growr.Host.Tests.Features.Loans;
 
 /// <summary>On a house of its own, as it counts what the node is asked.</summary>
 public sealed class NestedTests

@@ -1,6 +1,7 @@
 using System.Text.Json;
+using Growr.Host.Tests.Web.Api;
 
-namespace Growr.Host.Tests.Api.Loans;
+namespace Growr.Host.Tests.Features.Loans;
 
 /// <summary>The people of an office find, count and put in order what they look for.</summary>
 public sealed class OfficeListTests(LendingHouse house)

@@ -1,7 +1,8 @@
 using System.Globalization;
 using System.Text.Json;
+using Growr.Host.Tests.Web.Api;
 
-namespace Growr.Host.Tests.Api.Loans;
+namespace Growr.Host.Tests.Features.Loans;
 
 public sealed class PaymentApiTests(LendingHouse house)
 {

@@ -4,12 +4,13 @@ using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
+using Growr.Features.Loans;
 using Growr.Host.Demo;
-using Growr.Host.Tests.Portals;
-using Growr.Host.UseCases.Loans;
-using static Growr.Host.Tests.Api.Investing.Deals;
+using Growr.Host.Tests.Web.Api;
+using Growr.Host.Tests.Web.Portals;
+using static Growr.Host.Tests.Features.Investing.Deals;
 
-namespace Growr.Host.Tests.Api.Loans;
+namespace Growr.Host.Tests.Features.Loans;
 
 /// <summary>Where a borrower's money goes is known to who pays it out, and to nobody once she is erased.</summary>
 public sealed class PayoutTargetTests(LendingHouse house)

@@ -1,10 +1,11 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
-using Growr.Host.UseCases.Projects;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Projects;
+using Growr.Features.Registers;
+using Growr.Host.Tests.Web.Api;
 
-namespace Growr.Host.Tests.Api.Loans;
+namespace Growr.Host.Tests.Features.Loans;
 
 /// <summary>On a house of its own, as others lend from the same project.</summary>
 public sealed class PerformanceApiTests

@@ -1,6 +1,7 @@
 using System.Text.Json;
+using Growr.Host.Tests.Web.Api;
 
-namespace Growr.Host.Tests.Api.Loans;
+namespace Growr.Host.Tests.Features.Loans;
 
 public sealed class ReceiptApiTests(LendingHouse house)
 {

@@ -1,10 +1,10 @@
 using Growr.Actors.Common;
-using Growr.Host.Accounts;
-using Growr.Host.Telemetry;
-using Growr.Host.UseCases.Registers;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Registers;
 using Microsoft.Data.Sqlite;
 
-namespace Growr.Host.Tests.Api.Loans;
+namespace Growr.Host.Tests.Features.Loans;
 
 public sealed class RegisterTests(LendingHouse house)
 {

@@ -1,7 +1,8 @@
 using System.Text.Json;
-using Growr.Host.Tests.Api.Investing;
+using Growr.Host.Tests.Features.Investing;
+using Growr.Host.Tests.Web.Api;
 
-namespace Growr.Host.Tests.Api.Loans;
+namespace Growr.Host.Tests.Features.Loans;
 
 public sealed class RepaymentPlanApiTests(LendingHouse house)
 {

@@ -1,9 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
-using Growr.Host.Node;
+using Growr.Host.Tests.Web.Api;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Api.Loans;
+namespace Growr.Host.Tests.Features.Loans;
 
 /// <summary>Money counts from the day it moved, and instalments are due on days on which people can pay.</summary>
 public sealed class ValueDateApiTests

@@ -1,12 +1,14 @@
 using System.Net;
 using System.Text;
 using Growr.Actors.Common;
-using Growr.Host.Rails.Providers;
+using Growr.Features.Core;
+using Growr.Features.Rails;
+using Growr.Features.Rails.Providers;
+using Growr.Host.Demo;
 using Growr.Host.Tests.Support;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Rails;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Rails;
+namespace Growr.Host.Tests.Features.Rails;
 
 // Connecting the provider, and the addresses at which it reports.
 public sealed partial class ArrivalTests
@@ -25,7 +27,7 @@ public sealed partial class ArrivalTests
         Assert.Equal(house.Rail.ConfirmationUrl, (await house.Sim.StateAsync()).GetProperty("confirmationUrl").GetString());
         Assert.All(
             again.Settings, one => Assert.Equal(one.IsSecret, one.Value is null && one.Name != "payoutShortCode"));
-        var stored = await house.Desks.Accounts.Store.DoAsync(db => Task.FromResult(db.Rails.Single().Setup!));
+        var stored = await house.Gate.Get<AccountsStore>().DoAsync(db => Task.FromResult(db.Rails.Single().Setup!));
         Assert.DoesNotContain("sim-", Encoding.Latin1.GetString(System.Buffers.Text.Base64Url.DecodeFromChars(stored)));
     }
 
@@ -51,7 +53,7 @@ public sealed partial class ArrivalTests
         var connect = new ConnectRail("MPESA", $"{sim.Url}",
             [.. MomoSim.MpesaSettings.Select(one => new RailSetting(one.Key, one.Value))]);
         await using var own = await PhoneHouse.StartAsync(new CashPhoneHouse());
-        var other = Host.Demo.DemoCommand.Cooperative(new(Ids.NewOrdered()), 1);
+        var other = DemoCommand.Cooperative(new(Ids.NewOrdered()), 1);
         await own.Portal.Node.AddOrganizationAsync(other);
         (await own.Portal.Node.Dates.OpenAsync(other, new("open"), ActorId.System)).OrThrow();
         var (first, second) = (own.Lender, new Lender(own.Lender.Gate, other.Id));

@@ -4,16 +4,17 @@ using System.Text;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Rails;
-using Growr.Host.Api.Imports;
-using Growr.Host.Portals;
-using Growr.Host.Rails.Providers;
+using Growr.Features.Core;
+using Growr.Features.Imports;
+using Growr.Features.Payments;
+using Growr.Features.Rails;
+using Growr.Features.Rails.Providers;
 using Growr.Host.Tests.Support;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Payments;
-using Growr.Host.UseCases.Rails;
+using Growr.Node.Running;
+using Growr.Web.Portals;
 using static Growr.Host.Tests.Support.Lender;
 
-namespace Growr.Host.Tests.Rails;
+namespace Growr.Host.Tests.Features.Rails;
 
 /// <summary>Money that comes by M-Pesa.</summary>
 [Requires(Need.Node)]
@@ -67,12 +68,12 @@ public sealed partial class ArrivalTests(PhoneHouse house) : IClassFixture<Phone
             ["projectKey"] = $"{Lender.Project}",
             ["on"] = $"{house.Portal.Clock.Today:O}",
         }.GetValueOrDefault);
-        await house.Desks.Files.WorkAsync(
+        await house.Gate.Get<FileTurns>().WorkAsync(
             Lender.Tenant, new MemoryStream(Encoding.UTF8.GetBytes(list)),
-            file => new LoanImport(house.Desks.Lending).RunAsync(Lender.Admin, file, form), CancellationToken.None);
+            file => new LoanImport(house.Gate.Desks.Lending).RunAsync(Lender.Admin, file, form), CancellationToken.None);
         var proof = await house.PayAsync(new { @ref = "ln 204", amount = 1_120, msisdn = payer.Phone });
         var booked = await house.ArrivalAsync(proof, ArrivalStatus.Booked);
-        Assert.Equal(house.Desks.Lending.ImportedKeyOf(Lender.Tenant, "LN-204"), booked.LoanKey);
+        Assert.Equal(house.Gate.Get<LoanLookup>().ImportedKeyOf(Lender.Tenant, "LN-204"), booked.LoanKey);
 
         proof = await house.PayAsync(new { @ref = "SHARES", amount = 9_500, msisdn = payer.Phone });
         var waiting = await house.ArrivalAsync(proof, ArrivalStatus.Unmatched);
@@ -280,7 +281,7 @@ public sealed partial class ArrivalTests(PhoneHouse house) : IClassFixture<Phone
         await house.Sim.ModeAsync(new { prompt = "ok" });
         var code = (await Lender.DoAsync(new AnnouncePayment(loan, Kes("60"), Prompt: true), member.Caller)).Code;
         await house.UntilAsync(async () => await RepaidAsync(loan), paid => paid.Count == 1, seconds: 5);
-        var rail = Assert.Single(await house.Desks.MobileMoney.Rails.OfAsync(Lender.Tenant));
+        var rail = Assert.Single(await house.Gate.Get<RailAccounts>().OfAsync(Lender.Tenant));
         using var body = new StringContent("""
             {"Body":{"stkCallback":{"ResultCode":0,"CallbackMetadata":{"Item":[
               {"Name":"Amount","Value":60},{"Name":"MpesaReceiptNumber","Value":"FORGED4"}]}}}}

@@ -1,9 +1,9 @@
 using System.Globalization;
 using Growr.Actors.Rails;
-using Growr.Host.Rails.Providers;
-using static Growr.Host.Tests.Rails.ProviderBench;
+using Growr.Features.Rails.Providers;
+using static Growr.Host.Tests.Features.Rails.ProviderBench;
 
-namespace Growr.Host.Tests.Rails;
+namespace Growr.Host.Tests.Features.Rails;
 
 public sealed class DarajaTests : IAsyncLifetime
 {

@@ -1,14 +1,14 @@
 using Growr.Actors.Lending;
-using Growr.Host.Api;
-using Growr.Host.Node;
-using Growr.Host.Rails.Providers;
+using Growr.Features.Payments;
+using Growr.Features.Rails;
+using Growr.Features.Rails.Providers;
 using Growr.Host.Tests.Support;
-using Growr.Host.UseCases.Payments;
-using Growr.Host.UseCases.Rails;
+using Growr.Node.Running;
+using Growr.Web.Http;
 using Microsoft.Data.Sqlite;
 using static Growr.Host.Tests.Support.Lender;
 
-namespace Growr.Host.Tests.Rails;
+namespace Growr.Host.Tests.Features.Rails;
 
 /// <summary>
 /// A real node is killed between every two commits of a payout and of an arrival: the journal refuses the next one, and

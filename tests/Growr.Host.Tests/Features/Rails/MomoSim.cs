@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Text;
 using System.Text.Json;
 
-namespace Growr.Host.Tests.Rails;
+namespace Growr.Host.Tests.Features.Rails;
 
 /// <summary>The simulator of M-Pesa and MTN MoMo in tests/peers/momo-sim.mjs, as a process.</summary>
 internal sealed class MomoSim : IAsyncDisposable

@@ -1,7 +1,7 @@
 using Growr.Actors.Rails;
-using Growr.Host.Rails.Providers;
+using Growr.Features.Rails.Providers;
 
-namespace Growr.Host.Tests.Rails;
+namespace Growr.Host.Tests.Features.Rails;
 
 public sealed class MtnMomoTests : IAsyncLifetime
 {

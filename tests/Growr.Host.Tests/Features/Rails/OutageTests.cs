@@ -2,17 +2,17 @@ using System.Net;
 using System.Net.Http.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Rails;
-using Growr.Host.Accounts.Delivery;
-using Growr.Host.Node;
-using Growr.Host.Rails.Providers;
-using Growr.Host.Tests.Clustering;
-using Growr.Host.Tests.Portals;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Rails;
+using Growr.Features.Rails.Providers;
+using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Support;
-using Growr.Host.UseCases.Rails;
+using Growr.Host.Tests.Web.Portals;
+using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 using static Growr.Host.Tests.Support.Lender;
 
-namespace Growr.Host.Tests.Rails;
+namespace Growr.Host.Tests.Features.Rails;
 
 /// <summary>Phones and mobile money while the database is gone, after a restore, and in a cluster.</summary>
 [Requires(Need.Node)]
@@ -67,7 +67,7 @@ public sealed class OutageTests(PostgresServer server) : IDisposable
             var member = await house.Lender.BorrowerAsync();
             house.Inbox.IsAway = true;
             (tenant, payout) = (house.Lender.Tenant, (await house.Lender.WaitingPayoutAsync(member)).Key);
-            await house.Desks.Texts.AddAsync((await house.Desks.Accounts.Users.FindAsync(member.Id))!, "waits",
+            await house.Gate.Get<TextRounds>().AddAsync((await house.Gate.Get<UserAccounts>().FindAsync(member.Id))!, "waits",
                 MessageKind.News, "Hello");
         }
         Assert.Equal(0, (await RunAsync(from, "backup", "--data", In("data"), "--to", In("coop"))).ExitCode);
@@ -80,7 +80,7 @@ public sealed class OutageTests(PostgresServer server) : IDisposable
         await ArrivalTests.RefusesAsync(
             Codes.RailUnavailable, lender.DoAsync(new SendPayout(payout), lender.SecondAdmin));
         Assert.Single(await lender.AskAsync(new ListRestoreHolds()));
-        Assert.Equal(0, await restored.Api.Gate.Desks.Accounts.Store.DoAsync(db => db.Texts.CountAsync()));
+        Assert.Equal(0, await restored.Api.Gate.Get<AccountsStore>().DoAsync(db => db.Texts.CountAsync()));
     }
 
     [Fact, Requires(Need.PostgreSql)]
@@ -91,7 +91,7 @@ public sealed class OutageTests(PostgresServer server) : IDisposable
         var (_, home) = await cluster.StartAsync(WithPhones(cluster.Settings("home")));
         var lender = await FoundAsync(home.Gate);
         var (_, door) = await cluster.StartAsync(WithPhones(cluster.Settings("door", MemberRoles.Gateway)));
-        home.Gate.Desks.MobileMoney.Rails.NodeUrl = $"{door.Pages}".TrimEnd('/');
+        home.Gate.Get<RailAccounts>().NodeUrl = $"{door.Pages}".TrimEnd('/');
         await lender.ConnectAsync(Daraja.Kind, sim.Url, MomoSim.MpesaSettings);
         var member = await lender.BorrowerAsync();
         var payout = await lender.WaitingPayoutAsync(member);

@@ -3,23 +3,22 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
-using Growr.Host.Accounts;
-using Growr.Host.Integrations;
-using Growr.Host.Portals;
-using Growr.Host.Tests.Api;
-using Growr.Host.Tests.Integrations;
-using Growr.Host.Tests.Portals;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Credentials;
+using Growr.Features.Integrations;
+using Growr.Features.Loans;
+using Growr.Features.Payments;
+using Growr.Features.Rails;
+using Growr.Host.Tests.Features.Integrations;
 using Growr.Host.Tests.Support;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Accounts;
-using Growr.Host.UseCases.Credentials;
-using Growr.Host.UseCases.Integrations;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Payments;
-using Growr.Host.UseCases.Rails;
-using static Growr.Host.Tests.Rails.ArrivalTests;
+using Growr.Host.Tests.Web.Api;
+using Growr.Host.Tests.Web.Portals;
+using Growr.Node.Running;
+using Growr.Web.Portals;
+using static Growr.Host.Tests.Features.Rails.ArrivalTests;
 
-namespace Growr.Host.Tests.Rails;
+namespace Growr.Host.Tests.Features.Rails;
 
 /// <summary>What stops money that the node would send or book.</summary>
 [Requires(Need.Node)]
@@ -163,8 +162,8 @@ public sealed class PayoutGuardTests(PhoneHouse house) : IClassFixture<PhoneHous
             await house.PayAsync(new { amount = 50, msisdn = member.Phone }), ArrivalStatus.Booked);
 
         var staying = await Lender.AdminAsync(by: Lender.Operator);
-        var session = (await house.Desks.Accounts.Logins.BeginAsync(
-            staying.User, Host.Accounts.Proof.Registration, Attempt.New())).Shown();
+        var session = (await house.Gate.Get<Logins>().BeginAsync(
+            staying.User, Proof.Registration, Attempt.New())).Shown();
         (await PageClient.Of(new ApiClient(house.Portal.Pages, session.AccessToken, session.RefreshToken))
             .GetAsync("office")).Says("An admin has left: make a new secret address for M-Pesa");
         await ReportAsync(await RenewAsync(), "BELIEVED1");
@@ -203,7 +202,7 @@ public sealed class PayoutGuardTests(PhoneHouse house) : IClassFixture<PhoneHous
             await Lender.DoAsync(new DeleteWebhook(webhook));
 
         async Task<(bool, DateTimeOffset?)> StateAsync() =>
-            (await house.Desks.Webhooks.ListAsync(Lender.Tenant)).Where(one => one.Id == stopped.Id)
+            (await house.Gate.Get<Webhooks>().ListAsync(Lender.Tenant)).Where(one => one.Id == stopped.Id)
             .Select(one => (one.IsStopped, one.LastDeliveredAt)).Single();
     }
 

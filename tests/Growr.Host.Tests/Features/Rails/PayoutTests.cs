@@ -2,17 +2,19 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
-using Growr.Host.Portals;
-using Growr.Host.Rails.Providers;
+using Growr.Features.Core;
+using Growr.Features.Loans;
+using Growr.Features.Payments;
+using Growr.Features.Rails;
+using Growr.Features.Rails.Providers;
+using Growr.Host.Demo;
 using Growr.Host.Tests.Support;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Payments;
-using Growr.Host.UseCases.Rails;
-using static Growr.Host.Tests.Rails.ArrivalTests;
+using Growr.Node.Running;
+using Growr.Web.Portals;
+using static Growr.Host.Tests.Features.Rails.ArrivalTests;
 using static Growr.Host.Tests.Support.Lender;
 
-namespace Growr.Host.Tests.Rails;
+namespace Growr.Host.Tests.Features.Rails;
 
 /// <summary>Money that the node sends, by both providers.</summary>
 [Requires(Need.Node)]
@@ -118,7 +120,7 @@ public sealed class PayoutTests
         house.Pass(TimeSpan.FromHours(hoursDown));
         var (member, payment) = await SendAsync(house);
         await house.UntilAsync(
-            async () => await house.Desks.MobileMoney.ListedAsync(house.Lender.Tenant, EntityKinds.Payouts),
+            async () => await house.Gate.Get<MobileMoney>().ListedAsync(house.Lender.Tenant, EntityKinds.Payouts),
             rows => rows.Any(row => row.Key == payment.Key.Value && row.TriedAt is not null));
         Assert.Equal(waiting, (await house.Lender.AskAsync(new FindPayout(payment.Key)))!.Status);
         await using var other = await MomoSim.StartAsync();
@@ -161,7 +163,7 @@ public sealed class PayoutTests
     public async Task Another_organization_reaches_neither_a_payout_nor_money_that_has_arrived()
     {
         await using var house = await PhoneHouse.StartAsync();
-        var (lender, other) = (house.Lender, Host.Demo.DemoCommand.Cooperative(new(Ids.NewOrdered()), 1));
+        var (lender, other) = (house.Lender, DemoCommand.Cooperative(new(Ids.NewOrdered()), 1));
         await house.Portal.Node.AddOrganizationAsync(other);
         (await house.Portal.Node.Dates.OpenAsync(other, new("open"), ActorId.System)).OrThrow();
         var stranger = new Lender(lender.Gate, other.Id);

@@ -1,13 +1,13 @@
 using System.Text.Json;
 using System.Threading.Channels;
 using Growr.Actors.Common;
-using Growr.Host.Rails.Providers;
-using Growr.Host.Web;
+using Growr.Features.Rails.Providers;
+using Growr.Node.Outbound;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 
-namespace Growr.Host.Tests.Rails;
+namespace Growr.Host.Tests.Features.Rails;
 
 /// <summary>A server for an adapter's tests: it takes callbacks, and plays a provider with one fixed answer.</summary>
 internal sealed class ProviderBench : IAsyncDisposable

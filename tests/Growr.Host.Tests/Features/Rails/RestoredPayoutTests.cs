@@ -2,16 +2,17 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
-using Growr.Host.Rails.Providers;
-using Growr.Host.Tests.Portals;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Payments;
+using Growr.Features.Rails;
+using Growr.Features.Rails.Providers;
 using Growr.Host.Tests.Support;
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Accounts;
-using Growr.Host.UseCases.Payments;
-using Growr.Host.UseCases.Rails;
-using static Growr.Host.Tests.Rails.ArrivalTests;
+using Growr.Host.Tests.Web.Portals;
+using Growr.Node.Running;
+using static Growr.Host.Tests.Features.Rails.ArrivalTests;
 
-namespace Growr.Host.Tests.Rails;
+namespace Growr.Host.Tests.Features.Rails;
 
 /// <summary>Money that moved after a backup, and the node that is restored from that backup.</summary>
 [Slow, Requires(Need.Node)]

@@ -2,10 +2,12 @@ using System.Net;
 using System.Text;
 using Growr.Actors.Common;
 using Growr.Actors.Statements;
-using Growr.Host.Tests.Api.Loans;
-using Growr.Host.UseCases;
+using Growr.Features.Core;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Web.Api;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Api.Statements;
+namespace Growr.Host.Tests.Features.Statements;
 
 public sealed class FileTurnTests(LendingHouse house)
 {

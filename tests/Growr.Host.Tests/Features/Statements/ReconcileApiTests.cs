@@ -1,6 +1,7 @@
-using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Web.Api;
 
-namespace Growr.Host.Tests.Api.Statements;
+namespace Growr.Host.Tests.Features.Statements;
 
 public sealed class ReconcileApiTests(LendingHouse house)
 {

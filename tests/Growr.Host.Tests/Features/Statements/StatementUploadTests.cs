@@ -1,9 +1,10 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
-using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Web.Api;
 
-namespace Growr.Host.Tests.Api.Statements;
+namespace Growr.Host.Tests.Features.Statements;
 
 public sealed class StatementUploadTests(LendingHouse house)
 {

@@ -2,17 +2,17 @@ using System.IO.Compression;
 using System.Net;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
-using Growr.Host.Accounts;
-using Growr.Host.Api;
-using Growr.Host.Api.Forwarding;
-using Growr.Host.Documents;
-using Growr.Host.Node;
-using Growr.Host.Tests.Api;
-using Growr.Host.Tests.Clustering;
+using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Support;
-using static Growr.Host.Tests.Tenancy.TenancyCalls;
+using Growr.Host.Tests.Web.Api;
+using Growr.Node.Documents;
+using Growr.Node.Running;
+using Growr.Node.Storage;
+using Growr.Web.Http;
+using Growr.Web.Http.Forwarding;
+using static Growr.Host.Tests.Features.Tenancy.TenancyCalls;
 
-namespace Growr.Host.Tests.Tenancy;
+namespace Growr.Host.Tests.Features.Tenancy;
 
 public sealed class ClusterTenancyTests(PostgresServer server) : IAsyncDisposable
 {

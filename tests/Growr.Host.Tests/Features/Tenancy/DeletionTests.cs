@@ -3,18 +3,19 @@ using System.Security.Cryptography;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Status;
-using Growr.Host.Accounts;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
 using Growr.Host.Backup;
-using Growr.Host.Documents;
-using Growr.Host.Node;
-using Growr.Host.Tenancy;
-using Growr.Host.Tests.Api.Investing;
-using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Features.Investing;
+using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Support;
+using Growr.Node.Documents;
+using Growr.Node.Running;
+using Growr.Node.Tenancy;
 using Microsoft.EntityFrameworkCore;
-using static Growr.Host.Tests.Tenancy.TenancyCalls;
+using static Growr.Host.Tests.Features.Tenancy.TenancyCalls;
 
-namespace Growr.Host.Tests.Tenancy;
+namespace Growr.Host.Tests.Features.Tenancy;
 
 public sealed class DeletionTests(LendingHouse shared, PostgresServer server) : IClassFixture<LendingHouse>
 {

@@ -1,9 +1,9 @@
 using Growr.Actors.Common;
-using Growr.Host.Tests.Api;
 using Growr.Host.Tests.Support;
-using static Growr.Host.Tests.Tenancy.TenancyCalls;
+using Growr.Host.Tests.Web.Api;
+using static Growr.Host.Tests.Features.Tenancy.TenancyCalls;
 
-namespace Growr.Host.Tests.Tenancy;
+namespace Growr.Host.Tests.Features.Tenancy;
 
 public sealed class KilledDeletionTests : IDisposable
 {

@@ -2,17 +2,18 @@ using System.IO.Compression;
 using System.Net;
 using System.Text.Json;
 using Growr.Actors.Common;
-using Growr.Host.Accounts;
-using Growr.Host.Api.Tenancy;
-using Growr.Host.Tests.Api;
-using Growr.Host.Tests.Api.Investing;
-using Growr.Host.Tests.Api.Loans;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Loans;
+using Growr.Features.Tenancy;
+using Growr.Host.Tests.Features.Investing;
+using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Support;
-using Growr.Host.UseCases.Loans;
+using Growr.Host.Tests.Web.Api;
 using Growr.Hypercore.Crypto;
 using Growr.Hypercore.Log;
 
-namespace Growr.Host.Tests.Tenancy;
+namespace Growr.Host.Tests.Features.Tenancy;
 
 public sealed class OrganizationExportTests(LendingHouse shared, PostgresServer server)
     : IClassFixture<LendingHouse>, IDisposable

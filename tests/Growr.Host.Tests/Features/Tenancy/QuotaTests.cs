@@ -1,15 +1,15 @@
 using System.Net;
 using System.Text.Json;
 using Growr.Actors.Common;
-using Growr.Host.Api;
-using Growr.Host.Node;
-using Growr.Host.Tenancy;
-using Growr.Host.Tests.Api;
-using Growr.Host.Tests.Api.Loans;
-using Growr.Host.UseCases;
-using static Growr.Host.Tests.Tenancy.TenancyCalls;
+using Growr.Features.Core;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Web.Api;
+using Growr.Node.Running;
+using Growr.Node.Tenancy;
+using Growr.Web.Api;
+using static Growr.Host.Tests.Features.Tenancy.TenancyCalls;
 
-namespace Growr.Host.Tests.Tenancy;
+namespace Growr.Host.Tests.Features.Tenancy;
 
 /// <summary>On a node of their own, whose clock stands still.</summary>
 public sealed class QuotaTests(LendingHouse house) : IClassFixture<LendingHouse>

@@ -6,7 +6,7 @@ using Growr.Actors.Common;
 using Microsoft.Data.Sqlite;
 using Npgsql;
 
-namespace Growr.Host.Tests.Tenancy;
+namespace Growr.Host.Tests.Features.Tenancy;
 
 /// <summary>Searches all tables and files of a node, without knowing which there are.</summary>
 internal sealed class Remains(string folder, string? database)

@@ -2,9 +2,10 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Growr.Host.Demo;
-using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Web.Api;
 
-namespace Growr.Host.Tests.Api.Sandboxes;
+namespace Growr.Host.Tests.Features.Tenancy;
 
 /// <summary>
 /// A sandbox beside the organizations of a house: an admin, an agent, and a project that lends and charges who is late.

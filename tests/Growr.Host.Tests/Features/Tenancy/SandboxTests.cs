@@ -2,10 +2,11 @@ using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Growr.Actors.Identity.Jose;
-using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
 
-namespace Growr.Host.Tests.Api.Sandboxes;
+namespace Growr.Host.Tests.Features.Tenancy;
 
 /// <summary>
 /// An organization that tries things out: its admin moves the business date, and nobody outside hears of it.

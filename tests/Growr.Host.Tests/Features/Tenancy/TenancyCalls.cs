@@ -1,10 +1,10 @@
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Host.Demo;
-using Growr.Host.Tests.Api;
-using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Web.Api;
 
-namespace Growr.Host.Tests.Tenancy;
+namespace Growr.Host.Tests.Features.Tenancy;
 
 /// <summary>What operators and admins send.</summary>
 internal static class TenancyCalls

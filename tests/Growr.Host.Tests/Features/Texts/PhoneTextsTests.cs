@@ -1,9 +1,10 @@
 using System.Text.Json;
-using Growr.Host.Accounts.Delivery;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Texts;
 using Growr.Host.Tests.Support;
-using Growr.Host.Texts;
+using Growr.Web.Ussd.Gateways;
 
-namespace Growr.Host.Tests.Texts;
+namespace Growr.Host.Tests.Features.Texts;
 
 /// <summary>Every screen and message with its longest values. With SCREENSHOTS the lengths are kept in that folder.
 /// </summary>
@@ -17,7 +18,7 @@ public sealed class PhoneTextsTests
     [Fact]
     public void Every_text_fits_every_gateway_in_every_language()
     {
-        var limit = Host.Ussd.Gateways.UssdGateways.All.Min(gateway => gateway.LengthMax);
+        var limit = UssdGateways.All.Min(gateway => gateway.LengthMax);
         var rows = English.Templates.Keys.Order(StringComparer.Ordinal)
             .Select(id => (Id: id, Texts: PhoneTexts.All.Select(texts => AtLongest(texts, id)).ToList())).ToList();
         if (Environment.GetEnvironmentVariable("SCREENSHOTS") is { Length: > 0 } folder)

@@ -1,16 +1,17 @@
 using System.Net;
 using System.Net.Http.Json;
 using Growr.Actors.Common;
-using Growr.Host.Accounts.Delivery;
-using Growr.Host.Portals;
+using Growr.Features.Accounts;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Loans;
+using Growr.Features.Payments;
 using Growr.Host.Tests.Support;
-using Growr.Host.UseCases.Accounts;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Payments;
+using Growr.Node.Running;
+using Growr.Web.Portals;
 using Microsoft.EntityFrameworkCore;
 using static Growr.Host.Tests.Support.Lender;
 
-namespace Growr.Host.Tests.Texts;
+namespace Growr.Host.Tests.Features.Texts;
 
 /// <summary>Text messages about loans. The cooperative is in Nairobi, where the clock begins at noon.</summary>
 [Requires(Need.Node)]
@@ -28,7 +29,7 @@ public sealed class TextRoundsTests
         {
             // Five in the morning, twice; then seven, twice.
             house.Portal.Clock.Advance(TimeSpan.FromHours(day == 1 ? 17 : 22));
-            await new Host.Node.EndOfDay(house.Portal.Node, house.Lender.Tenant)
+            await new EndOfDay(house.Portal.Node, house.Lender.Tenant)
                 .CloseAsync(house.Portal.Clock.Today.AddDays(-1));
             Assert.Empty(await SentAsync(house, member));
             house.Portal.Clock.Advance(TimeSpan.FromHours(2));
@@ -76,13 +77,13 @@ public sealed class TextRoundsTests
         await house.Lender.IssueAsync(leaving, "SUSPENDED");
         house.Inbox.IsAway = true;
         await house.Lender.DoAsync(new AddRepayment(loan, Kes("5"), PaymentRail.Bank, "B1"));
-        await house.UntilAsync(() => house.Desks.Accounts.Store.DoAsync(db =>
+        await house.UntilAsync(() => house.Gate.Get<AccountsStore>().DoAsync(db =>
             db.Texts.FirstOrDefaultAsync(row => row.Tries > 0)), _ => true);
         house.Inbox.IsAway = false;
         house.Portal.Clock.Advance(TimeSpan.FromMinutes(1));
         Assert.Contains("received KES 5.00", Assert.Single(await SentAsync(house, member)));
         await house.Lender.DoAsync(new EraseUser(leaving.Id));
-        Assert.Equal(1, await house.Desks.Accounts.Store.DoAsync(db => db.Texts.CountAsync()));
+        Assert.Equal(1, await house.Gate.Get<AccountsStore>().DoAsync(db => db.Texts.CountAsync()));
         house.Portal.Clock.Advance(TimeSpan.FromHours(9));
         Assert.Contains("was added to your record", Assert.Single(await SentAsync(house, member)));
         Assert.Contains((await house.Lender.AskAsync(new ListMessages(member.Id))).Items(),
@@ -101,7 +102,7 @@ public sealed class TextRoundsTests
     /// <summary>What somebody gets once everything is done that is due.</summary>
     private static async Task<List<string>> SentAsync(PhoneHouse house, Member member)
     {
-        await house.Desks.Texts.Rounds.RestAsync(house.Lender.Tenant.Value, house.Lender.Tenant);
+        await house.Gate.Get<TextRounds>().RestAsync(house.Lender.Tenant.Value, house.Lender.Tenant);
         return house.Inbox.Unread(member.Phone);
     }
 }

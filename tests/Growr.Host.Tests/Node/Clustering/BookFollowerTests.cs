@@ -5,7 +5,7 @@ using Growr.Host.Books;
 using Growr.Host.Tests.Support;
 using Npgsql;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 /// <summary>What a member does with books that another one writes, through its feeds.</summary>
 [Requires(Need.PostgreSql)]

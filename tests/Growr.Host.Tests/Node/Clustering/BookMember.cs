@@ -8,7 +8,7 @@ using Growr.Actors.Feeds;
 using Growr.Actors.Swarm;
 using Growr.Hypercore.Log;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 /// <summary>
 /// One member of a cluster as far as its books go: a folder of its own, and the key and database of all.

@@ -1,14 +1,13 @@
 using System.Net;
 using Akka.Remote;
 using Growr.Actors.Common;
-using Growr.Host.Cli;
-using Growr.Host.Clustering;
-using Growr.Host.Node;
 using Growr.Host.Tests.Support;
+using Growr.Node.Clustering;
+using Growr.Node.Running;
 using Microsoft.Extensions.Time.Testing;
 using Npgsql;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 /// <summary>Members that find each other through their database, and notice that one is gone.</summary>
 [Requires(Need.PostgreSql)]

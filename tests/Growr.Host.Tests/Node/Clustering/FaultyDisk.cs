@@ -1,7 +1,7 @@
 using Growr.Hypercore.Crypto;
 using Growr.Hypercore.Log;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 /// <summary>Cores on a disk that refuses when it is told to.</summary>
 internal sealed class FaultyDisk(ICoreStorage disk) : ICoreStorage

@@ -4,7 +4,7 @@ using Growr.Host.Tests.Support;
 using Growr.Hypercore.Log;
 using Npgsql;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 /// <summary>Members of a cluster with a disk each, and one database: what a book says on each of them.</summary>
 [Requires(Need.PostgreSql)]

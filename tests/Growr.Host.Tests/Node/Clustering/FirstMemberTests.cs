@@ -2,12 +2,12 @@ using System.Diagnostics;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Custody;
 using Growr.Actors.Tenancy;
-using Growr.Host.Clustering;
-using Growr.Host.Custody;
-using Growr.Host.Node;
 using Growr.Host.Tests.Support;
+using Growr.Node.Clustering;
+using Growr.Node.Custody;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 /// <summary>Whole nodes that were one process, are members, and come back from backups.</summary>
 [Requires(Need.PostgreSql)]

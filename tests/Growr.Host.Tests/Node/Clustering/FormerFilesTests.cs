@@ -1,15 +1,14 @@
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Identity.Custody;
-using Growr.Host.Cli;
-using Growr.Host.Clustering;
-using Growr.Host.Custody;
-using Growr.Host.Documents;
-using Growr.Host.Node;
-using Growr.Host.Tests.Documents;
+using Growr.Host.Tests.Features.Documents;
 using Growr.Host.Tests.Support;
+using Growr.Node.Clustering;
+using Growr.Node.Custody;
+using Growr.Node.Documents;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 /// <summary>A node of one process becomes the first member of a cluster, and brings what it has in files.</summary>
 [Requires(Need.PostgreSql)]

@@ -3,7 +3,7 @@ using Growr.Actors.Common;
 using Growr.Host.Tests.Support;
 using Npgsql;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 /// <summary>Two members and one database: what the former home of a slot stores, and what the next one sees.</summary>
 [Requires(Need.PostgreSql)]

@@ -1,8 +1,8 @@
 using Growr.Actors.Common;
-using Growr.Host.Clustering;
 using Growr.Host.Tests.Support;
+using Growr.Node.Clustering;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 public sealed class IdleMemberTests(PostgresServer server)
 {

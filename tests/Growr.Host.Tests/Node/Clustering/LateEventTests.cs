@@ -2,7 +2,7 @@ using Growr.Actors.Common;
 using Growr.Host.Tests.Support;
 using Npgsql;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 /// <summary>Every stored event reaches its book, however late it or the book is.</summary>
 [Requires(Need.PostgreSql)]

@@ -1,9 +1,9 @@
 using Growr.Actors.Common;
-using Growr.Host.Clustering;
-using Growr.Host.Tests.Accounts.Delivery;
+using Growr.Host.Tests.Features.Accounts.Delivery;
 using Growr.Hypercore.Crypto;
+using Growr.Node.Clustering;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 public sealed class MemberDirectoryTests
 {

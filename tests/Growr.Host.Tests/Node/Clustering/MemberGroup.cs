@@ -5,10 +5,10 @@ using Growr.Actors.Feeds;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Host.Demo;
-using Growr.Host.Node;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 /// <summary>Whole members in this process, whose key is in none of their folders.</summary>
 internal sealed class MemberGroup : IAsyncDisposable

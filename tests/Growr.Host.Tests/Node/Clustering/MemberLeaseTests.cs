@@ -1,11 +1,11 @@
 using Akka.Actor;
 using Growr.Actors.Common;
-using Growr.Host.Cli;
-using Growr.Host.Clustering;
 using Growr.Host.Tests.Support;
+using Growr.Node.Clustering;
+using Growr.Node.Running;
 using Npgsql;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 /// <summary>When a member may answer from memory, and when it must end.</summary>
 [Requires(Need.PostgreSql)]

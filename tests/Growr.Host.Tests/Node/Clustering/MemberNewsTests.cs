@@ -6,17 +6,17 @@ using Growr.Actors.Identity;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Status;
 using Growr.Actors.Tenancy;
-using Growr.Host.Clustering;
-using Growr.Host.Tests.Api;
-using Growr.Host.Tests.Api.Investing;
-using Growr.Host.Tests.Api.Live;
-using Growr.Host.Tests.Api.Loans;
-using Growr.Host.Tests.Api.OpenId;
+using Growr.Host.Tests.Features.Investing;
+using Growr.Host.Tests.Features.Live;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Web.Api;
+using Growr.Host.Tests.Web.OpenId;
 using Growr.Hypercore.Crypto;
-using static Growr.Host.Tests.Api.Loans.LendingHouse;
-using static Growr.Host.Tests.Clustering.TestCluster;
+using Growr.Node.Clustering;
+using static Growr.Host.Tests.Features.Loans.LendingHouse;
+using static Growr.Host.Tests.TestCluster;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 /// <summary>What is done on one member counts on the other.</summary>
 [Requires(Need.PostgreSql)]

@@ -3,11 +3,11 @@ using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Host.Cli;
-using Growr.Host.Node;
+using Growr.Host.Demo;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 /// <summary>Two whole members on one database: each organization has one home, and goes on when that is gone.</summary>
 [Requires(Need.PostgreSql)]
@@ -233,7 +233,7 @@ public sealed class MemberNodeTests(PostgresServer server) : IAsyncDisposable
                     StartDate = today,
                     EndDate = today.AddYears(1),
                     Amount = Money.Parse("50000", Kes),
-                    EligibilityCriteria = Growr.Host.Demo.Cast.Criteria,
+                    EligibilityCriteria = Cast.Criteria,
                     LoanMinDuration = 3,
                     LoanMaxDuration = 12,
                     LoanMinAmount = Money.Parse("5000", Kes),

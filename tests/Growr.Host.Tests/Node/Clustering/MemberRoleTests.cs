@@ -3,16 +3,17 @@ using System.Net.Sockets;
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Swarm;
-using Growr.Host.Api;
 using Growr.Host.Cli;
-using Growr.Host.Clustering;
-using Growr.Host.Node;
-using Growr.Host.Tests.Api;
-using Growr.Host.Tests.Api.Live;
-using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Run;
+using Growr.Host.Tests.Features.Live;
+using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
+using Growr.Node.Clustering;
+using Growr.Node.Running;
+using Growr.Web.Http;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 public sealed class MemberRoleTests(PostgresServer server)
 {

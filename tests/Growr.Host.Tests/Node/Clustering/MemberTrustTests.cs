@@ -5,12 +5,13 @@ using System.Net.Sockets;
 using Akka.Actor;
 using Akka.Event;
 using Growr.Actors.Common;
-using Growr.Host.Api;
-using Growr.Host.Cli;
-using Growr.Host.Clustering;
+using Growr.Host.Run;
 using Growr.Host.Tests.Support;
+using Growr.Node.Clustering;
+using Growr.Node.Running;
+using Growr.Web.Http;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 /// <summary>Whom members let in, and what they take from one another.</summary>
 public sealed class MemberTrustTests(PostgresServer server) : IDisposable

@@ -2,15 +2,17 @@ using System.Net;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Identity.Status;
-using Growr.Host.Clustering;
-using Growr.Host.Node;
-using Growr.Host.Tests.Api;
-using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Demo;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Features.Tenancy;
 using Growr.Host.Tests.Support;
-using Growr.Host.Tests.Tenancy;
+using Growr.Host.Tests.Web.Api;
 using Growr.Hypercore.Crypto;
+using Growr.Node.Clustering;
+using Growr.Node.Running;
+using Growr.Web.Http;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 /// <summary>A member starts on last week's database.</summary>
 [Requires(Need.PostgreSql)]
@@ -120,10 +122,10 @@ public sealed class OldDatabaseTests(PostgresServer server)
         }
     }
 
-    private static Task<ApiClient> SignInAsync(Host.Api.ApiServer api, ApiClient before) =>
+    private static Task<ApiClient> SignInAsync(ApiServer api, ApiClient before) =>
         new ApiClient(api.Endpoint).SignedInAsync("refreshToken", $"refreshToken: \"{before.Refresh}\"");
 
     private static Task CreateProjectAsync(ApiClient admin) => admin.DataAsync(
         "mutation($offer: ProjectOfferInput!) { createProject(commandId: \"1\", offer: $offer) { key } }",
-        new { offer = LendingHouse.Offer("Goats", "MANUAL", "MONTH", Host.Demo.Cast.Criteria, ["BORROWER"]) });
+        new { offer = LendingHouse.Offer("Goats", "MANUAL", "MONTH", Cast.Criteria, ["BORROWER"]) });
 }

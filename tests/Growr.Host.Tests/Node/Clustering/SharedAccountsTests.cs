@@ -1,16 +1,18 @@
 using System.Security.Cryptography;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
-using Growr.Host.Accounts;
-using Growr.Host.Accounts.Delivery;
-using Growr.Host.Custody;
-using Growr.Host.Tests.Accounts.Delivery;
+using Growr.Features.Accounts;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
+using Growr.Host.Tests.Features.Accounts.Delivery;
 using Growr.Host.Tests.Support;
-using Growr.Host.UseCases.Accounts;
+using Growr.Node.Custody;
+using Growr.Node.Storage;
 using Microsoft.EntityFrameworkCore;
 using Npgsql;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 /// <summary>Two members and the accounts in one database.</summary>
 [Requires(Need.PostgreSql)]

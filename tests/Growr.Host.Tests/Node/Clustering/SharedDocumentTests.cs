@@ -1,11 +1,11 @@
 using Growr.Actors.Common;
-using Growr.Host.Clustering;
-using Growr.Host.Documents;
-using Growr.Host.Tests.Documents;
+using Growr.Host.Tests.Features.Documents;
 using Growr.Host.Tests.Support;
+using Growr.Node.Clustering;
+using Growr.Node.Documents;
 using Npgsql;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 /// <summary>Two members and the documents in one database.</summary>
 [Requires(Need.PostgreSql)]

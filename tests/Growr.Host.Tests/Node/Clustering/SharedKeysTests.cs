@@ -4,15 +4,17 @@ using System.Text;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Custody;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Clustering;
-using Growr.Host.Custody;
-using Growr.Host.Tests.Accounts.Delivery;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
+using Growr.Host.Tests.Features.Accounts.Delivery;
 using Growr.Host.Tests.Support;
+using Growr.Node.Clustering;
+using Growr.Node.Custody;
 using Microsoft.EntityFrameworkCore;
 using Npgsql;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 /// <summary>Two members that seal with the same keys, while one of them replaces these.</summary>
 [Requires(Need.PostgreSql)]

@@ -1,13 +1,11 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Cli;
-using Growr.Host.Clustering;
-using Growr.Host.Node;
 using Growr.Host.Tests.Support;
+using Growr.Node.Clustering;
+using Growr.Node.Running;
 using Npgsql;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 /// <summary>Two members, each with its own view of the organizations in one database.</summary>
 [Requires(Need.PostgreSql)]

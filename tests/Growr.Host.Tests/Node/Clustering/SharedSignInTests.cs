@@ -1,10 +1,10 @@
 using System.Web;
-using Growr.Host.Tests.Accounts.Social;
-using Growr.Host.Tests.Api;
+using Growr.Host.Tests.Features.Accounts.Social;
 using Growr.Host.Tests.Support;
-using static Growr.Host.Tests.Api.Loans.LendingHouse;
+using Growr.Host.Tests.Web.Api;
+using static Growr.Host.Tests.Features.Loans.LendingHouse;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 public sealed class SharedSignInTests(PostgresServer server)
 {

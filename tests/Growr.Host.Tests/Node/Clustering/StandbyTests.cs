@@ -1,9 +1,10 @@
 using Growr.Actors.Common;
-using Growr.Host.Clustering;
-using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Demo;
+using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Support;
+using Growr.Node.Clustering;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 /// <summary>The standby of a member's database is away. That is a setting of the whole server.</summary>
 [Requires(Need.PostgreSql)]
@@ -39,5 +40,5 @@ public sealed class StandbyTests
         "mutation($offer: ProjectOfferInput!) { createProject(commandId: \"1\", offer: $offer) { key } }";
 
     private static readonly object Goats =
-        new { offer = LendingHouse.Offer("Goats", "MANUAL", "MONTH", Host.Demo.Cast.Criteria, ["BORROWER"]) };
+        new { offer = LendingHouse.Offer("Goats", "MANUAL", "MONTH", Cast.Criteria, ["BORROWER"]) };
 }

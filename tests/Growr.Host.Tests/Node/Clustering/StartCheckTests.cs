@@ -1,11 +1,11 @@
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
-using Growr.Host.Cli;
-using Growr.Host.Clustering;
-using Growr.Host.Tests.Accounts.Delivery;
+using Growr.Host.Tests.Features.Accounts.Delivery;
 using Growr.Host.Tests.Support;
+using Growr.Node.Clustering;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 [Requires(Need.PostgreSql)]
 public sealed class StartCheckTests(PostgresServer server)

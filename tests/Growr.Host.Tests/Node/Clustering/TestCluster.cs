@@ -2,13 +2,13 @@ using System.Net;
 using System.Runtime.CompilerServices;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
-using Growr.Host.Api;
-using Growr.Host.Api.Forwarding;
-using Growr.Host.Node;
-using Growr.Host.Tests.Api;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
+using Growr.Node.Running;
+using Growr.Web.Http;
+using Growr.Web.Http.Forwarding;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 /// <summary>Whole members with their APIs, in this process.</summary>
 internal sealed class TestCluster : IAsyncDisposable

@@ -3,12 +3,12 @@ using Akka.Actor;
 using Akka.Cluster;
 using Akka.Hosting;
 using Growr.Actors.Common;
-using Growr.Host.Clustering;
+using Growr.Node.Clustering;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 /// <summary>A member without entities: an actor system of its own on a port of loopback.</summary>
 internal sealed class TestMember : IAsyncDisposable

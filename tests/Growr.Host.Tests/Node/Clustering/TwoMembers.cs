@@ -1,13 +1,13 @@
 using Akka.Actor;
 using Akka.Cluster.Tools.PublishSubscribe;
 using Growr.Actors.Common;
-using Growr.Host.Clustering;
-using Growr.Host.Node;
-using Growr.Host.Tests.Api;
-using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
+using Growr.Node.Clustering;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 /// <summary>A cooperative on a cluster of two, whose ways of learning from each other can be turned off.</summary>
 public sealed class TwoMembers(PostgresServer server) : IAsyncLifetime

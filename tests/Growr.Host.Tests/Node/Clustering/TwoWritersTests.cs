@@ -1,7 +1,7 @@
 using Growr.Host.Tests.Support;
 using Growr.Hypercore.Log;
 
-namespace Growr.Host.Tests.Clustering;
+namespace Growr.Host.Tests.Node.Clustering;
 
 /// <summary>Two members that both believe now and then that they write a book, in many orders.</summary>
 public sealed class TwoWritersTests(PostgresServer server)

@@ -4,10 +4,10 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Tenancy;
-using Growr.Host.Node;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Custody;
+namespace Growr.Host.Tests.Node.Custody;
 
 /// <summary>What is left of a person on the disk, looked for byte by byte.</summary>
 public sealed class ErasureTests

@@ -3,10 +3,10 @@ using System.Text;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Identity.Custody;
-using Growr.Host.Custody;
 using Growr.Host.Tests.Support;
+using Growr.Node.Custody;
 
-namespace Growr.Host.Tests.Custody;
+namespace Growr.Host.Tests.Node.Custody;
 
 public sealed class PersonKeyFilesTests : IDisposable
 {

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Growr.Host.Tests.Support;
 
-namespace Growr.Host.Tests.Custody;
+namespace Growr.Host.Tests.Node.Custody;
 
 /// <summary>No test can take the power away. So this reads the sources: whoever renames something into place makes the name survive, too.</summary>
 public sealed partial class RenamedFilesTests

@@ -1,6 +1,6 @@
-using Growr.Host.Web;
+using Growr.Node.Outbound;
 
-namespace Growr.Host.Tests.Web;
+namespace Growr.Host.Tests.Node.Outbound;
 
 public sealed class HostConnectionTests
 {

@@ -1,7 +1,7 @@
 using System.Net;
-using Growr.Host.Web;
+using Growr.Node.Outbound;
 
-namespace Growr.Host.Tests.Web;
+namespace Growr.Host.Tests.Node.Outbound;
 
 public sealed class NameLookUpsTests
 {

@@ -1,10 +1,10 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text.Json;
-using Growr.Host.Tests.Api;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
 
-namespace Growr.Host.Tests.Web;
+namespace Growr.Host.Tests.Node.Outbound;
 
 [Slow]
 public sealed class OperatorHttpTests

@@ -1,12 +1,12 @@
 using System.IO.Compression;
 using System.Net;
 using System.Text;
-using Growr.Host.Web;
+using Growr.Node.Outbound;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 
-namespace Growr.Host.Tests.Web;
+namespace Growr.Host.Tests.Node.Outbound;
 
 public sealed class OutsideWebTests : IAsyncLifetime
 {

@@ -3,7 +3,7 @@ using System.Net.Sockets;
 using Growr.Host.Tests.Demo;
 using Growr.Host.Tests.Support;
 
-namespace Growr.Host.Tests.Node;
+namespace Growr.Host.Tests.Node.Running;
 
 /// <summary><c>growr run --swarm</c>: what a person is told, and what others find.</summary>
 [Collection(typeof(OnServedStory))]

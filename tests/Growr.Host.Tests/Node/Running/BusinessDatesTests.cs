@@ -1,10 +1,10 @@
 using System.Globalization;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Node;
+using Growr.Node.Running;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Growr.Host.Tests.Node;
+namespace Growr.Host.Tests.Node.Running;
 
 public sealed class BusinessDatesTests
 {

@@ -1,14 +1,16 @@
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Cli;
-using Growr.Host.Node;
+using Growr.Features.Accounts;
+using Growr.Features.Core.Store;
+using Growr.Host.Run;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
+using Growr.Node.Storage;
 using Microsoft.Data.Sqlite;
 using Npgsql;
 
-namespace Growr.Host.Tests.Node;
+namespace Growr.Host.Tests.Node.Running;
 
 public sealed class DatabaseTests(PostgresServer server, ToldFolder told)
 {

@@ -3,11 +3,11 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 using Growr.Host.Demo;
-using Growr.Host.Node;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Growr.Host.Tests.Node;
+namespace Growr.Host.Tests.Node.Running;
 
 public sealed class EndOfDaySchedulerTests(ToldFolder told)
 {

@@ -3,10 +3,10 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Host.Demo;
-using Growr.Host.Node;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Node;
+namespace Growr.Host.Tests.Node.Running;
 
 public sealed class EndOfDayTests(ToldFolder told)
 {

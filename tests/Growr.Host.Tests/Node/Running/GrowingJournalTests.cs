@@ -1,9 +1,9 @@
 using Growr.Actors.Lending;
-using Growr.Host.Node;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
 using Npgsql;
 
-namespace Growr.Host.Tests.Node;
+namespace Growr.Host.Tests.Node.Running;
 
 public sealed class GrowingJournalTests(PostgresServer server)
 {

@@ -7,12 +7,12 @@ using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Status;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Host.Node;
-using Growr.Host.Tests.Api.OpenId;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.OpenId;
 using Growr.Hypercore.Crypto;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Node;
+namespace Growr.Host.Tests.Node.Running;
 
 /// <summary>What organizations issued stays good whatever names and keys they get later.</summary>
 public sealed class IssuerNameTests

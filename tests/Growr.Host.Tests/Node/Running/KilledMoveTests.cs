@@ -1,11 +1,11 @@
 using Growr.Actors.Tenancy;
-using Growr.Host.Node;
-using Growr.Host.Tests.Api;
-using Growr.Host.Tests.Api.Loans;
-using Growr.Host.Tests.Api.Sandboxes;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Features.Tenancy;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Node;
+namespace Growr.Host.Tests.Node.Running;
 
 /// <summary>A node that is killed while the date of a sandbox moves: after the next start each day is closed, and
 /// once.</summary>

@@ -1,9 +1,9 @@
 using System.Net;
-using Growr.Host.Api;
-using Growr.Host.Node;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
+using Growr.Web.Http;
 
-namespace Growr.Host.Tests.Node;
+namespace Growr.Host.Tests.Node.Running;
 
 /// <summary>
 /// Nodes killed at any moment of a start. Of files most kills are images of the folder, taken while the process stands

@@ -1,9 +1,9 @@
 using Akka.Actor;
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
-using Growr.Host.Node;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Node;
+namespace Growr.Host.Tests.Node.Running;
 
 public sealed class PatientRouterTests
 {

@@ -1,6 +1,6 @@
-using Growr.Host.Node;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Node;
+namespace Growr.Host.Tests.Node.Running;
 
 public sealed class ReadinessTests
 {

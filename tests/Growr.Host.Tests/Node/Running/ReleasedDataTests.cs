@@ -4,15 +4,15 @@ using System.IO.Compression;
 using System.Net;
 using System.Text.Json;
 using Growr.Actors.Common;
-using Growr.Host.Api;
+using Growr.Features.Tenancy;
 using Growr.Host.Demo;
-using Growr.Host.Node;
-using Growr.Host.Tests.Api;
 using Growr.Host.Tests.Support;
-using Growr.Host.UseCases.Tenancy;
+using Growr.Host.Tests.Web.Api;
+using Growr.Node.Running;
+using Growr.Web.Http;
 using Microsoft.Data.Sqlite;
 
-namespace Growr.Host.Tests.Node;
+namespace Growr.Host.Tests.Node.Running;
 
 /// <summary>What a release stored opens whole in every later one.</summary>
 public sealed class ReleasedDataTests

@@ -1,12 +1,12 @@
 using System.Globalization;
 using System.Net;
 using System.Text.Json;
-using Growr.Host.Api;
-using Growr.Host.Node;
-using Growr.Host.Tests.Api;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
+using Growr.Node.Running;
+using Growr.Web.Http;
 
-namespace Growr.Host.Tests.Node;
+namespace Growr.Host.Tests.Node.Running;
 
 /// <summary>A data folder outlives the process that wrote it, however that ended.</summary>
 [Slow]

@@ -1,10 +1,10 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Host.Demo;
-using Growr.Host.Node;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Node;
+namespace Growr.Host.Tests.Node.Running;
 
 /// <summary>Days of sandboxes: the calendar leaves them alone, and a move that was begun is finished.</summary>
 public sealed class SandboxDaysTests

@@ -1,10 +1,10 @@
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Node;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Node;
+namespace Growr.Host.Tests.Node.Running;
 
 /// <summary>The file of the organizations, which the first release refuses when it finds a member that it does not know.</summary>
 public sealed class StoredOrganizationTests

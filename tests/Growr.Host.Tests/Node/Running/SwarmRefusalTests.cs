@@ -1,7 +1,7 @@
-using Growr.Host.Cli;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Node;
+namespace Growr.Host.Tests.Node.Running;
 
 /// <summary>No network is joined that nobody named.</summary>
 public sealed class SwarmRefusalTests : IDisposable

@@ -1,7 +1,7 @@
 using Akka.Actor;
-using Growr.Host.Node;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Node;
+namespace Growr.Host.Tests.Node.Running;
 
 public sealed class UntilAnsweredTests
 {

@@ -4,7 +4,7 @@ using Growr.Host.Tests.Deploy;
 using Growr.Host.Tests.Manual;
 using Growr.Host.Tests.Support;
 
-namespace Growr.Host.Tests.Telemetry;
+namespace Growr.Host.Tests.Node.Telemetry;
 
 /// <summary>Rules and pages belong together. <see cref="TracedClusterTests"/> compares them with members.</summary>
 public sealed partial class AlarmTests

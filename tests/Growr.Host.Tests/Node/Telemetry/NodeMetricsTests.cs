@@ -1,8 +1,8 @@
-using Growr.Host.Cli;
 using Growr.Host.Tests.Deploy;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Telemetry;
+namespace Growr.Host.Tests.Node.Telemetry;
 
 public sealed class NodeMetricsTests(ToldFolder told)
 {

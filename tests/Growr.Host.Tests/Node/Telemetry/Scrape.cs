@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using Growr.Host.Tests.Deploy;
 
-namespace Growr.Host.Tests.Telemetry;
+namespace Growr.Host.Tests.Node.Telemetry;
 
 /// <summary>What Prometheus reads from a node at one moment.</summary>
 internal sealed partial class Scrape(string text)

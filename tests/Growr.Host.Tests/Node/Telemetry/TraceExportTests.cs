@@ -1,10 +1,10 @@
-using Growr.Host.Cli;
-using Growr.Host.Telemetry;
-using Growr.Host.Tests.Api;
 using Growr.Host.Tests.Deploy;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
+using Growr.Node.Running;
+using Growr.Node.Telemetry;
 
-namespace Growr.Host.Tests.Telemetry;
+namespace Growr.Host.Tests.Node.Telemetry;
 
 public sealed class TraceExportTests
 {

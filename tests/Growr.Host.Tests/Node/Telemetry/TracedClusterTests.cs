@@ -1,8 +1,8 @@
-using Growr.Host.Tests.Api;
 using Growr.Host.Tests.Deploy;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
 
-namespace Growr.Host.Tests.Telemetry;
+namespace Growr.Host.Tests.Node.Telemetry;
 
 /// <summary>What two members show of a loan from the first sign-in to the last repayment.</summary>
 [Requires(Need.PostgreSql, Need.Tools)]

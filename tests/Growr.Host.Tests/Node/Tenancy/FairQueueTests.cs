@@ -1,8 +1,8 @@
 using Growr.Actors.Common;
-using Growr.Host.Tenancy;
+using Growr.Node.Tenancy;
 using Microsoft.Extensions.Time.Testing;
 
-namespace Growr.Host.Tests.Tenancy;
+namespace Growr.Host.Tests.Node.Tenancy;
 
 public sealed class FairQueueTests
 {

@@ -1,8 +1,8 @@
-using Growr.Host.Tests.Api.Loans;
-using Growr.Host.Tests.Portals;
-using static Growr.Host.Tests.Tenancy.TenancyCalls;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Web.Portals;
+using static Growr.Host.Tests.Features.Tenancy.TenancyCalls;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 /// <summary>How admins come and go.</summary>
 public sealed class AdminAccountApiTests(LendingHouse house)

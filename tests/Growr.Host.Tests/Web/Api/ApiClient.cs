@@ -5,7 +5,7 @@ using System.Text.RegularExpressions;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 /// <summary>A client over real HTTP, with a token or without.</summary>
 internal sealed partial class ApiClient(Uri endpoint, string? token = null, string? refresh = null)

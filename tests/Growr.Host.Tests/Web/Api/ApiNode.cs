@@ -1,12 +1,11 @@
 using System.Net;
-using Growr.Host.Api;
-using Growr.Host.Node;
-using Growr.Host.Tests.Api;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
+using Growr.Web.Http;
 
 [assembly: AssemblyFixture(typeof(ApiNode))]
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 /// <summary>A node with its API on a free port, an operator, and two organizations with an admin each, for all tests that change nothing of these.</summary>
 public class ApiNode : IAsyncLifetime

@@ -4,7 +4,7 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 /// <summary>Small requests that ask for much. Each is refused for what it would cost, by a node that goes on answering others.</summary>
 public sealed class BombTests(ApiNode node)

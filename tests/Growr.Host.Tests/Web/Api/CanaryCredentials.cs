@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Growr.Actors.Identity.Schemas;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 /// <summary>One credential of each category with every claim filled in. But for choices, codes and small numbers no value is found anywhere else.</summary>
 internal static class CanaryCredentials

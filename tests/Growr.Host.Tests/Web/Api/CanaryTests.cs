@@ -2,11 +2,11 @@ using System.Diagnostics.Metrics;
 using System.Text;
 using GraphQL.Types;
 using Growr.Actors.Common;
-using Growr.Host.Api;
-using Growr.Host.Tests.Api.Investing;
-using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Features.Investing;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Web.Api;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 /// <summary>One borrower and one investor with values of their own in every field go through the whole story; then everybody else is searched for these values.</summary>
 [Slow]

@@ -2,7 +2,7 @@ using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Issuing;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 public sealed class CredentialApiTests(ApiNode node)
 {

@@ -1,7 +1,7 @@
 using GraphQL.Types;
-using Growr.Host.Api;
+using Growr.Web.Api;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 public sealed class DescriptionTests
 {

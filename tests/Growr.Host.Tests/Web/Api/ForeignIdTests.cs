@@ -1,13 +1,13 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Growr.Host.Api;
-using Growr.Host.Tests.Api.Investing;
-using Growr.Host.Tests.Api.Live;
-using Growr.Host.Tests.Api.Loans;
-using Growr.Host.Tests.Integrations;
 using GraphQL.Types;
+using Growr.Host.Tests.Features.Integrations;
+using Growr.Host.Tests.Features.Investing;
+using Growr.Host.Tests.Features.Live;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Web.Api;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 /// <summary>Made from the schema, so that a field that is new is covered without a word here.</summary>
 [Slow]

@@ -8,10 +8,10 @@ using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Identity.Schemas;
-using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Features.Loans;
 using Growr.Hypercore.Crypto;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 /// <summary>Whoever has a wallet's file and its passphrase can write anything into it. None of that may come to count.</summary>
 public sealed class ForgedWalletTests(LendingHouse house)

@@ -1,11 +1,11 @@
 using GraphQL.Resolvers;
 using GraphQL.Types;
 using Growr.Actors.Common;
-using Growr.Host.Api;
-using Growr.Host.Telemetry;
-using Growr.Host.UseCases;
+using Growr.Features.Core;
+using Growr.Web.Api;
+using Growr.Web.Http;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 public sealed class GraphQLRunnerTests
 {

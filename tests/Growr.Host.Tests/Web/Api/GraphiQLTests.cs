@@ -1,12 +1,11 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Text.RegularExpressions;
-using Growr.Host.Api;
-using Growr.Host.Cli;
-using Growr.Host.Node;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
+using Growr.Web.Http;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 public sealed partial class GraphiQLTests(ApiNode node)
 {

@@ -2,7 +2,7 @@ using System.Text;
 using Akka.Actor;
 using Akka.Event;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 /// <summary>Everything that actors of a node report as errors, with the whole of their causes; stderr gets a line of each.</summary>
 internal sealed class HeardErrors

@@ -3,9 +3,9 @@ using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
 using CsCheck;
-using Growr.Host.Api;
+using Growr.Web.Api;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 public sealed class HttpTests(ApiNode node)
 {

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Growr.Actors.Tenancy;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 public sealed class MemberTests(ApiNode node) : MemberStories(node);
 

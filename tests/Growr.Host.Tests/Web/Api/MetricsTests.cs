@@ -1,7 +1,7 @@
-using Growr.Host.Cli;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 public sealed class MetricsTests
 {

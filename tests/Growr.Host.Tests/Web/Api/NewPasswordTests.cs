@@ -1,13 +1,13 @@
 using System.Net;
 using System.Text.RegularExpressions;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts.Delivery;
-using Growr.Host.Api;
+using Growr.Features.Accounts.Delivery;
 using Growr.Host.Demo;
-using Growr.Host.Node;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
+using Growr.Web.Http;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 public sealed partial class NewPasswordTests
 {

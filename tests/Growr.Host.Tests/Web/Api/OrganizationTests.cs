@@ -3,9 +3,9 @@ using System.Text;
 using System.Text.Json;
 using Akka.Actor;
 using Growr.Actors.Common;
-using Growr.Host.Accounts;
+using Growr.Features.Core;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 public sealed class OrganizationTests(ApiNode node) : OrganizationStories(node);
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 /// <summary>Reads a page of a list.</summary>
 internal static class PageAnswer

@@ -3,13 +3,13 @@ using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
-using Growr.Host.Api;
-using Growr.Host.Cli;
-using Growr.Host.Node;
+using Growr.Features.Core;
 using Growr.Host.Tests.Support;
-using Growr.Host.UseCases;
+using Growr.Node.Running;
+using Growr.Web.Api;
+using Growr.Web.Http;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 public sealed class PersistedQueryTests(ApiNode node)
 {

@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 public sealed class PinResetTests(ApiNode node)
 {

@@ -1,9 +1,9 @@
 using Growr.Actors.Common;
-using Growr.Host.Accounts.Delivery;
+using Growr.Features.Accounts.Delivery;
 using Growr.Host.Demo;
-using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Features.Loans;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 public sealed class PlainNameTests(LendingHouse house)
 {

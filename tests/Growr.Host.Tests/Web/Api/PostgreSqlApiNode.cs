@@ -2,7 +2,7 @@ using Growr.Host.Tests.Support;
 
 [assembly: AssemblyFixture(typeof(PostgresServer))]
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 /// <summary>The same node, with its events and accounts in a PostgreSQL.</summary>
 public sealed class PostgreSqlApiNode(PostgresServer server) : ApiNode

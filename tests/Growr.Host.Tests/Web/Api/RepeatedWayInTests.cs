@@ -1,4 +1,4 @@
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 /// <summary>An answer that got lost on the way is had again by the same request, and by no other.</summary>
 public sealed class RepeatedWayInTests(ApiNode node)

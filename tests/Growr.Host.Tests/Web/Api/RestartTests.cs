@@ -1,12 +1,12 @@
 using System.Net;
 using System.Text;
-using Growr.Host.Accounts;
-using Growr.Host.Api;
+using Growr.Features.Accounts;
 using Growr.Host.Demo;
-using Growr.Host.Node;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
+using Growr.Web.Http;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 public sealed class RestartTests
 {

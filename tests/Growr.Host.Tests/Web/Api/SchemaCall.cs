@@ -1,6 +1,6 @@
 using GraphQL.Types;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 /// <summary>A document for one field of the API's roots, made from the schema: with every argument it needs and every id it takes.</summary>
 internal sealed record SchemaCall(string Field, string Query, Dictionary<string, object?> Variables)

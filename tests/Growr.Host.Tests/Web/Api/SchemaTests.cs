@@ -1,8 +1,8 @@
 using GraphQL.Types;
-using Growr.Host.Api;
 using Growr.Host.Tests.Support;
+using Growr.Web.Api;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 public sealed class SchemaTests
 {

@@ -1,11 +1,11 @@
 using System.Net;
 using Growr.Actors.Tenancy;
-using Growr.Host.Api;
 using Growr.Host.Demo;
-using Growr.Host.Node;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
+using Growr.Web.Http;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 public sealed class SecondFactorTests() : SecondFactorStories(() => Task.FromResult<string?>(null));
 

@@ -1,6 +1,6 @@
-using Growr.Host.Tests.Api.Forwarding;
+using Growr.Host.Tests.Web.Http.Forwarding;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 public sealed class SessionTests(ApiNode node) : SessionStories(node);
 

@@ -1,7 +1,7 @@
-using Growr.Host.UseCases;
-using Growr.Host.UseCases.Accounts;
+using Growr.Features.Core;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 public sealed class SignInLimitTests
 {

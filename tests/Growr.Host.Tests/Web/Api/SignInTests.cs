@@ -1,4 +1,4 @@
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 public sealed class SignInTests(ApiNode node) : SignInStories(node);
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Growr.Actors.Tenancy;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 /// <summary>Who invites somebody learns nothing of what she has with others.</summary>
 public sealed class TakenContactTests(ApiNode node)

@@ -7,9 +7,9 @@ using Growr.Actors.Identity.OpenId;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Identity.Status;
 using Growr.Actors.Tenancy;
-using Growr.Host.Tests.Api.OpenId;
+using Growr.Host.Tests.Web.OpenId;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Api;
 
 public sealed class WalletApiTests(ApiNode node)
 {

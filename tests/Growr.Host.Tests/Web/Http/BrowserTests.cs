@@ -1,11 +1,12 @@
 using System.Net;
 using System.Net.Http.Json;
 using System.Text.Json;
-using Growr.Host.Api;
-using Growr.Host.Tests.Api.Forwarding;
+using Growr.Host.Tests.Web.Api;
+using Growr.Host.Tests.Web.Http.Forwarding;
+using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Http;
 
 public sealed class BrowserTests(ApiNode node) : BrowserStories(node);
 
@@ -20,7 +21,7 @@ public abstract class BrowserStories(ApiNode node)
     public async Task A_cookie_stands_for_the_session_in_requests_of_our_own_pages()
     {
         var cookie = await CookieAsync(node.Admin);
-        foreach (var own in ((string, string)[][])[[(BrowserDoor.Header, "1")], [(BrowserDoor.Header, "1"), ("Origin", Origin)], [(BrowserDoor.Header, "1"), ("Origin", node.Node.Settings.PublicUrl)], [("Sec-Fetch-Site", "same-origin")], [("Sec-Fetch-Site", "same-origin"), ("Origin", "https://in-front.example")]])
+        foreach (var own in ((string, string)[][])[[(SessionEndpoint.Header, "1")], [(SessionEndpoint.Header, "1"), ("Origin", Origin)], [(SessionEndpoint.Header, "1"), ("Origin", node.Node.Settings.PublicUrl)], [("Sec-Fetch-Site", "same-origin")], [("Sec-Fetch-Site", "same-origin"), ("Origin", "https://in-front.example")]])
             Assert.Equal("admin@ahero.example", (await MeAsync(cookie, own)).GetProperty("data").GetProperty("me").GetProperty("email").GetString());
     }
 
@@ -29,7 +30,7 @@ public abstract class BrowserStories(ApiNode node)
     {
         var cookie = await CookieAsync(node.Admin);
         foreach (var other in ((string, string)[][])
-            [[], [("Origin", Origin)], [(BrowserDoor.Header, "1"), ("Origin", "https://evil.example")], [(BrowserDoor.Header, "1"), ("Origin", "null")], [(BrowserDoor.Header, "1"), ("Sec-Fetch-Site", "cross-site")], [("Sec-Fetch-Site", "same-site")]])
+            [[], [("Origin", Origin)], [(SessionEndpoint.Header, "1"), ("Origin", "https://evil.example")], [(SessionEndpoint.Header, "1"), ("Origin", "null")], [(SessionEndpoint.Header, "1"), ("Sec-Fetch-Site", "cross-site")], [("Sec-Fetch-Site", "same-site")]])
         {
             using var answer = await SendAsync(HttpMethod.Post, "/graphql", cookie, JsonContent.Create(new { query = "{ me { id } }" }), other);
             Assert.Equal(HttpStatusCode.Forbidden, answer.StatusCode);
@@ -44,9 +45,9 @@ public abstract class BrowserStories(ApiNode node)
         foreach (var part in (string[])["httponly", "secure", "samesite=strict", "path=/", "max-age=900"]) Assert.Contains(part, text, StringComparison.OrdinalIgnoreCase);
         using var refused = await PutAsync("x");
         Assert.Equal((HttpStatusCode.Unauthorized, false), (refused.StatusCode, refused.Headers.Contains("Set-Cookie")));
-        using var withCookie = await SendAsync(HttpMethod.Put, BrowserDoor.Path, await CookieAsync(node.Admin), null, (BrowserDoor.Header, "1"));
+        using var withCookie = await SendAsync(HttpMethod.Put, SessionEndpoint.Path, await CookieAsync(node.Admin), null, (SessionEndpoint.Header, "1"));
         Assert.Equal(HttpStatusCode.Unauthorized, withCookie.StatusCode);
-        using var gone = await SendAsync(HttpMethod.Delete, BrowserDoor.Path, null, null, (BrowserDoor.Header, "1"));
+        using var gone = await SendAsync(HttpMethod.Delete, SessionEndpoint.Path, null, null, (SessionEndpoint.Header, "1"));
         Assert.Equal(2, gone.Headers.GetValues("Set-Cookie").Count(text => text.Contains("max-age=0", StringComparison.OrdinalIgnoreCase)));
     }
 
@@ -56,13 +57,13 @@ public abstract class BrowserStories(ApiNode node)
         var borrower = await node.MemberAsync("BORROWER", "+254777000023");
         using var given = await PutAsync(borrower.Token, JsonContent.Create(new { refreshToken = borrower.Refresh }));
         var first = RefreshIn(given);
-        foreach (var part in (string[])["httponly", "secure", "samesite=strict", $"path={BrowserDoor.Path}", "max-age=2592000"]) Assert.Contains(part, first, StringComparison.OrdinalIgnoreCase);
+        foreach (var part in (string[])["httponly", "secure", "samesite=strict", $"path={SessionEndpoint.Path}", "max-age=2592000"]) Assert.Contains(part, first, StringComparison.OrdinalIgnoreCase);
         // Of two tabs at once one gets the new cookies, for both; a cookie from before them is a stolen one.
         using var renewed = await RenewAsync(first);
         using var again = await RenewAsync(first);
         Assert.Equal((HttpStatusCode.NoContent, false), (again.StatusCode, again.Headers.Contains("Set-Cookie")));
         var access = renewed.Headers.GetValues("Set-Cookie").Single(IsAccess).Split(';')[0];
-        Assert.Equal(JsonValueKind.Object, (await MeAsync(access, (BrowserDoor.Header, "1"))).GetProperty("data").GetProperty("me").ValueKind);
+        Assert.Equal(JsonValueKind.Object, (await MeAsync(access, (SessionEndpoint.Header, "1"))).GetProperty("data").GetProperty("me").ValueKind);
         using var next = await RenewAsync(RefreshIn(renewed));
         Assert.Equal(HttpStatusCode.NoContent, next.StatusCode);
         using var stolen = await RenewAsync(first);
@@ -74,9 +75,9 @@ public abstract class BrowserStories(ApiNode node)
     [Fact]
     public async Task Below_the_path_of_a_public_url_the_refresh_cookie_has_its_place_there()
     {
-        var http = new DefaultHttpContext { Request = { Method = "DELETE", Path = BrowserDoor.Path } };
-        http.Request.Headers[BrowserDoor.Header] = "1";
-        await new BrowserDoor(null!, null!, "https://lend.example/growr").HandleAsync(http);
+        var http = new DefaultHttpContext { Request = { Method = "DELETE", Path = SessionEndpoint.Path } };
+        http.Request.Headers[SessionEndpoint.Header] = "1";
+        await new SessionEndpoint(null!, null!, "https://lend.example/growr").HandleAsync(http);
         Assert.Contains("path=/growr/session;", http.Response.Headers.SetCookie.Last(), StringComparison.Ordinal);
     }
 
@@ -99,9 +100,9 @@ public abstract class BrowserStories(ApiNode node)
             Assert.Equal((HttpStatusCode.BadRequest, false), (refused.StatusCode, refused.Headers.Contains("Set-Cookie")));
         }
         using var given = await PutAsync(borrower.Token, JsonContent.Create(new { refreshToken = borrower.Refresh }));
-        using var elsewhere = await SendAsync(HttpMethod.Post, BrowserDoor.Path, RefreshIn(given).Split(';')[0], null, ("Sec-Fetch-Site", "cross-site"));
+        using var elsewhere = await SendAsync(HttpMethod.Post, SessionEndpoint.Path, RefreshIn(given).Split(';')[0], null, ("Sec-Fetch-Site", "cross-site"));
         Assert.Equal(HttpStatusCode.Forbidden, elsewhere.StatusCode);
-        using var without = await SendAsync(HttpMethod.Post, BrowserDoor.Path, null, null, (BrowserDoor.Header, "1"));
+        using var without = await SendAsync(HttpMethod.Post, SessionEndpoint.Path, null, null, (SessionEndpoint.Header, "1"));
         Assert.Equal(HttpStatusCode.Unauthorized, without.StatusCode);
     }
 
@@ -111,10 +112,10 @@ public abstract class BrowserStories(ApiNode node)
         await node.MemberAsync("BORROWER", "+254777000021");
         var planted = await CookieAsync(node.Stranger);
         using var answer = await SendAsync(HttpMethod.Post, "/graphql", planted,
-            JsonContent.Create(new { query = $$"""mutation { loginByPhone(commandId: "planted", phone: "+254777000021", pin: "{{ApiClient.Pin}}") {{ApiClient.SignedIn}} }""" }), (BrowserDoor.Header, "1"));
+            JsonContent.Create(new { query = $$"""mutation { loginByPhone(commandId: "planted", phone: "+254777000021", pin: "{{ApiClient.Pin}}") {{ApiClient.SignedIn}} }""" }), (SessionEndpoint.Header, "1"));
         var signedIn = JsonDocument.Parse(await answer.Content.ReadAsStringAsync()).RootElement.GetProperty("data").GetProperty("loginByPhone");
         Assert.NotEqual(node.Stranger.Token.Split('~')[1], signedIn.GetProperty("accessToken").GetString()!.Split('~')[1]);
-        Assert.Equal("admin@bomet.example", (await MeAsync(planted, (BrowserDoor.Header, "1"))).GetProperty("data").GetProperty("me").GetProperty("email").GetString());
+        Assert.Equal("admin@bomet.example", (await MeAsync(planted, (SessionEndpoint.Header, "1"))).GetProperty("data").GetProperty("me").GetProperty("email").GetString());
     }
 
     [Fact]
@@ -123,7 +124,7 @@ public abstract class BrowserStories(ApiNode node)
         var borrower = await node.MemberAsync("BORROWER", "+254777000022");
         var cookie = await CookieAsync(borrower);
         await borrower.DataAsync("mutation { logout }");
-        using var answer = await SendAsync(HttpMethod.Post, "/graphql", cookie, JsonContent.Create(new { query = "{ __typename }" }), (BrowserDoor.Header, "1"));
+        using var answer = await SendAsync(HttpMethod.Post, "/graphql", cookie, JsonContent.Create(new { query = "{ __typename }" }), (SessionEndpoint.Header, "1"));
         Assert.Equal(HttpStatusCode.Unauthorized, answer.StatusCode);
         Assert.Contains("max-age=0", answer.Headers.GetValues("Set-Cookie").Single(), StringComparison.OrdinalIgnoreCase);
     }
@@ -141,9 +142,9 @@ public abstract class BrowserStories(ApiNode node)
 
     private static string RefreshIn(HttpResponseMessage answer) => answer.Headers.GetValues("Set-Cookie").Single(text => text.StartsWith("__Secure-growr-refresh=", StringComparison.Ordinal));
 
-    private Task<HttpResponseMessage> RenewAsync(string cookie) => SendAsync(HttpMethod.Post, BrowserDoor.Path, cookie.Split(';')[0], null, (BrowserDoor.Header, "1"));
+    private Task<HttpResponseMessage> RenewAsync(string cookie) => SendAsync(HttpMethod.Post, SessionEndpoint.Path, cookie.Split(';')[0], null, (SessionEndpoint.Header, "1"));
 
-    private Task<HttpResponseMessage> PutAsync(string token, HttpContent? body = null) => SendAsync(HttpMethod.Put, BrowserDoor.Path, null, body, (BrowserDoor.Header, "1"), ("Authorization", $"Bearer {token}"));
+    private Task<HttpResponseMessage> PutAsync(string token, HttpContent? body = null) => SendAsync(HttpMethod.Put, SessionEndpoint.Path, null, body, (SessionEndpoint.Header, "1"), ("Authorization", $"Bearer {token}"));
 
     private async Task<JsonElement> MeAsync(string cookie, params (string, string)[] headers)
     {

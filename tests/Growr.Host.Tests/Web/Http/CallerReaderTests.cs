@@ -1,7 +1,7 @@
 using System.Net;
-using Growr.Host.Api;
+using Growr.Web.Http;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Http;
 
 public sealed class CallerReaderTests
 {

@@ -1,8 +1,8 @@
 using System.Net;
-using Growr.Host.Api;
+using Growr.Web.Http;
 using Microsoft.AspNetCore.Connections;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Http;
 
 public sealed class ConnectionLimitTests
 {

@@ -1,11 +1,12 @@
 using System.Net;
-using Growr.Host.Api;
-using Growr.Host.Node;
-using Growr.Host.Telemetry;
+using Growr.Features.Core;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
+using Growr.Node.Running;
+using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Http;
 
 public sealed class HealthTests(ApiNode node)
 {

@@ -2,13 +2,13 @@ using System.Text.Json;
 using Akka.Actor;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Sessions;
-using Growr.Host.Api;
-using Growr.Host.Api.OpenId;
-using Growr.Host.Node;
-using Growr.Host.Telemetry;
+using Growr.Features.Core;
+using Growr.Node.Running;
+using Growr.Web.Http;
+using Growr.Web.OpenId;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Http;
 
 public sealed class HttpFrontTests
 {
@@ -16,9 +16,9 @@ public sealed class HttpFrontTests
     public async Task A_session_that_is_not_found_in_time_is_told_as_something_to_try_again()
     {
         var callers = new CallerReader(new SessionGateway(new Silent(), TimeSpan.Zero), _ => false, new RequestLimit(0, ""), NodeSettings.PublicUrlDefault);
-        var front = new HttpFront(null!, new BrowserDoor(callers, null!, NodeSettings.PublicUrlDefault), null!, null!, null!, new AddressLimit(0), null, new ApiMetrics(), TextWriter.Null);
-        var http = new DefaultHttpContext { Request = { Method = "PUT", Path = BrowserDoor.Path } };
-        http.Request.Headers[BrowserDoor.Header] = "1";
+        var front = new HttpFront(null!, new SessionEndpoint(callers, null!, NodeSettings.PublicUrlDefault), null!, null!, null!, new AddressLimit(0), null, new ApiMetrics(), TextWriter.Null);
+        var http = new DefaultHttpContext { Request = { Method = "PUT", Path = SessionEndpoint.Path } };
+        http.Request.Headers[SessionEndpoint.Header] = "1";
         http.Request.Headers.Authorization = $"Bearer {SessionToken.Of(SessionGateway.IdOf(new TenantId("coop"), "s1"), new byte[SessionToken.SecretBytes]).Reveal()}";
         using var body = new MemoryStream();
         http.Response.Body = body;

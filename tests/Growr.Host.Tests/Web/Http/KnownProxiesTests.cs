@@ -1,10 +1,10 @@
 using System.Net;
-using Growr.Host.Api;
-using Growr.Host.Cli;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
+using Growr.Web.Http;
 using Microsoft.AspNetCore.Connections;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Http;
 
 public sealed class KnownProxiesTests
 {

@@ -1,11 +1,11 @@
 using System.Net;
 using System.Net.Http.Json;
-using Growr.Host.Api;
-using Growr.Host.Cli;
-using Growr.Host.Node;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
+using Growr.Node.Running;
+using Growr.Web.Http;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Http;
 
 public sealed class LimitTests : IDisposable
 {

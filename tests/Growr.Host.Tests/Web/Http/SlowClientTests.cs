@@ -1,11 +1,12 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using Growr.Host.Api;
-using Growr.Host.Node;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
+using Growr.Node.Running;
+using Growr.Web.Http;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Http;
 
 /// <summary>Clients that hold connections open by sending next to nothing.</summary>
 public sealed class SlowClientTests

@@ -3,13 +3,13 @@ using System.Net.Http.Json;
 using System.Security.Authentication;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Growr.Host.Api;
-using Growr.Host.Cli;
-using Growr.Host.Node;
-using Growr.Host.Tests.Accounts.Delivery;
+using Growr.Host.Tests.Features.Accounts.Delivery;
 using Growr.Host.Tests.Support;
+using Growr.Node.Clustering;
+using Growr.Node.Running;
+using Growr.Web.Http;
 
-namespace Growr.Host.Tests.Api;
+namespace Growr.Host.Tests.Web.Http;
 
 public sealed class TlsTests : IDisposable
 {

@@ -9,10 +9,11 @@ using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Identity.Status;
-using Growr.Host.UseCases.OpenId;
-using Growr.Host.Web;
+using Growr.Features.OpenId;
+using Growr.Host.Tests.Web.Api;
+using Growr.Node.Outbound;
 
-namespace Growr.Host.Tests.Api.OpenId;
+namespace Growr.Host.Tests.Web.OpenId;
 
 /// <summary>A borrower whose record one node keeps, with an issuer and verifier of another.</summary>
 public sealed class AbroadTests(TwoNodes nodes) : IClassFixture<TwoNodes>

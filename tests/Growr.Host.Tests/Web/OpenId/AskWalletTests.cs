@@ -5,12 +5,16 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.OpenId;
-using Growr.Host.Accounts;
-using Growr.Host.UseCases.Credentials;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.OpenId;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
+using Growr.Features.Credentials;
+using Growr.Features.Loans;
+using Growr.Features.OpenId;
+using Growr.Host.Tests.Web.Api;
+using Growr.Node.Storage;
 
-namespace Growr.Host.Tests.Api.OpenId;
+namespace Growr.Host.Tests.Web.OpenId;
 
 /// <summary>Presentations of wallets that are not the node's (OpenID4VP), good ones and attacks.</summary>
 public sealed class AskWalletTests(ApiNode node)

@@ -2,9 +2,9 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Identity.OpenId;
 using Growr.Actors.Lending;
-using Growr.Host.UseCases.OpenId;
+using Growr.Features.OpenId;
 
-namespace Growr.Host.Tests.Api.OpenId;
+namespace Growr.Host.Tests.Web.OpenId;
 
 public sealed class AskedWalletsTests
 {

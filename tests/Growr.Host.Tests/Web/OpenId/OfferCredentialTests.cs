@@ -11,9 +11,10 @@ using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.OpenId;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Projects;
-using Growr.Host.Tests.Api.Forwarding;
+using Growr.Host.Tests.Web.Api;
+using Growr.Host.Tests.Web.Http.Forwarding;
 
-namespace Growr.Host.Tests.Api.OpenId;
+namespace Growr.Host.Tests.Web.OpenId;
 
 public sealed class OfferCredentialTests(ApiNode node) : OfferCredentialStories(node);
 

@@ -1,7 +1,8 @@
 using System.Net;
-using Growr.Host.Node;
+using Growr.Host.Tests.Web.Api;
+using Growr.Node.Running;
 
-namespace Growr.Host.Tests.Api.OpenId;
+namespace Growr.Host.Tests.Web.OpenId;
 
 /// <summary>A node that others reach under a name, and that asks others on this machine.</summary>
 public sealed class ReachedNode : ApiNode

@@ -5,9 +5,10 @@ using Growr.Actors.Identity.Credentials;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Projects;
+using Growr.Host.Tests.Web.Api;
 using Growr.Hypercore.Crypto;
 
-namespace Growr.Host.Tests.Api.OpenId;
+namespace Growr.Host.Tests.Web.OpenId;
 
 /// <summary>A wallet that is not the node's: a key of its own, and real HTTP to the places a link names.</summary>
 internal sealed class TestWallet : IDisposable

@@ -1,11 +1,11 @@
 using System.Text;
-using Growr.Host.Portals;
-using Growr.Host.UseCases.Impact;
+using Growr.Features.Impact;
 using Growr.Hypercore.Bee;
 using Growr.Hypercore.Crypto;
 using Growr.Hypercore.Log;
+using Growr.Web.Portals;
 
-namespace Growr.Host.Tests.Portals;
+namespace Growr.Host.Tests.Web.Portals;
 
 /// <summary>The browser's reader, on books that are larger and stranger than the demo's.</summary>
 [Collection(typeof(InBrowser))]

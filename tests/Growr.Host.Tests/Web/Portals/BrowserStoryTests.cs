@@ -1,8 +1,8 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Tests.Api;
+using Growr.Host.Tests.Web.Api;
 
-namespace Growr.Host.Tests.Portals;
+namespace Growr.Host.Tests.Web.Portals;
 
 /// <summary>From the setup code to the last repayment, with nothing but a browser.</summary>
 [Collection(typeof(InBrowser))]

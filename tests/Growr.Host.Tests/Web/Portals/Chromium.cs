@@ -1,6 +1,6 @@
 using Microsoft.Playwright;
 
-namespace Growr.Host.Tests.Portals;
+namespace Growr.Host.Tests.Web.Portals;
 
 /// <summary>The browser of this machine. Its tests run alone: beside others, two cores would starve it.</summary>
 public sealed class Chromium : IAsyncLifetime

@@ -1,12 +1,14 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Tests.Accounts.Delivery;
-using Growr.Host.Tests.Api;
-using Growr.Host.Tests.Api.Loans;
-using static Growr.Host.Tests.Api.Loans.LendingHouse;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Host.Tests.Features.Accounts.Delivery;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Web.Api;
+using Growr.Node.Running;
+using static Growr.Host.Tests.Features.Loans.LendingHouse;
 
-namespace Growr.Host.Tests.Portals;
+namespace Growr.Host.Tests.Web.Portals;
 
 /// <summary>Names and phone numbers that were mistyped.</summary>
 public sealed class CorrectionTests(LendingHouse house)

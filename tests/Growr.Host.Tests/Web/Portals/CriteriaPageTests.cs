@@ -1,10 +1,10 @@
 using System.Text.Json;
-using Growr.Host.Portals.Office;
-using Growr.Host.Tests.Api.Loans;
-using static Growr.Host.Tests.Api.Loans.LendingHouse;
-using static Growr.Host.Tests.Tenancy.TenancyCalls;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Web.Portals.Office;
+using static Growr.Host.Tests.Features.Loans.LendingHouse;
+using static Growr.Host.Tests.Features.Tenancy.TenancyCalls;
 
-namespace Growr.Host.Tests.Portals;
+namespace Growr.Host.Tests.Web.Portals;
 
 /// <summary>Criteria that are chosen with boxes.</summary>
 public sealed class CriteriaPageTests(LendingHouse house)

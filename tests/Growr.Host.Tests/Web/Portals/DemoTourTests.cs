@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
-using Growr.Host.Portals;
+using Growr.Web.Portals;
 using Microsoft.Playwright;
 
-namespace Growr.Host.Tests.Portals;
+namespace Growr.Host.Tests.Web.Portals;
 
 /// <summary>The served demo, as a newcomer finds it.</summary>
 [Collection(typeof(InBrowser))]
@@ -61,7 +61,7 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
         await using var visitor = await AsAsync(demo.Node, null);
         await visitor.Page.RouteAsync("**/books/*/rows*", async route =>
         {
-            var other = demo.Node.Api.Gate.Desks.Published.Books("payments").First().Book.Key.ToId();
+            var other = demo.Node.Api.Gate.Get<PublishedProjects>().Books("payments").First().Book.Key.ToId();
             var answer = await route.FetchAsync(lie == "the book is another"
                 ? new() { Url = $"{demo.Node.Pages}books/{other}/rows?prefix=agg/" } : null);
             var proof = JsonNode.Parse(await answer.TextAsync())!;

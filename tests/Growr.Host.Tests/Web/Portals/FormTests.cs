@@ -1,7 +1,7 @@
-using Growr.Host.Tests.Api;
-using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Web.Api;
 
-namespace Growr.Host.Tests.Portals;
+namespace Growr.Host.Tests.Web.Portals;
 
 /// <summary>What people do to forms: press twice, go back, wait too long, and type what they like.</summary>
 public sealed class FormTests(LendingHouse house) : IClassFixture<LendingHouse>

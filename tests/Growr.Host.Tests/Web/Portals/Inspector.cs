@@ -1,10 +1,10 @@
 using System.Text.RegularExpressions;
 using Deque.AxeCore.Commons;
-using Growr.Host.Portals;
 using Growr.Host.Tests.Support;
+using Growr.Web.Portals;
 using Microsoft.Playwright;
 
-namespace Growr.Host.Tests.Portals;
+namespace Growr.Host.Tests.Web.Portals;
 
 /// <summary>
 /// Looks at each page as it is shown, on a phone and on a desk: what axe finds, whether it scrolls sideways, what it

@@ -1,12 +1,12 @@
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
-using Growr.Host.Tests.Rails;
+using Growr.Features.Accounts;
+using Growr.Features.Rails;
+using Growr.Host.Tests.Features.Rails;
 using Growr.Host.Tests.Support;
-using Growr.Host.UseCases.Accounts;
-using Growr.Host.UseCases.Rails;
 using static Growr.Host.Tests.Support.Lender;
 
-namespace Growr.Host.Tests.Portals;
+namespace Growr.Host.Tests.Web.Portals;
 
 /// <summary>Mobile money in the office's and the borrower's pages, looked at in Swahili.</summary>
 [Collection(typeof(InBrowser))]

@@ -1,7 +1,7 @@
-using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Support;
 
-namespace Growr.Host.Tests.Portals;
+namespace Growr.Host.Tests.Web.Portals;
 
 /// <summary>The office's work beside the usual life of a loan.</summary>
 public sealed class OfficeTests(LendingHouse house) : IClassFixture<LendingHouse>

@@ -2,12 +2,12 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Text.RegularExpressions;
 using System.Web;
-using Growr.Host.Portals;
-using Growr.Host.Tests.Accounts.Social;
-using Growr.Host.Tests.Api;
-using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Features.Accounts.Social;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Web.Api;
+using Growr.Web.Portals;
 
-namespace Growr.Host.Tests.Portals;
+namespace Growr.Host.Tests.Web.Portals;
 
 /// <summary>Who gets which page, also when things are not as usual.</summary>
 public sealed class PageAccessTests(LendingHouse house) : IClassFixture<LendingHouse>

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Text.RegularExpressions;
-using Growr.Host.Tests.Api;
+using Growr.Host.Tests.Web.Api;
 
-namespace Growr.Host.Tests.Portals;
+namespace Growr.Host.Tests.Web.Portals;
 
 /// <summary>Asks for pages as a browser does, but leaves redirects and the order of requests to the test.</summary>
 internal sealed partial class PageClient(Uri node)

@@ -1,8 +1,8 @@
-using Growr.Host.Api.Forwarding;
-using Growr.Host.Tests.Api.Forwarding;
+using Growr.Host.Tests.Web.Http.Forwarding;
+using Growr.Web.Http.Forwarding;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Tests.Portals;
+namespace Growr.Host.Tests.Web.Portals;
 
 [Collection(typeof(PassedOnNodes))]
 public sealed class PassedOnPageTests(PassedOnApiNode node)

@@ -1,12 +1,12 @@
 using System.Net;
 using Growr.Actors.Common;
-using Growr.Host.Api;
 using Growr.Host.Cli;
 using Growr.Host.Demo;
-using Growr.Host.Node;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
+using Growr.Web.Http;
 
-namespace Growr.Host.Tests.Portals;
+namespace Growr.Host.Tests.Web.Portals;
 
 /// <summary>A new node with its portals, on a calendar that the test turns.</summary>
 internal sealed class PortalNode : IAsyncDisposable

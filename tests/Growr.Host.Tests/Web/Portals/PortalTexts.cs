@@ -14,16 +14,16 @@ using Growr.Actors.Projects;
 using Growr.Actors.Rails;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Api.Exports;
-using Growr.Host.Portals;
-using Growr.Host.Rails.Providers;
+using Growr.Features.Accounts;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Credentials;
+using Growr.Features.Exports;
+using Growr.Features.Live;
+using Growr.Features.Rails.Providers;
 using Growr.Host.Tests.Support;
-using Growr.Host.UseCases.Accounts;
-using Growr.Host.UseCases.Credentials;
-using Growr.Host.UseCases.Live;
+using Growr.Web.Portals;
 
-namespace Growr.Host.Tests.Portals;
+namespace Growr.Host.Tests.Web.Portals;
 
 /// <summary>Every text that a page can ask the files of words for.</summary>
 internal static partial class PortalTexts
@@ -44,14 +44,14 @@ internal static partial class PortalTexts
     {
         Type[] shown =
         [
-            typeof(Host.Accounts.Delivery.Channel), typeof(ClusterMemberState), typeof(CredentialState),
+            typeof(Channel), typeof(ClusterMemberState), typeof(CredentialState),
                 typeof(DateOrder),
             typeof(DecimalSeparator), typeof(FundingKind), typeof(FundingRowStatus), typeof(FundingStatus),
             typeof(HelpKind), typeof(IntentStatus), typeof(LoanStatus), typeof(LoanType), typeof(LocalStatus),
             typeof(MemberOutcome), typeof(OrganizationKind), typeof(OrganizationStatus), typeof(PaymentDirection),
             typeof(PaymentRail), typeof(PeriodUnit), typeof(ProfileReason), typeof(ProjectStatus), typeof(ReconciledAs),
             typeof(ServiceStatus), typeof(StatusReason), typeof(Tranche), typeof(UserStatus), typeof(UserType),
-            typeof(Weekday), typeof(Host.Accounts.Delivery.MessageKind), typeof(ArrivalDoubt), typeof(PayoutDoubt),
+            typeof(Weekday), typeof(MessageKind), typeof(ArrivalDoubt), typeof(PayoutDoubt),
         ];
         var history = File.ReadAllText(Path.Combine(Sources.Root, "src", "Growr.Actors", "Books", "LoanBook.cs"));
         return

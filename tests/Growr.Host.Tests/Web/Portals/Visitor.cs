@@ -1,7 +1,7 @@
-using Growr.Host.Portals;
+using Growr.Web.Portals;
 using Microsoft.Playwright;
 
-namespace Growr.Host.Tests.Portals;
+namespace Growr.Host.Tests.Web.Portals;
 
 /// <summary>One person with a browser of their own.</summary>
 internal sealed class Visitor(IPage page, Words words, Inspector? inspector) : IAsyncDisposable

@@ -1,9 +1,9 @@
 using System.Text.RegularExpressions;
 using Growr.Actors.Common;
-using Growr.Host.Portals;
-using Growr.Host.Wording;
+using Growr.Features.Core.Wording;
+using Growr.Web.Portals;
 
-namespace Growr.Host.Tests.Portals;
+namespace Growr.Host.Tests.Web.Portals;
 
 public sealed partial class WordsTests
 {

@@ -1,11 +1,11 @@
 using Growr.Actors.Lending;
-using Growr.Host.Portals;
+using Growr.Features.Loans;
+using Growr.Features.Payments;
 using Growr.Host.Tests.Support;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Payments;
+using Growr.Web.Portals;
 using static Growr.Host.Tests.Support.Lender;
 
-namespace Growr.Host.Tests.Ussd;
+namespace Growr.Host.Tests.Web.Ussd;
 
 /// <summary>A whole loan in cash, between a borrower and an agent who have only the menu.</summary>
 public sealed class CashStoryTests(CashPhoneHouse house) : IClassFixture<CashPhoneHouse>

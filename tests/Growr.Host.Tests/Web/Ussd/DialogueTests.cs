@@ -2,15 +2,18 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
-using Growr.Host.Cli;
-using Growr.Host.Portals;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
+using Growr.Features.Help;
+using Growr.Features.Loans;
 using Growr.Host.Tests.Support;
-using Growr.Host.UseCases.Help;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.Ussd;
+using Growr.Node.Running;
+using Growr.Web.Portals;
+using Growr.Web.Ussd;
+using Growr.Web.Ussd.Gateways;
 using static Growr.Host.Tests.Support.Lender;
 
-namespace Growr.Host.Tests.Ussd;
+namespace Growr.Host.Tests.Web.Ussd;
 
 /// <summary>What is the same on every screen: gateways, repeats, time, secrets.</summary>
 [Requires(Need.Node)]
@@ -99,7 +102,7 @@ public sealed class DialogueTests(PhoneHouse house) : IClassFixture<PhoneHouse>
         var refused =
             await Assert.ThrowsAsync<HttpRequestException>(() => guarded.Phone(guarded.Lender.Agent).TypeAsync());
         Assert.Equal(HttpStatusCode.NotFound, refused.StatusCode);
-        Assert.DoesNotContain(Host.UseCases.UseCaseInfo.All, one => one.Name is "loginByUssd" or "setPinByUssd");
+        Assert.DoesNotContain(UseCaseInfo.In(Composition.Features), one => one.Name is "loginByUssd" or "setPinByUssd");
     }
 
     [Fact]
@@ -107,14 +110,14 @@ public sealed class DialogueTests(PhoneHouse house) : IClassFixture<PhoneHouse>
     {
         var member = await house.Lender.BorrowerAsync();
         var dial = new Dial(new(house.Lender.Tenant, "dialogues", "slow"), member.Id,
-            (await house.Desks.Accounts.DialIns.FindAsync(member.Phone))!.Stamp(), Host.Ussd.Gateways.DialStep.Answer,
+            (await house.Gate.Get<DialIns>().FindAsync(member.Phone))!.Stamp(), DialStep.Answer,
             "",
             null, 160, WithinMilliseconds: 60_000);
         using var dialogue = house.Portal.Node.Switchboard.Open(dial)!;
         foreach (var input in (string?[])[null, Pin, "3", "1", "2000", "3", "1", "2", "1"])
             await dialogue.AnswerAsync(dial, input);
         // The application waits for another one of the same person.
-        var screen = await house.Desks.Lending.Applicants.RunAsync([member.Id.Value], () =>
+        var screen = await house.Gate.Get<ApplicantLocks>().RunAsync([member.Id.Value], () =>
             dialogue.AnswerAsync(dial with { WithinMilliseconds = 4_000 }, Pin));
         Assert.Equal(
             new("This takes longer. You get the answer by SMS. If none comes, dial again.", IsLast: true), screen);
@@ -126,7 +129,7 @@ public sealed class DialogueTests(PhoneHouse house) : IClassFixture<PhoneHouse>
     public async Task A_node_without_text_messages_shows_a_borrower_the_code()
     {
         await using var plain = await PhoneHouse.StartAsync(
-            new() { Changed = usual => usual with { Delivery = Host.Accounts.Delivery.DeliverySettings.None } });
+            new() { Changed = usual => usual with { Delivery = DeliverySettings.None } });
         var member = await plain.Lender.BorrowerAsync();
         await plain.Lender.LendAsync(member);
         var agent = await plain.DialAsync(plain.Lender.Agent, "1", member.Phone, "9000", "1");

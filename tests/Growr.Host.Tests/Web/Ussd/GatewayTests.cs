@@ -1,9 +1,9 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using Growr.Host.Ussd.Gateways;
+using Growr.Web.Ussd.Gateways;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Tests.Ussd;
+namespace Growr.Host.Tests.Web.Ussd;
 
 /// <summary>The forms of the gateways, in and out.</summary>
 public sealed class GatewayTests

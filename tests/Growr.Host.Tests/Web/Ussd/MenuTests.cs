@@ -1,17 +1,18 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Portals;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Credentials;
+using Growr.Features.Help;
+using Growr.Features.Loans;
+using Growr.Features.Tenancy;
+using Growr.Features.Texts;
 using Growr.Host.Tests.Support;
-using Growr.Host.UseCases.Accounts;
-using Growr.Host.UseCases.Credentials;
-using Growr.Host.UseCases.Help;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Tenancy;
+using Growr.Web.Portals;
 using static Growr.Host.Tests.Support.Lender;
 
-namespace Growr.Host.Tests.Ussd;
+namespace Growr.Host.Tests.Web.Ussd;
 
 /// <summary>The menus of borrowers and agents.</summary>
 public sealed class MenuTests(CashPhoneHouse house) : IClassFixture<CashPhoneHouse>
@@ -73,7 +74,7 @@ public sealed class MenuTests(CashPhoneHouse house) : IClassFixture<CashPhoneHou
         Assert.Contains("Try again in 15 minutes", await phone.TypeAsync("5938", "5938"));
         Assert.StartsWith("END Ahero Growers: too many wrong PINs.", await house.Phone(member).TypeAsync());
         await Rails.ArrivalTests.RefusesAsync(
-            Codes.PinLocked, Lender.DoAsync(new LoginByPhone(member.Phone, Pin), Host.UseCases.Caller.Public));
+            Codes.PinLocked, Lender.DoAsync(new LoginByPhone(member.Phone, Pin), Caller.Public));
         await Lender.DoAsync(new ResetPIN(member.Phone), Lender.Agent.Caller);
         var code = TextInbox.CodeIn(await house.TextAsync(member, "new PIN"));
         Assert.StartsWith("CON Your new PIN is saved.", await house.Phone(member).TypeAsync(code, "7351", "7351"));
@@ -160,7 +161,7 @@ public sealed class MenuTests(CashPhoneHouse house) : IClassFixture<CashPhoneHou
         Assert.Equal(["Maize", "7"],
             (await Lender.AskAsync(new GetMe(), member.Caller)).Profile!.Value.Select(one => one.Value));
         await phone.TypeAsync("1", "6", "1", "2");
-        Assert.Equal($"CON {Host.Texts.PhoneTexts.Of("sw").Say("pin", ("org", "Ahero Growers"))}",
+        Assert.Equal($"CON {PhoneTexts.Of("sw").Say("pin", ("org", "Ahero Growers"))}",
             await house.Phone(member).TypeAsync());
     }
 

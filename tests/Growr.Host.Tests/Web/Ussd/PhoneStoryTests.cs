@@ -2,14 +2,14 @@ using System.Text;
 using System.Text.RegularExpressions;
 using Growr.Actors.Lending;
 using Growr.Actors.Rails;
-using Growr.Host.Portals;
+using Growr.Features.Loans;
+using Growr.Features.Payments;
+using Growr.Features.Rails;
 using Growr.Host.Tests.Support;
-using Growr.Host.UseCases.Loans;
-using Growr.Host.UseCases.Payments;
-using Growr.Host.UseCases.Rails;
+using Growr.Web.Portals;
 using static Growr.Host.Tests.Support.Lender;
 
-namespace Growr.Host.Tests.Ussd;
+namespace Growr.Host.Tests.Web.Ussd;
 
 /// <summary>A whole loan by <c>growr ussd</c> and M-Pesa. With SCREENSHOTS its transcript is kept in that folder.
 /// </summary>

@@ -1,6 +1,6 @@
-using Growr.Host.Accounts.Delivery;
+using Growr.Features.Accounts.Delivery;
 
-namespace Growr.Host.Tests.Accounts.Delivery;
+namespace Growr.Host.Tests.Features.Accounts.Delivery;
 
 public sealed class LetterTests
 {

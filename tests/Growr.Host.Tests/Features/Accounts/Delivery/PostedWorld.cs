@@ -1,17 +1,19 @@
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Tenancy;
-using Growr.Host.Accounts;
-using Growr.Host.Accounts.Delivery;
+using Growr.Features.Accounts;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
 using Growr.Host.Backup;
-using Growr.Host.Clustering;
-using Growr.Host.Custody;
-using Growr.Host.Node;
 using Growr.Host.Tests.Support;
+using Growr.Node.Clustering;
+using Growr.Node.Custody;
+using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 
-namespace Growr.Host.Tests.Accounts.Delivery;
+namespace Growr.Host.Tests.Features.Accounts.Delivery;
 
 /// <summary>Accounts in a folder of their own, with a clock that stands and a gateway that keeps what it is given.</summary>
 internal sealed class PostedWorld : IAsyncDisposable

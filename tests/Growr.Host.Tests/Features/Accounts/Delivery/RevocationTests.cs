@@ -1,14 +1,15 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Growr.Host.Accounts.Delivery;
-using Growr.Host.Cli;
+using Growr.Features.Accounts.Delivery;
+using Growr.Host.Run;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 
-namespace Growr.Host.Tests.Accounts.Delivery;
+namespace Growr.Host.Tests.Features.Accounts.Delivery;
 
 public sealed class RevocationTests
 {

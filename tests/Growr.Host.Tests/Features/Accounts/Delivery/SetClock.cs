@@ -1,4 +1,4 @@
-namespace Growr.Host.Tests.Accounts.Delivery;
+namespace Growr.Host.Tests.Features.Accounts.Delivery;
 
 internal sealed class SetClock : TimeProvider
 {

@@ -1,8 +1,8 @@
-using Growr.Host.Accounts;
-using Growr.Host.Accounts.Delivery;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
 using Growr.Host.Tests.Support;
 
-namespace Growr.Host.Tests.Accounts.Delivery;
+namespace Growr.Host.Tests.Features.Accounts.Delivery;
 
 public sealed class SmtpPostTests
 {

@@ -2,15 +2,15 @@ using System.IO.Compression;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
-using Growr.Host.Accounts.Social;
-using Growr.Host.Tests.Accounts.Delivery;
+using Growr.Features.Accounts.Social;
+using Growr.Host.Tests.Features.Accounts.Delivery;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 using Microsoft.IdentityModel.JsonWebTokens;
 using Microsoft.IdentityModel.Tokens;
 
-namespace Growr.Host.Tests.Accounts.Social;
+namespace Growr.Host.Tests.Features.Accounts.Social;
 
 /// <summary>An OpenID Connect provider on loopback that does what the specification lets providers do.</summary>
 internal sealed class FakeProvider : IAsyncDisposable

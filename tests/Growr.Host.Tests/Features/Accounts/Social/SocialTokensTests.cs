@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
-using Growr.Host.Accounts.Social;
+using Growr.Features.Accounts.Social;
 
-namespace Growr.Host.Tests.Accounts.Social;
+namespace Growr.Host.Tests.Features.Accounts.Social;
 
 public sealed class SocialTokensTests
 {

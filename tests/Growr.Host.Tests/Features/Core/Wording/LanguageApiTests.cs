@@ -1,10 +1,10 @@
 using System.Text.Json;
-using Growr.Host.Tests.Api;
-using Growr.Host.Tests.Api.Loans;
-using Growr.Host.Wording;
-using static Growr.Host.Tests.Api.Loans.LendingHouse;
+using Growr.Features.Core.Wording;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Web.Api;
+using static Growr.Host.Tests.Features.Loans.LendingHouse;
 
-namespace Growr.Host.Tests.Wording;
+namespace Growr.Host.Tests.Features.Core.Wording;
 
 public sealed class LanguageApiTests(LendingHouse house)
 {

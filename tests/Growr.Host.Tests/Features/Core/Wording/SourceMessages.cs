@@ -3,7 +3,7 @@ using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
-namespace Growr.Host.Tests.Wording;
+namespace Growr.Host.Tests.Features.Core.Wording;
 
 /// <summary>A text of the sources.</summary>
 /// <param name="File">Where it is written.</param>

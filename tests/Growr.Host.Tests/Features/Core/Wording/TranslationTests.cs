@@ -1,8 +1,8 @@
 using Growr.Actors.Common;
+using Growr.Features.Core.Wording;
 using Growr.Host.Tests.Support;
-using Growr.Host.Wording;
 
-namespace Growr.Host.Tests.Wording;
+namespace Growr.Host.Tests.Features.Core.Wording;
 
 public sealed class TranslationTests
 {

@@ -1,10 +1,10 @@
 using System.Text.Json;
 using Growr.Actors.Common;
-using Growr.Host.Api.Federation;
-using Growr.Host.Tests.Api.Loans;
+using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Support;
+using Growr.Web.Api.Federation;
 
-namespace Growr.Host.Tests.Api.Federation;
+namespace Growr.Host.Tests.Web.Api.Federation;
 
 public sealed class EntityTests(LendingHouse house)
 {

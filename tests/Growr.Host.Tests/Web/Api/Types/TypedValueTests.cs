@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace Growr.Host.Tests.Api.Types;
+namespace Growr.Host.Tests.Web.Api.Types;
 
 /// <summary>Values as people type them, at the doors of the API.</summary>
 public sealed class TypedValueTests(ApiNode node)

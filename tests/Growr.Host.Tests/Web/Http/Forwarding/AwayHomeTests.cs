@@ -6,13 +6,13 @@ using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
-using Growr.Host.Api;
-using Growr.Host.Api.Forwarding;
-using Growr.Host.Node;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
+using Growr.Web.Http;
+using Growr.Web.Http.Forwarding;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Tests.Api.Forwarding;
+namespace Growr.Host.Tests.Web.Http.Forwarding;
 
 /// <summary>A member whose clients ask for organizations that live on homes with which something is wrong.</summary>
 public sealed class AwayHomeTests(AwayHomeTests.Member member) : IClassFixture<AwayHomeTests.Member>
@@ -106,7 +106,7 @@ public sealed class AwayHomeTests(AwayHomeTests.Member member) : IClassFixture<A
         {
             var before = _homes.Forgotten;
             await home.DisposeAsync();
-            await Clustering.TestCluster.UntilAsync(() => _homes.Forgotten > before);
+            await TestCluster.UntilAsync(() => _homes.Forgotten > before);
             home = await HomeAsync(EchoAsync, port);
         }
         isOver = true;
@@ -315,8 +315,8 @@ public sealed class AwayHomeTests(AwayHomeTests.Member member) : IClassFixture<A
         await http.Response.WriteAsync(await body.ReadToEndAsync());
     }
 
-    private static Task<MemberDoor> HomeAsync(RequestDelegate answer, int port = 0) =>
-        MemberDoor.OpenAsync(new IPEndPoint(IPAddress.Loopback, port), null, answer);
+    private static Task<ClusterListener> HomeAsync(RequestDelegate answer, int port = 0) =>
+        ClusterListener.OpenAsync(new IPEndPoint(IPAddress.Loopback, port), null, answer);
 
     private Task<ApiServer> StartAsync(Uri home, TimeSpan? patience = null, int waitingMax = 100)
     {

@@ -1,10 +1,11 @@
 using System.Net;
 using System.Net.Http.Headers;
-using Growr.Host.Api;
-using Growr.Host.Api.Forwarding;
-using Growr.Host.Tests.Api.Live;
+using Growr.Host.Tests.Features.Live;
+using Growr.Host.Tests.Web.Api;
+using Growr.Web.Http;
+using Growr.Web.Http.Forwarding;
 
-namespace Growr.Host.Tests.Api.Forwarding;
+namespace Growr.Host.Tests.Web.Http.Forwarding;
 
 [Collection(typeof(PassedOnNodes))]
 public sealed class ForwardingTests(PassedOnApiNode node)

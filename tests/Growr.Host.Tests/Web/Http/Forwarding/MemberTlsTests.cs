@@ -2,15 +2,14 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Growr.Host.Api;
-using Growr.Host.Api.Forwarding;
-using Growr.Host.Cli;
-using Growr.Host.Clustering;
-using Growr.Host.Node;
 using Growr.Host.Tests.Support;
+using Growr.Node.Clustering;
+using Growr.Node.Running;
+using Growr.Web.Http;
+using Growr.Web.Http.Forwarding;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Tests.Api.Forwarding;
+namespace Growr.Host.Tests.Web.Http.Forwarding;
 
 public sealed class MemberTlsTests : IDisposable
 {
@@ -22,7 +21,7 @@ public sealed class MemberTlsTests : IDisposable
     public async Task Members_are_known_by_certificates_of_their_authority_whatever_their_names()
     {
         var (ours, others) = (Authority("ours"), Authority("others"));
-        await using var home = await MemberDoor.OpenAsync(
+        await using var home = await ClusterListener.OpenAsync(
             Any,
             new MemberTls(Member(ours, "home"), TimeProvider.System, TextWriter.Null),
             http => http.Response.WriteAsync(http.Request.Protocol)
@@ -47,7 +46,7 @@ public sealed class MemberTlsTests : IDisposable
     public async Task Without_certificates_only_members_on_the_same_machine_are_let_in()
     {
         var refused = await Assert.ThrowsAsync<UserError>(() =>
-            MemberDoor.OpenAsync(new IPEndPoint(IPAddress.Any, 7443), null, _ => Task.CompletedTask)
+            ClusterListener.OpenAsync(new IPEndPoint(IPAddress.Any, 7443), null, _ => Task.CompletedTask)
         );
         Assert.Contains("or use 127.0.0.1:7443", refused.Message, StringComparison.Ordinal);
     }

@@ -1,9 +1,10 @@
 using System.Net;
-using Growr.Host.Api;
-using Growr.Host.Api.Forwarding;
-using Growr.Host.Node;
+using Growr.Host.Tests.Web.Api;
+using Growr.Node.Running;
+using Growr.Web.Http;
+using Growr.Web.Http.Forwarding;
 
-namespace Growr.Host.Tests.Api.Forwarding;
+namespace Growr.Host.Tests.Web.Http.Forwarding;
 
 /// <summary>
 /// The same node as two members of a cluster: each has a server of the API, and they share what they store. All

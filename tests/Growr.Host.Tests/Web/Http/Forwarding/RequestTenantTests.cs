@@ -1,9 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Sessions;
-using Growr.Host.Api.Forwarding;
+using Growr.Web.Http.Forwarding;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Tests.Api.Forwarding;
+namespace Growr.Host.Tests.Web.Http.Forwarding;
 
 public sealed class RequestTenantTests
 {

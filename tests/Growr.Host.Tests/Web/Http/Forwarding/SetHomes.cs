@@ -1,8 +1,8 @@
 using Akka.Actor;
 using Growr.Actors.Common;
-using Growr.Host.Clustering;
+using Growr.Node.Clustering;
 
-namespace Growr.Host.Tests.Api.Forwarding;
+namespace Growr.Host.Tests.Web.Http.Forwarding;
 
 /// <summary>Homes that a test moves about.</summary>
 internal sealed class SetHomes : ITenantHomes

@@ -1,8 +1,8 @@
 using System.Net;
-using Growr.Host.Api.Forwarding;
+using Growr.Web.Http.Forwarding;
 using Microsoft.AspNetCore.Http;
 
-namespace Growr.Host.Tests.Api.Forwarding;
+namespace Growr.Host.Tests.Web.Http.Forwarding;
 
 public sealed class TakenInTests
 {
