@@ -62,11 +62,11 @@ public sealed class WireTypes
 /// <summary>One type and its name, written <c>kind.what-happened</c>; the kind of an event becomes its tag.</summary>
 /// <param name="Manifest">The name.</param>
 /// <param name="Type">What is called so.</param>
-/// <param name="Context">Knows how to write it; asked at the first use, since a node needs few of the types soon.</param>
-public sealed record WireType(string Manifest, Type Type, JsonSerializerContext Context)
+/// <param name="Context">Not used. The two lists of Growr.Host still pass it.</param>
+public sealed record WireType(string Manifest, Type Type, JsonSerializerContext? Context = null)
 {
-    internal JsonTypeInfo Json =>
-        field ??= Context.GetTypeInfo(Type) ?? throw new SerializationException($"{Type.FullName} has no JSON form.");
+    /// <summary>The JSON form. It is made at the first use, since a node needs few of the types soon.</summary>
+    public JsonTypeInfo Json => field ??= Options.GetTypeInfo(Type);
 
     /// <summary>The part of the name before the first dot.</summary>
     public string Kind => Manifest[..Manifest.IndexOf('.', StringComparison.Ordinal)];
@@ -87,4 +87,31 @@ public sealed record WireType(string Manifest, Type Type, JsonSerializerContext 
             throw new SerializationException($"{Manifest}: {wrong.Message}", wrong);
         }
     }
+
+    /// <summary>
+    /// A field that is missing in the JSON is read as null or zero, and not as the value of its initializer. Empty
+    /// fields may be left out when written, and a changed initializer must not change what stored events mean.
+    /// </summary>
+    private static void ReadMissingAsEmpty(JsonTypeInfo form)
+    {
+        List<(Action<object, object?> Set, object? Empty)> optional = [];
+        foreach (var property in form.Properties)
+            if (property is { IsRequired: false, AssociatedParameter: null, Set: { } set, PropertyType: var type })
+                optional.Add((set, type.IsValueType ? Activator.CreateInstance(type) : null));
+        if (optional is []) return;
+        form.OnDeserializing = value =>
+        {
+            foreach (var (set, empty) in optional) set(value, empty);
+        };
+    }
+
+    private static JsonSerializerOptions ReadOnlyOptions()
+    {
+        var options = WireTypes.JsonOptions();
+        options.TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { ReadMissingAsEmpty } };
+        options.MakeReadOnly();
+        return options;
+    }
+
+    private static readonly JsonSerializerOptions Options = ReadOnlyOptions();
 }

@@ -1,106 +1,56 @@
-using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 
 namespace Growr.Actors.Rails;
 
-[JsonSerializable(typeof(ArrivalCommands.Report))]
-[JsonSerializable(typeof(ArrivalCommands.HearOfCheck))]
-[JsonSerializable(typeof(ArrivalCommands.HearOfReturn))]
-[JsonSerializable(typeof(ArrivalCommands.Assign))]
-[JsonSerializable(typeof(ArrivalCommands.LeaveUnmatched))]
-[JsonSerializable(typeof(ArrivalCommands.Unbook))]
-[JsonSerializable(typeof(ArrivalCommands.OrderReturn))]
-[JsonSerializable(typeof(ArrivalCommands.Dismiss))]
-[JsonSerializable(typeof(ArrivalEvents.ArrivalSeen))]
-[JsonSerializable(typeof(ArrivalEvents.ArrivalChecked))]
-[JsonSerializable(typeof(ArrivalEvents.ArrivalAssigned))]
-[JsonSerializable(typeof(ArrivalEvents.ArrivalBooked))]
-[JsonSerializable(typeof(ArrivalEvents.ArrivalUnmatched))]
-[JsonSerializable(typeof(ArrivalEvents.ArrivalCleaned))]
-[JsonSerializable(typeof(ArrivalEvents.ReturnOrdered))]
-[JsonSerializable(typeof(ArrivalEvents.ArrivalTakenBack))]
-[JsonSerializable(typeof(ArrivalEvents.ArrivalDismissed))]
-[JsonSerializable(typeof(GetArrival))]
-[JsonSerializable(typeof(ArrivalView))]
-[JsonSerializable(typeof(ExpectedCommands.Announce))]
-[JsonSerializable(typeof(ExpectedCommands.BeginPrompt))]
-[JsonSerializable(typeof(ExpectedCommands.HearOfPrompt))]
-[JsonSerializable(typeof(ExpectedCommands.EndPrompt))]
-[JsonSerializable(typeof(ExpectedEvents.Announced))]
-[JsonSerializable(typeof(ExpectedEvents.PromptMoved))]
-[JsonSerializable(typeof(GetExpected))]
-[JsonSerializable(typeof(ExpectedView))]
-[JsonSerializable(typeof(PayoutCommands.OrderPayout))]
-[JsonSerializable(typeof(PayoutCommands.BeginSend))]
-[JsonSerializable(typeof(PayoutCommands.HearOfPayout))]
-[JsonSerializable(typeof(PayoutCommands.GiveUpPayout))]
-[JsonSerializable(typeof(PayoutCommands.DecidePayout))]
-[JsonSerializable(typeof(PayoutEvents.PayoutOrdered))]
-[JsonSerializable(typeof(PayoutEvents.PayoutRefused))]
-[JsonSerializable(typeof(PayoutEvents.PayoutPrepared))]
-[JsonSerializable(typeof(PayoutEvents.PayoutSent))]
-[JsonSerializable(typeof(PayoutEvents.PayoutAccepted))]
-[JsonSerializable(typeof(PayoutEvents.PayoutSettled))]
-[JsonSerializable(typeof(PayoutEvents.PayoutFailed))]
-[JsonSerializable(typeof(PayoutEvents.PayoutBooked))]
-[JsonSerializable(typeof(PayoutEvents.PayoutDoubted))]
-[JsonSerializable(typeof(GetPayout))]
-[JsonSerializable(typeof(PayoutView))]
-[JsonSerializable(typeof(ArrivalEvents.ArrivalAskedAgain))]
-[JsonSerializable(typeof(PayoutCommands.DismissDoubt))]
-internal sealed partial class RailJson : JsonSerializerContext;
-
 /// <summary>What arrivals, expected payments and payouts say, by their names on the wire and in the journal.</summary>
 public static class RailWire
 {
-    private static readonly RailJson Json = new(WireTypes.JsonOptions());
-
     public static IEnumerable<WireType> Types =>
     [
-        new("arrivals.report", typeof(ArrivalCommands.Report), Json),
-        new("arrivals.hear-check", typeof(ArrivalCommands.HearOfCheck), Json),
-        new("arrivals.hear-return", typeof(ArrivalCommands.HearOfReturn), Json),
-        new("arrivals.assign", typeof(ArrivalCommands.Assign), Json),
-        new("arrivals.leave-unmatched", typeof(ArrivalCommands.LeaveUnmatched), Json),
-        new("arrivals.unbook", typeof(ArrivalCommands.Unbook), Json),
-        new("arrivals.order-return", typeof(ArrivalCommands.OrderReturn), Json),
-        new("arrivals.dismiss", typeof(ArrivalCommands.Dismiss), Json),
-        new("arrivals.seen", typeof(ArrivalEvents.ArrivalSeen), Json),
-        new("arrivals.checked", typeof(ArrivalEvents.ArrivalChecked), Json),
-        new("arrivals.assigned", typeof(ArrivalEvents.ArrivalAssigned), Json),
-        new("arrivals.booked", typeof(ArrivalEvents.ArrivalBooked), Json),
-        new("arrivals.unmatched", typeof(ArrivalEvents.ArrivalUnmatched), Json),
-        new("arrivals.cleaned", typeof(ArrivalEvents.ArrivalCleaned), Json),
-        new("arrivals.return-ordered", typeof(ArrivalEvents.ReturnOrdered), Json),
-        new("arrivals.taken-back", typeof(ArrivalEvents.ArrivalTakenBack), Json),
-        new("arrivals.dismissed", typeof(ArrivalEvents.ArrivalDismissed), Json),
-        new("arrivals.asked-again", typeof(ArrivalEvents.ArrivalAskedAgain), Json),
-        new("arrivals.get", typeof(GetArrival), Json),
-        new("arrivals.view", typeof(ArrivalView), Json),
-        new("expected.announce", typeof(ExpectedCommands.Announce), Json),
-        new("expected.begin-prompt", typeof(ExpectedCommands.BeginPrompt), Json),
-        new("expected.hear-prompt", typeof(ExpectedCommands.HearOfPrompt), Json),
-        new("expected.end-prompt", typeof(ExpectedCommands.EndPrompt), Json),
-        new("expected.announced", typeof(ExpectedEvents.Announced), Json),
-        new("expected.prompt-moved", typeof(ExpectedEvents.PromptMoved), Json),
-        new("expected.get", typeof(GetExpected), Json),
-        new("expected.view", typeof(ExpectedView), Json),
-        new("payouts.order", typeof(PayoutCommands.OrderPayout), Json),
-        new("payouts.begin-send", typeof(PayoutCommands.BeginSend), Json),
-        new("payouts.hear", typeof(PayoutCommands.HearOfPayout), Json),
-        new("payouts.give-up", typeof(PayoutCommands.GiveUpPayout), Json),
-        new("payouts.decide", typeof(PayoutCommands.DecidePayout), Json),
-        new("payouts.ordered", typeof(PayoutEvents.PayoutOrdered), Json),
-        new("payouts.refused", typeof(PayoutEvents.PayoutRefused), Json),
-        new("payouts.prepared", typeof(PayoutEvents.PayoutPrepared), Json),
-        new("payouts.sent", typeof(PayoutEvents.PayoutSent), Json),
-        new("payouts.accepted", typeof(PayoutEvents.PayoutAccepted), Json),
-        new("payouts.settled", typeof(PayoutEvents.PayoutSettled), Json),
-        new("payouts.failed", typeof(PayoutEvents.PayoutFailed), Json),
-        new("payouts.booked", typeof(PayoutEvents.PayoutBooked), Json),
-        new("payouts.doubted", typeof(PayoutEvents.PayoutDoubted), Json),
-        new("payouts.dismiss", typeof(PayoutCommands.DismissDoubt), Json),
-        new("payouts.get", typeof(GetPayout), Json),
-        new("payouts.view", typeof(PayoutView), Json),
+        new("arrivals.report", typeof(ArrivalCommands.Report)),
+        new("arrivals.hear-check", typeof(ArrivalCommands.HearOfCheck)),
+        new("arrivals.hear-return", typeof(ArrivalCommands.HearOfReturn)),
+        new("arrivals.assign", typeof(ArrivalCommands.Assign)),
+        new("arrivals.leave-unmatched", typeof(ArrivalCommands.LeaveUnmatched)),
+        new("arrivals.unbook", typeof(ArrivalCommands.Unbook)),
+        new("arrivals.order-return", typeof(ArrivalCommands.OrderReturn)),
+        new("arrivals.dismiss", typeof(ArrivalCommands.Dismiss)),
+        new("arrivals.seen", typeof(ArrivalEvents.ArrivalSeen)),
+        new("arrivals.checked", typeof(ArrivalEvents.ArrivalChecked)),
+        new("arrivals.assigned", typeof(ArrivalEvents.ArrivalAssigned)),
+        new("arrivals.booked", typeof(ArrivalEvents.ArrivalBooked)),
+        new("arrivals.unmatched", typeof(ArrivalEvents.ArrivalUnmatched)),
+        new("arrivals.cleaned", typeof(ArrivalEvents.ArrivalCleaned)),
+        new("arrivals.return-ordered", typeof(ArrivalEvents.ReturnOrdered)),
+        new("arrivals.taken-back", typeof(ArrivalEvents.ArrivalTakenBack)),
+        new("arrivals.dismissed", typeof(ArrivalEvents.ArrivalDismissed)),
+        new("arrivals.asked-again", typeof(ArrivalEvents.ArrivalAskedAgain)),
+        new("arrivals.get", typeof(GetArrival)),
+        new("arrivals.view", typeof(ArrivalView)),
+        new("expected.announce", typeof(ExpectedCommands.Announce)),
+        new("expected.begin-prompt", typeof(ExpectedCommands.BeginPrompt)),
+        new("expected.hear-prompt", typeof(ExpectedCommands.HearOfPrompt)),
+        new("expected.end-prompt", typeof(ExpectedCommands.EndPrompt)),
+        new("expected.announced", typeof(ExpectedEvents.Announced)),
+        new("expected.prompt-moved", typeof(ExpectedEvents.PromptMoved)),
+        new("expected.get", typeof(GetExpected)),
+        new("expected.view", typeof(ExpectedView)),
+        new("payouts.order", typeof(PayoutCommands.OrderPayout)),
+        new("payouts.begin-send", typeof(PayoutCommands.BeginSend)),
+        new("payouts.hear", typeof(PayoutCommands.HearOfPayout)),
+        new("payouts.give-up", typeof(PayoutCommands.GiveUpPayout)),
+        new("payouts.decide", typeof(PayoutCommands.DecidePayout)),
+        new("payouts.ordered", typeof(PayoutEvents.PayoutOrdered)),
+        new("payouts.refused", typeof(PayoutEvents.PayoutRefused)),
+        new("payouts.prepared", typeof(PayoutEvents.PayoutPrepared)),
+        new("payouts.sent", typeof(PayoutEvents.PayoutSent)),
+        new("payouts.accepted", typeof(PayoutEvents.PayoutAccepted)),
+        new("payouts.settled", typeof(PayoutEvents.PayoutSettled)),
+        new("payouts.failed", typeof(PayoutEvents.PayoutFailed)),
+        new("payouts.booked", typeof(PayoutEvents.PayoutBooked)),
+        new("payouts.doubted", typeof(PayoutEvents.PayoutDoubted)),
+        new("payouts.dismiss", typeof(PayoutCommands.DismissDoubt)),
+        new("payouts.get", typeof(GetPayout)),
+        new("payouts.view", typeof(PayoutView)),
     ];
 }

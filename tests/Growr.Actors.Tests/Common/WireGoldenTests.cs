@@ -23,7 +23,7 @@ public sealed class WireGoldenTests
             where type.Kind == kind
             from hasOptional in (bool[])[false, true]
             select Rewritten(
-                $"{type.Manifest} {new WireSample(type.Context, hasOptional).Of(type.Type)!.ToJsonString()}");
+                $"{type.Manifest} {new WireSample(type.Json.Options, hasOptional).Of(type.Type)!.ToJsonString()}");
         List<string> Missing() => [.. samples.Except(File.Exists(path) ? File.ReadAllLines(path) : [])];
         if (Environment.GetEnvironmentVariable("GROWR_APPROVE") == "1")
             File.AppendAllLines(path, Missing());

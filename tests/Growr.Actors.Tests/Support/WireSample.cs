@@ -6,13 +6,13 @@ using System.Text.Json.Serialization.Metadata;
 namespace Growr.Actors.Tests.Support;
 
 /// <summary>Makes the JSON of a message from its type alone, so that no message and no field is forgotten.</summary>
-/// <param name="context">Knows the message.</param>
+/// <param name="options">Those of the wire.</param>
 /// <param name="hasOptional">Whether fields that are left out when empty get a value, too.</param>
-internal sealed class WireSample(JsonSerializerContext context, bool hasOptional)
+internal sealed class WireSample(JsonSerializerOptions options, bool hasOptional)
 {
     public JsonNode? Of(Type declared)
     {
-        var form = context.GetTypeInfo(Nullable.GetUnderlyingType(declared) ?? declared)!;
+        var form = options.GetTypeInfo(Nullable.GetUnderlyingType(declared) ?? declared);
         return form.Kind switch
         {
             JsonTypeInfoKind.Object => new JsonObject(form.Properties.Where(IsGiven)
