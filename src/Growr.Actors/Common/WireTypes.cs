@@ -62,8 +62,7 @@ public sealed class WireTypes
 /// <summary>One type and its name, written <c>kind.what-happened</c>; the kind of an event becomes its tag.</summary>
 /// <param name="Manifest">The name.</param>
 /// <param name="Type">What is called so.</param>
-/// <param name="Context">Not used. The two lists of Growr.Host still pass it.</param>
-public sealed record WireType(string Manifest, Type Type, JsonSerializerContext? Context = null)
+public sealed record WireType(string Manifest, Type Type)
 {
     /// <summary>The JSON form. It is made at the first use, since a node needs few of the types soon.</summary>
     public JsonTypeInfo Json => field ??= Options.GetTypeInfo(Type);

@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 
 namespace Growr.Node.Clustering;
@@ -21,20 +20,13 @@ internal sealed record ShowEntry(EntityId Entity, long Version) : IWire;
 /// <summary>The answer to <see cref="ShowEntry"/>.</summary>
 internal sealed record WaitEnded : IWire;
 
-[JsonSerializable(typeof(ShowEntry))]
-[JsonSerializable(typeof(WaitEnded))]
-[JsonSerializable(typeof(MemberNews))]
-internal sealed partial class MemberJson : JsonSerializerContext;
-
 /// <summary>What members tell each other, by its names on the wire.</summary>
 internal static class MemberWire
 {
-    private static readonly MemberJson Json = new(WireTypes.JsonOptions());
-
     public static IEnumerable<WireType> Types =>
     [
-        new("members.news", typeof(MemberNews), Json),
-        new("members.show-entry", typeof(ShowEntry), Json),
-        new("members.wait-ended", typeof(WaitEnded), Json),
+        new("members.news", typeof(MemberNews)),
+        new("members.show-entry", typeof(ShowEntry)),
+        new("members.wait-ended", typeof(WaitEnded)),
     ];
 }

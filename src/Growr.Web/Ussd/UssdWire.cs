@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 using Growr.Features.Accounts;
 using Growr.Web.Ussd.Gateways;
@@ -23,15 +22,9 @@ internal sealed record Dial(
     public override string ToString() => $"{Step} for {EntityId}";
 }
 
-[JsonSerializable(typeof(Dial))]
-[JsonSerializable(typeof(Screen))]
-internal sealed partial class UssdJson : JsonSerializerContext;
-
 /// <summary>What dialogues say, by their names on the wire. Nothing of it is stored.</summary>
 internal static class UssdWire
 {
-    private static readonly UssdJson Json = new(WireTypes.JsonOptions());
-
     public static IEnumerable<WireType> Types =>
-        [new("ussd.dial", typeof(Dial), Json), new("ussd.screen", typeof(Screen), Json)];
+        [new("ussd.dial", typeof(Dial)), new("ussd.screen", typeof(Screen))];
 }
