@@ -1,7 +1,4 @@
-using System.Collections.Frozen;
 using System.Globalization;
-using System.Text.Json;
-using System.Text.RegularExpressions;
 using Growr.Actors.Common;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core.Wording;
@@ -10,31 +7,28 @@ using Growr.Features.Loans;
 namespace Growr.Features.Texts;
 
 /// <summary>The screens of USSD and the text messages about loans, in one language.</summary>
-internal sealed partial class PhoneTexts
+internal sealed class PhoneTexts
 {
     /// <summary>Names are cut to these lengths, with which every text is measured.</summary>
     public const int OrganizationMax = 24, ProjectMax = 21, PersonMax = 12, CredentialMax = 22, ItemMax = 17;
 
+    public static readonly Catalog Catalog = new(typeof(PhoneTexts).Assembly, "texts/", "sw", "fr", "es");
+
+    private readonly Catalog.Language _texts;
     private readonly Words _words;
 
-    private PhoneTexts(Words words)
-    {
-        using var file = typeof(PhoneTexts).Assembly.GetManifestResourceStream($"texts/{words.Language.Code}.json")!;
-        (_words, Templates) =
-            (words, JsonSerializer.Deserialize<Dictionary<string, string>>(file)!.ToFrozenDictionary());
-    }
+    private PhoneTexts(Catalog.Language texts) =>
+        (_texts, _words) = (texts, Words.Of(Translation.Find(texts.Code) ?? Translation.English));
 
     /// <summary>In the order in which the menu offers them.</summary>
-    public static IReadOnlyList<PhoneTexts> All { get; } =
-        [.. ((string[])["en", "sw", "fr", "es"]).Select(code => new PhoneTexts(Words.Of(Translation.Find(code)!)))];
+    public static IReadOnlyList<PhoneTexts> All { get; } = [.. Catalog.Languages.Select(one => new PhoneTexts(one))];
 
-    public FrozenDictionary<string, string> Templates { get; }
-    public string Code => _words.Language.Code;
+    public IReadOnlyDictionary<string, string> Templates => _texts.Texts;
+    public string Code => _texts.Code;
     public string OwnName => Gsm.Plain(_words.OwnName);
 
     /// <summary>English where nobody has translated a locale.</summary>
-    public static PhoneTexts Of(string? locale) =>
-        Translation.Find(locale) is { } known ? All.First(one => one.Code == known.Code) : All[0];
+    public static PhoneTexts Of(string? locale) => All.First(one => one._texts == Catalog.In(locale));
 
     public static string NameOf(Sender organization) =>
         Gsm.Plain((organization.IsSandbox ? Sender.Mark : "") + organization.Name, OrganizationMax);
@@ -46,8 +40,8 @@ internal sealed partial class PhoneTexts
             : name, PersonMax);
 
     /// <exception cref="InvalidOperationException">A hole has no value.</exception>
-    public string Say(string id, params (string Name, object? Value)[] values) => Hole().Replace(
-        Templates[id], hole => Of(values.First(one => one.Name == hole.Groups[1].Value).Value));
+    public string Say(string id, params (string Name, object? Value)[] values) =>
+        _texts.Say(id, values.Select(one => (one.Name, Of(one.Value))));
 
     /// <summary>A text message, with those additions that still fit into its one part.</summary>
     public string Message(
@@ -99,7 +93,4 @@ internal sealed partial class PhoneTexts
         Codes.Duplicate => "reason.duplicate",
         _ => "reason.other",
     });
-
-    [GeneratedRegex(@"\{(\w+)\}")]
-    internal static partial Regex Hole();
 }

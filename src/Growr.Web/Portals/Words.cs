@@ -1,4 +1,3 @@
-using System.Collections.Frozen;
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -10,39 +9,35 @@ namespace Growr.Web.Portals;
 
 /// <summary>
 /// The words of the pages in one language, and how it writes numbers and days. Pages write English, which is the key
-/// in the files under <c>Words/</c>; en.json has only better names for some codes.
+/// in the files under <c>Words/</c>; en.json has only better names for some codes. <c>Words/Formats/</c> has each
+/// language's own name and its way to write amounts.
 /// </summary>
 internal sealed class Words
 {
-    private readonly Lazy<FrozenDictionary<string, string>> _texts;
-    private readonly NumberFormatInfo _numbers;
+    public static readonly Catalog Catalog = new(typeof(Words).Assembly, "words/");
+    public static readonly Catalog Formats = new(typeof(Words).Assembly, "formats/");
 
-    private Words(string code, string ownName, string groups, string point)
-    {
-        (Language, OwnName) = (Translation.Find(code)!, ownName);
-        _numbers = new() { NumberGroupSeparator = groups, NumberDecimalSeparator = point };
-        _texts = new(() =>
-        {
-            using var file = typeof(Words).Assembly.GetManifestResourceStream($"words/{code}.json")!;
-            return JsonSerializer.Deserialize<Dictionary<string, string>>(file)!.ToFrozenDictionary();
-        });
-    }
+    private readonly Catalog.Language _texts, _formats;
 
-    public static IReadOnlyList<Words> All { get; } =
-    [
-        new("en", "English", ",", "."), new("fr", "Français", Space, ","), new("sw", "Kiswahili", ",", "."),
-        new("es", "Español", ".", ","),
-    ];
+    private Words(Translation language) =>
+        (Language, _texts, _formats) = (language, Catalog.In(language.Code), Formats.In(language.Code));
+
+    public static IReadOnlyList<Words> All { get; } = [.. Translation.All.Select(language => new Words(language))];
 
     public Translation Language { get; }
 
-    public string OwnName { get; }
+    public string OwnName => _formats.Say("ownName");
 
-    public IReadOnlyDictionary<string, string> Texts => _texts.Value;
+    public IReadOnlyDictionary<string, string> Texts => _texts.Texts;
+
+    private NumberFormatInfo Numbers => field ??= new()
+    {
+        NumberGroupSeparator = _formats.Say("groupSeparator"),
+        NumberDecimalSeparator = _formats.Say("decimalSeparator"),
+    };
 
     /// <summary>A text, with amounts, days and numbers in its holes as this language writes them.</summary>
-    public string this[string english, params object?[] values] =>
-        new Template(Texts.GetValueOrDefault(english, english)).Fill(hole => Of(values[hole]));
+    public string this[string english, params object?[] values] => _texts.Translate(english, hole => Of(values[hole]));
 
     public static Words Of(Translation language) => All.Single(words => words.Language == language);
 
@@ -53,7 +48,7 @@ internal sealed class Words
         return words.Length == 0 ? "" : char.ToUpperInvariant(words[0]) + words[1..].Replace('_', ' ');
     }
 
-    public string Name(object code) => KeyOf($"{code}") is var key ? Texts.GetValueOrDefault(key, key) : "";
+    public string Name(object code) => KeyOf($"{code}") is var key ? _texts.Find(key) ?? key : "";
 
     /// <summary>The kind of a credential by its type; one of others keeps its type.</summary>
     public string Credential(string type) => CredentialCategory.OfType(type) is { } known ? Name(known.Name) : type;
@@ -69,7 +64,7 @@ internal sealed class Words
         codes.Select(code => ($"{code}", Name(code)));
 
     public string Count(int count, string one, string many) =>
-        this[count == 1 || (count == 0 && Language.Code == "fr") ? one : many, count];
+        this[count == 1 || (count == 0 && _formats.Say("zeroIs") == "singular") ? one : many, count];
 
     /// <summary>For a column, whose head has the currency.</summary>
     public string Number(Money? amount) =>
@@ -97,9 +92,9 @@ internal sealed class Words
     {
         Money amount => WithCurrency(Digits(amount, amount.Currency.Digits), amount.Currency),
         DateOnly day => $"{day.Day}{Space}{Month(day)}{Space}{day.Year}",
-        RateE4 rate => $"{(rate.Value / 10_000m).ToString("#,0.##", _numbers)}{Space}%",
-        long number => number.ToString("N0", _numbers),
-        int number => number.ToString("N0", _numbers),
+        RateE4 rate => $"{(rate.Value / 10_000m).ToString("#,0.##", Numbers)}{Space}%",
+        long number => number.ToString("N0", Numbers),
+        int number => number.ToString("N0", Numbers),
         null => "–",
         _ => $"{value}",
     };
@@ -113,10 +108,10 @@ internal sealed class Words
     };
 
     private string Digits(Money amount, int decimals) =>
-        ((decimal)amount.MinorUnits / amount.Currency.MinorUnitsPerUnit).ToString($"N{decimals}", _numbers);
+        ((decimal)amount.MinorUnits / amount.Currency.MinorUnitsPerUnit).ToString($"N{decimals}", Numbers);
 
     private string WithCurrency(string number, Currency currency) =>
-        Language.Code is "fr" or "es" ? $"{number}{Space}{currency}" : $"{currency}{Space}{number}";
+        _formats.Say("amount", ("number", number), ("currency", $"{currency}"));
 
     // Lines do not break at it.
     private const string Space = "\u00a0";

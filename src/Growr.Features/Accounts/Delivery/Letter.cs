@@ -1,4 +1,5 @@
-using Growr.Features.Texts;
+using Growr.Host.Texts;
+using Growr.Host.Wording;
 using static Growr.Actors.Common.TypedText;
 
 namespace Growr.Features.Accounts.Delivery;
@@ -10,68 +11,88 @@ internal sealed record Letter(string Subject, string Text)
 
     private const int AmountLengthMax = 24;
 
+    /// <summary>
+    /// The files under <c>Letters/</c>. A text message follows the name of the organization and leaves room for it. It
+    /// is written in letters of seven bits, without accents.
+    /// </summary>
+    public static readonly Catalog Catalog = new(typeof(Letter).Assembly, "letters/");
+
     /// <summary>An invitation, as it is said by mail or in one text message.</summary>
     public static Letter Invitation(Channel channel, string locale, Sender organization, string person, string code) => channel switch
     {
-        Channel.Email => Mail(organization,
-            Language.Of(locale).InvitedMail(OneLine(organization.Name), OneLine(person), code)),
+        Channel.Email => Mail("mail.invited", locale, organization, ("person", OneLine(person)), ("code", code)),
         _ when organization.DialCode is not null =>
             new("", PhoneTexts.Of(locale).Message("sms.invite", organization, [("otp", code)])),
-        _ => Sms(organization, Language.Of(locale).Invited(code)),
+        _ => Sms("sms.invited", locale, organization, ("code", code)),
     };
 
     /// <summary>Tells somebody who is invited, and nobody else, that the contact belongs to an account with another organization.</summary>
     public static Letter TakenContact(Channel channel, string locale, Sender organization, string person) => channel switch
     {
-        Channel.Email => Mail(organization, Language.Of(locale).TakenMail(OneLine(organization.Name), OneLine(person))),
-        _ => Sms(organization, Language.Of(locale).Taken),
+        Channel.Email => Mail("mail.taken", locale, organization, ("person", OneLine(person))),
+        _ => Sms("sms.taken", locale, organization),
     };
 
     /// <summary>Asks a borrower, in one text message, whether somebody may apply for a loan in her name.</summary>
     public static Letter Agreement(string locale, Sender organization, string amount, string project, string code) =>
-        Sms(organization, Language.Of(locale).Agreement(Short(amount, AmountLengthMax), Short(project, 30), code));
+        Sms("sms.agreement", locale, organization, Amount(amount), ("project", Gsm.Plain(project, 30)), ("code", code));
 
     /// <summary>Confirms cash that a borrower hands over.</summary>
-    public static Letter CashPaid(string locale, Sender organization, string amount, string code) => Sms(organization, Language.Of(locale).CashPaid(Short(amount, AmountLengthMax), code));
+    public static Letter CashPaid(string locale, Sender organization, string amount, string code) =>
+        Sms("sms.cashPaid", locale, organization, Amount(amount), ("code", code));
 
     /// <summary>Confirms cash that a borrower is handed.</summary>
-    public static Letter CashReceived(string locale, Sender organization, string amount, string code) => Sms(organization, Language.Of(locale).CashReceived(Short(amount, AmountLengthMax), code));
+    public static Letter CashReceived(string locale, Sender organization, string amount, string code) =>
+        Sms("sms.cashReceived", locale, organization, Amount(amount), ("code", code));
 
     /// <summary>Confirms goods or a service.</summary>
-    public static Letter Service(string locale, Sender organization, string item, string code) => Sms(organization, Language.Of(locale).Service(Short(item, 40), code));
+    public static Letter Service(string locale, Sender organization, string item, string code) =>
+        Sms("sms.service", locale, organization, ("item", Gsm.Plain(item, 40)), ("code", code));
 
     /// <summary>With this a borrower takes up a credential with a wallet of her own.</summary>
-    public static Letter Credential(string locale, Sender organization, string code) => Sms(organization, Language.Of(locale).Credential(code));
+    public static Letter Credential(string locale, Sender organization, string code) =>
+        Sms("sms.credential", locale, organization, ("code", code));
 
     /// <summary>With this somebody who forgot the PIN, or by mail the password, chooses another one.</summary>
-    public static Letter NewSecret(Channel channel, string locale, Sender organization, string code) => channel == Channel.Email ? Mail(organization, Language.Of(locale).NewPasswordMail(code)) : Sms(organization, Language.Of(locale).NewPin(code));
+    public static Letter NewSecret(Channel channel, string locale, Sender organization, string code) =>
+        channel == Channel.Email
+            ? Mail("mail.newPassword", locale, organization, ("code", code))
+            : Sms("sms.newPin", locale, organization, ("code", code));
 
     /// <summary>With this somebody takes the number or address it goes to for her own.</summary>
     public static Letter NewContact(Channel channel, string locale, Sender organization, string code) =>
         channel == Channel.Email
-            ? Mail(organization, Language.Of(locale).NewAddressMail(OneLine(organization.Name), code))
-            : Sms(organization, Language.Of(locale).NewNumber(code));
+            ? Mail("mail.newAddress", locale, organization, ("code", code))
+            : Sms("sms.newNumber", locale, organization, ("code", code));
 
     /// <summary>Warns who still reads a contact that is to be replaced.</summary>
     public static Letter FormerContact(Channel channel, string locale, Sender organization) =>
-        channel == Channel.Email ? Mail(organization, Language.Of(locale).FormerAddressMail(OneLine(organization.Name)))
-            : Sms(organization, Language.Of(locale).FormerNumber);
+        channel == Channel.Email ? Mail("mail.formerAddress", locale, organization)
+            : Sms("sms.formerNumber", locale, organization);
 
     /// <summary>With this somebody signs in who knows the PIN.</summary>
-    public static Letter SignIn(string locale, Sender organization, string code) => Sms(organization, Language.Of(locale).SignIn(code));
+    public static Letter SignIn(string locale, Sender organization, string code) =>
+        Sms("sms.signIn", locale, organization, ("code", code));
 
     /// <summary>That something waits behind the sign-in, or that there is none for a while.</summary>
-    public static Letter Of(Notice notice, string locale, Sender organization) => notice == Notice.AccessPaused ? Sms(organization, Language.Of(locale).Paused) : Mail(organization, Language.Of(locale).Mail(notice, OneLine(organization.Name)));
+    public static Letter Of(Notice notice, string locale, Sender organization) => notice == Notice.AccessPaused
+        ? Sms("sms.paused", locale, organization)
+        : Mail($"notice.{notice}", locale, organization);
 
     public override string ToString() => "letter";
 
-    private static string Short(string text, int length) => Gsm.Plain(text, length);
+    private static (string, string) Amount(string amount) => ("amount", Gsm.Plain(amount, AmountLengthMax));
 
-    private static Letter Mail(Sender organization, Letter letter) =>
-        organization.IsSandbox ? new Letter(Sender.Mark + letter.Subject, Sender.Mark + letter.Text) : letter;
-
-    private static Letter Sms(Sender organization, string rest)
+    private static Letter Mail(string id, string locale, Sender organization, params (string, string)[] values)
     {
+        var (texts, mark) = (Catalog.In(locale), organization.IsSandbox ? Sender.Mark : "");
+        values = [("organization", OneLine(organization.Name)), .. values];
+        return new Letter(mark + texts.Say($"{id}.subject", values), mark + texts.Say(id, values));
+    }
+
+    private static Letter Sms(string id, string locale, Sender organization, params (string, string)[] values)
+    {
+        var rest = Catalog.In(locale).Say(id, values);
         var name = (organization.IsSandbox ? Sender.Mark : "") + Gsm.Plain(organization.Name);
         return new Letter("", name[..Math.Min(name.Length, SmsLengthMax - rest.Length)] + rest);
     }

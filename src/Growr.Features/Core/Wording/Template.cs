@@ -1,27 +1,18 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
 
 namespace Growr.Features.Core.Wording;
 
-/// <summary>A text with holes, written {0}, {1} and so on.</summary>
-internal sealed partial class Template
+/// <summary>An English text with holes, written {0}, {1} and so on. It recognizes what was made from it.</summary>
+internal sealed partial class Template(string english)
 {
     // One more than there are holes: before the first, between two, and after the last.
-    private readonly string[] _words;
-    private readonly int[] _holes;
+    private readonly string[] _words = Hole().Split(english);
 
-    public Template(string text)
-    {
-        _words = Hole().Split(text);
-        _holes = [.. Hole().Matches(text)
-            .Select(hole => int.Parse(hole.ValueSpan[1..^1], CultureInfo.InvariantCulture))];
-    }
+    public string English => english;
 
-    public bool HasHoles => _holes.Length > 0;
+    public bool HasHoles => _words.Length > 1;
 
     public bool BeginsWithWords => _words[0].Length > 0;
-
-    public IReadOnlyList<int> Holes => _holes;
 
     public int WordsLength => _words.Sum(words => words.Length);
 
@@ -35,7 +26,7 @@ internal sealed partial class Template
         if (at > end || !text.StartsWith(_words[0], StringComparison.Ordinal)
             || !text.EndsWith(_words[^1], StringComparison.Ordinal))
             return null;
-        var values = new string[_holes.Length];
+        var values = new string[_words.Length - 1];
         for (var hole = 0; hole < values.Length - 1; hole++)
         {
             // Words inside quotes are somebody's own, whatever they look like.
@@ -48,9 +39,6 @@ internal sealed partial class Template
         values[^1] = text[at..end];
         return values;
     }
-
-    public string Fill(Func<int, string> value) =>
-        _words[0] + string.Concat(_holes.Select((hole, place) => value(hole) + _words[place + 1]));
 
     [GeneratedRegex(@"\{\d+\}")]
     private static partial Regex Hole();

@@ -1,5 +1,3 @@
-using System.Collections.Frozen;
-using System.Text.Json;
 using Growr.Actors.Common;
 
 namespace Growr.Features.Core.Wording;
@@ -10,20 +8,29 @@ namespace Growr.Features.Core.Wording;
 /// </summary>
 internal sealed class Translation
 {
-    public static readonly Translation English = new("en");
+    public static readonly Catalog Catalog = new(typeof(Translation).Assembly, "wording/", "fr", "sw", "es");
 
-    private readonly Lazy<Catalog> _catalog;
+    private readonly Catalog.Language _language;
 
-    private Translation(string code) => (Code, _catalog) = (code, new(() => new Catalog(Read())));
+    // Those with the most words of their own come first, because they say the most about a text.
+    private readonly Lazy<Template[]> _templates;
 
-    public static IReadOnlyList<Translation> Others { get; } = [new("fr"), new("sw"), new("es")];
+    private Translation(Catalog.Language language) => (_language, _templates) = (language, new(() =>
+    [
+        .. language.Texts.Keys.Order(StringComparer.Ordinal).Select(english => new Template(english))
+            .Where(one => one.HasHoles).OrderByDescending(one => one.WordsLength),
+    ]));
+
+    public static IReadOnlyList<Translation> All { get; } = [.. Catalog.Languages.Select(one => new Translation(one))];
+
+    public static Translation English => All[0];
 
     /// <summary>Of ISO 639-1.</summary>
-    public string Code { get; }
+    public string Code => _language.Code;
 
     /// <summary>That of a locale such as sw or fr-CI; null where there is none.</summary>
-    public static Translation? Find(string? locale) => Others.Prepend(English).FirstOrDefault(one =>
-        one.Code.Equals(locale?.Split('-', '_')[0], StringComparison.OrdinalIgnoreCase));
+    public static Translation? Find(string? locale) =>
+        Catalog.Find(locale) is { } known ? All.First(one => one._language == known) : null;
 
     public string Say(string message) => this == English ? message : Say(message, DepthMax);
 
@@ -32,18 +39,11 @@ internal sealed class Translation
         ? refusal
         : refusal with { Message = Say(refusal.Message), Reasons = [.. refusal.Reasons.Select(Say)] };
 
-    /// <summary>Each English template with its translation.</summary>
-    public Dictionary<string, string> Read()
-    {
-        using var file = typeof(Translation).Assembly.GetManifestResourceStream($"wording/{Code}.json");
-        return file is null ? [] : JsonSerializer.Deserialize<Dictionary<string, string>>(file)!;
-    }
-
     private string Say(string text, int depth)
     {
         if (depth == 0 || text.Length > LengthMax)
             return text;
-        if (_catalog.Value.Plain.TryGetValue(text, out var known))
+        if (_language.Find(text) is { } known)
             return known;
         // A field or a code in front must not end up in a hole that begins the message behind it.
         return AsList(text, depth)
@@ -55,13 +55,15 @@ internal sealed class Translation
 
     private string? ByTemplate(string text, int depth, Func<Template, bool> isTried)
     {
-        foreach (var (english, translated) in _catalog.Value.WithHoles)
+        foreach (var english in _templates.Value)
             if (isTried(english) && english.Match(text) is { } values)
-                return translated.Fill(hole => english.IsQuoted(hole) || values[hole].StartsWith('"')
-                    ? values[hole]
-                    : Say(values[hole], depth - 1));
+                return Fill(english, values, depth);
         return null;
     }
+
+    private string Fill(Template english, IReadOnlyList<string> values, int depth) =>
+        _language.Translate(english.English, hole =>
+            english.IsQuoted(hole) || values[hole].StartsWith('"') ? values[hole] : Say(values[hole], depth - 1));
 
     private string? BehindName(string text, int depth) =>
         text.Split(": ", 2) is [var name, var rest] && !name.AsSpan().ContainsAny(' ', '"')
@@ -78,18 +80,4 @@ internal sealed class Translation
     // A code in front of a field in front of a message with a phrase in it.
     private const int DepthMax = 5;
     private const int LengthMax = 2_000;
-
-    private sealed class Catalog(Dictionary<string, string> texts)
-    {
-        public FrozenDictionary<string, string> Plain { get; } =
-            texts.Where(one => !new Template(one.Key).HasHoles).ToFrozenDictionary();
-
-        /// <summary>Those with the most words of their own come first, because they say the most about a text.
-        /// </summary>
-        public (Template English, Template Translated)[] WithHoles { get; } =
-        [
-            .. texts.Select(one => (English: new Template(one.Key), new Template(one.Value)))
-                .Where(pair => pair.English.HasHoles).OrderByDescending(pair => pair.English.WordsLength),
-        ];
-    }
 }

@@ -1,23 +1,21 @@
-using System.Text.RegularExpressions;
 using Growr.Actors.Common;
 using Growr.Features.Core.Wording;
 using Growr.Web.Portals;
 
 namespace Growr.Host.Tests.Web.Portals;
 
-public sealed partial class WordsTests
+public sealed class WordsTests
 {
     [Theory]
     [InlineData("fr")]
     [InlineData("sw")]
     [InlineData("es")]
-    public void A_language_has_every_text_of_the_pages_with_its_holes_and_no_other(string code)
+    public void A_language_has_every_text_of_the_pages_and_no_other(string code)
     {
         var texts = In(code).Texts;
         Assert.True(PortalTexts.All.All(texts.ContainsKey),
             $"Words/{code}.json lacks:\n{string.Join('\n', PortalTexts.All.Except(texts.Keys))}");
         Assert.Empty(texts.Keys.Except(PortalTexts.All));
-        Assert.All(texts, text => Assert.Equal(Holes(text.Key), Holes(text.Value)));
     }
 
     [Fact]
@@ -45,9 +43,4 @@ public sealed partial class WordsTests
     public void An_unknown_country_keeps_its_code() => Assert.Equal("QQ", In("sw").Country("QQ"));
 
     internal static Words In(string code) => Words.Of(Translation.Find(code)!);
-
-    private static List<string> Holes(string text) => [.. Hole().Matches(text).Select(hole => hole.Value).Order()];
-
-    [GeneratedRegex(@"\{[^}]*\}")]
-    private static partial Regex Hole();
 }

@@ -9,13 +9,13 @@ public sealed class TranslationTests
     private static readonly Lazy<List<SourceMessage>> Written =
         new(() => [.. SourceMessages.Under(Path.Combine(Sources.Root, "src"))]);
 
-    public static TheoryData<string> Languages => [.. Translation.Others.Select(language => language.Code)];
+    public static TheoryData<string> Languages => [.. Translation.All.Skip(1).Select(language => language.Code)];
 
     [Theory]
     [MemberData(nameof(Languages))]
     public void Every_message_of_the_sources_is_translated(string code)
     {
-        var known = Translation.Find(code)!.Read();
+        var known = Translation.Catalog.In(code).Texts;
         Assert.True(Written.Value.Count(text => text.IsMessage) > 800, "The sources were not found.");
         var missing = Written.Value.Where(text => text.IsMessage && !known.ContainsKey(text.Template))
             .Select(text => $"{text.File}: {text.Template}").ToList();
@@ -25,20 +25,18 @@ public sealed class TranslationTests
     [Theory]
     [MemberData(nameof(Languages))]
     public void Nothing_is_translated_that_the_sources_no_longer_say(string code) =>
-        Assert.Empty(Translation.Find(code)!.Read().Keys.Except(Written.Value.Select(text => text.Template)));
+        Assert.Empty(Translation.Catalog.In(code).Texts.Keys.Except(Written.Value.Select(text => text.Template)));
 
     [Theory]
     [MemberData(nameof(Languages))]
     public void Each_message_is_recognized_as_itself_and_keeps_all_its_values(string code)
     {
-        var language = Translation.Find(code)!;
+        var (language, texts) = (Translation.Find(code)!, Translation.Catalog.In(code));
         var wrong =
-            from pair in language.Read()
-            let english = new Template(pair.Key)
-            let translated = new Template(pair.Value)
-            where !english.Holes.SequenceEqual(translated.Holes.Order())
-                || language.Say(english.Fill(ValueOf)) != translated.Fill(ValueOf)
-            select $"{pair.Key} became {language.Say(english.Fill(ValueOf))}";
+            from english in texts.Texts.Keys
+            let said = language.Say(Translation.Catalog.In("en").Translate(english, ValueOf))
+            where said != texts.Translate(english, ValueOf)
+            select $"{english} became {said}";
         Assert.False(wrong.Any(), string.Join('\n', wrong));
 
         static string ValueOf(int hole) => $"<{hole}>";
