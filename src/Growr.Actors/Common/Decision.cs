@@ -31,6 +31,6 @@ public static class Decision
     /// <summary>The answer to a step settles nothing: the step is asked again later.</summary>
     public static Decision<TEvent> AskAgain<TEvent>() => new Decision<TEvent>.Accepted([]);
 
-    public static Refusal Refuse(string code, string message, params string[] reasons) =>
+    public static Refusal Refuse(string code, Phrase message, params string[] reasons) =>
         new(code, message) { Reasons = [.. reasons] };
 }

@@ -16,7 +16,7 @@ public static class ValueDate
     public static Refusal ToCome(DateOnly given, DateOnly today) =>
         Refused($"{Text(given)} is still to come. Give the day the money moved: {Text(today)} or earlier.");
 
-    public static Refusal Refused(string message) =>
+    public static Refusal Refused(Phrase message) =>
         new(Codes.Validation, message) { Field = "valueDate", Reasons = [$"valueDate: {message}"] };
 
     /// <summary>What is wrong with a day on which <see cref="Calendar.IsBusinessDate"/> says no.</summary>

@@ -35,7 +35,7 @@ public sealed record Capital(Currency Currency, ImmutableDictionary<string, Capi
                 + "(assignUnmatched).");
         if (source.Status != FundingStatus.Active)
             return new Refusal(Codes.UnmatchedPayment, $"Funding source {fundingId} is INACTIVE. Activate it, or "
-                + "assign the money to another one.");
+                + $"assign the money to another one.");
         if (kind == FundingKind.Donation) return null;
         // Registered before this was looked at.
         if (!IsIn(source.Terms, Currency)) return new Refusal(Codes.UnmatchedPayment, $"The limits of this source are not in {Currency}. Assign the money to another one.");
@@ -65,5 +65,5 @@ public sealed record Capital(Currency Currency, ImmutableDictionary<string, Capi
     private Money Sum(Tranche tranche) => Money.Max(Money.Zero(Currency), Sources.Values.Where(source => source.Terms.Tranche == tranche)
         .Aggregate(Money.Zero(Currency), (sum, source) => sum + source.InPlace));
 
-    private static Refusal TooMuch(string message) => new(Codes.LimitExceeded, message);
+    private static Refusal TooMuch(Phrase message) => new(Codes.LimitExceeded, message);
 }

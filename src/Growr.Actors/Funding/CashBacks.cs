@@ -38,7 +38,7 @@ public sealed record CashBacks(ImmutableDictionary<PaymentKey, CashBacks.One> By
                 { State: CashBackState.Held } held => Accept<IFundingEvent>(Paid(confirm.PaymentKey, held)),
                 { State: CashBackState.Paid } => AlreadyDone<IFundingEvent>(),
                 _ =>
-                    Refuse(Codes.IllegalState, "No money is reserved for the cash-back of "
+                    Refuse(Codes.IllegalState, $"No money is reserved for the cash-back of "
                         + $"payment {confirm.PaymentKey}."),
             },
             ReverseCashBack reverse => account.CashBacks.Find(reverse.PaymentKey) switch
@@ -69,14 +69,14 @@ public sealed record CashBacks(ImmutableDictionary<PaymentKey, CashBacks.One> By
             return known == new One(reserve.LoanKey, reserve.Amount, CashBackState.Held)
                 ? AlreadyDone<IFundingEvent>()
                 : Refuse(Codes.IllegalState, $"Payment {reserve.PaymentKey} was used for something else or has ended. "
-                    + "Make a new payment.");
+                    + $"Make a new payment.");
         if (reserve.Amount.Currency != account.Capital!.Currency || !reserve.Amount.IsPositive)
             return Refuse(Codes.Validation, $"{reserve.Amount} cannot be reserved. Give an amount above zero "
                 + $"in {account.Capital.Currency}.");
         var cash = account.Balance.Available + account.Balance.Income;
         return reserve.Amount > cash
             ? Refuse(Codes.InsufficientFunds, $"{reserve.Amount} cannot be paid: the project has {cash} of free cash. "
-                + "Pay it when more has come in.")
+                + $"Pay it when more has come in.")
             : Accept<IFundingEvent>(new CashBackReserved(meta, account.Key, reserve.LoanKey, reserve.PaymentKey, reserve.Amount));
     }
 

@@ -122,7 +122,7 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
             return known.Terms == register.Source
                 ? AlreadyDone<IFundingEvent>()
                 : Refuse(Codes.Duplicate, $"There is already a funding source {register.Source.Id} with other terms. "
-                    + "Choose another ID.");
+                    + $"Choose another ID.");
         if (!Capital.IsIn(register.Source, register.Currency)) return Refuse(Codes.Validation, $"The limits of this source are not in {register.Currency}, the project's currency. Add a source that is.");
         if (register.Source is { Tranche: Tranche.Senior, LeverageFactor: null })
             return Refuse(Codes.Validation, "A SENIOR funding source needs a leverageFactor, such as 2.5.");
@@ -160,7 +160,7 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
         var owed = capital.Senior + plan.SeniorYield;
         return owed.IsPositive && !close.AcceptLoss
             ? Refuse(Codes.IllegalState, $"Senior investors have not got {owed} back. Repay them first, or accept the "
-                + "loss (acceptLoss).")
+                + $"loss (acceptLoss).")
             : Accept<IFundingEvent>(new AccountClosed(meta, Key, plan.Waterfall.ShortfallSenior));
     }
 

@@ -107,7 +107,7 @@ internal static class FundingRowRules
                 + $"most {ProofLengthMax}.");
         if (row.ContractHash is { } hash && !(hash.Length == HashLength && hash.All(char.IsAsciiHexDigitLower)))
             return Invalid("contractHash", $"{TypedText.Quoted(hash)} is not the hash of a contract: 64 digits and "
-                + "letters from a to f.");
+                + $"letters from a to f.");
         return row.FundingId is not null && capital.Find(row.FundingId) is null ? NoSource(row.FundingId) : null;
     }
 
@@ -130,7 +130,7 @@ internal static class FundingRowRules
         if (account.Rows.Find(assign.FundingKey) is not { } unmatched) return NoEntry(assign.FundingKey);
         if (unmatched.Status != FundingRowStatus.Unmatched)
             return Refuse(Codes.IllegalState, $"This money is {unmatched.Status.ToString().ToUpperInvariant()}. Only "
-                + "money that is UNMATCHED can be assigned to a source.");
+                + $"money that is UNMATCHED can be assigned to a source.");
         if (capital.Find(assign.FundingId) is null) return NoSource(assign.FundingId);
         var whose = assign.IntentId is null
             ? unmatched.Row with { ContractHash = assign.ContractHash ?? unmatched.Row.ContractHash }
@@ -233,7 +233,7 @@ internal static class FundingRowRules
     private static Refusal NoEntry(FundingKey key) =>
         Refuse(Codes.NotFound, $"There is no entry {key} of capital in this project.");
 
-    private static Refusal Invalid(string field, string message) => new(Codes.Validation, message) { Field = field };
+    private static Refusal Invalid(string field, Phrase message) => new(Codes.Validation, message) { Field = field };
 
     private const int KeyLengthMax = 48;
     private const int ProofLengthMax = 200;

@@ -24,7 +24,7 @@ internal static class IncomingRules
                 + "or send it back (revertFunding).");
         if (agreed.SourceId != row.FundingId)
             return new(Codes.UnmatchedPayment, $"The contract for this money names the source {agreed.SourceId}. "
-                + "Assign it to that one.");
+                + $"Assign it to that one.");
         var left = account.Rows.All
             .Where(one => one.Row.IntentId == row.IntentId && one is
             {
@@ -34,7 +34,7 @@ internal static class IncomingRules
             .Aggregate(agreed.Amount, (rest, one) => rest - one.Row.Amount);
         return row.Amount > left
             ? new(Codes.LimitExceeded, $"{row.Amount} is more than the {Money.Max(left, Money.Zero(left.Currency))} "
-                + "that its contract leaves to pay. Assign it to another contract, or send it back (revertFunding).")
+                + $"that its contract leaves to pay. Assign it to another contract, or send it back (revertFunding).")
             : null;
     }
 }

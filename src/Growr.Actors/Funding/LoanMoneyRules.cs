@@ -95,7 +95,7 @@ internal static class LoanMoneyRules
         if (account.Loans.IsPaidOut(reserve.LoanKey))
             return Refuse(Codes.IllegalState, "This loan has already been paid out.");
         return reserve.Amount > account.Balance.Available
-            ? Refuse(Codes.InsufficientFunds, "The project has too little free capital "
+            ? Refuse(Codes.InsufficientFunds, $"The project has too little free capital "
                 + $"for {reserve.Amount}: {account.Balance.Available} is free.")
             : Accept<IFundingEvent>(new FundsReserved(meta, account.Key, reserve.LoanKey, reserve.Amount));
     }

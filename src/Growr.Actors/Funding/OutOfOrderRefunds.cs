@@ -42,7 +42,7 @@ internal static class OutOfOrderRefunds
         if (account.OutOfOrder.Exists(one => one.Row.Key == row.Key)) return FundingRowRules.KeyIsTaken;
         if (account.OutOfOrder.Count(one => one.ConfirmedBy is null) >= OpenMax)
             return Refuse(Codes.LimitExceeded, $"{OpenMax} refunds wait for a second admin. Confirm or reject them "
-                + "first.");
+                + $"first.");
         return Fault(account, row) is { } fault
             ? fault
             : Accept<IFundingEvent>(new RefundProposed(meta, account.Key, row, propose.Reason));

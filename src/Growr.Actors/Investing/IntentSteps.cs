@@ -33,7 +33,7 @@ internal static class IntentSteps
             CountersignContract sign when isReached => Signed(intent, sign.Hash, new ContractCountersigned(meta, intent.Id, sign.Signature)),
             WithdrawIntent when intent.Status == IntentStatus.Signed => Accept<IIntentEvent>(new IntentWithdrawn(meta, intent.Id)),
             _ =>
-                Refuse(Codes.IllegalState, "This is not possible while the intent "
+                Refuse(Codes.IllegalState, $"This is not possible while the intent "
                     + $"is {System.Text.Json.JsonNamingPolicy.SnakeCaseUpper.ConvertName(intent.Status.ToString())}."),
         };
     }
@@ -79,7 +79,7 @@ internal static class IntentSteps
         if (LimitFault(wanted.Amount, source) is { } fault) return Refuse(Codes.LimitExceeded, fault) with { Field = "amount" };
         return intent.Contracts.Length >= ContractsMax
             ? Refuse(Codes.LimitExceeded, $"{ContractsMax} contracts were made, and more are not possible. Sign the "
-                + "last one or reject the invitation.")
+                + $"last one or reject the invitation.")
             : Accept<IIntentEvent>(new InvitationAccepted(meta, intent.Id, wanted));
     }
 

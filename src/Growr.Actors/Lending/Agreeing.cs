@@ -26,8 +26,8 @@ internal static class Agreeing
         Sign when loan.Status != LoanStatus.Approved => loan.IllegalIn("be signed"),
         Sign sign when !IsHash(sign.ContractHash) =>
             Refuse(Codes.Validation, $"{TypedText.Quoted(sign.ContractHash)} is not the hash of an agreement. Send "
-                + "the hash that loanAgreement shows: 64 digits and letters from a "
-                + "to f.") with { Field = "contractHash" },
+                + $"the hash that loanAgreement shows: 64 digits and letters from a "
+                + $"to f.") with { Field = "contractHash" },
         Sign sign when loan.Signature is { } earlier => earlier.ContractHash == sign.ContractHash
             ? AlreadyDone<ILoanEvent>()
             : Refuse(Codes.Conflict, "The borrower has already signed another agreement for this loan. Read the "

@@ -24,14 +24,14 @@ public sealed record Behalf(EntityId Id) : IAggregate<Behalf, IBehalfCommand, IB
             Refuse(Codes.Duplicate, $"There is already an application with the key {Id.Key}. Send a new key."),
         BehalfCommands.AskBorrower ask when !ask.Amount.IsPositive || ask.Duration < 1 =>
             Refuse(Codes.Validation, $"A loan of {ask.Amount} with {ask.Duration} instalments is not possible. Give "
-                + "an amount above zero and at least 1 instalment."),
+                + $"an amount above zero and at least 1 instalment."),
         BehalfCommands.AskBorrower ask when !Agreeing.IsHash(ask.CodeHash) =>
             Refuse(Codes.Validation, "The hash of the code must have 64 digits and letters from a to f."),
         BehalfCommands.AskBorrower ask => Accept<IBehalfEvent>(new BehalfEvents.BorrowerAsked(meta, ask.Borrower, ask.ProjectKey, ask.Amount, ask.Duration, ask.CodeHash,
             meta.At + Servicing.CodeLifetime) { DueDates = ask.DueDates }),
         BehalfCommands.Agree agree when Asked is null || agree.By != Asked.Meta.By =>
             Refuse(Codes.NotFound, $"No application of yours with the key {Id.Key} waits for the borrower's code. Ask "
-                + "for a code first (requestApplicationOtp)."),
+                + $"for a code first (requestApplicationOtp)."),
         BehalfCommands.Agree when IsAgreed =>
             Refuse(Codes.OtpInvalid, "This code has already been used. Ask for a new one."),
         BehalfCommands.Agree when WrongCodes >= OneTimeCodes.WrongCodesMax => TooManyTries,

@@ -144,7 +144,7 @@ public sealed record DueDates
     private static DateOnly OnDay(DateOnly month, int day) =>
         new(month.Year, month.Month, Math.Min(day, DateTime.DaysInMonth(month.Year, month.Month)));
 
-    private static Refusal Invalid(string field, string message) =>
+    private static Refusal Invalid(string field, Phrase message) =>
         new(Codes.Validation, message) { Field = field, Reasons = [$"{field}: {message}"] };
 
     private const int SoonerDaysMax = 14;

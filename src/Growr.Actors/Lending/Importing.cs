@@ -37,7 +37,7 @@ internal static class Importing
                 ? AlreadyDone<ILoanEvent>()
                 : Refuse(Codes.Duplicate, $"There is already another loan with the key {loan.Key}.");
         if (Faults(loan.Key, import).ToArray() is { Length: > 0 } faults)
-            return Refuse(Codes.Validation, $"This loan cannot be imported: {faults[0]}", faults);
+            return Refuse(Codes.Validation, $"This loan cannot be imported: {(Phrase)faults[0]}", faults);
         var opening = import.Opening;
         var contract = ContractOf(import.Application, import.Terms, opening);
         var isPartlyPaid = ImportedAccount.IsOldestPartlyPaid(contract, import.DisbursedOn, opening);

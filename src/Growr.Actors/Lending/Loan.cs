@@ -89,7 +89,7 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
             Application is null
                 ? Applying.Receive(this, apply, meta)
                 : Refuse(Codes.Duplicate, $"There is already a loan or application with the key {Key}. Apply again "
-                    + "with a new key."),
+                    + $"with a new key."),
         Import import => Importing.Decide(this, import, meta),
         _ when DateFault(command) is { } fault => fault,
         EndDay when Status is null => AlreadyDone<ILoanEvent>(),

@@ -22,7 +22,7 @@ internal static class PayingOut
             return known.Amount == register.Amount && known.On == register.On
                 ? AlreadyDone<ILoanEvent>()
                 : Refuse(Codes.Conflict, $"Payment {register.PaymentKey} was registered with another amount or day. "
-                    + "Use a new payment.");
+                    + $"Use a new payment.");
         if (Fault(loan, register.PaymentKey, register.Amount, register.On) is { } fault) return fault;
         // The money has moved and nobody can sign first, so the lender bears what the other day would add.
         var limit = SignedTable.InterestIfExceeded(loan, register.On);

@@ -54,7 +54,7 @@ internal static class Proposing
         if (loan.Proposal is not { } proposal) return NothingProposed;
         if (confirm.Proposal is { } read && read != proposal.Number)
             return Refuse(Codes.Conflict, $"Proposal {read} is no longer open; the open one is {proposal.Number}. "
-                + "Read the loan again before you confirm.") with { Field = "proposal" };
+                + $"Read the loan again before you confirm.") with { Field = "proposal" };
         if (confirm.By == ActorId.System) return NoPerson;
         if (confirm.By == proposal.By)
             return Refuse(Codes.Forbidden, "You cannot confirm your own proposal. Another admin has to do it.");
@@ -105,7 +105,7 @@ internal static class Proposing
         if (loan.Status is not (LoanStatus.Disbursed or LoanStatus.Defaulted)) return loan.IllegalIn("be rescheduled");
         if (propose.Duration is < 1 or > LoanTerms.DurationMax)
             return Refuse(Codes.Validation, $"{propose.Duration} is not possible. Give 1 to {LoanTerms.DurationMax} "
-                + "instalments.") with { Field = "duration" };
+                + $"instalments.") with { Field = "duration" };
         if (propose.DueDates is { IsPossible: false })
             return Refuse(Codes.Validation, DueDates.Impossible) with { Field = "dueDates" };
         var problems = propose.Terms.Problems(loan.Account!.Currency, propose.Duration);

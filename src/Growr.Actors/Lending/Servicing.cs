@@ -50,12 +50,12 @@ internal static class Servicing
         if (Fault(request) is { } fault) return fault;
         if (loan.Services.Exists(one => one.Service.Key == request.ServiceKey))
             return Refuse(Codes.Duplicate, $"There is already a delivery with the key {request.ServiceKey}. Send a "
-                + "new key.");
+                + $"new key.");
         if (loan.Services.Count(one => one.IsOpen) >= ServicesMax)
             return Refuse(Codes.LimitExceeded, $"This loan has {ServicesMax} deliveries, and more are not possible.");
         if (loan.Services.Count(one => !one.IsProvided && IsRecent(one, meta)) >= UnconfirmedMax)
             return Refuse(Codes.RateLimited, $"{UnconfirmedMax} deliveries of this loan were not confirmed within the "
-                + "last day. Try again tomorrow.") with { Retryable = true };
+                + $"last day. Try again tomorrow.") with { Retryable = true };
         return Accept<ILoanEvent>(new ServiceRequested(meta, loan.Key, request.ServiceKey, request.Service, request.Quantity, request.CodeHash,
             meta.At + CodeLifetime, request.EvidenceHash));
     }
@@ -64,14 +64,14 @@ internal static class Servicing
     {
         if (string.IsNullOrWhiteSpace(request.Service) || request.Service.Length > TextLengthMax || request.Service.Any(char.IsControl))
             return Invalid("service", $"Describe what was delivered in 1 to {TextLengthMax} characters on one line, "
-                + "such as \"Bag of maize seed\".");
+                + $"such as \"Bag of maize seed\".");
         if (request.Quantity is < 1 or > QuantityMax)
             return Invalid("quantity", $"{request.Quantity} is not possible. Give 1 to {QuantityMax}.");
         if (!Agreeing.IsHash(request.CodeHash))
             return Invalid("code", "The hash of the code must have 64 digits and letters from a to f.");
         return request.EvidenceHash is { } hash && !Agreeing.IsHash(hash)
             ? Invalid("evidenceHash", $"{TypedText.Quoted(hash)} is not the SHA-256 of a file. Give 64 digits and "
-                + "letters from a to f.") : null;
+                + $"letters from a to f.") : null;
     }
 
     private static Decision<ILoanEvent> Confirm(Loan loan, ServiceRequest request, ConfirmService confirm, EventMeta meta)
@@ -100,7 +100,7 @@ internal static class Servicing
 
     private static bool IsRecent(ServiceRequest request, EventMeta meta) => meta.At - request.Service.RequestedAt < UnconfirmedWindow;
 
-    private static Refusal Invalid(string field, string message) => new(Codes.Validation, message) { Field = field };
+    private static Refusal Invalid(string field, Phrase message) => new(Codes.Validation, message) { Field = field };
 
     private static Refusal TooLate => Refuse(Codes.OtpExpired, "This code has expired. Ask for a new one.");
     private static Refusal TooManyTries =>

@@ -57,7 +57,7 @@ public sealed record CashFloat(EntityId Id, ImmutableArray<CashDeposit> Deposits
             return known == deposit
                 ? AlreadyDone<ICashFloatEvent>()
                 : Refuse(Codes.Conflict, $"Deposit {deposit.Key} was entered with another amount, reference or day. "
-                    + "Enter a new one.");
+                    + $"Enter a new one.");
         if (FaultOf(deposit.Reference) is { } fault)
             return fault;
         if (!deposit.Amount.IsPositive)
@@ -87,7 +87,7 @@ public sealed record CashFloat(EntityId Id, ImmutableArray<CashDeposit> Deposits
                 + $"on the bank's receipt, such as DEP-2041, with at most {ReferenceLengthMax} characters.")
         : Deposits.Any(known => Reference.IsSame(known.Reference, reference))
             ? Refuse(Codes.Duplicate, $"The reference {TypedText.Quoted(reference)} belongs to an "
-                + "earlier deposit. Check the bank's receipt.")
+                + $"earlier deposit. Check the bank's receipt.")
         : Withdrawals.Any(known => Reference.IsSame(known.Reference, reference)) ? Proof.Used
         : null;
 }

@@ -115,7 +115,7 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
         return isByTwo || reverse.By == ActorId.System
             ? Accept<IPaymentEvent>(new ReversalBegun(meta, Key, reverse.ApprovedBy, reverse.Reason))
             : Refuse(Codes.Forbidden, $"Taking back {facts.Amount} needs two admins: one who asks for it, and another "
-                + "one who confirms it.");
+                + $"one who confirms it.");
     }
 
     private Decision<IPaymentEvent> Reallocate(ReallocatePayment reallocate, PaymentFacts facts, EventMeta meta)
@@ -196,7 +196,7 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
     internal Refusal IllegalIn(string done) => Stage == PaymentStage.Idle
         ? Refuse(Codes.IllegalState, $"A payment that is {Status.ToString().ToUpperInvariant()} cannot be {done}.")
         : Refuse(Codes.IllegalState, $"This payment is still being processed and cannot be {done} yet. Try again in a "
-            + "moment.") with { Retryable = true };
+            + $"moment.") with { Retryable = true };
 }
 
 /// <summary>The hash of a one-time code and its last moment.</summary>

@@ -25,7 +25,7 @@ internal static class PaymentAddition
         };
         if (payment.Facts is not null)
             return Refuse(Codes.Duplicate, $"There is already a payment with the key {payment.Id.Key}. Send a new "
-                + "key.");
+                + $"key.");
         if (command is AddReturn { Direction: PaymentDirection.Disbursement or PaymentDirection.Repayment })
             return Invalid("direction", "Money goes back to the borrower as CASHBACK, DEPOSIT_RETURN or REFUND. "
                 + "Choose one of them.");
@@ -55,7 +55,7 @@ internal static class PaymentAddition
             return Invalid("code", "Cash needs the borrower's code. Ask for one with requestPaymentCode.");
         if (facts.Rail != PaymentRail.Cash && codeHash is not null)
             return Invalid("rail", $"Only cash is confirmed by a code. Enter a payment by {facts.Rail} with its "
-                + "reference (addRepayment).");
+                + $"reference (addRepayment).");
         if (codeHash is not null && codeHash.Length != OneTimeCodes.HashLength)
             return Invalid("code", $"The hash of the code must have {OneTimeCodes.HashLength} characters.");
         if (facts.Target?.Length > PayoutTo.TargetLengthMax)
@@ -65,5 +65,5 @@ internal static class PaymentAddition
         return isFinal || facts.Proof is not null ? ProofIds.FaultOf(facts.Proof) : null;
     }
 
-    private static Refusal Invalid(string field, string message) => new(Codes.Validation, message) { Field = field };
+    private static Refusal Invalid(string field, Phrase message) => new(Codes.Validation, message) { Field = field };
 }

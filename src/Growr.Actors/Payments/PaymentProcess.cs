@@ -105,5 +105,5 @@ internal static class PaymentProcess
     private static Refusal NoLoan(PaymentFacts facts) =>
         Refuse(Codes.NotFound, $"There is no loan {facts.LoanKey} in project {facts.ProjectKey}.");
 
-    private static Refusal Invalid(string message) => new(Codes.Validation, message) { Field = "amount" };
+    private static Refusal Invalid(Phrase message) => new(Codes.Validation, message) { Field = "amount" };
 }

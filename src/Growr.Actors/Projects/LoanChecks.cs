@@ -20,7 +20,7 @@ internal static class LoanChecks
                     $"Loans in {offer.Amount.Currency} can be imported until the project is closed.");
         if (project.Status != ProjectStatus.Activated || project.Closing is not null || loan.On < offer.StartDate
             || loan.On > offer.EndDate)
-            return new Refusal(Codes.ProjectClosedForLoans, "This project gives loans "
+            return new Refusal(Codes.ProjectClosedForLoans, $"This project gives loans "
                 + $"from {offer.StartDate:yyyy-MM-dd} to {offer.EndDate:yyyy-MM-dd}, and only while it is ACTIVATED.");
         if (loan.Amount.Currency != offer.Amount.Currency || !loan.Amount.IsPositive
             || loan.Amount.MinorUnits % offer.LoanTerms.CurrencyMultiple != 0)

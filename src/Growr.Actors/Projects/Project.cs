@@ -128,7 +128,7 @@ public sealed record Project(EntityId Id) : IAggregate<Project, IProjectCommand,
         if (ProjectValidation.Faults(add.Source, offer) is { IsEmpty: false } faults) return Invalid(faults);
         if (Sources.All.Count >= ProjectValidation.FundingSourcesMax)
             return Refuse(Codes.LimitExceeded, $"This project has {ProjectValidation.FundingSourcesMax} funding "
-                + "sources, and more are not possible.");
+                + $"sources, and more are not possible.");
         if (Sources.Clashes(add.Source))
             return Refuse(Codes.Duplicate, "This project already has a funding source with this ID or address. Choose "
                 + "another ID, or another address.");

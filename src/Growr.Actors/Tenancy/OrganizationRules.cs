@@ -40,20 +40,20 @@ public static class OrganizationRules
     private static Refusal? RefusalOf(Organization before, OrganizationChange change, DateTimeOffset now) => (change, before.Status) switch
     {
         (OrganizationChange.Update update, _) when update.ExpectedVersion != before.Version =>
-            new Refusal(Codes.Conflict, "The organization was changed since you read it: it has "
+            new Refusal(Codes.Conflict, $"The organization was changed since you read it: it has "
                 + $"version {before.Version} now, not {update.ExpectedVersion}. Read it again, then repeat your "
-                + "change.") { Field = "expectedVersion" },
+                + $"change.") { Field = "expectedVersion" },
         (OrganizationChange.AllowSupport { Until: { } until }, _) when until <= now || until > now + OrganizationChange.AllowSupport.LengthMax =>
-            new Refusal(Codes.Validation, "Support can be allowed for at "
+            new Refusal(Codes.Validation, $"Support can be allowed for at "
                 + $"most {OrganizationChange.AllowSupport.LengthMax.TotalDays:0} days. Give a time from now "
                 + $"until {now + OrganizationChange.AllowSupport.LengthMax:yyyy-MM-dd HH:mm} UTC.") { Field = "until" },
         (OrganizationChange.SaveStatementLayout save, _) when save.Layout.Problem() is { } problem =>
             new Refusal(Codes.Validation, problem) { Field = "layout" },
         (OrganizationChange.SaveStatementLayout save, _) when Others(before, save.Layout.Name).Length == StatementLayout.CountMax =>
             new Refusal(Codes.LimitExceeded, $"{StatementLayout.CountMax} layouts are saved, and more are not "
-                + "possible. Remove one that is no longer used."),
+                + $"possible. Remove one that is no longer used."),
         (OrganizationChange.RemoveStatementLayout remove, _) when Layouts(before).All(one => one.Name != remove.Name) =>
-            new Refusal(Codes.NotFound, "There is no layout with the "
+            new Refusal(Codes.NotFound, $"There is no layout with the "
                 + $"name {Common.TypedText.Quoted(remove.Name)}.") { Field = "name" },
         (OrganizationChange.SetQuota set, _) => set.Quota.Fault(),
         (OrganizationChange.Suspend, OrganizationStatus.Suspended) =>

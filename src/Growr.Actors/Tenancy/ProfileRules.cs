@@ -18,7 +18,7 @@ public static class ProfileRules
             ? null
             : new Refusal(Codes.Validation, $"The form needs a consentVersion and at most {FieldsMax} fields with "
                 + $"different names. A name has 1 to {Ids.LengthMax} letters, digits, '-' or '_', such as "
-                + "household-size.") { Field = "changes.profileForm" };
+                + $"household-size.") { Field = "changes.profileForm" };
     }
 
     /// <param name="form">What the organization asks; null for nothing.</param>
@@ -33,7 +33,7 @@ public static class ProfileRules
         if (given.Count == 0) return null;
         if (form is not null && agreedTo != form.ConsentVersion)
             return new Refusal(Codes.ConsentRequired, $"The borrower must first agree to text {form.ConsentVersion} "
-                + "about the use of these answers. Send it as consentVersion.") { Field = "changes.consentVersion" };
+                + $"about the use of these answers. Send it as consentVersion.") { Field = "changes.consentVersion" };
         var wrong = given.Where(answer => !IsAnswer(form?.Fields.FirstOrDefault(field => field.Name == answer.Field), answer.Value!, year)).Select(answer => answer.Field).ToImmutableArray();
         return wrong.IsEmpty
             ? null

@@ -25,7 +25,7 @@ public sealed record SecretLock(int Tries, int Locks, DateTimeOffset? Until)
 
     /// <summary>What is said while the door is shut; null when a try may be made.</summary>
     public Refusal? RefusalAt(LockPolicy policy, DateTimeOffset now) => IsShut(now)
-        ? new Refusal(policy.LockedCode, "There were too many wrong tries. Try again "
+        ? new Refusal(policy.LockedCode, $"There were too many wrong tries. Try again "
             + $"in {Minutes(Until!.Value - now)}.") { Retryable = true }
         : null;
 
@@ -37,8 +37,8 @@ public sealed record SecretLock(int Tries, int Locks, DateTimeOffset? Until)
     private TimeSpan WaitOf(LockPolicy policy) =>
         TimeSpan.FromTicks(Math.Min(policy.WaitMax.Ticks, policy.FirstWait.Ticks << Math.Min(Locks, DoublingsMax)));
 
-    private static string Minutes(TimeSpan wait) =>
-        (int)Math.Ceiling(wait.TotalMinutes) is var minutes and not 1 ? $"{minutes} minutes" : "1 minute";
+    private static Phrase Minutes(TimeSpan wait) =>
+        (int)Math.Ceiling(wait.TotalMinutes) is var minutes and not 1 ? (Phrase)$"{minutes} minutes" : "1 minute";
 
     // 15 minutes doubled 16 times are years, and still far from overflow.
     private const int DoublingsMax = 16;

@@ -42,7 +42,7 @@ public static class SecretRules
         _ => null,
     };
 
-    private static Refusal Invalid(string message) => new(Codes.Validation, message) { Field = "password" };
+    private static Refusal Invalid(Phrase message) => new(Codes.Validation, message) { Field = "password" };
 
     /// <summary>1234, 7890, 4321: each digit one more, or one less, than the one before.</summary>
     private static bool IsRun(string pin) => IsRun(pin, 1) || IsRun(pin, 9);

@@ -94,9 +94,9 @@ internal static class Input
             throw Invalid(name, $"Give either `{FieldOf(name)}` or `{FieldOf(otherName)}`.");
     }
 
-    private static RefusedError Invalid(string name, string message) => RefusedError.Invalid(FieldOf(name), message);
+    private static RefusedError Invalid(string name, Phrase message) => RefusedError.Invalid(FieldOf(name), message);
 
-    private static RefusedError Mistyped(string name, string code, string message) =>
+    private static RefusedError Mistyped(string name, string code, Phrase message) =>
         new(code, $"{message} This did not count as a try.", FieldOf(name));
 
     private static string FieldOf(string name) => char.ToLowerInvariant(name[0]) + name[1..].TrimEnd('!');

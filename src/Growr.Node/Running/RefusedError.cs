@@ -8,18 +8,21 @@ internal sealed class RefusedError(Refusal refusal) : Exception(refusal.Message)
     public RefusedError(string code, string message, string? field = null)
         : this(new Refusal(code, message) { Field = field }) { }
 
+    public RefusedError(string code, Phrase message, string? field = null)
+        : this(new Refusal(code, message) { Field = field }) { }
+
     public Refusal Refusal { get; } = refusal;
 
     /// <summary>Of an application that was declined.</summary>
     public IReadOnlyList<ExplainedCheck> Checks { get; init; } = [];
 
     /// <summary>Said alike of what is not there and of what is somebody else's.</summary>
-    public static RefusedError NotFound(string message) => new(Codes.NotFound, message);
+    public static RefusedError NotFound(Phrase message) => new(Codes.NotFound, message);
 
     public static RefusedError CommandReused =>
         new(Codes.Conflict, "This commandId was already used for another request. Send a new one.");
 
-    public static RefusedError Invalid(string field, string message) =>
+    public static RefusedError Invalid(string field, Phrase message) =>
         new(new Refusal(Codes.Validation, message) { Field = field, Reasons = [$"{field}: {message}"] });
 }
 

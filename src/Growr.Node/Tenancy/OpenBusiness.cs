@@ -44,7 +44,8 @@ internal sealed class OpenBusiness(TenantId tenant, JournalReader journal)
         return open.Length == 0
             ? null
             : new Refusal(Codes.IllegalState,
-                $"The organization cannot be deleted yet ({open}). Resume it, so that its admins can settle them.");
+                $"The organization cannot be deleted yet ({(Phrase)open}). Resume it, so that its admins can "
+                + $"settle them.");
     }
 
     private static object ViewOf(EntityId id, object state) =>

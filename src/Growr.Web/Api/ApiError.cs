@@ -20,7 +20,7 @@ namespace Growr.Web.Api;
 internal sealed class ApiError : ExecutionError
 {
     private ApiError(ExecutionError cause, Refusal refusal, string traceId, Translation language)
-        : base(language.Say(refusal.Message))
+        : base(language.Say(refusal.ToPhrase()))
     {
         Checks = [.. (cause.InnerException as RefusedError)?.Checks.Select(check => check.In(language)) ?? []];
         (Path, Refusal, TraceId) = (cause.Path, language.Say(refusal), traceId);

@@ -49,7 +49,7 @@ internal sealed class DocumentSize
             : selections > SelectionsMax ? TooLarge($"at most {SelectionsMax} fields and fragments, each use counted") : null;
     }
 
-    public static Refusal TooLarge(string limit) => new(Codes.Validation, $"The document is too large: {limit}.");
+    public static Refusal TooLarge(Phrase limit) => new(Codes.Validation, $"The document is too large: {limit}.");
 
     private long Count(GraphQLSelectionSet? selections)
     {

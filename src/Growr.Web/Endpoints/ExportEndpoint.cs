@@ -123,7 +123,7 @@ internal sealed class ExportEndpoint(CallerReader callers, Gate gate) : IEndpoin
             ? day
         : throw Invalid($"{name}: \"{given}\" is not a calendar date, such as 2026-01-15.");
 
-    private static HttpProblem Invalid(string message) =>
+    private static HttpProblem Invalid(Phrase message) =>
         new(StatusCodes.Status400BadRequest, Codes.Validation, message);
 
     // Each reads whole books.

@@ -10,6 +10,11 @@ namespace Growr.Web.Http;
 /// <summary>An error of a request as such, before any field was asked for: application/problem+json.</summary>
 internal sealed class HttpProblem(int status, string code, string message) : Exception(message), INotBegun
 {
+    private readonly Phrase? _phrase;
+
+    public HttpProblem(int status, string code, Phrase message) : this(status, code, message.ToString()) =>
+        _phrase = message;
+
     public int Status => status;
 
     public string Code => code;
@@ -30,14 +35,14 @@ internal sealed class HttpProblem(int status, string code, string message) : Exc
         Codes.LimitExceeded when refusal.Retryable => StatusCodes.Status429TooManyRequests,
         Codes.Timeout => StatusCodes.Status503ServiceUnavailable,
         _ => StatusCodes.Status400BadRequest,
-    }, refusal.Code, refusal.Message) { Field = refusal.Field };
+    }, refusal.Code, refusal.ToPhrase()) { Field = refusal.Field };
 
     public async Task WriteAsync(HttpContext http)
     {
         if (http.Response.HasStarted) return;
         http.Response.StatusCode = status;
         http.Response.ContentType = "application/problem+json";
-        var said = RequestLanguage.Of(http).Say(Message);
+        var said = RequestLanguage.Of(http).Say(_phrase ?? Message);
         await JsonSerializer.SerializeAsync(http.Response.Body, new
         {
             type = "about:blank", title = ReasonPhrases.GetReasonPhrase(status), status, detail = said, code,

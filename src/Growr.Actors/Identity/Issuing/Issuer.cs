@@ -53,7 +53,7 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
             : Refuse(Codes.NotFound, "There is no open request for a credential with this ID."),
         IssuerCommands.RotateKey when KeysRetiredAt.Length + 1 >= IdentityLimits.IssuerKeysMax =>
             Refuse(Codes.LimitExceeded, $"This issuer has used {IdentityLimits.IssuerKeysMax} keys, and its DID "
-                + "document cannot hold more."),
+                + $"document cannot hold more."),
         IssuerCommands.RotateKey => Accept<IIssuerEvent>(new IssuerEvents.KeyRotated(meta)),
         _ => throw new UnreachableException(command.GetType().Name),
     };
@@ -117,7 +117,7 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
         if (reserve.InPlaceOf is null && reserve.By != ActorId.System && !OfferOf(reserve.Category).IsOpen) return Refuse(Codes.Forbidden, NotOffered, "category");
         if (reserve.ValidityMonths is < 1 or > IdentityLimits.ValidityMonthsMax)
             return Refuse(Codes.Validation, $"A credential can be valid for 1 to {IdentityLimits.ValidityMonthsMax} "
-                + "months, such as 12.",
+                + $"months, such as 12.",
                 "validityMonths");
         if (!Ids.IsValid(reserve.CredentialId) || reserve.IndexFrom is < 0 or >= IdentityLimits.StatusEntries)
             return Refuse(Codes.Validation, "This is not the ID of a credential, or not a place in the status list.",
@@ -149,7 +149,7 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
         : Wishes.Exists(one => one.Borrower == ask.By && one.Category == ask.Category) ? AlreadyDone<IIssuerEvent>()
         : Wishes.Count >= IdentityLimits.WishesMax ? Refuse(Codes.LimitExceeded,
             $"{IdentityLimits.WishesMax} people already wait for credentials of this issuer. Try again when some have "
-                + "got theirs.")
+                + $"got theirs.")
         : Accept<IIssuerEvent>(new IssuerEvents.CredentialAskedFor(meta, ask.WishId, ask.By, ask.Category));
 
     private Decision<IIssuerEvent> Set(IssuerCommands.SetCredentialState set, IssuedCredential known, EventMeta meta)

@@ -116,12 +116,12 @@ public sealed record CreditRecord(EntityId Id) : IAggregate<CreditRecord, ICredi
     private Decision<ICreditRecordEvent> Grant(CreditRecordCommands.GrantConsent grant, EventMeta meta)
     {
         if (grant.Audience.Length is 0 or > IdentityLimits.DidCharsMax)
-            return Refuse(Codes.Validation, "Name who may use the record, by a DID of at "
+            return Refuse(Codes.Validation, $"Name who may use the record, by a DID of at "
                 + $"most {IdentityLimits.DidCharsMax} characters such as did:web:bank.example.",
                 "audience");
         if (grant.Purpose.Length is 0 or > PurposeCharsMax)
             return Refuse(Codes.Validation, $"Give the purpose in 1 to {PurposeCharsMax} characters, such as \"Loan "
-                + "application\".",
+                + $"application\".",
                 "purpose");
         if (grant.Types.IsEmpty || grant.Types.Any(type => CredentialCategory.Named(type) is null))
             return Refuse(Codes.Validation, "Name the categories of credentials that may be shown, such as kyc.",
@@ -130,7 +130,7 @@ public sealed record CreditRecord(EntityId Id) : IAggregate<CreditRecord, ICredi
             return Refuse(Codes.Validation, "A consent must end in the future and within a year.", "until");
         if (Kept!.Consents.Count(one => one.IsInForce(meta.At)) >= IdentityLimits.ConsentsMax)
             return Refuse(Codes.LimitExceeded, $"{IdentityLimits.ConsentsMax} consents are in force, and more are not "
-                + "possible. Take one back first (revokeConsent).");
+                + $"possible. Take one back first (revokeConsent).");
         return Accept<ICreditRecordEvent>(new CreditRecordEvents.ConsentGranted(meta, grant.ConsentId, grant.Audience, grant.Purpose, grant.Types, grant.Until, grant.IsOnce));
     }
 

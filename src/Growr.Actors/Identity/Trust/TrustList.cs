@@ -45,7 +45,7 @@ public sealed record TrustList(EntityId Id) : IAggregate<TrustList, ITrustComman
     {
         if (!set.Did.StartsWith("did:", StringComparison.Ordinal) || set.Did.Length > IdentityLimits.DidCharsMax || set.Did.Contains('#'))
             return Refuse(Codes.Validation, $"{TypedText.Quoted(set.Did)} is not a DID. Use one such as "
-                + "did:web:bank.example or did:key:z6Mk….",
+                + $"did:web:bank.example or did:key:z6Mk….",
                 "did");
         if (set.Categories.FirstOrDefault(category => CredentialCategory.Named(category) is null) is { } unknown)
             return Refuse(Codes.Validation, CredentialCategory.Unknown(unknown), "categories");
@@ -55,13 +55,13 @@ public sealed record TrustList(EntityId Id) : IAggregate<TrustList, ITrustComman
                 "level");
         if (set.Until is { } end && end <= meta.At)
             return Refuse(Codes.Validation, $"{end:yyyy-MM-dd HH:mm} UTC has passed. Give a time in the future, or "
-                + "none.",
+                + $"none.",
                 "until");
         if (set.Categories.IsEmpty && Issuers.All(one => one.Did != set.Did)) return AlreadyDone<ITrustEvent>();
         var next = new TrustEvents.TrustedIssuerSet(meta, set.Did, [.. set.Categories.Distinct()], set.Level, set.Since, set.Until, set.Projects) { LeavesOthers = true };
         return Apply(next).Issuers.Length > IdentityLimits.TrustedIssuersMax
             ? Refuse(Codes.LimitExceeded, $"{IdentityLimits.TrustedIssuersMax} issuers are trusted, and more are not "
-                + "possible. Remove one first.") : Accept<ITrustEvent>(next);
+                + $"possible. Remove one first.") : Accept<ITrustEvent>(next);
     }
 
     /// <summary>What stands of an entry when something else is said for some projects, or for all when none is named. One for all projects goes whole: it may say more than is wanted now.</summary>

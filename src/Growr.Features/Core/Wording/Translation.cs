@@ -3,8 +3,8 @@ using Growr.Actors.Common;
 namespace Growr.Features.Core.Wording;
 
 /// <summary>
-/// Says the node's messages in a language. Rules write English, and events keep it; so a message is recognized by its
-/// English template when it leaves. What no template fits stays as it is.
+/// Says the node's messages in a language. A <see cref="Phrase"/> brings its template and values. A finished string,
+/// such as a stored refusal, is matched against the English templates. What no template fits stays as it is.
 /// </summary>
 internal sealed class Translation
 {
@@ -34,10 +34,27 @@ internal sealed class Translation
 
     public string Say(string message) => this == English ? message : Say(message, DepthMax);
 
+    public string Say(Phrase message) => this == English ? message.ToString() : Say(message, DepthMax);
+
     /// <summary>Codes and names of fields stay, also in front of reasons.</summary>
-    public Refusal Say(Refusal refusal) => this == English
-        ? refusal
-        : refusal with { Message = Say(refusal.Message), Reasons = [.. refusal.Reasons.Select(Say)] };
+    public Refusal Say(Refusal refusal)
+    {
+        if (this == English)
+            return refusal;
+        var (said, field) = (Say(refusal.ToPhrase()), $"{refusal.Field}: ");
+        var reasons = refusal.Reasons.Select(one => one == field + refusal.Message ? field + said : Say(one));
+        return refusal with { Message = said, Reasons = [.. reasons] };
+    }
+
+    private string Say(Phrase message, int depth) =>
+        message.Template is { } english && _language.Find(english) is not null
+            ? _language.Find(message.ToString()) ?? _language.Translate(english, hole => message.Values[hole] switch
+            {
+                Phrase words => Say(words, DepthMax - 1),
+                var typed when new Template(english).IsQuoted(hole) => (string)typed,
+                var value => _language.Find((string)value) ?? (string)value,
+            })
+            : Say(message.ToString(), depth);
 
     private string Say(string text, int depth)
     {
@@ -57,13 +74,12 @@ internal sealed class Translation
     {
         foreach (var english in _templates.Value)
             if (isTried(english) && english.Match(text) is { } values)
-                return Fill(english, values, depth);
+                return _language.Translate(english.English, hole =>
+                    english.IsQuoted(hole) || values[hole].StartsWith('"')
+                        ? values[hole]
+                        : Say(values[hole], depth - 1));
         return null;
     }
-
-    private string Fill(Template english, IReadOnlyList<string> values, int depth) =>
-        _language.Translate(english.English, hole =>
-            english.IsQuoted(hole) || values[hole].StartsWith('"') ? values[hole] : Say(values[hole], depth - 1));
 
     private string? BehindName(string text, int depth) =>
         text.Split(": ", 2) is [var name, var rest] && !name.AsSpan().ContainsAny(' ', '"')
