@@ -4,9 +4,9 @@ using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
-using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Registers;
+using Growr.Node.Running;
 
 namespace Growr.Features.Accounting;
 

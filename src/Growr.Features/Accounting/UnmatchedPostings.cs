@@ -1,21 +1,21 @@
 using Growr.Actors.Accounting;
 using Growr.Actors.Common;
 using Growr.Actors.Rails;
-using Growr.Features.Loans;
+using Growr.Features.Core.Store;
 using Growr.Features.Rails;
+using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Accounting;
 
 /// <summary>The postings of mobile money that waits for an admin. No book has it.</summary>
-internal sealed class UnmatchedPostings(GrowrNode node, AccountsStore store)
+internal sealed class UnmatchedPostings(GrowrNode node, AccountsStore store, RailReports reports)
 {
-    /// <param name="desk">Of the node.</param>
     /// <param name="tenant">Whose.</param>
     /// <param name="booked">The postings of the books.</param>
     public async Task<List<Posting>> ReadAsync(TenantId tenant, IEnumerable<Posting> booked)
     {
-        var (reports, postings) = (new RailReports(node, desk.Accounts), new List<Posting>());
+        var postings = new List<Posting>();
         var rows = await store.DoAsync(db => db.RailItems.AsNoTracking()
             .Where(row => row.TenantId == tenant.Value && row.IsListed && row.Kind == EntityKinds.Arrivals)
             .ToListAsync());

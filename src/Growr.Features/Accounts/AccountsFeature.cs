@@ -1,5 +1,8 @@
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
 using Growr.Node.Hosting;
+using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Accounts;
@@ -9,7 +12,7 @@ internal sealed class AccountsFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Service<SecretHasher>().Service<AttemptLimits>().Service<DoneCommands>()
-        .Service<UserAccounts>(on => [CodesOf(on, Invitation), on.IsSuspended])
+        .Service<UserAccounts>(on => [CodesOf(on, Invitation), (TenantId id) => on.IsSuspended(id)])
         .Service<Members>().Service<AdminAccounts>().Service<MemberChanges>().Service<Profiles>()
         .Service<Invitations>(on => [CodesOf(on, Invitation)])
         .Service<MemberImports>(on => [CodesOf(on, Invitation)])
@@ -20,7 +23,7 @@ internal sealed class AccountsFeature : IFeature
         .Service<Operators>().Made(RecoveryOf)
         .Made(services => SetupCodeOf(services.Get<GrowrNode>()))
         .Service<SecondFactors>().Service<DialIns>()
-        .Service<Logins>(on => [on.Gossip is { } gossip ? gossip.IsSuspendedNow : (Func<TenantId, bool>)on.IsSuspended])
+        .Service<Logins>(on => [(TenantId id) => on.Gossip?.IsSuspendedNow(id) ?? on.IsSuspended(id)])
         .Service<Retention>(on => [() => on.Gossip?.IsOldest != false]).Hosted<Retention>()
         .BeforeServing(services =>
             services.Get<GrowrNode>().Release.AllowsFirst ? services.Get<Subjects>().ClearAsync() : Task.CompletedTask)

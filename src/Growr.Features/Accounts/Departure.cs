@@ -1,5 +1,7 @@
 using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
+using Growr.Features.Integrations;
+using Growr.Features.Rails;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Accounts;

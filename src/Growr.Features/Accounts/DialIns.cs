@@ -17,7 +17,7 @@ internal sealed class DialIns(
 {
     private readonly RecentPins _pins = new(hasher, clock);
     private readonly Func<AccountsDb, string, Task<Dialler?>> _byHash = EF.CompileAsyncQuery(
-        (AccountsDb db, string hash) => db.Users.Where(row => row.ContactHash == hash)
+        (AccountsDb db, string hash) => db.Set<UserRow>().Where(row => row.ContactHash == hash)
             .Select(row => new Dialler(row.Id, row.TenantId, row.Status, row.SecretHash)).SingleOrDefault());
 
     /// <summary>Whose a number is; null for nobody's. It is asked with every request.</summary>

@@ -1,4 +1,5 @@
 using Growr.Features.Core;
+using Growr.Features.Credentials;
 
 namespace Growr.Features.Accounts;
 

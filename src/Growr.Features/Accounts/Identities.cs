@@ -11,7 +11,7 @@ namespace Growr.Features.Accounts;
 /// </summary>
 internal sealed class Identities(AccountsStore store, AccountKeys keys)
 {
-    private readonly Func<AccountsDb, string, IAsyncEnumerable<string>> _ofUser = EF.CompileAsyncQuery((AccountsDb db, string user) => db.Identities.Where(row => row.UserId == user).Select(row => row.Hash));
+    private readonly Func<AccountsDb, string, IAsyncEnumerable<string>> _ofUser = EF.CompileAsyncQuery((AccountsDb db, string user) => db.Set<IdentityRow>().Where(row => row.UserId == user).Select(row => row.Hash));
 
     /// <summary>The hash of an identity, another one in each organization.</summary>
     public string HashOf(TenantId tenant, string identity) => keys.Lookup("identity", $"{tenant}\0{identity}");

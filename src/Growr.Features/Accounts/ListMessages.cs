@@ -2,6 +2,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core;
+using Growr.Features.Core.Store;
 using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
@@ -25,7 +26,8 @@ internal sealed record ListMessages(ActorId UserId) : ListQuery<Page<SentMessage
             db.SentMessages.AsNoTracking().Where(row => row.UserId == UserId.Value).ToListAsync());
         return this.PageOf(
             rows, "message/",
-            row => $"{long.MaxValue - row.At.UtcTicks:D20}/{call.Get<AccountKeys>().Lookup("sent message", row.Id)[..16]}",
+            row => $"{long.MaxValue - row.At.UtcTicks:D20}/"
+                + call.Get<AccountKeys>().Lookup("sent message", row.Id)[..16],
             row => new SentMessage(row.Kind, row.At, row.IsTaken, row.Parts ?? 1));
     }
 }

@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Features.Accounts.Social;
 using Growr.Features.Core;
 
 namespace Growr.Features.Accounts;

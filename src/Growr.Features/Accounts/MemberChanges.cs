@@ -12,7 +12,8 @@ internal sealed class MemberChanges(AccountsStore store, UserAccounts users)
 {
     // Grouped by what the index is sorted by; SQLite would sort all rows for any other group.
     private readonly Func<AccountsDb, string, Task<MemberStamp?>> _stamp = EF.CompileAsyncQuery(
-        (AccountsDb db, string tenant) => db.Users.Where(row => row.TenantId == tenant).GroupBy(row => row.TenantId)
+        (AccountsDb db, string tenant) =>
+            db.Set<UserRow>().Where(row => row.TenantId == tenant).GroupBy(row => row.TenantId)
             .Select(all => new MemberStamp(all.Count(), all.Sum(row => row.Version))).SingleOrDefault());
 
     /// <summary>How many people there are, and the sum of their versions: another pair after any change.</summary>

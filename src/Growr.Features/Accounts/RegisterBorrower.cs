@@ -1,5 +1,6 @@
 using Growr.Actors.Tenancy;
 using Growr.Features.Core;
+using Growr.Features.Credentials;
 using Growr.Node.Running;
 
 namespace Growr.Features.Accounts;

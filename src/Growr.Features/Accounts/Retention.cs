@@ -1,7 +1,9 @@
+using Akka.Actor;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core.Store;
+using Growr.Features.Core.Work;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Accounts;

@@ -16,7 +16,8 @@ internal static class SigningIn
     public static async Task<SignedInView> RegisterAsync(
         this Call call, UserType type, Contact contact, string code, string secret, InvestorProfile? profile = null) =>
         await call.EnterAsync(
-            (await call.Get<UserAccounts>().RegisterAsync(contact, [type], code, secret, call.Attempt, profile)).OrThrow());
+            (await call.Get<UserAccounts>().RegisterAsync(contact, [type], code, secret, call.Attempt, profile))
+                .OrThrow());
 
     /// <summary>Begins a session for somebody who has just shown a code.</summary>
     public static async Task<SignedInView> EnterAsync(this Call call, User user) =>

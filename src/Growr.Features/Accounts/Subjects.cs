@@ -12,7 +12,7 @@ namespace Growr.Features.Accounts;
 internal sealed class Subjects(AccountsStore store, AccountKeys keys)
 {
     private readonly Func<AccountsDb, string, Task<bool>> _isKnown =
-        EF.CompileAsyncQuery((AccountsDb db, string hash) => db.Subjects.Any(row => row.Hash == hash));
+        EF.CompileAsyncQuery((AccountsDb db, string hash) => db.Set<SubjectRow>().Any(row => row.Hash == hash));
 
     /// <summary>Notes whose a name is, before anything is done under it.</summary>
     public Task NoteAsync(TenantId tenant, string subjectDid, ActorId person) => store.DoAsync(async db =>

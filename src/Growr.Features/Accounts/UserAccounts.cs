@@ -1,8 +1,12 @@
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Accounts.Social;
 using Growr.Features.Core;
 using Growr.Features.Core.Store;
+using Growr.Features.Help;
+using Growr.Features.Texts;
 using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
@@ -15,7 +19,7 @@ namespace Growr.Features.Accounts;
 internal sealed class UserAccounts(AccountsStore store, AccountKeys keys, SecretHasher hasher, AttemptLimits doors, OneTimeCodes codes, DoneCommands commands, Func<TenantId, bool> isSuspended, TimeProvider clock)
 {
     // Asked at most calls. Compiled for the one kind of database that the store has.
-    private readonly Func<AccountsDb, string, Task<UserRow?>> _byId = EF.CompileAsyncQuery((AccountsDb db, string id) => db.Users.AsNoTracking().SingleOrDefault(row => row.Id == id));
+    private readonly Func<AccountsDb, string, Task<UserRow?>> _byId = EF.CompileAsyncQuery((AccountsDb db, string id) => db.Set<UserRow>().AsNoTracking().SingleOrDefault(row => row.Id == id));
 
     /// <summary>Where users stand who belong to no organization.</summary>
     public static readonly TenantId NodeTenant = MembershipRules.Node;

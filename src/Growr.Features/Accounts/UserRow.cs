@@ -1,5 +1,5 @@
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
+using Growr.Features.Core.Store;
 
 namespace Growr.Features.Accounts;
 

@@ -5,7 +5,7 @@ using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Identity.Custody;
-using Growr.Features.Accounts;
+using Growr.Features.Core.Store;
 using Growr.Hypercore.Crypto;
 using Growr.Node.Custody;
 
@@ -94,7 +94,8 @@ internal sealed class AccountKeys(KeyStore keys, KeyRing ring)
 
     private static byte[] Mac(byte[] key, string purpose, string text) => HMACSHA256.HashData(key, Encoding.UTF8.GetBytes($"{purpose}\0{text}"));
 
-    private static string Place(ISealedRow row, string field, string key) => Envelope.Place("account", row.TenantId, key, row.Id, field);
+    private static string Place(ISealedRow row, string field, string key) =>
+        Envelope.Place("account", row.TenantId, key, row.Id, field);
 
     private static byte[] Place(string place, string field) => Encoding.UTF8.GetBytes($"{place}/{field}");
 

@@ -1,8 +1,6 @@
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Features.Accounts;
-using Growr.Features.Tenancy;
 using Growr.Node.Running;
 
 namespace Growr.Features.Core;

@@ -3,8 +3,6 @@ using System.Text;
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Features.Accounts;
-using Growr.Features.Loans;
 using Growr.Node.Running;
 
 namespace Growr.Features.Core;

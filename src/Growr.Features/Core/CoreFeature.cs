@@ -1,6 +1,6 @@
-using Growr.Node.Hosting;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
+using Growr.Node.Hosting;
 
 namespace Growr.Features.Core;
 
@@ -9,12 +9,13 @@ internal sealed class CoreFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Service<Gate>()
-        .Made(_ => new SignInLimit(0))
+        .Made(services => new SignInLimit(services.Get<RequestRates>().OfAddress))
         .Made(_ => new FileTurns(readWithin: TimeSpan.FromSeconds(60)))
-        .Made(_ => new OwnAddress(() => null))
         .Service<ApiMetrics>()
         .Service<AccountKeys>(on => [on.Keys, on.PersonKeys.Ring])
         .Service<AuditLog>()
+        // An HTTP server adds its own in place of these two.
+        .Made(_ => new OwnAddress(() => null)).Made(_ => new RequestRates(0, 0))
         .Table<AuditRow>("audit", Entries, entry => entry.HasKey(row => new { row.TenantId, row.Seq }))
         .Table<FollowerRow>("followers", TableOwner.Organization, follower =>
         {

@@ -1,5 +1,4 @@
 using Growr.Features.Core.Store;
-using Growr.Node.Custody;
 using Growr.Node.Hosting;
 using Growr.Node.Running;
 using Microsoft.Extensions.DependencyInjection;
@@ -17,7 +16,8 @@ internal static class FeatureServices
     public static IServiceCollection AddFeatures(this IServiceCollection services, GrowrNode node, TextWriter log)
     {
         // As instances, which the container does not dispose.
-        services.AddSingleton(node).AddSingleton(node.Settings.Clock).AddSingleton(node.Actors).AddSingleton(log);
+        services.AddSingleton(node).AddSingleton(node.Features).AddSingleton(node.Settings.Clock)
+            .AddSingleton(node.Actors).AddSingleton(log);
         foreach (var part in node.Features.All<PartOfNode>())
             services.AddSingleton(part.Type, node.Parts.GetRequiredService(part.Type));
         var fence = node.PersonKeys.Ring is { IsShared: true } ring ? new SealingFence(ring) : null;

@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Features.Accounts;
 using Growr.Node.Running;
 
 namespace Growr.Features.Core;

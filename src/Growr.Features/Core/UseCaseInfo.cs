@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Growr.Node.Hosting;
 using Growr.Node.Running;
 
 namespace Growr.Features.Core;

@@ -26,7 +26,8 @@ internal sealed record CreatePresentationRequest(ProjectKey ProjectKey, ActorId?
             return Shown(made.Nonce, made.Audience, made.Criteria, made.ExpiresAt);
         var criteria = (await call.ProjectAsync(ProjectKey)).Offer.EligibilityCriteria;
         var opened = (PresentationReplies.Opened)(await call.Node.Presentations.Open(
-            PresentationGateway.IdOf(call.Tenant, id), call.Command, call.User, Presenting.NonceOf(call.Get<AccountKeys>(), id),
+            PresentationGateway.IdOf(call.Tenant, id), call.Command, call.User,
+                Presenting.NonceOf(call.Get<AccountKeys>(), id),
             ProjectKey, criteria, person)).OrThrow();
         return Shown(opened.Nonce, opened.Audience, criteria, opened.ExpiresAt);
 

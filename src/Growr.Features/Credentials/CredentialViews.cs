@@ -10,7 +10,6 @@ using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Identity.OpenId;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Identity.Status;
-using Growr.Features.Core;
 using Growr.Node.Running;
 
 namespace Growr.Features.Credentials;

@@ -12,6 +12,7 @@ using Growr.Actors.Identity.Status;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Loans;
 using Growr.Node.Running;
@@ -82,7 +83,7 @@ internal sealed class CreditHistories(
 
     private async Task UpdateAsync(EntityId record, ImmutableArray<string> told)
     {
-        var (node, tenant) = (node, record.Tenant);
+        var tenant = record.Tenant;
         using var names = await node.Wallets.NamesAsync(record);
         if (names is null || !node.Has(tenant)) return;
         var loans = (await Task.WhenAll((await lookup.LoanKeysAsync(tenant, names))

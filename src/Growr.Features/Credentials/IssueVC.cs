@@ -3,6 +3,7 @@ using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Identity.Schemas;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core;
 using Growr.Features.Texts;

@@ -1,5 +1,6 @@
 using Growr.Actors.Tenancy;
 using Growr.Features.Core;
+using Growr.Features.OpenId;
 
 namespace Growr.Features.Credentials;
 
@@ -10,5 +11,6 @@ namespace Growr.Features.Credentials;
 internal sealed record ReadVCRequest(string Request) : Query<ForeignRequestView>
 {
     protected override async Task<ForeignRequestView> RunAsync(Call call) =>
-        ForeignRequestView.Of(await call.ElsewhereAsync(() => call.Get<OpenIdDesks>().Abroad.ReadRequestAsync(Request)));
+        ForeignRequestView.Of(
+            await call.ElsewhereAsync(() => call.Get<OpenIdDesks>().Abroad.ReadRequestAsync(Request)));
 }

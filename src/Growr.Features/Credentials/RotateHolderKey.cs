@@ -5,6 +5,7 @@ using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Node.Running;
 

@@ -5,8 +5,9 @@ using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounting;
-using Growr.Features.Loans;
+using Growr.Features.Core;
 using Growr.Features.Registers;
+using Growr.Node.Running;
 
 namespace Growr.Features.Exports;
 
@@ -14,8 +15,6 @@ namespace Growr.Features.Exports;
 /// What an organization's accountant takes away, each as one table of a period: loans, payments, capital, and the
 /// double-entry journal with its balances.
 /// </summary>
-/// <param name="desk">Of lending.</param>
-/// <param name="organization">Whose.</param>
 internal sealed class ExportTables(
     GrowrNode node, Ledger ledger, OfficeRegisters registers, Organization organization)
 {

@@ -2,6 +2,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core;
+using Growr.Features.Loans;
 
 namespace Growr.Features.Funding;
 
@@ -16,7 +17,8 @@ internal sealed record ListUnmatched(ProjectKey? ProjectKey = null) : ListQuery<
             return this.EntriesOf(await call.AccountAsync(project), IsUnmatched);
         call.Needs(Scope.OwnOrganization);
         await call.Books.CaughtUpAsync();
-        var accounts = await Task.WhenAll(call.Get<LoanLookup>().ProjectKeys(call.Tenant).Select(call.FindAccountAsync));
+        var accounts = await Task.WhenAll(
+            call.Get<LoanLookup>().ProjectKeys(call.Tenant).Select(call.FindAccountAsync));
         return this.PageOf(
             accounts.OfType<FundingView>().SelectMany(FundingAccess.Entries).Where(IsUnmatched), "unmatched/",
             one => $"{one.RecordedAt.UtcTicks:D20}/{one.Row.Key}");

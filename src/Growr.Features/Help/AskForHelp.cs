@@ -1,6 +1,6 @@
 using Growr.Actors.Tenancy;
-using Growr.Features.Accounts;
 using Growr.Features.Core;
+using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Help;

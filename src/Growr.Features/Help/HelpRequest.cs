@@ -1,7 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Features.Accounts;
 using Growr.Features.Core;
+using Growr.Features.Core.Store;
 using Growr.Features.Registers;
 using Microsoft.EntityFrameworkCore;
 

@@ -15,7 +15,8 @@ internal sealed record GetBookProof(string Book, string Prefix, string? After = 
     : Query<BookProof?>
 {
     protected override Task<BookProof?> RunAsync(Call call) => Task.FromResult(
-        call.Get<PublishedProjects>().Books().Select(one => one.Book).FirstOrDefault(one => one.Key.ToId() == Book) is { } book
+        call.Get<PublishedProjects>().Books().Select(one => one.Book).FirstOrDefault(one =>
+            one.Key.ToId() == Book) is { } book
             ? BookProof.Of(book.Core, Prefix, After, (ulong)Math.Max(0, Since))
             : null);
 }

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
+using System.IO.Pipelines;
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Statements;
 using Growr.Features.Core.Wording;
-using Microsoft.AspNetCore.Http;
 
 namespace Growr.Features.Imports;
 
@@ -14,7 +14,7 @@ namespace Growr.Features.Imports;
 /// <param name="Columns">Headings of the file, with what they were taken for.</param>
 /// <param name="Counts">How many rows have each outcome.</param>
 /// <param name="Rows">In the order of the file.</param>
-internal sealed record ImportAnswer(
+public sealed record ImportAnswer(
     bool IsDone,
     ImmutableArray<ListHeading> Columns,
     IReadOnlyDictionary<string, int> Counts,
@@ -22,10 +22,9 @@ internal sealed record ImportAnswer(
 )
 {
     /// <summary>Sent as it is written: a long list is never in memory as text.</summary>
-    public async Task WriteAsync(HttpContext http, Translation language)
+    internal async Task WriteAsync(PipeWriter body, Translation language, CancellationToken stop)
     {
-        http.Response.ContentType = "application/json; charset=utf-8";
-        using var json = new Utf8JsonWriter(http.Response.BodyWriter);
+        using var json = new Utf8JsonWriter(body);
         json.WriteStartObject();
         json.WriteBoolean("isDone", IsDone);
         json.WritePropertyName("counts");
@@ -37,7 +36,7 @@ internal sealed record ImportAnswer(
         foreach (var row in Rows)
         {
             JsonSerializer.Serialize(json, In(language, row), row.GetType(), Options);
-            if (http.Response.BodyWriter.UnflushedBytes > BufferBytes)
+            if (body.UnflushedBytes > BufferBytes)
                 await SendAsync();
         }
         json.WriteEndArray();
@@ -46,8 +45,8 @@ internal sealed record ImportAnswer(
 
         async Task SendAsync()
         {
-            await json.FlushAsync(http.RequestAborted);
-            await http.Response.BodyWriter.FlushAsync(http.RequestAborted);
+            await json.FlushAsync(stop);
+            await body.FlushAsync(stop);
         }
     }
 

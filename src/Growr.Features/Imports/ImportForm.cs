@@ -1,7 +1,6 @@
 using Growr.Actors.Common;
 using Growr.Actors.Statements;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 using Growr.Features.Statements;
 using Growr.Node.Running;
 

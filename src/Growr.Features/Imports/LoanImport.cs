@@ -5,6 +5,7 @@ using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Credentials;
 using Growr.Features.Loans;
@@ -24,7 +25,7 @@ internal sealed class LoanImport(
     /// list cannot be read, or not before the caller says more.</exception>
     public async Task<ImportAnswer> RunAsync(Caller caller, SentFile file, ImportForm form)
     {
-        var (node, tenant) = (node, caller.Tenant);
+        var tenant = caller.Tenant;
         if (!node.Has(tenant))
             throw RefusedError.NotFound("No such organization.");
         var (project, today) = (await ProjectAsync(tenant, form), await node.TodayAsync(tenant));
@@ -232,7 +233,7 @@ internal sealed class LoanImport(
 
     private async Task<bool> TakeAsync(Run run, PersonEntry borrower, List<ReadRow> loans)
     {
-        var (node, tenant, by) = (node, run.Caller.Tenant, run.Caller.User);
+        var (tenant, by) = (run.Caller.Tenant, run.Caller.User);
         if (!await CanTakeAsync(tenant, borrower, loans))
             return false;
         var id = WalletGateway.IdOf(tenant, borrower.Id);

@@ -67,7 +67,7 @@ internal sealed class ApiKeys(AccountsStore store, AccountKeys keys, TimeProvide
         store.DoAsync(async db => (await wanted(db).AsNoTracking().Select(row => new
         {
             Row = row,
-            HasOwner = db.Users.Any(user => user.Id == row.OwnerId && user.TenantId == row.TenantId
+            HasOwner = db.Set<UserRow>().Any(user => user.Id == row.OwnerId && user.TenantId == row.TenantId
                 && user.Type == UserType.OriginatorAdmin && user.Status == UserStatus.Active),
         }).ToListAsync()).ConvertAll(found => ApiKey.Of(found.Row, found.HasOwner, clock.GetUtcNow())));
 

@@ -1,6 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
-using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
 using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
@@ -30,7 +31,7 @@ internal sealed class WebhookCourier(GrowrNode node, AccountsStore store, Accoun
             return Until(pausedUntil);
         var hasMore = await CollectAsync(webhook);
         var next = await store.DoAsync(db => db.WebhookMessages.AsNoTracking()
-            .Where(row => row.WebhookId == id && !db.WebhookMessages.Any(older =>
+            .Where(row => row.WebhookId == id && !db.Set<WebhookMessageRow>().Any(older =>
                 older.WebhookId == id && older.LoanKey == row.LoanKey && older.Offset < row.Offset))
             .OrderBy(row => row.DueAt).ThenBy(row => row.Offset).Take(AtOnceMax).ToListAsync(stop));
         var due = next.FindAll(message => message.DueAt <= Now);

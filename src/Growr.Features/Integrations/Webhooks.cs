@@ -1,5 +1,5 @@
 using Growr.Actors.Common;
-using Growr.Features.Accounts;
+using Growr.Features.Core;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
 using Growr.Node.Outbound;

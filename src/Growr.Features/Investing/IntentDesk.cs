@@ -3,9 +3,9 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Investing;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Funding;
-using Growr.Features.Loans;
 using Growr.Node.Running;
 
 namespace Growr.Features.Investing;
@@ -95,7 +95,8 @@ internal sealed class IntentDesk(GrowrNode node, AccountKeys keys, UserAccounts 
     }
 
     /// <summary>Seals what somebody wrote, for a place that <see cref="Between"/> names.</summary>
-    public string Sealed(EntityId between, string text, string field = Said) => keys.SealAlike(between.Key, field, text);
+    public string Sealed(EntityId between, string text, string field = Said) =>
+        keys.SealAlike(between.Key, field, text);
 
     /// <summary>The key the node keeps for an investor who signs with none of his own: one for each intent, so that contracts do not lead to each other.</summary>
     public ISigner KeptKeyOf(IntentId intent) => new Ed25519Signer(Node.Keys.Writer($"investor/{intent}").KeyPair);

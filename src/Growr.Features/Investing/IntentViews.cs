@@ -3,7 +3,6 @@ using Growr.Actors.Common;
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 using Growr.Features.Accounts.Delivery;
-using Growr.Features.Core;
 
 namespace Growr.Features.Investing;
 
@@ -55,7 +54,7 @@ internal sealed record CommitmentForm
 /// <param name="Messages">Messages between the investor and the organization, oldest first.</param>
 /// <param name="History">Every step, oldest first.</param>
 /// <param name="IsSandbox">Whether the organization is a sandbox, which moves no real money.</param>
-internal sealed record IntentView(IntentId Id, TenantId OrganizationId, string Organization, ProjectKey ProjectKey, ActorId InvestorId, string? Investor, IntentStatus Status, Money? AmountHint, Money? Amount,
+public sealed record IntentView(IntentId Id, TenantId OrganizationId, string Organization, ProjectKey ProjectKey, ActorId InvestorId, string? Investor, IntentStatus Status, Money? AmountHint, Money? Amount,
     string? SourceId, string? InvestorAddress, string? TaxData, CapitalDestination? PayTo, Money? Funded, Money? RepaidPrincipal, Money? RepaidYield, ImmutableArray<ContractVersion> Contracts,
     ImmutableArray<IntentMessage> Messages, ImmutableArray<IntentStep> History, bool IsSandbox);
 
@@ -64,7 +63,7 @@ internal sealed record IntentView(IntentId Id, TenantId OrganizationId, string O
 /// <param name="TokenName">The token; for a bank, the currency.</param>
 /// <param name="Bank">The bank account; null on other networks.</param>
 /// <param name="Address">The address; null for a bank.</param>
-internal sealed record CapitalDestination(FundingNetwork NetworkName, string TokenName, BankAccount? Bank, string? Address)
+public sealed record CapitalDestination(FundingNetwork NetworkName, string TokenName, BankAccount? Bank, string? Address)
 {
     public static CapitalDestination Of(FundingSource source) => new(source.NetworkName, source.TokenName, source.Bank, source.FundingAddress);
 }
@@ -76,7 +75,7 @@ internal sealed record CapitalDestination(FundingNetwork NetworkName, string Tok
 /// <param name="InvestorDid">The DID that the investor signs with.</param>
 /// <param name="InvestorSignedAt">When the investor signed; null before that.</param>
 /// <param name="OriginatorSignedAt">When the organization signed; null before that.</param>
-internal sealed record ContractVersion(string Hash, Money Amount, string SourceId, string InvestorDid, DateTimeOffset? InvestorSignedAt, DateTimeOffset? OriginatorSignedAt)
+public sealed record ContractVersion(string Hash, Money Amount, string SourceId, string InvestorDid, DateTimeOffset? InvestorSignedAt, DateTimeOffset? OriginatorSignedAt)
 {
     public static ContractVersion Of(IntentContract contract) => new(contract.Commitment.Hash, contract.Commitment.Amount, contract.Commitment.SourceId, contract.Commitment.InvestorDid,
         contract.Investor?.At, contract.Originator?.At);

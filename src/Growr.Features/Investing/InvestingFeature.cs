@@ -1,3 +1,4 @@
+using Growr.Features.Core;
 using Growr.Node.Hosting;
 
 namespace Growr.Features.Investing;

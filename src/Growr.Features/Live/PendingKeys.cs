@@ -1,7 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using Growr.Actors.Common;
-using Growr.Features.Core;
 using Growr.Node.Running;
 
 namespace Growr.Features.Live;

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
-using Growr.Features.Core;
 using Growr.Node.Running;
 
 namespace Growr.Features.Loans;

@@ -4,8 +4,10 @@ using Growr.Actors.Identity;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
+using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Credentials;
+using Growr.Node.Running;
 
 namespace Growr.Features.Loans;
 
@@ -16,7 +18,7 @@ namespace Growr.Features.Loans;
 /// nothing.
 /// </summary>
 internal sealed class Applications(
-    GrowrNode node, Identities identities, Subjects subjects, ApplicantLocks applicants, LoanLookup lookup)
+    GrowrNode node, Identities holders, Subjects subjects, ApplicantLocks applicants, LoanLookup lookup)
 {
     /// <param name="call">Of whom applies.</param>
     /// <param name="borrower">For whom.</param>
@@ -30,7 +32,7 @@ internal sealed class Applications(
         var (tenant, id) = (call.OwnTenant, call.IdOf(key));
         await borrower.NoteProjectAsync();
         // Hashes of who she is, as credentials say that the node keeps for her or that she shows.
-        var identities = await new IdentityNotes(node, identities)
+        var identities = await new IdentityNotes(node, holders)
             .NoteAsync(tenant, borrower.Id, project.Key, shown, await borrower.CredentialsAsync());
         var answer = await applicants.RunAsync([borrower.Id.Value, .. identities], async () =>
         {
@@ -77,7 +79,7 @@ internal sealed class Applications(
         var own = await LoansAsync(tenant, names);
         failures.AddRange(own.Faults(project.Offer.OpenLoansPerBorrowerMax)
             .Select(fault => new FailedCheck(Checks.OtherLoans, Codes.NotEligible, fault)));
-        foreach (var other in await identities.OthersAsync(borrower.Id, identities))
+        foreach (var other in await holders.OthersAsync(borrower.Id, identities))
         {
             using var others = await NamesAsync(tenant, other);
             if (others is null || !(await LoansAsync(tenant, others)).AreAny) continue;

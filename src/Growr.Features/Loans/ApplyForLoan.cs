@@ -4,6 +4,7 @@ using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Credentials;
 using Growr.Features.OpenId;

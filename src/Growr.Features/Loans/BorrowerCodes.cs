@@ -1,6 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core;
 using Growr.Node.Running;
@@ -20,11 +21,10 @@ internal static class BorrowerCodes
     /// myCodes.</exception>
     public static async Task GiveAsync(Call call, LoanView loan, WaitingCode code)
     {
-        var desk = call.Lending;
-        desk.WaitingCodes.Put(loan.UserDid, code, desk.Now);
-        if (!desk.Accounts.SendsSms || await desk.BorrowerOfAsync(call.Caller.Tenant, loan) is not { } borrower) return;
+        call.Get<PendingCodes>().Put(loan.UserDid, code, call.Now);
+        if (!call.Get<TextMessages>().SendsSms || await call.Get<LoanLookup>().BorrowerOfAsync(call.Caller.Tenant, loan) is not { } borrower) return;
         var organization = Sender.Of(call.Organization);
-        if (await desk.Accounts.TellAsync(borrower, LetterOf(borrower.Locale, organization, code), code.Key)
+        if (await call.Get<TextMessages>().TellAsync(borrower, LetterOf(borrower.Locale, organization, code), code.Key)
             is Answer<bool>.Refused)
             throw new RefusedError(new Refusal(Codes.RailUnavailable,
                 "The code could not be sent by text message. The borrower finds it under `myCodes`; send the same "

@@ -3,6 +3,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
 using Growr.Features.Core;
+using Growr.Node.Running;
 
 namespace Growr.Features.Loans;
 

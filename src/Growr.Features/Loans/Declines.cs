@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
-using Growr.Features.Core;
+using Growr.Features.Credentials;
 using Growr.Node.Running;
 
 namespace Growr.Features.Loans;

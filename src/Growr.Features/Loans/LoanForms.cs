@@ -4,7 +4,6 @@ using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Lending;
-using Growr.Features.Core;
 using Growr.Features.Registers;
 using Growr.Node.Documents;
 using Growr.Node.Running;
@@ -82,7 +81,7 @@ internal sealed record LoanWish
 /// <param name="Total">Everything that the borrower pays.</param>
 /// <param name="Cost">The cost figures that must be shown to the borrower.</param>
 /// <param name="Schedule">The instalments, if the loan were paid out today.</param>
-internal sealed record LoanQuote(ProjectKey ProjectKey, Money Amount, int Duration, Money Payout, Money DisbursementFee,
+public sealed record LoanQuote(ProjectKey ProjectKey, Money Amount, int Duration, Money Payout, Money DisbursementFee,
     Money Instalment, Money Interest, Money Total, CostDisclosure Cost, ImmutableArray<QuotedInstalment> Schedule)
 {
     /// <summary>
@@ -120,7 +119,7 @@ internal sealed record LoanQuote(ProjectKey ProjectKey, Money Amount, int Durati
 /// <param name="Total">The whole instalment.</param>
 /// <param name="BalanceAfter">Principal that is still owed after this instalment.</param>
 /// <param name="MovedFrom">The day off from which the due date was moved; null if it was not moved.</param>
-internal sealed record QuotedInstalment(int N, DateOnly Due, Money Principal, Money Interest, Money Fee, Money Total,
+public sealed record QuotedInstalment(int N, DateOnly Due, Money Principal, Money Interest, Money Fee, Money Total,
     Money BalanceAfter, DateOnly? MovedFrom);
 
 /// <summary>Something that happened to a loan.</summary>

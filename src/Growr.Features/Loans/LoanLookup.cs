@@ -6,7 +6,6 @@ using Growr.Actors.Lending;
 using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Documents;
-using Growr.Features.Payments;
 using Growr.Features.Registers;
 using Growr.Node.Documents;
 using Growr.Node.Running;

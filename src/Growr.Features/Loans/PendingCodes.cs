@@ -6,7 +6,7 @@ namespace Growr.Features.Loans;
 
 /// <summary>What a borrower's code confirms.</summary>
 [JsonConverter(typeof(CodeEnumConverter<CodePurpose>))]
-internal enum CodePurpose
+public enum CodePurpose
 {
     /// <summary>The borrower has received money.</summary>
     MoneyReceived,
@@ -27,7 +27,8 @@ internal enum CodePurpose
 /// <param name="Key">Key of the payment, delivery or application that the code confirms.</param>
 /// <param name="Code">The code. Tell it to the agent, or enter it yourself, only if what it confirms is true.</param>
 /// <param name="ExpiresAt">When the code expires.</param>
-internal sealed record WaitingCode(CodePurpose Purpose, LoanKey LoanKey, string Key, string Code, DateTimeOffset ExpiresAt)
+public sealed record WaitingCode(
+    CodePurpose Purpose, LoanKey LoanKey, string Key, string Code, DateTimeOffset ExpiresAt)
 {
     /// <summary>The amount it confirms; null for deliveries.</summary>
     public Money? Amount { get; init; }

@@ -3,7 +3,6 @@ using Growr.Actors.Identity;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Node.Running;
 
 namespace Growr.Features.Loans;

@@ -3,6 +3,7 @@ using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core;
+using Growr.Features.Credentials;
 using Growr.Node.Running;
 
 namespace Growr.Features.Loans;
@@ -39,7 +40,8 @@ internal sealed record RequestApplicationOtp(ActorId BorrowerId, ProjectKey Proj
         call.Get<PendingCodes>().Put(names.In(ProjectKey), code with { Amount = Loan.Amount }, call.Now);
         var letter = Letter.Agreement(
             user.Locale, Sender.Of(call.Organization), $"{Loan.Amount}", project.Offer.Name, sent.Code!);
-        return new BorrowerAsked(key, asked.ExpiresAt, (await call.Get<TextMessages>().TellAsync(user, letter, key)).OrThrow());
+        return new BorrowerAsked(
+            key, asked.ExpiresAt, (await call.Get<TextMessages>().TellAsync(user, letter, key)).OrThrow());
 
         Task<CodeSent> SendAsync() => call.Node.Behalf.Ask(
             id, call.Command, call.User, user.Id, ProjectKey, Loan.Amount, Loan.Duration, planned.DueDates?.Chosen());

@@ -1,7 +1,6 @@
 using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Lending;
-using Growr.Features.Core;
 
 namespace Growr.Features.OpenId;
 

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Growr.Actors.Common;
-using Growr.Features.Core;
 using Growr.Node.Running;
 
 namespace Growr.Features.OpenId;

@@ -9,5 +9,6 @@ namespace Growr.Features.OpenId;
 internal sealed record GetWalletAnswer(string RequestId) : Query<VerificationResult?>
 {
     protected override Task<VerificationResult?> RunAsync(Call call) =>
-        call.Get<OpenIdDesks>().Wallets.ResultAsync(PresentationGateway.IdOf(call.Tenant, Input.Id(RequestId)), call.User);
+        call.Get<OpenIdDesks>()
+            .Wallets.ResultAsync(PresentationGateway.IdOf(call.Tenant, Input.Id(RequestId)), call.User);
 }

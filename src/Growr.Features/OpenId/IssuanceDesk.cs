@@ -9,7 +9,6 @@ using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.OpenId;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Identity.Schemas;
-using Growr.Features.Core;
 using Growr.Features.Credentials;
 using Growr.Node.Running;
 

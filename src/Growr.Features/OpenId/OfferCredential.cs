@@ -1,6 +1,7 @@
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.OpenId;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core;
 using Growr.Features.Credentials;

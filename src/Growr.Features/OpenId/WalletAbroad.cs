@@ -8,7 +8,6 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.OpenId;
-using Growr.Features.Core;
 using Growr.Features.Credentials;
 using Growr.Node.Running;
 

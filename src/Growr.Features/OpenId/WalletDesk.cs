@@ -7,7 +7,6 @@ using Growr.Actors.Identity.OpenId;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
-using Growr.Features.Core;
 using Growr.Features.Credentials;
 using Growr.Node.Running;
 

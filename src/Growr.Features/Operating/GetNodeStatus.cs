@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Accounts.Social;
 using Growr.Features.Core;
 using Growr.Node.Running;
 
@@ -30,11 +32,11 @@ internal sealed record GetNodeStatus : Query<NodeStatus>
             PublicUrl = settings.PublicUrl == NodeSettings.PublicUrlDefault ? null : settings.PublicUrl,
             PeerAddress = node.PeerAddress,
             AnnouncesBooks = node.Discovery is not null,
-            SendsMail = settings.Delivery.Smtp is not null,
-            SendsTexts = settings.Delivery.Sms is not null,
-            SignInProviders = [.. settings.Social.Select(provider => provider.Name)],
-            RequestsPerSecond = settings.HttpSettings.RequestsPerSecond,
-            RequestsPerSecondOfUser = settings.HttpSettings.RequestsPerSecondOfUser,
+            SendsMail = call.Get<DeliverySettings>().Smtp is not null,
+            SendsTexts = call.Get<DeliverySettings>().Sms is not null,
+            SignInProviders = [.. call.Get<SocialSettings>().Providers.Select(provider => provider.Name)],
+            RequestsPerSecond = call.Get<RequestRates>().OfAddress,
+            RequestsPerSecondOfUser = call.Get<RequestRates>().OfUser,
         };
     }
 }

@@ -1,6 +1,7 @@
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core;
+using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Operating;

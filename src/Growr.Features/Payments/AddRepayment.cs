@@ -4,6 +4,7 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Core;
 using Growr.Features.Funding;
 using Growr.Features.Loans;
+using Growr.Features.Rails;
 using Growr.Features.Tenancy;
 using Growr.Node.Running;
 

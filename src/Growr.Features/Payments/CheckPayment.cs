@@ -1,5 +1,6 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Loans;
 using Growr.Features.Rails;
@@ -34,7 +35,7 @@ internal sealed record CheckPayment(PaymentKey Key) : Query<PaymentCheck>
 /// <param name="IsSecondPerson">False if you entered the payment, or one person may be behind your account and the one
 /// that did: `sendPayout` refuses you then.</param>
 /// <param name="Obstacle">Why the money must not be sent now, in words; null if nothing speaks against it.</param>
-internal sealed record PaymentCheck(string? Target, bool IsOtherPhone, bool IsSecondPerson, string? Obstacle)
+public sealed record PaymentCheck(string? Target, bool IsOtherPhone, bool IsSecondPerson, string? Obstacle)
 {
     public override string ToString() => "check of a payment";
 }

@@ -1,7 +1,6 @@
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
-using Growr.Features.Core;
 using Growr.Node.Clustering;
 using Growr.Node.Running;
 

@@ -25,7 +25,7 @@ namespace Growr.Features.Projects;
 /// <param name="Version">Version of the project, to send as `expectedVersion`; null for people outside the
 /// organization.</param>
 /// <param name="IsSandbox">Whether the organization is a sandbox, which moves no real money.</param>
-internal sealed record ProjectShown(ProjectKey Key, TenantId OrganizationId, string Organization, string Country, ProjectStatus Status, ProjectOffer Offer, int CriteriaVersion,
+public sealed record ProjectShown(ProjectKey Key, TenantId OrganizationId, string Organization, string Country, ProjectStatus Status, ProjectOffer Offer, int CriteriaVersion,
     ImmutableArray<FundingSourceView> Funding, ActorId? CreatedBy, Money? ReservedAmount, int? OpenLoans, long? Version,
         bool IsSandbox)
 {

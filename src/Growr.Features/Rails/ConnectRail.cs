@@ -46,7 +46,8 @@ internal sealed record ConnectRail(
         // A try whose answer was lost has made the address, and nobody has seen it yet.
         var made = (await call.RailsAsync()).Find(rail => rail.Kind == kind && rail.Setup.FormerAddressId is not null)
             ?.Row.AddressId ?? call.NewId("rail");
-        if (await call.Get<RailAccounts>().ConnectAsync(own.Id, kind, setup, call.NewId("rail"), RenewAddress) is { } fault)
+        if (await call.Get<RailAccounts>()
+            .ConnectAsync(own.Id, kind, setup, call.NewId("rail"), RenewAddress) is { } fault)
             throw new RefusedError(Codes.RailUnavailable, fault);
         money.Wake(own.Id);
         return RailView.Of(kind, (await call.RailsAsync()).Find(rail => rail.Kind == kind), made);

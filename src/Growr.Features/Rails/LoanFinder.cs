@@ -7,6 +7,7 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Core;
 using Growr.Features.Loans;
 using Growr.Features.Registers;
+using Growr.Node.Running;
 
 namespace Growr.Features.Rails;
 

@@ -1,6 +1,6 @@
 using Growr.Actors.Common;
+using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
-using Growr.Features.Loans;
 using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 

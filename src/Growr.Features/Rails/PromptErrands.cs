@@ -3,6 +3,7 @@ using Growr.Actors.Rails;
 using Growr.Features.Core;
 using Growr.Features.Loans;
 using Growr.Features.Rails.Providers;
+using Growr.Node.Running;
 
 namespace Growr.Features.Rails;
 

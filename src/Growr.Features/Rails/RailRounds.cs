@@ -4,7 +4,7 @@ using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
-using Growr.Features.Loans;
+using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Rails;

@@ -105,7 +105,7 @@ internal sealed record AnnouncedPayment(
 /// <param name="Reference">What the payer typed as the account; null once the money is booked or gone.</param>
 /// <param name="Payer">The payer's number, as far as the provider shows it; null once the money is booked or gone.
 /// </param>
-internal sealed record ArrivedMoney(
+public sealed record ArrivedMoney(
     [property: Id] string Key, string Provider, string Proof, Money Amount, DateTimeOffset At, ArrivalStatus Status,
     ArrivalDoubt? Doubt, LoanKey? LoanKey, PaymentKey? PaymentKey, string? Reference, string? Payer)
 {
@@ -122,6 +122,6 @@ internal sealed record ArrivedMoney(
 /// <param name="Doubt">Why it needs an admin; null if it needs none.</param>
 /// <param name="Proof">The provider's ID of the transfer; null until it is known.</param>
 /// <param name="Why">The provider's code for a failure; null if it gave none.</param>
-internal sealed record SentMoney(
+public sealed record SentMoney(
     PaymentKey Key, LoanKey LoanKey, string Provider, Money Amount, DateTimeOffset OrderedAt, PayoutStatus Status,
     PayoutDoubt? Doubt, string? Proof, string? Why);

@@ -2,6 +2,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Payments;
 using Growr.Features.Rails.Providers;
@@ -24,7 +25,8 @@ internal sealed record SendPayout(PaymentKey Key, string? Provider = null) : Com
         var ((payment, loan), id) = (await call.PaymentAsync(Key), Payout.IdOf(call.Tenant, Key));
         if (await call.Node.Entities.HasDone(id, call.Command) && await call.FindPayoutAsync(Key) is { } known)
             return known;
-        if (payment.Facts.By != call.User && !await call.Get<AdminAccounts>().AreApartAsync(payment.Facts.By, call.User))
+        if (payment.Facts.By != call.User
+            && !await call.Get<AdminAccounts>().AreApartAsync(payment.Facts.By, call.User))
             throw new RefusedError(Codes.Forbidden, "One person may be behind your account and the one that entered "
                 + "this payment. Ask a third admin or an operator to confirm the account that was invited or changed.");
         await call.RequireNotPaidAsync(loan.Key);

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using Growr.Actors.Common;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 using Growr.Node.Running;
 
 namespace Growr.Features.Registers;

@@ -5,7 +5,6 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 using Growr.Node.Running;
 
 namespace Growr.Features.Registers;
@@ -14,7 +13,7 @@ namespace Growr.Features.Registers;
 /// What one organization's office looks things up in: its loans, payments and people, in memory and always as the books
 /// and tables have them. So that a list can be searched, sorted and counted without asking each loan.
 /// </summary>
-internal sealed class Register(GrowrNode node, MemberChanges changes, NameSearch names, TenantId tenant)
+internal sealed class Register(GrowrNode node, MemberChanges changes, NameSearch search, TenantId tenant)
 {
     private readonly BookTable<LoanEntry> _loans = new(
         () => node.BooksOf(tenant).Read("loans"),
@@ -87,7 +86,7 @@ internal sealed class Register(GrowrNode node, MemberChanges changes, NameSearch
             return ImmutableDictionary<string, PersonEntry>.Empty;
         var missing = names.Where(name => !_owners.ContainsKey(name)).ToList();
         if (missing.Count > 0)
-            foreach (var (name, owner) in await names.OwnersAsync(tenant, missing))
+            foreach (var (name, owner) in await search.OwnersAsync(tenant, missing))
                 _owners[name] = owner;
         var (people, found) = (await PeopleAsync(), new Dictionary<string, PersonEntry>(names.Count));
         foreach (var name in names)

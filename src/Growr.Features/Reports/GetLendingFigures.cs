@@ -2,6 +2,8 @@ using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core;
+using Growr.Features.Loans;
+using Growr.Features.Registers;
 
 namespace Growr.Features.Reports;
 

@@ -54,4 +54,4 @@ internal sealed record ListCollectionsByMonth(DateOnly From, DateOnly Until, Pro
 /// <param name="Due">Instalments that are due in it, paid or not, with their penalties. Not counted: those after a
 /// write-off, what was paid before an import, and what a new plan has moved to later months.</param>
 /// <param name="Paid">Repayments with a value date in it, without those that were taken back.</param>
-internal sealed record MonthlyCollection(DateOnly Month, Money Due, Money Paid);
+public sealed record MonthlyCollection(DateOnly Month, Money Due, Money Paid);

@@ -1,6 +1,5 @@
 using Growr.Actors.Common;
 using Growr.Actors.Statements;
-using Growr.Features.Core;
 using Growr.Node.Running;
 
 namespace Growr.Features.Statements;

@@ -1,11 +1,11 @@
 using System.Security.Cryptography;
 using System.Text.Json;
-using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Features.Investing;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
 using Growr.Features.Loans;
-using Growr.Features.Registers;
 
 namespace Growr.Features.Tenancy;
 
@@ -39,7 +39,8 @@ internal sealed class OrganizationExport
         {
             At = node.Settings.Clock.GetUtcNow(),
             Books = [.. books.Handles.Select(book => new ExportedBook(node, tenant, book.Kind, book.Core.Head))],
-            Moment = await ExportMoment.ReadAsync(tenant, node.Tenancy.Tables, gate.Get<AccountsStore>(), gate.Get<Profiles>()),
+            Moment = await ExportMoment.ReadAsync(
+                tenant, node.Tenancy.Tables, gate.Get<AccountsStore>(), gate.Get<Profiles>()),
             Documents = node.Documents.HashesOf(tenant),
             Damaged = [.. books.OutOfService.Select(book => $"books/{ExportedBook.NameOf(book.Kind)}")],
         };

@@ -2,15 +2,18 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Rails;
 using Growr.Features.Accounts;
+using Growr.Features.Accounts.Delivery;
 using Growr.Features.Documents;
 using Growr.Features.Loans;
 using Growr.Features.Rails;
+using Growr.Node.Running;
 using static Growr.Actors.Lending.LoanEvents;
 
 namespace Growr.Features.Texts;
 
 /// <summary>What a borrower is told of their loan: for an event, or as a reminder.</summary>
-internal sealed class BorrowerNews(GrowrNode node, Outbox outbox, LoanLookup lookup, RailAccounts rails)
+internal sealed class BorrowerNews(
+    GrowrNode node, Outbox outbox, LoanLookup lookup, RailAccounts rails, DeliverySettings delivery)
 {
     public static bool IsTold(IDomainEvent happened) => happened is ApplicationDeclined or LoanApproved
         or LoanCancelled { Cause: CancelCause.Declined } or LoanDisbursed or RepaymentRegistered or RecoveryReceived
@@ -95,7 +98,7 @@ internal sealed class BorrowerNews(GrowrNode node, Outbox outbox, LoanLookup loo
         var from = outbox.NameOf(tenant);
         return (to, PhoneTexts.Of(to.Locale).Message(
             id, from, [("inst", amount), ("due", due), ("bal", loan.OutstandingAmount)],
-            node.Settings.Delivery.Sms?.ReplySecret is null ? null : "add.stop",
+            delivery.Sms?.ReplySecret is null ? null : "add.stop",
             from.DialCode is null ? null : "add.pay"));
     }
 

@@ -3,10 +3,11 @@ using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
-using Growr.Features.Loans;
-using Growr.Features.Rails;
+using Growr.Features.Registers;
+using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Texts;

@@ -1,3 +1,4 @@
+using Growr.Actors.Common;
 using Growr.Features.Core.Store;
 using Growr.Node.Hosting;
 using Microsoft.EntityFrameworkCore;

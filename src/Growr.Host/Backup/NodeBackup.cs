@@ -1,11 +1,10 @@
 using System.Reflection;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
-using Growr.Features.Accounts;
-using Growr.Features.Core.Store;
 using Growr.Node.Clustering;
 using Growr.Node.Running;
 using Growr.Node.Storage;
+using Growr.Node.Tenancy;
 using Microsoft.Data.Sqlite;
 using Npgsql;
 

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text;
 using Growr.Actors.Feeds;
-using Growr.Features.Core.Store;
 using Growr.Host.Run;
 using Growr.Node.Running;
+using Growr.Node.Tenancy;
 using Microsoft.Data.Sqlite;
 using Npgsql;
 

@@ -1,5 +1,6 @@
 using System.Data;
 using System.Globalization;
+using Growr.Host.Run;
 using Growr.Node.Clustering;
 using Growr.Node.Custody;
 using Growr.Node.Running;
@@ -85,7 +86,7 @@ internal static class PostgresCopy
             Do(connection, $"ANALYZE {table}");
         }
         Do(connection, File.ReadAllText(Path.Combine(folder, AfterName)));
-        RestoredTables.Prepare(connection, events);
+        RestoredTables.Prepare(Composition.Features, connection, events);
         Directory.Delete(folder, recursive: true);
         whole.Commit();
     }

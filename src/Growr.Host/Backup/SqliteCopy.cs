@@ -1,3 +1,4 @@
+using Growr.Host.Run;
 using Growr.Node.Running;
 using Microsoft.Data.Sqlite;
 
@@ -52,7 +53,7 @@ internal static class SqliteCopy
     public static void Load(string accounts, long events)
     {
         using var connection = Open(accounts, SqliteOpenMode.ReadWrite);
-        RestoredTables.Prepare(connection, events);
+        RestoredTables.Prepare(Composition.Features, connection, events);
     }
 
     private static SqliteConnection Open(string path, SqliteOpenMode mode)

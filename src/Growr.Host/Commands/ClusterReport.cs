@@ -1,5 +1,7 @@
 using System.Globalization;
 using Growr.Actors.Common;
+using Growr.Host.Cli;
+using Growr.Node.Clustering;
 
 namespace Growr.Host.Commands;
 

@@ -8,6 +8,7 @@ using Growr.Host.Cli;
 using Growr.Host.Run;
 using Growr.Node.Running;
 using Growr.Web.Http;
+using Growr.Web.Portals;
 
 namespace Growr.Host.Demo;
 

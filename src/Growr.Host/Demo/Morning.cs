@@ -1,4 +1,3 @@
-using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Help;
 

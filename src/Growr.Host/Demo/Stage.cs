@@ -4,7 +4,6 @@ using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core;
-using Growr.Features.Live;
 using Growr.Node.Running;
 
 namespace Growr.Host.Demo;

@@ -1,6 +1,5 @@
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
-using Growr.Features.Core;
 using Growr.Features.Funding;
 using Growr.Features.Projects;
 using Growr.Host.Cli;

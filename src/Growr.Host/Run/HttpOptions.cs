@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Net;
 using Growr.Host.Cli;
+using Growr.Node.Clustering;
 using Growr.Node.Running;
 using Growr.Web.Api;
 using Growr.Web.Http;
@@ -27,13 +28,16 @@ internal sealed class HttpOptions
         Description = "Requests a second from one address, four times as many at once; 0 for no limit. By default "
             + $"{HttpSettings.RateDefault} with TLS or --http-proxy, and no limit otherwise, because clients of a "
             + "proxy share its address.",
-        HelpName = "N", CustomParser = Arguments.Count,
+        HelpName = "N",
+        CustomParser = Arguments.Count,
     };
 
     private readonly Option<ulong?> _userRate = new("--http-user-rate")
     {
         Description = "Requests a second of one signed-in user, four times as many at once; 0 for no limit. By default "
-            + $"{HttpSettings.RateDefault}.", HelpName = "N", CustomParser = Arguments.Count,
+            + $"{HttpSettings.RateDefault}.",
+        HelpName = "N",
+        CustomParser = Arguments.Count,
     };
 
     private readonly Option<string[]> _proxies = new("--http-proxy")

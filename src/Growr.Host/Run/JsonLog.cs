@@ -2,7 +2,6 @@ using System.Text;
 using System.Text.Json;
 using Growr.Host.Cli;
 using Growr.Node.Telemetry;
-using Growr.Web.Http;
 
 namespace Growr.Host.Run;
 

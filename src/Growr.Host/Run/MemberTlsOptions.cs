@@ -3,7 +3,6 @@ using System.Net;
 using Growr.Actors.Common;
 using Growr.Node.Clustering;
 using Growr.Node.Running;
-using Growr.Web.Http;
 
 namespace Growr.Host.Run;
 

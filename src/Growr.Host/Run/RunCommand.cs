@@ -7,6 +7,7 @@ using Growr.Node.Running;
 using Growr.Node.Telemetry;
 using Growr.Web.Http;
 using Growr.Web.Http.Forwarding;
+using Growr.Web.Ussd;
 
 namespace Growr.Host.Run;
 
@@ -17,33 +18,56 @@ public static class RunCommand
 
     public static Command Build(TextWriter output, TextWriter errors)
     {
-        var data = new Option<string>("--data") { Description = "Folder with the node's journal, books and keys.",
-            HelpName = "DIR", DefaultValueFactory = _ => "growr-data" };
-        var listen = new Option<string>("--listen") { Description = "Address where peers copy books; port 0 takes a "
-            + "free port.", HelpName = "HOST:PORT", DefaultValueFactory = _ => "127.0.0.1:49737" };
+        var data = new Option<string>("--data")
+        {
+            Description = "Folder with the node's journal, books and keys.",
+            HelpName = "DIR",
+            DefaultValueFactory = _ => "growr-data"
+        };
+        var listen = new Option<string>("--listen")
+        {
+            Description = "Address where peers copy books; port 0 takes a free port.",
+            HelpName = "HOST:PORT",
+            DefaultValueFactory = _ => "127.0.0.1:49737"
+        };
         var publicUrl = new Option<string?>("--public-url")
         {
             Description = "Address where others reach the API. It is written into credentials and status lists, so it "
-                + "must stay the same.", HelpName = "URL",
-            DefaultValueFactory = _ => NodeSettings.PublicUrlDefault, CustomParser = Arguments.PublicUrl,
+                + "must stay the same.",
+            HelpName = "URL",
+            DefaultValueFactory = _ => NodeSettings.PublicUrlDefault,
+            CustomParser = Arguments.PublicUrl,
         };
         var rate = new Option<ulong?>("--verify-rate")
         {
             Description = "Stored blocks a second that each book checks again in the background; 0 for none. By "
                 + $"default {FeedPatrol.Default.BlocksPerSecondMax}.",
-            HelpName = "N", CustomParser = Arguments.Count,
+            HelpName = "N",
+            CustomParser = Arguments.Count,
         };
         var (http, swarm, delivery, database) = (new HttpOptions(), new SwarmOptions(), new DeliveryOptions(), new DatabaseOption());
         var (cluster, membersTls, keysDatabase) = (new ClusterOptions(), new MemberTlsOptions(), new KeysDatabaseOption());
-        var social = new Option<string?>("--social") { Description = "With --http: a file of OpenID Connect providers "
-            + "whose accounts let invited people sign in.", HelpName = "FILE" };
-        var shareFull = new Option<bool>("--share-full-books") { Description = "Also offer the full books to peers, "
-            + "encrypted. growr book key prints what is needed to read one." };
+        var social = new Option<string?>("--social")
+        {
+            Description = "With --http: a file of OpenID Connect providers "
+                + "whose accounts let invited people sign in.",
+            HelpName = "FILE"
+        };
+        var shareFull = new Option<bool>("--share-full-books")
+        {
+            Description = "Also offer the full books to peers, "
+                + "encrypted. growr book key prints what is needed to read one.",
+        };
         var (metrics, ussd) = (new MetricsOptions(), new UssdOptions());
-        var loopback = new Option<bool>("--ask-loopback") { Description = "For tests: wallets, issuers, verifiers "
-            + "and providers of mobile money may be on this machine, without TLS." };
-        var json = new Option<bool>("--json") { Description = "Print one JSON object when the node is ready, for "
-            + "programs." };
+        var loopback = new Option<bool>("--ask-loopback")
+        {
+            Description = "For tests: wallets, issuers, verifiers "
+                + "and providers of mobile money may be on this machine, without TLS.",
+        };
+        var json = new Option<bool>("--json")
+        {
+            Description = "Print one JSON object when the node is ready, for programs.",
+        };
         var command = new Command(Name, "Run a node until stopped.") { data, listen, publicUrl, social, rate, loopback, json };
         metrics.AddTo(command);
         LogFormat.AddTo(command);
@@ -64,12 +88,17 @@ public static class RunCommand
             return await RunAsync(
                 new NodeSettings
                 {
-                    DataFolder = arguments.GetValue(data)!, Listen = Arguments.Listen(arguments.GetValue(listen)!), Patrol = Pace(arguments.GetValue(rate)),
+                    DataFolder = arguments.GetValue(data)!,
+                    Listen = Arguments.Listen(arguments.GetValue(listen)!),
+                    Patrol = Pace(arguments.GetValue(rate)),
                     SharesFullBooks = arguments.GetValue(shareFull),
                     Discovery = await swarm.ReadAsync(arguments, print.Progress, stop),
                     KeysDatabase = keysDatabase.Read(arguments),
-                    Database = database.Read(arguments), Member = member, MemberTls = member is null ? null : membersTls.Read(arguments, member),
-                    PublicUrl = arguments.GetValue(publicUrl)!, AsksLoopback = arguments.GetValue(loopback),
+                    Database = database.Read(arguments),
+                    Member = member,
+                    MemberTls = member is null ? null : membersTls.Read(arguments, member),
+                    PublicUrl = arguments.GetValue(publicUrl)!,
+                    AsksLoopback = arguments.GetValue(loopback),
                     Http = at,
                 }
                 .With(offered)
@@ -117,19 +146,34 @@ public static class RunCommand
             .Where(handle => handle.IsShared)
             .Select(handle => new
             {
-                organization = organization.Name, name = handle.Kind.Name, @public = handle.Kind.IsPublic, key = handle.Key.ToId(), keyHex = handle.Key.ToHex(),
+                organization = organization.Name,
+                name = handle.Kind.Name,
+                @public = handle.Kind.IsPublic,
+                key = handle.Key.ToId(),
+                keyHex = handle.Key.ToHex(),
                 length = handle.Core.Head.LengthBlocks,
             })).ToLookup(book => book.@public);
         var (books, full) = (shared[true].ToList(), shared[false].ToList());
         var outOfService = opened.SelectMany(organization => node.BooksOf(organization.Id).OutOfService
             .Select(book => new
             {
-                organization = organization.Label, name = book.Kind.Name, @public = book.Kind.IsPublic, key = book.Key.ToId(), keyHex = book.Key.ToHex(),
+                organization = organization.Label,
+                name = book.Kind.Name,
+                @public = book.Kind.IsPublic,
+                key = book.Key.ToId(),
+                keyHex = book.Key.ToHex(),
                 message = book.Message,
             })).ToList();
         if (print.IsJson) print.Json(new
         {
-            tcp = node.PeerAddress, http = api?.Endpoint, metrics = metrics?.Endpoint, setupCode = api?.SetupCode, books, fullBooks = full.Count == 0 ? null : full, outOfService = outOfService.Count == 0 ? null : outOfService, swarm = SwarmView.Of(node),
+            tcp = node.PeerAddress,
+            http = api?.Endpoint,
+            metrics = metrics?.Endpoint,
+            setupCode = api?.SetupCode,
+            books,
+            fullBooks = full.Count == 0 ? null : full,
+            outOfService = outOfService.Count == 0 ? null : outOfService,
+            swarm = SwarmView.Of(node),
         });
         foreach (var book in outOfService) print.Progress($"The {(book.@public ? "public" : "full")} book {book.name} of {book.organization} is out of service. {book.message}");
         if (node.IsRestored)

@@ -46,8 +46,7 @@ internal static class SharedTables
                 {
                     OrganizationRows.MakeTable(connection, new OrganizationFile(folder).Read());
                     DocumentRows.MakeTable(connection, DocumentsIn(folder));
-                    connection.Run(
-                        "CREATE TABLE IF NOT EXISTS growr_sealing (tenant text PRIMARY KEY, oldest integer NOT NULL)");
+                    MakeSealingTable(connection);
                 }
                 connection.Run($"CREATE TABLE {PairTable} (id text PRIMARY KEY)");
                 connection.Run($"INSERT INTO {PairTable} VALUES (@p1)", made);
@@ -165,4 +164,8 @@ internal static class SharedTables
 
     private const string Organizations = "growr_organization";
     private const int Used = 2;
+
+    /// <summary>Has the oldest data key of each organization that still counts.</summary>
+    public static void MakeSealingTable(DbConnection connection) =>
+        connection.Run("CREATE TABLE IF NOT EXISTS growr_sealing (tenant text PRIMARY KEY, oldest integer NOT NULL)");
 }

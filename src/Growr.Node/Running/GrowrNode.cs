@@ -8,8 +8,6 @@ using Growr.Actors.Feeds;
 using Growr.Actors.Funding;
 using Growr.Actors.Identity;
 using Growr.Actors.Identity.Custody;
-using Growr.Actors.Identity.Eligibility;
-using Growr.Actors.Identity.Elsewhere;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Identity.Sessions;
@@ -26,7 +24,6 @@ using Growr.Node.Hosting;
 using Growr.Node.Outbound;
 using Growr.Node.Tenancy;
 using Growr.Node.Upgrades;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
 namespace Growr.Node.Running;

@@ -1,20 +1,7 @@
-using Akka.Actor;
 using Akka.Hosting;
 using Akka.Remote.Hosting;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
-using Growr.Actors.Funding;
-using Growr.Actors.Identity;
-using Growr.Actors.Identity.Issuing;
-using Growr.Actors.Identity.Record;
-using Growr.Actors.Identity.Sessions;
-using Growr.Actors.Identity.Trust;
-using Growr.Actors.Investing;
-using Growr.Actors.Lending;
-using Growr.Actors.Payments;
-using Growr.Actors.Projects;
-using Growr.Actors.Rails;
-using Growr.Actors.Tenancy;
 using Growr.Node.Clustering;
 using Growr.Node.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -39,7 +26,9 @@ internal static class NodeActors
             kind.AddTo(entities, node);
         var messages = WireTypes.Of([.. node.Features.All<IEnumerable<WireType>>()]);
         app.Services.AddAkka(ClusterHosting.SystemName, akka =>
-            (settings.Member is { } member ? akka.WithCluster(member, messages, TlsOf(settings)) : akka.WithClusterOfOne(port: 0, messages))
+            (settings.Member is { } member
+                ? akka.WithCluster(member, messages, TlsOf(settings))
+                : akka.WithClusterOfOne(port: 0, messages))
                 .WithGrowrJournal(folder.Journal, homes?.Fence)
                 .WithEntities(entities, homes is null ? null : homes.IsReady)
                 .AddHocon(FeedDispatcher.Hocon, HoconAddMode.Append)

@@ -3,7 +3,7 @@ using Growr.Actors.Common;
 
 namespace Growr.Node.Telemetry;
 
-/// <summary>A line for the log, with the fields that a <see cref="JsonLog"/> keeps apart.</summary>
+/// <summary>A line for the log, with the fields that a the log in JSON keeps apart.</summary>
 /// <param name="Level">info, warning or error.</param>
 /// <param name="Message">Without the program's name.</param>
 /// <param name="TraceId">Of the request that it is about.</param>

@@ -3,6 +3,7 @@ using Growr.Actors.Feeds;
 using Growr.Actors.Payments;
 using Growr.Node.Clustering;
 using Growr.Node.Running;
+using Growr.Node.Storage;
 
 namespace Growr.Node.Upgrades;
 

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using GraphQL.Instrumentation;
+using Growr.Web.Api.Types;
 
 namespace Growr.Web.Api;
 

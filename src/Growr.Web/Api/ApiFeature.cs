@@ -1,4 +1,11 @@
+using Growr.Features.Core;
+using Growr.Features.Live;
 using Growr.Node.Hosting;
+using Growr.Node.Tenancy;
+using Growr.Web.Api.GraphiQL;
+using Growr.Web.Api.Live;
+using Growr.Web.Http;
+using Microsoft.Extensions.Hosting;
 
 namespace Growr.Web.Api;
 

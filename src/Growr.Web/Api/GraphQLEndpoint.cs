@@ -49,17 +49,18 @@ internal sealed class GraphQLEndpoint(GraphQLRunner runner, CallerReader callers
     }
 
     /// <summary>Whether a request is a document that gets one result, and not events.</summary>
-    public static bool IsForOneResult(HttpRequest request) =>
-        request.Path == GraphQLEndpoint.Path
-        && HttpMethods.IsPost(request.Method)
+    private static bool IsForOneResult(HttpRequest request) =>
+        HttpMethods.IsPost(request.Method)
         && !EventStreams.IsFor(request)
         && AnswerForm.Of(request) != AnswerForm.EventStream;
 
     /// <summary>The result of a document of which nobody knows whether it was run.</summary>
-    public async Task TellTooLateAsync(HttpContext http)
+    private async Task<bool> TryTellTooLateAsync(HttpContext http)
     {
+        if (!IsForOneResult(http.Request)) return false;
         http.Response.ContentType = $"{AnswerForm.Of(http.Request)}; charset=utf-8";
         var late = runner.TooLate(http.TraceIdentifier, RequestLanguage.Of(http));
         await runner.WriteAsync(http.Response.Body, late, http.RequestAborted);
+        return true;
     }
 }

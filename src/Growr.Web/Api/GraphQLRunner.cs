@@ -130,11 +130,17 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
         deadline.CancelAfter(offered.AnswerWithin);
         try
         {
-            using var turn = Quotas is null ? null : await Quotas.AdmitAsync(request.Caller, IsEssential(document), deadline.Token);
+            using var turn = Quotas is null ? null
+                : await Quotas.AdmitAsync(request.Caller, IsEssential(document), deadline.Token);
             var result = await _executer.ExecuteAsync(new ExecutionOptions
             {
-                Schema = schema, Query = asked.Query, Document = document, OperationName = asked.OperationName,
-                Variables = asked.Variables, UserContext = request, CancellationToken = deadline.Token,
+                Schema = schema,
+                Query = asked.Query,
+                Document = document,
+                OperationName = asked.OperationName,
+                Variables = asked.Variables,
+                UserContext = request,
+                CancellationToken = deadline.Token,
                 ValidationRules = valid is null ? _rules : _rulesOfEachRun,
             });
             if (valid is null && result.Executed && document is not null) _valid.Keep(asked.Query, document);

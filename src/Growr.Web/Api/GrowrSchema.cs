@@ -2,7 +2,9 @@ using System.Collections.Frozen;
 using GraphQL.Resolvers;
 using GraphQL.Types;
 using Growr.Features.Core;
+using Growr.Node.Hosting;
 using Growr.Web.Api.Federation;
+using Growr.Web.Api.Types;
 
 namespace Growr.Web.Api;
 
@@ -12,7 +14,7 @@ namespace Growr.Web.Api;
 /// </summary>
 internal sealed class GrowrSchema : Schema
 {
-    public GrowrSchema(Gate gate)
+    public GrowrSchema(Gate gate, NodeFeatures features)
     {
         var query = Root("Query",
             "Everything that you can read. What you may not see is answered as if it did not exist.");
@@ -21,7 +23,7 @@ internal sealed class GrowrSchema : Schema
         var live = Root("Subscription", "Changes that the node sends as they happen, by graphql-sse.");
         var types = new RecordTypes();
         var fields = new UseCaseFields(gate, types);
-        var useCases = UseCaseInfo.In(gate.Node.Features).ToList();
+        var useCases = UseCaseInfo.In(features).ToList();
         foreach (var info in useCases)
             (info.IsCommand ? mutation : info.IsSubscription ? live : query).AddField(fields.Of(info));
         Essential = useCases.Where(info => info.IsEssential).Select(info => info.Name).ToFrozenSet();

@@ -9,6 +9,7 @@ using Growr.Features.Investing;
 using Growr.Features.Loans;
 using Growr.Features.Projects;
 using Growr.Features.Registers;
+using Growr.Web.Api.Types;
 
 namespace Growr.Web.Api;
 

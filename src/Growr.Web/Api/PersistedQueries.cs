@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Growr.Actors.Common;
-using Growr.Features.Core;
 using Growr.Node.Running;
 
 namespace Growr.Web.Api;

@@ -5,6 +5,7 @@ using GraphQL.Resolvers;
 using GraphQL.Types;
 using Growr.Features.Core;
 using Growr.Web.Api.Live;
+using Growr.Web.Api.Types;
 
 namespace Growr.Web.Api;
 

@@ -33,7 +33,8 @@ internal sealed class ImportEndpoint(MemberImport members, LoanImport loans, Gat
             call => AnswerAsync(http, caller.Tenant, (file, form) =>
                 isOfLoans ? loans.RunAsync(caller, file, form) : members.RunAsync(caller, call.Scope, file, form)),
             done => done.IsDone);
-        await answer.WriteAsync(http, caller.Language);
+        http.Response.ContentType = "application/json; charset=utf-8";
+        await answer.WriteAsync(http.Response.BodyWriter, caller.Language, http.RequestAborted);
     }
 
     private async Task<ImportAnswer> AnswerAsync(

@@ -1,18 +1,14 @@
 using System.Net;
 using System.Net.Security;
+using Growr.Actors.Common;
 using Growr.Features.Accounts;
 using Growr.Features.Core;
-using Growr.Features.Imports;
+using Growr.Features.Core.Store;
 using Growr.Node.Clustering;
+using Growr.Node.Hosting;
 using Growr.Node.Running;
 using Growr.Web.Api;
-using Growr.Web.Api.GraphiQL;
-using Growr.Web.Api.Live;
-using Growr.Web.Endpoints;
 using Growr.Web.Http.Forwarding;
-using Growr.Web.OpenId;
-using Growr.Web.Portals;
-using Growr.Web.Ussd;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
@@ -65,7 +61,8 @@ internal sealed class ApiServer : IAsyncDisposable
         ApiServer? server = null;
         builder.Services.AddRoutingCore().AddFeatures(node, log)
             .AddSingleton(services => new OwnAddress(() => AddressOf(services)))
-            .AddSingleton(services => new HttpFront(services.Get<AddressLimit>(), services.Get<ApiMetrics>(), log, homes)
+            .AddSingleton(services => new HttpFront(
+                services.Get<AddressLimit>(), services.Get<ApiMetrics>(), log, homes)
             {
                 TakesClients = node.Settings.Has(MemberRoles.Gateway),
             })
@@ -91,8 +88,11 @@ internal sealed class ApiServer : IAsyncDisposable
     {
         if (offered.Proxies.Count > 0)
         {
-            // As many in a row as are known.
-            var known = new ForwardedHeadersOptions { ForwardedHeaders = ForwardedHeaders.XForwardedFor, ForwardLimit = null };
+            var known = new ForwardedHeadersOptions
+            {
+                ForwardedHeaders = ForwardedHeaders.XForwardedFor,
+                ForwardLimit = null, // as many in a row as are known
+            };
             known.KnownProxies.Clear();
             known.KnownIPNetworks.Clear();
             foreach (var proxy in offered.Proxies) known.KnownIPNetworks.Add(proxy);
@@ -109,7 +109,8 @@ internal sealed class ApiServer : IAsyncDisposable
         if (Gate.Node.Homes is not null)
             await WarmUp.RunAsync(Gate.Node.Actors, Gate.Get<GrowrSchema>(), Gate.Get<AccountsStore>());
         if (member is not null)
-            _listener = await ClusterListener.OpenAsync(member.At, tls, Routes, Gate.Get<HttpFront>());
+            _listener = await ClusterListener.OpenAsync(
+                member.At, tls, app => app.Serve(Routes, Gate.Get<HttpFront>().ForMembers));
     }
 
     private async Task LeaveAsync()

@@ -1,4 +1,7 @@
+using Growr.Features.Core;
+using Growr.Features.Integrations;
 using Growr.Node.Hosting;
+using Growr.Node.Running;
 
 namespace Growr.Web.Http;
 
@@ -8,10 +11,13 @@ internal sealed class HttpFeature : IFeature
     public void AddTo(NodeBuilder node) => node
         .Settings(HttpSettings.Plain)
         .Made(services => new AddressLimit(services.Get<HttpSettings>().RequestsPerSecond))
-        .Made(services => new SignInLimit(services.Get<HttpSettings>().RequestsPerSecond))
+        .Made(services => RatesOf(services.Get<HttpSettings>()))
         .Made(CallersOf)
         .Service<SessionEndpoint>(on => [on.Settings.PublicUrl]).Routes<SessionEndpoint>()
         .Endpoint<HealthEndpoint>();
+
+    private static RequestRates RatesOf(HttpSettings offered) =>
+        new(offered.RequestsPerSecond, offered.RequestsPerSecondOfUser);
 
     private static CallerReader CallersOf(IServiceProvider services)
     {

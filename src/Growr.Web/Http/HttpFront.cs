@@ -5,12 +5,7 @@ using Growr.Node.Running;
 using Growr.Node.Storage;
 using Growr.Node.Telemetry;
 using Growr.Web.Api;
-using Growr.Web.Api.GraphiQL;
-using Growr.Web.Endpoints;
 using Growr.Web.Http.Forwarding;
-using Growr.Web.OpenId;
-using Growr.Web.Portals;
-using Growr.Web.Ussd;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Web.Http;

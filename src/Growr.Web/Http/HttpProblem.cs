@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 using Growr.Features.Core;
+using Growr.Web.Api;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.WebUtilities;
 
@@ -22,10 +23,10 @@ internal sealed class HttpProblem(int status, string code, string message) : Exc
     /// <summary>What of the request is at fault, or is missing; null where it is not one field.</summary>
     public string? Field { get; init; }
 
-    /// <summary>A refusal of the same as an answer to a plain request.</summary>
     public static HttpProblem NothingHere => new(StatusCodes.Status404NotFound, Codes.NotFound,
         $"There is nothing at this address. The API is at {GraphQLEndpoint.Path}.");
 
+    /// <summary>A refusal of the same as an answer to a plain request.</summary>
     public static HttpProblem Of(Refusal refusal) => new(refusal.Code switch
     {
         Codes.Unauthenticated => StatusCodes.Status401Unauthorized,
@@ -35,7 +36,8 @@ internal sealed class HttpProblem(int status, string code, string message) : Exc
         Codes.LimitExceeded when refusal.Retryable => StatusCodes.Status429TooManyRequests,
         Codes.Timeout => StatusCodes.Status503ServiceUnavailable,
         _ => StatusCodes.Status400BadRequest,
-    }, refusal.Code, refusal.ToPhrase()) { Field = refusal.Field };
+    }, refusal.Code, refusal.ToPhrase())
+    { Field = refusal.Field };
 
     public async Task WriteAsync(HttpContext http)
     {
@@ -45,8 +47,14 @@ internal sealed class HttpProblem(int status, string code, string message) : Exc
         var said = RequestLanguage.Of(http).Say(_phrase ?? Message);
         await JsonSerializer.SerializeAsync(http.Response.Body, new
         {
-            type = "about:blank", title = ReasonPhrases.GetReasonPhrase(status), status, detail = said, code,
-            field = Field, message = said, traceId = http.TraceIdentifier,
+            type = "about:blank",
+            title = ReasonPhrases.GetReasonPhrase(status),
+            status,
+            detail = said,
+            code,
+            field = Field,
+            message = said,
+            traceId = http.TraceIdentifier,
             retryable = status is StatusCodes.Status429TooManyRequests or StatusCodes.Status503ServiceUnavailable,
         }, Options, http.RequestAborted);
     }

@@ -24,7 +24,8 @@ internal sealed record HttpRoute(string Pattern, RequestDelegate Answer)
     public Func<HttpContext, ValueTask<bool>> IsCounted { get; init; } = _ => new(true);
 
     /// <summary>Reads the organization from the address; null where the session tells it.</summary>
-    public Func<HttpContext, string?> Organization { get; init; } = http => http.Request.RouteValues["tenant"] as string;
+    public Func<HttpContext, string?> Organization { get; init; } =
+        http => http.Request.RouteValues["tenant"] as string;
 
     /// <summary>Whether only a cookie counts as a session.</summary>
     public bool IgnoresBearer { get; init; }

@@ -1,8 +1,5 @@
 using System.Net;
-using System.Net.Security;
-using System.Security.Cryptography;
-using System.Security.Cryptography.X509Certificates;
-using Growr.Node.Running;
+using Growr.Node.Clustering;
 using Growr.Web.Api;
 
 namespace Growr.Web.Http;

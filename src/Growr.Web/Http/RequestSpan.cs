@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using Growr.Actors.Common;
-using Growr.Web.Endpoints;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Web.Http;

@@ -1,5 +1,4 @@
 using Growr.Actors.Common;
-using Growr.Features.Core;
 using Growr.Node.Running;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;

@@ -4,6 +4,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Identity.OpenId;
 using Growr.Features.OpenId;
+using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Web.OpenId;

@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using System.Security.Cryptography;
+using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Web.Portals;

@@ -1,3 +1,4 @@
+using Growr.Features.Core.Wording;
 using Microsoft.AspNetCore.Components;
 
 namespace Growr.Web.Portals;

@@ -1,8 +1,7 @@
 using System.Reflection;
-using Growr.Actors.Common;
 using Growr.Features.Core;
+using Growr.Node.Hosting;
 using Microsoft.AspNetCore.Components;
-using Microsoft.AspNetCore.Http;
 
 namespace Growr.Web.Portals;
 

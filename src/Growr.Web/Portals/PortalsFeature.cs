@@ -1,4 +1,5 @@
 using Growr.Node.Hosting;
+using Growr.Web.Http;
 
 namespace Growr.Web.Portals;
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Growr.Actors.Common;
 using Growr.Features.Core;
+using Growr.Features.Core.Wording;
 using Growr.Node.Running;
 using Microsoft.AspNetCore.Http;
 

@@ -3,6 +3,7 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Social;
 using Growr.Features.Core;
+using Growr.Features.Core.Wording;
 using Growr.Features.Loans;
 using Growr.Features.Registers;
 using Growr.Features.Tenancy;
@@ -33,7 +34,8 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
 
     public bool HasLargeText { get; } = PageChoices.HasLargeText(http);
 
-    public SignInElsewhere Elsewhere => new(http, gate.Get<SocialSettings>().Providers, Absolute(SignInElsewhere.Return));
+    public SignInElsewhere Elsewhere =>
+        new(http, gate.Get<SocialSettings>().Providers, Absolute(SignInElsewhere.Return));
 
     /// <summary>Null without a session.</summary>
     public User? Me { get; private set; }
@@ -131,7 +133,7 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
 
     /// <summary>An address as somebody can be given it.</summary>
     public string Absolute(string path) => gate.Node.Settings.PublicUrl is var url
-        && url != Node.NodeSettings.PublicUrlDefault
+        && url != NodeSettings.PublicUrlDefault
             ? $"{url.TrimEnd('/')}/{path}"
             : $"{http.Request.Scheme}://{http.Request.Host}/{path}";
 
@@ -148,7 +150,7 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
 
     /// <summary>A file with people's names is in the audit log before it leaves.</summary>
     public Task<Download> ExportAsync(string name, Func<Task<Download>> make) =>
-        gate.HandleFileAsync(Caller, new FileUse("export", Access.To(Act.ReadLoans)) { Target = name },
+        gate.HandleFileAsync(Caller, new FileUse("export", Features.Core.Access.To(Act.ReadLoans)) { Target = name },
             _ => make());
 
     /// <inheritdoc cref="Gate.HandleFileAsync"/>

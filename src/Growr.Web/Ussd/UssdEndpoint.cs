@@ -3,6 +3,7 @@ using Akka.Actor;
 using Growr.Actors.Common;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
 using Growr.Features.Texts;
 using Growr.Node.Running;
 using Growr.Node.Storage;

@@ -1,4 +1,8 @@
+using Akka.Actor;
+using Growr.Actors.Common;
+using Growr.Features.Core;
 using Growr.Node.Hosting;
+using Growr.Web.Http;
 
 namespace Growr.Web.Ussd;
 

@@ -1,5 +1,7 @@
+using Growr.Actors.Common;
 using Growr.Features.Core.Store;
 using Growr.Node.Hosting;
+using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Accounts.Delivery;
@@ -36,11 +38,10 @@ internal sealed class DeliveryFeature : IFeature
     private static object[] OutboxOf(GrowrNode node)
     {
         var settings = node.Settings.Find<DeliverySettings>() ?? DeliverySettings.None;
-        return [AccountsFeature.CodesOf(node, AccountsFeature.Invitation), Posts(settings), NameOf];
-
-        Sender NameOf(TenantId tenant) => node.FindOrganization(tenant) is { } known
+        Func<TenantId, Sender> nameOf = tenant => node.FindOrganization(tenant) is { } known
             ? Sender.Of(known) with { DialCode = settings.DialCode }
             : "This node";
+        return [AccountsFeature.CodesOf(node, AccountsFeature.Invitation), Posts(settings), nameOf];
     }
 
     private static IEnumerable<IPost> Posts(DeliverySettings settings)

@@ -1,5 +1,5 @@
-using Growr.Host.Texts;
-using Growr.Host.Wording;
+using Growr.Features.Core.Wording;
+using Growr.Features.Texts;
 using static Growr.Actors.Common.TypedText;
 
 namespace Growr.Features.Accounts.Delivery;

@@ -1,5 +1,3 @@
-using Growr.Node.Running;
-
 namespace Growr.Features.Accounts.Delivery;
 
 /// <summary>How long a mail server is waited for. Who gives up too early sends again what was taken, and the person gets it several times (RFC 5321, 4.5.3.2).</summary>

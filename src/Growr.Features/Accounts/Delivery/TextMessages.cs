@@ -1,3 +1,8 @@
+using Growr.Actors.Common;
+using Growr.Features.Core;
+using Growr.Features.Texts;
+using Growr.Node.Running;
+
 namespace Growr.Features.Accounts.Delivery;
 
 /// <summary>Text messages that are sent at once, and noted for the office.</summary>
@@ -17,7 +22,8 @@ internal sealed class TextMessages(Outbox outbox)
         catch (UndeliveredException)
         {
             return new Refusal(Codes.RailUnavailable,
-                "The message could not be sent. Send the same request again.") { Retryable = true };
+                "The message could not be sent. Send the same request again.")
+            { Retryable = true };
         }
     }
 

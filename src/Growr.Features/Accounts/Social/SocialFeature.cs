@@ -1,3 +1,4 @@
+using Growr.Actors.Common;
 using Growr.Features.Core.Store;
 using Growr.Node.Hosting;
 using Microsoft.EntityFrameworkCore;
@@ -9,7 +10,8 @@ internal sealed class SocialFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Settings(new SocialSettings([]))
-        .Service<SocialLogins>(on => [on.Settings.Find<SocialSettings>()?.Providers ?? [], on.IsSuspended])
+        .Service<SocialLogins>(on =>
+            [on.Settings.Find<SocialSettings>()?.Providers ?? [], (TenantId id) => on.IsSuspended(id)])
         .Table<SocialRow>("social_accounts", AccountsFeature.OfPeople, account =>
         {
             account.HasKey(row => row.Hash);

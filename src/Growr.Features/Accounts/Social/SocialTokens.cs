@@ -127,7 +127,12 @@ internal sealed class SocialTokens(SocialProvider provider, TimeProvider clock) 
 
     private Task<TokenValidationResult> ValidAsync(string token, OpenIdConnectConfiguration known) => new JsonWebTokenHandler { MaximumTokenSizeInBytes = 64 * 1024 }.ValidateTokenAsync(token, new TokenValidationParameters
     {
-        ValidIssuer = known.Issuer, ValidAudience = provider.ClientId, ValidAlgorithms = Algorithms, RequireSignedTokens = true, RequireExpirationTime = true, TryAllIssuerSigningKeys = false,
+        ValidIssuer = known.Issuer,
+        ValidAudience = provider.ClientId,
+        ValidAlgorithms = Algorithms,
+        RequireSignedTokens = true,
+        RequireExpirationTime = true,
+        TryAllIssuerSigningKeys = false,
         // A provider with one key need not name it, neither in its list nor in what it signs (OpenID Connect Core 10.1).
         IssuerSigningKeyResolver = (_, _, name, _) => known.SigningKeys.Where(key => string.IsNullOrEmpty(name) || string.IsNullOrEmpty(key.KeyId) || key.KeyId == name),
         // What a token does not say comes as null, or as the earliest time there is.

@@ -1,13 +1,7 @@
 using System.Data.Common;
-using System.Text.Json;
 using Growr.Actors.Common;
-using Growr.Features.Accounts;
-using Growr.Features.Accounts.Delivery;
-using Growr.Features.Accounts.Social;
 using Growr.Features.Core.Work;
-using Growr.Features.Integrations;
-using Growr.Features.Rails;
-using Growr.Features.Texts;
+using Growr.Node.Hosting;
 using Growr.Node.Storage;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Diagnostics;

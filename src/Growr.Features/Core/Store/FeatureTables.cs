@@ -14,7 +14,8 @@ internal static class FeatureTables
     /// <param name="owner">Whose its rows are.</param>
     /// <param name="form">Its key, indexes and conversions.</param>
     public static NodeBuilder Table<TRow>(
-        this NodeBuilder node, string name, TableOwner owner, Action<EntityTypeBuilder<TRow>> form) where TRow : class =>
+        this NodeBuilder node, string name, TableOwner owner, Action<EntityTypeBuilder<TRow>> form)
+        where TRow : class =>
         node.Add(new FeatureTable(name, owner)).Add(new TableForm(model => form(model.Entity<TRow>().ToTable(name))));
 
     /// <summary>Has the values of an enumeration stored by their names in upper snake case.</summary>

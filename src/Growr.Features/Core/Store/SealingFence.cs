@@ -1,6 +1,4 @@
-using System.Data.Common;
 using Growr.Actors.Common;
-using Growr.Features.Accounts;
 using Growr.Node.Clustering;
 using Growr.Node.Custody;
 using Microsoft.EntityFrameworkCore;

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Rails;
+using Growr.Node.Outbound;
 
 namespace Growr.Features.Rails.Providers;
 
@@ -159,7 +160,7 @@ internal sealed record ProviderSetting(string Name, bool IsSecret = false, bool 
 /// <param name="Web">The way there.</param>
 /// <param name="Clock">For tokens and time stamps.</param>
 internal sealed record ProviderAccount(
-    Uri Url, IReadOnlyDictionary<string, string> Settings, Web.OutsideWeb Web, TimeProvider Clock)
+    Uri Url, IReadOnlyDictionary<string, string> Settings, OutsideWeb Web, TimeProvider Clock)
 {
     /// <summary>Whether the provider has had this node's addresses for this account before.</summary>
     public bool IsRegistered { get; init; }

@@ -15,6 +15,8 @@ using Growr.Features.Payments;
 using Growr.Features.Projects;
 using Growr.Features.Tenancy;
 using Growr.Node.Running;
+using Growr.Web.Api.Types;
+using Growr.Web.Http;
 
 namespace Growr.Web.Api.Federation;
 
@@ -27,8 +29,12 @@ internal static class FederationFields
     {
         var owned = Owned(types, gate);
         Link(schema);
-        var union = new UnionGraphType { Name = "_Entity",
-            Description = "A record that other services can name by its key.", ResolveType = owned.TypeOf };
+        var union = new UnionGraphType
+        {
+            Name = "_Entity",
+            Description = "A record that other services can name by its key.",
+            ResolveType = owned.TypeOf
+        };
         foreach (var type in owned.Types) union.AddPossibleType(type);
         var entities = Add("_entities", "Records by their keys, in the order of the request; null for one that does "
             + "not exist or that you may not see.", new ListGraphType(union), Access.OwnAccount, context =>
@@ -48,9 +54,13 @@ internal static class FederationFields
         (entities.Metadata[Cost.Key], entities.Metadata[Cost.Items]) = (Cost.Field, EntitiesMax);
         var (service, text) = (new ObjectGraphType { Name = "_Service", Description = "This service as a subgraph." },
             new Lazy<string>(() => TextOf(schema)));
-        service.AddField(new FieldType { Name = "sdl", Description = "The schema of this service, as text.",
+        service.AddField(new FieldType
+        {
+            Name = "sdl",
+            Description = "The schema of this service, as text.",
             ResolvedType = new StringGraphType(),
-            Resolver = new FuncFieldResolver<object?>(_ => text.Value) });
+            Resolver = new FuncFieldResolver<object?>(_ => text.Value)
+        });
         Add("_service", "This service as a subgraph, for a gateway. Refused if this node does not show its schema.",
             service, Access.Anyone, _ => gate.Get<HttpSettings>().IsSchemaTold ? text
             : throw new RefusedError(Codes.Forbidden, "This node does not show its schema."))
@@ -60,7 +70,9 @@ internal static class FederationFields
             string name, string description, IGraphType type, Access access, Func<IResolveFieldContext, object> read) =>
             query.AddField(new FieldType
             {
-                Name = name, Description = description, ResolvedType = RecordTypes.Required(type),
+                Name = name,
+                Description = description,
+                ResolvedType = RecordTypes.Required(type),
                 Metadata = { [UseCaseFields.AccessKey] = access },
                 Resolver = new FuncFieldResolver<object>(context =>
                 {
@@ -98,7 +110,8 @@ internal static class FederationFields
         });
         schema.Directives.Register(new Directive("key", DirectiveLocation.Object)
         {
-            Repeatable = true, Arguments = [new QueryArgument(RecordTypes.Required(new FieldSetGraphType())) { Name = "fields" }],
+            Repeatable = true,
+            Arguments = [new QueryArgument(RecordTypes.Required(new FieldSetGraphType())) { Name = "fields" }],
         });
         schema.Directives.Register(new Directive("shareable", DirectiveLocation.Object, DirectiveLocation.FieldDefinition) { Repeatable = true });
     }

@@ -4,6 +4,7 @@ using GraphQL.Types;
 using Growr.Actors.Common;
 using Growr.Features.Core;
 using Growr.Node.Running;
+using Growr.Web.Api.Types;
 
 namespace Growr.Web.Api.Federation;
 

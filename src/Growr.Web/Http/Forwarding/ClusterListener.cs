@@ -6,7 +6,6 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
-using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
@@ -31,8 +30,8 @@ internal sealed class ClusterListener : IAsyncDisposable
 
     /// <exception cref="IOException">The port is taken.</exception>
     /// <exception cref="UserError">Others than this machine could reach it without TLS.</exception>
-    public static async Task<ClusterListener> OpenAsync(IPEndPoint at, MemberTls? tls,
-        IReadOnlyList<HttpRoute> routes, HttpFront front)
+    public static async Task<ClusterListener> OpenAsync(
+        IPEndPoint at, MemberTls? tls, Action<IApplicationBuilder> serve)
     {
         if (tls is null && !IPAddress.IsLoopback(at.Address))
             throw new UserError(
@@ -56,7 +55,7 @@ internal sealed class ClusterListener : IAsyncDisposable
             Widen(kestrel.Limits);
         });
         var app = builder.Build();
-        app.Serve(routes, front.ForMembers);
+        serve(app);
         await app.StartAsync();
         return new ClusterListener(app);
     }

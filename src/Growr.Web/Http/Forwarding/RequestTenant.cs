@@ -1,9 +1,6 @@
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Sessions;
 using Growr.Features.Integrations;
-using Growr.Web.Endpoints;
-using Growr.Web.OpenId;
-using Growr.Web.Portals;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Web.Http.Forwarding;

@@ -1,6 +1,5 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Projects;
 using Growr.Node.Running;
 

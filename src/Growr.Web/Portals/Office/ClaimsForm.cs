@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Growr.Actors.Identity.Schemas;
 using Growr.Actors.Statements;
+using Growr.Features.Core.Wording;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
 

@@ -3,7 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Schemas;
-using Growr.Features.Core;
+using Growr.Features.Core.Wording;
 using Growr.Features.Projects;
 using Growr.Node.Running;
 

@@ -1,4 +1,5 @@
 using Growr.Actors.Statements;
+using Growr.Features.Core.Wording;
 using Growr.Features.Imports;
 
 namespace Growr.Web.Portals.Office;

@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Features.Core.Wording;
 using Growr.Features.Documents;
 using Growr.Features.Loans;
 using Growr.Features.Projects;

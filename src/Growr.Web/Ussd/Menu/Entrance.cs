@@ -2,7 +2,6 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 using Growr.Features.Loans;
 using Growr.Features.Texts;
 using Growr.Node.Running;

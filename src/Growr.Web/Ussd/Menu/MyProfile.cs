@@ -1,9 +1,8 @@
 using Growr.Actors.Common;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
+using Growr.Features.Core.Wording;
 using Growr.Features.Texts;
 using Growr.Node.Running;
-using Growr.Web.Portals;
 
 namespace Growr.Web.Ussd.Menu;
 

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Growr.Actors.Common;
-using Growr.Features.Core;
 using Growr.Node.Running;
 
 namespace Growr.Web.Ussd.Menu;

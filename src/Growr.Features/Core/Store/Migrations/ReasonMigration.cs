@@ -1,4 +1,3 @@
-using Growr.Features.Accounts;
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 

@@ -3,13 +3,12 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Schemas;
-using Growr.Features.Core.Wording;
 
-namespace Growr.Web.Portals;
+namespace Growr.Features.Core.Wording;
 
 /// <summary>
 /// The words of the pages in one language, and how it writes numbers and days. Pages write English, which is the key
-/// in the files under <c>Words/</c>; en.json has only better names for some codes. <c>Words/Formats/</c> has each
+/// in the files under <c>Pages/</c>; en.json has only better names for some codes. <c>Formats/</c> has each
 /// language's own name and its way to write amounts.
 /// </summary>
 internal sealed class Words
