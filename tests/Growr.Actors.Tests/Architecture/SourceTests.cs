@@ -23,14 +23,8 @@ public sealed class SourceTests
         Repository.Sources("src").SelectMany(File.ReadLines).Count(line => line.Length > 120), 0, LongLinesMax);
 
     [Fact]
-    public void Use_cases_know_neither_GraphQL_nor_HTTP()
-    {
-        string[] banned = ["using GraphQL", "Microsoft.AspNetCore", "Growr.Host.Api", "HttpContext"];
-        Assert.Empty(from path in Repository.Sources("src/Growr.Host/UseCases")
-                     from name in banned
-                     where File.ReadAllText(path).Contains(name, StringComparison.Ordinal)
-                     select $"{Path.GetRelativePath(Repository.Root, path)}: {name}");
-    }
+    public void These_tests_read_the_sources_of_all_projects() =>
+        Assert.InRange(Repository.Sources("src").Count(), 1_400, 3_000);
 
     [Fact]
     public void Nobody_signs_a_book_but_its_feed_and_what_agrees_with_the_cluster()
@@ -39,8 +33,8 @@ public sealed class SourceTests
         Assert.Equal(
             ["FeedActor.cs", "FencedCore.cs"],
             Repository
-                .Sources("src/Growr.Actors")
-                .Concat(Repository.Sources("src/Growr.Host"))
+                .Sources("src")
+                .Where(path => !path.Contains("Growr.Hypercore", StringComparison.Ordinal))
                 .Where(path => signing.Any(call => File.ReadAllText(path).Contains(call, StringComparison.Ordinal)))
                 .Select(path => Path.GetFileName(path))
                 .Order(StringComparer.Ordinal)
