@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
+using Growr.Benchmarks;
 using Growr.Benchmarks.Workloads;
 using Growr.Benchmarks.Workloads.Applying;
 using Growr.Benchmarks.Workloads.Clustering;

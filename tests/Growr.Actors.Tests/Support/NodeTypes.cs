@@ -1,18 +1,19 @@
 using System.Reflection;
 using Growr.Actors.Common;
-using Growr.Node.Running;
+using Growr.Host.Run;
 
 namespace Growr.Actors.Tests.Support;
 
 /// <summary>All that the rooms say: every static <c>…Wire.Types</c> of Growr.Actors.</summary>
 public static class NodeTypes
 {
-    public static WireTypes All { get; } = WireTypes.Of([.. Rooms(typeof(Money))]);
+    public static WireTypes All { get; } = WireTypes.Of([.. Rooms(typeof(Money).Assembly)]);
 
     /// <summary>The same with what the members of a cluster tell each other.</summary>
-    public static WireTypes WithMembers { get; } = WireTypes.Of([All.All, .. Rooms(typeof(GrowrNode))]);
+    public static WireTypes WithMembers { get; } =
+        WireTypes.Of([All.All, .. Composition.Features.Assemblies.SelectMany(Rooms)]);
 
-    private static IEnumerable<IEnumerable<WireType>> Rooms(Type beside) => beside.Assembly.GetTypes()
+    private static IEnumerable<IEnumerable<WireType>> Rooms(Assembly assembly) => assembly.GetTypes()
         .Where(type => type.Name.EndsWith("Wire", StringComparison.Ordinal))
         .Select(type => type.GetProperty("Types", BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic))
         .Where(property => property is not null && property.PropertyType == typeof(IEnumerable<WireType>))

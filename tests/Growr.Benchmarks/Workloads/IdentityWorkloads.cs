@@ -58,7 +58,7 @@ internal static class IdentityWorkloads
 
     private static async Task<long> LiveAsync(string folder)
     {
-        await using var node = await GrowrNode.StartAsync(new NodeSettings { DataFolder = folder, Http = new IPEndPoint(IPAddress.Loopback, 0) });
+        await using var node = await Nodes.StartAsync(new NodeSettings { DataFolder = folder, Http = new IPEndPoint(IPAddress.Loopback, 0) });
         await SignInAsync(node, 100);
         var before = WorkingSet();
         var tokens = await SignInAsync(node, Sessions);

@@ -7,6 +7,7 @@ using Growr.Host.Tests.Features.Rails;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
 using Growr.Web.Http;
+using Growr.Web.Ussd;
 
 namespace Growr.Benchmarks.Workloads;
 
@@ -37,13 +38,16 @@ internal static class PhoneWorkloads
     {
         var at = new IPEndPoint(IPAddress.Loopback, 0);
         await using var sim = await MomoSim.StartAsync();
-        await using var node = await GrowrNode.StartAsync(new NodeSettings
+        await using var node = await Nodes.StartAsync(new NodeSettings
         {
             DataFolder = folder,
             Http = at,
             AsksLoopback = true,
-            Ussd = new() { Doors = [("africastalking", Handset.Secret)], AnswerWithin = TimeSpan.FromMinutes(1) },
-        });
+        }.With(new UssdSettings
+        {
+            Doors = [("africastalking", Handset.Secret)],
+            AnswerWithin = TimeSpan.FromMinutes(1),
+        }));
         await using var api = await ApiServer.StartAsync(node, at, Console.Error);
         var lender = await Lender.FoundAsync(api.Gate);
         var rail = await lender.ConnectAsync(Daraja.Kind, sim.Url, MomoSim.MpesaSettings);

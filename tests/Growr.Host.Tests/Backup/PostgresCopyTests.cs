@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Growr.Features.Core.Store;
 using Growr.Host.Backup;
 using Growr.Host.Run;
 using Growr.Host.Tests.Support;
@@ -52,7 +51,7 @@ public sealed class PostgresCopyTests(PostgresServer server) : IDisposable
         {
             var settings = new NodeSettings { DataFolder = In("data"), Database = database };
             await using var node = await OwnNode.StartAsync(settings);
-            using var accounts = await AccountsStore.OpenAsync("", database, node.DatabaseHolder);
+            using var accounts = await TestStore.OpenAsync("", database, node.DatabaseHolder);
         }
     }
 

@@ -1,4 +1,3 @@
-using Growr.Features.Core.Store;
 using Growr.Features.Integrations;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
@@ -20,7 +19,7 @@ public sealed class RestoredWebhooksTests(PostgresServer server) : IDisposable
         var (from, to) = isPostgreSql ? (await server.NewDatabaseAsync(), await server.NewDatabaseAsync()) : default;
         await using (await OwnNode.StartAsync(new NodeSettings { DataFolder = In("data"), Database = from }))
         {
-            using var accounts = await AccountsStore.OpenAsync(In("data"), from);
+            using var accounts = await TestStore.OpenAsync(In("data"), from);
             await accounts.DoAsync(db => Task.FromResult(db.Webhooks.Add(new WebhookRow
             {
                 Id = "hook",
@@ -35,7 +34,7 @@ public sealed class RestoredWebhooksTests(PostgresServer server) : IDisposable
         }
         var made = await RunAsync(from, "backup", "--data", In("data"), "--to", In("coop"), "--json");
         Assert.Equal(0, (await RunAsync(to, "restore", In("coop"), "--data", In("restored"))).ExitCode);
-        using var restored = await AccountsStore.OpenAsync(In("restored"), to);
+        using var restored = await TestStore.OpenAsync(In("restored"), to);
         var webhook = await restored.DoAsync(db => db.Webhooks.SingleAsync());
         Assert.Equal((true, made.Json.GetProperty("events").GetInt64()), (webhook.IsStopped, webhook.Offset));
     }

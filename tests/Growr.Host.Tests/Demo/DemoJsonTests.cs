@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Portals;
 using Growr.Hypercore.Crypto;
 using Growr.Node.Running;
 
@@ -30,7 +31,7 @@ public sealed partial class DemoJsonTests(ServedStory story, ToldFolder told)
     [Fact]
     public async Task The_address_that_it_prints_offers_ready_accounts()
     {
-        var page = await new Portals.PageClient(new(story.Report.GetProperty("pages").GetString()!))
+        var page = await new PageClient(new(story.Report.GetProperty("pages").GetString()!))
             .GetAsync("sign-in");
         Assert.All(["Grace Atieno (Admin)", "Halima Njeri (Borrower)", "Kofi Mensah (Operator)"], page.Says);
     }

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using Growr.Host.Demo;
 using Growr.Host.Tests.Web.Portals;
+using Growr.Web.Portals;
 
 namespace Growr.Host.Tests.Demo;
 
@@ -93,7 +94,7 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
         var visitor = new PageClient(demo.Node.Pages);
         if (name is null)
             return visitor;
-        var person = demo.Node.Api.Portals.Demo!.People.Single(
+        var person = demo.Node.Api.Gate.Get<PortalFront>().Demo!.People.Single(
             one => one.Name.StartsWith(name, StringComparison.Ordinal));
         Assert.Equal(303, (await visitor.PostAsync("sign-in", $"as:{person.Id}")).Status);
         return visitor;

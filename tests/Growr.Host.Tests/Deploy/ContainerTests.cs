@@ -128,7 +128,7 @@ public sealed partial class ContainerTests(ServedStory originator, ImageBuild im
 
     internal static string Version()
     {
-        var project = File.ReadAllText(Path.Combine(Sources.Root, "src", "Growr.Host", "Growr.Host.csproj"));
+        var project = File.ReadAllText(Path.Combine(Sources.Root, "src", "Program.props"));
         return VersionPrefix().Match(project).Groups[1].Value;
     }
 

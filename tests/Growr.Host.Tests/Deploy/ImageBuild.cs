@@ -1,3 +1,4 @@
+using Growr.Host.Tests.Deploy;
 using Growr.Host.Tests.Support;
 
 [assembly: AssemblyFixture(typeof(ImageBuild))]

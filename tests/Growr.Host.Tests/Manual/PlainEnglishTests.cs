@@ -21,11 +21,15 @@ public sealed partial class PlainEnglishTests
     [Fact]
     public void What_the_program_says_has_none_of_them()
     {
-        var folder = Path.Combine(Sources.Root, "src/Growr.Host");
+        var folder = Path.Combine(Sources.Root, "src");
+        var files = ((string[])["Growr.Node", "Growr.Features", "Growr.Web", "Growr.Host"])
+            .SelectMany(one => Directory.EnumerateFiles(Path.Combine(folder, one), "*.cs", SearchOption.AllDirectories))
+            .Where(file => !file.Contains("/obj/", StringComparison.Ordinal)).ToList();
+        Assert.InRange(files.Count, 800, 2_000);
         var said =
-            from file in Directory.EnumerateFiles(folder, "*.cs", SearchOption.AllDirectories)
+            from file in files
             let name = Path.GetRelativePath(folder, file)
-            where !name.StartsWith("obj", StringComparison.Ordinal) && name != SignedText
+            where name != SignedText
             from Match text in Text().Matches(Joint().Replace(File.ReadAllText(file), ""))
             where text.Value.Contains(' ', StringComparison.Ordinal) && Habit().IsMatch(text.Value)
             select $"{name}: {text.Value}";
@@ -37,7 +41,7 @@ public sealed partial class PlainEnglishTests
         Assert.DoesNotContain(DescriptionTests.All(), part => Habit().IsMatch(part.Description ?? ""));
 
     /// <summary>The words of a signed agreement change only with the number of its template.</summary>
-    private const string SignedText = "Documents/LoanAgreement.cs";
+    private const string SignedText = "Growr.Features/Documents/LoanAgreement.cs";
 
     [GeneratedRegex(Habits, RegexOptions.IgnoreCase)]
     private static partial Regex Habit();

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Growr.Host.Cli;
 using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Support;

@@ -8,9 +8,11 @@ using Growr.Features.Core;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Providers;
+using Growr.Features.Texts;
 using Growr.Host.Tests.Features.Rails;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Node.Running;
+using Growr.Web.Ussd;
 
 namespace Growr.Host.Tests.Support;
 
@@ -29,7 +31,7 @@ public class PhoneHouse : IAsyncLifetime
     /// <summary>Null for a cooperative that has only cash, and so needs no simulator.</summary>
     internal ProviderKind? Provider { get; init; } = Daraja.Kind;
 
-    internal Desks Desks => Portal.Api.Gate.Desks;
+    internal Gate Gate => Portal.Api.Gate;
 
     public async ValueTask InitializeAsync()
     {
@@ -54,17 +56,16 @@ public class PhoneHouse : IAsyncLifetime
         Provider!, Sim.Url, Provider == Daraja.Kind ? MomoSim.MpesaSettings : MomoSim.MomoSettings);
 
     private Task<PortalNode> StartPortalAsync(Func<NodeSettings, NodeSettings> changed) =>
-        PortalNode.StartAsync(usual => changed(usual with
-        {
-            AsksLoopback = true,
-            Delivery = new(null, new SmsSettings(Inbox.Url, null) { SendsNews = true, ReplySecret = Handset.Secret }),
-            Ussd = new()
+        PortalNode.StartAsync(usual => changed((usual with { AsksLoopback = true })
+            .With(new UssdSettings
             {
                 Doors = [.. ((string[])["africastalking", "hubtel", "hollatags"]).Select(one => (one, Handset.Secret))],
-                DialCode = "*384*77#",
                 AnswerWithin = TimeSpan.FromMinutes(1),
-            },
-        }));
+            })
+            .With(new DeliverySettings(null, new(Inbox.Url, null) { SendsNews = true, ReplySecret = Handset.Secret })
+            {
+                DialCode = "*384*77#",
+            })));
 
     /// <summary>Also of a house that has not come up whole.</summary>
     public async ValueTask DisposeAsync()
@@ -128,7 +129,7 @@ public class PhoneHouse : IAsyncLifetime
 
     /// <summary>Waits until the node has had a turn with the provider about a payout.</summary>
     internal Task TriedAsync(PaymentKey key, DateTimeOffset since) => UntilAsync(
-        async () => await Desks.MobileMoney.ListedAsync(Lender.Tenant, EntityKinds.Payouts),
+        async () => await Gate.Get<MobileMoney>().ListedAsync(Lender.Tenant, EntityKinds.Payouts),
         rows => rows.Exists(row => row.Key == key.Value && row.TriedAt >= since));
 
     /// <summary>Has the node pay out a signed loan, and waits until the payment counts or has failed.</summary>
@@ -144,8 +145,8 @@ public class PhoneHouse : IAsyncLifetime
     internal void Pass(TimeSpan time)
     {
         Portal.Clock.Advance(time);
-        Desks.MobileMoney.Wake(Lender.Tenant);
-        Desks.Texts.Wake(Lender.Tenant);
+        Gate.Get<MobileMoney>().Wake(Lender.Tenant);
+        Gate.Get<TextRounds>().Wake(Lender.Tenant);
     }
 
     /// <summary>The next text message to somebody that has these words; earlier ones are passed over.</summary>

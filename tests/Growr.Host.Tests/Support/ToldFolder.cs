@@ -2,6 +2,7 @@ using System.Text.Json;
 using Growr.Actors.Books;
 using Growr.Actors.Feeds;
 using Growr.Host.Books;
+using Growr.Host.Tests.Support;
 using Growr.Hypercore.Crypto;
 using Growr.Hypercore.Log;
 using Growr.Node.Running;

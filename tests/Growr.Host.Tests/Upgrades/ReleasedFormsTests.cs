@@ -1,8 +1,8 @@
 using System.Collections;
 using System.Reflection;
-using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Host.Tests.Support;
@@ -59,7 +59,8 @@ public sealed class ReleasedFormsTests
         var events = Directory.GetFiles(Path.Combine(Golden, "journal"))
             .Select(file => (Name: string.Join('.', Path.GetFileName(file).Split('.')[..2]),
                 Json: File.ReadAllText(file).Trim()))
-            .Concat(Approved().Where(one => ours.GetValueOrDefault(one.Name)?.IsEvent == true))
+            .Concat(Approved().Where(one =>
+                ours.GetValueOrDefault(one.Name)?.Type.IsAssignableTo(typeof(IDomainEvent)) == true))
             .ToLookup(one => SinceAttribute.Of(Read(ours[one.Name], one.Json)) == Releases.First);
         Assert.Equal(2, events.Count);
         Assert.All(events[true], one => Assert.Equal(one.Json, Rewritten(released[one.Name], one.Json)));
@@ -95,15 +96,17 @@ public sealed class ReleasedFormsTests
             .Select(line => line.Split(' ', 2)).Select(parts => (parts[0], parts[1])),
     ];
 
-    private static Dictionary<string, WireType> WireOf(Assembly release) => release.GetExportedTypes()
+    private static Dictionary<string, JsonTypeInfo> WireOf(Assembly release) => release.GetExportedTypes()
         .Where(room => room.Name.EndsWith("Wire", StringComparison.Ordinal))
         .SelectMany(room => (room.GetProperty("Types")?.GetValue(null) as IEnumerable)?.Cast<dynamic>() ?? [])
-        .Select(one => new WireType((string)one.Manifest, (Type)one.Type, (JsonSerializerContext)one.Context))
-        .ToDictionary(type => type.Manifest);
+        .ToDictionary(one => (string)one.Manifest, one => FormOf((object)one));
 
-    private static object Read(WireType type, string json) =>
-        JsonSerializer.Deserialize(json, type.Type, type.Context)!;
+    /// <summary>Releases before 1.2.0 keep their JSON forms in generated contexts.</summary>
+    private static JsonTypeInfo FormOf(dynamic type) => type is WireType ours
+        ? ours.Json
+        : ((JsonSerializerContext)type.Context).GetTypeInfo((Type)type.Type)!;
 
-    private static string Rewritten(WireType type, string json) =>
-        Encoding.UTF8.GetString(type.Write(Read(type, json)));
+    private static object Read(JsonTypeInfo form, string json) => JsonSerializer.Deserialize(json, form)!;
+
+    private static string Rewritten(JsonTypeInfo form, string json) => JsonSerializer.Serialize(Read(form, json), form);
 }

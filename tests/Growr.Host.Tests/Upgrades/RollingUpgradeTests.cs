@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Support;
 using Growr.Hypercore.Log;

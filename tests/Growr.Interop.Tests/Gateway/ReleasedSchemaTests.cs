@@ -11,7 +11,7 @@ public sealed class ReleasedSchemaTests
         await using var compare = JsProcess.Start(
             "breaking.mjs",
             Path.Combine(Repository.Root, "tests/Growr.Interop.Tests/Golden/released-schema.graphql"),
-            Path.Combine(Repository.Root, "src/Growr.Host/Api/schema.graphql")
+            Path.Combine(Repository.Root, "src/Growr.Web/Api/schema.graphql")
         );
         Assert.Equal("[]", (await compare.ReadAsync("compare", "the changes")).GetProperty("changes").GetRawText());
     }

@@ -23,7 +23,7 @@ internal static class LendingNode
         try
         {
             var at = new IPEndPoint(IPAddress.Loopback, 0);
-            await using var node = await GrowrNode.StartAsync(new NodeSettings { DataFolder = folder.FullName, Http = at, Database = database });
+            await using var node = await Nodes.StartAsync(new NodeSettings { DataFolder = folder.FullName, Http = at, Database = database });
             await using var api = await ApiServer.StartAsync(node, at, Console.Error);
             foreach (var list in JsonSerializer.Deserialize<string[][]>((await Console.In.ReadLineAsync())!)!) node.Verifiers.KeepStatusList(list[0], list[1]);
             Console.WriteLine(JsonSerializer.Serialize(new Dictionary<string, string>
@@ -33,17 +33,18 @@ internal static class LendingNode
             }));
             var organization = new TenantId((await Console.In.ReadLineAsync())!);
             var borrowers = new List<string>();
-            await using (var accounts = await AccountServices.OpenAsync(node, Console.Error))
-                for (var i = 0; i < ApplyWorkload.Borrowers; i++) borrowers.Add(await BorrowerAsync(node, accounts, organization, i));
+            await using (var services = await LocalServices.StartAsync(node, Console.Error))
+                for (var i = 0; i < ApplyWorkload.Borrowers; i++)
+                    borrowers.Add(await BorrowerAsync(node, services.Gate, organization, i));
             Console.WriteLine(JsonSerializer.Serialize(new Dictionary<string, object> { ["admin"] = await SignInAsync(node, organization, UserType.OriginatorAdmin), ["borrowers"] = borrowers }));
             await Console.In.ReadToEndAsync();
         }
         finally { folder.Delete(recursive: true); }
     }
 
-    private static async Task<string> BorrowerAsync(GrowrNode node, AccountServices accounts, TenantId tenant, int number)
+    private static async Task<string> BorrowerAsync(GrowrNode node, Gate gate, TenantId tenant, int number)
     {
-        var invited = await accounts.Invitations.InviteAsync(UserType.Borrower, tenant, $"Person {number}", Contact.Phone($"+2547{number:D8}")!, "en", ActorId.System, tenant, new CommandId($"borrower-{number}"));
+        var invited = await gate.Get<Invitations>().InviteAsync(UserType.Borrower, tenant, $"Person {number}", Contact.Phone($"+2547{number:D8}")!, "en", ActorId.System, tenant, new CommandId($"borrower-{number}"));
         var person = invited.OrThrow().User.Id;
         // As registering does.
         await node.Wallets.EnsureAsync(WalletGateway.IdOf(tenant, person), new CommandId($"begin:{person}"), person);

@@ -40,7 +40,7 @@ internal sealed record Filling(bool IsMember, int Organizations, int Admins, int
 
     private async Task FillAsync(NodeData data, CancellationToken stop)
     {
-        await using var node = await GrowrNode.StartAsync(new NodeSettings
+        await using var node = await Nodes.StartAsync(new NodeSettings
         {
             DataFolder = data.Folder,
             Database = $"{data.Database};Options=-c synchronous_commit=off",
@@ -54,7 +54,8 @@ internal sealed record Filling(bool IsMember, int Organizations, int Admins, int
         });
         // It is the only member, so nothing is passed on to it.
         node.Homes?.TakeRequestsAt(new Uri("http://127.0.0.1:0"));
-        await using var accounts = await AccountServices.OpenAsync(node, Console.Error);
+        await using var services = await LocalServices.StartAsync(node, Console.Error);
+        var gate = services.Gate;
         var tokens = new string[Admins];
         var some = new ParallelOptions { MaxDegreeOfParallelism = 4, CancellationToken = stop };
         await Parallel.ForAsync(0, Organizations, some, async (number, _) =>
@@ -66,22 +67,23 @@ internal sealed record Filling(bool IsMember, int Organizations, int Admins, int
             var cooperative = new Cooperative(node, organization.Id);
             await (number == 0 && Loans > 0 ? cooperative.LendAsync(Loans) : cooperative.OpenAsync()).WaitAsync(stop);
             if (number < Admins)
-                tokens[number] = await SignInAsync(accounts, organization.Id, number);
+                tokens[number] = await SignInAsync(gate, organization.Id, number);
         });
         await File.WriteAllLinesAsync(Path.Combine(data.Folder, TokensName), tokens, stop);
     }
 
-    private static async Task<string> SignInAsync(AccountServices accounts, TenantId tenant, int number)
+    private static async Task<string> SignInAsync(Gate gate, TenantId tenant, int number)
     {
         const UserType type = UserType.OriginatorAdmin;
         var (email, command) = (Contact.Stored($"amina{number}@ahero.example"), new CommandId($"admin-{number}"));
-        var invited = await accounts.Invitations.InviteAsync(
+        var invited = await gate.Get<Invitations>().InviteAsync(
             type, tenant, "Amina", email, "en", ActorId.System, tenant, command);
         var (admin, otp) = (invited.OrThrow().User.Id, invited.OrThrow().Otp!);
-        (await accounts.Users.RegisterAsync(email, [type], otp, AdminWork.Password, Attempt.New())).OrThrow();
-        var secret = (await accounts.SecondFactors.BeginAsync(admin, null, command)).OrThrow().Secret;
-        (await accounts.SecondFactors.ConfirmAsync(admin, AdminWork.CodeOf(secret))).OrThrow();
-        return (await accounts.Logins.BeginAsync(admin, Proof.SecondFactor, Attempt.New())).OrThrow().Refresh.Reveal();
+        (await gate.Get<UserAccounts>().RegisterAsync(email, [type], otp, AdminWork.Password, Attempt.New())).OrThrow();
+        var secret = (await gate.Get<SecondFactors>().BeginAsync(admin, null, command)).OrThrow().Secret;
+        (await gate.Get<SecondFactors>().ConfirmAsync(admin, AdminWork.CodeOf(secret))).OrThrow();
+        return (await gate.Get<Logins>().BeginAsync(admin, Proof.SecondFactor, Attempt.New())).OrThrow()
+            .Refresh.Reveal();
     }
 
     private static async Task CopyAsync(string script, NodeData data, string kept)

@@ -3,7 +3,6 @@ using Growr.Actors.Funding;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 using Growr.Host.Demo;
 using Growr.Node.Running;
 

@@ -16,7 +16,7 @@ internal static class FilledFolder
     /// <param name="organizations">At least one.</param>
     public static async Task FillAsync(string folder, int loans, int organizations)
     {
-        await using var node = await GrowrNode.StartAsync(
+        await using var node = await Nodes.StartAsync(
             new NodeSettings { DataFolder = folder, Http = new IPEndPoint(IPAddress.Loopback, 0) }
         );
         for (var i = 1; i <= organizations; i++)
@@ -25,8 +25,9 @@ internal static class FilledFolder
         var cooperative = new Cooperative(node, tenant);
         var agent = await cooperative.LendAsync(loans);
         await File.WriteAllTextAsync(Path.Combine(folder, CodeName), cooperative.AdminsCode);
-        await using var accounts = await AccountServices.OpenAsync(node, Console.Error);
-        var session = (await accounts.Logins.BeginAsync(agent, Proof.Secret, Attempt.New())).OrThrow();
+        await using var services = await LocalServices.StartAsync(node, Console.Error);
+        var gate = services.Gate;
+        var session = (await gate.Get<Logins>().BeginAsync(agent, Proof.Secret, Attempt.New())).OrThrow();
         await File.WriteAllTextAsync(Path.Combine(folder, TokenName), session.Refresh.Reveal());
     }
 

@@ -1,6 +1,7 @@
 using System.Data.Common;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
+using Growr.Host.Run;
 using Growr.Host.Tests.Support;
 using Growr.Node.Storage;
 using Microsoft.Data.Sqlite;
@@ -18,7 +19,7 @@ public sealed class AccountsStorageTests(PostgresServer server)
     public async Task Many_who_change_one_row_at_once_all_succeed(bool isServer)
     {
         using var folder = new TestFolder();
-        using var store = await AccountsStore.OpenAsync(folder.Path, isServer ? await server.NewDatabaseAsync() : null);
+        using var store = await TestStore.OpenAsync(folder.Path, isServer ? await server.NewDatabaseAsync() : null);
         await Task.WhenAll(Enumerable.Range(0, 48).Select(_ => Task.Run(() => AddAsync(store))));
         Assert.Equal(48, await store.DoAsync(async db => (await db.Locks.SingleAsync()).Tries));
     }
@@ -27,11 +28,12 @@ public sealed class AccountsStorageTests(PostgresServer server)
     public async Task A_full_disk_is_reported_as_a_fault_of_storage_and_what_is_stored_stays()
     {
         using var folder = new TestFolder();
-        (await AccountsStore.OpenAsync(folder.Path)).Dispose();
+        (await TestStore.OpenAsync(folder.Path)).Dispose();
         var (file, disk) = ($"Data Source={Path.Combine(folder.Path, "accounts.db")}", new Disk());
         using var store = new AccountsStore(
             file,
-            new DbContextOptionsBuilder<AccountsDb>(AccountsDb.Sqlite(file)).AddInterceptors(disk).Options
+            new DbContextOptionsBuilder<AccountsDb>(AccountsDb.Sqlite(Composition.Features, file)).AddInterceptors(disk)
+                .Options
         );
         await AddAsync(store);
         disk.IsFull = true;
@@ -55,7 +57,7 @@ public sealed class AccountsStorageTests(PostgresServer server)
     public async Task A_unit_waits_for_a_server_that_is_restarted()
     {
         await using var own = new PostgresServer();
-        using var store = await AccountsStore.OpenAsync("", await own.NewDatabaseAsync());
+        using var store = await TestStore.OpenAsync("", await own.NewDatabaseAsync());
         await AddAsync(store);
         await own.StopAsync();
         var waiting = Enumerable.Range(0, 8).Select(_ => AddAsync(store)).ToList();
@@ -68,7 +70,7 @@ public sealed class AccountsStorageTests(PostgresServer server)
     public async Task A_server_that_stays_away_is_reported_as_a_fault_of_storage()
     {
         await using var own = new PostgresServer();
-        using var store = await AccountsStore.OpenAsync("", await own.NewDatabaseAsync());
+        using var store = await TestStore.OpenAsync("", await own.NewDatabaseAsync());
         await own.StopAsync();
         await Assert.ThrowsAsync<StorageException>(() => AddAsync(store));
     }

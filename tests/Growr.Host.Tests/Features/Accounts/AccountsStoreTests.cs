@@ -1,4 +1,6 @@
+using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
+using Growr.Host.Run;
 using Growr.Host.Tests.Support;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
@@ -11,9 +13,9 @@ public sealed class AccountsStoreTests(PostgresServer server)
     public async Task Migrations_make_exactly_the_tables_of_the_model()
     {
         using var folder = new TestFolder();
-        using var store = await AccountsStore.OpenAsync(folder.Path);
+        using var store = await TestStore.OpenAsync(folder.Path);
         await using var migrated = store.Db();
-        await using var modelled = new AccountsDb(AccountsDb.Sqlite($"Data Source={Path.Combine(folder.Path, "model.db")}"));
+        await using var modelled = new AccountsDb(AccountsDb.Sqlite(Composition.Features, $"Data Source={Path.Combine(folder.Path, "model.db")}"));
         await modelled.Database.EnsureCreatedAsync();
         Assert.Equal(await TablesAsync(modelled), await TablesAsync(migrated));
         await modelled.Database.CloseConnectionAsync();
@@ -24,8 +26,8 @@ public sealed class AccountsStoreTests(PostgresServer server)
     public async Task A_second_start_finds_the_tables_as_they_are()
     {
         using var folder = new TestFolder();
-        (await AccountsStore.OpenAsync(folder.Path)).Dispose();
-        (await AccountsStore.OpenAsync(folder.Path)).Dispose();
+        (await TestStore.OpenAsync(folder.Path)).Dispose();
+        (await TestStore.OpenAsync(folder.Path)).Dispose();
     }
 
     [Theory]
@@ -34,7 +36,7 @@ public sealed class AccountsStoreTests(PostgresServer server)
     public async Task A_start_does_not_wait_for_the_lock_of_one_that_was_killed(bool isFirst)
     {
         using var folder = new TestFolder();
-        if (!isFirst) (await AccountsStore.OpenAsync(folder.Path)).Dispose();
+        if (!isFirst) (await TestStore.OpenAsync(folder.Path)).Dispose();
         await using (var file = new SqliteConnection($"Data Source={Path.Combine(folder.Path, "accounts.db")};Pooling=False"))
         {
             await file.OpenAsync();
@@ -45,7 +47,7 @@ public sealed class AccountsStoreTests(PostgresServer server)
                 """, file);
             await locked.ExecuteNonQueryAsync();
         }
-        using var store = await AccountsStore.OpenAsync(folder.Path).WaitAsync(TimeSpan.FromSeconds(60));
+        using var store = await TestStore.OpenAsync(folder.Path).WaitAsync(TimeSpan.FromSeconds(60));
         Assert.Equal(0, await store.DoAsync(db => db.Users.CountAsync()));
     }
 
@@ -53,9 +55,9 @@ public sealed class AccountsStoreTests(PostgresServer server)
     public async Task Migrations_make_exactly_the_tables_of_the_model_in_PostgreSQL()
     {
         var (one, other) = (await server.NewDatabaseAsync(), await server.NewDatabaseAsync());
-        using var store = await AccountsStore.OpenAsync("", one);
+        using var store = await TestStore.OpenAsync("", one);
         await using var migrated = store.Db();
-        await using var modelled = new AccountsDb(AccountsDb.PostgreSql(other));
+        await using var modelled = new AccountsDb(AccountsDb.PostgreSql(Composition.Features, other));
         await modelled.Database.EnsureCreatedAsync();
         Assert.Equal(await PostgreSqlTablesAsync(modelled), await PostgreSqlTablesAsync(migrated));
     }

@@ -27,7 +27,7 @@ public sealed class AttemptLimitsTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        _store = await AccountsStore.OpenAsync(_folder.Path);
+        _store = await TestStore.OpenAsync(_folder.Path);
         _doors = new AttemptLimits(_store, new SetClock());
     }
 

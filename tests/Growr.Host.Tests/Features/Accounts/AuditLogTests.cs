@@ -3,6 +3,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Features.Core;
 using Growr.Features.Core.Store;
+using Growr.Host.Run;
 using Growr.Host.Tests.Features.Accounts.Delivery;
 using Growr.Host.Tests.Support;
 using Growr.Node.Custody;
@@ -20,7 +21,7 @@ public sealed class AuditLogTests
     {
         using var folder = new TestFolder();
         using var keys = KeyStore.Open(folder.Path, mayCreate: true);
-        using var store = await AccountsStore.OpenAsync(folder.Path);
+        using var store = await TestStore.OpenAsync(folder.Path);
         for (var start = 0; start < 2; start++)
         {
             await using var log = new AuditLog(store, new AccountKeys(keys, new KeyRing(keys, Path.Combine(folder.Path, "keyring.json"))), TimeProvider.System);
@@ -34,7 +35,7 @@ public sealed class AuditLogTests
     {
         using var folder = new TestFolder();
         using var keys = KeyStore.Open(folder.Path, mayCreate: true);
-        using var store = await AccountsStore.OpenAsync(folder.Path);
+        using var store = await TestStore.OpenAsync(folder.Path);
         var clock = new SetClock();
         await using var log = new AuditLog(store, new AccountKeys(keys, new KeyRing(keys, Path.Combine(folder.Path, "keyring.json"))), clock);
         for (var i = 0; i < 200; i++) await log.RefuseAsync(Coop, new ActorId("one"), "act", Codes.Forbidden);
@@ -51,9 +52,9 @@ public sealed class AuditLogTests
     {
         using var folder = new TestFolder();
         using var keys = KeyStore.Open(folder.Path, mayCreate: true);
-        (await AccountsStore.OpenAsync(folder.Path)).Dispose();
+        (await TestStore.OpenAsync(folder.Path)).Dispose();
         var (file, faults) = ($"Data Source={Path.Combine(folder.Path, "accounts.db")}", new Faults());
-        using var store = new AccountsStore(file, new DbContextOptionsBuilder<AccountsDb>(AccountsDb.Sqlite(file)).AddInterceptors(faults).Options);
+        using var store = new AccountsStore(file, new DbContextOptionsBuilder<AccountsDb>(AccountsDb.Sqlite(Composition.Features, file)).AddInterceptors(faults).Options);
         await using var log = new AuditLog(store, new AccountKeys(keys, new KeyRing(keys, Path.Combine(folder.Path, "keyring.json"))), TimeProvider.System);
         foreach (var fault in (Exception[])[new TimeoutException(), new IOException(), new OperationCanceledException(), new FormatException()])
         {
@@ -87,7 +88,7 @@ public sealed class AuditLogTests
     {
         using var folder = new TestFolder();
         using var keys = KeyStore.Open(folder.Path, mayCreate: true);
-        using var store = await AccountsStore.OpenAsync(folder.Path);
+        using var store = await TestStore.OpenAsync(folder.Path);
         await using var log = new AuditLog(store, new AccountKeys(keys, new KeyRing(keys, Path.Combine(folder.Path, "keyring.json"))), TimeProvider.System);
         foreach (var outcome in (string[])[AuditLog.Done, Codes.Forbidden, AuditLog.Done]) await log.AppendAsync(Coop, new ActorId("someone"), "blockUser", "u1", outcome);
         await using (var db = store.Db()) await db.Database.ExecuteSqlRawAsync(change);

@@ -6,6 +6,7 @@ using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core;
 using Growr.Features.Core.Store;
+using Growr.Host.Run;
 using Growr.Host.Tests.Features.Accounts.Delivery;
 using Growr.Host.Tests.Support;
 using Growr.Node.Custody;
@@ -39,15 +40,15 @@ public sealed class EqualWorkTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        (await AccountsStore.OpenAsync(_folder.Path)).Dispose();
+        (await TestStore.OpenAsync(_folder.Path)).Dispose();
         var file = $"Data Source={Path.Combine(_folder.Path, "accounts.db")}";
-        _store = new AccountsStore(file, new DbContextOptionsBuilder<AccountsDb>(AccountsDb.Sqlite(file)).AddInterceptors(_statements).Options);
+        _store = new AccountsStore(file, new DbContextOptionsBuilder<AccountsDb>(AccountsDb.Sqlite(Composition.Features, file)).AddInterceptors(_statements).Options);
         _keys = KeyStore.Open(_folder.Path, mayCreate: true);
         var (keys, clock, codes) = (_accountKeys = new AccountKeys(_keys, new KeyRing(_keys, Path.Combine(_folder.Path, "keyring.json"))), TimeProvider.System, _codes = new OneTimeCodes(new TenantKeys(_keys), "invitation"));
         var (doors, commands) = (new AttemptLimits(_store, clock), new DoneCommands(keys, clock));
         _hasher = new SecretHasher(keys);
         _users = new UserAccounts(_store, keys, _hasher, doors, codes, commands, _ => false, clock);
-        var outbox = new Outbox(_store, _users, codes, [], _ => "", clock, TextWriter.Null);
+        var outbox = new Outbox(IdleActors.System, _store, _users, codes, [], _ => "", clock, TextWriter.Null);
         _logins = new Logins(_store, keys, _users, new SecondFactors(_store, keys, _users, doors, commands, clock), new PhoneCodes(_store, _users, doors, outbox, codes, clock), _hasher, doors, null!, _ => false, clock);
         _invitations = new Invitations(_store, keys, _users, doors, outbox, codes, clock);
         foreach (var type in (UserType[])[UserType.Borrower, UserType.OriginatorAdmin])
@@ -115,7 +116,7 @@ public sealed class EqualWorkTests : IAsyncLifetime
     [InlineData(UserType.OriginatorAdmin)]
     public async Task Asking_for_a_code_costs_the_same_whoever_is_there(UserType type)
     {
-        await using var outbox = new Outbox(_store, _users, _codes, [new FakePost(), new FakePost { Channel = Channel.Email }], _ => "", TimeProvider.System, TextWriter.Null);
+        using var outbox = new Outbox(IdleActors.System, _store, _users, _codes, [new FakePost(), new FakePost { Channel = Channel.Email }], _ => "", TimeProvider.System, TextWriter.Null);
         var invitations = new Invitations(_store, _accountKeys, _users, new AttemptLimits(_store, TimeProvider.System), outbox, _codes, TimeProvider.System);
         var nobody = await AskedAsync("nobody");
         foreach (var who in (string[])["invited", "active", "blocked"]) Assert.Equal((who, nobody), (who, await AskedAsync(who)));

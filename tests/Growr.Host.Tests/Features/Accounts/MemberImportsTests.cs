@@ -4,6 +4,7 @@ using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core;
 using Growr.Host.Tests.Features.Accounts.Delivery;
+using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Features.Accounts;
 
@@ -33,7 +34,8 @@ public sealed class MemberImportsTests
     {
         await using var world = await PostedWorld.OpenAsync();
         var user = (await TakeAsync(world, Member(Phone, "7"), invites: true)).User!;
-        await using var retention = new Retention(world.Store, world.Members, world.Clock, TextWriter.Null);
+        using var retention =
+            new Retention(IdleActors.System, world.Store, world.Members, () => true, world.Clock, TextWriter.Null);
         world.Clock.Now += Invitation.Lifetime + Retention.InvitationKept;
         await retention.CleanAsync();
         Assert.Equal(new Membership("7", null, null), (await world.Users.FindAsync(user.Id))!.Membership);
@@ -49,7 +51,8 @@ public sealed class MemberImportsTests
         await using var world = await PostedWorld.OpenAsync();
         var user = (await world.InviteAsync("i1", Phone)).User;
         await new Subjects(world.Store, world.Keys).NoteAsync(PostedWorld.Coop, "did:key:zAmina", user.Id);
-        await using var retention = new Retention(world.Store, world.Members, world.Clock, TextWriter.Null);
+        using var retention =
+            new Retention(IdleActors.System, world.Store, world.Members, () => true, world.Clock, TextWriter.Null);
         world.Clock.Now += Invitation.Lifetime + Retention.InvitationKept;
         await retention.CleanAsync();
         var left = (await world.Users.FindAsync(user.Id))!;

@@ -3,6 +3,8 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Host.Tests.Features.Accounts.Delivery;
+using Growr.Host.Tests.Node.Clustering;
+using Growr.Host.Tests.Support;
 using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
@@ -16,7 +18,8 @@ public sealed class RetentionTests
         await using var world = await PostedWorld.OpenAsync();
         var (late, came) = ((await world.InviteAsync("i1")).User, (await world.InviteAsync("i2", "+254700000002")).User);
         Assert.IsType<Answer<User>.Granted>(await world.Users.RegisterAsync(Contact.Phone("+254700000002")!, [UserType.Borrower], world.Code(came, "i2"), "4829", Attempt.New()));
-        await using var retention = new Retention(world.Store, world.Members, world.Clock, TextWriter.Null);
+        using var retention =
+            new Retention(IdleActors.System, world.Store, world.Members, () => true, world.Clock, TextWriter.Null);
         world.Clock.Now += Invitation.Lifetime + Retention.InvitationKept - TimeSpan.FromSeconds(1);
         await retention.CleanAsync();
         Assert.Equal(UserStatus.Invited, (await world.RowAsync(late)).Status);
@@ -43,12 +46,13 @@ public sealed class RetentionTests
         await using var world = await PostedWorld.OpenAsync();
         var (late, asked, isInCharge) = ((await world.InviteAsync("i1")).User, 0, false);
         world.Clock.Now += Invitation.Lifetime + Retention.InvitationKept;
-        await using var retention = new Retention(world.Store, world.Members, world.Clock, TextWriter.Null);
-        retention.Start(() => ++asked > 0 && isInCharge);
+        using var retention = new Retention(IdleActors.System, world.Store, world.Members, () => ++asked > 0 && isInCharge, world.Clock, TextWriter.Null);
+        await retention.BeginAsync();
         await TestCluster.UntilAsync(() => asked > 1);
         Assert.Equal(UserStatus.Invited, (await world.RowAsync(late)).Status);
         isInCharge = true;
         await TestCluster.UntilAsync(async () => (await world.RowAsync(late)).Status == UserStatus.Left);
+        await retention.StopAsync(CancellationToken.None);
     }
 
     [Fact]
@@ -64,7 +68,8 @@ public sealed class RetentionTests
             }
             return Task.FromResult(true);
         });
-        await using var retention = new Retention(world.Store, world.Members, world.Clock, TextWriter.Null);
+        using var retention =
+            new Retention(IdleActors.System, world.Store, world.Members, () => true, world.Clock, TextWriter.Null);
         await retention.CleanAsync();
         Assert.Equal("open", await world.Store.DoAsync(db => db.Sessions.Select(row => row.Id).SingleAsync()));
         Assert.Equal("of open", await world.Store.DoAsync(db => db.RefreshTokens.Select(row => row.Hash).SingleAsync()));

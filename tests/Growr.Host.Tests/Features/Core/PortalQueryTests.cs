@@ -2,6 +2,7 @@ using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
 using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core.Store;
 using Growr.Features.Funding;
 using Growr.Features.Impact;
 using Growr.Features.Loans;
@@ -9,6 +10,7 @@ using Growr.Host.Tests.Features.Investing;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Web.Api;
 using Growr.Host.Tests.Web.Portals;
+using Growr.Web.Portals;
 using Growr.Web.Portals.Impact;
 
 namespace Growr.Host.Tests.Features.Core;
@@ -107,7 +109,7 @@ public sealed class PortalQueryTests(LendingHouse house) : IClassFixture<Lending
     {
         await using var node = await PortalNode.StartAsync();
         await node.PlayDemoAsync();
-        var (anybody, demo) = (new ApiClient(node.Api.Endpoint), node.Api.Portals.Demo!);
+        var (anybody, demo) = (new ApiClient(node.Api.Endpoint), node.Api.Gate.Get<PortalFront>().Demo!);
         var admin = anybody.With((await demo.SignInAsync(demo.People[0])).AccessToken);
         foreach (var (filter, count) in ((string, int)[])
             [("sector: \"dairy\"", 1), ("sdg: 2", 2), ("sdg: 3", 0), ("maxRate: \"17\"", 0), ("maxRate: \"18\"", 2),

@@ -1,6 +1,5 @@
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Record;
-using Growr.Features.Core;
 using Growr.Features.Credentials;
 using Growr.Node.Running;
 

@@ -4,6 +4,7 @@ using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
+using Growr.Host.Tests.Features.Integrations;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Web.Api;
 

@@ -3,6 +3,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core;
 using Growr.Features.Integrations;
+using Growr.Host.Run;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;

@@ -2,7 +2,6 @@ using Growr.Actors.Common;
 using Growr.Features.Integrations;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Node.Outbound;
-using static Growr.Host.Tests.Features.Integrations.IntegrationCalls;
 
 namespace Growr.Host.Tests.Features.Integrations;
 
@@ -24,7 +23,8 @@ public sealed class WebhookAddressTests(LendingHouse house)
     public async Task An_address_that_is_not_public_or_not_encrypted_is_refused(string url)
     {
         string[] topics = ["LOANS"];
-        var answer = await house.Admin.AskAsync(CreateWebhook, new { id = house.NewCommand(), url, topics });
+        var answer = await house.Admin.AskAsync(
+            IntegrationCalls.CreateWebhook, new { id = house.NewCommand(), url, topics });
         var told = answer.GetProperty("errors")[0].GetProperty("extensions");
         Assert.Equal((Codes.Validation, "url"),
             (LendingHouse.TextOf(told, "code"), LendingHouse.TextOf(told, "field")));

@@ -3,12 +3,12 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core;
-using Growr.Features.Core.Store;
 using Growr.Features.Integrations;
 using Growr.Features.Tenancy;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
+using Growr.Node.Storage;
 using Microsoft.AspNetCore.Http;
 using static Growr.Host.Tests.Features.Loans.LendingHouse;
 

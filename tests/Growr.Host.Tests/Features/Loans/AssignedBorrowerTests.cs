@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using Growr.Host.Tests.Web.Api;
+using Growr.Host.Tests.Web.Portals;
 
 namespace Growr.Host.Tests.Features.Loans;
 
@@ -53,7 +54,7 @@ public sealed class AssignedBorrowerTests(LendingHouse house)
             foreach (var filter in (string[])["first: 5", "search: \"Zawadi\"", "contact: \"+254725000053\"", $"agentId: \"{await IdAsync(agent)}\""])
                 Assert.Equal(count, (await who.DataAsync($$"""{ members({{filter}}) { totalCount } }""")).GetProperty("members").GetProperty("totalCount").GetInt32());
             Assert.Equal(count == 1, (await who.DataAsync($$"""{ user(id: "{{id}}") { name } }""")).GetProperty("user").ValueKind == JsonValueKind.Object);
-            Assert.Equal(count == 1 ? 200 : 404, (await Portals.PageClient.Of(who).GetAsync($"office/people/{id}")).Status);
+            Assert.Equal(count == 1 ? 200 : 404, (await PageClient.Of(who).GetAsync($"office/people/{id}")).Status);
         }
         await agent.DataAsync(request);
         Assert.Equal("NOT_FOUND", await other.CodeAsync(request));

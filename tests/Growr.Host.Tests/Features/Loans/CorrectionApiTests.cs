@@ -2,6 +2,7 @@ using System.Text;
 using System.Text.Json;
 using Growr.Host.Tests.Features.Documents;
 using Growr.Host.Tests.Features.Tenancy;
+using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Web.Api;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Node.Documents;

@@ -5,6 +5,7 @@ using Growr.Actors.Lending;
 using Growr.Features.Loans;
 using Growr.Host.Tests.Features.Documents;
 using Growr.Host.Tests.Web.Api;
+using Growr.Host.Tests.Web.Portals;
 using static Growr.Host.Tests.Features.Loans.LendingHouse;
 using static Growr.Host.Tests.Features.Tenancy.TenancyCalls;
 
@@ -109,7 +110,7 @@ public sealed class ErasureReachTests(LendingHouse house) : IClassFixture<Lendin
             key: "{{loan}}", terms: { type: DECLINING, interestRate: "18" }, duration: 6, reason: "Barasa is ill"
             """, "proposal { reason }"));
         Assert.Equal("Barasa is ill", TextOf(proposed, "rescheduleLoan", "proposal", "reason"));
-        (await Portals.PageClient.Of(house.SecondAdmin).GetAsync($"office/loans/{loan}")).Says("Barasa is ill");
+        (await PageClient.Of(house.SecondAdmin).GetAsync($"office/loans/{loan}")).Says("Barasa is ill");
         Assert.Equal(["texts.jsonl"], await ExportedWithAsync(house.Admin, "Barasa"));
     }
 

@@ -7,6 +7,7 @@ using Growr.Actors.Projects;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core;
 using Growr.Host.Demo;
+using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using Growr.Node.Running;
@@ -42,7 +43,7 @@ public sealed class LendingHouse : IAsyncLifetime
     internal string Project { get { _shared.Wait(); return field; } private set; } = null!;
     internal GrowrNode Node { get { _shared.Wait(); return _node; } }
     internal Gate Gate { get { _shared.Wait(); return _api.Gate; } }
-    internal ApiMetrics Metrics { get { _shared.Wait(); return _api.Metrics; } }
+    internal ApiMetrics Metrics { get { _shared.Wait(); return _api.Gate.Get<ApiMetrics>(); } }
     internal string DataFolder => Node.Settings.DataFolder;
     internal StringWriter Log { get; } = new();
 
@@ -63,7 +64,7 @@ public sealed class LendingHouse : IAsyncLifetime
     private async Task StartAsync()
     {
         var at = new IPEndPoint(IPAddress.Loopback, 0);
-        _node = await OwnNode.StartAsync(Changed(new NodeSettings { DataFolder = Path.Combine(_folder.Path, "data"), Http = at, Clock = Clock, Database = Database, Delivery = new DeliverySettings(Mail?.Settings, Inbox is null ? null : new SmsSettings(Inbox.Url, null)) }));
+        _node = await OwnNode.StartAsync(Changed(new NodeSettings { DataFolder = Path.Combine(_folder.Path, "data"), Http = at, Clock = Clock, Database = Database }.With(new DeliverySettings(Mail?.Settings, Inbox is null ? null : new SmsSettings(Inbox.Url, null)))));
         _api = await ApiServer.StartAsync(_node, at, Log, await MemberHttp.OfAsync(_node));
         if (_api.MemberAddress is { } door) _node.Homes!.TakeRequestsAt(door);
         Public = new ApiClient(_api.Endpoint);

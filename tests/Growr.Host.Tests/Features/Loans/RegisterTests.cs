@@ -1,6 +1,5 @@
 using Growr.Actors.Common;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 using Growr.Features.Registers;
 using Microsoft.Data.Sqlite;
 
@@ -38,15 +37,14 @@ public sealed class RegisterTests(LendingHouse house)
             forget.Parameters.AddWithValue("$id", id.Value);
             Assert.Equal(1, await forget.ExecuteNonQueryAsync());
         }
-        await using var accounts = await AccountServices.OpenAsync(house.Node, TextWriter.Null);
         var tenant = new TenantId(house.Organization);
-        Assert.Empty(await accounts.Subjects.FindAsync(tenant, [did]));
-        var found = await new NameSearch(house.Node, accounts, new ApiMetrics(), tenant).OwnersAsync([
+        Assert.Empty(await house.Gate.Get<Subjects>().FindAsync(tenant, [did]));
+        var found = await house.Gate.Get<NameSearch>().OwnersAsync(tenant, [
             did,
             "did:key:zNobody",
         ]);
         Assert.Equal((id, null), (found[did], found["did:key:zNobody"]));
-        Assert.Equal(2, (await accounts.Subjects.FindAsync(tenant, [did, "did:key:zNobody"])).Count);
+        Assert.Equal(2, (await house.Gate.Get<Subjects>().FindAsync(tenant, [did, "did:key:zNobody"])).Count);
     }
 
     [Fact]

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text;
 using Growr.Actors.Common;
-using Growr.Features.Core;
+using Growr.Features.Core.Store;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Providers;
 using Growr.Host.Demo;

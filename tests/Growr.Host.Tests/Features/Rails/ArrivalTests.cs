@@ -6,6 +6,7 @@ using Growr.Actors.Lending;
 using Growr.Actors.Rails;
 using Growr.Features.Core;
 using Growr.Features.Imports;
+using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Providers;
@@ -70,7 +71,7 @@ public sealed partial class ArrivalTests(PhoneHouse house) : IClassFixture<Phone
         }.GetValueOrDefault);
         await house.Gate.Get<FileTurns>().WorkAsync(
             Lender.Tenant, new MemoryStream(Encoding.UTF8.GetBytes(list)),
-            file => new LoanImport(house.Gate.Desks.Lending).RunAsync(Lender.Admin, file, form), CancellationToken.None);
+            file => house.Gate.Get<LoanImport>().RunAsync(Lender.Admin, file, form), CancellationToken.None);
         var proof = await house.PayAsync(new { @ref = "ln 204", amount = 1_120, msisdn = payer.Phone });
         var booked = await house.ArrivalAsync(proof, ArrivalStatus.Booked);
         Assert.Equal(house.Gate.Get<LoanLookup>().ImportedKeyOf(Lender.Tenant, "LN-204"), booked.LoanKey);

@@ -2,13 +2,17 @@ using System.Net;
 using System.Net.Http.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Rails;
+using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core.Store;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Providers;
+using Growr.Features.Texts;
 using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Node.Running;
+using Growr.Web.Ussd;
 using Microsoft.EntityFrameworkCore;
 using static Growr.Host.Tests.Support.Lender;
 
@@ -67,7 +71,8 @@ public sealed class OutageTests(PostgresServer server) : IDisposable
             var member = await house.Lender.BorrowerAsync();
             house.Inbox.IsAway = true;
             (tenant, payout) = (house.Lender.Tenant, (await house.Lender.WaitingPayoutAsync(member)).Key);
-            await house.Gate.Get<TextRounds>().AddAsync((await house.Gate.Get<UserAccounts>().FindAsync(member.Id))!, "waits",
+            await house.Gate.Get<TextRounds>()
+                .AddAsync((await house.Gate.Get<UserAccounts>().FindAsync(member.Id))!, "waits",
                 MessageKind.News, "Hello");
         }
         Assert.Equal(0, (await RunAsync(from, "backup", "--data", In("data"), "--to", In("coop"))).ExitCode);
@@ -105,11 +110,14 @@ public sealed class OutageTests(PostgresServer server) : IDisposable
         Assert.StartsWith("CON Hello Halima", await phone.TypeAsync(Pin));
         Assert.Equal([Kes("6000")], (await lender.LoanAsync(payout.Facts.LoanKey)).Payments.Select(one => one.Amount));
 
-        static NodeSettings WithPhones(NodeSettings usual) => usual with
+        static NodeSettings WithPhones(NodeSettings usual) => (usual with
         {
             AsksLoopback = true,
-            Ussd = new() { Doors = [("africastalking", Handset.Secret)], AnswerWithin = TimeSpan.FromMinutes(1) },
-        };
+        }).With(new UssdSettings
+        {
+            Doors = [("africastalking", Handset.Secret)],
+            AnswerWithin = TimeSpan.FromMinutes(1),
+        });
     }
 
     private static async Task<HttpStatusCode> ReportAsync(string url, Member member)

@@ -163,7 +163,7 @@ public sealed class PayoutGuardTests(PhoneHouse house) : IClassFixture<PhoneHous
 
         var staying = await Lender.AdminAsync(by: Lender.Operator);
         var session = (await house.Gate.Get<Logins>().BeginAsync(
-            staying.User, Proof.Registration, Attempt.New())).Shown();
+            staying.User, Growr.Features.Accounts.Proof.Registration, Attempt.New())).Shown();
         (await PageClient.Of(new ApiClient(house.Portal.Pages, session.AccessToken, session.RefreshToken))
             .GetAsync("office")).Says("An admin has left: make a new secret address for M-Pesa");
         await ReportAsync(await RenewAsync(), "BELIEVED1");

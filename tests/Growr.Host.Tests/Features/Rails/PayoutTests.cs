@@ -2,7 +2,6 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
-using Growr.Features.Core;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Rails;

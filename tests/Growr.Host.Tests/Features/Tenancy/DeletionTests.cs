@@ -4,7 +4,10 @@ using Growr.Actors.Common;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Status;
 using Growr.Features.Accounts;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Accounts.Social;
 using Growr.Features.Core;
+using Growr.Features.Core.Store;
 using Growr.Host.Backup;
 using Growr.Host.Tests.Features.Investing;
 using Growr.Host.Tests.Features.Loans;
@@ -25,9 +28,9 @@ public sealed class DeletionTests(LendingHouse shared, PostgresServer server) : 
     public async Task Nothing_of_a_deleted_organization_is_left_or_stored_again_while_another_works(bool isPostgreSql)
     {
         await using var house = new LendingHouse { Database = isPostgreSql ? await server.NewDatabaseAsync() : null };
-        await using var accounts = await AccountServices.OpenAsync(house.Node, TextWriter.Null);
+        var gate = house.Gate;
         var (id, remains) = (house.Organization, new Remains(house.DataFolder, house.Database));
-        var canaries = await FillAndSettleAsync(house, accounts);
+        var canaries = await FillAndSettleAsync(house, gate);
         Assert.Empty(Filled.Except(remains.Tables(canaries)));
         Assert.Empty(FilledFiles.Except(remains.Files(canaries).Select(path => path.Split('/')[0])));
 
@@ -35,7 +38,7 @@ public sealed class DeletionTests(LendingHouse shared, PostgresServer server) : 
         for (var number = 0; !deleting.IsCompleted; number++)
             await house.Stranger.ProjectAsync($"Camels {number}");
         await deleting;
-        await AssertNothingIsStoredAsync(house, accounts);
+        await AssertNothingIsStoredAsync(house, gate);
 
         await house.Stranger.ProjectAsync("Afterwards");
         Assert.False(await house.Agent.IsInAsync());
@@ -116,7 +119,7 @@ public sealed class DeletionTests(LendingHouse shared, PostgresServer server) : 
     }
 
     /// <returns>Texts that only this organization has.</returns>
-    private static async Task<string[]> FillAndSettleAsync(LendingHouse house, AccountServices accounts)
+    private static async Task<string[]> FillAndSettleAsync(LendingHouse house, Gate gate)
     {
         var (borrower, person) = await house.BorrowerAsync("+254726000001");
         var loan = await house.AppliedAsync(borrower, person);
@@ -126,8 +129,9 @@ public sealed class DeletionTests(LendingHouse shared, PostgresServer server) : 
         var kept = await (await house.KeptBorrowerAsync("+254726000002", "Akinyi")).IdAsync();
         var (admin, _, _) = await house.SecondAdmin.WithSecondFactorAsync(house.Clock);
         await Task.WhenAll(Enumerable.Range(0, RowPurge.RowsMax).Select(_ =>
-            accounts.Audit.AppendAsync(new TenantId(house.Organization), new ActorId(kept), "x", null, AuditLog.Done)));
-        var session = await accounts.Store.DoAsync(db =>
+            gate.Get<AuditLog>()
+                .AppendAsync(new TenantId(house.Organization), new ActorId(kept), "x", null, AuditLog.Done)));
+        var session = await gate.Get<AccountsStore>().DoAsync(db =>
         {
             db.SocialAccounts.Add(new() { Hash = "social", UserId = kept });
             db.Identities.Add(new() { Hash = "identity", UserId = kept });
@@ -149,7 +153,7 @@ public sealed class DeletionTests(LendingHouse shared, PostgresServer server) : 
     }
 
     /// <summary>As requests would that were under way.</summary>
-    private static async Task AssertNothingIsStoredAsync(LendingHouse house, AccountServices accounts)
+    private static async Task AssertNothingIsStoredAsync(LendingHouse house, Gate gate)
     {
         var (node, tenant, late) = (house.Node, new TenantId(house.Organization), new ActorId("LateCanary"));
         // Loaded first: many failures in a row must not close the journal for others.
@@ -158,8 +162,8 @@ public sealed class DeletionTests(LendingHouse shared, PostgresServer server) : 
         var replies = await Task.WhenAll(issuers.Select(issuer =>
             node.Entities.Send(new IssuerCommands.RotateKey(issuer, new CommandId("c"), late))));
         Assert.All(replies, reply => Assert.IsType<Replies.Refused>(reply));
-        await accounts.Audit.AppendAsync(tenant, late, "late", null, AuditLog.Done);
-        await Assert.ThrowsAsync<DbUpdateException>(() => accounts.Subjects.NoteAsync(tenant, "did", late));
+        await gate.Get<AuditLog>().AppendAsync(tenant, late, "late", null, AuditLog.Done);
+        await Assert.ThrowsAsync<DbUpdateException>(() => gate.Get<Subjects>().NoteAsync(tenant, "did", late));
         Assert.Throws<CryptographicException>(() => node.PersonKeys.Add(tenant, late));
         Assert.Throws<InvalidOperationException>(() =>
             node.Documents.Keep(tenant, new SignableDocument("Late", [1]), () => []));

@@ -2,9 +2,7 @@ using System.IO.Compression;
 using System.Net;
 using System.Text.Json;
 using Growr.Actors.Common;
-using Growr.Features.Accounts;
 using Growr.Features.Core;
-using Growr.Features.Loans;
 using Growr.Features.Tenancy;
 using Growr.Host.Tests.Features.Investing;
 using Growr.Host.Tests.Features.Loans;
@@ -65,10 +63,9 @@ public sealed class OrganizationExportTests(LendingHouse shared, PostgresServer 
     {
         var (id, admin) = await shared.OrganizationAsync("Moment");
         await admin.ProjectAsync("Early");
-        await using var accounts = await AccountServices.OpenAsync(shared.Node, TextWriter.Null);
         await Task.WhenAll(Enumerable.Range(0, 600).Select(_ =>
-            accounts.Audit.AppendAsync(new TenantId(id), ActorId.System, "early", null, AuditLog.Done)));
-        var export = await BeginAsync(accounts, id);
+            shared.Gate.Get<AuditLog>().AppendAsync(new TenantId(id), ActorId.System, "early", null, AuditLog.Done)));
+        var export = await BeginAsync(id);
         await admin.ProjectAsync("LateCanary");
         var (late, _) = await ApiNode.InviteAsync(admin, "BORROWER", "+254726000003", null);
         await shared.Node.BooksOf(new TenantId(id)).CaughtUpAsync();
@@ -85,8 +82,7 @@ public sealed class OrganizationExportTests(LendingHouse shared, PostgresServer 
     public async Task An_export_that_a_deletion_cuts_short_cannot_be_opened()
     {
         var (id, _) = await shared.OrganizationAsync("Cut");
-        await using var accounts = await AccountServices.OpenAsync(shared.Node, TextWriter.Null);
-        var export = await BeginAsync(accounts, id);
+        var export = await BeginAsync(id);
         await shared.Operator.DeleteAsync(id, "Cut");
         using var zip = new MemoryStream();
         await Assert.ThrowsAnyAsync<Exception>(() => export.WriteAsync(zip, CancellationToken.None));
@@ -115,8 +111,8 @@ public sealed class OrganizationExportTests(LendingHouse shared, PostgresServer 
 
     public void Dispose() => _folder.Dispose();
 
-    private Task<OrganizationExport> BeginAsync(AccountServices accounts, string id) =>
-        OrganizationExport.BeginAsync(new LendingDesk(shared.Node, accounts, shared.Metrics, null!), new TenantId(id));
+    private Task<OrganizationExport> BeginAsync(string id) =>
+        OrganizationExport.BeginAsync(shared.Gate, new TenantId(id));
 
     /// <summary>Hashes the blocks again, and checks the signature over them.</summary>
     private void AssertSigned(string book)

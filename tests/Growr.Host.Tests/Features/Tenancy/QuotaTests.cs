@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json;
 using Growr.Actors.Common;
-using Growr.Features.Core;
+using Growr.Host.Run;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Web.Api;
 using Growr.Node.Running;
@@ -91,11 +91,12 @@ public sealed class QuotaTests(LendingHouse house) : IClassFixture<LendingHouse>
     }
 
     [Fact]
-    public void What_no_quota_stops_are_fields_of_the_schema()
+    public void No_quota_stops_signing_in_repaying_erasing_or_blocking()
     {
-        using var schema = new GrowrSchema(null!);
-        var fields = schema.Query.Fields.Concat(schema.Mutation!.Fields).Select(field => field.Name);
-        Assert.Empty(Essential.Names.Except(fields));
+        using var schema = new GrowrSchema(null!, Composition.Features);
+        Assert.Empty(((string[])["me", "refreshToken", "addRepayment", "eraseUser", "blockUser"])
+            .Except(schema.Essential));
+        Assert.DoesNotContain("applyForLoan", schema.Essential);
     }
 
     private static void AssertRetryable(string code, JsonElement answer)

@@ -11,7 +11,7 @@ namespace Growr.Host.Tests.Features.Texts;
 public sealed class PhoneTextsTests
 {
     private static readonly Dictionary<string, string> Longest = JsonSerializer.Deserialize<Dictionary<string, string>>(
-        File.ReadAllText(Path.Combine(Sources.Root, "tests", "Growr.Host.Tests", "Texts", "longest-values.json")))!;
+        File.ReadAllText(Path.Combine(Sources.Root, "tests/Growr.Host.Tests/Features/Texts/longest-values.json")))!;
 
     private static PhoneTexts English => PhoneTexts.Of("en");
 

@@ -14,7 +14,7 @@ using Growr.Host.Tests.Web.OpenId;
 using Growr.Hypercore.Crypto;
 using Growr.Node.Clustering;
 using static Growr.Host.Tests.Features.Loans.LendingHouse;
-using static Growr.Host.Tests.TestCluster;
+using static Growr.Host.Tests.Node.Clustering.TestCluster;
 
 namespace Growr.Host.Tests.Node.Clustering;
 

@@ -23,7 +23,7 @@ public sealed class MemberRoleTests(PostgresServer server)
         await using var cluster = new TestCluster(await server.NewDatabaseAsync());
         var closed = new IPEndPoint(IPAddress.Loopback, FreePort.Find());
         var front = await cluster.StartAsync(cluster.Settings("front", MemberRoles.Gateway) with { Listen = closed });
-        Assert.Contains(RolesOption.NoHomes, await StatusAsync(cluster));
+        Assert.Contains(ClusterStatus.NoHomes, await StatusAsync(cluster));
         await Assert.ThrowsAsync<SocketException>(() => ConnectAsync(closed));
 
         var back = await cluster.StartAsync(cluster.Settings("back", MemberRoles.Tenants));

@@ -9,7 +9,6 @@ using Growr.Host.Run;
 using Growr.Host.Tests.Support;
 using Growr.Node.Clustering;
 using Growr.Node.Running;
-using Growr.Web.Http;
 
 namespace Growr.Host.Tests.Node.Clustering;
 

@@ -7,6 +7,7 @@ using Growr.Features.Core;
 using Growr.Features.Core.Store;
 using Growr.Host.Tests.Features.Accounts.Delivery;
 using Growr.Host.Tests.Support;
+using Growr.Node.Clustering;
 using Growr.Node.Custody;
 using Growr.Node.Storage;
 using Microsoft.EntityFrameworkCore;
@@ -31,7 +32,7 @@ public sealed class SharedAccountsTests(PostgresServer server) : IAsyncLifetime
         {
             await connection.OpenAsync();
             CustodyRows.MakeTable(connection, []);
-            SealingFence.MakeTable(connection);
+            SharedTables.MakeSealingTable(connection);
         }
         // At the same moment, on an empty database.
         var members = await Task.WhenAll(
@@ -68,9 +69,9 @@ public sealed class SharedAccountsTests(PostgresServer server) : IAsyncLifetime
         await _kisumu.Outbox.DeliverDueAsync(Channel.Sms, default);
         (_kisumu.Post.Fault, _kisumu.Post.Hangs) = (null, true);
         await _kisumu.InviteAsync("now", "+254700000002");
-        await _kisumu.Outbox.StartAsync();
+        await _kisumu.Outbox.BeginAsync();
         await UntilAsync(() => _kisumu.Post.Tries == 2);
-        await _busia.Outbox.StartAsync();
+        await _busia.Outbox.BeginAsync();
         Assert.NotNull(await _busia.Outbox.DeliverDueAsync(Channel.Sms, default));
         Assert.Equal(0, _busia.Post.Tries);
         // It was killed, so to speak.

@@ -6,7 +6,6 @@ using Growr.Actors.Identity.Custody;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core;
-using Growr.Features.Core.Store;
 using Growr.Host.Tests.Features.Accounts.Delivery;
 using Growr.Host.Tests.Support;
 using Growr.Node.Clustering;
@@ -127,7 +126,7 @@ public sealed class SharedKeysTests(PostgresServer server)
         await using var connection = new NpgsqlConnection(database);
         await connection.OpenAsync();
         CustodyRows.MakeTable(connection, []);
-        SealingFence.MakeTable(connection);
+        SharedTables.MakeSealingTable(connection);
         return database;
     }
 

@@ -1,4 +1,5 @@
 using System.Web;
+using Growr.Features.Accounts.Social;
 using Growr.Host.Tests.Features.Accounts.Social;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
@@ -14,8 +15,8 @@ public sealed class SharedSignInTests(PostgresServer server)
         await using var provider = await FakeProvider.OpenAsync();
         await using var cluster = new TestCluster(await server.NewDatabaseAsync());
         var known = provider.Settings();
-        var (_, first) = await cluster.StartAsync(cluster.Settings("kisumu") with { Social = [known] });
-        var (_, second) = await cluster.StartAsync(cluster.Settings("busia") with { Social = [known] });
+        var (_, first) = await cluster.StartAsync(cluster.Settings("kisumu").With(new SocialSettings([known])));
+        var (_, second) = await cluster.StartAsync(cluster.Settings("busia").With(new SocialSettings([known])));
         var (one, other) = (new ApiClient(first.Endpoint), new ApiClient(second.Endpoint));
         var (_, admin) = await TestCluster.OrganizationAsync(await TestCluster.OperatorAsync(first), "ahero");
         await admin.DataAsync("""

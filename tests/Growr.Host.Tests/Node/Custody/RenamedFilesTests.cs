@@ -26,7 +26,7 @@ public sealed partial class RenamedFilesTests
     [Fact]
     public void An_old_key_is_overwritten_only_when_the_new_name_is_safe()
     {
-        var text = File.ReadAllText(Path.Combine(Sources.Root, "src/Growr.Host/Custody/CustodyFile.cs"));
+        var text = File.ReadAllText(Path.Combine(Sources.Root, "src/Growr.Node/Custody/CustodyFile.cs"));
         Assert.True(text.IndexOf("File.Move(", StringComparison.Ordinal) < text.IndexOf("FolderFlush.Flush(", StringComparison.Ordinal));
         Assert.True(text.IndexOf("FolderFlush.Flush(", StringComparison.Ordinal) < text.IndexOf("Overwrite(before)", StringComparison.Ordinal));
     }
@@ -34,7 +34,7 @@ public sealed partial class RenamedFilesTests
     [Fact]
     public void A_persons_file_has_another_name_before_it_is_overwritten()
     {
-        var text = File.ReadAllText(Path.Combine(Sources.Root, "src/Growr.Host/Custody/CustodyFile.cs"));
+        var text = File.ReadAllText(Path.Combine(Sources.Root, "src/Growr.Node/Custody/CustodyFile.cs"));
         Assert.Matches(@"File\.Move\(path, path \+ Gone\);\s+FolderFlush\.Flush\(.+\);\s+DestroyLeftovers\(path\);", text);
     }
 

@@ -101,7 +101,7 @@ public sealed class DatabaseTests(PostgresServer server, ToldFolder told)
     {
         var database = await server.NewDatabaseAsync();
         using var mine = DatabaseClaim.Take(database, "key");
-        using var store = await AccountsStore.OpenAsync("", database, mine.Holder);
+        using var store = await TestStore.OpenAsync("", database, mine.Holder);
         await store.DoAsync(Lock);
         await using (var connection = new NpgsqlConnection($"{database};Pooling=False"))
         {

@@ -3,6 +3,7 @@ using System.Net;
 using System.Text.Json;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
+using Growr.Host.Tests.Web.Portals;
 using Growr.Node.Running;
 using Growr.Web.Http;
 
@@ -23,7 +24,7 @@ public sealed class RestartTests : IDisposable
         await using (var demo = GrowrProcess.Start("demo", "--data", _folder.Path, "--serve", "--json"))
         {
             told = await demo.JsonAsync();
-            var pages = new Portals.PageClient(new(told.GetProperty("pages").GetString()!));
+            var pages = new PageClient(new(told.GetProperty("pages").GetString()!));
             (await pages.GetAsync("sign-in")).Says("Kofi Mensah (Operator)");
             await demo.SignalAsync("TERM");
             var ended = await demo.EndAsync();

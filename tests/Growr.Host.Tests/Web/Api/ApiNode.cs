@@ -1,5 +1,7 @@
 using System.Net;
+using Growr.Features.Core;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
 using Growr.Node.Running;
 using Growr.Web.Http;
 
@@ -23,6 +25,8 @@ public class ApiNode : IAsyncLifetime
     /// <summary>Behind the API, for what no client can do.</summary>
     internal GrowrNode Node { get { _shared.Wait(); return _node; } }
 
+    internal Gate Gate { get { _shared.Wait(); return _api.Gate; } }
+
     /// <summary>Somebody who is not signed in.</summary>
     internal ApiClient Public { get { _shared.Wait(); return field; } private set; } = null!;
     internal ApiClient Operator { get { _shared.Wait(); return field; } private set; } = null!;
@@ -40,7 +44,7 @@ public class ApiNode : IAsyncLifetime
 
     private async Task StartAsync()
     {
-        _node = await OwnNode.StartAsync(Changed(new NodeSettings { DataFolder = Path.Combine(_folder.Path, "data"), Http = new IPEndPoint(IPAddress.Loopback, 0), HttpSettings = Patient, Clock = Clock, Database = await DatabaseAsync() }));
+        _node = await OwnNode.StartAsync(Changed(new NodeSettings { DataFolder = Path.Combine(_folder.Path, "data"), Http = new IPEndPoint(IPAddress.Loopback, 0), Clock = Clock, Database = await DatabaseAsync() }.With(Patient)));
         _api = await StartApiAsync(_node);
         Public = new ApiClient(_api.Endpoint);
         Operator = await Public.SignedInAsync("registerOperator",

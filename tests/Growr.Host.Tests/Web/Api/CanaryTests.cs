@@ -2,6 +2,7 @@ using System.Diagnostics.Metrics;
 using System.Text;
 using GraphQL.Types;
 using Growr.Actors.Common;
+using Growr.Host.Run;
 using Growr.Host.Tests.Features.Investing;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Web.Api;
@@ -133,7 +134,7 @@ public sealed class CanaryTests
     /// <summary>Everything a caller can read: each query of the schema and each page, with each id.</summary>
     private static async Task<string> AnswersAsync(LendingHouse house, ApiClient client, string[] ids)
     {
-        var (schema, answers) = (new GrowrSchema(null!), new StringBuilder());
+        var (schema, answers) = (new GrowrSchema(null!, Composition.Features), new StringBuilder());
         schema.Initialize();
         foreach (FieldType field in schema.Query.Fields)
             foreach (var id in SchemaCall.TakesIds(field) ? ids : ids[..1])

@@ -1,4 +1,5 @@
 using GraphQL.Types;
+using Growr.Host.Run;
 using Growr.Web.Api;
 
 namespace Growr.Host.Tests.Web.Api;
@@ -15,7 +16,7 @@ public sealed class DescriptionTests
     /// <summary>Types, fields, values and arguments of the schema, each with its description.</summary>
     internal static IEnumerable<(string Name, string? Description)> All()
     {
-        var schema = new GrowrSchema(null!);
+        var schema = new GrowrSchema(null!, Composition.Features);
         schema.Initialize();
         return schema.AllTypes.Where(type => !IsOfTheLibrary(type)).SelectMany(Parts);
     }

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using GraphQL.Types;
+using Growr.Host.Run;
 using Growr.Host.Tests.Features.Integrations;
 using Growr.Host.Tests.Features.Investing;
 using Growr.Host.Tests.Features.Live;
@@ -29,7 +30,7 @@ public sealed class ForeignIdTests
         await using var inbox = await WebhookInbox.OpenAsync();
         await using var house = new LendingHouse { Changed = usual => usual with { AsksLoopback = true } };
         await house.InitializeAsync();
-        var (schema, checks) = (new GrowrSchema(null!), 0);
+        var (schema, checks) = (new GrowrSchema(null!, Composition.Features), 0);
         schema.Initialize();
         var (ids, borrower, spare) = await IdsAsync(house, inbox.Url);
         var (strangers, before) = (await StrangersAsync(house), await StateAsync(house, ids));

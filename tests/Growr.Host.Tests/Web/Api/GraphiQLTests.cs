@@ -16,7 +16,7 @@ public sealed partial class GraphiQLTests(ApiNode node)
     {
         using var folder = new TestFolder();
         var at = new IPEndPoint(IPAddress.Loopback, 0);
-        await using var own = await OwnNode.StartAsync(new NodeSettings { DataFolder = Path.Combine(folder.Path, "data"), Http = at, HttpSettings = HttpSettings.Plain with { HasPage = true } });
+        await using var own = await OwnNode.StartAsync(new NodeSettings { DataFolder = Path.Combine(folder.Path, "data"), Http = at }.With(HttpSettings.Plain with { HasPage = true }));
         await using var api = await ApiServer.StartAsync(own, at, TextWriter.Null);
         var client = new ApiClient(api.Endpoint);
         using var page = await client.SendAsync(null, Browser, HttpMethod.Get);
@@ -64,7 +64,7 @@ public sealed partial class GraphiQLTests(ApiNode node)
     [Fact]
     public void Each_file_of_others_is_the_one_its_notice_says()
     {
-        var folder = Path.Combine(Sources.Root, "src/Growr.Host/Api/GraphiQL/Assets");
+        var folder = Path.Combine(Sources.Root, "src/Growr.Web/Api/GraphiQL/Assets");
         var noticed = File.ReadLines(Path.Combine(folder, "NOTICE.md")).Where(line => line.StartsWith("| ", StringComparison.Ordinal) && line.Contains(".min.", StringComparison.Ordinal)).Select(line => line.Split('|', StringSplitOptions.TrimEntries))
             .ToDictionary(cells => cells[1], cells => (Licence: cells[4].Split(", ")[1], Hash: cells[5]));
         Assert.Equal(noticed.Keys.Order(StringComparer.Ordinal), Directory.GetFiles(folder, "*.min.*").Select(path => Path.GetFileName(path)!).Order(StringComparer.Ordinal));

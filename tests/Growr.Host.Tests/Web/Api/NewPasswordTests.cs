@@ -20,7 +20,7 @@ public sealed partial class NewPasswordTests
         using var folder = new TestFolder();
         await using var inbox = new MailInbox();
         var (at, clock) = (new IPEndPoint(IPAddress.Loopback, 0), new DemoClock(new DateTimeOffset(2026, 1, 12, 9, 0, 0, TimeSpan.Zero)));
-        await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Http = at, Clock = clock, Delivery = new DeliverySettings(inbox.Settings, null) });
+        await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Http = at, Clock = clock }.With(new DeliverySettings(inbox.Settings, null)));
         await using var api = await ApiServer.StartAsync(node, at, TextWriter.Null);
         var anybody = new ApiClient(api.Endpoint);
         var (before, secret, _) = await (await anybody.SignedInAsync("registerOperator", $"""setupCode: "{api.SetupCode}", name: "Operator", email: "{Email}", password: "{ApiClient.Password}" """)).WithSecondFactorAsync(clock);

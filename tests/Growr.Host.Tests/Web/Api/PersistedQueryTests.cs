@@ -3,7 +3,6 @@ using System.Net.Http.Json;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
-using Growr.Features.Core;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
 using Growr.Web.Api;
@@ -106,8 +105,8 @@ public sealed class PersistedQueryTests(ApiNode node)
         var at = new IPEndPoint(IPAddress.Loopback, 0);
         await using var quiet = await OwnNode.StartAsync(new NodeSettings
         {
-            DataFolder = Path.Combine(folder.Path, "data"), Http = at, HttpSettings = HttpSettings.Plain with { IsSchemaTold = false },
-        });
+            DataFolder = Path.Combine(folder.Path, "data"), Http = at,
+        }.With(HttpSettings.Plain with { IsSchemaTold = false }));
         await using var api = await ApiServer.StartAsync(quiet, at, TextWriter.Null);
         var client = new ApiClient(api.Endpoint);
         foreach (var asks in (string[])["{ __schema { queryType { name } } }", "{ __type(name: \"Query\") { name } }"]) Assert.Equal("VALIDATION", await client.CodeAsync(asks));

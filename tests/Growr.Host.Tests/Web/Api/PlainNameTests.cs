@@ -8,7 +8,7 @@ namespace Growr.Host.Tests.Web.Api;
 public sealed class PlainNameTests(LendingHouse house)
 {
     private const string Invite = """addMember(commandId: $id, member: { type: BORROWER, name: $name, """
-        + """phone: "+254768100001" })""";
+        + """phone: "+254768100091" })""";
 
     [Theory]
     [InlineData(0x0a)]

@@ -47,7 +47,8 @@ public abstract class BrowserStories(ApiNode node)
         Assert.Equal((HttpStatusCode.Unauthorized, false), (refused.StatusCode, refused.Headers.Contains("Set-Cookie")));
         using var withCookie = await SendAsync(HttpMethod.Put, SessionEndpoint.Path, await CookieAsync(node.Admin), null, (SessionEndpoint.Header, "1"));
         Assert.Equal(HttpStatusCode.Unauthorized, withCookie.StatusCode);
-        using var gone = await SendAsync(HttpMethod.Delete, SessionEndpoint.Path, null, null, (SessionEndpoint.Header, "1"));
+        using var gone =
+            await SendAsync(HttpMethod.Delete, SessionEndpoint.Path, null, null, (SessionEndpoint.Header, "1"));
         Assert.Equal(2, gone.Headers.GetValues("Set-Cookie").Count(text => text.Contains("max-age=0", StringComparison.OrdinalIgnoreCase)));
     }
 
@@ -102,7 +103,8 @@ public abstract class BrowserStories(ApiNode node)
         using var given = await PutAsync(borrower.Token, JsonContent.Create(new { refreshToken = borrower.Refresh }));
         using var elsewhere = await SendAsync(HttpMethod.Post, SessionEndpoint.Path, RefreshIn(given).Split(';')[0], null, ("Sec-Fetch-Site", "cross-site"));
         Assert.Equal(HttpStatusCode.Forbidden, elsewhere.StatusCode);
-        using var without = await SendAsync(HttpMethod.Post, SessionEndpoint.Path, null, null, (SessionEndpoint.Header, "1"));
+        using var without =
+            await SendAsync(HttpMethod.Post, SessionEndpoint.Path, null, null, (SessionEndpoint.Header, "1"));
         Assert.Equal(HttpStatusCode.Unauthorized, without.StatusCode);
     }
 

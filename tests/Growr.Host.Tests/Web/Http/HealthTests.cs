@@ -1,5 +1,4 @@
 using System.Net;
-using Growr.Features.Core;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using Growr.Node.Running;
@@ -53,23 +52,12 @@ public sealed class HealthTests(ApiNode node)
     {
         using var addresses = new AddressLimit(1);
         var health = new HealthEndpoint(new Readiness([]), TextWriter.Null);
-        var front = new HttpFront(
-            null!,
-            null!,
-            null!,
-            null!,
-            null!,
-            addresses,
-            null,
-            new ApiMetrics(),
-            TextWriter.Null,
-            health: health
-        );
+        var front = Routed.To(health, addresses);
         for (var i = 0; i < 20; i++)
         {
             var path = i % 2 == 0 ? "/health/live" : "/health/ready";
             var asked = new DefaultHttpContext { Request = { Method = "GET", Path = path } };
-            await front.HandleAsync(asked);
+            await front(asked);
             Assert.Equal(StatusCodes.Status200OK, asked.Response.StatusCode);
         }
     }

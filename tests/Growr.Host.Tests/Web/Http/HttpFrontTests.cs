@@ -2,7 +2,6 @@ using System.Text.Json;
 using Akka.Actor;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Sessions;
-using Growr.Features.Core;
 using Growr.Node.Running;
 using Growr.Web.Http;
 using Growr.Web.OpenId;
@@ -16,13 +15,13 @@ public sealed class HttpFrontTests
     public async Task A_session_that_is_not_found_in_time_is_told_as_something_to_try_again()
     {
         var callers = new CallerReader(new SessionGateway(new Silent(), TimeSpan.Zero), _ => false, new RequestLimit(0, ""), NodeSettings.PublicUrlDefault);
-        var front = new HttpFront(null!, new SessionEndpoint(callers, null!, NodeSettings.PublicUrlDefault), null!, null!, null!, new AddressLimit(0), null, new ApiMetrics(), TextWriter.Null);
+        var front = Routed.To(new SessionEndpoint(callers, null!, NodeSettings.PublicUrlDefault), new AddressLimit(0));
         var http = new DefaultHttpContext { Request = { Method = "PUT", Path = SessionEndpoint.Path } };
         http.Request.Headers[SessionEndpoint.Header] = "1";
         http.Request.Headers.Authorization = $"Bearer {SessionToken.Of(SessionGateway.IdOf(new TenantId("coop"), "s1"), new byte[SessionToken.SecretBytes]).Reveal()}";
         using var body = new MemoryStream();
         http.Response.Body = body;
-        await front.HandleAsync(http);
+        await front(http);
         Assert.Equal((StatusCodes.Status503ServiceUnavailable, true), (http.Response.StatusCode, JsonDocument.Parse(body.ToArray()).RootElement.GetProperty("retryable").GetBoolean()));
     }
 
@@ -30,7 +29,7 @@ public sealed class HttpFrontTests
     public async Task A_wallet_in_a_browser_is_told_when_it_asks_too_often_and_may_always_ask_whether_it_may()
     {
         using var addresses = new AddressLimit(1);
-        var front = new HttpFront(null!, null!, new OpenIdEndpoint(null!), null!, null!, addresses, null, new ApiMetrics(), TextWriter.Null);
+        var front = Routed.To(new OpenIdEndpoint(null!), addresses);
         HttpContext http;
         do http = await AskAsync("GET"); while (http.Response.StatusCode == StatusCodes.Status405MethodNotAllowed);
         var headers = http.Response.Headers;
@@ -40,7 +39,7 @@ public sealed class HttpFrontTests
         async Task<HttpContext> AskAsync(string method)
         {
             var asked = new DefaultHttpContext { Request = { Method = method, Path = "/openid4vci/x/token" } };
-            await front.HandleAsync(asked);
+            await front(asked);
             return asked;
         }
     }

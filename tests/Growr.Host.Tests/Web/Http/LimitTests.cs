@@ -71,7 +71,7 @@ public sealed class LimitTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    private Task<GrowrNode> StartAsync(HttpSettings offered) => OwnNode.StartAsync(new NodeSettings { DataFolder = Path.Combine(_folder.Path, "data"), Http = At, HttpSettings = offered });
+    private Task<GrowrNode> StartAsync(HttpSettings offered) => OwnNode.StartAsync(new NodeSettings { DataFolder = Path.Combine(_folder.Path, "data"), Http = At }.With(offered));
 
     private static Task<HttpStatusCode[]> AsAsync(ApiClient client) => Task.WhenAll(Enumerable.Range(0, 40).Select(async _ =>
     {

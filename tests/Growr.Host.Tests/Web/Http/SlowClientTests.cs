@@ -21,8 +21,8 @@ public sealed class SlowClientTests
         using var folder = new TestFolder();
         await using var node = await OwnNode.StartAsync(new NodeSettings
         {
-            DataFolder = Path.Combine(folder.Path, "data"), Http = At, HttpSettings = HttpSettings.Plain with { HeadWithin = TimeSpan.FromSeconds(1), SlowFor = TimeSpan.FromSeconds(1.5) },
-        });
+            DataFolder = Path.Combine(folder.Path, "data"), Http = At,
+        }.With(HttpSettings.Plain with { HeadWithin = TimeSpan.FromSeconds(1), SlowFor = TimeSpan.FromSeconds(1.5) }));
         await using var api = await ApiServer.StartAsync(node, At, TextWriter.Null);
         using var slow = new TcpClient();
         await slow.ConnectAsync(IPAddress.Loopback, api.Endpoint.Port, TestContext.Current.CancellationToken);

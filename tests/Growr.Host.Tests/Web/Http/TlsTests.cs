@@ -102,7 +102,7 @@ public sealed class TlsTests : IDisposable
         var (certificate, key) = (Path.Combine(_folder.Path, "certificate.pem"), Path.Combine(_folder.Path, "key.pem"));
         await File.WriteAllTextAsync(certificate, _certificate.ExportCertificatePem());
         await File.WriteAllTextAsync(key, _certificate.GetECDsaPrivateKey()!.ExportPkcs8PrivateKeyPem());
-        return await OwnNode.StartAsync(new NodeSettings { DataFolder = Path.Combine(_folder.Path, "data"), Http = At, HttpSettings = new HttpSettings(new TlsFiles(certificate, key), rate) });
+        return await OwnNode.StartAsync(new NodeSettings { DataFolder = Path.Combine(_folder.Path, "data"), Http = At }.With(new HttpSettings(new TlsFiles(certificate, key), rate)));
     }
 
     private HttpClient Client(SslProtocols protocols) => new(new SocketsHttpHandler

@@ -11,6 +11,7 @@ using Growr.Features.Core.Store;
 using Growr.Features.Credentials;
 using Growr.Features.Loans;
 using Growr.Features.OpenId;
+using Growr.Host.Run;
 using Growr.Host.Tests.Web.Api;
 using Growr.Node.Storage;
 
@@ -153,7 +154,8 @@ public sealed class AskWalletTests(ApiNode node)
         using var wallet = new TestWallet(node, 20);
         var borrower = await node.MemberAsync("BORROWER", "+254731000021");
         var (tenant, by) = (new TenantId(node.Organization), new ActorId((await borrower.DataAsync("{ me { id } }")).GetProperty("me").GetProperty("id").GetString()!));
-        using var gone = new AccountsStore(null, AccountsDb.Sqlite("Data Source=/nowhere/accounts.db"));
+        using var gone =
+            new AccountsStore(null, AccountsDb.Sqlite(Composition.Features, "Data Source=/nowhere/accounts.db"));
         var desk = new WalletDesk(node.Node, new IdentityNotes(node.Node, new Identities(gone, new AccountKeys(node.Node.Keys, node.Node.PersonKeys.Ring))), "https://localhost");
         var project = (await node.Node.Projects.Find(tenant, new ProjectKey(await ProjectAsync())))!;
         var (amount, today) = (Money.Parse("30000", Currency.Parse("KES")), (await node.Node.Dates.OfAsync(tenant))!.Value);

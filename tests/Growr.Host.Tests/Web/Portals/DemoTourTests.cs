@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Growr.Features.Impact;
 using Growr.Web.Portals;
 using Microsoft.Playwright;
 
@@ -35,7 +36,7 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
             "/invest/statements/{Year}/{Kind}", "/join/{Code}", "/loans/{Key}/{Kind}", "/my/sign/{Key}", "/setup",
             "/my/plan/{Key}", "/office/money/held", "/sign-in/with/{Provider}",
         ];
-        Assert.Empty(PortalRoutes.All.Select(route => route.Template).Except(inspector.Pages).Except(elsewhere));
+        Assert.Empty(PortalPages.All.Select(route => route.Template).Except(inspector.Pages).Except(elsewhere));
     }
 
     [Fact]
@@ -184,7 +185,7 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
                 "[...document.links].filter(one => one.origin === location.origin && !one.hash).map(one => "
                     + "one.pathname + one.search)"))
             {
-                var template = PortalRoutes.Find(link.Split('?')[0])?.Template;
+                var template = PortalPages.Find(link.Split('?')[0])?.Template;
                 Assert.True(template is not null, $"{place} links to {link}");
                 if (link.Contains("lang=", StringComparison.Ordinal) || link.Contains("text=", StringComparison.Ordinal)
                     || asked.Count(one => one == template) >= 3 || !known.Add(link))
@@ -199,7 +200,8 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
         PortalNode node, string? name, Inspector? inspector = null, bool hasScripts = true)
     {
         var visitor = await Visitor.ComeAsync(chromium, node, "en", inspector, hasScripts);
-        if (node.Api.Portals.Demo!.People.FirstOrDefault(one => one.Name.Split(' ')[0] == name) is { } person)
+        if (node.Api.Gate.Get<PortalFront>().Demo!.People.FirstOrDefault(one =>
+            one.Name.Split(' ')[0] == name) is { } person)
             await visitor.SendAsync($"as:{person.Id}");
         return visitor;
     }

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Deque.AxeCore.Commons;
+using Growr.Features.Core.Wording;
 using Growr.Host.Tests.Support;
-using Growr.Web.Portals;
 using Microsoft.Playwright;
 
 namespace Growr.Host.Tests.Web.Portals;
@@ -22,7 +22,8 @@ internal sealed partial class Inspector(string typed)
     [
         .. WordsIn(typed + " KES UTC Growr"), .. WordsTests.In("sw").Texts.Values.SelectMany(WordsIn),
         .. System.Text.Json.JsonSerializer.Deserialize<Dictionary<string, string>>(
-            File.ReadAllText(Path.Combine(Sources.Root, "src", "Growr.Host", "Wording", "sw.json")))!.Values.SelectMany(
+            File.ReadAllText(
+                Path.Combine(Sources.Root, "src", "Growr.Features", "Core", "Wording", "sw.json")))!.Values.SelectMany(
                 WordsIn),
     ];
 
@@ -36,7 +37,7 @@ internal sealed partial class Inspector(string typed)
 
     public async Task LookAsync(IPage page, Words words, string state)
     {
-        var route = PortalRoutes.Find(new Uri(page.Url).AbsolutePath);
+        var route = PortalPages.Find(new Uri(page.Url).AbsolutePath);
         var name = route?.Template ?? "(no page)";
         // Pages with the same elements are one state, whatever their texts.
         if (!_seen.Add(name + await page.EvaluateAsync<string>(Shape)))

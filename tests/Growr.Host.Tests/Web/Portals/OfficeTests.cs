@@ -1,3 +1,4 @@
+using Growr.Host.Tests.Features.Investing;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Support;
 
@@ -101,7 +102,7 @@ public sealed class OfficeTests(LendingHouse house) : IClassFixture<LendingHouse
         await using var inbox = await TextInbox.OpenAsync();
         await using var texting = new LendingHouse { Inbox = inbox };
         var (borrower, person) = await texting.BorrowerAsync("+254765000004");
-        var (key, id) = (await texting.AppliedAsync(borrower, person), await Api.Investing.Deals.IdAsync(borrower));
+        var (key, id) = (await texting.AppliedAsync(borrower, person), await Deals.IdAsync(borrower));
         await texting.PaidOutAsync(borrower, key);
         inbox.IsAway = true;
         await PageClient.Of(texting.Agent).PostAsync($"office/loans/{key}", "cash", "amount=500");

@@ -2,10 +2,10 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Text.RegularExpressions;
 using System.Web;
+using Growr.Features.Accounts.Social;
 using Growr.Host.Tests.Features.Accounts.Social;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Web.Api;
-using Growr.Web.Portals;
 
 namespace Growr.Host.Tests.Web.Portals;
 
@@ -18,7 +18,7 @@ public sealed class PageAccessTests(LendingHouse house) : IClassFixture<LendingH
     {
         var (client, all) = (PageClient.Of(person), new List<(string, PageClient.Shown)>());
         foreach (var place in (
-            from route in PortalRoutes.All
+            from route in PortalPages.All
             from id in ids
             from end in (string[])["", "as=csv"]
             where end == "" || route.Template is "/office/loans" or "/office/money"
@@ -109,7 +109,8 @@ public sealed class PageAccessTests(LendingHouse house) : IClassFixture<LendingH
         var port = FreePort.Find();
         var known = provider.Settings() with { RedirectUris = [$"http://127.0.0.1:{port}/sign-in/back"] };
         await using var node =
-            await PortalNode.StartAsync(usual => usual with { Social = [known], Http = new(IPAddress.Loopback, port) });
+            await PortalNode.StartAsync(usual =>
+                (usual with { Http = new(IPAddress.Loopback, port) }).With(new SocialSettings([known])));
         var owner = await new ApiClient(node.Api.Endpoint).SignedInAsync("registerOperator",
             $"""setupCode: "{node.Api.SetupCode}", name: "O", email: "o@a.example", password: "{ApiClient.Password}" """);
         await PageClient.Of(owner)

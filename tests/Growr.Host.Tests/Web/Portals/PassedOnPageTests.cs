@@ -1,5 +1,5 @@
+using Growr.Host.Tests.Web.Http;
 using Growr.Host.Tests.Web.Http.Forwarding;
-using Growr.Web.Http.Forwarding;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Host.Tests.Web.Portals;
@@ -16,11 +16,12 @@ public sealed class PassedOnPageTests(PassedOnApiNode node)
     }
 
     [Fact]
-    public void A_page_goes_to_the_home_of_its_cookie_whatever_else_the_request_shows()
+    public async Task A_page_goes_to_the_home_of_its_cookie_whatever_else_the_request_shows()
     {
         var request = new DefaultHttpContext().Request;
         (request.Path, request.Headers.Cookie) = ("/office", $"__Host-growr={node.Admin.Token}");
         request.Headers.Authorization = "Basic YTpi";
-        Assert.Equal(node.Organization, RequestTenant.Of(request)?.Value);
+        request.Method = HttpMethods.Get;
+        Assert.Equal(node.Organization, await Routed.TenantOfAsync(node.Gate, request.HttpContext));
     }
 }

@@ -5,6 +5,7 @@ using Growr.Host.Demo;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
 using Growr.Web.Http;
+using Growr.Web.Portals;
 
 namespace Growr.Host.Tests.Web.Portals;
 
@@ -52,7 +53,7 @@ internal sealed class PortalNode : IAsyncDisposable
         var story = new Story(stage, _cast, new Output(TextWriter.Null, TextWriter.Null, false));
         await story.TellAsync();
         _guests = new Guests(stage, _cast, story);
-        Api.Portals.Demo = await _guests.MakeAsync();
+        Api.Gate.Get<PortalFront>().Demo = await _guests.MakeAsync();
     }
 
     /// <summary>What it does every five seconds after that.</summary>

@@ -16,25 +16,27 @@ using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core.Wording;
 using Growr.Features.Credentials;
 using Growr.Features.Exports;
+using Growr.Features.Help;
 using Growr.Features.Live;
 using Growr.Features.Rails.Providers;
 using Growr.Host.Tests.Support;
-using Growr.Web.Portals;
 
 namespace Growr.Host.Tests.Web.Portals;
 
 /// <summary>Every text that a page can ask the files of words for.</summary>
 internal static partial class PortalTexts
 {
-    public static string Folder => Path.Combine(Sources.Root, "src", "Growr.Host", "Portals");
+    public static string Folder => Path.Combine(Sources.Root, "src", "Growr.Web", "Portals");
 
     public static IReadOnlyList<string> All { get; } =
         [.. Written().Concat(Codes().Select(Words.KeyOf)).Concat(Others()).Distinct().Order(StringComparer.Ordinal)];
 
     private static IEnumerable<string> Written() =>
         from file in Directory.EnumerateFiles(Folder, "*", SearchOption.AllDirectories)
+            .Append(Path.Combine(Sources.Root, "src/Growr.Features/Core/Wording/Words.cs"))
         where Path.GetExtension(file) is ".cs" or ".razor"
         from match in Text().Matches(File.ReadAllText(file))
         from text in match.Groups["text"].Captures

@@ -1,4 +1,4 @@
-using Growr.Web.Portals;
+using Growr.Features.Core.Wording;
 using Microsoft.Playwright;
 
 namespace Growr.Host.Tests.Web.Portals;

@@ -1,6 +1,5 @@
 using Growr.Actors.Common;
 using Growr.Features.Core.Wording;
-using Growr.Web.Portals;
 
 namespace Growr.Host.Tests.Web.Portals;
 

@@ -2,10 +2,12 @@ using System.Net;
 using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
+using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core;
 using Growr.Features.Help;
 using Growr.Features.Loans;
+using Growr.Host.Run;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
 using Growr.Web.Portals;
@@ -97,7 +99,8 @@ public sealed class DialogueTests(PhoneHouse house) : IClassFixture<PhoneHouse>
         Assert.Equal(HttpStatusCode.NotFound, wrong.StatusCode);
         await using var guarded = await PhoneHouse.StartAsync(new()
         {
-            Changed = usual => usual with { Ussd = usual.Ussd with { Callers = [IPNetwork.Parse("203.0.113.0/24")] } },
+            Changed = usual =>
+                usual.With(usual.Find<UssdSettings>()! with { Callers = [IPNetwork.Parse("203.0.113.0/24")] }),
         });
         var refused =
             await Assert.ThrowsAsync<HttpRequestException>(() => guarded.Phone(guarded.Lender.Agent).TypeAsync());
@@ -113,7 +116,7 @@ public sealed class DialogueTests(PhoneHouse house) : IClassFixture<PhoneHouse>
             (await house.Gate.Get<DialIns>().FindAsync(member.Phone))!.Stamp(), DialStep.Answer,
             "",
             null, 160, WithinMilliseconds: 60_000);
-        using var dialogue = house.Portal.Node.Switchboard.Open(dial)!;
+        using var dialogue = house.Portal.Node.Get<Switchboard>().Open(dial)!;
         foreach (var input in (string?[])[null, Pin, "3", "1", "2000", "3", "1", "2", "1"])
             await dialogue.AnswerAsync(dial, input);
         // The application waits for another one of the same person.
@@ -129,7 +132,7 @@ public sealed class DialogueTests(PhoneHouse house) : IClassFixture<PhoneHouse>
     public async Task A_node_without_text_messages_shows_a_borrower_the_code()
     {
         await using var plain = await PhoneHouse.StartAsync(
-            new() { Changed = usual => usual with { Delivery = DeliverySettings.None } });
+            new() { Changed = usual => usual.With(DeliverySettings.None) });
         var member = await plain.Lender.BorrowerAsync();
         await plain.Lender.LendAsync(member);
         var agent = await plain.DialAsync(plain.Lender.Agent, "1", member.Phone, "9000", "1");

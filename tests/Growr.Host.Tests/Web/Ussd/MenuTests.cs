@@ -8,6 +8,7 @@ using Growr.Features.Help;
 using Growr.Features.Loans;
 using Growr.Features.Tenancy;
 using Growr.Features.Texts;
+using Growr.Host.Tests.Features.Rails;
 using Growr.Host.Tests.Support;
 using Growr.Web.Portals;
 using static Growr.Host.Tests.Support.Lender;
@@ -73,7 +74,7 @@ public sealed class MenuTests(CashPhoneHouse house) : IClassFixture<CashPhoneHou
         Assert.StartsWith("CON Wrong PIN. 2 tries left.", await phone.RepeatAsync());
         Assert.Contains("Try again in 15 minutes", await phone.TypeAsync("5938", "5938"));
         Assert.StartsWith("END Ahero Growers: too many wrong PINs.", await house.Phone(member).TypeAsync());
-        await Rails.ArrivalTests.RefusesAsync(
+        await ArrivalTests.RefusesAsync(
             Codes.PinLocked, Lender.DoAsync(new LoginByPhone(member.Phone, Pin), Caller.Public));
         await Lender.DoAsync(new ResetPIN(member.Phone), Lender.Agent.Caller);
         var code = TextInbox.CodeIn(await house.TextAsync(member, "new PIN"));

@@ -136,7 +136,7 @@ public sealed class OutboxTests
     {
         var world = await PostedWorld.OpenAsync();
         world.Post.Hangs = true;
-        await world.Outbox.StartAsync();
+        await world.Outbox.BeginAsync();
         await world.InviteAsync("i1");
         await world.Post.Begun.Task.WaitAsync(TimeSpan.FromSeconds(30));
         await world.DisposeAsync();
@@ -148,7 +148,7 @@ public sealed class OutboxTests
     {
         await using var world = await PostedWorld.OpenAsync(sendsMail: true);
         world.Mail.Hangs = true;
-        await world.Outbox.StartAsync();
+        await world.Outbox.BeginAsync();
         await world.InviteAsync("i1", "amina@coop.example");
         await world.Mail.Begun.Task.WaitAsync(TimeSpan.FromSeconds(30));
         await world.InviteAsync("i2");
@@ -160,7 +160,7 @@ public sealed class OutboxTests
     {
         await using var world = await PostedWorld.OpenAsync(sendsMail: true);
         world.Mail.Slow = "amina@coop.example";
-        await world.Outbox.StartAsync();
+        await world.Outbox.BeginAsync();
         await world.InviteAsync("i1", "amina@coop.example");
         await world.Mail.Begun.Task.WaitAsync(TimeSpan.FromSeconds(30));
         await world.InviteAsync("i2", "bea@coop.example");
@@ -173,7 +173,7 @@ public sealed class OutboxTests
     {
         var away = new Away();
         await using var world = await PostedWorld.OpenAsync(interceptor: away);
-        await world.Outbox.StartAsync();
+        await world.Outbox.BeginAsync();
         away.IsAway = true;
         world.Outbox.Wake();
         await away.Met.Task.WaitAsync(TimeSpan.FromSeconds(30));

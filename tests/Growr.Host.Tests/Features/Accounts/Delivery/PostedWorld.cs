@@ -6,6 +6,7 @@ using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core;
 using Growr.Features.Core.Store;
 using Growr.Host.Backup;
+using Growr.Host.Run;
 using Growr.Host.Tests.Support;
 using Growr.Node.Clustering;
 using Growr.Node.Custody;
@@ -34,7 +35,8 @@ internal sealed class PostedWorld : IAsyncDisposable
         var doors = new AttemptLimits(store, Clock);
         var commands = new DoneCommands(keys, Clock);
         Users = new UserAccounts(store, keys, _hasher, doors, _codes, commands, _ => false, Clock);
-        Outbox = new Outbox(store, Users, _codes, sendsMail ? [Post, Mail] : [Post], _ => "Ahero", Clock, Log);
+        Outbox = new Outbox(IdleActors.System, store, Users, _codes, sendsMail ? [Post, Mail] : [Post],
+            _ => "Ahero", Clock, Log);
         Phones = new PhoneCodes(store, Users, doors, Outbox, new OneTimeCodes(new TenantKeys(_keys), "sign-in"), Clock);
         Invitations = new Invitations(store, keys, Users, doors, Outbox, _codes, Clock);
         Imports = new MemberImports(store, keys, Users, Outbox, _codes, Clock);
@@ -72,11 +74,11 @@ internal sealed class PostedWorld : IAsyncDisposable
     public static async Task<PostedWorld> OpenAsync(string? database = null, bool sendsMail = false, IInterceptor? interceptor = null)
     {
         var folder = new TestFolder();
-        var store = await AccountsStore.OpenAsync(folder.Path, database);
+        var store = await TestStore.OpenAsync(folder.Path, database);
         if (interceptor is null) return new PostedWorld(folder, store, sendsMail);
         store.Dispose();
         var file = $"Data Source={Path.Combine(folder.Path, "accounts.db")}";
-        return new PostedWorld(folder, new AccountsStore(file, new DbContextOptionsBuilder<AccountsDb>(AccountsDb.Sqlite(file)).AddInterceptors(interceptor).Options), sendsMail);
+        return new PostedWorld(folder, new AccountsStore(file, new DbContextOptionsBuilder<AccountsDb>(AccountsDb.Sqlite(Composition.Features, file)).AddInterceptors(interceptor).Options), sendsMail);
     }
 
     /// <summary>One member of a cluster, whose shared tables are there.</summary>
@@ -86,7 +88,7 @@ internal sealed class PostedWorld : IAsyncDisposable
         await using (var file = PrivateFile.Create(Path.Combine(folder.Path, KeyStore.FileName))) await file.WriteAsync(nodeKey);
         var keys = KeyStore.Open(folder.Path, mayCreate: false);
         var persons = new PersonKeyFiles(keys, new CustodyRows(new SharedDatabase(database)));
-        var store = await AccountsStore.OpenAsync(folder.Path, database, fence: new SealingFence(persons.Ring));
+        var store = await TestStore.OpenAsync(folder.Path, database, fence: new SealingFence(persons.Ring));
         return new PostedWorld(folder, store, sendsMail: false, keys, persons);
     }
 
@@ -100,7 +102,8 @@ internal sealed class PostedWorld : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await Outbox.DisposeAsync();
+        await Outbox.StopAsync(CancellationToken.None);
+        Outbox.Dispose();
         _hasher.Dispose();
         Store.Dispose();
         _keys.Dispose();

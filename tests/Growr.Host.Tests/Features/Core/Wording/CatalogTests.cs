@@ -1,7 +1,6 @@
-using Growr.Host.Accounts.Delivery;
-using Growr.Host.Portals;
-using Growr.Host.Texts;
-using Growr.Host.Wording;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core.Wording;
+using Growr.Features.Texts;
 
 namespace Growr.Host.Tests.Features.Core.Wording;
 

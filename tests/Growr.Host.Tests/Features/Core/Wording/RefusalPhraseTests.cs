@@ -1,9 +1,10 @@
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Host.Api;
-using Growr.Host.UseCases;
-using Growr.Host.Wording;
+using Growr.Features.Core.Wording;
+using Growr.Node.Running;
+using Growr.Web.Api;
+using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Host.Tests.Features.Core.Wording;

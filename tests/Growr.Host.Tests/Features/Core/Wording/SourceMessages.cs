@@ -15,8 +15,9 @@ internal sealed record SourceMessage(string File, string Template, bool IsMessag
 internal static partial class SourceMessages
 {
     public static IEnumerable<SourceMessage> Under(string sources) =>
-        from room in Rooms
-        from path in Directory.EnumerateFiles(Path.Combine(sources, room), "*.cs", SearchOption.AllDirectories).Order()
+        from path in Rooms.SelectMany(room =>
+                Directory.EnumerateFiles(Path.Combine(sources, room), "*.cs", SearchOption.AllDirectories).Order())
+            .Append(Path.Combine(sources, "Growr.Node/Running/RefusedError.cs"))
         let file = Path.GetRelativePath(sources, path).Replace('\\', '/')
         where !NotForClients.Any(part => file.Contains(part, StringComparison.Ordinal))
         from text in CSharpSyntaxTree.ParseText(File.ReadAllText(path)).GetRoot()
@@ -99,8 +100,8 @@ internal static partial class SourceMessages
     [
         "Growr.Actors/Common", "Growr.Actors/Funding", "Growr.Actors/Identity", "Growr.Actors/Investing",
         "Growr.Actors/Lending", "Growr.Actors/Payments", "Growr.Actors/Projects", "Growr.Actors/Statements",
-        "Growr.Actors/Tenancy", "Growr.Host/Accounts", "Growr.Host/Api", "Growr.Host/Tenancy", "Growr.Host/UseCases",
-        "Growr.Host/Integrations", "Growr.Actors/Rails", "Growr.Host/Rails",
+        "Growr.Actors/Tenancy", "Growr.Actors/Rails", "Growr.Node/Storage", "Growr.Node/Tenancy", "Growr.Features",
+        "Growr.Web/Api", "Growr.Web/Endpoints", "Growr.Web/Http",
     ];
 
     private static readonly string[] WithPhrases =
@@ -111,13 +112,14 @@ internal static partial class SourceMessages
 
     private static readonly string[] NotForClients =
     [
-        // Letters have languages of their own.
-        "Accounts/Delivery/",
+        // Letters, papers and text messages have languages of their own.
+        "Delivery/Letter", "Delivery/S", "Delivery/Outbox", "Delivery/Checked", "Delivery/Delivery",
+        "Features/Documents/", "Features/Texts/", "Core/Wording/", "/obj/",
         // Descriptions of the schema, and help of the command line.
         "ArgumentWords", "FederationFields", "GrowrSchema", "JsonScalar", "LinkedFields", "TextScalar", "UseCaseFields",
-        "HttpOptions", "KnownDocuments", "OperatorCommand",
+        "KnownDocuments", "ApiMetrics", "AddressSecret",
         // For wallets' programmers, in ASCII as RFC 6749 demands.
-        "Api/OpenId/", "IssuanceDesk", "KeyProof",
+        "IssuanceDesk", "KeyProof",
         // Between members of a cluster.
         "Common/Reject", "EntityActors", "HomeFence", "WireTypes",
     ];

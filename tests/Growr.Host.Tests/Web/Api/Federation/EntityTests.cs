@@ -70,7 +70,8 @@ public sealed class EntityTests(LendingHouse house)
     public async Task A_gateway_is_told_the_schema_with_the_keys_of_what_this_node_owns()
     {
         var text = LendingHouse.TextOf(await house.Public.DataAsync("{ _service { sdl } }"), "_service", "sdl");
-        Assert.Equal(File.ReadAllText(Path.Combine(Sources.Root, "src/Growr.Host/Api/schema.graphql")), text.ReplaceLineEndings("\n"));
+        Assert.Equal(File.ReadAllText(Path.Combine(Sources.Root, "src/Growr.Web/Api/schema.graphql")),
+            text.ReplaceLineEndings("\n"));
         foreach (var owned in (string[])["Book @key(fields: \"key\")", "FundingAccount @key(fields: \"projectKey\")", "Loan @key(fields: \"key\")", "Organization @key(fields: \"id\")"])
             Assert.Contains($"type {owned} {{", text, StringComparison.Ordinal);
     }

@@ -6,10 +6,12 @@ using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
 using Growr.Web.Http;
 using Growr.Web.Http.Forwarding;
+using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Host.Tests.Web.Http.Forwarding;
@@ -316,7 +318,7 @@ public sealed class AwayHomeTests(AwayHomeTests.Member member) : IClassFixture<A
     }
 
     private static Task<ClusterListener> HomeAsync(RequestDelegate answer, int port = 0) =>
-        ClusterListener.OpenAsync(new IPEndPoint(IPAddress.Loopback, port), null, answer);
+        ClusterListener.OpenAsync(new IPEndPoint(IPAddress.Loopback, port), null, app => app.Run(answer));
 
     private Task<ApiServer> StartAsync(Uri home, TimeSpan? patience = null, int waitingMax = 100)
     {

@@ -7,6 +7,7 @@ using Growr.Node.Clustering;
 using Growr.Node.Running;
 using Growr.Web.Http;
 using Growr.Web.Http.Forwarding;
+using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Host.Tests.Web.Http.Forwarding;
@@ -24,7 +25,7 @@ public sealed class MemberTlsTests : IDisposable
         await using var home = await ClusterListener.OpenAsync(
             Any,
             new MemberTls(Member(ours, "home"), TimeProvider.System, TextWriter.Null),
-            http => http.Response.WriteAsync(http.Request.Protocol)
+            app => app.Run(http => http.Response.WriteAsync(http.Request.Protocol))
         );
         Assert.Equal("https", home.Address.Scheme);
         await using var node = await OwnNode.StartAsync(
@@ -46,7 +47,7 @@ public sealed class MemberTlsTests : IDisposable
     public async Task Without_certificates_only_members_on_the_same_machine_are_let_in()
     {
         var refused = await Assert.ThrowsAsync<UserError>(() =>
-            ClusterListener.OpenAsync(new IPEndPoint(IPAddress.Any, 7443), null, _ => Task.CompletedTask)
+            ClusterListener.OpenAsync(new IPEndPoint(IPAddress.Any, 7443), null, _ => { })
         );
         Assert.Contains("or use 127.0.0.1:7443", refused.Message, StringComparison.Ordinal);
     }

@@ -1,11 +1,11 @@
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Sessions;
-using Growr.Web.Http.Forwarding;
+using Growr.Host.Tests.Web.Api;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Host.Tests.Web.Http.Forwarding;
 
-public sealed class RequestTenantTests
+public sealed class RequestTenantTests(ApiNode node)
 {
     [Theory]
     // Sessions: whatever is asked for with one.
@@ -35,13 +35,16 @@ public sealed class RequestTenantTests
     [InlineData("POST", "/openid4vci/bomet/token", "bomet", null, null, null)]
     [InlineData("POST", "/openid4vci/bomet/nonce", "bomet", null, null, null)]
     [InlineData("POST", "/openid4vci/bomet/credential", "bomet", "token", null, null)]
+    [InlineData("POST", "/rails/bomet/secret/payments/confirmation", "bomet", "token", null, null)]
+    // Pages know only the cookie.
+    [InlineData("GET", "/office", "coop", "x", "token", null)]
     // What every member can answer.
     [InlineData("POST", "/graphql", null, null, null, null)]
     [InlineData("GET", "/.well-known/did.json", null, null, null, null)]
     [InlineData("GET", "/health", null, null, null, null)]
     [InlineData("GET", "/status-lists/a%20b/1", null, null, null, null)]
     [InlineData("GET", "/orgs", null, null, null, null)]
-    public void A_request_belongs_to_one_organization_or_to_none(
+    public async Task A_request_belongs_to_one_organization_or_to_none(
         string method,
         string path,
         string? tenant,
@@ -59,7 +62,7 @@ public sealed class RequestTenantTests
         if (refreshCookie is not null)
             cookies.Add($"__Secure-growr-refresh={Shown(refreshCookie)}");
         http.Request.Headers.Cookie = string.Join("; ", cookies);
-        Assert.Equal(tenant, RequestTenant.Of(http.Request)?.Value);
+        Assert.Equal(tenant, await Routed.TenantOfAsync(node.Gate, http));
     }
 
     private static string Shown(string text) => text == "token" ? Token : text;
