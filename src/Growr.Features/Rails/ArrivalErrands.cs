@@ -16,7 +16,9 @@ internal sealed class ArrivalErrands(GrowrNode node, AccountsStore store, RailRe
     {
         if (await node.Entities.Query<ArrivalView>(new GetArrival(errand.Id)) is not { } arrival)
             return;
-        (errand.IsKnown, errand.IsListed) = (true, IsListed(arrival));
+        errand.IsKnown = true;
+        // The loan may still refuse it, and then the office must find it in its list at once.
+        errand.IsListed = IsListed(arrival) || (errand.Row.IsListed && arrival.Status == ArrivalStatus.Booking);
         errand.NeedsPayer = errand.IsListed || arrival.Status is ArrivalStatus.Seen or ArrivalStatus.Booking;
         switch (arrival.Status)
         {
