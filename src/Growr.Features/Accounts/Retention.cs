@@ -17,7 +17,10 @@ internal sealed class Retention(
     /// <summary>So long whoever invited somebody sees that the code has ended, and may send another one.</summary>
     public static readonly TimeSpan InvitationKept = TimeSpan.FromDays(30);
 
-    private DateTimeOffset _due;
+    // By the timer and not by the calendar, which may be set.
+    private long? _cleanedAt;
+
+    protected override TimeSpan EndWithin => Timeout.InfiniteTimeSpan;
 
     public override Task<WorkerActor.Wake[]> FindAsync() => Task.FromResult<WorkerActor.Wake[]>([new(Name)]);
 
@@ -35,10 +38,10 @@ internal sealed class Retention(
 
     protected override async Task<TimeSpan?> RunAsync(string line, CancellationToken stop)
     {
-        if (clock.GetUtcNow() < _due) return null;
+        if (_cleanedAt is { } at && clock.GetElapsedTime(at) < TimeSpan.FromDays(1)) return null;
         // One member of a cluster does it; the others wait.
         if (!isInCharge()) return TimeSpan.FromSeconds(1);
-        _due = clock.GetUtcNow().AddDays(1);
+        _cleanedAt = clock.GetTimestamp();
         try { await CleanAsync(); }
         // Mostly the database is away; tomorrow is another day.
         catch (Exception fault)

@@ -33,7 +33,7 @@ internal sealed class LocalServices : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await _host.StopAsync();
-        await ((IAsyncDisposable)_host).DisposeAsync();
+        await using ((IAsyncDisposable)_host)
+            await _host.StopAsync();
     }
 }

@@ -134,9 +134,9 @@ internal sealed class ApiServer : IAsyncDisposable
     {
         // Open streams end first, because they would hold the end up.
         _homes?.EndStreams();
-        await _app.StopAsync();
-        await _app.DisposeAsync();
-        _homes?.Dispose();
+        using (_homes)
+        await using (_app)
+            await _app.StopAsync();
     }
 
     private static WebApplicationBuilder Listening(IPEndPoint at, HttpSettings offered, RenewedCertificate? tls)

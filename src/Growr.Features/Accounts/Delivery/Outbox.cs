@@ -144,6 +144,8 @@ internal sealed class Outbox : Worker
         foreach (var channel in _sending.Keys) Wake($"{channel}");
     }
 
+    protected override TimeSpan EndWithin => Timeout.InfiniteTimeSpan;
+
     public override async Task StopAsync(CancellationToken cancellationToken)
     {
         await base.StopAsync(cancellationToken);

@@ -14,6 +14,7 @@ namespace Growr.Features.Core.Work;
 internal abstract class Worker(ActorSystem actors, string name) : IHostedLifecycleService, IDisposable
 {
     private readonly CancellationTokenSource _stopping = new();
+    private readonly List<Task<TimeSpan?>> _rounds = [];
     private IActorRef _actor = ActorRefs.Nobody;
 
     /// <summary>For work whose lines belong to the organizations that live here.</summary>
@@ -31,6 +32,9 @@ internal abstract class Worker(ActorSystem actors, string name) : IHostedLifecyc
     public Func<Task> NextArrival { get; } = () => NodeFolder.Never.Task;
 
     protected CancellationToken Stopping => _stopping.Token;
+
+    /// <summary>How long the end of the node waits for rounds that are running.</summary>
+    protected virtual TimeSpan EndWithin => TimeSpan.FromSeconds(10);
 
     /// <summary>One round of a line.</summary>
     /// <returns>How long until the next, unless something happens; null if the line needs no more.</returns>
@@ -60,7 +64,18 @@ internal abstract class Worker(ActorSystem actors, string name) : IHostedLifecyc
         return rested.Task;
     }
 
-    public Task<TimeSpan?> Round(string line) => RunAsync(line, Stopping);
+    public Task<TimeSpan?> Round(string line)
+    {
+        lock (_rounds)
+        {
+            if (_stopping.IsCancellationRequested)
+                return Task.FromResult<TimeSpan?>(null);
+            var stop = Stopping;
+            _rounds.RemoveAll(round => round.IsCompleted);
+            _rounds.Add(Task.Run(() => RunAsync(line, stop)));
+            return _rounds[^1];
+        }
+    }
 
     /// <summary>How long to wait for an instant. Never more than a minute: the clock may be set meanwhile.</summary>
     public static TimeSpan Until(DateTimeOffset due, DateTimeOffset now) =>
@@ -70,15 +85,17 @@ internal abstract class Worker(ActorSystem actors, string name) : IHostedLifecyc
 
     public virtual async Task StopAsync(CancellationToken cancellationToken)
     {
+        _actor.Tell(PoisonPill.Instance, ActorRefs.NoSender);
         await _stopping.CancelAsync();
-        // A member that was removed from its cluster has no actors any more.
-        if (!_actor.IsNobody())
-            await Task.WhenAny(_actor.Ask(new WorkerActor.End(), EndWithin), actors.WhenTerminated);
+        Task running;
+        lock (_rounds)
+            running = Task.WhenAll(_rounds);
+        // What a round leaves undone is still in the tables, and is done after the next start.
+        await running.WaitAsync(EndWithin, CancellationToken.None)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     public Task StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     public virtual void Dispose() => _stopping.Dispose();
-
-    private static readonly TimeSpan EndWithin = TimeSpan.FromSeconds(10);
 }

@@ -14,7 +14,6 @@ internal sealed class WorkerActor : ReceiveActor, IWithTimers
     private readonly List<Rest> _resting = [];
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly Worker _work;
-    private IActorRef? _ending;
 
     public WorkerActor(Worker work)
     {
@@ -48,11 +47,6 @@ internal sealed class WorkerActor : ReceiveActor, IWithTimers
             Run(rest.Wake);
         });
         Receive<Ran>(GoOn);
-        Receive<End>(_ =>
-        {
-            _ending = Sender;
-            EndIfIdle();
-        });
     }
 
     public ITimerScheduler Timers { get; set; } = null!;
@@ -67,12 +61,10 @@ internal sealed class WorkerActor : ReceiveActor, IWithTimers
 
     private void Run(Wake wake)
     {
-        if (_ending is not null)
-            return;
         var isRunning = _lines.GetValueOrDefault(wake.Line)?.IsRunning == true;
         _lines[wake.Line] = new Line(wake.Tenant) { IsRunning = true, IsWoken = isRunning };
         if (!isRunning)
-            _ = Task.Run(() => _work.Round(wake.Line)).PipeTo(Self,
+            _ = _work.Round(wake.Line).PipeTo(Self,
                 success: wait => new Ran(wake, wait, null), failure: fault => new Ran(wake, AfterFault, fault));
     }
 
@@ -81,9 +73,7 @@ internal sealed class WorkerActor : ReceiveActor, IWithTimers
         var id = ran.Wake.Line;
         var isWoken = _lines[id].IsWoken && ran.Fault is null;
         _lines[id] = new Line(ran.Wake.Tenant);
-        if (_ending is not null)
-            EndIfIdle();
-        else if (isWoken || ran.Wait == TimeSpan.Zero)
+        if (isWoken || ran.Wait == TimeSpan.Zero)
             Run(ran.Wake);
         else if (ran.Wait is not { } wait)
             _lines.Remove(id);
@@ -91,25 +81,14 @@ internal sealed class WorkerActor : ReceiveActor, IWithTimers
             Timers.StartSingleTimer(ran.Wake, ran.Wake, wait);
         if (_lines.GetValueOrDefault(id)?.IsRunning != true)
             _resting.RemoveAll(rest => rest.Wake.Line == id && rest.Rested.TrySetResult());
-        if (ran.Fault is not null && _ending is null)
+        if (ran.Fault is not null)
             _log.Warning("{Work} {Id} waits and is tried again ({Fault})", _work.Name, id, ran.Fault.GetType().Name);
-    }
-
-    private void EndIfIdle()
-    {
-        if (_lines.Values.Any(line => line.IsRunning))
-            return;
-        _ending.Tell(new End());
-        Context.Stop(Self);
     }
 
     /// <summary>A line may have something to do.</summary>
     internal sealed record Wake(string Line, TenantId? Tenant = null) : INoSerializationVerificationNeeded;
 
     internal sealed record Rest(Wake Wake, TaskCompletionSource Rested) : INoSerializationVerificationNeeded;
-
-    /// <summary>Answered when no round runs any more.</summary>
-    internal sealed record End : INoSerializationVerificationNeeded;
 
     private sealed record Arrived : INoSerializationVerificationNeeded;
 
