@@ -35,7 +35,7 @@ internal sealed class ExportEndpoint(CallerReader callers, Gate gate) : IEndpoin
             );
         }
         var caller = await callers.ReadAsync(http);
-        if (file == OrganizationDownload.FileName)
+        if (file.Equals(OrganizationDownload.FileName, StringComparison.OrdinalIgnoreCase))
         {
             await _whole.HandleAsync(http, caller);
             return;

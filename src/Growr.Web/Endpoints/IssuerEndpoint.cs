@@ -23,6 +23,7 @@ internal sealed class IssuerEndpoint(GrowrNode node) : IEndpoint
             When = (_, value) => value("list") is "1" or "2",
             Name = "/status-lists",
         },
+        HttpRoute.NothingBelow("/status-lists"),
         new("/orgs/{tenant}/did.json", http => ServeAsync(http, DocumentOf(http.Value("tenant")), DocumentType)),
         new("/.well-known/did.json", ServeOwnAsync) { Name = "/.well-known" },
         // The public URL may have a path: then the node's own document is below it.

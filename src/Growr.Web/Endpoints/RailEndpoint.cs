@@ -20,6 +20,7 @@ internal sealed class RailEndpoint(GrowrNode node, RailAccounts rails, RailRepor
             IsCounted = async http => await FindAsync(http) is null,
             Name = Rail.Path,
         },
+        HttpRoute.NothingBelow(Rail.Path),
     ];
 
     /// <summary>The provider that calls; null for an address that is none of a provider, or a caller that is not.

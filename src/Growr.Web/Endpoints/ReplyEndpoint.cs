@@ -33,6 +33,7 @@ internal sealed class ReplyEndpoint(
             IsCounted = HttpRoute.Never,
             Name = Path,
         },
+        HttpRoute.NothingBelow(Path),
     ];
 
     private async Task HandleAsync(HttpContext http)

@@ -40,6 +40,10 @@ internal sealed record HttpRoute(string Pattern, RequestDelegate Answer)
     /// <summary>Names the request in traces. It is never what a client has written.</summary>
     public string? Name { get; init; }
 
+    /// <summary>For what no other route takes below a path. Traces show where such requests went.</summary>
+    public static HttpRoute NothingBelow(string path) =>
+        Nothing with { Pattern = $"{path}/{{*rest}}", Name = $"/{path.Split('/')[1]}" };
+
     public static ValueTask<bool> Never(HttpContext http) => new(false);
 
     public static HttpRoute Of(HttpContext http) => http.GetEndpoint()?.Metadata.GetMetadata<HttpRoute>() ?? Nothing;

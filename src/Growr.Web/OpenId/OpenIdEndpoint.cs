@@ -29,8 +29,7 @@ internal sealed class OpenIdEndpoint(OpenIdDesks desks) : IEndpoint
         Get("/openid4vci/{tenant}/.well-known/oauth-authorization-server", AsServerAsync),
         Get("/openid4vci/{tenant}/.well-known/openid-configuration", AsServerAsync),
         // A wallet in a browser can read that there is nothing.
-        .. from start in Starts
-           select HttpRoute.Nothing with { Pattern = $"{start}/{{*rest}}", IsForEverySite = true },
+        .. Starts.Select(start => HttpRoute.NothingBelow(start) with { IsForEverySite = true }),
     ];
 
     private static readonly string[] Starts =

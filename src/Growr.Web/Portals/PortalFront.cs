@@ -27,7 +27,7 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoi
     public IEnumerable<HttpRoute> Routes => PortalFiles.Routes.Concat(
         PortalRoute.In(gate.Node.Features).Select(page => new HttpRoute(page.Template, http => HandleAsync(http, page))
         {
-            When = (http, value) => IsForPages(http.Request.Method) && page.Values.Select(value).All(Ids.IsValid),
+            When = (http, value) => IsForPages(http.Request.Method) && page.IsAt(http.Request.Path.Value ?? "", value),
             Organization = _ => null,
             IgnoresBearer = true,
         }));

@@ -1,4 +1,5 @@
 using System.Reflection;
+using Growr.Actors.Common;
 using Growr.Features.Core;
 using Growr.Node.Hosting;
 using Microsoft.AspNetCore.Components;
@@ -17,6 +18,12 @@ internal sealed record PortalRoute(string Template, Type Page)
     /// <summary>The names of the values in the address.</summary>
     public IReadOnlyList<string> Values { get; } =
         [.. Template.Split('/').Where(part => part.StartsWith('{')).Select(part => part[1..^1])];
+
+    /// <summary>Routing ignores the case of letters, and pages that look at their own address do not.</summary>
+    public bool IsAt(string path, Func<string, string> value) => Values.Select(value).All(Ids.IsValid)
+        && path.TrimEnd('/') == Values
+            .Aggregate(Template, (text, name) => text.Replace($"{{{name}}}", value(name), StringComparison.Ordinal))
+            .TrimEnd('/');
 
     public bool IsOpen => Page.IsDefined(typeof(OpenToAllAttribute));
 

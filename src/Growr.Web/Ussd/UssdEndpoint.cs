@@ -31,6 +31,7 @@ internal sealed class UssdEndpoint(GrowrNode node, DialIns dialIns, AccountKeys 
             IsCounted = HttpRoute.Never,
             Name = Path,
         },
+        HttpRoute.NothingBelow(Path),
     ];
 
     private bool IsGateway(HttpContext http, string name, string secret) =>

@@ -19,6 +19,21 @@ public sealed class HealthTests(ApiNode node)
         Assert.Equal(HttpStatusCode.NotFound, (await AskAsync(client, "/health/else")).Status);
     }
 
+    [Theory]
+    [InlineData("/IMPACT.JSON")]
+    [InlineData("/ussd/africastalking/wrong")]
+    [InlineData("/sms/wrong")]
+    [InlineData("/rails/coop/wrong/payments/confirmation")]
+    [InlineData("/openid4vci/coop/else")]
+    [InlineData("/.well-known/openid-credential-issuer/else")]
+    public async Task What_only_looks_like_an_address_of_the_node_is_not_found(string path)
+    {
+        using var client = new HttpClient { BaseAddress = node.Public.Endpoint };
+        var (status, text) = await AskAsync(client, path);
+        Assert.Equal(HttpStatusCode.NotFound, status);
+        Assert.Contains("There is nothing at this address.", text, StringComparison.Ordinal);
+    }
+
     [Fact, Requires(Need.PostgreSql)]
     public async Task A_node_whose_database_is_away_is_alive_and_says_what_it_waits_for()
     {
