@@ -1,12 +1,10 @@
 using System.Text.Json.Nodes;
 using Growr.Actors.Accounting;
 using Growr.Actors.Books;
-using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Payments;
 using Growr.Features.Registers;
-using Growr.Node.Running;
 
 namespace Growr.Features.Accounting;
 

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Growr.Actors.Accounting;
-using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Projects;
 using Growr.Features.Registers;

@@ -1,9 +1,7 @@
 using Growr.Actors.Accounting;
-using Growr.Actors.Common;
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
 using Growr.Features.Rails;
-using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Accounting;

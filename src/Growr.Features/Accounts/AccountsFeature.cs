@@ -1,8 +1,6 @@
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
 using Growr.Node.Hosting;
-using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Accounts;

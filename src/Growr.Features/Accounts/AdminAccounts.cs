@@ -1,8 +1,6 @@
 using System.Collections.Immutable;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
-using Growr.Node.Running;
 
 namespace Growr.Features.Accounts;
 

@@ -1,9 +1,6 @@
 using System.Collections.Concurrent;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Core.Store;
-using Growr.Node.Running;
 using Growr.Node.Storage;
 using Microsoft.EntityFrameworkCore;
 

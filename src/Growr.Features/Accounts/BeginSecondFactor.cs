@@ -1,7 +1,3 @@
-using Growr.Actors.Common;
-using Growr.Features.Core;
-using Growr.Node.Running;
-
 namespace Growr.Features.Accounts;
 
 /// <summary>

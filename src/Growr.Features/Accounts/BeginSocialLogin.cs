@@ -1,6 +1,4 @@
 using Growr.Features.Accounts.Social;
-using Growr.Features.Core;
-using Growr.Node.Running;
 
 namespace Growr.Features.Accounts;
 

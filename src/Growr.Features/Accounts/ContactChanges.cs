@@ -1,11 +1,8 @@
 using System.Security.Cryptography;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Accounts.Social;
-using Growr.Features.Core;
 using Growr.Features.Core.Store;
-using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Accounts;

@@ -1,5 +1,3 @@
-using Growr.Actors.Common;
-using Growr.Features.Core;
 using Growr.Features.Core.Store;
 using Growr.Node.Custody;
 using Microsoft.EntityFrameworkCore;

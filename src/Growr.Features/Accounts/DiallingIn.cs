@@ -1,8 +1,5 @@
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Credentials;
-using Growr.Node.Running;
 
 namespace Growr.Features.Accounts;
 

@@ -1,7 +1,4 @@
-using Growr.Actors.Common;
-using Growr.Features.Core;
 using Growr.Features.Core.Store;
-using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Accounts;

@@ -1,7 +1,5 @@
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Credentials;
 using Growr.Features.Funding;
 using Growr.Features.Investing;
@@ -9,7 +7,6 @@ using Growr.Features.Loans;
 using Growr.Features.OpenId;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
-using Growr.Node.Running;
 
 namespace Growr.Features.Accounts;
 

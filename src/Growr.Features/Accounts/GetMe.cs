@@ -1,4 +1,3 @@
-using Growr.Features.Core;
 using Growr.Features.Credentials;
 
 namespace Growr.Features.Accounts;

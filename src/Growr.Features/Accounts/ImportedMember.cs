@@ -1,6 +1,4 @@
 using System.Text.Json.Serialization;
-using Growr.Actors.Common;
-using Growr.Features.Core;
 
 namespace Growr.Features.Accounts;
 

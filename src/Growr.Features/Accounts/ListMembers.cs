@@ -1,11 +1,8 @@
 using System.Buffers.Text;
 using System.Globalization;
 using System.Text;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Registers;
-using Growr.Node.Running;
 
 namespace Growr.Features.Accounts;
 

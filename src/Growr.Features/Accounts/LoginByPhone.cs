@@ -1,5 +1,3 @@
-using Growr.Features.Core;
-
 namespace Growr.Features.Accounts;
 
 /// <summary>

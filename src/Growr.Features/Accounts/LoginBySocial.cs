@@ -1,6 +1,4 @@
-using Growr.Actors.Common;
 using Growr.Features.Accounts.Social;
-using Growr.Features.Core;
 
 namespace Growr.Features.Accounts;
 

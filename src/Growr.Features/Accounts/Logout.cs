@@ -1,6 +1,3 @@
-using Growr.Features.Core;
-using Growr.Node.Running;
-
 namespace Growr.Features.Accounts;
 
 /// <summary>Ends this session.</summary>

@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
 

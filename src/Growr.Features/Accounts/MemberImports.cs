@@ -1,8 +1,6 @@
 using System.Text.Json;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
-using Growr.Features.Core;
 using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
 

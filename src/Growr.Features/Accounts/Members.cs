@@ -1,8 +1,5 @@
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Core.Store;
-using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Accounts;

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 
 namespace Growr.Features.Accounts;
 

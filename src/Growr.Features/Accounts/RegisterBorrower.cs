@@ -1,7 +1,5 @@
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Credentials;
-using Growr.Node.Running;
 
 namespace Growr.Features.Accounts;
 

@@ -1,7 +1,5 @@
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Tenancy;
-using Growr.Node.Running;
 
 namespace Growr.Features.Accounts;
 

@@ -1,7 +1,5 @@
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
-using Growr.Features.Core;
 
 namespace Growr.Features.Accounts;
 

@@ -1,9 +1,6 @@
 using System.Security.Cryptography;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Core.Store;
-using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 using SimpleBase;
 

@@ -1,7 +1,5 @@
 using System.Globalization;
 using System.Security.Cryptography;
-using Growr.Actors.Common;
-using Growr.Features.Core;
 using NSec.Cryptography;
 
 namespace Growr.Features.Accounts;

@@ -1,5 +1,3 @@
-using Growr.Features.Core;
-
 namespace Growr.Features.Accounts;
 
 /// <summary>Starts or stops your reminders by text message. Codes and receipts still come.</summary>

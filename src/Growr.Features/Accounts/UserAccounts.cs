@@ -1,13 +1,10 @@
 using System.Text.Json;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Accounts.Social;
-using Growr.Features.Core;
 using Growr.Features.Core.Store;
 using Growr.Features.Help;
 using Growr.Features.Texts;
-using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Accounts;

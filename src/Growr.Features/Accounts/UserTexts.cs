@@ -1,7 +1,5 @@
 using System.Collections.Immutable;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Node.Running;
 
 namespace Growr.Features.Accounts;
 

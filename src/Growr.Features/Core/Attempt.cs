@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Sessions;
 
 namespace Growr.Features.Core;

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Numerics;
 using System.Threading.Channels;
-using Growr.Actors.Common;
 using Growr.Features.Core.Store;
 using Growr.Node.Storage;
 using Microsoft.EntityFrameworkCore;

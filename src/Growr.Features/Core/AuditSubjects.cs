@@ -1,5 +1,3 @@
-using Growr.Actors.Common;
-
 namespace Growr.Features.Core;
 
 /// <summary>A person in the answer of a command. The audit log notes whom the command was about.</summary>

@@ -1,6 +1,3 @@
-using Growr.Actors.Common;
-using Growr.Node.Running;
-
 namespace Growr.Features.Core;
 
 internal static class BusinessToday

@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Sessions;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core.Wording;

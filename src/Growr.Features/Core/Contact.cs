@@ -1,5 +1,4 @@
 using System.Net.Mail;
-using Growr.Actors.Common;
 
 namespace Growr.Features.Core;
 

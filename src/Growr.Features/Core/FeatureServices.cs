@@ -1,6 +1,5 @@
 using Growr.Features.Core.Store;
 using Growr.Node.Hosting;
-using Growr.Node.Running;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;

@@ -1,7 +1,5 @@
 using System.Collections.Concurrent;
-using Growr.Actors.Common;
 using Growr.Actors.Statements;
-using Growr.Node.Running;
 
 namespace Growr.Features.Core;
 

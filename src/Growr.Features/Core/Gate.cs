@@ -1,8 +1,6 @@
 using System.Text.Json.Nodes;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Node.Hosting;
-using Growr.Node.Running;
 
 namespace Growr.Features.Core;
 

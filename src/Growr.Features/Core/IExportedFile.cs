@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using Growr.Node.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,7 +1,5 @@
 using System.Runtime.CompilerServices;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Node.Running;
 
 namespace Growr.Features.Core;
 

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Text.Json;
-using Growr.Actors.Common;
 
 namespace Growr.Features.Core;
 

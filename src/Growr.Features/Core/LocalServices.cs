@@ -1,5 +1,4 @@
 using Growr.Node.Hosting;
-using Growr.Node.Running;
 using Microsoft.Extensions.Hosting;
 
 namespace Growr.Features.Core;

@@ -1,8 +1,6 @@
 using System.Buffers.Text;
 using System.Text;
 using System.Text.Json.Nodes;
-using Growr.Actors.Common;
-using Growr.Node.Running;
 
 namespace Growr.Features.Core;
 

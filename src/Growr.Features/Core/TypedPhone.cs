@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using PhoneNumbers;
 
 namespace Growr.Features.Core;

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Growr.Node.Running;
 
 namespace Growr.Features.Core;
 

@@ -3,7 +3,6 @@ using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Growr.Node.Hosting;
-using Growr.Node.Running;
 
 namespace Growr.Features.Core;
 

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Projects;
 using Growr.Features.Projects;

@@ -1,10 +1,7 @@
 using System.Collections.Immutable;
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.OpenId;
-using Growr.Node.Running;
 
 namespace Growr.Features.Credentials;
 

@@ -3,14 +3,12 @@ using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
-using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Identity.Credentials;
 using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Identity.OpenId;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Identity.Status;
-using Growr.Node.Running;
 
 namespace Growr.Features.Credentials;
 

@@ -1,7 +1,5 @@
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
-using Growr.Node.Running;
 
 namespace Growr.Features.Credentials;
 

@@ -1,12 +1,9 @@
-using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 using Growr.Features.Funding;
 using Growr.Features.Loans;
 using Growr.Features.OpenId;
-using Growr.Node.Running;
 
 namespace Growr.Features.Credentials;
 

@@ -1,7 +1,5 @@
-using Growr.Actors.Common;
 using Growr.Actors.Projects;
 using Growr.Features.Core.Wording;
-using Growr.Node.Running;
 
 namespace Growr.Features.Credentials;
 

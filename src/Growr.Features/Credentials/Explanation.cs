@@ -1,8 +1,6 @@
 using System.Collections.Immutable;
-using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Features.Core.Wording;
-using Growr.Node.Running;
 
 namespace Growr.Features.Credentials;
 

@@ -1,6 +1,4 @@
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Loans;
 
 namespace Growr.Features.Credentials;

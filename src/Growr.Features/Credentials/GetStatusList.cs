@@ -1,5 +1,3 @@
-using Growr.Features.Core;
-
 namespace Growr.Features.Credentials;
 
 /// <summary>The signed status list of an issuer on this node; null if there is none.</summary>

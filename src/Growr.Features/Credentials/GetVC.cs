@@ -1,11 +1,8 @@
-using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.OpenId;
-using Growr.Node.Running;
 
 namespace Growr.Features.Credentials;
 

@@ -1,8 +1,6 @@
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
-using Growr.Node.Running;
 
 namespace Growr.Features.Credentials;
 

@@ -1,12 +1,10 @@
 using System.Collections.Immutable;
-using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Identity.Schemas;
 using Growr.Actors.Projects;
 using Growr.Features.Accounts;
-using Growr.Node.Running;
 
 namespace Growr.Features.Credentials;
 

@@ -1,10 +1,8 @@
 using System.Collections.Immutable;
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Dids;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 
 namespace Growr.Features.Credentials;
 

@@ -1,6 +1,5 @@
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 
 namespace Growr.Features.Credentials;
 

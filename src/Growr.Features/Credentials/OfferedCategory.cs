@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Schemas;
 
 namespace Growr.Features.Credentials;

@@ -1,10 +1,7 @@
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Schemas;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
-using Growr.Node.Running;
 
 namespace Growr.Features.Credentials;
 

@@ -1,5 +1,3 @@
-using Growr.Actors.Common;
-
 namespace Growr.Features.Credentials;
 
 /// <summary>A borrower's DID in a project.</summary>

@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using Growr.Actors.Common;
 
 namespace Growr.Features.Credentials;
 

@@ -3,9 +3,7 @@ using Growr.Actors.Identity;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Projects;
-using Growr.Features.Core;
 using Growr.Features.OpenId;
-using Growr.Node.Running;
 
 namespace Growr.Features.Credentials;
 

@@ -1,7 +1,5 @@
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Record;
-using Growr.Node.Running;
 
 namespace Growr.Features.Credentials;
 

@@ -1,6 +1,5 @@
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 
 namespace Growr.Features.Credentials;
 

@@ -1,13 +1,10 @@
 using System.Security.Cryptography;
 using System.Text;
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
-using Growr.Node.Running;
 
 namespace Growr.Features.Credentials;
 

@@ -1,12 +1,9 @@
 using System.Collections.Immutable;
-using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Loans;
-using Growr.Node.Running;
 
 namespace Growr.Features.Credentials;
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.Json;
-using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 using Growr.Node.Documents;

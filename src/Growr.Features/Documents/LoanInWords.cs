@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using Growr.Actors.Common;
 using Growr.Actors.Lending;
 
 namespace Growr.Features.Documents;

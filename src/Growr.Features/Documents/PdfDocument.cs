@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
-using Growr.Actors.Common;
 
 namespace Growr.Features.Documents;
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using Growr.Actors.Common;
 
 namespace Growr.Features.Documents;
 

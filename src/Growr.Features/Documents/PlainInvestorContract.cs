@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;

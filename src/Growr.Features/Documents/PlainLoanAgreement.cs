@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;

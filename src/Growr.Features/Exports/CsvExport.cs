@@ -1,6 +1,5 @@
 using System.Globalization;
 using CsvHelper;
-using Growr.Actors.Common;
 
 namespace Growr.Features.Exports;
 

@@ -2,12 +2,9 @@ using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using Growr.Actors.Accounting;
 using Growr.Actors.Books;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounting;
-using Growr.Features.Core;
 using Growr.Features.Registers;
-using Growr.Node.Running;
 
 namespace Growr.Features.Exports;
 

@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using SpreadCheetah;
 using SpreadCheetah.Styling;
 using SpreadCheetah.Worksheets;

@@ -1,6 +1,4 @@
-using Growr.Actors.Common;
 using Growr.Actors.Funding;
-using Growr.Features.Core;
 using Growr.Features.Registers;
 
 namespace Growr.Features.Funding;

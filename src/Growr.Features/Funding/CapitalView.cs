@@ -1,8 +1,6 @@
 using System.Collections.Immutable;
-using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Projects;
-using Growr.Features.Core;
 
 namespace Growr.Features.Funding;
 

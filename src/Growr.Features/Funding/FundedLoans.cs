@@ -1,13 +1,10 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json.Nodes;
 using Growr.Actors.Books;
-using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Lending;
-using Growr.Features.Core;
 using Growr.Features.Loans;
 using Growr.Features.Registers;
-using Growr.Node.Running;
 
 namespace Growr.Features.Funding;
 

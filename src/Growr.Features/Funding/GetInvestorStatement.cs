@@ -1,8 +1,6 @@
-using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 using Growr.Features.Documents;
 using Growr.Features.Loans;
 using Growr.Node.Documents;

@@ -1,9 +1,7 @@
 using System.Collections.Immutable;
-using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 
 namespace Growr.Features.Funding;
 

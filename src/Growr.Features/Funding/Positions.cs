@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Registers;
 
 namespace Growr.Features.Funding;

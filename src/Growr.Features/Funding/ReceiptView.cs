@@ -1,5 +1,3 @@
-using Growr.Actors.Common;
-
 namespace Growr.Features.Funding;
 
 /// <summary>A signed receipt for capital. Anybody can check it with the organization's DID.</summary>

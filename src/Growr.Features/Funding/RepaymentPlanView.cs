@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Growr.Actors.Common;
 using Growr.Actors.Funding;
 
 namespace Growr.Features.Funding;

@@ -1,10 +1,7 @@
-using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Payments;
-using Growr.Node.Running;
 
 namespace Growr.Features.Funding;
 

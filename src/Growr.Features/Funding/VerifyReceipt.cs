@@ -1,10 +1,7 @@
 using System.Text.Json.Nodes;
-using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Identity.Dids;
 using Growr.Actors.Identity.Jose;
-using Growr.Features.Core;
-using Growr.Node.Running;
 
 namespace Growr.Features.Funding;
 

@@ -1,5 +1,4 @@
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
 

@@ -1,6 +1,4 @@
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Core.Store;
 using Growr.Features.Registers;
 using Microsoft.EntityFrameworkCore;

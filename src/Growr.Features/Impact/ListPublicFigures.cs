@@ -1,6 +1,3 @@
-using Growr.Actors.Common;
-using Growr.Features.Core;
-
 namespace Growr.Features.Impact;
 
 /// <summary>

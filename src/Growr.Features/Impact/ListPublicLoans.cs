@@ -1,7 +1,5 @@
 using System.Text.Json.Nodes;
 using Growr.Actors.Books;
-using Growr.Actors.Common;
-using Growr.Features.Core;
 using Growr.Features.Registers;
 
 namespace Growr.Features.Impact;

@@ -1,9 +1,7 @@
 using System.Collections.Concurrent;
 using Growr.Actors.Books;
-using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Tenancy;
-using Growr.Node.Running;
 
 namespace Growr.Features.Impact;
 

@@ -1,8 +1,6 @@
-using Growr.Actors.Common;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 using Growr.Features.Registers;
 
 namespace Growr.Features.Imports;

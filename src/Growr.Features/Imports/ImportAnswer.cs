@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.IO.Pipelines;
 using System.Text.Json;
-using Growr.Actors.Common;
 using Growr.Actors.Statements;
 using Growr.Features.Core.Wording;
 

@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using Growr.Features.Core.Wording;
 
 namespace Growr.Features.Imports;

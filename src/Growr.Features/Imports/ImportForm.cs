@@ -1,8 +1,6 @@
-using Growr.Actors.Common;
 using Growr.Actors.Statements;
 using Growr.Features.Accounts;
 using Growr.Features.Statements;
-using Growr.Node.Running;
 
 namespace Growr.Features.Imports;
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Growr.Actors.Common;
 using Growr.Actors.Statements;
 using static Growr.Features.Imports.LoanWord;
 

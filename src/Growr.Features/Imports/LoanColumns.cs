@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Growr.Actors.Common;
 using Growr.Actors.Statements;
 
 namespace Growr.Features.Imports;

@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
@@ -6,11 +5,9 @@ using Growr.Actors.Projects;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 using Growr.Features.Credentials;
 using Growr.Features.Loans;
 using Growr.Features.Registers;
-using Growr.Node.Running;
 
 namespace Growr.Features.Imports;
 

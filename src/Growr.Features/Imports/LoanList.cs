@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Statements;
 

@@ -1,8 +1,6 @@
 using System.Text.RegularExpressions;
-using Growr.Actors.Common;
 using Growr.Actors.Statements;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 
 namespace Growr.Features.Imports;
 

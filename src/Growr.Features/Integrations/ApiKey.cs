@@ -1,7 +1,5 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using Growr.Actors.Common;
-using Growr.Features.Core;
 
 namespace Growr.Features.Integrations;
 

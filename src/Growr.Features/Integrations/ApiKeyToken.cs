@@ -1,5 +1,3 @@
-using Growr.Actors.Common;
-
 namespace Growr.Features.Integrations;
 
 /// <summary>What a program sends as its bearer token. Its beginning lets scanners find one that has leaked.</summary>

@@ -1,8 +1,5 @@
 using System.Collections.Immutable;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
-using Growr.Node.Running;
 
 namespace Growr.Features.Integrations;
 

@@ -1,7 +1,4 @@
 using System.Collections.Immutable;
-using Growr.Actors.Common;
-using Growr.Features.Core;
-using Growr.Node.Running;
 
 namespace Growr.Features.Integrations;
 

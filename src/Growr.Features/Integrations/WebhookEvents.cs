@@ -2,7 +2,6 @@ using System.Collections.Frozen;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
-using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using static Growr.Actors.Lending.LoanEvents;
 using static Growr.Actors.Payments.PaymentEvents;

@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
-using Growr.Features.Core;
 using Growr.Node.Outbound;
 
 namespace Growr.Features.Integrations;

@@ -1,9 +1,6 @@
-using Growr.Actors.Common;
-using Growr.Features.Core;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
 using Growr.Node.Outbound;
-using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Integrations;

@@ -1,13 +1,10 @@
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Dids;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Documents;
 using Growr.Features.Loans;
-using Growr.Node.Running;
 
 namespace Growr.Features.Investing;
 

@@ -1,8 +1,6 @@
-using Growr.Actors.Common;
 using Growr.Actors.Investing;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
-using Growr.Features.Core;
 
 namespace Growr.Features.Investing;
 

@@ -1,11 +1,8 @@
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
-using Growr.Features.Core;
 using Growr.Features.Loans;
 using Growr.Node.Documents;
-using Growr.Node.Running;
 
 namespace Growr.Features.Investing;
 

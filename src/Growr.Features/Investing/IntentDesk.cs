@@ -1,12 +1,9 @@
 using Growr.Actors.Books;
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Investing;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 using Growr.Features.Funding;
-using Growr.Node.Running;
 
 namespace Growr.Features.Investing;
 

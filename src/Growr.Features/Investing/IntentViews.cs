@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Growr.Actors.Common;
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 using Growr.Features.Accounts.Delivery;

@@ -1,12 +1,9 @@
-using Growr.Actors.Common;
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
-using Growr.Features.Core;
 using Growr.Features.Loans;
-using Growr.Node.Running;
 
 namespace Growr.Features.Investing;
 

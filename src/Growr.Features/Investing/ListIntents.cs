@@ -1,7 +1,5 @@
 using Growr.Actors.Books;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Registers;
 
 namespace Growr.Features.Investing;

@@ -1,11 +1,8 @@
-using Growr.Actors.Common;
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
-using Growr.Features.Core;
 using Growr.Features.Projects;
-using Growr.Node.Running;
 
 namespace Growr.Features.Investing;
 

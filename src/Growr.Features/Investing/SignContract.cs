@@ -1,11 +1,8 @@
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Investing;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
-using Growr.Features.Core;
-using Growr.Node.Running;
 
 namespace Growr.Features.Investing;
 

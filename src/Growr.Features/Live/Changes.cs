@@ -1,8 +1,5 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json;
-using Growr.Actors.Common;
-using Growr.Features.Core;
-using Growr.Node.Running;
 
 namespace Growr.Features.Live;
 

@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 
 namespace Growr.Features.Live;
 

@@ -1,9 +1,6 @@
 using Akka.Cluster;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Node.Clustering;
-using Growr.Node.Running;
 
 namespace Growr.Features.Live;
 

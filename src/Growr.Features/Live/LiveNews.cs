@@ -1,6 +1,5 @@
 using System.Runtime.CompilerServices;
 using Akka.Actor;
-using Growr.Node.Running;
 
 namespace Growr.Features.Live;
 

@@ -1,8 +1,5 @@
 using Akka.Actor;
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Sessions;
-using Growr.Features.Core;
-using Growr.Node.Running;
 
 namespace Growr.Features.Live;
 

@@ -1,5 +1,4 @@
 using Akka.Actor;
-using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Identity.Sessions;
 using Growr.Node.Clustering;

@@ -1,7 +1,5 @@
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
-using Growr.Actors.Common;
-using Growr.Node.Running;
 
 namespace Growr.Features.Live;
 

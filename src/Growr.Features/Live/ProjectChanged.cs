@@ -1,7 +1,5 @@
 using System.Runtime.CompilerServices;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Projects;
 
 namespace Growr.Features.Live;

@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using Growr.Hypercore.Crypto;
 
 namespace Growr.Features.Live;

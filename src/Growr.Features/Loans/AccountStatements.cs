@@ -1,9 +1,7 @@
 using System.Text.Json.Nodes;
 using Growr.Actors.Books;
-using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Features.Accounting;
-using Growr.Features.Core;
 using Growr.Features.Documents;
 using Growr.Features.Funding;
 using Growr.Features.Registers;

@@ -1,8 +1,6 @@
 using System.Collections.Immutable;
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
-using Growr.Node.Running;
 
 namespace Growr.Features.Loans;
 

@@ -1,5 +1,3 @@
-using Growr.Features.Core;
-
 namespace Growr.Features.Loans;
 
 /// <summary>What is done for one person, by their ID or identity, is done one at a time.</summary>

@@ -1,14 +1,11 @@
-using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 using Growr.Features.Credentials;
 using Growr.Features.OpenId;
-using Growr.Node.Running;
 
 namespace Growr.Features.Loans;
 

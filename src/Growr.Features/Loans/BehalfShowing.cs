@@ -1,13 +1,10 @@
-using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Identity.Schemas;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
-using Growr.Features.Core;
 using Growr.Features.Credentials;
-using Growr.Node.Running;
 
 namespace Growr.Features.Loans;
 

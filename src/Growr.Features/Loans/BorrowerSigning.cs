@@ -1,11 +1,8 @@
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 using Growr.Node.Documents;
-using Growr.Node.Running;
 
 namespace Growr.Features.Loans;
 

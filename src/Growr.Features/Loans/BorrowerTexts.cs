@@ -1,9 +1,6 @@
 using System.Text.RegularExpressions;
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
-using Growr.Features.Core;
-using Growr.Node.Running;
 
 namespace Growr.Features.Loans;
 

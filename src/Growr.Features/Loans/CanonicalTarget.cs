@@ -1,9 +1,6 @@
-using Growr.Actors.Common;
 using Growr.Actors.Investing;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
-using Growr.Features.Core;
-using Growr.Node.Running;
 
 namespace Growr.Features.Loans;
 

@@ -1,9 +1,6 @@
-using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
-using Growr.Node.Running;
 
 namespace Growr.Features.Loans;
 

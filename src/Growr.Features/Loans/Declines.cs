@@ -1,8 +1,6 @@
 using System.Collections.Immutable;
-using Growr.Actors.Common;
 using Growr.Actors.Projects;
 using Growr.Features.Credentials;
-using Growr.Node.Running;
 
 namespace Growr.Features.Loans;
 

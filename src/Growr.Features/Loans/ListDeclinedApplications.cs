@@ -1,9 +1,7 @@
 using System.Collections.Concurrent;
-using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Credentials;
 using Growr.Features.Registers;
 

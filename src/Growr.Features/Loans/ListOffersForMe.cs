@@ -1,8 +1,6 @@
 using System.Collections.Immutable;
-using Growr.Actors.Common;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Credentials;
 using Growr.Features.Projects;
 

@@ -1,15 +1,12 @@
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Documents;
 using Growr.Features.Projects;
 using Growr.Features.Registers;
 using Growr.Node.Documents;
-using Growr.Node.Running;
 
 namespace Growr.Features.Loans;
 

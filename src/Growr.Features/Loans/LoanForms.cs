@@ -1,12 +1,10 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
-using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Lending;
 using Growr.Features.Registers;
 using Growr.Node.Documents;
-using Growr.Node.Running;
 
 namespace Growr.Features.Loans;
 

@@ -1,14 +1,11 @@
 using Growr.Actors.Books;
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 using Growr.Features.Documents;
 using Growr.Features.Registers;
 using Growr.Node.Documents;
-using Growr.Node.Running;
 
 namespace Growr.Features.Loans;
 

@@ -1,11 +1,8 @@
 using System.Text.Json;
-using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
-using Growr.Node.Running;
 
 namespace Growr.Features.Loans;
 

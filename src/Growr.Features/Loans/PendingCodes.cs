@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Text.Json.Serialization;
-using Growr.Actors.Common;
 
 namespace Growr.Features.Loans;
 

@@ -1,9 +1,7 @@
-using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Node.Running;
 
 namespace Growr.Features.Loans;
 

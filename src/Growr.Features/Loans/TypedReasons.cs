@@ -1,7 +1,4 @@
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Record;
-using Growr.Features.Core;
-using Growr.Node.Running;
 
 namespace Growr.Features.Loans;
 

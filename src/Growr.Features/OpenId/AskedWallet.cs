@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Lending;
 

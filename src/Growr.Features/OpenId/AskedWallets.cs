@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using Growr.Actors.Identity.OpenId;
 
 namespace Growr.Features.OpenId;

@@ -1,6 +1,4 @@
 using System.Collections.Concurrent;
-using Growr.Actors.Common;
-using Growr.Node.Running;
 
 namespace Growr.Features.OpenId;
 

@@ -2,7 +2,6 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Dids;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Jose;
@@ -10,7 +9,6 @@ using Growr.Actors.Identity.OpenId;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Identity.Schemas;
 using Growr.Features.Credentials;
-using Growr.Node.Running;
 
 namespace Growr.Features.OpenId;
 

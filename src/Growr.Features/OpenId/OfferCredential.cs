@@ -3,9 +3,7 @@ using Growr.Actors.Identity.OpenId;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
-using Growr.Features.Core;
 using Growr.Features.Credentials;
-using Growr.Node.Running;
 
 namespace Growr.Features.OpenId;
 

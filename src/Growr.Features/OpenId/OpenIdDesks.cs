@@ -1,8 +1,6 @@
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Record;
 using Growr.Features.Accounts;
 using Growr.Features.Credentials;
-using Growr.Node.Running;
 
 namespace Growr.Features.OpenId;
 

@@ -4,12 +4,10 @@ using System.Net.Http.Headers;
 using System.Net.Http.Json;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.OpenId;
 using Growr.Features.Credentials;
-using Growr.Node.Running;
 
 namespace Growr.Features.OpenId;
 

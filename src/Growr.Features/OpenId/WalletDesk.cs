@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Identity.OpenId;
@@ -8,7 +7,6 @@ using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Features.Credentials;
-using Growr.Node.Running;
 
 namespace Growr.Features.OpenId;
 

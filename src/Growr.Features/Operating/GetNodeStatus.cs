@@ -1,10 +1,7 @@
 using System.Collections.Immutable;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Accounts.Social;
-using Growr.Features.Core;
-using Growr.Node.Running;
 
 namespace Growr.Features.Operating;
 

@@ -1,7 +1,5 @@
 using System.Text.Json.Serialization;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 
 namespace Growr.Features.Operating;
 

@@ -1,6 +1,5 @@
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
-using Growr.Features.Core;
 
 namespace Growr.Features.Operating;
 

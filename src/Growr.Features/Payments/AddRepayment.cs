@@ -1,12 +1,9 @@
-using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Funding;
 using Growr.Features.Loans;
 using Growr.Features.Rails;
 using Growr.Features.Tenancy;
-using Growr.Node.Running;
 
 namespace Growr.Features.Payments;
 

@@ -1,5 +1,3 @@
-using Growr.Actors.Common;
-
 namespace Growr.Features.Payments;
 
 /// <summary>The cash of a person in one currency.</summary>

@@ -1,7 +1,5 @@
 using System.Collections.Immutable;
-using Growr.Actors.Common;
 using Growr.Actors.Payments;
-using Growr.Features.Core;
 using Growr.Features.Registers;
 
 namespace Growr.Features.Payments;

@@ -1,7 +1,5 @@
-using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 
 namespace Growr.Features.Payments;
 

@@ -1,13 +1,10 @@
-using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 using Growr.Features.Funding;
 using Growr.Features.Loans;
 using Growr.Features.Tenancy;
-using Growr.Node.Running;
 
 namespace Growr.Features.Payments;
 

@@ -1,8 +1,6 @@
 using Growr.Actors.Books;
-using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Loans;
 using Growr.Features.Registers;
 

@@ -1,11 +1,8 @@
 using Growr.Actors.Books;
-using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
-using Growr.Features.Core;
 using Growr.Features.Loans;
 using Growr.Features.Registers;
-using Growr.Node.Running;
 
 namespace Growr.Features.Payments;
 

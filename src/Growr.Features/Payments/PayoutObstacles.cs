@@ -1,11 +1,9 @@
-using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Loans;
-using Growr.Node.Running;
 
 namespace Growr.Features.Payments;
 

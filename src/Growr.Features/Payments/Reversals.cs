@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Growr.Actors.Common;
 
 namespace Growr.Features.Payments;
 

@@ -1,9 +1,6 @@
-using Growr.Actors.Common;
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
-using Growr.Node.Running;
 
 namespace Growr.Features.Projects;
 

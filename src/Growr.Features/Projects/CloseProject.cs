@@ -1,7 +1,5 @@
-using Growr.Actors.Common;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Funding;
 
 namespace Growr.Features.Projects;

@@ -1,8 +1,6 @@
 using System.Text.Json.Nodes;
-using Growr.Actors.Common;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 
 namespace Growr.Features.Projects;
 

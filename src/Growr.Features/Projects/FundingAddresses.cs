@@ -1,8 +1,6 @@
 using Growr.Actors.Books;
-using Growr.Actors.Common;
 using Growr.Actors.Projects;
 using Growr.Node.Clustering;
-using Growr.Node.Running;
 
 namespace Growr.Features.Projects;
 

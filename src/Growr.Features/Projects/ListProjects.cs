@@ -1,7 +1,6 @@
 using Growr.Actors.Books;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Registers;
 
 namespace Growr.Features.Projects;

@@ -1,11 +1,8 @@
 using System.Text.Json.Nodes;
 using Growr.Actors.Books;
-using Growr.Actors.Common;
 using Growr.Actors.Investing;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Registers;
-using Growr.Node.Running;
 
 namespace Growr.Features.Projects;
 

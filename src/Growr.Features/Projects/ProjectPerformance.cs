@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Features.Registers;
 

@@ -1,10 +1,8 @@
 using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using Growr.Actors.Books;
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Rules;
 using Growr.Actors.Projects;
-using Growr.Node.Running;
 
 namespace Growr.Features.Projects;
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Projects;

@@ -1,11 +1,8 @@
-using Growr.Actors.Common;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 using Growr.Features.Loans;
 using Growr.Features.Rails.Providers;
-using Growr.Node.Running;
 
 namespace Growr.Features.Rails;
 

@@ -2,7 +2,6 @@ using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
 using Growr.Features.Rails.Providers;
-using Growr.Node.Running;
 
 namespace Growr.Features.Rails;
 

@@ -1,10 +1,7 @@
 using System.Collections.Immutable;
 using System.Net;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Rails.Providers;
-using Growr.Node.Running;
 
 namespace Growr.Features.Rails;
 

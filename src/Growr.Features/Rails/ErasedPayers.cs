@@ -1,6 +1,4 @@
-using Growr.Actors.Common;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 using Growr.Features.Core.Store;
 using Growr.Features.Loans;
 using Microsoft.EntityFrameworkCore;

@@ -1,5 +1,3 @@
-using Growr.Actors.Common;
-
 namespace Growr.Features.Rails;
 
 /// <summary>One look at an arrival, a prompt or a payout, and what is noted for the next.</summary>

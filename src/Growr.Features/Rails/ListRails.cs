@@ -1,5 +1,4 @@
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Rails.Providers;
 
 namespace Growr.Features.Rails;

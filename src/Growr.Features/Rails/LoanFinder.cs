@@ -1,13 +1,10 @@
 using System.Security.Cryptography;
 using System.Text;
-using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Loans;
 using Growr.Features.Registers;
-using Growr.Node.Running;
 
 namespace Growr.Features.Rails;
 

@@ -1,9 +1,7 @@
 using Growr.Actors.Books;
-using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Features.Registers;
-using Growr.Node.Running;
 
 namespace Growr.Features.Rails;
 

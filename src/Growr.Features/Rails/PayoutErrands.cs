@@ -1,12 +1,9 @@
-using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
-using Growr.Features.Core;
 using Growr.Features.Core.Store;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Rails.Providers;
-using Growr.Node.Running;
 
 namespace Growr.Features.Rails;
 

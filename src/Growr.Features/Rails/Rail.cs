@@ -1,9 +1,7 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Text;
-using Growr.Actors.Common;
 using Growr.Actors.Rails;
-using Growr.Features.Core;
 using Growr.Features.Rails.Providers;
 
 namespace Growr.Features.Rails;

@@ -1,9 +1,6 @@
-using Growr.Actors.Common;
 using Growr.Actors.Rails;
-using Growr.Features.Core;
 using Growr.Features.Core.Store;
 using Growr.Features.Rails.Providers;
-using Growr.Node.Running;
 
 namespace Growr.Features.Rails;
 

@@ -1,11 +1,8 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
-using Growr.Actors.Common;
-using Growr.Features.Core;
 using Growr.Features.Core.Store;
 using Growr.Features.Rails.Providers;
 using Growr.Node.Outbound;
-using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Rails;

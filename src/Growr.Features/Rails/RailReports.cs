@@ -1,10 +1,7 @@
 using System.Text.Json;
-using Growr.Actors.Common;
 using Growr.Actors.Rails;
-using Growr.Features.Core;
 using Growr.Features.Core.Store;
 using Growr.Features.Rails.Providers;
-using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Rails;

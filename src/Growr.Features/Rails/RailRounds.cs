@@ -1,10 +1,8 @@
 using System.Collections.Concurrent;
-using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
-using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Rails;

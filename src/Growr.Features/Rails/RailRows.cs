@@ -1,5 +1,3 @@
-using Growr.Actors.Common;
-
 namespace Growr.Features.Rails;
 
 /// <summary>An organization's account with a provider. The row stays when it is disconnected.</summary>

@@ -1,7 +1,5 @@
 using System.Collections.Immutable;
-using Growr.Actors.Common;
 using Growr.Actors.Rails;
-using Growr.Features.Core;
 using Growr.Features.Rails.Providers;
 
 namespace Growr.Features.Rails;

@@ -1,9 +1,6 @@
-using Growr.Actors.Common;
 using Growr.Actors.Statements;
-using Growr.Features.Core;
 using Growr.Features.Rails.Providers;
 using Growr.Features.Statements;
-using Growr.Node.Running;
 
 namespace Growr.Features.Rails;
 

@@ -1,5 +1,4 @@
 using System.Data.Common;
-using Growr.Actors.Common;
 using Growr.Features.Rails.Providers;
 using Growr.Node.Tenancy;
 

@@ -1,9 +1,7 @@
 using System.Collections.Immutable;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Statements;
-using Growr.Node.Running;
 
 namespace Growr.Features.Rails;
 

@@ -1,12 +1,9 @@
-using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 using Growr.Features.Payments;
 using Growr.Features.Rails.Providers;
-using Growr.Node.Running;
 
 namespace Growr.Features.Rails;
 

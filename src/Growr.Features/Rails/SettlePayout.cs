@@ -1,9 +1,6 @@
-using Growr.Actors.Common;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Payments;
-using Growr.Node.Running;
 
 namespace Growr.Features.Rails;
 

@@ -1,6 +1,4 @@
 using Growr.Actors.Books;
-using Growr.Actors.Common;
-using Growr.Features.Core;
 
 namespace Growr.Features.Registers;
 

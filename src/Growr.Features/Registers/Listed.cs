@@ -1,9 +1,6 @@
 using System.Buffers.Text;
 using System.Globalization;
 using System.Text;
-using Growr.Actors.Common;
-using Growr.Features.Core;
-using Growr.Node.Running;
 
 namespace Growr.Features.Registers;
 

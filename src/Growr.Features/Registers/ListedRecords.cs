@@ -1,11 +1,9 @@
 using System.Runtime.CompilerServices;
 using Akka.Actor;
 using Growr.Actors.Books;
-using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Loans;
 
 namespace Growr.Features.Registers;

@@ -1,5 +1,3 @@
-using Growr.Actors.Common;
-
 namespace Growr.Features.Registers;
 
 /// <summary>Sums of the loans on a list that have the same currency.</summary>

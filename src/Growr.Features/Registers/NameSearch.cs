@@ -1,11 +1,8 @@
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using Growr.Actors.Books;
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Record;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
-using Growr.Node.Running;
 
 namespace Growr.Features.Registers;
 

@@ -1,7 +1,5 @@
 using System.Collections.Concurrent;
-using Growr.Actors.Common;
 using Growr.Features.Accounts;
-using Growr.Node.Running;
 
 namespace Growr.Features.Registers;
 

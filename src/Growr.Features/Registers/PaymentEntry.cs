@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Growr.Actors.Common;
 using Growr.Actors.Payments;
 
 namespace Growr.Features.Registers;

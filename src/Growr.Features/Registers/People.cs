@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Growr.Actors.Common;
 using Growr.Features.Accounts;
 
 namespace Growr.Features.Registers;

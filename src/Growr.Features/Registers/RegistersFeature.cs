@@ -1,4 +1,3 @@
-using Growr.Features.Core;
 using Growr.Node.Hosting;
 
 namespace Growr.Features.Registers;

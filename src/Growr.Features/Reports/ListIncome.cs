@@ -1,8 +1,6 @@
 using Growr.Actors.Accounting;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounting;
-using Growr.Features.Core;
 
 namespace Growr.Features.Reports;
 

@@ -1,10 +1,7 @@
-using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Loans;
 using Growr.Features.Registers;
-using Growr.Node.Running;
 
 namespace Growr.Features.Reports;
 

@@ -1,6 +1,5 @@
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 
 namespace Growr.Features.Statements;
 

@@ -1,6 +1,5 @@
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Tenancy;
 
 namespace Growr.Features.Statements;

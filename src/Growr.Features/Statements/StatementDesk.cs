@@ -1,13 +1,10 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using Growr.Actors.Books;
-using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Payments;
-using Growr.Node.Running;
 
 namespace Growr.Features.Statements;
 

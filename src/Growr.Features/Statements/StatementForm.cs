@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
 using Growr.Actors.Statements;
-using Growr.Node.Running;
 
 namespace Growr.Features.Statements;
 

@@ -1,6 +1,4 @@
-using Growr.Actors.Common;
 using Growr.Actors.Statements;
-using Growr.Node.Running;
 
 namespace Growr.Features.Statements;
 

@@ -1,6 +1,3 @@
-using Growr.Actors.Common;
-using Growr.Features.Core;
-using Growr.Node.Running;
 using Growr.Node.Tenancy;
 
 namespace Growr.Features.Tenancy;

@@ -1,5 +1,4 @@
 using System.Data.Common;
-using Growr.Actors.Common;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Node.Tenancy;

@@ -1,10 +1,8 @@
 using System.Text;
 using System.Text.Json.Nodes;
 using Growr.Actors.Books;
-using Growr.Actors.Common;
 using Growr.Hypercore.Bee;
 using Growr.Hypercore.Log;
-using Growr.Node.Running;
 
 namespace Growr.Features.Tenancy;
 

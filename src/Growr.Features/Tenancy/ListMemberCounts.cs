@@ -1,6 +1,5 @@
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 
 namespace Growr.Features.Tenancy;
 

@@ -1,5 +1,3 @@
-using Growr.Features.Core;
-
 namespace Growr.Features.Tenancy;
 
 /// <summary>The organizations you belong to.</summary>

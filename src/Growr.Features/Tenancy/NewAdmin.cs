@@ -1,7 +1,5 @@
 using System.Text.Json.Serialization;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
-using Growr.Node.Running;
 
 namespace Growr.Features.Tenancy;
 

@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Rails;
 using Growr.Features.Accounts;
@@ -6,7 +5,6 @@ using Growr.Features.Accounts.Delivery;
 using Growr.Features.Documents;
 using Growr.Features.Loans;
 using Growr.Features.Rails;
-using Growr.Node.Running;
 using static Growr.Actors.Lending.LoanEvents;
 
 namespace Growr.Features.Texts;

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Growr.Actors.Common;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core.Wording;
 using Growr.Features.Loans;

@@ -1,13 +1,10 @@
 using System.Collections.Concurrent;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
-using Growr.Features.Core;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
 using Growr.Features.Registers;
-using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Texts;

@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Net.Http.Headers;

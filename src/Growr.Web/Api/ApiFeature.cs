@@ -1,4 +1,3 @@
-using Growr.Features.Core;
 using Growr.Features.Live;
 using Growr.Node.Hosting;
 using Growr.Node.Tenancy;

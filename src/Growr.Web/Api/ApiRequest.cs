@@ -1,7 +1,5 @@
 using System.Collections.Concurrent;
 using GraphQL.DataLoader;
-using Growr.Features.Core;
-using Growr.Node.Running;
 
 namespace Growr.Web.Api;
 

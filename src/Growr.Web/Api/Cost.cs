@@ -2,7 +2,6 @@ using GraphQL.Validation.Complexity;
 using GraphQL.Validation.Errors.Custom;
 using GraphQL.Validation.Rules.Custom;
 using GraphQLParser.AST;
-using Growr.Features.Core;
 
 namespace Growr.Web.Api;
 

@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using GraphQLParser.AST;
 
 namespace Growr.Web.Api;

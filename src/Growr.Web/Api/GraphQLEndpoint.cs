@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using Growr.Web.Api.Live;
 using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using GraphQL;
 using GraphQL.SystemTextJson;
-using Growr.Actors.Common;
 using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 

@@ -10,12 +10,9 @@ using GraphQL.Validation.Rules.Custom;
 using GraphQLParser;
 using GraphQLParser.AST;
 using GraphQLParser.Exceptions;
-using Growr.Actors.Common;
-using Growr.Features.Core;
 using Growr.Features.Core.Wording;
 using Growr.Features.Live;
 using Growr.Features.Tenancy;
-using Growr.Node.Running;
 using Growr.Node.Tenancy;
 using Growr.Web.Http;
 

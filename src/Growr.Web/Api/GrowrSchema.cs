@@ -1,7 +1,6 @@
 using System.Collections.Frozen;
 using GraphQL.Resolvers;
 using GraphQL.Types;
-using Growr.Features.Core;
 using Growr.Node.Hosting;
 using Growr.Web.Api.Federation;
 using Growr.Web.Api.Types;

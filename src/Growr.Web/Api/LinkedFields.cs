@@ -4,7 +4,6 @@ using Growr.Actors.Books;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Investing;
 using Growr.Features.Loans;
 using Growr.Features.Projects;

@@ -3,7 +3,6 @@ using System.Text.Json.Nodes;
 using GraphQL;
 using GraphQL.Resolvers;
 using GraphQL.Types;
-using Growr.Features.Core;
 using Growr.Web.Api.Live;
 using Growr.Web.Api.Types;
 

@@ -1,9 +1,6 @@
 using System.Globalization;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Exports;
-using Growr.Node.Running;
 using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;

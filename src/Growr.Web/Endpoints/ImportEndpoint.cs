@@ -1,5 +1,3 @@
-using Growr.Actors.Common;
-using Growr.Features.Core;
 using Growr.Features.Imports;
 using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;

@@ -1,9 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Dids;
 using Growr.Actors.Identity.Jose;
-using Growr.Node.Running;
 using Growr.Web.Api;
 using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;

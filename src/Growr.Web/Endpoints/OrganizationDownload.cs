@@ -1,6 +1,4 @@
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Tenancy;
 using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;

@@ -1,8 +1,6 @@
 using System.Text.Json;
-using Growr.Actors.Common;
 using Growr.Actors.Rails;
 using Growr.Features.Rails;
-using Growr.Node.Running;
 using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 

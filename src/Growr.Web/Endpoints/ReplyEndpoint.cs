@@ -1,9 +1,7 @@
 using System.Text.Json;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
-using Growr.Features.Core;
 using Growr.Features.Texts;
 using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Growr.Actors.Common;
 using Growr.Actors.Statements;
 using Growr.Features.Statements;
 using Microsoft.AspNetCore.Http;

@@ -1,6 +1,4 @@
-using Growr.Actors.Common;
 using Growr.Actors.Statements;
-using Growr.Features.Core;
 using Growr.Features.Statements;
 using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;

@@ -1,6 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using Growr.Node.Running;
 
 namespace Growr.Web.Http;
 

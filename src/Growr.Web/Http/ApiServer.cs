@@ -1,12 +1,9 @@
 using System.Net;
 using System.Net.Security;
-using Growr.Actors.Common;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 using Growr.Features.Core.Store;
 using Growr.Node.Clustering;
 using Growr.Node.Hosting;
-using Growr.Node.Running;
 using Growr.Web.Api;
 using Growr.Web.Http.Forwarding;
 using Microsoft.AspNetCore.Builder;

@@ -1,11 +1,8 @@
 using System.Net;
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Sessions;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Integrations;
 using Growr.Node.Clustering;
-using Growr.Node.Running;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Web.Http;

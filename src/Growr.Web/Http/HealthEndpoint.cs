@@ -1,4 +1,3 @@
-using Growr.Node.Running;
 using Growr.Node.Telemetry;
 using Microsoft.AspNetCore.Http;
 

@@ -1,7 +1,5 @@
-using Growr.Features.Core;
 using Growr.Features.Integrations;
 using Growr.Node.Hosting;
-using Growr.Node.Running;
 
 namespace Growr.Web.Http;
 

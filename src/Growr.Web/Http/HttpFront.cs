@@ -1,7 +1,4 @@
 using Akka.Actor;
-using Growr.Actors.Common;
-using Growr.Features.Core;
-using Growr.Node.Running;
 using Growr.Node.Storage;
 using Growr.Node.Telemetry;
 using Growr.Web.Api;

@@ -1,5 +1,4 @@
 using System.Net;
-using Growr.Node.Running;
 using Microsoft.AspNetCore.Connections;
 
 namespace Growr.Web.Http;

@@ -1,5 +1,3 @@
-using Growr.Actors.Common;
-using Growr.Features.Core;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Web.Http;

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Growr.Actors.Common;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Web.Http;

@@ -1,8 +1,6 @@
 using System.Text.Json;
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Sessions;
 using Growr.Features.Accounts;
-using Growr.Node.Running;
 using Growr.Web.Portals;
 using Microsoft.AspNetCore.Http;
 

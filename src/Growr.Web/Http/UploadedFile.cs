@@ -1,5 +1,3 @@
-using Growr.Actors.Common;
-using Growr.Node.Running;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.WebUtilities;

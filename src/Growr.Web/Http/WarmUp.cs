@@ -1,7 +1,5 @@
 using Akka.Actor;
-using Growr.Actors.Common;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 using Growr.Features.Core.Store;
 using Growr.Web.Api;
 using Microsoft.EntityFrameworkCore;

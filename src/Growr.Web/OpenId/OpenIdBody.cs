@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
-using Growr.Actors.Common;
 using Growr.Actors.Identity.OpenId;
 using Growr.Features.OpenId;
 using Microsoft.AspNetCore.Http;

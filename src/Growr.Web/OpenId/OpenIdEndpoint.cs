@@ -1,6 +1,5 @@
 using System.Net;
 using System.Text.Json;
-using Growr.Actors.Common;
 using Growr.Actors.Identity;
 using Growr.Actors.Identity.OpenId;
 using Growr.Features.OpenId;

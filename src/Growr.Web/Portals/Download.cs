@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Growr.Actors.Common;
 using Growr.Features.Exports;
 using Growr.Features.Loans;
 using Microsoft.AspNetCore.Http;

@@ -1,7 +1,5 @@
 using System.Security.Cryptography;
 using System.Text;
-using Growr.Actors.Common;
-using Growr.Features.Core;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Web.Portals;

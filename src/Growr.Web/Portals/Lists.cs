@@ -1,7 +1,5 @@
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 
 namespace Growr.Web.Portals;
 

@@ -1,8 +1,6 @@
 using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Unicode;
-using Growr.Actors.Common;
-using Growr.Features.Core;
 using Growr.Features.Tenancy;
 using Growr.Web.Http;
 using Growr.Web.Portals.Access;

@@ -1,6 +1,4 @@
 using System.Reflection;
-using Growr.Actors.Common;
-using Growr.Features.Core;
 using Growr.Node.Hosting;
 using Microsoft.AspNetCore.Components;
 

@@ -1,8 +1,5 @@
 using System.Globalization;
-using Growr.Actors.Common;
-using Growr.Features.Core;
 using Growr.Features.Core.Wording;
-using Growr.Node.Running;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Web.Portals;

@@ -1,13 +1,10 @@
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Social;
-using Growr.Features.Core;
 using Growr.Features.Core.Wording;
 using Growr.Features.Loans;
 using Growr.Features.Registers;
 using Growr.Features.Tenancy;
-using Growr.Node.Running;
 using Growr.Node.Storage;
 using Growr.Web.Api;
 using Growr.Web.Http;

@@ -1,12 +1,9 @@
 using Akka.Actor;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
-using Growr.Features.Core;
 using Growr.Features.Registers;
 using Growr.Features.Texts;
-using Growr.Node.Running;
 using Growr.Node.Storage;
 using Growr.Node.Telemetry;
 using Growr.Web.Ussd.Gateways;

@@ -1,7 +1,5 @@
 using System.Collections.Concurrent;
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Custody;
-using Growr.Features.Core;
 
 namespace Growr.Web.Ussd;
 

@@ -1,11 +1,8 @@
 using System.Diagnostics;
 using Akka.Actor;
-using Growr.Actors.Common;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
-using Growr.Features.Core;
 using Growr.Features.Texts;
-using Growr.Node.Running;
 using Growr.Node.Storage;
 using Growr.Web.Http;
 using Growr.Web.Ussd.Gateways;

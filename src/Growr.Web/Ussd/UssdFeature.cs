@@ -1,6 +1,4 @@
 using Akka.Actor;
-using Growr.Actors.Common;
-using Growr.Features.Core;
 using Growr.Node.Hosting;
 using Growr.Web.Http;
 

@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using Growr.Features.Accounts;
 using Growr.Web.Ussd.Gateways;
 

@@ -1,5 +1,3 @@
-using Growr.Features.Core;
-
 namespace Growr.Features.Accounts.Delivery;
 
 /// <summary>One way to people: a mail server, or a gateway of text messages.</summary>

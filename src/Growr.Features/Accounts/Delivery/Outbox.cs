@@ -1,8 +1,6 @@
 using System.Data.Common;
 using Akka.Actor;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
 using Growr.Node.Storage;

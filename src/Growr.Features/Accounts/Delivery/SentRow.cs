@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
 

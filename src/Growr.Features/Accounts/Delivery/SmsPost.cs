@@ -1,6 +1,5 @@
 using System.Net.Http.Headers;
 using System.Net.Http.Json;
-using Growr.Features.Core;
 using Growr.Node.Outbound;
 
 namespace Growr.Features.Accounts.Delivery;

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Mail;
 using System.Net.Sockets;
-using Growr.Features.Core;
 using Growr.Node.Outbound;
 using MailKit;
 using MailKit.Net.Smtp;

@@ -1,7 +1,4 @@
-using Growr.Actors.Common;
-using Growr.Features.Core;
 using Growr.Features.Texts;
-using Growr.Node.Running;
 
 namespace Growr.Features.Accounts.Delivery;
 

@@ -1,6 +1,4 @@
 using System.Text.Json;
-using Growr.Actors.Common;
-using Growr.Node.Running;
 
 namespace Growr.Features.Accounts.Social;
 

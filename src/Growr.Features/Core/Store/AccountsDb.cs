@@ -1,5 +1,4 @@
 using System.Data.Common;
-using Growr.Actors.Common;
 using Growr.Features.Core.Work;
 using Growr.Node.Hosting;
 using Growr.Node.Storage;

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Security.Cryptography;
-using Growr.Actors.Common;
 using Growr.Node.Clustering;
 using Growr.Node.Hosting;
 using Growr.Node.Storage;

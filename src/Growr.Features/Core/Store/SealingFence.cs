@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using Growr.Node.Clustering;
 using Growr.Node.Custody;
 using Microsoft.EntityFrameworkCore;

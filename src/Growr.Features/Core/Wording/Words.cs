@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Schemas;
 
 namespace Growr.Features.Core.Wording;

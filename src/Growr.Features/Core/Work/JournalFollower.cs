@@ -1,7 +1,5 @@
 using System.Collections.Concurrent;
-using Growr.Actors.Common;
 using Growr.Features.Core.Store;
-using Growr.Node.Running;
 
 namespace Growr.Features.Core.Work;
 

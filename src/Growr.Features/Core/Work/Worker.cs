@@ -1,6 +1,4 @@
 using Akka.Actor;
-using Growr.Actors.Common;
-using Growr.Node.Running;
 using Microsoft.Extensions.Hosting;
 
 namespace Growr.Features.Core.Work;

@@ -1,6 +1,5 @@
 using Akka.Actor;
 using Akka.Event;
-using Growr.Actors.Common;
 
 namespace Growr.Features.Core.Work;
 

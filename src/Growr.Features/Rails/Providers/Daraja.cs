@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
-using Growr.Actors.Common;
 using Growr.Actors.Rails;
 
 namespace Growr.Features.Rails.Providers;

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Growr.Actors.Common;
 using Growr.Actors.Rails;
 
 namespace Growr.Features.Rails.Providers;

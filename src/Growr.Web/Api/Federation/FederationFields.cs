@@ -5,16 +5,13 @@ using GraphQL.Federation.Types;
 using GraphQL.Resolvers;
 using GraphQL.Types;
 using GraphQLParser.AST;
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core;
 using Growr.Features.Funding;
 using Growr.Features.Live;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Projects;
 using Growr.Features.Tenancy;
-using Growr.Node.Running;
 using Growr.Web.Api.Types;
 using Growr.Web.Http;
 

@@ -1,9 +1,6 @@
 using GraphQL.DataLoader;
 using GraphQL.Federation;
 using GraphQL.Types;
-using Growr.Actors.Common;
-using Growr.Features.Core;
-using Growr.Node.Running;
 using Growr.Web.Api.Types;
 
 namespace Growr.Web.Api.Federation;

@@ -1,8 +1,5 @@
 using GraphQL;
-using Growr.Actors.Common;
-using Growr.Features.Core;
 using Growr.Features.Live;
-using Growr.Node.Running;
 using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 

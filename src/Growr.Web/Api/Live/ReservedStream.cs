@@ -2,7 +2,6 @@ using System.Buffers.Text;
 using System.Security.Cryptography;
 using System.Threading.Channels;
 using GraphQL;
-using Growr.Actors.Common;
 using Growr.Features.Live;
 using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;

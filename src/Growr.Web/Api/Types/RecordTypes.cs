@@ -7,8 +7,6 @@ using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using GraphQL.Resolvers;
 using GraphQL.Types;
-using Growr.Actors.Common;
-using Growr.Features.Core;
 
 namespace Growr.Web.Api.Types;
 

@@ -2,8 +2,6 @@ using System.Collections;
 using System.Collections.Concurrent;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Growr.Actors.Common;
-using Growr.Features.Core;
 
 namespace Growr.Web.Api.Types;
 

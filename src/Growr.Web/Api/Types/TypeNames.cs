@@ -4,7 +4,6 @@ using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 using Growr.Features.Credentials;
 using Growr.Features.Funding;
 using Growr.Features.Investing;

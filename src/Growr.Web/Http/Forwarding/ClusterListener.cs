@@ -1,6 +1,5 @@
 using System.Net;
 using Growr.Node.Clustering;
-using Growr.Node.Running;
 using Growr.Web.Api;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;

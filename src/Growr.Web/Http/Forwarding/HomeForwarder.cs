@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Net;
 using Akka.Actor;
-using Growr.Actors.Common;
 using Growr.Node.Clustering;
 using Growr.Web.Api;
 using Microsoft.AspNetCore.Http;

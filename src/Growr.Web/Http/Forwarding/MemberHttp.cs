@@ -1,6 +1,5 @@
 using System.Net;
 using Growr.Node.Clustering;
-using Growr.Node.Running;
 
 namespace Growr.Web.Http.Forwarding;
 

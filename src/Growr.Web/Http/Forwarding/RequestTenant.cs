@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Sessions;
 using Growr.Features.Integrations;
 using Microsoft.AspNetCore.Http;

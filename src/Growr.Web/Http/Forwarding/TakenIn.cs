@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Net;
-using Growr.Actors.Common;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Web.Http.Forwarding;

@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using Growr.Features.Impact;
 
 namespace Growr.Web.Portals.Impact;

@@ -1,7 +1,5 @@
-using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Projects;
-using Growr.Node.Running;
 
 namespace Growr.Web.Portals.Investing;
 

@@ -1,11 +1,9 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Growr.Actors.Common;
 using Growr.Actors.Identity.Schemas;
 using Growr.Features.Core.Wording;
 using Growr.Features.Projects;
-using Growr.Node.Running;
 
 namespace Growr.Web.Portals.Office;
 

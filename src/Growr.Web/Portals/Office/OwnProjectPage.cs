@@ -1,6 +1,5 @@
 using Growr.Actors.Tenancy;
 using Growr.Features.Projects;
-using Growr.Node.Running;
 using Microsoft.AspNetCore.Components;
 
 namespace Growr.Web.Portals.Office;

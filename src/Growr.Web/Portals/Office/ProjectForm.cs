@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using Growr.Actors.Projects;
 
 namespace Growr.Web.Portals.Office;

@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using Growr.Features.Core.Wording;
 using Growr.Features.Documents;
 using Growr.Features.Loans;

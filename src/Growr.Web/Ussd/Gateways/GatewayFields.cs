@@ -1,6 +1,5 @@
 using System.Text;
 using System.Text.Json;
-using Growr.Features.Core;
 using Microsoft.AspNetCore.WebUtilities;
 
 namespace Growr.Web.Ussd.Gateways;

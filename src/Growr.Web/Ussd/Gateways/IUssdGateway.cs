@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Web.Ussd.Gateways;

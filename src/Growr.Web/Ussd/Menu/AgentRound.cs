@@ -1,16 +1,13 @@
-using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
 using Growr.Features.Registers;
 using Growr.Features.Tenancy;
 using Growr.Features.Texts;
-using Growr.Node.Running;
 using Growr.Web.Portals;
 
 namespace Growr.Web.Ussd.Menu;

@@ -1,14 +1,11 @@
-using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 using Growr.Features.Credentials;
 using Growr.Features.Loans;
 using Growr.Features.Projects;
 using Growr.Features.Rails;
 using Growr.Features.Texts;
-using Growr.Node.Running;
 using Growr.Web.Portals;
 
 namespace Growr.Web.Ussd.Menu;

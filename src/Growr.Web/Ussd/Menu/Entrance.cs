@@ -1,10 +1,8 @@
-using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Loans;
 using Growr.Features.Texts;
-using Growr.Node.Running;
 
 namespace Growr.Web.Ussd.Menu;
 

@@ -1,12 +1,9 @@
-using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 using Growr.Features.Help;
 using Growr.Features.Loans;
 using Growr.Features.Projects;
 using Growr.Features.Texts;
-using Growr.Node.Running;
 using Growr.Web.Portals;
 
 namespace Growr.Web.Ussd.Menu;

@@ -1,8 +1,6 @@
-using Growr.Actors.Common;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Wording;
 using Growr.Features.Texts;
-using Growr.Node.Running;
 
 namespace Growr.Web.Ussd.Menu;
 

@@ -1,11 +1,8 @@
-using Growr.Actors.Common;
 using Growr.Features.Accounts;
-using Growr.Features.Core;
 using Growr.Features.Credentials;
 using Growr.Features.Help;
 using Growr.Features.Tenancy;
 using Growr.Features.Texts;
-using Growr.Node.Running;
 
 namespace Growr.Web.Ussd.Menu;
 

@@ -1,7 +1,5 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Growr.Actors.Common;
-using Growr.Node.Running;
 
 namespace Growr.Web.Ussd.Menu;
 
