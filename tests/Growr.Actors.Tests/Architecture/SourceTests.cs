@@ -6,7 +6,7 @@ public sealed class SourceTests
     private const int LinesMax = 400;
 
     // Lower it when you shorten some.
-    private const int LongLinesMax = 4742;
+    private const int LongLinesMax = 4487;
 
     // Kept in one place, and each row gives its reason.
     private const string TableOfLimits = "ProtocolLimits.cs";
