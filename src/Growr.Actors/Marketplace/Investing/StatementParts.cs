@@ -1,0 +1,72 @@
+using Growr.Actors.Common;
+using Growr.Actors.Funding;
+using Growr.Actors.Investing;
+using Growr.Actors.Projects;
+
+namespace Growr.Actors.Marketplace.Investing;
+
+/// <summary>An intent as the lender states it.</summary>
+public sealed record StatedIntent(IntentId Id, IntentStatus Status)
+{
+    /// <summary>The amount of the current contract.</summary>
+    public Money? Amount { get; init; }
+
+    public string? SourceId { get; init; }
+
+    /// <summary>SHA-256 of the current contract, in lower-case hex.</summary>
+    public string? ContractHash { get; init; }
+
+    /// <summary>Whether the organization has signed that contract, too.</summary>
+    public bool? Countersigned { get; init; }
+
+    /// <summary>It is stated only while a signed contract takes money.</summary>
+    public StatedPayTo? PayTo { get; init; }
+
+    public Money? Funded { get; init; }
+
+    public Money? RepaidPrincipal { get; init; }
+
+    public Money? RepaidYield { get; init; }
+
+    /// <summary>They are listed oldest first.</summary>
+    public IReadOnlyList<StatedMessage> Messages { get; init; } = [];
+}
+
+/// <summary>Where the investor sends the money: a bank account, or an address on a network.</summary>
+public sealed record StatedPayTo(
+    FundingNetwork NetworkName, string TokenName, BankAccount? Bank = null, string? Address = null);
+
+public sealed record StatedMessage(DateTimeOffset At, bool FromInvestor, string Text);
+
+/// <summary>A movement of the investor's money. One that was taken back is listed once, as REVERTED.</summary>
+public sealed record StatedEntry(
+    FundingKey Key, FundingDirection PaymentType, FundingKind Kind, FundingRowStatus Status, Money Amount,
+    DateOnly ValueDate)
+{
+    public IntentId? IntentId { get; init; }
+
+    public string? SourceId { get; init; }
+
+    /// <summary>The reference of the transfer.</summary>
+    public string? Proof { get; init; }
+
+    /// <summary>A <c>growr-receipt+jwt</c>. Reading a statement does not verify it.</summary>
+    public string? Receipt { get; init; }
+}
+
+/// <summary>What only the lender can compute of an investor's returns. It changes with each business day.</summary>
+/// <param name="On">The lender's business date.</param>
+/// <param name="Owed">Capital and yield that are owed on that day, without what is lost.</param>
+/// <param name="Lost">Capital and promised yield that are lost.</param>
+/// <param name="ExpectedOn">A year later, or the end of the project if that is sooner.</param>
+/// <param name="OwedThen">What will be owed then, if nothing is paid before.</param>
+public sealed record StatedReturns(DateOnly On, Money Owed, Money Lost, DateOnly ExpectedOn, Money OwedThen)
+{
+    public IReadOnlyList<StatedPaymentToOthers> PaidToOthers { get; init; } = [];
+
+    /// <summary>False in the first 30 days, and once money was paid back that is in nobody's entries.</summary>
+    public bool HasYearlyReturn { get; init; }
+}
+
+/// <summary>Money that was due to the investor, and was paid to others first.</summary>
+public sealed record StatedPaymentToOthers(DateOnly On, Money Amount, string Reason);
