@@ -64,7 +64,7 @@ public sealed class CoreConflict
     {
         if (Held.Verify(core, manifest, Fork, LengthBlocks, out _) is { } held) return held;
         if (Shown.Verify(core, manifest, Fork, LengthBlocks, out _) is { } shown) return shown;
-        return Held.TreeHash == Shown.TreeHash ? Violation.MalformedProof : null;
+        return Agree(Held, Shown) ? Violation.MalformedProof : null;
     }
 
     /// <summary>The bytes it is kept and handed on as; manifest and key travel apart.</summary>
@@ -97,7 +97,12 @@ public sealed class CoreConflict
 
     private static CoreConflict? TryPair(ICoreReader core, LogHead head, ulong lengthBlocks, SignedLog shown)
     {
-        if (!SignedLog.TryRead(core, head, lengthBlocks, out var held) || held!.TreeHash == shown.TreeHash) return null;
-        return new CoreConflict(head.Fork, lengthBlocks, held, shown);
+        if (!SignedLog.TryRead(core, head, lengthBlocks, out var held) || Agree(held!, shown)) return null;
+        return new CoreConflict(head.Fork, lengthBlocks, held!, shown);
     }
+
+    // A parent's hash binds only the sum of its children's sizes. So anybody can move bytes from a root to its sibling
+    // in the growth, which changes the tree hash and keeps the signature valid. Only the hashes of roots are proof.
+    private static bool Agree(SignedLog one, SignedLog other) =>
+        one.Roots.Select(root => root.Hash).SequenceEqual(other.Roots.Select(root => root.Hash));
 }

@@ -1,3 +1,4 @@
+using System.Buffers;
 using CsCheck;
 using Growr.Hypercore.Crypto;
 using Growr.Hypercore.Log;
@@ -40,6 +41,27 @@ public sealed class CoreConflictTests : IDisposable
         Assert.Null(CoreConflict.Compare(core, 0, 4, shown!, out var conflict, out _));
         Assert.Equal(8UL, conflict!.LengthBlocks);
         Assert.Null(conflict.Verify(core.Key, Manifest.ForWriter(_writer.PublicKey)));
+    }
+
+    [Fact]
+    public void Bytes_that_a_stranger_moves_between_siblings_are_no_conflict()
+    {
+        var core = TestCores.Written(_writer, 8);
+        Assert.True(SignedLog.TryRead(core, core.Head, 4, out var honest));
+        var (root, sibling) = (honest!.Roots.Single(), honest.Growth.Single());
+        var moved = new SignedLog(
+            [root with { SizeBytes = root.SizeBytes + 1 }],
+            [sibling with { SizeBytes = sibling.SizeBytes - 1 }],
+            honest.Signature);
+        Assert.Null(CoreConflict.Compare(core, 0, 4, moved, out var conflict, out _));
+        Assert.Null(conflict);
+
+        var evidence = new ArrayBufferWriter<byte>();
+        evidence.Write<byte>([1, 0, 4]);
+        honest.Encode(evidence);
+        moved.Encode(evidence);
+        Assert.True(CoreConflict.TryDecode(evidence.WrittenSpan, out var forged));
+        Assert.Equal(Violation.MalformedProof, forged!.Verify(core.Key, Manifest.ForWriter(_writer.PublicKey)));
     }
 
     [Fact]
