@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
+using Growr.Actors.Tenancy;
 
 namespace Growr.Actors.Books;
 
@@ -16,7 +17,8 @@ internal sealed class PublicFigures
     private Dictionary<LoanKey, Amounts> _said = [];
 
     /// <summary>The figures after a day; null while fewer than five borrowers stand behind the project.</summary>
-    public JsonObject? Of(ProjectKey project, string month, DateOnly on, IReadOnlyCollection<PublicLoan> loans)
+    public JsonObject? Of(
+        ProjectKey project, string month, BusinessDayEvents.DayClosed closed, IReadOnlyCollection<PublicLoan> loans)
     {
         var paidOut = loans.Where(known => known.Loan.Disbursement is not null).ToList();
         if (Persons(paidOut) < Coarse.PersonsMin) return null;
@@ -29,11 +31,32 @@ internal sealed class PublicFigures
             ["borrowers"] = Persons(paidOut),
             ["v"] = 1,
         };
-        SayPunctuality(figures, paidOut, on);
+        SayPunctuality(figures, paidOut, closed.On);
         SaySums(figures, loans, paidOut);
         var lost = paidOut.FindAll(known => known.Loan.Status == LoanStatus.WrittenOff);
         if (Coarse.MayBeSaid(Persons(lost))) figures["writtenOffLoans"] = lost.Count;
+        if (closed.WithBands) SayBands(figures, paidOut);
         return figures;
+    }
+
+    /// <summary>
+    /// Sums are kept back most often when few people pay, so silence would hide just the bad months. A band is much
+    /// coarser than the public rows of the loans, which have each one's rounded amount and lateness.
+    /// </summary>
+    private static void SayBands(JsonObject figures, List<PublicLoan> paidOut)
+    {
+        var all = paidOut.ConvertAll(Amounts.Of);
+        var (lent, owed) = (all.Sum(one => one.Disbursed), all.Sum(one => one.Outstanding));
+        Say("outstandingPrincipal", "outstandingBand", owed, lent);
+        Say("writtenOff", "writtenOffBand", all.Sum(one => one.WrittenOff), lent);
+        foreach (var days in DaysAtRisk)
+            Say($"par{days}Percent", $"par{days}Band",
+                paidOut.Where(known => IsAtRisk(known, days)).Sum(known => Amounts.Of(known).Outstanding), owed);
+
+        void Say(string exact, string name, long part, long whole)
+        {
+            if (figures[exact] is null) figures[name] = Rows.Of(Band.Around(part, whole));
+        }
     }
 
     private void SaySums(JsonObject figures, IReadOnlyCollection<PublicLoan> loans, List<PublicLoan> paidOut)

@@ -40,7 +40,7 @@ public sealed class PublicLoanBook : IBook
         var rows = new List<BookRow>();
         foreach (var (project, portfolio) in Shown())
             foreach (var (loanRef, row) in portfolio.Release(closed.Meta.At)) Add("LOAN", new BookRow(BookKeys.Loan(project, loanRef), row));
-        foreach (var row in _monthEnd.Close(closed, _public, month => Figures(month, closed.On))) Add("AGGREGATE", row);
+        foreach (var row in _monthEnd.Close(closed, _public, month => Figures(month, closed))) Add("AGGREGATE", row);
         return rows;
 
         void Add(string type, BookRow row)
@@ -50,8 +50,8 @@ public sealed class PublicLoanBook : IBook
         }
     }
 
-    private List<BookRow> Figures(string month, DateOnly on) =>
-        [.. Shown().Select(shown => (shown.Project, Row: shown.Portfolio.Figures(shown.Project, month, on)))
+    private List<BookRow> Figures(string month, BusinessDayEvents.DayClosed closed) =>
+        [.. Shown().Select(shown => (shown.Project, Row: shown.Portfolio.Figures(shown.Project, month, closed)))
             .Where(figures => figures.Row is not null)
             .Select(figures => new BookRow(BookKeys.Aggregate(figures.Project, month), figures.Row))];
 

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
+using Growr.Actors.Tenancy;
 
 namespace Growr.Actors.Books;
 
@@ -15,7 +16,8 @@ internal sealed class PublicPortfolio
 
     public IReadOnlyList<(string LoanRef, JsonObject Row)> Release(DateTimeOffset now) => _queue.Release(now);
 
-    public JsonObject? Figures(ProjectKey project, string month, DateOnly on) => _figures.Of(project, month, on, _loans.Values);
+    public JsonObject? Figures(ProjectKey project, string month, BusinessDayEvents.DayClosed closed) =>
+        _figures.Of(project, month, closed, _loans.Values);
 
     /// <summary>Takes over what an event made of a loan. Drafts and what never became a loan stay unknown.</summary>
     public void Learn(ILoanEvent @event, LoanView loan, Loan state)

@@ -35,7 +35,8 @@ public sealed record BusinessDay(EntityId Id, DateOnly? On) : IAggregate<Busines
         CloseDay close when close.On.DayNumber - On.Value.DayNumber >= CatchUpDaysMax =>
             Refuse(Codes.Validation, $"{close.On:yyyy-MM-dd} is too far from the business date, {On:yyyy-MM-dd}. "
                 + $"Close at most {CatchUpDaysMax} days at once."),
-        CloseDay close => Accept<IBusinessDayEvent>([.. Days(On.Value, close.On).Select(day => new DayClosed(meta, day))]),
+        CloseDay close => Accept<IBusinessDayEvent>(
+            [.. Days(On.Value, close.On).Select(day => new DayClosed(meta, day) { WithBands = close.WithBands })]),
         _ => throw new UnreachableException(command.GetType().Name),
     };
 

@@ -16,7 +16,13 @@ public static class BusinessDayCommands
     /// Ends the given day and all open days before it, in order. A day that is closed already changes nothing.
     /// VALIDATION for more than <see cref="BusinessDay.CatchUpDaysMax"/> days at once.
     /// </summary>
-    public sealed record CloseDay(EntityId EntityId, CommandId CommandId, ActorId By, DateOnly On) : IBusinessDayCommand;
+    public sealed record CloseDay(EntityId EntityId, CommandId CommandId, ActorId By, DateOnly On) : IBusinessDayCommand
+    {
+        /// <inheritdoc cref="BusinessDayEvents.DayClosed.WithBands"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool WithBands { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with { WithBands = false };
+    }
 
     /// <summary>
     /// Says up to where the days of a sandbox are to be closed. VALIDATION for a day that is over, or is more than
@@ -33,7 +39,12 @@ public static class BusinessDayEvents
     public sealed record DaysOpened(EventMeta Meta, DateOnly On) : IBusinessDayEvent;
 
     /// <summary>The day is over; the next one is the business date.</summary>
-    public sealed record DayClosed(EventMeta Meta, DateOnly On) : IBusinessDayEvent;
+    public sealed record DayClosed(EventMeta Meta, DateOnly On) : IBusinessDayEvent
+    {
+        /// <summary>Whether the figures of a month that ends have bands for the shares that are kept back.</summary>
+        [Since(Releases.Third)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool WithBands { get; init; }
+    }
 
     /// <summary>The days before this one are to be closed, whatever the calendar says.</summary>
     [Since(Releases.Second)]

@@ -1,3 +1,5 @@
+using Growr.Actors.Books;
+
 namespace Growr.Features.Impact;
 
 /// <summary>

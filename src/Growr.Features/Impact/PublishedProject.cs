@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
-using System.Globalization;
-using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
 using Growr.Actors.Books;
 using Growr.Actors.Tenancy;
 using Growr.Features.Registers;
@@ -22,6 +21,18 @@ internal sealed record PublishedProject(
     ProjectKey Key, string? Name, string? Sector, TenantId OrganizationId, string Organization, string Country,
     Currency Currency, string Book, ImmutableArray<PublishedMonth> Months)
 {
+    /// <summary>DID of the organization; null unless you ask with `network`.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? OrganizationDid { get; init; }
+
+    /// <summary>DID of its node; null unless you ask with `network`.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? NodeDid { get; init; }
+
+    /// <summary>The checked domain of its node; null without one, and unless you ask with `network`.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? Domain { get; init; }
+
+    /// <summary>When these figures were last known to be the newest; null unless you ask with `network`.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateTimeOffset? SeenAt { get; init; }
+
     public static IEnumerable<PublishedProject> In(Organization lender, BookHandle loans, BookReader projects) =>
         from row in loans.Read().Rows(BookKeys.AllAggregates)
         group row.Value by new ProjectKey(row.Value.Text("projectKey")) into months
@@ -30,33 +41,4 @@ internal sealed record PublishedProject(
         select new PublishedProject(
             months.Key, (string?)project?["name"], (string?)project?["impact"]?["sector"], lender.Id, lender.Name,
             lender.Country, currency, loans.Key.ToId(), [.. months.Select(row => PublishedMonth.Of(row, currency))]);
-}
-
-/// <summary>
-/// A project's figures from its start to the end of a month. A figure is null if it could tell about fewer than five
-/// people.
-/// </summary>
-/// <param name="Month">First day of the month.</param>
-/// <param name="Loans">Number of loans that were paid out.</param>
-/// <param name="Borrowers">Number of people who got them.</param>
-/// <param name="Disbursed">Sum of these loans.</param>
-/// <param name="Repaid">Everything that was repaid: principal, interest and charges.</param>
-/// <param name="OutstandingPrincipal">Principal that is still owed.</param>
-/// <param name="WrittenOff">Principal that was written off.</param>
-/// <param name="RepaymentRatePercent">How many percent of what was due so far is paid.</param>
-/// <param name="Par30Percent">How many percent of the principal that is owed belong to loans more than 30 days
-/// late.</param>
-internal sealed record PublishedMonth(
-    DateOnly Month, int Loans, int Borrowers, Money? Disbursed, Money? Repaid, Money? OutstandingPrincipal,
-    Money? WrittenOff, int? RepaymentRatePercent, int? Par30Percent)
-{
-    public static PublishedMonth Of(JsonObject row, Currency currency)
-    {
-        return new(
-            DateOnly.ParseExact(row.Text("month"), "yyyy-MM", CultureInfo.InvariantCulture), (int)row["loans"]!,
-            (int)row["borrowers"]!, Amount("disbursed"), Amount("repaid"), Amount("outstandingPrincipal"),
-            Amount("writtenOff"), (int?)row["repaymentRatePercent"], (int?)row["par30Percent"]);
-
-        Money? Amount(string name) => (string?)row[name] is { } text ? Money.Parse(text, currency) : null;
-    }
 }

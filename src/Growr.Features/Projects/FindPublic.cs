@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Growr.Actors.Books;
+using Growr.Actors.Marketplace.Watching;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Registers;
@@ -21,31 +22,22 @@ namespace Growr.Features.Projects;
 internal sealed record FindPublic(
     string? Country = null, string? Currency = null, string? Text = null, bool? OpenForFunding = null,
     string? Sector = null, int? Sdg = null, RateE4? MaxRate = null, Tranche? Tranche = null)
-    : ListQuery<Page<ProjectShown>>
+    : ListQuery<Page<ProjectShown>>, IProjectFilter
 {
     protected override Task<Page<ProjectShown>> RunAsync(Call call)
     {
-        var found = OpenProjects.Rows(call, BookKeys.AllProjects).Where(one => IsWanted(one.Organization, one.Row));
+        var found = OpenProjects.Rows(call, BookKeys.AllProjects).Where(one =>
+            !one.Organization.IsSandbox && this.Takes(one.Organization.Country, Searched(one.Row)));
         return this.PageOfAsync(found, "public/", one => one.Row.Text("key"), async one =>
             (await OpenProjects.ShownAsync(call, one.Organization.Id, new ProjectKey(one.Row.Text("key"))))!);
     }
 
-    private bool IsWanted(Organization organization, JsonObject row) =>
-        !organization.IsSandbox
-        && (Country is null || organization.Country == Country)
-        && (Currency is null || (string?)row["currency"] == Currency)
-        && (OpenForFunding is null || TakesCapital(row) == OpenForFunding)
-        && (Sector is null || Sector.Equals((string?)row["impact"]?["sector"], StringComparison.OrdinalIgnoreCase))
-        && (Sdg is null || row["impact"]?["sdg"]?.AsArray().Any(goal => (int?)goal == Sdg) == true)
-        && (MaxRate is null || RateE4.Parse((string)row["loanTerms"]!["interestRate"]!) <= MaxRate)
-        && (Tranche is null || row["funding"]!.AsArray().Any(source =>
-            (string?)source!["status"] == "ACTIVE" && source.AsObject().Code<Tranche>("tranche") == Tranche))
-        && (Text is null
-            || $"{Shown(row, "name")} {Shown(row, "description")}".Contains(Text, StringComparison.OrdinalIgnoreCase));
-
-    private static bool TakesCapital(JsonObject row) => (string?)row["status"] == "ACTIVATED"
-        && row["funding"]!.AsArray().Any(source => (string?)source!["status"] == "ACTIVE");
-
-    /// <summary>What others may read of a text, and so may look for.</summary>
-    private static string Shown(JsonObject row, string name) => PrivacyFilter.Clean((string?)row[name] ?? "");
+    /// <summary>Others may search only what they may read of a text.</summary>
+    private ListedProject Searched(JsonObject row)
+    {
+        var own = ListedProject.Of(row);
+        return Text is null
+            ? own
+            : own with { Name = PrivacyFilter.Clean(own.Name), Description = PrivacyFilter.Clean(own.Description) };
+    }
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Growr.Actors.Books;
 using Growr.Actors.Lending;
 using Growr.Features.Registers;
 
@@ -28,6 +29,12 @@ internal sealed record ProjectPerformance(ProjectKey ProjectKey, bool IsPublishe
     private static readonly ImmutableArray<int> Exact = [0, 30, 60, 90, 180];
     private static readonly ImmutableArray<int> Coarse = [30, 60, 90];
 
+    /// <summary>
+    /// The published share of the portfolio that is more than 30 days late: a band, also where `atRisk` keeps the exact
+    /// share back. Null if neither is published.
+    /// </summary>
+    public Band? Par30Band { get; init; }
+
     /// <param name="key">The project.</param>
     /// <param name="today">The organization's day.</param>
     /// <param name="currency">Of the project.</param>
@@ -53,7 +60,10 @@ internal sealed record ProjectPerformance(ProjectKey ProjectKey, bool IsPublishe
         var month = DateOnly.ParseExact(row["month"]!.GetValue<string>(), "yyyy-MM", CultureInfo.InvariantCulture);
         return new ProjectPerformance(key, IsPublished: true, month.AddMonths(1).AddDays(-1), row["loans"]!.GetValue<int>(), Amount("disbursed"), Amount("repaid"), Amount("outstandingPrincipal"), Amount("writtenOff"),
             Amount("recovered"), [.. Coarse.Where(days => row[Percent(days)] is not null).Select(days => new PrincipalAtRisk(days, null, RateE4.FromPercent(row[Percent(days)]!.GetValue<int>())))],
-            row["onTimePercent"]?.GetValue<int>(), null);
+            row["onTimePercent"]?.GetValue<int>(), null)
+        {
+            Par30Band = PublishedMonth.Of(row, currency).Late(),
+        };
 
         Money? Amount(string name) => row[name] is { } text ? Money.Parse(text.GetValue<string>(), currency) : null;
         static string Percent(int days) => $"par{days}Percent";

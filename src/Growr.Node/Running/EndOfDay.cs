@@ -44,7 +44,12 @@ public sealed class EndOfDay(GrowrNode node, TenantId tenant)
         for (var on = first; on <= last; on = on.AddDays(1))
         {
             await EndAsync(open, on, stop);
-            version = await node.Entities.Send(new BusinessDayCommands.CloseDay(calendar, CommandOf(on), ActorId.System, on)) switch
+            var close = new BusinessDayCommands.CloseDay(calendar, CommandOf(on), ActorId.System, on)
+            {
+                // The end of a day must neither wait for an upgrade nor end the way back.
+                WithBands = node.Release.Needs(Releases.Third),
+            };
+            version = await node.Entities.Send(close) switch
             {
                 Replies.Done done => done.Version,
                 Replies.Refused refused => throw new InvalidOperationException($"The end of {on:yyyy-MM-dd} was refused: {refused.Refusal.Message}"),

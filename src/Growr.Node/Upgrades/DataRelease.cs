@@ -39,6 +39,9 @@ internal sealed class DataRelease
     /// <summary>Whether the first release may still run on the data, and so may have since the last start.</summary>
     public bool AllowsFirst => _oldest == Releases.First;
 
+    /// <summary>Whether older releases than this one are kept out already.</summary>
+    public bool Needs(string release) => _oldest >= Version.Parse(release);
+
     /// <summary>For a node without data: there is nothing to go back to.</summary>
     public void BeginEmpty() => Raise(Releases.NewestForms, waitsForMembers: false);
 

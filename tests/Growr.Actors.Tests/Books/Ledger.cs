@@ -43,11 +43,17 @@ internal sealed class Ledger
     public TView Find<TView>(IEntityQuery query) where TView : class =>
         EntityOf(query.EntityId).Answer(query) as TView ?? throw new InvalidOperationException($"No {typeof(TView).Name} at {query.EntityId}.");
 
+    /// <summary>False closes days as the releases before 1.2.0 did.</summary>
+    public bool WithBands { get; set; }
+
     /// <summary>Ages every loan, closes the day and goes on in the next morning.</summary>
     public void EndDay()
     {
         foreach (var id in _entities.Keys.Where(id => id.Kind == EntityKinds.Loans).ToList()) Try(new LoanCommands.EndDay(id, Next(), ActorId.System, Today));
-        Do(new BusinessDayCommands.CloseDay(BusinessDay.IdOf(Tenant), Next(), ActorId.System, Today));
+        Do(new BusinessDayCommands.CloseDay(BusinessDay.IdOf(Tenant), Next(), ActorId.System, Today)
+        {
+            WithBands = WithBands,
+        });
         Now = Now.AddDays(1);
     }
 

@@ -6,11 +6,19 @@ class Unread extends Error {}
 // The newest proven answer about each book. A later one must go on from it.
 const seen = new Map()
 
+// A network can have more books than the node answers requests at once.
+async function load (address, tries = 5) {
+  const answer = await fetch(address).catch(() => null)
+  if (answer?.status !== 429 || tries === 1) return answer
+  await new Promise(resolve => setTimeout(resolve, 1000 * (Number(answer.headers.get('retry-after')) || 1)))
+  return load(address, tries - 1)
+}
+
 async function read (book, prefix) {
   for (let rows = [], after = ''; ; after = rows.at(-1).key) {
     const earlier = seen.get(book)
     const asked = new URLSearchParams({ prefix, after, since: earlier?.lengthBlocks ?? 0 })
-    const answer = await fetch(`books/${book}/rows?${asked}`).catch(() => null)
+    const answer = await load(`books/${book}/rows?${asked}`)
     if (!answer?.ok) throw new Unread()
     const proof = await answer.json()
     const more = await provenRows(book, proof, prefix, after)
@@ -63,7 +71,7 @@ function add (rows) {
   const amounts = ['disbursed', 'repaid', 'outstandingPrincipal']
   for (const [months, names] of [[newest, ['loans', 'borrowers']], [summed, amounts]]) {
     for (const month of months.values()) {
-      for (const name of names.filter(one => one in month)) {
+      for (const name of names.filter(one => month[one] != null)) {
         sums.set(`${month.currency} ${name}`, (sums.get(`${month.currency} ${name}`) ?? 0n) + exact(month[name]))
       }
     }
@@ -71,8 +79,7 @@ function add (rows) {
   return sums
 }
 
-async function count (card) {
-  const sums = add((await read(card.dataset.book, 'agg/')).rows)
+function compare (card, sums) {
   const shown = [...card.querySelectorAll('[data-figure]')]
   const same = shown.filter(({ dataset: { figure, ours }, lastElementChild: cell }) => {
     cell.textContent = sums.has(figure) ? written(sums.get(figure), ours?.split('.')[1]?.length ?? 0) : '–'
@@ -81,11 +88,28 @@ async function count (card) {
   return same.length === shown.length && [...sums.keys()].every(name => shown.some(row => row.dataset.figure === name))
 }
 
+// Each book is added up alone, because two lenders can give their projects the same key.
+async function count () {
+  const [cards, counted] = [document.querySelectorAll('[data-book]'), []]
+  for (const card of cards) {
+    await judge(card, async () => {
+      counted.push(add((await read(card.dataset.book, 'agg/')).rows))
+      return compare(card, counted.at(-1))
+    })
+  }
+  const total = new Map()
+  for (const sums of counted) sums.forEach((sum, name) => total.set(name, (total.get(name) ?? 0n) + sum))
+  for (const card of document.querySelectorAll('[data-total]')) {
+    await judge(card, () => {
+      if (counted.length < cards.length) throw new Unread()
+      return compare(card, total)
+    })
+  }
+}
+
 for (const button of document.querySelectorAll('[data-count]')) {
   button.hidden = false
-  button.addEventListener('click', async () => {
-    for (const card of document.querySelectorAll('[data-book]')) await judge(card, () => count(card))
-  })
+  button.addEventListener('click', count)
 }
 
 async function follow (card) {

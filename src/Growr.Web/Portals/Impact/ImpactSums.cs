@@ -1,44 +1,85 @@
+using Growr.Actors.Books;
 using Growr.Features.Impact;
 
 namespace Growr.Web.Portals.Impact;
 
 /// <summary>
 /// The figures of some projects in one currency, added up. Sums come from each project's newest month that has what it
-/// lent, and counts from its newest month. count.js does the same from the signed books.
+/// lent, and counts and shares from its newest month. count.js does the same from the signed books.
 /// </summary>
-internal sealed record ImpactSums(
-    int Loans, int Borrowers, Money? Disbursed, Money? Repaid, Money? Outstanding, int? RepaymentPercent,
-        int? LatePercent)
+internal sealed class ImpactSums
 {
-    /// <summary>False if a project keeps back what it lent or is owed, so that the sums are too low.</summary>
-    public bool IsWhole { get; private init; }
+    private readonly List<PublishedMonth> _newest = [], _summed = [];
+
+    public long Loans => _newest.Sum(month => (long)month.Loans);
+
+    public long Borrowers => _newest.Sum(month => (long)month.Borrowers);
+
+    /// <summary>The earliest and the latest of the months that the counts and shares are from.</summary>
+    public (DateOnly First, DateOnly Last) Months => RangeOf(_newest);
+
+    public DatedSum? Disbursed => Sum(month => month.Disbursed);
+
+    public DatedSum? Repaid => Sum(month => month.Repaid);
+
+    public DatedSum? Outstanding => Sum(month => month.OutstandingPrincipal);
+
+    public Band? Repayment => Mean(
+        _newest, month => month.RepaymentRatePercent is { } paid ? new(paid, paid) : null, month => month.Loans);
+
+    public Band? Late => _newest.FindAll(month => month.MayOwe()) is [_, ..] owing
+        ? Mean(owing, month => month.Late(), month => month.OutstandingPrincipal?.MinorUnits)
+        : new(0, 0);
+
+    public Band? Lost => Mean(_newest, month => month.Lost(), month => month.Disbursed?.MinorUnits);
 
     /// <param name="projects">In one currency.</param>
     /// <param name="until">The last month that counts; by default all do.</param>
     public static ImpactSums Of(IEnumerable<PublishedProject> projects, DateOnly? until = null)
     {
-        var months = projects.Select(one => one.Months.Where(month => !(month.Month > until)).ToList()).ToList();
-        var newest = months.Select(some => some.LastOrDefault()).OfType<PublishedMonth>().ToList();
-        var sums = months.Select(some => some.FindLast(month => month.Disbursed is not null)).OfType<PublishedMonth>()
-            .ToList();
-        var isWhole = sums.Count == newest.Count && sums.TrueForAll(month => month.OutstandingPrincipal is not null);
-        return new(
-            newest.Sum(month => month.Loans), newest.Sum(month => month.Borrowers),
-                sums.Total(month => month.Disbursed),
-            sums.Total(month => month.Repaid), sums.Total(month => month.OutstandingPrincipal),
-            Mean(newest.Select(month => (month.RepaymentRatePercent, (long)month.Loans))),
-            isWhole
-                ? Mean(sums.Select(month => (month.Par30Percent, month.OutstandingPrincipal!.Value.MinorUnits)))
-                : null)
+        var sums = new ImpactSums();
+        foreach (var months in projects.Select(one => one.Months))
         {
-            IsWhole = isWhole,
-        };
+            if (months.LastOrDefault(month => !(month.Month > until)) is not { } newest) continue;
+            sums._newest.Add(newest);
+            if (months.LastOrDefault(month => month.Month <= newest.Month && month.Disbursed is not null) is { } summed)
+                sums._summed.Add(summed);
+        }
+        return sums;
     }
 
-    // A share is kept back where few are late. Leaving such projects out would make the mean look better than it is.
-    private static int? Mean(IEnumerable<(int? Percent, long Weight)> shares) =>
-        shares.Where(one => one.Weight > 0).ToList() is [_, ..] some && some.TrueForAll(one => one.Percent is not null)
-            ? (int)Math.Round(some.Sum(one => (decimal)one.Weight * one.Percent!.Value) / some.Sum(one =>
-                (decimal)one.Weight))
+    /// <summary>The highest share of one project, which a mean would hide.</summary>
+    public Band? Highest(Func<PublishedMonth, Band?> share) => Band.Highest(_newest.Select(share));
+
+    private DatedSum? Sum(Func<PublishedMonth, Money?> amount) =>
+        _summed.FindAll(month => amount(month) is not null) is [_, ..] some
+            ? new(some.Total(amount)!.Value, some.Sum(month => (long)month.Loans), RangeOf(some),
+                some.SequenceEqual(_newest))
             : null;
+
+    // Leaving out a project without a share would make the mean look better than it is. Without all weights, the mean
+    // is only known to lie between the lowest share and the highest.
+    private static Band? Mean(
+        List<PublishedMonth> months, Func<PublishedMonth, Band?> share, Func<PublishedMonth, long?> weight)
+    {
+        var all = months.ConvertAll(month => (Share: share(month), Weight: (decimal?)weight(month)))
+            .FindAll(one => one.Weight != 0);
+        if (all.Count == 0 || all.Exists(one => one.Share is null)) return null;
+        return all.Exists(one => one.Weight is null)
+            ? new(all.Min(one => one.Share!.From), all.Max(one => one.Share!.To))
+            : new(Weighted(band => band.From), Weighted(band => band.To));
+
+        int Weighted(Func<Band, int> edge) =>
+            (int)Math.Round(all.Sum(one => one.Weight!.Value * edge(one.Share!)) / all.Sum(one => one.Weight!.Value));
+    }
+
+    private static (DateOnly, DateOnly) RangeOf(List<PublishedMonth> months) =>
+        (months.Min(one => one.Month), months.Max(one => one.Month));
 }
+
+/// <summary>A sum with the loans that it is about.</summary>
+/// <param name="Amount">The sum.</param>
+/// <param name="Loans">How many had been paid out by then.</param>
+/// <param name="Months">The earliest and the latest month that a part of it is from.</param>
+/// <param name="IsWhole">False if a project keeps back the sum of its newest month.</param>
+internal sealed record DatedSum(Money Amount, long Loans, (DateOnly First, DateOnly Last) Months, bool IsWhole);
