@@ -473,4 +473,25 @@ public static class ProtocolLimits
 
     /// <summary>Places for hosts and their allowances, 40 bytes each; hosts that share one share the allowance.</summary>
     public const int RpcHostsRemembered = 1024;
+
+    /// <summary>The value of a call: a signed form, or a hundred names. A larger one ends the connection.</summary>
+    public const int CallRequestBytesMax = 64 * 1024;
+
+    /// <summary>The value of an answer: a page of a list, or a document. A larger one ends the connection.</summary>
+    public const int CallAnswerBytesMax = 1024 * 1024;
+
+    /// <summary>Calls of one connection that are being answered; more are refused with <c>RATE_LIMITED</c>.</summary>
+    public const int CallsOpenMax = 16;
+
+    /// <summary>Time from sending a call to its answer.</summary>
+    public static readonly TimeSpan CallTime = TimeSpan.FromSeconds(30);
+
+    /// <summary>What is kept of a method's name and of each text of an error: they reach logs and pages.</summary>
+    public const int CallTextCharsMax = 1000;
+
+    /// <summary>
+    /// Bytes that wait for a peer which goes on calling; then its connection ends. One frame can hold millions of
+    /// calls, whose refusals are longer than they are. It is more than the answers to all open calls.
+    /// </summary>
+    public const int CallUnreadBytesMax = (CallsOpenMax + 2) * CallAnswerBytesMax;
 }

@@ -36,4 +36,10 @@ public abstract record SwarmEvent
 
     /// <summary>After <see cref="SwarmNode.Close"/>: everything announced was taken back, as far as nodes answered.</summary>
     public sealed record Closed : SwarmEvent;
+
+    /// <summary>A <see cref="SwarmNode.Visit"/> came to nothing. It is not repeated.</summary>
+    public sealed record VisitFailed(DhtConnect Attempt, ConnectFailure Failure) : SwarmEvent;
+
+    /// <summary>A <see cref="SwarmNode.Search"/> is over. Nothing proves that these peers exist.</summary>
+    public sealed record Searched(DhtQuery Query, IReadOnlyList<PublicKey> Peers) : SwarmEvent;
 }

@@ -28,6 +28,7 @@ public sealed class SwarmNode : IDatagramMachine
     private readonly Dictionary<PublicKey, DhtConnect> _dials = [];
     private readonly Dictionary<PublicKey, DhtConnection> _connections = [];
     private readonly Queue<SwarmEvent> _events = new();
+    private readonly SwarmVisits _visits = new();
     private DhtServer? _server;
     private bool _isClosing;
     private bool _isClosed;
@@ -103,6 +104,25 @@ public sealed class SwarmNode : IDatagramMachine
     /// <summary>Takes <see cref="JoinPeer"/> back. A connection there is stays.</summary>
     public void LeavePeer(PublicKey key) => _peers.LeavePeer(key);
 
+    /// <summary>Dials a peer once, beside any other connection to it.</summary>
+    /// <returns>The attempt that <see cref="SwarmEvent.Connected"/> or <see cref="SwarmEvent.VisitFailed"/> names.
+    /// </returns>
+    public DhtConnect Visit(PublicKey key, Instant now)
+    {
+        // There is no second attempt that could name the relay.
+        var attempt = Dht.Connect(key, _options.Keys, [], now, _options.RelayThrough);
+        _visits.Dials.Add(attempt);
+        return attempt;
+    }
+
+    /// <summary>Looks a topic up once and dials nobody. <see cref="SwarmEvent.Searched"/> follows.</summary>
+    public DhtQuery Search(Bytes32 topic, Instant now)
+    {
+        var query = Dht.Lookup(topic, [], now);
+        _visits.Searches.Add(query, []);
+        return query;
+    }
+
     /// <summary>Takes connections although no topic is announced, so that we can be asked for by key.</summary>
     public void Listen(Instant now) => _server ??= Dht.Listen(
         _options.Keys,
@@ -113,6 +133,7 @@ public sealed class SwarmNode : IDatagramMachine
     public void Ban(PublicKey key, Instant now)
     {
         _peers.Ban(key);
+        _visits.Drop(key);
         Drop(key, now);
     }
 
@@ -161,7 +182,7 @@ public sealed class SwarmNode : IDatagramMachine
     public void Closed(DhtConnection connection, Instant now)
     {
         var key = connection.RemotePublicKey;
-        if (_connections.GetValueOrDefault(key) != connection) return;
+        if (_visits.Connections.Remove(connection) || _connections.GetValueOrDefault(key) != connection) return;
         _connections.Remove(key);
         _peers.Closed(key, now);
     }
@@ -201,6 +222,7 @@ public sealed class SwarmNode : IDatagramMachine
 
     private void Hear(DhtEvent news, Instant now)
     {
+        if (_visits.TryHear(news, _events)) return;
         switch (news)
         {
             case DhtEvent.PeerFound found when _discovery.IsSearching(found.Query): Found(found.Query.Target, found.Peer); break;
@@ -236,6 +258,14 @@ public sealed class SwarmNode : IDatagramMachine
     {
         var key = connection.RemotePublicKey;
         var existing = _connections.GetValueOrDefault(key);
+        if (existing is not null && _options.TakesVisits)
+        {
+            var isFull = IsFull(connection.Stream.RemoteAddress)
+                || _visits.Connections.Count(one => !one.IsInitiator) >= _options.Limits.PeersMax;
+            if (isFull) Dht.Discard(connection, now);
+            else _visits.Keep(connection, _events);
+            return;
+        }
         var isInUse = existing?.Stream.Statistics is { BytesReceived: > OpeningBytes, BytesSent: > OpeningBytes };
         var verdict = existing is null && IsFull(connection.Stream.RemoteAddress) ? IncomingVerdict.Refuse : _peers.Accept(key, isInUse, now);
         switch (verdict)
@@ -255,7 +285,8 @@ public sealed class SwarmNode : IDatagramMachine
     }
 
     private bool IsFull(UdpAddress address) => !UnicastSender.IsLoopback(address)
-        && _connections.Values.Count(there => !there.IsInitiator && there.Stream.RemoteAddress.Host == address.Host)
+        && _connections.Values.Concat(_visits.Connections)
+            .Count(there => !there.IsInitiator && there.Stream.RemoteAddress.Host == address.Host)
             >= _options.Limits.ServerConnectionsPerHostMax;
 
     private void Keep(DhtConnection connection)
@@ -282,6 +313,7 @@ public sealed class SwarmNode : IDatagramMachine
 
     private void DropAll(Instant now)
     {
+        _visits.Drop(peer: null);
         foreach (var key in _dials.Keys.Concat(_connections.Keys).ToList()) Drop(key, now);
     }
 

@@ -19,4 +19,10 @@ public sealed record SwarmNodeOptions
     /// everybody another port, and to a peer that was not reached without it.
     /// </summary>
     public PublicKey? RelayThrough { get; init; }
+
+    /// <summary>
+    /// Keeps a peer's further connections beside its first, as <see cref="SwarmNode.Visit"/> needs; up to
+    /// <see cref="SwarmLimits.PeersMax"/> of them in all. By default, one of two connections to a peer is ended.
+    /// </summary>
+    public bool TakesVisits { get; init; }
 }

@@ -10,9 +10,11 @@ internal sealed class MuxBatchWriter
     // Two numbers of nine bytes, two switches of one.
     private const int ItemOverheadBytes = 20;
 
-    private readonly Queue<ArrayBufferWriter<byte>> _sealed = new();
+    private readonly Queue<(ArrayBufferWriter<byte> Batch, bool IsAlone)> _sealed = new();
     private ArrayBufferWriter<byte> _batch = new();
     private uint _channel;
+    private int _itemCount;
+    private bool _mayStandAlone;
 
     internal int PendingBytes { get; private set; }
 
@@ -34,13 +36,19 @@ internal sealed class MuxBatchWriter
         CompactUInt.Write(_batch, type);
         _batch.Write(body);
         PendingBytes += _batch.WrittenCount - written;
+        _itemCount++;
     }
+
+    /// <summary>If the last item stays the only one of its frame, it is sent without a batch around it.</summary>
+    internal void LetStandAlone() => _mayStandAlone = _itemCount == 1;
 
     internal bool TryTake(IBufferWriter<byte> frame)
     {
         if (_sealed.Count == 0) Seal();
-        if (!_sealed.TryDequeue(out var batch)) return false;
-        frame.Write(batch.WrittenSpan);
+        if (!_sealed.TryDequeue(out var next)) return false;
+        var batch = next.Batch;
+        if (next.IsAlone) WriteAlone(batch.WrittenSpan[2..], frame);
+        else frame.Write(batch.WrittenSpan);
         PendingBytes -= batch.WrittenCount;
         if (_sealed.Count == 0 && _batch.WrittenCount == 0 && batch.Capacity <= ProtocolLimits.ReceiveBufferKeptBytes)
         {
@@ -50,10 +58,19 @@ internal sealed class MuxBatchWriter
         return true;
     }
 
-    private void Seal()
+    /// <summary>Ends the frame: the next item begins another one.</summary>
+    internal void Seal()
     {
         if (_batch.WrittenCount == 0) return;
-        _sealed.Enqueue(_batch);
+        _sealed.Enqueue((_batch, _mayStandAlone && _itemCount == 1));
+        (_itemCount, _mayStandAlone) = (0, false);
         _batch = new ArrayBufferWriter<byte>();
+    }
+
+    private static void WriteAlone(ReadOnlySpan<byte> item, IBufferWriter<byte> frame)
+    {
+        _ = CompactUInt.TryRead(ref item, out var channel) && CompactUInt.TryRead(ref item, out _);
+        CompactUInt.Write(frame, channel);
+        frame.Write(item);
     }
 }

@@ -38,6 +38,8 @@ public sealed class MuxSession
     /// <summary>Bytes that wait for <see cref="TryPollTransmit"/>.</summary>
     public int PendingBytes => _writer.PendingBytes;
 
+    internal MuxBatchWriter Writer => _writer;
+
     /// <summary>Takes one frame; empty ones mean nothing.</summary>
     /// <exception cref="InvalidOperationException">Events of the frame before are left: see <see cref="CanReceive"/>.</exception>
     public void Receive(ReadOnlySpan<byte> frame)

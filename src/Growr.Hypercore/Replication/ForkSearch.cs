@@ -24,7 +24,7 @@ internal sealed class ForkSearch(ICoreReader core, ReplicationOptions options, R
     private Instant? _proofFrom;
 
     // Whoever only serves moves nowhere; but it wants to know what is signed.
-    private readonly bool _isProofEnough = !options.Download;
+    private readonly bool _isProofEnough = !options.Download || options.OnlyGrows;
 
     public Instant? NextTimeout { get; private set; }
 

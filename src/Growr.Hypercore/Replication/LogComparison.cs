@@ -21,6 +21,8 @@ internal sealed class LogComparison(ICoreReader core, ReplicationOptions options
     private Instant? _compareFrom;
     private bool _isOwnLogShown;
     private int _shownUnasked;
+    private bool _isFirstOwed = options.OnlyGrows;
+    private ulong? _firstBlocks;
 
     /// <summary>When a peer that was asked has to have answered.</summary>
     public Instant? NextTimeout { get; private set; }
@@ -44,6 +46,16 @@ internal sealed class LogComparison(ICoreReader core, ReplicationOptions options
         if (!options.ComparesLogs || remote.Fork != core.Head.Fork || remote.LengthBlocks <= _comparedBlocks || now < _compareFrom) return;
         if (options.Download && remote.LengthBlocks > core.Head.LengthBlocks) return;
         _isDue = NextTimeout is null;
+    }
+
+    /// <summary>Makes the first comparison due when our log is long enough. True once, when it is over.</summary>
+    public bool TryFinishFirst(SyncMessage? remote)
+    {
+        if (!_isFirstOwed || remote is not { } known || known.Fork != core.Head.Fork) return false;
+        _firstBlocks ??= known.LengthBlocks;
+        if (core.Head.LengthBlocks < _firstBlocks || NextTimeout is not null || _suspicion is not null) return false;
+        _isDue = _isFirstOwed = _compareFrom is null && LengthOf(remote) > 0;
+        return !_isFirstOwed;
     }
 
     /// <summary>The request to send now, if one is due.</summary>
@@ -73,6 +85,7 @@ internal sealed class LogComparison(ICoreReader core, ReplicationOptions options
         NextTimeout = null;
         var shown = new SignedLog(upgrade.Nodes, upgrade.AdditionalNodes, upgrade.Signature);
         var violation = CoreConflict.Compare(core, data.Fork, upgrade.Length, shown, out conflict, out end);
+        _isFirstOwed &= conflict is null && violation is null;
         if (conflict is not null) return null;
         // A signed log may be why a proof did not fit, where we hold too little of our own tree to say.
         return violation ?? (MerkleTree.TryReadRoots(core, upgrade.Length, out _) ? _suspicion : null);
@@ -100,7 +113,7 @@ internal sealed class LogComparison(ICoreReader core, ReplicationOptions options
     public Violation? HandleTimeout(Instant now)
     {
         if (!(NextTimeout <= now)) return null;
-        NextTimeout = null;
+        (NextTimeout, _isFirstOwed) = (null, false);
         return _suspicion;
     }
 
@@ -118,6 +131,11 @@ internal sealed class LogComparison(ICoreReader core, ReplicationOptions options
     private ulong LengthOf(SyncMessage? remote)
     {
         var head = core.Head;
-        return remote is { } known && known.Fork == head.Fork ? Math.Min(known.LengthBlocks, head.LengthBlocks) : 0;
+        if (remote is not { } known || known.Fork != head.Fork) return 0;
+        var common = Math.Min(known.LengthBlocks, head.LengthBlocks);
+        if (!options.OnlyGrows) return common;
+        // A sparse copy may lack the last roots at that length. It then holds no block below them either.
+        return FlatTree.FullRoots(common).TakeWhile(root => core.TryGetNode(root, out _))
+            .Select(root => FlatTree.RightSpan(root) / 2 + 1).LastOrDefault();
     }
 }

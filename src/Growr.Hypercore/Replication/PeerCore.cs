@@ -1,6 +1,9 @@
+using System.Buffers;
 using Growr.Hypercore.Crypto;
 using Growr.Hypercore.Log;
 using Growr.Hypercore.Mux;
+using Growr.Hypercore.Noise;
+using Growr.Hypercore.Replication.Messages;
 
 namespace Growr.Hypercore.Replication;
 
@@ -42,4 +45,29 @@ internal sealed class PeerCore(ICoreReader core, Replica? replica, ReplicationOp
         _remoteChange = null;
         return change;
     }
+
+    /// <summary>What proves to the peer that we know the core's key.</summary>
+    internal ReadOnlySpan<byte> Handshake(SecretStreamState.Open open, SecretStream stream)
+    {
+        var capability = Capability.Of(open.HandshakeHash.Span, Core.Key, stream.IsInitiator);
+        var handshake = new ArrayBufferWriter<byte>();
+        new HandshakeMessage(SupportsSeeks: true, capability).Encode(handshake);
+        return handshake.WrittenSpan;
+    }
+
+    /// <summary>Begins to replicate, if the peer's handshake proves the same.</summary>
+    internal bool TryOpen(ReadOnlySpan<byte> handshake, SecretStreamState.Open open, SecretStream stream, Instant now)
+    {
+        var expected = Capability.Of(open.HandshakeHash.Span, Core.Key, !stream.IsInitiator);
+        if (!HandshakeMessage.TryDecode(handshake, out var message) || !Capability.Equal(message.Capability, expected))
+            return false;
+        IsOpen = true;
+        Replication.Opened(message.SupportsSeeks, now);
+        return true;
+    }
+
+    /// <summary>Whether an answer that was not stored cannot be due to chance.</summary>
+    internal static bool IsCheating(Violation violation) => violation is Violation.ManifestMismatch
+        or Violation.MalformedSignature or Violation.WrongSignature or Violation.MalformedProof or Violation.WrongHash
+        or Violation.WrongPrologue;
 }

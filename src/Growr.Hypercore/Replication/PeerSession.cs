@@ -3,7 +3,7 @@ using Growr.Hypercore.Crypto;
 using Growr.Hypercore.Log;
 using Growr.Hypercore.Mux;
 using Growr.Hypercore.Noise;
-using Growr.Hypercore.Replication.Messages;
+using Growr.Hypercore.Rpc;
 
 namespace Growr.Hypercore.Replication;
 
@@ -53,8 +53,12 @@ public sealed class PeerSession : IDisposable
     public PeerSession(SecretStream ownedStream, ICoreCatalog catalog, ReplicationOptions servingOptions, Instant now)
     {
         (_openable, _now, _stream, _speech) = (new OpenableCores(catalog, servingOptions), now, ownedStream, new CoreSpeech(_mux));
+        Calls = new CallSession(_mux);
         NoticeConnection();
     }
+
+    /// <summary>Calls beside the cores. They are off until one side opens them and the other accepts.</summary>
+    public CallSession Calls { get; }
 
     /// <summary>Where the connection stands.</summary>
     public SecretStreamState State => _stream.State;
@@ -72,6 +76,7 @@ public sealed class PeerSession : IDisposable
         {
             if (_stream.NextTimeout is not { } next) return null;
             if (_coresTimeout < next) next = _coresTimeout.Value;
+            if (Calls.NextTimeout < next) next = Calls.NextTimeout.Value;
             return _openable.NextReopening < next ? _openable.NextReopening : next;
         }
     }
@@ -134,7 +139,7 @@ public sealed class PeerSession : IDisposable
         if (!_cores.TryGetValue(core, out var found) || !found.IsOpen) return;
         var isHeard = found.Replication.Reject(requestId, violation);
         Drain(found);
-        if (IsCheating(violation) && !isHeard) Close(violation);
+        if (PeerCore.IsCheating(violation) && !isHeard) Close(violation);
     }
 
     /// <summary>Does what has become due: keep-alives, repeated requests, giving up a silent peer. Early calls do nothing.</summary>
@@ -142,6 +147,7 @@ public sealed class PeerSession : IDisposable
     {
         _now = now;
         _stream.HandleTimeout(now);
+        Calls.HandleTimeout(now);
         if (_coresTimeout is { } due && now >= due) HandleCoresTimeout(now);
         while (_openable.TryTakeReopening(now, out var core)) Reopen(core);
         ReportViolation();
@@ -225,9 +231,6 @@ public sealed class PeerSession : IDisposable
         Proceed();
     }
 
-    private static bool IsCheating(Violation violation) => violation is Violation.ManifestMismatch or Violation.MalformedSignature or
-        Violation.WrongSignature or Violation.MalformedProof or Violation.WrongHash or Violation.WrongPrologue;
-
     private void NoticeConnection()
     {
         if (_isConnected || _stream.State is not SecretStreamState.Open open) return;
@@ -238,10 +241,7 @@ public sealed class PeerSession : IDisposable
 
     private void OpenChannel(PeerCore core, SecretStreamState.Open open)
     {
-        var capability = Capability.Of(open.HandshakeHash.Span, core.Core.Key, _stream.IsInitiator);
-        var handshake = new ArrayBufferWriter<byte>();
-        new HandshakeMessage(SupportsSeeks: true, capability).Encode(handshake);
-        core.Channel = _mux.Open(Protocol, core.DiscoveryKey.Span, handshake.WrittenSpan, ProtocolAlias);
+        core.Channel = _mux.Open(Protocol, core.DiscoveryKey.Span, core.Handshake(open, _stream), ProtocolAlias);
         _byChannel[core.Channel] = core;
     }
 
@@ -263,9 +263,9 @@ public sealed class PeerSession : IDisposable
         {
             _isPaused = _events.IsFull;
             if (_isPaused) return false;
-            if (_mux.TryPollMessage(out var channel, out var type, out var body)) HandleMessage(_byChannel[channel], type, body.Span);
-            else if (_mux.TryPollEvent(out var @event)) Handle(@event, open);
-            else break;
+            if (_mux.TryPollMessage(out var channel, out var type, out var body)) HandleMessage(channel, type, body.Span);
+            else if (!_mux.TryPollEvent(out var @event)) break;
+            else if (!Calls.TryHandle(@event)) Handle(@event, open);
         }
         return true;
     }
@@ -276,7 +276,7 @@ public sealed class PeerSession : IDisposable
         {
             case MuxEvent.RemoteOpening opening: Answer(opening, open); break;
             case MuxEvent.Opened opened: HandleOpened(_byChannel[opened.Channel], opened.Handshake.Span, open); break;
-            case MuxEvent.Message message: HandleMessage(_byChannel[message.Channel], message.Type, message.Body.Span); break;
+            case MuxEvent.Message message: HandleMessage(message.Channel, message.Type, message.Body.Span); break;
             case MuxEvent.Closed closed: HandleClosed(_byChannel[closed.Channel], closed.WasRejected); break;
             case MuxEvent.Violated violated: _stream.Close(violated.Reason); break;
         }
@@ -302,22 +302,21 @@ public sealed class PeerSession : IDisposable
 
     private void HandleOpened(PeerCore core, ReadOnlySpan<byte> handshake, SecretStreamState.Open open)
     {
-        var expected = Capability.Of(open.HandshakeHash.Span, core.Core.Key, !_stream.IsInitiator);
-        if (!HandshakeMessage.TryDecode(handshake, out var message) || !Capability.Equal(message.Capability, expected))
+        if (!core.TryOpen(handshake, open, _stream, _now))
         {
             _stream.Close(Violation.WrongCapability);
             return;
         }
-        core.IsOpen = true;
         _events.Add(new PeerEvent.CoreOpened(core.Core));
-        core.Replication.Opened(message.SupportsSeeks, _now);
         Drain(core);
     }
 
-    private void HandleMessage(PeerCore core, int type, ReadOnlySpan<byte> body)
+    private void HandleMessage(MuxChannel channel, int type, ReadOnlySpan<byte> body)
     {
-        if (core.Replication.Receive(type, body, _now) is { } violation) _stream.Close(violation);
-        else Drain(core);
+        var core = channel == Calls.Channel ? null : _byChannel[channel];
+        var broken = core is null ? Calls.Receive(type, body, _now) : core.Replication.Receive(type, body, _now);
+        if (broken is { } violation) _stream.Close(violation);
+        else if (core is not null) Drain(core);
     }
 
     private void HandleClosed(PeerCore core, bool wasRejected)

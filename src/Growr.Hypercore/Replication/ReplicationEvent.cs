@@ -47,6 +47,12 @@ public abstract record ReplicationEvent
     /// <param name="Head">Its end; the signature is checked.</param>
     public sealed record LongerLogSeen(LogHead Head) : ReplicationEvent;
 
+    /// <summary>
+    /// With <see cref="ReplicationOptions.OnlyGrows"/>, once: the copy has reached the length that the peer told first,
+    /// and the peer has shown nothing that contradicts it.
+    /// </summary>
+    public sealed record Compared : ReplicationEvent;
+
     /// <summary>The peer broke the protocol; its connection is to be closed.</summary>
     /// <param name="Reason">How.</param>
     public sealed record PeerGuilty(Violation Reason) : ReplicationEvent;

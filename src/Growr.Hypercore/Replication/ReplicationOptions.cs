@@ -42,4 +42,10 @@ public sealed record ReplicationOptions
 
     /// <summary>Time until a log that grew meanwhile is compared again.</summary>
     public TimeSpan CompareInterval { get; init; } = TimeSpan.FromMinutes(1);
+
+    /// <summary>
+    /// For a copy that is evidence. A higher fork is proven and reported (<see cref="ReplicationEvent.LongerLogSeen"/>)
+    /// but not followed. The peer's first log is always compared with ours: <see cref="ReplicationEvent.Compared"/>.
+    /// </summary>
+    public bool OnlyGrows { get; init; }
 }

@@ -120,6 +120,7 @@ public sealed class ReplicationSession
         _comparison.CoreChanged();
         _sync.CoreChanged();
         CheckDownloaded();
+        CheckCompared();
         if (_core.Conflict is not null && (!_isOpen || _sync.Remote is null)) WantClose(CloseReason.InConflict);
     }
 
@@ -211,6 +212,7 @@ public sealed class ReplicationSession
         _news.Tell(new ReplicationEvent.RemoteChanged(sync.Fork, sync.LengthBlocks, sync.IsUploading, sync.IsDownloading));
         if (!_options.Download && !sync.IsDownloading) WantClose(CloseReason.Idle);
         CheckDownloaded();
+        CheckCompared();
         return null;
     }
 
@@ -248,6 +250,7 @@ public sealed class ReplicationSession
         var violation = _comparison.Receive(data, out var conflict, out var end);
         if (conflict is not null) _news.Tell(new ReplicationEvent.ConflictFound(conflict));
         else if (end.LengthBlocks > _core.Head.LengthBlocks) _news.Tell(new ReplicationEvent.LongerLogSeen(end));
+        CheckCompared();
         return violation;
     }
 
@@ -261,7 +264,12 @@ public sealed class ReplicationSession
 
     private Violation? OnNoData(NoDataMessage noData)
     {
-        if (noData.RequestId == LogComparison.RequestId) return _comparison.Unanswered(_sync.Remote);
+        if (noData.RequestId == LogComparison.RequestId)
+        {
+            var guilt = _comparison.Unanswered(_sync.Remote);
+            CheckCompared();
+            return guilt;
+        }
         if (_forks.IsAsked(noData.RequestId) && _forks.Refused() is { } plan) _news.Tell(new ReplicationEvent.ReorgFound(plan));
         _planner?.Refused(noData.RequestId, _now);
         TellReleased();
@@ -352,6 +360,11 @@ public sealed class ReplicationSession
         if (_core.ContiguousLengthBlocks < remote.LengthBlocks || _downloaded == (remote.Fork, remote.LengthBlocks)) return;
         _downloaded = (remote.Fork, remote.LengthBlocks);
         _news.Tell(new ReplicationEvent.Downloaded(remote.LengthBlocks));
+    }
+
+    private void CheckCompared()
+    {
+        if (_comparison.TryFinishFirst(_sync.Remote)) _news.Tell(new ReplicationEvent.Compared());
     }
 
     private void TellReleased()
