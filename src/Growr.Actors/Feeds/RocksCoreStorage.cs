@@ -76,6 +76,18 @@ public sealed class RocksCoreStorage : ICoreStorage, IDeletesCores
         }
     }
 
+    internal bool Has(CoreKey key) => _numbers.ContainsKey(key);
+
+    /// <summary>Opens a core and keeps nothing of it in memory. The caller has at most one for each key.</summary>
+    internal RocksCoreStore OpenUnkept(CoreKey key)
+    {
+        lock (_catalogGate)
+        {
+            if (!Has(key)) AddToCatalog(key);
+            return new RocksCoreStore(key, _numbers[key], _database);
+        }
+    }
+
     public bool TryFind(DiscoveryKey discoveryKey, out ICoreStore? core)
     {
         core = _keys.TryGetValue(discoveryKey, out var key) ? Open(key) : null;

@@ -36,6 +36,13 @@ internal sealed class Connections(SwarmMetrics metrics)
             if (!connection.Equals(except)) connection.Tell(message);
     }
 
+    /// <summary>Opens a followed core on all connections but visits.</summary>
+    public void Open(PeerStageCommands.Open open)
+    {
+        foreach (var (connection, peer) in _peers)
+            if (peer.Visit is null) connection.Tell(open);
+    }
+
     public void HangUp(Func<ConnectedPeer, bool> isMeant)
     {
         foreach (var (connection, peer) in _peers)

@@ -33,6 +33,9 @@ internal sealed class DiscoveryActor : ReceiveActor
     /// <summary>Nothing is announced any more, as far as nodes of the DHT answered.</summary>
     public sealed record Left;
 
+    /// <summary>Does something once with the node. Answer: this, or <see cref="SwarmReplies.NoDiscovery"/>.</summary>
+    public sealed record Use(Action<DiscoveryNode> Work) : SwarmCommands.DiscoveryCommand;
+
     private sealed record Failed(Exception Cause);
 
     private sealed record NetworksMayHaveChanged;
@@ -51,6 +54,11 @@ internal sealed class DiscoveryActor : ReceiveActor
             else Answer(_node, Sender);
         });
         Receive<Leave>(_ => End());
+        Receive<Use>(use =>
+        {
+            Sender.Tell(_node is null ? new SwarmReplies.NoDiscovery("Discovery has not started yet.") : use);
+            Do(use.Work);
+        });
         // Before the sockets are open nothing need be kept: it is all told again then.
         Receive<Want>(want => Do(node => node.Want(want.CoreKey, want.IsServer, want.IsClient)));
         Receive<SwarmCommands.DialKey>(dial => Do(node => node.Dial(dial.PeerKey)));

@@ -35,6 +35,7 @@ internal sealed class DiscoveryNode : IDatagramMachine
     private readonly Dictionary<Bytes32, Wish> _waiting = [];
     private readonly Queue<(Instant At, DhtConnection Connection)> _over = new();
     private readonly ArrayBufferWriter<byte> _opening = new();
+    private readonly Dictionary<DhtConnect, PeerLine> _visits = [];
     private Action? _closed;
 
     private sealed record Wish(CoreKey Core, bool IsServer, bool IsClient);
@@ -65,6 +66,7 @@ internal sealed class DiscoveryNode : IDatagramMachine
             Keys = settings.Identity,
             Limits = discovery.Limits with { PeersMax = Math.Min(discovery.Limits.PeersMax, settings.ConnectionsMax) },
             RelayThrough = discovery.RelayThrough,
+            TakesVisits = settings.Network is not null,
         }, dht, settings.Nonces);
         loop.AddOverStreams(this);
         _swarm.Start(loop.Now);
@@ -114,6 +116,11 @@ internal sealed class DiscoveryNode : IDatagramMachine
 
     public void Dial(PublicKey peer) => _swarm.JoinPeer(peer, []);
 
+    public void Visit(PublicKey peer, PeerLine line) => _visits.Add(_swarm.Visit(peer, _loop.Now), line);
+
+    public void Search(CoreKey topic, Action<IReadOnlyList<PublicKey>> found) =>
+        _swarm.Search(new Bytes32(DiscoveryKey.Of(topic).Span), _loop.Now).Tag = found;
+
     public void HangUp(PublicKey peer) => _swarm.LeavePeer(peer);
 
     public void Ban(PublicKey peer) => _swarm.Ban(peer, _loop.Now);
@@ -156,6 +163,13 @@ internal sealed class DiscoveryNode : IDatagramMachine
                 _metrics.UdxFailed(failed.Failure);
                 _swarmActor.Tell(new SwarmEvents.PeerNotReached(failed.Peer, ConnectFailureText.Of(failed.Failure)));
                 break;
+            case SwarmEvent.VisitFailed failed when _visits.Remove(failed.Attempt, out var line):
+                _metrics.UdxFailed(failed.Failure);
+                line.End(ConnectFailureText.Of(failed.Failure));
+                break;
+            case SwarmEvent.Searched { Query.Tag: Action<IReadOnlyList<PublicKey>> found } searched:
+                found(searched.Peers);
+                break;
             case SwarmEvent.Listening: _swarmActor.Tell(new SwarmEvents.NodeFindable(_swarm.PublicKey)); break;
             case SwarmEvent.NodeChanged { News: RpcNodeEvent.Bootstrapped }:
                 _metrics.NodesKnown(_swarm.Status.DhtNodes);
@@ -196,9 +210,10 @@ internal sealed class DiscoveryNode : IDatagramMachine
             if (news == UdxEvent.Closed) End(connection);
         };
         if (stream.CloseReason is not null) End(connection);
+        var visit = connection.Attempt is { } attempt && _visits.Remove(attempt, out var line) ? line : null;
         _swarmActor.Tell(new DiscoveryActor.Linked(
             new UdxLink(carried, secret, _settings.Time, _metrics.Udx),
-            new ConnectedPeer(UdpSocket.EndPoint(stream.RemoteAddress), connection.RemotePublicKey)));
+            new ConnectedPeer(UdpSocket.EndPoint(stream.RemoteAddress), connection.RemotePublicKey, visit)));
     }
 
     /// <summary>

@@ -27,6 +27,9 @@ internal sealed class DiscoveryWishes
 
     private DiscoveryWishes(IActorRef actor) => _actor = actor;
 
+    /// <summary>Announces the topic of a network, however many books are announced. No answer.</summary>
+    public sealed record AnnounceTopic(CoreKey Topic) : SwarmCommands.DiscoveryCommand;
+
     private readonly record struct Wish(bool IsFollowed, bool IsShared, bool IsAnnounced)
     {
         public bool IsServer => IsShared || IsAnnounced;
@@ -63,6 +66,10 @@ internal sealed class DiscoveryWishes
         switch (command)
         {
             case SwarmCommands.Announce announce: Announce(announce.CoreKey, asker); return;
+            case AnnounceTopic network:
+                _cores.TryAdd(network.Topic, default);
+                Change(network.Topic, wish => wish with { IsAnnounced = true });
+                return;
             case SwarmCommands.StopAnnouncing stop: Change(stop.CoreKey, wish => wish with { IsAnnounced = false }); return;
             case SwarmCommands.DialKey dial: _dialled.Add(dial.PeerKey); break;
             case SwarmCommands.HangUpKey hangUp: _dialled.Remove(hangUp.PeerKey); break;

@@ -19,6 +19,7 @@ internal sealed class PeerConnectionActor : ReceiveActor, IWithUnboundedStash
     public const long UnstoredBytesMax = 8 * 1024 * 1024;
 
     private readonly IPeerLink _link;
+    private readonly PeerLine? _line;
     private readonly IPEndPoint _peer;
     private readonly SwarmSettings _settings;
     private readonly IActorRef _feeds;
@@ -31,9 +32,11 @@ internal sealed class PeerConnectionActor : ReceiveActor, IWithUnboundedStash
 
     private sealed record Ended(PeerEnding Ending);
 
-    public PeerConnectionActor(IPeerLink ownedLink, IPEndPoint peer, SwarmSettings settings, IActorRef feeds)
+    public PeerConnectionActor(IPeerLink ownedLink, ConnectedPeer peer, SwarmSettings settings, IActorRef feeds)
     {
-        (_link, _peer, _settings, _feeds) = (ownedLink, peer, settings, feeds);
+        (_link, _peer, _settings, _feeds) = (ownedLink, peer.Endpoint, settings, feeds);
+        _line = peer.Visit ?? (settings.Network is { } network ? new PeerLine(network, isVisit: false) : null);
+        if (_line is not null) (_line.Endpoint, _settings) = (_peer, settings with { Published = _line.Books });
         Receive<PeerStageEvents.Started>(Start);
         Receive<Ended>(ended => End(ended.Ending));
         // Only the swarm speaks before the stage does; it follows a bounded number of cores.
@@ -42,12 +45,16 @@ internal sealed class PeerConnectionActor : ReceiveActor, IWithUnboundedStash
 
     public IStash Stash { get; set; } = null!;
 
-    public static Props Props(IPeerLink ownedLink, IPEndPoint peer, SwarmSettings settings, IActorRef feeds) =>
+    public static Props Props(IPeerLink ownedLink, ConnectedPeer peer, SwarmSettings settings, IActorRef feeds) =>
         Akka.Actor.Props.Create(() => new PeerConnectionActor(ownedLink, peer, settings, feeds));
 
     protected override void PreStart() => _ = RunGraph().PipeTo(Self, success: ending => new Ended(ending));
 
-    protected override void PostStop() => _link.Close();
+    protected override void PostStop()
+    {
+        _line?.Dispose();
+        _link.Close();
+    }
 
     private void Running()
     {
@@ -80,7 +87,10 @@ internal sealed class PeerConnectionActor : ReceiveActor, IWithUnboundedStash
 
     private Task<PeerEnding> RunGraph()
     {
-        var stage = new PeerStage(now => _link.Begin(_settings, now), _settings.Time, Self, UnstoredBytesMax);
+        var stage = new PeerStage(now => _link.Begin(_settings, now), _settings.Time, Self, UnstoredBytesMax)
+        {
+            Line = _line,
+        };
         return _link.Reads
             .ViaMaterialized(stage, Keep.Right)
             .To(_link.Writes)

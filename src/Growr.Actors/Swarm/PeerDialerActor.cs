@@ -65,7 +65,7 @@ internal sealed class PeerDialerActor : ReceiveActor
         Context.Parent.Tell(new SwarmEvents.RedialPlanned(_peer, delay));
     }
 
-    private static async Task<Socket> Connect(IPEndPoint peer, CancellationToken stopped)
+    public static async Task<Socket> Connect(IPEndPoint peer, CancellationToken stopped)
     {
         var socket = new Socket(peer.AddressFamily, SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
         try

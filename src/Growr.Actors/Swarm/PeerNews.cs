@@ -9,7 +9,7 @@ namespace Growr.Actors.Swarm;
 /// Turns a session's events into messages for the connection's actor; data of one core that came together stays together. Questions
 /// that need no actor are answered here.
 /// </summary>
-internal sealed class PeerNews(PeerSession session, TimeProvider time)
+internal sealed class PeerNews(PeerSession session, TimeProvider time, PeerLine? line)
 {
     // A proof's nodes, beside the block.
     private const int AnswerOverheadBytes = 1024;
@@ -26,6 +26,7 @@ internal sealed class PeerNews(PeerSession session, TimeProvider time)
     {
         _news.Clear();
         while (_news.Count < newsMax && session.TryPollEvent(out var @event)) Add(@event);
+        line?.Calls.Drain(session.Calls);
         foreach (var (core, answers) in _data) _news.Add(Arrived(core, answers));
         _data.Clear();
         return _news;
@@ -35,15 +36,16 @@ internal sealed class PeerNews(PeerSession session, TimeProvider time)
     {
         switch (@event)
         {
+            case PeerEvent.Replicated { Event: ReplicationEvent.ExtensionReceived question } replicated
+                when question.Name == BeeHints.ExtensionName && !_advice.Answer(replicated.Core, question, time.Now()):
+                break;
+            case var _ when line?.TryHear(@event) == true: break;
             case PeerEvent.Connected connected: _news.Add(new PeerStageEvents.Connected(connected.RemoteStaticKey)); break;
             case PeerEvent.CoreOpened opened: _news.Add(new PeerStageEvents.CoreOpened(opened.Core)); break;
             case PeerEvent.CoreClosed closed: _news.Add(new PeerStageEvents.CoreClosed(closed.Core, closed.WasRejected)); break;
             case PeerEvent.Replicated { Event: ReplicationEvent.DataReceived received } replicated:
                 if (!_data.TryGetValue(replicated.Core, out var answers)) _data[replicated.Core] = answers = [];
                 answers.Add(received.Answers);
-                break;
-            case PeerEvent.Replicated { Event: ReplicationEvent.ExtensionReceived { Name: BeeHints.ExtensionName } question } replicated
-                when !_advice.Answer(replicated.Core, question, time.Now()):
                 break;
             case PeerEvent.Replicated replicated:
                 _news.Add(new PeerStageEvents.CoreNews(replicated.Core.Key, replicated.Event));

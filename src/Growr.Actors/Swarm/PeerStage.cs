@@ -29,6 +29,9 @@ internal sealed class PeerStage(Func<Instant, PeerSession> createSession, TimePr
     private readonly Inlet<ReadOnlySequence<byte>> _in = new("peer.in");
     private readonly Outlet<ReadOnlyMemory<byte>> _out = new("peer.out");
 
+    /// <summary>Calls and copies of a node in a network; null for others.</summary>
+    public PeerLine? Line { get; init; }
+
     public override FlowShape<ReadOnlySequence<byte>, ReadOnlyMemory<byte>> Shape => new(_in, _out);
 
     public override ILogicAndMaterializedValue<Task<PeerEnding>> CreateLogicAndMaterializedValue(Attributes inheritedAttributes)
@@ -60,7 +63,7 @@ internal sealed class PeerStage(Func<Instant, PeerSession> createSession, TimePr
         {
             (_stage, _time, _owner, _unstoredBytesMax, _ended) = (stage, time, owner, unstoredBytesMax, ended);
             _session = createSession(time.Now());
-            _news = new PeerNews(_session, time);
+            _news = new PeerNews(_session, time, stage.Line);
             var onTimer = GetAsyncCallback(HandleTimeout);
             _timer = time.CreateTimer(_ => onTimer(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
             SetHandlers(stage._in, stage._out, this);
@@ -70,6 +73,7 @@ internal sealed class PeerStage(Func<Instant, PeerSession> createSession, TimePr
         {
             var actor = GetStageActor(message => Handle(message.Item2));
             _owner.Tell(new PeerStageEvents.Started(actor.Ref));
+            _stage.Line?.Begin(_session, GetAsyncCallback(Work));
             AfterInput();
         }
 
@@ -77,6 +81,7 @@ internal sealed class PeerStage(Func<Instant, PeerSession> createSession, TimePr
         {
             _timer.Dispose();
             _session.Dispose();
+            _stage.Line?.Stopped(_ending);
             _ended.SetResult(_ending);
         }
 
@@ -120,6 +125,12 @@ internal sealed class PeerStage(Func<Instant, PeerSession> createSession, TimePr
                 case PeerStageCommands.HangUp: End(new PeerEnding.ClosedByUs()); return;
             }
             AfterInput();
+        }
+
+        private void Work()
+        {
+            if (_stage.Line!.TryWork(_session, _time.Now())) AfterInput();
+            else End(new PeerEnding.ClosedByUs());
         }
 
         private void HandleTimeout()

@@ -12,6 +12,9 @@ namespace Growr.Actors.Swarm;
 /// </summary>
 public sealed class SwarmActor : ReceiveActor
 {
+    // Places beyond the limit, so that strangers who take all others do not keep this node from visiting.
+    private const int PlacesForVisits = 64;
+
     private readonly SwarmSettings _settings;
     private readonly IActorRef _feeds;
     private readonly Dials _dials;
@@ -90,6 +93,9 @@ public sealed class SwarmActor : ReceiveActor
             var isKept = Connect(new TcpLink(dialled.Socket, isInitiator: true, _settings.Time, _metrics.Tcp), new ConnectedPeer(dialled.Peer));
             if (!isKept) _dials.Lost(dialled.Peer);
         });
+        Receive<PeerNetwork.Dialled>(visit => Connect(
+            new TcpLink(visit.Socket, isInitiator: true, _settings.Time, _metrics.Tcp),
+            new ConnectedPeer(visit.Peer, Visit: visit.Line)));
         Receive<SwarmEvents.PeerUnreachable>(unreachable =>
         {
             _metrics.TcpFailed();
@@ -118,7 +124,7 @@ public sealed class SwarmActor : ReceiveActor
         {
             var followed = _followed.Open(opened.Core, out var wantsMore);
             if (wantsMore) Wake(opened.CoreKey);
-            _connections.Tell(Replicate(followed));
+            _connections.Open(Replicate(followed));
             _followed.Answer(opened.CoreKey, new SwarmReplies.Following(opened.CoreKey, opened.Core));
         });
         Receive<FeedReplies.OpenRefused>(refused =>
@@ -218,11 +224,12 @@ public sealed class SwarmActor : ReceiveActor
         if (!_connections.Remove(connection, out var gone)) return;
         // Its sessions have ended: what the peer was asked for may be asked of others.
         foreach (var core in _followed.Keys) Wake(core);
-        if (gone.Key is null) _dials.Lost(gone.Endpoint);
+        if (gone is { Key: null, Visit: null }) _dials.Lost(gone.Endpoint);
     }
 
     private void Avoid(ConnectedPeer peer, Violation reason)
     {
+        if (peer.Visit is not null) return;
         if (peer.Key is { } key && Blame.IsOnKey(reason)) _discovery?.Ban(key);
         else if (peer.Key is null && !Blame.IsAbsence(reason)) _dials.Remove(peer.Endpoint, Context);
     }
@@ -238,15 +245,16 @@ public sealed class SwarmActor : ReceiveActor
 
     private bool Connect(IPeerLink ownedLink, ConnectedPeer peer)
     {
-        if (_connections.Count >= _settings.ConnectionsMax)
+        if (_connections.Count >= _settings.ConnectionsMax + (peer.Visit is null ? 0 : PlacesForVisits))
         {
+            peer.Visit?.End("This node has too many connections.");
             ownedLink.Close();
             Publish(new SwarmEvents.PeerGone(peer.Endpoint, new PeerEnding.TooMany()));
             return false;
         }
-        var connection = Context.Watch(Context.ActorOf(PeerConnectionActor.Props(ownedLink, peer.Endpoint, _settings, _feeds)));
+        var connection = Context.Watch(Context.ActorOf(PeerConnectionActor.Props(ownedLink, peer, _settings, _feeds)));
         _connections.Add(connection, peer);
-        foreach (var core in _followed.All) connection.Tell(Replicate(core));
+        foreach (var core in peer.Visit is null ? _followed.All : []) connection.Tell(Replicate(core));
         return true;
     }
 

@@ -46,6 +46,9 @@ public sealed record SwarmSettings
     /// <summary>Take blocks of followed cores that peers send unasked, see <see cref="SwarmCommands.PushBlocks"/>.</summary>
     public bool AllowPush { get; init; }
 
+    /// <summary>Who makes and takes visits; null outside a network.</summary>
+    internal PeerNetwork? Network { get; init; }
+
     internal ReplicationOptions ForServing => Serving with { Extensions = WithAdvice };
 
     internal ReplicationOptions ForFollowing => Following with { Extensions = WithAdvice, AllowPush = AllowPush };

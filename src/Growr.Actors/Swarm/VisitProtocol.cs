@@ -63,6 +63,9 @@ public interface IPeerCalls
     /// <param name="method">As the peer wrote it.</param>
     /// <param name="json">Not checked yet.</param>
     Task<CallAnswer> AnswerAsync(IPeerLine from, string method, ReadOnlyMemory<byte> json);
+
+    /// <summary>Hears that a connection ends because its peer broke the protocol. It must not wait.</summary>
+    void Dropped(IPeerLine line) { }
 }
 
 /// <summary>What a call gives.</summary>
@@ -98,7 +101,11 @@ public interface IBookCopies
 /// <summary>Our copy of a book. It is closed when its last user has disposed it.</summary>
 public interface IBookCopy : IDisposable
 {
+    /// <summary>Any visit can lengthen it. A damaged block reads as missing, and the copy is then dropped.</summary>
     ICoreReader Core { get; }
+
+    /// <summary>The copy at the newest signed head at which the rows of a prefix were copied; null if none.</summary>
+    ICoreReader? WithRows(string prefix);
 }
 
 /// <summary>Our copy of a book while it is open to one peer. Methods fail as <see cref="IPeerLine.OpenAsync"/> does.
@@ -108,7 +115,7 @@ public interface IVisitedBook : IBookCopy
     /// <summary>Copies the blocks that a reader passes for the rows below a prefix, and no others.</summary>
     /// <param name="prefix">What the keys of the rows begin with.</param>
     /// <param name="lengthBlocks">The length of the book at which the rows are read.</param>
-    /// <param name="bytesMax">The most that is copied.</param>
+    /// <param name="bytesMax">The most that these blocks may have, those that are held included.</param>
     /// <param name="stop">Ends the copying.</param>
     /// <returns>False if that takes more bytes.</returns>
     /// <exception cref="Hypercore.Bee.BeeCorruptException">The blocks are not those of a book.</exception>
@@ -116,6 +123,9 @@ public interface IVisitedBook : IBookCopy
 
     /// <summary>Copies all blocks below a length.</summary>
     Task CopyAllAsync(ulong lengthBlocks, CancellationToken stop);
+
+    /// <summary>Copies what it takes to know the tree hash at a length: at most one block.</summary>
+    Task CopyTreeAsync(ulong lengthBlocks, CancellationToken stop);
 
     /// <summary>Returns when the copy has a head beyond a length, however long that takes.</summary>
     Task GrownAsync(ulong lengthBlocks, CancellationToken stop);

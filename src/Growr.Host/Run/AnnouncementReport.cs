@@ -28,7 +28,7 @@ internal static class AnnouncementReport
             await foreach (var news in node.Announcements.ReadAllAsync(stop))
                 switch (news)
                 {
-                    case SwarmEvents.Announced { CoreKey: var key } when announced.Add(key) && books.TryGetValue(key, out var book):
+                    case SwarmEvents.Announced { CoreKey: var key } when books.TryGetValue(key, out var book) && announced.Add(key):
                         if (print.IsJson) print.Json(new { announced = new { organization = book.Organization, name = book.Name, key = key.ToId(), keyHex = key.ToHex() } });
                         print.Progress($"Announced in the DHT: {book.Name}{(book.IsPublic ? "" : ", full,")} of {Printable.Text(book.Organization)}.");
                         if (announced.Count != books.Count) break;

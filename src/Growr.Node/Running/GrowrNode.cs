@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Threading.Channels;
 using Akka.Actor;
+using Akka.Event;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
@@ -42,6 +43,7 @@ public sealed class GrowrNode : IAsyncDisposable
 
     private readonly NodeFolder _folder;
     private readonly IHost _host;
+    private readonly BookCopies _copies;
     private readonly ConcurrentDictionary<TenantId, TenantBooks> _books = [];
     private IActorRef _feeds = ActorRefs.Nobody;
     private NodeSwarm? _swarm;
@@ -51,6 +53,7 @@ public sealed class GrowrNode : IAsyncDisposable
     private GrowrNode(NodeFolder folder, NodeSettings settings, NodeFeatures features)
     {
         (_folder, Settings, Features, ProofGuard) = (folder, settings, features, new(folder.Journal));
+        _copies = new(Path.Combine(folder.Path, BookCopies.FolderName), found => Actors.Log.Warning("{Found}", found));
         _host = NodeActors.Build(this);
     }
 
@@ -61,7 +64,7 @@ public sealed class GrowrNode : IAsyncDisposable
     public NodeFeatures Features { get; }
     internal DateTimeOffset Now => Settings.Clock.GetUtcNow();
     public NodeSettings Settings { get; }
-    public IPEndPoint Endpoint => _swarm!.Endpoint;
+    public IPEndPoint Endpoint => _swarm!.Endpoint!;
 
     /// <summary>Where and as whom the node takes part in the DHT; null when its books are not announced.</summary>
     public SwarmReplies.DiscoveryStatus? Discovery => _swarm?.Discovery;
@@ -81,7 +84,13 @@ public sealed class GrowrNode : IAsyncDisposable
     internal MemberGossip? Gossip { get; private set; }
 
     /// <summary><see cref="Endpoint"/>; null for a member that serves no peers.</summary>
-    internal string? PeerAddress => _swarm?.Endpoint.ToString();
+    internal string? PeerAddress => _swarm?.Endpoint?.ToString();
+
+    /// <summary>How this process visits other nodes and is visited; null without a network.</summary>
+    internal IPeerNetwork? Peers => _swarm?.Network;
+
+    /// <summary>This process's copies of the books of other nodes.</summary>
+    internal IBookCopies Copies => _copies;
 
     internal async Task<IReadOnlyList<IPEndPoint>> PeersAsync() => _swarm is null ? [] : await _swarm.PeersAsync();
 
@@ -232,13 +241,7 @@ public sealed class GrowrNode : IAsyncDisposable
                 node._books[organization.Id] = await node.OpenBooksAsync(organization);
             });
             if (homes is null) folder.RequireNewestJournal(newest, node._books.Values.Select(books => books.WrittenTo).DefaultIfEmpty().Max());
-            node._swarm = !settings.Has(MemberRoles.Swarm) ? null : await NodeSwarm.StartAsync(system, new SwarmSettings
-            {
-                Identity = folder.Keys.Writer(settings.Member is { } one ? $"identity/{one.Name}" : "identity").KeyPair,
-                Published = shared,
-                ListenOn = settings.Listen,
-                Discovery = settings.Discovery,
-            }, feeds);
+            node._swarm = await NodeSwarm.StartAsync(node, shared, node._copies);
             foreach (var books in node._books.Values) node._swarm?.Announce(books);
             if (node.IsRestored) node._publishing = node.PublishAgainAsync();
             node._resuming = homes is null
@@ -341,6 +344,7 @@ public sealed class GrowrNode : IAsyncDisposable
         await _publishing;
         await Tenancy.Deletions.Running;
         _host.Dispose();
+        _copies.Dispose();
         JournalPool.Clear(_folder.Journal, Settings.Database);
         if (Homes is not null) await Homes.DisposeAsync();
         _folder.Dispose();

@@ -1,6 +1,9 @@
 using System.Net;
 using System.Threading.Channels;
 using Akka.Actor;
+using Growr.Actors.Common;
+using Growr.Actors.Feeds;
+using Growr.Actors.Marketplace;
 using Growr.Actors.Swarm;
 
 namespace Growr.Node.Running;
@@ -12,9 +15,10 @@ internal sealed class NodeSwarm
     private readonly IActorRef _swarm;
     private IActorRef _announcer = ActorRefs.Nobody;
 
-    private NodeSwarm(IActorRef swarm, IPEndPoint endpoint) => (_swarm, Endpoint) = (swarm, endpoint);
+    private NodeSwarm(IActorRef swarm, IPEndPoint? endpoint) => (_swarm, Endpoint) = (swarm, endpoint);
 
-    public IPEndPoint Endpoint { get; }
+    /// <summary>Null for a member of a cluster that only dials.</summary>
+    public IPEndPoint? Endpoint { get; }
 
     /// <summary>Where and as whom the node takes part in the DHT; null when its books are not announced.</summary>
     public SwarmReplies.DiscoveryStatus? Discovery { get; private set; }
@@ -22,11 +26,26 @@ internal sealed class NodeSwarm
     /// <summary>What became of announcements so far: see <see cref="AnnouncementActor"/>.</summary>
     public ChannelReader<object> Announcements => _announcements.Reader;
 
+    /// <summary>Null without a network.</summary>
+    public PeerNetwork? Network { get; private init; }
+
+    /// <returns>Null for a member of a cluster that neither serves nor visits peers.</returns>
     /// <exception cref="UserError">An address cannot be listened on.</exception>
-    public static async Task<NodeSwarm> StartAsync(ActorSystem system, SwarmSettings settings, IActorRef feeds)
+    public static async Task<NodeSwarm?> StartAsync(GrowrNode node, SharedCores shared, BookCopies copies)
     {
-        var actor = system.ActorOf(SwarmActor.Props(settings, feeds), "swarm");
-        var swarm = new NodeSwarm(actor, await ListenAsync(actor));
+        var (system, given) = (node.Actors, node.Settings);
+        var (serves, visits) = (given.Has(MemberRoles.Swarm), given.Find<NetworkSettings>() is not null);
+        if (!serves && !visits) return null;
+        var settings = new SwarmSettings
+        {
+            Identity = node.Keys.Writer(given.Member is { } one ? $"identity/{one.Name}" : "identity").KeyPair,
+            Published = shared,
+            ListenOn = serves ? given.Listen : null,
+            Discovery = visits && given.Discovery is { } dht ? dht with { IsReachableByKey = serves } : given.Discovery,
+        };
+        var network = visits ? new PeerNetwork(system, settings, node.Feeds, copies) : null;
+        var actor = network?.Swarm ?? system.ActorOf(SwarmActor.Props(settings, node.Feeds), "swarm");
+        var swarm = new NodeSwarm(actor, serves ? await ListenAsync(actor) : null) { Network = network };
         if (settings.Discovery is { } discovery)
             await swarm.JoinDhtAsync(system, discovery);
         return swarm;
@@ -37,7 +56,7 @@ internal sealed class NodeSwarm
 
     public void Announce(TenantBooks books)
     {
-        if (Discovery is null)
+        if (Discovery is null || Endpoint is null)
             return;
         foreach (var book in books.Handles.Where(handle => handle.IsShared))
             _swarm.Tell(new SwarmCommands.Announce(book.Key), _announcer);
