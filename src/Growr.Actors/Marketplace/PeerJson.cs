@@ -27,6 +27,10 @@ public static class PeerJson
         },
     };
 
+    /// <summary>For requests and signed forms, which leave out what they do not have.</summary>
+    public static JsonSerializerOptions WithoutNulls { get; } =
+        new(Options) { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };
+
     /// <summary>Reads what <see cref="StrictJson"/> has parsed.</summary>
     public static bool TryRead<T>(JsonElement json, [NotNullWhen(true)] out T? value) where T : class
     {

@@ -2,7 +2,6 @@ using System.Buffers.Text;
 using System.Diagnostics.CodeAnalysis;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Dids;
 using Growr.Actors.Identity.Jose;
@@ -18,7 +17,7 @@ public static class SignedForm
     /// <summary>Signs a record, with the signer as <c>iss</c>. The same record always gives the same text.</summary>
     public static string Sign<T>(string type, T payload, ISigner signer)
     {
-        var fields = JsonSerializer.SerializeToNode(payload, WithoutNulls)!.AsObject();
+        var fields = JsonSerializer.SerializeToNode(payload, PeerJson.WithoutNulls)!.AsObject();
         fields["iss"] = signer.Did();
         var header = new JsonObject { ["alg"] = Algorithms.EdDsa, ["typ"] = type, ["kid"] = signer.KeyId };
         return Jws.Sign(header, fields, signer);
@@ -41,7 +40,4 @@ public static class SignedForm
 
     /// <summary>Whether a text can be the DID of a node, an organization or an investor.</summary>
     public static bool IsDid(string? text) => DidKey.TryParse(text, out var key) && key.IsEd25519;
-
-    private static readonly JsonSerializerOptions WithoutNulls =
-        new(PeerJson.Options) { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };
 }

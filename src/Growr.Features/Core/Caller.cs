@@ -27,6 +27,9 @@ internal sealed record Caller(Role Role, ActorId User, TenantId Tenant, string? 
     /// </summary>
     public KeyGrant? Key { get; init; }
 
+    /// <summary>The other node, in a <see cref="PeerCall{TAnswer}"/>.</summary>
+    public CallingPeer? Peer { get; init; }
+
     /// <summary>In which the caller reads.</summary>
     public Translation Language { get; init; } = Translation.English;
 

@@ -36,7 +36,7 @@ internal sealed class UseCaseInfo
     /// <summary>The use cases that are fields of the API.</summary>
     public static IEnumerable<UseCaseInfo> In(NodeFeatures features) =>
         features.Types.Where(type => type.IsSubclassOf(typeof(UseCase)))
-            .Where(type => !type.IsDefined(typeof(ForDiallersAttribute)))
+            .Where(type => !type.IsDefined(typeof(ForDiallersAttribute)) && !type.IsDefined(typeof(ForPeersAttribute)))
             .Select(Of);
 
     public Type Type { get; }

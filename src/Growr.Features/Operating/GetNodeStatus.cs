@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Accounts.Social;
+using Growr.Features.Network;
 
 namespace Growr.Features.Operating;
 
@@ -28,6 +29,7 @@ internal sealed record GetNodeStatus : Query<NodeStatus>
             Member = settings.Member?.Name,
             PublicUrl = settings.PublicUrl == NodeSettings.PublicUrlDefault ? null : settings.PublicUrl,
             PeerAddress = node.PeerAddress,
+            NodeDid = call.Get<OwnNetwork>() is { IsOn: true } network ? network.Did : null,
             AnnouncesBooks = node.Discovery is not null,
             SendsMail = call.Get<DeliverySettings>().Smtp is not null,
             SendsTexts = call.Get<DeliverySettings>().Sms is not null,
@@ -64,6 +66,9 @@ internal sealed record NodeStatus
 
     /// <summary>Where it listens for peers; null without the role swarm.</summary>
     public string? PeerAddress { get; init; }
+
+    /// <summary>The DID by which other nodes know and trust this node; null outside a network.</summary>
+    public string? NodeDid { get; init; }
 
     /// <summary>Whether its public books can be found by their keys.</summary>
     public required bool AnnouncesBooks { get; init; }

@@ -35,6 +35,9 @@ internal sealed record MemberEntry
     /// <summary>Where it listens for peers; null without the role swarm.</summary>
     public string? PeerAddress { get; init; }
 
+    /// <summary>For the cluster's manifest; null for a member that answers no calls of other nodes.</summary>
+    public NetworkReach? Reach { get; init; }
+
     /// <summary>Of two entries of a member, the one with the higher number counts.</summary>
     public long Sequence { get; init; }
 
@@ -54,6 +57,7 @@ internal sealed record MemberEntry
             Address = $"{address.Host}:{address.Port}",
             Url = isPublic ? settings.PublicUrl : null,
             PeerAddress = node.PeerAddress,
+            Reach = NetworkReach.Of(node),
         };
     }
 

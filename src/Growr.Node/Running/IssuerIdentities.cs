@@ -55,9 +55,12 @@ internal sealed class IssuerIdentities(KeyStore keys, string publicUrl)
             new VerificationMethod(MethodId(did, number), VerificationKey.Of(keys.Writer(KeyName(tenant, number)).KeyPair.PublicKey), number < retired.Length ? After(retired[number]) : null, IsForAssertions: true))]);
     }
 
+    /// <summary>The key that signs the node's manifest. Other nodes know it by the did:key of this.</summary>
+    public static ISigner KeyOfNode(KeyStore keys) => new Ed25519Signer(keys.Writer("node-did").KeyPair);
+
     /// <summary>The document of the node itself; null where nobody else reaches it.</summary>
     public DidDocument? DocumentOfNode() => WebName() is { } did
-        ? new DidDocument(did, [new VerificationMethod(MethodId(did, 0), VerificationKey.Of(keys.Writer("node-did").KeyPair.PublicKey), null, IsForAssertions: true)])
+        ? new DidDocument(did, [new VerificationMethod(MethodId(did, 0), KeyOfNode(keys).Key, null, IsForAssertions: true)])
         : null;
 
     private string? WebName(params ReadOnlySpan<string> below) =>

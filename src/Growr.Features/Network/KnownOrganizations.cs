@@ -1,0 +1,54 @@
+using System.Linq.Expressions;
+using Growr.Actors.Marketplace;
+using Growr.Features.Core.Store;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Features.Network;
+
+/// <summary>The organizations of other nodes. One that was seen is not forgotten, nor is its conflict.</summary>
+internal sealed class KnownOrganizations(AccountsStore store, TimeProvider clock)
+{
+    /// <summary>An organization of a watched node.</summary>
+    public async Task<KnownOrganization?> FindAsync(string did) =>
+        await FindAnyAsync(did) is { Node.IsWatched: true } found ? found : null;
+
+    /// <summary>Also one of a node that is blocked or no longer watched.</summary>
+    public async Task<KnownOrganization?> FindAnyAsync(string did) =>
+        (await WhereAsync(row => row.Did == did, _ => true)).SingleOrDefault();
+
+    /// <summary>Those of one node, whether it is watched or not.</summary>
+    public Task<List<KnownOrganization>> OfNodeAsync(string nodeDid) =>
+        WhereAsync(row => row.NodeDid == nodeDid, _ => true);
+
+    /// <summary>Those of all watched nodes.</summary>
+    public Task<List<KnownOrganization>> AllAsync() => WhereAsync(_ => true, node => node.IsWatched);
+
+    public Task MarkConflictAsync(string did) => store.ChangeAsync(db => db.KnownOrganizations
+        .Where(row => row.Did == did).ExecuteUpdateAsync(set => set.SetProperty(row => row.IsInConflict, true)));
+
+    private async Task<List<KnownOrganization>> WhereAsync(
+        Expression<Func<KnownOrganizationRow, bool>> isWanted, Expression<Func<NodeRow, bool>> isOfNode)
+    {
+        var found = await store.DoAsync(db => db.KnownOrganizations.Where(isWanted)
+            .Join(db.Nodes.Where(isOfNode), row => row.NodeDid, node => node.Did, (row, node) => new { row, node })
+            .AsNoTracking().ToListAsync());
+        var now = clock.GetUtcNow();
+        return found.ConvertAll(one => new KnownOrganization(one.row, new KnownNode(one.node), now));
+    }
+}
+
+/// <summary>An organization of another node, as it was when it was read.</summary>
+internal sealed class KnownOrganization(KnownOrganizationRow row, KnownNode node, DateTimeOffset now)
+{
+    public string Did => row.Did;
+
+    public OrganizationManifest Manifest => field ??= OrganizationManifest.ReadStored(row.Manifest);
+
+    public KnownNode Node => node;
+
+    /// <summary>False once its node has left it out, or the node's manifest has expired.</summary>
+    public bool IsListed => row.IsListed && now < node.Row.ExpiresAt;
+
+    /// <summary>True for good once it has signed two histories of a book.</summary>
+    public bool IsInConflict => row.IsInConflict;
+}

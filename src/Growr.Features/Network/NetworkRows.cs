@@ -1,0 +1,122 @@
+using System.Security.Cryptography;
+using Growr.Actors.Marketplace;
+using Growr.Actors.Marketplace.Gossip;
+using Growr.Features.Core.Store;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Features.Network;
+
+/// <summary>
+/// The head of this node's directory; there is one row. Whoever numbers an entry changes it, so entries are committed
+/// in the order of their numbers, and no cursor passes over one.
+/// </summary>
+internal sealed class DirectoryRow
+{
+    public required string Network { get; init; }
+    public string Epoch { get; set; } = NewEpoch();
+    public long LastNumber { get; set; }
+
+    /// <summary>Our own manifest, and its number in the directory.</summary>
+    public string? Manifest { get; set; }
+    public long OwnNumber { get; set; }
+
+    public static string NewEpoch() => RandomNumberGenerator.GetHexString(8, lowercase: true);
+}
+
+/// <summary>Another node. One that is trusted, blocked or introduced has a row before we have its manifest.</summary>
+internal sealed class NodeRow
+{
+    public required string Did { get; init; }
+    public string? Manifest { get; set; }
+    public long? Seq { get; set; }
+    public DateTimeOffset StoredAt { get; set; }
+    public DateTimeOffset ExpiresAt { get; set; }
+    public string? Web { get; set; }
+    public bool IsUnlisted { get; set; }
+    public bool IsDialable { get; set; }
+    public int OrganizationCount { get; set; }
+
+    /// <summary>Its place in our directory.</summary>
+    public long Number { get; set; }
+
+    /// <summary>What the operator has set. <see cref="Trust"/> also follows options and introductions.</summary>
+    public NodeTrust Choice { get; set; }
+    public NodeTrust Trust { get; set; }
+    public bool HasOurMoney { get; set; }
+    public bool IsWatched { get; set; }
+
+    public string? Domain { get; set; }
+    public DateTimeOffset? DomainCheckedAt { get; set; }
+    public DateTimeOffset? DomainProvenAt { get; set; }
+
+    public DateTimeOffset? SeenAt { get; set; }
+    public DateTimeOffset? NeighbourSince { get; set; }
+
+    /// <summary>The address of <c>--join</c> at which it was found.</summary>
+    public string? JoinAddress { get; set; }
+
+    /// <summary>What it answered to our last greeting.</summary>
+    public bool? ListsUs { get; set; }
+
+    /// <summary>How far we have read its directory, and whether we have ever reached the end.</summary>
+    public string? Cursor { get; set; }
+    public bool IsRead { get; set; }
+
+    /// <summary>The digest of its organizations as we have stored them.</summary>
+    public string? OrganizationsDigest { get; set; }
+
+    public HeldNode Held(NetworkSettings settings) =>
+        new(Trust, Seq, StoredAt, HasOurMoney || settings.Witnesses.Contains(Did));
+
+    public void Store(NodeManifest manifest, DateTimeOffset now)
+    {
+        if (manifest.Web != Web) (Domain, DomainCheckedAt, DomainProvenAt) = (null, null, null);
+        (Manifest, Seq, StoredAt, ExpiresAt) = (manifest.Text, manifest.Seq, now, manifest.ExpiresAt);
+        (Web, IsUnlisted, OrganizationCount) = (manifest.Web, manifest.Unlisted, manifest.Organizations.Count);
+        IsDialable = manifest.Peers.Any(peer => peer.Tcp is not null || peer.Dht);
+    }
+}
+
+/// <summary>A trusted node has marked another as trusted, in one epoch of its directory.</summary>
+internal sealed class IntroductionRow
+{
+    public required string ByDid { get; init; }
+    public required string Did { get; init; }
+    public required string Epoch { get; set; }
+}
+
+/// <summary>An organization of a node that is or was watched.</summary>
+internal sealed class KnownOrganizationRow
+{
+    public required string Did { get; init; }
+    public required string NodeDid { get; set; }
+    public required string Manifest { get; set; }
+
+    /// <summary>False once its node has left it out of the digest.</summary>
+    public bool IsListed { get; set; }
+    public bool IsInConflict { get; set; }
+}
+
+/// <summary>An organization of ours that is listed. It has a manifest once the node's manifest counts it.</summary>
+internal sealed class ListingRow
+{
+    public required string TenantId { get; init; }
+    public required string Did { get; init; }
+    public string? Manifest { get; set; }
+}
+
+internal static class NetworkTables
+{
+    extension(AccountsDb db)
+    {
+        public DbSet<DirectoryRow> Directory => db.Set<DirectoryRow>();
+        public DbSet<NodeRow> Nodes => db.Set<NodeRow>();
+        public DbSet<IntroductionRow> Introductions => db.Set<IntroductionRow>();
+        public DbSet<KnownOrganizationRow> KnownOrganizations => db.Set<KnownOrganizationRow>();
+        public DbSet<ListingRow> Listings => db.Set<ListingRow>();
+
+        /// <summary>The row of a node, made if there is none.</summary>
+        public async Task<NodeRow> NodeAsync(string did) =>
+            await db.Nodes.FindAsync(did) ?? db.Nodes.Add(new NodeRow { Did = did }).Entity;
+    }
+}

@@ -1,0 +1,37 @@
+using Growr.Actors.Marketplace;
+using Growr.Actors.Tenancy;
+using Growr.Features.Core.Store;
+using Growr.Features.Network.Gossip;
+
+namespace Growr.Features.Network;
+
+/// <summary>
+/// Trusts or blocks another node, or takes that back. It does not make the node's organizations trusted issuers.
+/// </summary>
+/// <param name="Did">The node's DID, as `growr network id` prints it there.</param>
+/// <param name="Trust">TRUSTED, BLOCKED, or UNKNOWN to take either back.</param>
+[Needs(Act.ManageNode), Essential]
+internal sealed record SetNodeTrust(string Did, NodeTrust Trust) : Command<NetworkNode>
+{
+    protected override async Task<NetworkNode> RunAsync(Call call)
+    {
+        var (did, store, standings) = (Did.Trim(), call.Get<AccountsStore>(), call.Get<NodeStandings>());
+        Check(did, call.Get<OwnNetwork>());
+        await store.DoAsync(async db => (await db.NodeAsync(did)).Choice = Trust);
+        standings.Touch();
+        await standings.ReviewAsync();
+        return NetworkNode.Of(await store.DoAsync(db => db.NodeAsync(did)));
+    }
+
+    private void Check(string did, OwnNetwork network)
+    {
+        network.Require();
+        if (!SignedForm.IsDid(did))
+            throw RefusedError.Invalid("did", "This is not the DID of a node. It begins with did:key:z6Mk.");
+        if (did == network.Did) throw RefusedError.Invalid("did", "This is the DID of your own node.");
+        if (Trust == NodeTrust.Introduced)
+            throw RefusedError.Invalid("trust", "Only a trusted node can introduce another one.");
+        if (Trust == NodeTrust.Unknown && network.Settings.Trusted.Contains(did))
+            throw RefusedError.Invalid("trust", "The option --trust names this node. Remove it there first.");
+    }
+}
