@@ -89,6 +89,7 @@ public static class CommandLine
             DemoCommand.Build(output, errors),
             RunCommand.Build(output, errors),
             BookCommand.Build(output, errors),
+            NetworkCommand.Build(output, errors),
             DhtCommand.Build(output, errors),
             DocumentCommand.Build(output, errors),
             OperatorCommand.Build(output, errors),

@@ -1,6 +1,9 @@
 using System.CommandLine;
 using Growr.Actors.Feeds;
+using Growr.Actors.Marketplace;
 using Growr.Features.Accounts.Social;
+using Growr.Features.Core;
+using Growr.Features.Network;
 using Growr.Host.Cli;
 using Growr.Node.Clustering;
 using Growr.Node.Running;
@@ -58,11 +61,11 @@ public static class RunCommand
             Description = "Also offer the full books to peers, "
                 + "encrypted. growr book key prints what is needed to read one.",
         };
-        var (metrics, ussd) = (new MetricsOptions(), new UssdOptions());
+        var (metrics, ussd, network) = (new MetricsOptions(), new UssdOptions(), new NetworkOptions());
         var loopback = new Option<bool>("--ask-loopback")
         {
             Description = "For tests: wallets, issuers, verifiers "
-                + "and providers of mobile money may be on this machine, without TLS.",
+                + "and providers of mobile money, and other nodes, may be on this machine, without TLS.",
         };
         var json = new Option<bool>("--json")
         {
@@ -76,6 +79,7 @@ public static class RunCommand
         delivery.AddTo(command);
         ussd.AddTo(command);
         swarm.AddTo(command);
+        network.AddTo(command);
         cluster.AddTo(command);
         membersTls.AddTo(command);
         keysDatabase.AddTo(command);
@@ -86,7 +90,7 @@ public static class RunCommand
             var (at, offered) = http.Read(arguments);
             var member = cluster.Read(arguments, database.Read(arguments), at);
             return await RunAsync(
-                new NodeSettings
+                network.Apply(arguments, new NodeSettings
                 {
                     DataFolder = arguments.GetValue(data)!,
                     Listen = Arguments.Listen(arguments.GetValue(listen)!),
@@ -104,7 +108,7 @@ public static class RunCommand
                 .With(offered)
                 .With(new SocialSettings(arguments.GetValue(social) is { } file ? SocialProvider.Read(file) : []))
                 .With(delivery.Read(arguments) with { DialCode = ussd.DialCodeIn(arguments) })
-                .With(ussd.Read(arguments, at is not null)),
+                .With(ussd.Read(arguments, at is not null))),
                 metrics.Read(arguments),
                 print, stop);
         });
@@ -126,6 +130,10 @@ public static class RunCommand
         await using var node = await GrowrNode.StartAsync(settings, Composition.Features);
         await using var days = EndOfDayScheduler.Start(node, Console.Error, stop);
         await using var api = settings.Http is { } at ? await ApiServer.StartAsync(node, at, Console.Error, await MemberHttp.OfAsync(node)) : null;
+        // A mirror needs no HTTP, but it needs the services that visit and answer other nodes.
+        await using var services = api is null && settings.Find<NetworkSettings>() is not null
+            ? await LocalServices.StartAsync(node, Console.Error)
+            : null;
         if (api?.MemberAddress is { } door) node.Homes!.TakeRequestsAt(door);
         metrics?.Node.Watch(node, settings.Find<HttpSettings>()?.Tls);
         Introduce(node, api, metrics, print);
@@ -164,6 +172,7 @@ public static class RunCommand
                 keyHex = book.Key.ToHex(),
                 message = book.Message,
             })).ToList();
+        var network = new OwnNetwork(node);
         if (print.IsJson) print.Json(new
         {
             tcp = node.PeerAddress,
@@ -173,13 +182,14 @@ public static class RunCommand
             books,
             fullBooks = full.Count == 0 ? null : full,
             outOfService = outOfService.Count == 0 ? null : outOfService,
-            swarm = SwarmView.Of(node),
+            swarm = SwarmView.Of(node), nodeDid = network.IsOn ? network.Did : null,
         });
         foreach (var book in outOfService) print.Progress($"The {(book.@public ? "public" : "full")} book {book.name} of {book.organization} is out of service. {book.message}");
         if (node.IsRestored)
             print.Progress("This node was restored. For an hour nothing new is added to its public books, so that "
                 + "peers can show newer entries that the backup lacks.");
         print.Say($"Node {(node.PeerAddress is { } peers ? $"on {peers}" : "without peers")}, data in {node.Settings.DataFolder}, until Ctrl-C.");
+        if (network.IsOn) print.Say($"In the network {network.Settings.Name} as {network.Did}.");
         if (api is not null) print.Say($"API at {api.Endpoint}.{(api.SetupCode is { } code ? $" Setup code for the first operator: {code}" : "")}");
         if (api is not null)
             print.Say($"Open {api.Pages}{(api.SetupCode is null ? "" : "setup")} in a browser.");

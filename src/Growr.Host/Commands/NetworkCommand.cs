@@ -1,0 +1,45 @@
+using System.CommandLine;
+using Growr.Actors.Feeds;
+using Growr.Actors.Identity.Jose;
+using Growr.Host.Cli;
+using Growr.Host.Run;
+using Growr.Node.Running;
+
+namespace Growr.Host.Commands;
+
+/// <summary><c>growr network</c>.</summary>
+internal static class NetworkCommand
+{
+    public static Command Build(TextWriter output, TextWriter errors) =>
+        new("network", "Work with the network of nodes.") { Id(output, errors) };
+
+    private static Command Id(TextWriter output, TextWriter errors)
+    {
+        var data = new Option<string>("--data")
+        {
+            Description = "Folder with the node's journal, books and keys. A new folder gets its key now.",
+            HelpName = "DIR",
+            DefaultValueFactory = _ => "growr-data",
+        };
+        var json = new Option<bool>("--json") { Description = "Print one JSON object, for programs." };
+        var keyFile = new KeyFileOption();
+        var command = new Command("id", "Print the DID by which other nodes trust this one.") { data, json };
+        keyFile.AddTo(command);
+        command.SetAction(arguments =>
+        {
+            var print = new Output(output, errors, arguments.GetValue(json));
+            var did = DidOf(arguments.GetValue(data)!, keyFile.Read(arguments));
+            if (print.IsJson) print.Json(new { nodeDid = did });
+            print.Say(did);
+        });
+        return command;
+    }
+
+    /// <summary>A folder that has books never gets a new key, which could not write them.</summary>
+    public static string DidOf(string folder, string? keyFile = null)
+    {
+        var isNew = keyFile is null && !Directory.Exists(Path.Combine(folder, NodeFolder.CoresName));
+        using var keys = KeyStore.OpenFile(NodeFolder.KeyFileOf(Path.GetFullPath(folder), keyFile), mayCreate: isNew);
+        return IssuerIdentities.KeyOfNode(keys).Did();
+    }
+}
