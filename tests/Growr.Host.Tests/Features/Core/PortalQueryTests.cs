@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
 using Growr.Features.Accounts.Delivery;
@@ -91,10 +92,10 @@ public sealed class PortalQueryTests(LendingHouse house) : IClassFixture<Lending
     {
         var (good, hidden) = (Project(new(default, 30, 30, Of(900), Of(0), Of(900), null, 100, 0)),
             Project(new(default, 10, 9, Of(100), Of(0), null, null, 20, null)));
-        Assert.Equal(0, ImpactSums.Of([good]).LatePercent);
+        Assert.Equal(new(0, 0), ImpactSums.Of([good]).Late);
         Assert.True(ImpactSums.Of([good, hidden]) is
         {
-            LatePercent: null, IsWhole: false, RepaymentPercent: 80,
+            Late: null, Outstanding.IsWhole: false, Repayment: (80, 80),
             Borrowers: 39
         });
 
