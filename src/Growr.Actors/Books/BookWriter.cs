@@ -14,17 +14,19 @@ namespace Growr.Actors.Books;
 public sealed class BookWriter
 {
     internal const string OffsetName = "journal-offset";
+    private const string CoreNameName = "core-name";
 
     private readonly IBook _book;
     private readonly BeeWriter _bee;
     private readonly ICoreReader _core;
     private readonly BlockEncryption? _encryption;
+    private readonly string? _coreName;
     private long _committedOffset;
     private long _pendingOffset;
 
     public BookWriter(BookKind kind, ICoreReader core, BlockEncryption? encryption = null)
     {
-        (_book, _core, _encryption) = (kind.Open(), core, encryption);
+        (_book, _core, _encryption, _coreName) = (kind.Open(), core, encryption, kind.CoreName);
         Expected = core.Head;
         _bee = new BeeWriter(BookReader.Plain(core, encryption));
         _committedOffset = OffsetOf(core);
@@ -34,6 +36,10 @@ public sealed class BookWriter
 
     /// <summary>The journal's offset up to which a book was written; 0 before its first event.</summary>
     public static long OffsetOf(ICoreReader core) => core.TryGetUserData(OffsetName, out var stored) ? BinaryPrimitives.ReadInt64BigEndian(stored.Span) : 0;
+
+    /// <summary>The <see cref="BookKind.CoreName"/> that a core has stored; null if it has none.</summary>
+    public static string? CoreNameOf(ICoreReader core) =>
+        core.TryGetUserData(CoreNameName, out var stored) ? Encoding.UTF8.GetString(stored.Span) : null;
 
     /// <summary>The head the pending blocks were made for; the append must be refused by any other.</summary>
     public LogHead Expected { get; private set; }
@@ -54,7 +60,9 @@ public sealed class BookWriter
         {
             var offset = new byte[sizeof(long)];
             BinaryPrimitives.WriteInt64BigEndian(offset, _pendingOffset);
-            return new Dictionary<string, ReadOnlyMemory<byte>> { [OffsetName] = offset };
+            var data = new Dictionary<string, ReadOnlyMemory<byte>> { [OffsetName] = offset };
+            if (_coreName is not null) data[CoreNameName] = Encoding.UTF8.GetBytes(_coreName);
+            return data;
         }
     }
 

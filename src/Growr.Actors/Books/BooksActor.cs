@@ -22,7 +22,8 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     private const int EventsPerReadMax = 500;
 
     private readonly TenantId _tenant;
-    private readonly IReadOnlyList<BookHandle> _handles;
+    private readonly List<BookHandle> _handles;
+    private readonly List<BookHandle> _added = [];
     private readonly Func<JournalFold> _newFold;
     private readonly JournalReader _journal;
     private readonly IActorRef _feeds;
@@ -48,7 +49,7 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         TenantId tenant, IReadOnlyList<BookHandle> books, Func<JournalFold> fold, IActorRef feeds,
         JournalReader journal, PublicationPause? pause)
     {
-        (_tenant, _handles, _newFold, _feeds, _journal, _pause) = (tenant, books, fold, feeds, journal, pause);
+        (_tenant, _handles, _newFold, _feeds, _journal, _pause) = (tenant, [.. books], fold, feeds, journal, pause);
 
         Receive<JournalWatch.Grew>(_ =>
         {
@@ -79,6 +80,11 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         });
         Receive<BooksQueries.AwaitEarlier>(_ =>
             Await(new Waiting(Sender, [.. _promised], new BooksReplies.Kept()) { NeedsEarlier = true }));
+        Receive<BooksCommands.WriteAlso>(also =>
+        {
+            _added.AddRange([.. also.Books.ExceptBy(_handles.Concat(_added).Select(one => one.Key), one => one.Key)]);
+            Await(new Waiting(Sender, [.. _promised], new BooksReplies.Kept()) { NeedsEarlier = true });
+        });
     }
 
     public ITimerScheduler Timers { get; set; } = null!;
@@ -116,6 +122,15 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         _books.Clear();
     }
 
+    /// <summary>A book must see every event, so all begin again.</summary>
+    private void TakeAdded()
+    {
+        _handles.AddRange(_added);
+        _added.Clear();
+        _hasReadAll = false;
+        Close();
+    }
+
     /// <summary>An idle tenant takes no memory. The longer its journal takes to read, the longer it is kept.</summary>
     private void RestLater()
     {
@@ -144,6 +159,7 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     {
         _isWoken = true;
         if (_isDraining) return;
+        if (_added.Count > 0) TakeAdded();
         if (_fold is null) Open();
         // What was read ahead may lack the event that woke it.
         (_isDraining, _isWoken) = (true, _ahead is not null);
@@ -266,7 +282,8 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
 
     private bool IsFailing => _failedTries > 0;
 
-    private bool IsReached(Waiting waiting) => (_hasReadAll || !waiting.NeedsEarlier) && waiting.Entries.All(IsReached);
+    private bool IsReached(Waiting waiting) =>
+        ((_hasReadAll && _added.Count == 0) || !waiting.NeedsEarlier) && waiting.Entries.All(IsReached);
 
     private bool IsReached(KeyValuePair<EntityId, long> entry) => (_fold?.SeqOf(entry.Key) ?? 0) >= entry.Value;
 

@@ -11,6 +11,12 @@ public static class BooksCommands
     /// Somebody was answered that an entity has this version: lists read from now on show it. No answer.
     /// </summary>
     public sealed record Promise(EntityId EntityId, long Version);
+
+    /// <summary>
+    /// These books are written too, until the writer ends. For one that is new to it, the journal is read from its
+    /// start. Answers <see cref="BooksReplies.Kept"/> once they have caught up.
+    /// </summary>
+    public sealed record WriteAlso(IReadOnlyList<BookHandle> Books);
 }
 
 /// <summary>What a tenant's books are asked.</summary>

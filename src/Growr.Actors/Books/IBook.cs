@@ -17,11 +17,15 @@ public interface IBook
     void Replay(JournalEntry entry) => _ = Project(entry).ToList();
 }
 
-/// <summary>One of the books every tenant has.</summary>
+/// <summary>One of the books of a tenant.</summary>
 /// <param name="Name">The domain: projects, loans, funding or payments.</param>
 /// <param name="IsPublic">Whether strangers may replicate it. A public book is built from allow-lists only.</param>
 /// <param name="Open">Makes the book that has seen nothing yet.</param>
-public sealed record BookKind(string Name, bool IsPublic, Func<IBook> Open);
+public sealed record BookKind(string Name, bool IsPublic, Func<IBook> Open)
+{
+    /// <summary>The name of its core, where that does not follow from the organization. The core stores it.</summary>
+    public string? CoreName { get; init; }
+}
 
 /// <summary>One event of a tenant's journal with the state it led to.</summary>
 /// <param name="EntityId">Whose event.</param>

@@ -22,7 +22,8 @@ public sealed class PublicProjectBook : IBook
         else if (wasShown) yield return new BookRow(BookKeys.Project(key), new JsonObject { ["key"] = key.Value, ["status"] = "WITHDRAWN", ["v"] = 1 });
     }
 
-    private static JsonObject Sanitized(JsonObject record)
+    /// <summary>The public form of a row of the full book.</summary>
+    public static JsonObject Sanitized(JsonObject record)
     {
         var shown = record.Only(
             "key", "status", "profileUrl", "bannerUrl", "startDate", "endDate", "amount", "currency", "loanType", "repaymentModel",

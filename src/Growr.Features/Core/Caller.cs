@@ -33,7 +33,13 @@ internal sealed record Caller(Role Role, ActorId User, TenantId Tenant, string? 
     /// <summary>In which the caller reads.</summary>
     public Translation Language { get; init; } = Translation.English;
 
-    public bool IsSignedIn => Session is not null || Key is not null;
+    /// <summary>True for an investor on another node, whose signed call stands for a session.</summary>
+    public bool IsGuest { get; init; }
+
+    public bool IsSignedIn => Session is not null || Key is not null || IsGuest;
+
+    /// <summary>An investor of this node deals with all its organizations, and a guest with one.</summary>
+    public bool DealsWith(TenantId lender) => !IsGuest || lender == Tenant;
 
     /// <summary>Whom the audit log names.</summary>
     public ActorId Actor => Key?.Id ?? User;

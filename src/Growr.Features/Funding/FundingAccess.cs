@@ -29,7 +29,8 @@ internal static class FundingAccess
     {
         call.Needs(Scope.ReadOwn);
         foreach (var organization in call.Node.Organizations.Where(one => call.Node.Has(one.Id)))
-            if (await call.Node.Funding.Find(organization.Id, project) is { } account)
+            if (call.Caller.DealsWith(organization.Id)
+                && await call.Node.Funding.Find(organization.Id, project) is { } account)
                 return (organization.Id, account);
         return null;
     }

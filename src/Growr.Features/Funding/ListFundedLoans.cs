@@ -1,22 +1,47 @@
 using Growr.Actors.Books;
+using Growr.Actors.Funding;
+using Growr.Actors.Investing;
 using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Funding;
 
-/// <summary>The loans of a project that you have invested in, without their borrowers.</summary>
+/// <summary>The loans of a project without their borrowers, for as long as your capital is in it.</summary>
 [Named("fundedLoans"), Needs(Act.ReadLoans), Costly]
 internal sealed record ListFundedLoans(ProjectKey ProjectKey) : ListQuery<Page<FundedLoan>>
 {
-    protected override async Task<Page<FundedLoan>> RunAsync(Call call)
+    protected override async Task<Page<FundedLoan>> RunAsync(Call call) =>
+        this.PageOf(await AllAsync(call), "ref/", loan => loan.LoanRef);
+
+    /// <summary>The loans of all pages.</summary>
+    internal async Task<List<FundedLoan>> AllAsync(Call call)
     {
         call.Needs(Scope.FundedPseudonymously);
         // Of a project that one has not funded there are none, whether it exists or not.
         if (Positions.Of(call)
-            .FirstOrDefault(one => one.ProjectKey == ProjectKey && one.PaidIn.IsPositive) is not { } own)
-            return this.EmptyPage<FundedLoan>();
+            .FirstOrDefault(one => one.ProjectKey == ProjectKey && one.PaidIn.IsPositive) is not { } own
+            || !await HasMoneyInAsync(call, own.OrganizationId))
+            return [];
         var books = call.Node.BooksOf(own.OrganizationId);
         await books.CaughtUpIfHereAsync();
-        var rows = books.Read("loans").Rows(BookKeys.Loan(ProjectKey, "")).Select(row => row.Value);
-        return this.PageOf(rows, "ref/", row => FundedLoan.Text(row, "loanRef"), FundedLoan.Of);
+        return [.. books.Read("loans").Rows(BookKeys.Loan(ProjectKey, "")).Select(row => FundedLoan.Of(row.Value))];
+    }
+
+    /// <summary>Money of an intent counts while that is FUNDED; other capital, until nothing is owed for it.</summary>
+    private async Task<bool> HasMoneyInAsync(Call call, TenantId lender)
+    {
+        var account = (await call.Node.Funding.Find(lender, ProjectKey))!;
+        var paid = account.Rows.Where(one => one.Status == FundingRowStatus.Confirmed).Select(one => one.Row)
+            .Where(row => row is { PaymentType: FundingDirection.Incoming, Reverts: null }
+                && row.InvestorRef == call.User.Value);
+        foreach (var row in paid)
+            if (Ids.IsValid(row.IntentId) && await call.Node.Intents.Find(lender, new(row.IntentId!)) is { } intent
+                ? intent.Status == IntentStatus.Funded
+                : row.Kind == FundingKind.Donation || await IsOwedAsync(row))
+                return true;
+        return false;
+
+        async Task<bool> IsOwedAsync(FundingRow row) => (await call.Get<FundedLoans>().PlanAsync(lender, account)).Lines
+            .Any(line => line.SourceId == row.FundingId && line.IntentId == row.IntentId
+                && (line.Principal + line.Yield).IsPositive);
     }
 }

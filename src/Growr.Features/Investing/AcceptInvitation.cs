@@ -39,14 +39,21 @@ internal sealed record AcceptInvitation(IntentId IntentId, CommitmentForm Commit
         var commitment = new Commitment(
             form.Amount, source.Id, did, desk.Sealed(id, form.InvestorAddress.Trim(), "address"),
             form.TaxData is { } tax ? desk.Sealed(id, tax, "tax") : null, contract.Hash);
-        await desk.DoAsync(call, new IntentCommands.AcceptInvitation(
-            id, call.Command, call.User, IntentId, commitment with { TextVersion = text }, source));
-        // If this is cut short, the same command on the same day keeps the document.
+        var accept = new IntentCommands.AcceptInvitation(
+            id, call.Command, call.User, IntentId, commitment with { TextVersion = text }, source);
+        // The document names today, so a repeat on a later day could not write it again.
+        if (!isRepeat && IsPossible(accept, intent, call.Now))
+            node.Documents.Keep(id.Tenant, contract, () => []);
+        await desk.DoAsync(call, accept);
         var counts = (await node.Intents.Find(id.Tenant, IntentId))!.Contract!;
         if (counts.Commitment.Hash == contract.Hash)
             node.Documents.Keep(id.Tenant, contract, () => []);
         return call.Shown(id.Tenant, counts);
     }
+
+    private static bool IsPossible(IntentCommands.AcceptInvitation accept, Intent intent, DateTimeOffset now) =>
+        new ProjectInvestor(accept.EntityId, [intent], 0).Decide(accept, EventMeta.OfStep(accept.EntityId, 0, now))
+            is Decision<IIntentEvent>.Accepted;
 
     private void Check(FundingSource source)
     {

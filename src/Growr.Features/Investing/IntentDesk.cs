@@ -8,7 +8,8 @@ using Growr.Features.Funding;
 namespace Growr.Features.Investing;
 
 /// <summary>What every field about investment intents needs: which of them the caller reaches, and what people wrote, sealed and opened.</summary>
-internal sealed class IntentDesk(GrowrNode node, AccountKeys keys, UserAccounts users, FundedLoans funded)
+internal sealed class IntentDesk(
+    GrowrNode node, AccountKeys keys, UserAccounts users, GuestAccounts guests, FundedLoans funded)
 {
     private const string Said = "message";
 
@@ -22,6 +23,8 @@ internal sealed class IntentDesk(GrowrNode node, AccountKeys keys, UserAccounts 
     public async Task<(EntityId Id, Intent Intent)> IntentAsync(Call call, IntentId wanted)
     {
         var tenant = call.Scope == Scope.OwnProjects && Node.Has(call.Caller.Tenant) ? call.Caller.Tenant
+            : call.Caller.IsGuest
+                ? OwnIn(call.Tenant, call.User).Any(own => own.Id == wanted) ? call.Tenant : (TenantId?)null
             // What is in no sound book may be in one out of service, which then says so.
             : call.Scope == Scope.Own ? LenderWhere(one => SoundIn(one, call.Caller.User).Any(own => own.Id == wanted)) ?? LenderWhere(one => OwnIn(one, call.Caller.User).Any(own => own.Id == wanted))
             : null;
@@ -82,11 +85,16 @@ internal sealed class IntentDesk(GrowrNode node, AccountKeys keys, UserAccounts 
         var source = intent.Status is IntentStatus.Signed or IntentStatus.Funded
             ? (await Node.Projects.Find(tenant, intent.ProjectKey))?.Funding.FirstOrDefault(one => one.Source.Id == terms!.SourceId)?.Source
             : null;
+        var guest = await guests.FindAsync(intent.Investor);
+        var name = guest?.Name ?? (isKnown ? guest?.Did ?? (await users.FindAsync(intent.Investor))?.Name : null);
         return new IntentView(intent.Id, tenant, Node.Organizations.First(one => one.Id == tenant).Name, intent.ProjectKey, intent.Investor,
-            isKnown ? (await users.FindAsync(intent.Investor))?.Name : null, intent.Status, intent.AmountHint, terms?.Amount, terms?.SourceId,
+            name, intent.Status, intent.AmountHint, terms?.Amount, terms?.SourceId,
             Opened("address", terms?.Address), Opened("tax", terms?.TaxData), source is null ? null : CapitalDestination.Of(source),
             intent.Capital?.Funded, intent.Capital?.RepaidPrincipal, intent.Capital?.RepaidYield, [.. intent.Contracts.Select(ContractVersion.Of)],
-            [.. intent.Messages.Select(message => message with { Text = Opened(Said, message.Text)! })], intent.History, Node.IsSandbox(tenant));
+            [.. intent.Messages.Select(message => message with { Text = Opened(Said, message.Text)! })], intent.History, Node.IsSandbox(tenant))
+        {
+            Guest = guest,
+        };
 
         string? Opened(string field, string? box) => box is null ? null : keys.OpenAlike(place, field, box);
     }

@@ -55,7 +55,11 @@ internal sealed record CommitmentForm
 /// <param name="IsSandbox">Whether the organization is a sandbox, which moves no real money.</param>
 public sealed record IntentView(IntentId Id, TenantId OrganizationId, string Organization, ProjectKey ProjectKey, ActorId InvestorId, string? Investor, IntentStatus Status, Money? AmountHint, Money? Amount,
     string? SourceId, string? InvestorAddress, string? TaxData, CapitalDestination? PayTo, Money? Funded, Money? RepaidPrincipal, Money? RepaidYield, ImmutableArray<ContractVersion> Contracts,
-    ImmutableArray<IntentMessage> Messages, ImmutableArray<IntentStep> History, bool IsSandbox);
+    ImmutableArray<IntentMessage> Messages, ImmutableArray<IntentStep> History, bool IsSandbox)
+{
+    /// <summary>What is known of an investor on another node; null for one with an account here.</summary>
+    public Guest? Guest { get; init; }
+}
 
 /// <summary>Where to send capital: a bank account, or an address on a network.</summary>
 /// <param name="NetworkName">The network.</param>

@@ -1,3 +1,4 @@
+using Growr.Features.Core.Store;
 using Growr.Node.Hosting;
 
 namespace Growr.Features.Investing;
@@ -5,5 +6,7 @@ namespace Growr.Features.Investing;
 /// <summary>Investors, from their request to the signed contract.</summary>
 internal sealed class InvestingFeature : IFeature
 {
-    public void AddTo(NodeBuilder node) => node.Service<IntentDesk>().Exported<IntentsFile>();
+    public void AddTo(NodeBuilder node) => node
+        .Service<IntentDesk>().Service<GuestAccounts>().Exported<IntentsFile>()
+        .Table<GuestRow>("guests", TableOwner.Organization, table => table.HasKey(row => row.Id));
 }

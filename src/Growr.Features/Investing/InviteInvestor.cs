@@ -1,4 +1,5 @@
 using Growr.Actors.Investing;
+using Growr.Actors.Marketplace;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
@@ -9,24 +10,27 @@ namespace Growr.Features.Investing;
 
 /// <summary>
 /// Invites an investor to a project, also without a request: by ID, or by e-mail address, which creates an account if
-/// there is none.
+/// there is none. An investor on another node is invited by DID.
 /// </summary>
 /// <param name="ProjectKey">Key of the project.</param>
 /// <param name="InvestorId">ID of the investor's account.</param>
 /// <param name="Email">An e-mail address.</param>
 /// <param name="Name">Name of an investor who has no account yet.</param>
 /// <param name="Note">Note for the investor, up to 500 characters.</param>
+/// <param name="InvestorDid">The DID that an investor on another node got from `meetLender`.</param>
 [Needs(Act.HandleIntents)]
 internal sealed record InviteInvestor(
-    ProjectKey ProjectKey, ActorId? InvestorId = null, string? Email = null, string? Name = null, string? Note = null)
-    : Command<InvitedInvestor>
+    ProjectKey ProjectKey, ActorId? InvestorId = null, string? Email = null, string? Name = null, string? Note = null,
+    string? InvestorDid = null) : Command<InvitedInvestor>
 {
     protected override async Task<InvitedInvestor> RunAsync(Call call)
     {
         call.Needs(Scope.OwnProjects);
         if ((await call.ProjectAsync(ProjectKey)).Status == ProjectStatus.Closed)
             throw new RefusedError(Codes.IllegalState, "This project is closed.");
-        if (InvestorId is null == Email is null)
+        if (InvestorDid is not null)
+            Input.Either(InvestorDid, InvestorId?.Value ?? Email, otherName: Email is null ? "investorId" : "email");
+        else if (InvestorId is null == Email is null)
             throw RefusedError.Invalid("email", "Give either `investorId` or `email`.");
         var (desk, (investor, invited)) = (call.Get<IntentDesk>(), await InvestorAsync(call));
         var id = desk.Between(investor, call.Tenant, ProjectKey);
@@ -39,6 +43,11 @@ internal sealed record InviteInvestor(
 
     private async Task<(ActorId Id, Invited? Invited)> InvestorAsync(Call call)
     {
+        if (InvestorDid is { } did)
+            return (await GuestAsync(call, did.Trim()), null);
+        if (InvestorId is { } other && await call.Get<GuestAccounts>().FindAsync(other) is { } guest
+            && call.Get<GuestAccounts>().IdOf(call.Tenant, guest.Did) == other)
+            return (other, null);
         if (InvestorId is { } id)
             return await call.Get<UserAccounts>().FindAsync(id)
                 is { Type: UserType.Investor, Status: UserStatus.Invited or UserStatus.Active } known
@@ -53,6 +62,18 @@ internal sealed record InviteInvestor(
             return (await RenewedAsync(call, there), null);
         var invited = made.OrThrow();
         return (invited.User.Id, invited);
+    }
+
+    private Task<ActorId> GuestAsync(Call call, string did)
+    {
+        if (call.Node.Settings.Find<NetworkSettings>() is null || call.Organization.IsSandbox)
+            throw new RefusedError(Codes.IllegalState,
+                "Investors on other nodes cannot reach this organization. Invite them by e-mail.", "investorDid");
+        if (!SignedForm.IsDid(did))
+            throw RefusedError.Invalid(
+                "investorDid", "This is not an investor's DID. Copy it whole; it begins with did:key:z6Mk.");
+        var name = Name is null ? null : NewMember.Checked(Name);
+        return call.Get<GuestAccounts>().KeepAsync(call.Tenant, new Guest(did, name));
     }
 
     /// <summary>

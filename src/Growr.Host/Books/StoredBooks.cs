@@ -92,7 +92,19 @@ internal sealed class StoredBooks : IDisposable
         // Books that were given up stay on the disk, and are nobody's concern any more.
         left.ExceptWith(organizations.SelectMany(one => BookCores.NamesOf(one.Id, one.BookEditions ?? []))
             .Select(name => _keys.Writer(name).CoreKey));
-        foreach (var key in left.OrderBy(key => key.ToId(), StringComparer.Ordinal)) yield return new StoredBook(key, null, null, null);
+        foreach (var key in left.OrderBy(key => key.ToId(), StringComparer.Ordinal)) yield return OfInvestors(key, organizations) ?? new StoredBook(key, null, null, null);
+    }
+
+    /// <summary>An investors' book is known by the name that its core stores.</summary>
+    private StoredBook? OfInvestors(CoreKey key, IReadOnlyList<Organization> organizations)
+    {
+        string? name;
+        try { name = BookWriter.CoreNameOf(Cores.Open(key)); }
+        catch (CoreDamagedException) { return null; }       // the audit reports it under its key
+        return name is not null && _keys.Writer(name).CoreKey == key
+            && organizations.FirstOrDefault(one => one.Id == BookCores.TenantOf(name)) is { } owner
+            ? new StoredBook(key, owner.Label, InvestorsBook.KindOf(name), null) { Tenant = owner.Id }
+            : null;
     }
 }
 
@@ -105,5 +117,7 @@ internal sealed record StoredBook(CoreKey Key, string? Organization, BookKind? K
     public TenantId? Tenant { get; init; }
 
     /// <summary>Such as <c>loans, public</c>; the key for a core without a name.</summary>
-    public string Title => Kind is null ? Key.ToId() : $"{Kind.Name}, {(Kind.IsPublic ? "public" : "full")}";
+    public string Title => Kind is null ? Key.ToId()
+        : Kind.CoreName is not null ? Kind.Name
+        : $"{Kind.Name}, {(Kind.IsPublic ? "public" : "full")}";
 }

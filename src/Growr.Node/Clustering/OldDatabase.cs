@@ -23,7 +23,8 @@ internal static class OldDatabase
             return losses;
         // Those of organizations that were deleted while this member was away, and those that were given up.
         var known = node.Tenancy.Deletions.All.SelectMany(node.Tenancy.Deletions.BooksOf)
-            .Concat(node.Organizations.SelectMany(one => BookCores.NamesOf(one.Id, one.BookEditions ?? [])));
+            .Concat(node.Organizations.SelectMany(one => BookCores.NamesOf(one.Id, one.BookEditions ?? [])))
+            .Concat(cores.Forgotten().Select(BookWriter.CoreNameOf).OfType<string>());
         foreach (var name in known)
             node.Keys.Writer(name);
         if (cores.Forgotten() is { Count: > 0 } books)

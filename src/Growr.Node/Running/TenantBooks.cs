@@ -106,6 +106,10 @@ public sealed class TenantBooks
     /// <inheritdoc cref="CaughtUpAsync"/>
     internal Task WholeAsync() => AwaitAsync(new BooksQueries.AwaitEarlier());
 
+    /// <summary>Has further books written by the present writer, and waits until they have caught up.</summary>
+    /// <inheritdoc cref="CaughtUpAsync"/>
+    internal Task WriteAlsoAsync(IReadOnlyList<BookHandle> books) => AwaitAsync(new BooksCommands.WriteAlso(books));
+
     /// <summary>The states of the organization's entities, with everything that was stored before.</summary>
     /// <param name="waitsForBacklog">False to get null at once while a long journal is read from its start.</param>
     /// <returns>Null also while the books fail, or are written elsewhere.</returns>

@@ -21,12 +21,13 @@ internal sealed class Deletions
     private readonly TextWriter _log;
     private readonly DeletionRows _rows;
     private readonly TenantPurge _purge;
+    private readonly SqlDatabase _accounts;
     private readonly ConcurrentDictionary<TenantId, bool> _deleted = [];
     private readonly Channel<TenantId> _due = Channel.CreateUnbounded<TenantId>();
 
     public Deletions(GrowrNode node, NodeFolder folder, TenantTables tables, JournalReader journal, TextWriter log)
     {
-        (_node, _folder, _journal, _log) = (node, folder, journal, log);
+        (_node, _folder, _journal, _log, _accounts) = (node, folder, journal, log, tables.Accounts);
         (_rows, _purge) = (new DeletionRows(tables.Events), new TenantPurge(node, folder, tables));
         folder.Organizations.WasDeleted = tenant => RowOf(tenant) is not null;
         folder.Organizations.Removed = Note;
@@ -42,7 +43,12 @@ internal sealed class Deletions
     public IEnumerable<TenantId> All => _deleted.Keys;
 
     /// <summary>The names of all books that a deleted organization has had.</summary>
-    public IEnumerable<string> BooksOf(TenantId tenant) => BookCores.NamesOf(tenant, _rows.EditionsOf(tenant));
+    public IEnumerable<string> BooksOf(TenantId tenant)
+    {
+        // An investors' book is noted among the editions, by its whole name.
+        var noted = _rows.EditionsOf(tenant).ToLookup(name => InvestorsBook.KindOf(name) is null);
+        return BookCores.NamesOf(tenant, noted[true]).Concat(noted[false]);
+    }
 
     /// <summary>Whether this process has done its part of a deletion.</summary>
     public bool IsPurgedHere(TenantId tenant) => _deleted.GetValueOrDefault(tenant);
@@ -101,8 +107,13 @@ internal sealed class Deletions
     {
         // The first release would neither finish a deletion nor keep the ID from being used again.
         _folder.Release.Require(Releases.Second);
-        _rows.Begin(tenant, _folder.Organizations.Find(tenant)?.BookEditions ?? [], Now);
+        var editions = _folder.Organizations.Find(tenant)?.BookEditions ?? [];
+        _rows.Begin(tenant, [.. editions, .. InvestorsBooksOf(tenant)], Now);
     }
+
+    private List<string> InvestorsBooksOf(TenantId tenant) => !_accounts.Has("investors_books") ? []
+        : _accounts.Use(connection => connection.Rows(
+            """SELECT "Name" FROM investors_books WHERE "TenantId" = @p1""", row => row.GetString(0), tenant.Value));
 
     private Refusal? RefusalOf(Organization organization, string name, OpenBusiness business)
     {

@@ -1,0 +1,73 @@
+using System.Text.Json.Nodes;
+using Growr.Actors.Common;
+using Growr.Actors.Investing;
+using Growr.Actors.Lending;
+
+namespace Growr.Actors.Books;
+
+/// <summary>
+/// The loans of one project for its investors on other nodes, without persons and days. It begins when the first of
+/// them has paid, with every loan as it stands then, and has each later change.
+/// </summary>
+public sealed class InvestorsBook(ProjectKey project) : IBook
+{
+    // In the order of their random references, which does not show who borrowed first.
+    private readonly SortedDictionary<string, LoanRow> _loans = new(StringComparer.Ordinal);
+    private bool _hasBegun;
+
+    /// <summary>What its first row calls it.</summary>
+    public static string NameOf(ProjectKey project) => $"investors/{project}";
+
+    /// <param name="tenant">Whose project it is.</param>
+    /// <param name="project">The project.</param>
+    /// <param name="edition">Another one is needed whenever the journal may have lost events.</param>
+    public static string CoreNameOf(TenantId tenant, ProjectKey project, string edition) =>
+        $"books/{tenant}/{CorePrefix}{project}/{edition}";
+
+    /// <summary>The investors' book in the core of a name; null for any other name.</summary>
+    public static BookKind? KindOf(string coreName)
+    {
+        if (coreName.Split('/') is not ["books", _, var book, _]
+            || !book.StartsWith(CorePrefix, StringComparison.Ordinal))
+            return null;
+        var project = new ProjectKey(book[CorePrefix.Length..]);
+        return new BookKind(NameOf(project), IsPublic: false, () => new InvestorsBook(project)) { CoreName = coreName };
+    }
+
+    public IEnumerable<BookRow> Project(JournalEntry entry) =>
+        Learn(entry).Select(loan => new BookRow(BookKeys.AllLoans + loan.LoanRef, Rows.Of(loan)
+            .With(new JsonObject { ["currency"] = loan.ContractAmount.Currency.Code, ["v"] = 1 })));
+
+    public void Replay(JournalEntry entry) => Learn(entry);
+
+    /// <returns>The loans that are to be written.</returns>
+    private LoanRow[] Learn(JournalEntry entry)
+    {
+        if (!_hasBegun && entry.State is ProjectInvestor investor && investor.Intents.Any(IsFundedByGuest))
+        {
+            _hasBegun = true;
+            return [.. _loans.Values];
+        }
+        if (entry.Event is not ILoanEvent @event || !LoanBook.ChangesRecord(@event)
+            || LoanBook.View(entry) is not { } loan || loan.ProjectKey != project)
+            return [];
+        var row = new LoanRow(
+            loan.LoanRef, loan.Status, loan.ContractAmount, loan.Duration,
+            loan.StartDate is { } start ? Coarse.Month(start) : null, loan.RepaidAmount, loan.OutstandingPrincipal,
+            loan.Bucket);
+        // A row that says nothing new would still say that something happened.
+        var isNews = _hasBegun && _loans.GetValueOrDefault(row.LoanRef) != row;
+        _loans[row.LoanRef] = row;
+        return isNews ? [row] : [];
+    }
+
+    private bool IsFundedByGuest(Intent intent) =>
+        intent.Status == IntentStatus.Funded && intent.ProjectKey == project && GuestId.IsOne(intent.Investor);
+
+    /// <summary>The allow-list. Other fields would fork every book that is written again.</summary>
+    private sealed record LoanRow(
+        string LoanRef, LoanStatus Status, Money ContractAmount, int Duration, string? PaidOutIn, Money Repaid,
+        Money OutstandingPrincipal, ArrearsBucket Bucket);
+
+    private const string CorePrefix = "investors.";
+}

@@ -1,0 +1,75 @@
+using Growr.Actors.Investing;
+using Growr.Features.Core.Store;
+
+namespace Growr.Features.Investing;
+
+/// <summary>
+/// The accounts of investors on other nodes. They are kept apart from those of people, so nothing that signs in,
+/// invites, resets or sends mail can find one.
+/// </summary>
+internal sealed class GuestAccounts(GrowrNode node, AccountsStore store, AccountKeys keys)
+{
+    public ActorId IdOf(TenantId tenant, string did) =>
+        GuestId.Of(keys.Lookup("guest", $"{tenant}/{did}")[..KeyChars]);
+
+    /// <returns>Null for an investor of this node.</returns>
+    public async Task<Guest?> FindAsync(ActorId id)
+    {
+        if (!GuestId.IsOne(id)
+            || await store.DoAsync(db => db.Set<GuestRow>().FindAsync(id.Value).AsTask()) is not { } row)
+            return null;
+        return new Guest(row.Did, Opened("name", row.Name), Opened("contact", row.Contact), row.NodeDid);
+
+        string? Opened(string field, string? box) => box is null ? null : keys.OpenAlike(row.Id, field, box);
+    }
+
+    /// <summary>
+    /// Makes an account, or adds what it lacks. A name stays, so that nobody is approved under one and signs under
+    /// another.
+    /// </summary>
+    public async Task<ActorId> KeepAsync(TenantId tenant, Guest guest)
+    {
+        // Earlier releases would not delete guests with their organization.
+        node.Release.Require(Releases.Third);
+        var id = IdOf(tenant, guest.Did);
+        return await store.DoAsync(async db =>
+        {
+            var row = await db.Set<GuestRow>().FindAsync(id.Value)
+                ?? db.Add(new GuestRow { Id = id.Value, TenantId = tenant.Value, Did = guest.Did }).Entity;
+            row.Name ??= Sealed("name", guest.Name);
+            row.Contact ??= Sealed("contact", guest.Contact);
+            row.NodeDid ??= guest.NodeDid;
+            return id;
+        });
+
+        string? Sealed(string field, string? text) => text is null ? null : keys.SealAlike(id.Value, field, text);
+    }
+
+    private const int KeyChars = 32;
+}
+
+/// <summary>An investor on another node. Only the key is proven: nobody has checked the name or the contact.</summary>
+/// <param name="Did">The DID with which the investor signs for this organization.</param>
+/// <param name="Name">The name that was given first; null if none was.</param>
+/// <param name="Contact">How to reach the investor, in their own words. The node sends nothing there.</param>
+/// <param name="NodeDid">The DID of the investor's node; null if it has not named itself.</param>
+public sealed record Guest(string Did, string? Name = null, string? Contact = null, string? NodeDid = null)
+{
+    public override string ToString() => "investor on another node";
+}
+
+/// <summary>Name and contact are encrypted.</summary>
+internal sealed class GuestRow
+{
+    public required string Id { get; init; }
+
+    public required string TenantId { get; init; }
+
+    public required string Did { get; init; }
+
+    public string? Name { get; set; }
+
+    public string? Contact { get; set; }
+
+    public string? NodeDid { get; set; }
+}

@@ -1,0 +1,98 @@
+using System.Text.Json;
+using Growr.Actors.Books;
+using Growr.Actors.Funding;
+using Growr.Actors.Identity.Jose;
+using Growr.Actors.Marketplace.Investing;
+using Growr.Features.Funding;
+using Growr.Features.Investing;
+
+namespace Growr.Features.Network.Guests;
+
+/// <summary>States what an investor of this node would read in intents, funding entries and returns.</summary>
+internal sealed class GuestStatements(GrowrNode node, IntentDesk desk)
+{
+    /// <summary>One statement for each project in which the guest has an intent.</summary>
+    public async Task<List<string>> SignAsync(Call call, string investorDid)
+    {
+        var (signer, signed) = (node.Verifiers.SignerOf(call.Tenant), new List<string>());
+        var projects = desk.OwnIn(call.Tenant, call.User).Select(one => one.Project).Distinct().ToList();
+        Dictionary<ProjectKey, StatedReturns>? returns = null;
+        foreach (var project in projects)
+        {
+            // An intent hears of money after the account, so in this order the entries cover what it counts.
+            var view = (await node.Intents.Find(desk.Between(call.User, call.Tenant, project)))!;
+            var entries = await node.Funding.Find(call.Tenant, project) is { } account
+                ? EntriesOf(account, call.User)
+                : [];
+            if (entries.Count > 0) returns ??= await ReturnsAsync(call);
+            var shown = await Task.WhenAll(view.Intents.Select(one => desk.ShownAsync(call, call.Tenant, one)));
+            signed.Add(new Statement
+            {
+                Organization = signer.Did(),
+                Investor = investorDid,
+                IssuedAtSeconds = call.Now.ToUnixTimeSeconds(),
+                Version = view.Version,
+                Project = JsonSerializer.SerializeToElement(
+                    PublicProjectBook.Sanitized(call.Books.Read("projects").Row(BookKeys.Project(project))!)),
+                Intents = Array.ConvertAll(shown, Stated),
+                Entries = entries,
+                Returns = returns?.GetValueOrDefault(project),
+            }.Sign(signer));
+        }
+        return signed;
+    }
+
+    private static StatedIntent Stated(IntentView intent) => new(intent.Id, intent.Status)
+    {
+        Amount = intent.Amount,
+        SourceId = intent.SourceId,
+        ContractHash = intent.Contracts.LastOrDefault()?.Hash,
+        Countersigned = intent.Contracts is [.., var last] ? last.OriginatorSignedAt is not null : null,
+        PayTo = intent.PayTo is { } to ? new(to.NetworkName, to.TokenName, to.Bank, to.Address) : null,
+        Funded = intent.Funded,
+        RepaidPrincipal = intent.RepaidPrincipal,
+        RepaidYield = intent.RepaidYield,
+        Messages = [.. intent.Messages.Select(one => new StatedMessage(one.At, one.By == intent.InvestorId, one.Text))],
+    };
+
+    private static List<StatedEntry> EntriesOf(FundingView account, ActorId investor)
+    {
+        var intents = account.IntentsOf(investor);
+        return
+        [
+            .. from entry in account.Rows
+               let row = entry.Row
+               where row.Reverts is null
+                   && (row.InvestorRef is null ? intents.Contains(row.IntentId) : row.InvestorRef == investor.Value)
+               select new StatedEntry(row.Key, row.PaymentType, row.Kind, entry.Status, row.Amount, row.ValueDate)
+               {
+                   IntentId = Ids.IsValid(row.IntentId) ? new IntentId(row.IntentId!) : null,
+                   SourceId = Ids.IsValid(row.FundingId) ? row.FundingId : null,
+                   Proof = row.Proof,
+                   Receipt = entry.Receipt,
+               }
+               into stated
+               // Money in another currency never counts, and would make the statement unreadable.
+               where stated.Amount.Currency == account.Currency
+               select stated,
+        ];
+    }
+
+    private static async Task<Dictionary<ProjectKey, StatedReturns>> ReturnsAsync(Call call)
+    {
+        var (all, today) = (new Dictionary<ProjectKey, StatedReturns>(), await call.TodayAsync());
+        for (var list = new ListReturns { First = Paging.SizeMax }; list is not null;)
+        {
+            var page = await call.Gate.AskAsync(call.Caller, list);
+            foreach (var one in page.Edges.Select(edge => edge.Node))
+                all[one.ProjectKey] = new(today, one.Owed, one.Lost, one.ExpectedOn, one.OwedThen)
+                {
+                    HasYearlyReturn = one.YearlyReturn is not null,
+                    PaidToOthers =
+                        [.. one.PaidToOthers.Select(to => new StatedPaymentToOthers(to.On, to.Amount, to.Reason))],
+                };
+            list = page.PageInfo.HasNextPage ? list with { After = page.PageInfo.EndCursor } : null;
+        }
+        return all;
+    }
+}

@@ -1,0 +1,96 @@
+using System.Diagnostics;
+using Growr.Actors.Books;
+using Growr.Actors.Marketplace;
+using Growr.Actors.Marketplace.Investing;
+using Growr.Features.Investing;
+
+namespace Growr.Features.Network.Guests;
+
+/// <summary>
+/// Takes a guest's step with the use case that an investor of this node would call. Keys cost nothing, so whatever
+/// refuses a stranger is checked before an account is made or the audit log is written.
+/// </summary>
+internal sealed class GuestSteps(GuestAccounts guests, GuestLimits limits, IntentDesk desk, KnownNodes nodes)
+{
+    // The requests to one organization are counted and stored one after the other.
+    private readonly KeyedLock _turns = new();
+
+    /// <exception cref="RefusedError">The step was not taken.</exception>
+    public async Task TakeAsync(GuestRequest request)
+    {
+        Input.Required(request.Signed.CommandId?.Value, "commandId");
+        if (request.Account is not null)
+            limits.TakeStep(request.Call.User);
+        Task step = request.Signed.Action switch
+        {
+            InvestAction.RequestInvitation => _turns.RunAsync([request.Call.Tenant.Value], () => AskAsync(request)),
+            _ when request.Account is null => throw RefusedError.NotFound("No such intent."),
+            InvestAction.AcceptInvitation => AcceptAsync(request, request.Arguments<AcceptInvitation>()),
+            InvestAction.SignContract => SignAsync(request, request.Arguments<SignContract>()),
+            InvestAction.RejectInvitation => request.DoAsync(request.Arguments<RejectInvitation>()),
+            InvestAction.WithdrawIntent => request.DoAsync(request.Arguments<WithdrawIntent>()),
+            var other => throw new UnreachableException($"{other}"),
+        };
+        await step;
+    }
+
+    private async Task<IntentView> AskAsync(GuestRequest request)
+    {
+        var (call, ask, claimed) = (request.Call, request.Arguments<RequestInvitation>(), request.Claimed());
+        var place = desk.Between(call.User, call.Tenant, ask.ProjectKey);
+        if (request.Account is null || !await call.Node.Intents.HasDone(place, call.Command))
+        {
+            await RefuseBlockedAsync(request);
+            Check(call, ask);
+            if (await nodes.TrustAsync(request.Sent.Node) == NodeTrust.Unknown)
+                await limits.TakeRequestAsync(place, call.Command, request.Sent.Host);
+            await guests.KeepAsync(call.Tenant, claimed);
+        }
+        return await request.DoAsync(ask);
+    }
+
+    /// <summary>The use case would also find the projects of other organizations.</summary>
+    private void Check(Call call, RequestInvitation ask)
+    {
+        Input.Words(ask.Message, "message");
+        var project = call.Books.Read("projects").Row(BookKeys.Project(ask.ProjectKey));
+        if (project is null || (string?)project["status"] != "ACTIVATED" || (bool?)project["isInviteOnly"] == true
+            || ((bool?)project["isPublic"] != true
+                && desk.OwnIn(call.Tenant, call.User).All(own => own.Project != ask.ProjectKey)))
+            throw new RefusedError(Codes.Forbidden, "This project does not take requests from investors.");
+        var currency = (string?)project["currency"];
+        if (ask.Amount is { } amount && (amount.IsNegative || amount.Currency.Code != currency))
+            throw RefusedError.Invalid("amount", $"{amount} is not possible: this project takes {currency}.");
+    }
+
+    private async Task AcceptAsync(GuestRequest request, AcceptInvitation accept)
+    {
+        if (accept.Commitment.InvestorDid != request.Signed.Investor)
+            throw RefusedError.Invalid("commitment.investorDid", "The contract must name the key that signs the call.");
+        await RefuseBlockedAsync(request, accept.IntentId);
+        await guests.KeepAsync(request.Call.Tenant, request.Claimed());
+        await request.DoAsync(accept);
+    }
+
+    private async Task SignAsync(GuestRequest request, SignContract sign)
+    {
+        await RefuseBlockedAsync(request, sign.IntentId);
+        await request.DoAsync(sign);
+    }
+
+    /// <summary>A step that was taken before the node was blocked keeps its answer.</summary>
+    private async Task RefuseBlockedAsync(GuestRequest request, IntentId intent)
+    {
+        var (place, _) = await desk.IntentAsync(request.Call, intent);
+        if (!await desk.Node.Intents.HasDone(place, request.Call.Command))
+            await RefuseBlockedAsync(request);
+    }
+
+    /// <summary>A guest's node is also known when it does not say who it is this time.</summary>
+    private async Task RefuseBlockedAsync(GuestRequest request)
+    {
+        if (await nodes.TrustAsync(request.Sent.Node) == NodeTrust.Blocked
+            || await nodes.TrustAsync(request.Account?.NodeDid) == NodeTrust.Blocked)
+            throw new RefusedError(Codes.Forbidden, "This lender takes no new investments from your node.");
+    }
+}
