@@ -34,6 +34,9 @@ public sealed class NodeVerifiers : IVerifierSource, IStatusListSource, IIssuerS
     internal NodeVerifiers(IssuerIdentities identities, ForeignIssuers foreign, Func<TenantId, bool> isSandbox) =>
         (_identities, _foreign, _isSandbox) = (identities, foreign, isSandbox);
 
+    /// <summary>What is known of issuers on other nodes.</summary>
+    internal ForeignIssuers Foreign => _foreign;
+
     public ISigner SignerOf(TenantId tenant) => _identities.KeyOf(tenant);
 
     /// <summary>What an organization issued with at a time.</summary>
@@ -98,7 +101,11 @@ public sealed class NodeVerifiers : IVerifierSource, IStatusListSource, IIssuerS
     /// <inheritdoc/>
     public bool AreOne(string did, string other) => did == other || _identities.OrganizationOf(did) is { } own && _identities.OrganizationOf(other) == own;
 
-    string? IStatusListSource.Find(string uri) => _own?.Find(uri) ?? _statusLists.GetValueOrDefault(uri) ?? _foreign.FindList(uri);
+    string? IStatusListSource.Find(string uri) => _own?.Find(uri) ?? _statusLists.GetValueOrDefault(uri);
+
+    string? IStatusListSource.Find(string uri, string issuer) =>
+        (IssuerHere(issuer) is null ? null : _own?.Find(uri))
+        ?? _statusLists.GetValueOrDefault(uri) ?? _foreign.FindList(uri, issuer);
 
     // Credentials of this node's organizations stand as their index says, also those that name a place where the node was reached before.
     StatusList? IStatusListSource.FindInBook(string uri, string issuer) =>

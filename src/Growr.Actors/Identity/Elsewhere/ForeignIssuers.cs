@@ -15,11 +15,14 @@ public sealed class ForeignIssuers(IPublished published, TimeProvider clock) : I
     private readonly KeptCopies<DidDocument> _documents = new(DocumentsMax, clock);
     private readonly KeptCopies<string> _lists = new(ListsMax, clock);
 
+    /// <summary>Who is asked for a list when its address does not answer; null outside a network.</summary>
+    public IStatusPeers? Peers { get; set; }
+
     /// <summary>The document of a did:key, or that of a did:web as it was read last.</summary>
     public DidDocument? Resolve(string did) => _keys.Resolve(did) ?? _documents.Find(did);
 
     /// <summary>The signed status list of an address as it was read last; not verified yet.</summary>
-    public string? FindList(string uri) => _lists.Find(uri);
+    public string? FindList(string uri, string issuer) => _lists.Find(NameOf(uri, issuer));
 
     /// <summary>Reads the key of a did:web, unless it is known.</summary>
     /// <param name="keyId">Full id of the key; of another DID than did:web nothing is read.</param>
@@ -56,12 +59,49 @@ public sealed class ForeignIssuers(IPublished published, TimeProvider clock) : I
     public async Task LearnListAsync(string uri, string issuer)
     {
         if (uri.Length > UriCharsMax || !Uri.TryCreate(uri, UriKind.Absolute, out var place)) return;
-        await _lists.EnsureAsync(uri, _ => true, () => ReadListAsync(uri, place));
-        // The issuer may sign its list with a later key than the credential.
-        if (_lists.Find(uri) is { } token && Jws.TryParse(token, IdentityLimits.StatusTokenCharsMax, out var jws)
-            && jws.KeyOf(issuer) is { } keyId)
-            await LearnKeyAsync(keyId);
+        await _lists.EnsureAsync(NameOf(uri, issuer), _ => true,
+            async () => await ReadListAsync(uri, place) ?? await AskPeersAsync(uri, issuer));
+        if (FindList(uri, issuer) is { } token) await LearnSignerAsync(token, issuer);
     }
+
+    /// <summary>Verifies a status list that a peer has handed over; null if it does not count.</summary>
+    public async Task<HandedList?> VerifyAsync(string token, string issuer)
+    {
+        await LearnSignerAsync(token, issuer);
+        return HandedList.Read(token, issuer, this, clock.GetUtcNow());
+    }
+
+    // The issuer may sign its list with a later key than the credential.
+    private Task LearnSignerAsync(string token, string issuer) =>
+        Jws.TryParse(token, IdentityLimits.StatusTokenCharsMax, out var jws) && jws.KeyOf(issuer) is { } keyId
+            ? LearnKeyAsync(keyId)
+            : Task.CompletedTask;
+
+    private async Task<(string, TimeSpan, TimeSpan)?> AskPeersAsync(string uri, string issuer)
+    {
+        if (Peers is not { } peers) return null;
+        var own = await NewestAsync(await peers.AskIssuerAsync(issuer, uri));
+        // Any node can claim to be that of a did:web, so only a token of this moment spares asking the witnesses.
+        var witnessed = own?.IssuedAt > clock.GetUtcNow() - HandedList.FreshFor
+            ? null
+            : await NewestAsync(await peers.AskWitnessesAsync(issuer, uri));
+        if (own is null && witnessed is null) return null;
+        var held = _lists.FindLast(NameOf(uri, issuer)) is { } last ? await VerifyAsync(last, issuer) : null;
+        // Of tokens from the same second the first one wins, so a witness cannot undo a revocation of that second.
+        var newest = new[] { own, held, witnessed }.MaxBy(list => list?.IssuedAt)!;
+        return (newest.Token, HandedList.FreshFor, newest.UsableFor);
+
+        async Task<HandedList?> NewestAsync(IEnumerable<string> tokens)
+        {
+            var genuine = new List<HandedList>();
+            foreach (var token in tokens)
+                if (await VerifyAsync(token, issuer) is { } list && list.Uri == uri) genuine.Add(list);
+                else peers.Refused();
+            return genuine.MaxBy(list => list.IssuedAt);
+        }
+    }
+
+    private static string NameOf(string uri, string issuer) => $"{issuer} {uri}";
 
     private async Task<(DidDocument, TimeSpan, TimeSpan)?> ReadDocumentAsync(string did, Uri place)
     {
@@ -79,6 +119,8 @@ public sealed class ForeignIssuers(IPublished published, TimeProvider clock) : I
     /// </summary>
     private async Task<(string, TimeSpan, TimeSpan)?> ReadListAsync(string uri, Uri place)
     {
+        // Issuers without a public URL name this host, which is never theirs.
+        if (place is { Host: "localhost", Port: 443 }) return null;
         if (await published.ReadAsync(place, IdentityLimits.StatusTokenCharsMax) is not { } found) return null;
         if (!Jws.TryParse(found.Text, IdentityLimits.StatusTokenCharsMax, out var jws)
             || jws.Payload.Text("sub") != uri)

@@ -16,6 +16,9 @@ internal sealed class KeptCopies<T>(int copiesMax, TimeProvider clock) where T :
     /// <summary>The copy, while it may be used.</summary>
     public T? Find(string name) => _copies.TryGetValue(name, out var copy) && clock.GetUtcNow() < copy.UsableUntil ? copy.Value : null;
 
+    /// <summary>The copy that was read last, however old it is.</summary>
+    public T? FindLast(string name) => _copies.GetValueOrDefault(name)?.Value;
+
     /// <summary>Reads what is not fresh, or does not suffice; many who ask at once wait for one reading.</summary>
     /// <param name="name">Of the copy.</param>
     /// <param name="suffices">Whether a fresh copy has what is needed: its place may say more by now.</param>

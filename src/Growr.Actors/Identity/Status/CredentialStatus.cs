@@ -32,7 +32,7 @@ public static class CredentialStatus
     /// <summary>What the issuer's list says at a place; null, and why, where no list that can be believed says it.</summary>
     public static (int? Value, string? Missing) ValueOf(string issuer, StatusReference status, IStatusListSource lists, IDidResolver resolver, DateTimeOffset now)
     {
-        var token = lists.Find(status.Uri);
+        var token = lists.Find(status.Uri, issuer);
         if (token is null || !StatusListToken.TryVerify(token, status.Uri, issuer, now, resolver, out var list))
         {
             if (lists.FindInBook(status.Uri, issuer) is not { } copied) return (null, token is null ? "ListUnavailable" : "ListNotProven");

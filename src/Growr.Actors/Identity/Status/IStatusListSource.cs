@@ -5,6 +5,9 @@ public interface IStatusListSource
 {
     string? Find(string uri);
 
+    /// <summary>The same for one issuer. Issuers without a public URL can name the same address.</summary>
+    string? Find(string uri, string issuer) => Find(uri);
+
     /// <summary>The list of an issuer as a copy of its public signed book has it: for when nobody can be asked. Null without a copy.</summary>
     StatusList? FindInBook(string uri, string issuer) => null;
 }

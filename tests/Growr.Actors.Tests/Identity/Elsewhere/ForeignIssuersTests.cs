@@ -24,7 +24,7 @@ public sealed class ForeignIssuersTests
     {
         await Task.WhenAll(Enumerable.Range(0, 9).Select(_ => LearnAsync()));
         Assert.NotNull(_issuers.Resolve(Issuer)?.AssertionKey(Vectors.Issuer.KeyId, Samples.Now));
-        Assert.NotNull(_issuers.FindList(Samples.StatusUri));
+        Assert.NotNull(_issuers.FindList(Samples.StatusUri, Issuer));
         await LearnAsync();
         Assert.Equal([Document, Samples.StatusUri], _pages.Asked.Order(StringComparer.Ordinal));
     }
@@ -59,10 +59,10 @@ public sealed class ForeignIssuersTests
         await LearnAsync();
         _pages.Take(Samples.StatusUri);
         _clock.Advance(TimeSpan.FromSeconds(43_200) - TimeSpan.FromSeconds(1));
-        Assert.NotNull(_issuers.FindList(Samples.StatusUri));
+        Assert.NotNull(_issuers.FindList(Samples.StatusUri, Issuer));
         _clock.Advance(TimeSpan.FromSeconds(1));
         await LearnAsync();
-        Assert.Null(_issuers.FindList(Samples.StatusUri));
+        Assert.Null(_issuers.FindList(Samples.StatusUri, Issuer));
     }
 
     [Fact]
@@ -72,10 +72,10 @@ public sealed class ForeignIssuersTests
         await LearnAsync();
         _pages.Put(Samples.StatusUri, List(1), TimeSpan.FromMinutes(1));
         await LearnAsync();
-        Assert.Equal(List(0), _issuers.FindList(Samples.StatusUri));
+        Assert.Equal(List(0), _issuers.FindList(Samples.StatusUri, Issuer));
         _clock.Advance(TimeSpan.FromMinutes(1));
         await LearnAsync();
-        Assert.Equal(List(1), _issuers.FindList(Samples.StatusUri));
+        Assert.Equal(List(1), _issuers.FindList(Samples.StatusUri, Issuer));
     }
 
     [Fact]
@@ -99,7 +99,7 @@ public sealed class ForeignIssuersTests
         _pages.Put(Samples.StatusUri, "<html>");
         _clock.Advance(TimeSpan.FromSeconds(30));
         await LearnAsync();
-        Assert.Null(_issuers.FindList(Samples.StatusUri));
+        Assert.Null(_issuers.FindList(Samples.StatusUri, Issuer));
         Assert.Contains(Samples.StatusUri, _pages.Asked);
     }
 
