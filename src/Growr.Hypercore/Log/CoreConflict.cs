@@ -67,6 +67,13 @@ public sealed class CoreConflict
         return Agree(Held, Shown) ? Violation.MalformedProof : null;
     }
 
+    /// <summary>The same two logs with rewritten signature containers, such as shorter ones; not verified.</summary>
+    public CoreConflict WithSignatures(Func<ReadOnlyMemory<byte>, ReadOnlyMemory<byte>> rewrite) => new(
+        Fork,
+        LengthBlocks,
+        Held with { Signature = rewrite(Held.Signature) },
+        Shown with { Signature = rewrite(Shown.Signature) });
+
     /// <summary>The bytes it is kept and handed on as; manifest and key travel apart.</summary>
     public byte[] Encode()
     {

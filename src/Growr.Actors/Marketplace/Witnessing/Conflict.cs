@@ -20,11 +20,11 @@ public sealed record Conflict(CoreKey Book)
     public string? ListedIn { get; init; }
 
     public static Conflict Of(CoreKey book, CoreConflict evidence) =>
-        new(book) { Evidence = Base64UrlText.Encode(evidence.Encode()) };
+        new(book) { Evidence = Base64UrlText.Encode(evidence.WithSignatures(one => Lean(one)).Encode()) };
 
     public static Conflict Of(CoreKey book, LogHead cut) => new(book)
     {
-        Head = new(cut.Fork, cut.LengthBlocks, cut.TreeHash.ToHex(), Base64UrlText.Encode(cut.Signature.Span)),
+        Head = new(cut.Fork, cut.LengthBlocks, cut.TreeHash.ToHex(), Base64UrlText.Encode(Lean(cut.Signature))),
     };
 
     /// <summary>Checks that the organization has called the book its own, and that its signer signed twice.</summary>
@@ -45,6 +45,12 @@ public sealed record Conflict(CoreKey Book)
     /// <summary>Leaves out the earlier manifest while the present one lists the book.</summary>
     public Conflict ForReadersOf(OrganizationManifest? organization) =>
         organization is null || BookOf(organization) is null ? this : this with { ListedIn = null };
+
+    // A writer can pad its signatures until no proof fits into a request. For one signer only the first part counts.
+    private static byte[] Lean(ReadOnlyMemory<byte> container) =>
+        MultiSignature.TryDecode(container.Span, version: 1, out var parts) && parts is [var first, ..]
+            ? MultiSignature.Assemble(version: 1, [first with { PatchBlocks = 0, PatchNodes = [] }])
+            : container.ToArray();
 
     private ListedBook? BookOf(OrganizationManifest manifest) => manifest.Books.FirstOrDefault(one => one.Key == Book);
 

@@ -50,6 +50,10 @@ public sealed class ConflictTests
     }
 
     [Fact]
+    public void A_lender_does_not_escape_by_padding_its_signatures() =>
+        Assert.NotNull(Forked(Writer, padding: 60_000).ProvenAgainst(Own));
+
+    [Fact]
     public void Changed_claims_neither_throw_nor_prove_anything()
     {
         var claim = Conflict.Of(Book("ab").Key, Book("ab").Head with { Fork = 1 });
@@ -60,11 +64,12 @@ public sealed class ConflictTests
             count: 1_000);
     }
 
-    private static Conflict Forked(KeyPair writer)
+    private static Conflict Forked(KeyPair writer, int padding = 0)
     {
         var (one, other) = (Book("abc", writer), Book("abXY", writer));
         Assert.True(SignedLog.TryRead(other, other.Head, 3, out var shown));
-        CoreConflict.Compare(one, 0, 3, shown!, out var conflict, out _);
+        shown = shown! with { Signature = (byte[])[.. shown.Signature.Span, .. new byte[padding]] };
+        CoreConflict.Compare(one, 0, 3, shown, out var conflict, out _);
         return Conflict.Of(one.Key, conflict!);
     }
 }

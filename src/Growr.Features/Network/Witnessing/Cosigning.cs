@@ -1,0 +1,53 @@
+using Growr.Actors.Marketplace;
+using Growr.Actors.Marketplace.Witnessing;
+using Growr.Features.Core.Store;
+
+namespace Growr.Features.Network.Witnessing;
+
+/// <summary>Signs for this mirror. Two of its cosignatures never contradict each other.</summary>
+internal sealed class Cosigning(GrowrNode node, OwnNetwork network, AccountsStore store, NetworkMetrics metrics)
+{
+    public static RefusedError OtherHistory =>
+        new(Codes.Conflict, "These books contradict an earlier version, so this mirror does not sign them.");
+
+    public Task<Cosignature?> LastAsync(string organization) => store.DoAsync(db => LastAsync(db, organization));
+
+    /// <summary>
+    /// Signs what the copies hold. The heads are stored by compare-and-set before the signature leaves: of two who sign
+    /// at once, one starts again from the other's heads.
+    /// </summary>
+    /// <exception cref="RefusedError">CONFLICT: a copy lacks the head that was signed last.</exception>
+    public Task<Cosignature?> SignAsync(OrganizationManifest organization) => store.DoAsync(async db =>
+    {
+        var (last, heads) = (await LastAsync(db, organization.Did), new List<CosignedHead>());
+        foreach (var book in organization.Books)
+            if (await db.MirroredBooks.FindAsync(organization.Did, book.Key.ToId()) is { IsKept: true } row
+                && await AdvanceAsync(row) is { } head)
+                heads.Add(head);
+        if (heads.Count == 0) return null;
+        if (last is not null && last.Books.SequenceEqual(heads) && MirrorRules.IsOfToday(last, node.Now)) return last;
+        // The clock may have been set back.
+        var now = last?.IssuedAt > node.Now ? last.IssuedAt : node.Now;
+        var signed = Cosignature.Sign(network.Signer, organization.Did, heads, now);
+        await Cosignatures.KeepAsync(db, signed);
+        return signed;
+    });
+
+    private async Task<CosignedHead?> AdvanceAsync(MirroredBookRow row)
+    {
+        using var copy = await node.Copies.OpenAsync(row.Book);
+        if (copy?.Core is not { ContiguousLengthBlocks: > 0 } core) return null;
+        if (MirrorRules.NextHead(core, row.Signed) is not { } head)
+        {
+            metrics.Refused("head");
+            throw OtherHistory;
+        }
+        (row.SignedLength, row.SignedHash) = ((long)head.LengthBlocks, head.TreeHash);
+        return head;
+    }
+
+    private async Task<Cosignature?> LastAsync(AccountsDb db, string organization) =>
+        await db.Cosignatures.FindAsync(organization, network.Did, CosignatureRow.Newest) is { } row
+            ? Cosignature.ReadStored(row.Text)
+            : null;
+}

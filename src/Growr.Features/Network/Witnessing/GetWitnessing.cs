@@ -1,0 +1,45 @@
+using Growr.Actors.Tenancy;
+
+namespace Growr.Features.Network.Witnessing;
+
+/// <summary>This node as a mirror, the witnesses of its books, and the conflicts that it knows of.</summary>
+[Named("witnessing"), Needs(Act.ManageNode)]
+internal sealed record GetWitnessing : Query<WitnessingStatus>
+{
+    protected override Task<WitnessingStatus> RunAsync(Call call) => call.Get<Witnesses>().StatusAsync();
+}
+
+/// <summary>The state of mirroring and witnessing. Outside a network it is empty.</summary>
+/// <param name="Mirror">The use of this mirror's space; null if the node is not a mirror.</param>
+/// <param name="Witnesses">The mirrors that are asked to keep this node's books.</param>
+/// <param name="Conflicts">The newest 100 conflicts of organizations on nodes that are not blocked.</param>
+internal sealed record WitnessingStatus(
+    MirrorUse? Mirror, IReadOnlyList<OwnWitness> Witnesses, IReadOnlyList<KnownConflict> Conflicts);
+
+/// <summary>What a mirror holds.</summary>
+/// <param name="UsedBytes">The size of the books, with 100 bytes for the hashes of each block.</param>
+/// <param name="BytesMax">The size at which copying stops.</param>
+/// <param name="Organizations">How many organizations have books here.</param>
+/// <param name="StoppedOrganizations">How many have a book that is not copied for lack of room.</param>
+internal sealed record MirrorUse(long UsedBytes, long BytesMax, int Organizations, int StoppedOrganizations);
+
+/// <summary>A mirror that is asked to keep this node's books.</summary>
+/// <param name="Did">The DID of its node.</param>
+/// <param name="Name">The name that it gives itself; null while it has not been found.</param>
+/// <param name="Domain">Its checked domain, if it has one.</param>
+/// <param name="SignedAt">When it last signed for the organization that has waited longest; null if one has no
+/// cosignature yet.</param>
+/// <param name="IsOverdue">True if an organization with public books has no cosignature of the last two days.</param>
+/// <param name="Refusal">The error code with which it refused the last request, if it did.</param>
+internal sealed record OwnWitness(
+    string Did, string? Name, string? Domain, DateTimeOffset? SignedAt, bool IsOverdue, string? Refusal);
+
+/// <summary>A book of which an organization has signed two histories.</summary>
+/// <param name="OrganizationDid">The DID of the organization.</param>
+/// <param name="Organization">The name that it gives itself.</param>
+/// <param name="NodeDid">The DID of its node.</param>
+/// <param name="Domain">The checked domain of its node, if it has one.</param>
+/// <param name="Book">The key of the book.</param>
+/// <param name="FoundAt">When this node learned of it.</param>
+internal sealed record KnownConflict(
+    string OrganizationDid, string Organization, string NodeDid, string? Domain, string Book, DateTimeOffset FoundAt);

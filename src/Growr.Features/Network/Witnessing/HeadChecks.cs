@@ -1,0 +1,84 @@
+using System.Collections.Concurrent;
+using Growr.Actors.Marketplace;
+using Growr.Actors.Marketplace.Witnessing;
+using Growr.Actors.Swarm;
+
+namespace Growr.Features.Network.Witnessing;
+
+/// <summary>
+/// Compares cosigned heads with our copies. A cosignature is only a witness's word, so where one does not fit, the book
+/// is opened at that witness: then the lender's own signatures prove the conflict, or there is none.
+/// </summary>
+internal sealed class HeadChecks(Gate gate, KnownOrganizations organizations, Conflicts conflicts)
+    : VisitingWorker(gate, "Check of cosigned heads")
+{
+    // Not stored: witnesses are asked again after a restart.
+    private readonly ConcurrentDictionary<(string Witness, string Organization), Cosignature> _waiting = [];
+
+    public void Add(Cosignature signed)
+    {
+        var pair = (signed.Witness, signed.Organization);
+        _waiting.AddOrUpdate(pair, signed, (_, held) => held.IsAfter(signed) ? held : signed);
+    }
+
+    protected override async Task<IEnumerable<string>> DueAsync()
+    {
+        // This also bounds the list, because a lender can name new witnesses as often as it likes.
+        foreach (var of in _waiting.GroupBy(one => one.Key.Witness))
+            if (await Nodes.FindAsync(of.Key) is not { Trust: not NodeTrust.Blocked })
+                foreach (var one in of) _waiting.TryRemove(one);
+        return _waiting.Keys.Select(pair => pair.Witness);
+    }
+
+    protected override async Task WorkAsync(string did, CancellationToken stop)
+    {
+        foreach (var waiting in _waiting.Where(one => one.Key.Witness == did))
+        {
+            // It is told again within a day, so a book that always fails does not hold up the others.
+            _waiting.TryRemove(waiting);
+            try
+            {
+                if (await organizations.FindAsync(waiting.Key.Organization) is { IsInConflict: false } lender)
+                    await CheckAsync(lender, waiting.Value, stop);
+            }
+            catch (BookConflictException found)
+            {
+                await conflicts.FoundAsync(waiting.Key.Organization, found);
+            }
+        }
+    }
+
+    private async Task CheckAsync(KnownOrganization lender, Cosignature signed, CancellationToken stop)
+    {
+        foreach (var head in signed.Books.IntersectBy(lender.Manifest.Books.Select(book => book.Key), one => one.Key))
+        {
+            using var copy = await Node.Copies.OpenAsync(head.Key);
+            if (copy is null) continue;
+            if (head.Fits(copy.Core) is null && head.LengthBlocks < copy.Core.Head.LengthBlocks)
+                await TryCopyTreeAsync(lender, head, stop);
+            if (head.Fits(copy.Core) != true) await OpenAtAsync(signed.Witness, head, stop);
+        }
+    }
+
+    // A reader holds only some rows, and may lack the tree at the length that the witness has.
+    private async Task TryCopyTreeAsync(KnownOrganization lender, CosignedHead head, CancellationToken stop)
+    {
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        deadline.CancelAfter(TimeSpan.FromMinutes(1));
+        try
+        {
+            await OpenAtAsync(lender.Node.Did, head, deadline.Token);
+        }
+        catch (Exception fault) when (fault is PeerLostException or OperationCanceledException)
+        {
+            // The witness is asked next.
+            stop.ThrowIfCancellationRequested();
+        }
+    }
+
+    private Task OpenAtAsync(string did, CosignedHead head, CancellationToken stop) => Visits.RunAsync(did, async at =>
+    {
+        using var book = await at.Line.OpenAsync(head.Key, stop);
+        if (head.LengthBlocks <= book?.Core.Head.LengthBlocks) await book.CopyTreeAsync(head.LengthBlocks, stop);
+    }, stop);
+}

@@ -1,0 +1,50 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+
+namespace Growr.Features.Network.Witnessing;
+
+/// <summary>
+/// Asks the witnesses of watched lenders, and the mirrors that we trust, once a day for what they have signed. While
+/// one call covers all watched organizations, trusted mirrors are asked every 12 rounds.
+/// </summary>
+internal sealed class WitnessAsking(Gate gate, KnownOrganizations organizations, Heads heads)
+    : VisitingWorker(gate, "Question to a witness")
+{
+    private readonly ConcurrentDictionary<Question, Asked> _asked = [];
+    private volatile ILookup<string, Question>? _due;
+
+    protected override async Task<IEnumerable<string>> DueAsync()
+    {
+        var mirrors = (await Nodes.TrustedAsync()).Where(one => one.Manifest.Mirror).Select(one => one.Did).ToList();
+        var watched = (await organizations.AllAsync()).FindAll(one => !one.IsInConflict);
+        var all = watched.SelectMany(
+            one => mirrors.Union(one.Node.Manifest.Witnesses).Except([Network.Did, one.Node.Did]),
+            (one, witness) => new Question(witness, one.Did, mirrors.Contains(witness))).ToList();
+        foreach (var ended in _asked.Keys.Except(all)) _asked.TryRemove(ended, out _);
+        var due = _due = all.Where(IsDue).ToLookup(question => question.Witness);
+        return due.Select(of => of.Key);
+
+        bool IsDue(Question question) => !_asked.TryGetValue(question, out var last)
+            || (Node.Now - last.At).Duration() >= TimeSpan.FromDays(1)
+            || (question.IsTrusted && watched.Count <= GetHeads.CountMax && HavePassed(PauseRoundsMax, last.Since));
+    }
+
+    protected override Task WorkAsync(string did, CancellationToken stop) => Visits.RunAsync(did, async visit =>
+    {
+        foreach (var questions in _due![did].Chunk(GetHeads.CountMax))
+        {
+            var months = (await heads.ReadAsync(visit, questions.Select(one => one.Organization), hasHistory: false))
+                .ToDictionary(told => told.Organization, told => told.Month);
+            // The history grows only when the witness has signed in another month.
+            var grown = questions.Where(one => MonthOf(one) != _asked.GetValueOrDefault(one).Month);
+            await heads.ReadAsync(visit, grown.Select(one => one.Organization), hasHistory: true);
+            foreach (var one in questions) _asked[one] = new(Node.Now, Stopwatch.GetTimestamp(), MonthOf(one));
+
+            int MonthOf(Question question) => months.GetValueOrDefault(question.Organization);
+        }
+    }, stop);
+
+    private readonly record struct Question(string Witness, string Organization, bool IsTrusted);
+
+    private readonly record struct Asked(DateTimeOffset At, long Since, int Month);
+}

@@ -1,0 +1,44 @@
+using Growr.Actors.Marketplace;
+using Growr.Features.Core.Store;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Features.Network.Witnessing;
+
+/// <summary>Gathers what the operator's page and the metrics show of mirrors and witnesses.</summary>
+internal sealed class Witnesses(Gate gate, OwnNetwork network, Keeping keeping, AccountsStore store)
+{
+    public async Task<WitnessingStatus> StatusAsync() => !network.IsOn ? new(null, [], []) : new(
+        network.Settings.IsMirror ? await gate.Get<MirrorSpace>().UseAsync() : null,
+        network.Settings.Witnesses is [] ? [] : await OwnAsync(),
+        await store.DoAsync(ConflictsAsync));
+
+    private async Task<List<OwnWitness>> OwnAsync()
+    {
+        var own = (await gate.Get<OwnOrganizations>().ListedAsync()).FindAll(keeping.HasBlocks);
+        var signed = await gate.Get<Cosignatures>().HeldAsync(own.ConvertAll(one => one.Did), hasHistory: false);
+        var witnesses = new List<OwnWitness>();
+        foreach (var did in network.Settings.Witnesses)
+        {
+            var times = own.ConvertAll(one => signed[one.Did].FirstOrDefault(by => by.Witness == did)?.IssuedAt);
+            var isOverdue = !times.All(at => gate.Node.Now - at < OverdueAfter);
+            var (known, oldest) = (await gate.Get<KnownNodes>().FindAsync(did), times.Order().FirstOrDefault());
+            witnesses.Add(new(did, known?.Manifest.Name, known?.Domain, oldest, isOverdue, keeping.RefusalOf(did)));
+        }
+        return witnesses;
+    }
+
+    private static Task<List<KnownConflict>> ConflictsAsync(AccountsDb db) => (
+        from conflict in db.Conflicts
+        join lender in db.KnownOrganizations on conflict.Organization equals lender.Did
+        join node in db.Nodes on lender.NodeDid equals node.Did
+        where node.Trust != NodeTrust.Blocked
+        orderby conflict.FoundAt descending
+        select new KnownConflict(
+            lender.Did, NameIn(lender.Manifest), node.Did, node.Domain, conflict.Book, conflict.FoundAt))
+        .Take(ConflictsMax).ToListAsync();
+
+    private static string NameIn(string manifest) => OrganizationManifest.ReadStored(manifest).Name;
+
+    private const int ConflictsMax = 100;
+    private static readonly TimeSpan OverdueAfter = TimeSpan.FromDays(2);
+}
