@@ -17,6 +17,7 @@ internal sealed record Limit(string Name, double Max)
         new("replicate-allocated", 300),
         new("udx-idle-memory", 40),
         new("swarm-idle-memory", 40),
+        new("calls-in-turn", double.MaxValue) { Min = 2000 },
         new("credential-verify", 1.3),
         new("sessions-memory", 150),
         new("bee-get-growth", 2),

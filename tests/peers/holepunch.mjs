@@ -9,6 +9,9 @@ import os from 'os'
 import path from 'path'
 import readline from 'readline'
 import dgram from 'dgram'
+import tcp from 'net'
+import c from 'compact-encoding'
+import ProtomuxRPC from 'protomux-rpc'
 import UDX from 'udx-native'
 import { spawn } from 'child_process'
 
@@ -154,6 +157,25 @@ const workloads = {
     const { ports } = await path.answer
     await overUdx('udx-goodput', 20, ports, path)
     await path.end()
+  },
+  // Both ends in this process, 16 calls open, and one round to warm up, as ours.
+  async calls () {
+    const open = (socket, isInitiator) => {
+      const stream = Hypercore.createProtocolStream(isInitiator)
+      stream.pipe(socket.setNoDelay()).pipe(stream)
+      return new ProtomuxRPC(stream.noiseStream.userData, { protocol: 'growr/rpc', valueEncoding: c.json })
+    }
+    const server = tcp.createServer((socket) => open(socket, false).respond('echo', (value) => value))
+    await new Promise((resolve) => server.listen(0, '127.0.0.1', resolve))
+    const rpc = open(tcp.connect(server.address().port, '127.0.0.1'), true)
+    const round = () => Promise.all(Array.from({ length: 16 }, async () => {
+      for (let first = 0; first < 10000; first++) {
+        const answer = await rpc.request('echo', { after: '9f3a61c2:2', first })
+        if (answer.first !== first) throw new Error('A call got the answer to another.')
+      }
+    }))
+    await round()
+    await rate('calls', 160000, 'calls/s', round)
   },
   async 'udp-plain' () {
     const [from, to] = [dgram.createSocket('udp4'), dgram.createSocket({ type: 'udp4', recvBufferSize: 4 << 20 })]

@@ -11,40 +11,42 @@ internal sealed class LineCalls(PeerLine line)
     public const string Protocol = "growr/rpc";
 
     // Only the connection's stage uses it.
-    private readonly Dictionary<ulong, TaskCompletionSource<CallAnswer?>> _open = [];
+    private readonly Dictionary<ulong, OpenCall> _open = [];
 
     public async Task<CallAnswer> CallAsync(string method, ReadOnlyMemory<byte> json, CancellationToken stop)
     {
         stop.ThrowIfCancellationRequested();
         if (json.Length > ProtocolLimits.CallRequestBytesMax) return TooLarge;
-        var answer = new TaskCompletionSource<CallAnswer?>(TaskCreationOptions.RunContinuationsAsynchronously);
-        await using var closed = line.Closed.UnsafeRegister(GiveUp, answer);
-        await using var stopped = stop.UnsafeRegister(GiveUp, answer);
-        line.Post((session, now) => _open.Add(session.Calls.Call(method, json, now), answer));
-        if (await answer.Task is { } given) return given;
+        var call = new OpenCall();
+        await using var closed = line.Closed.UnsafeRegister(End, call);
+        await using var stopped = stop.UnsafeRegister(End, call);
+        line.Post((session, now) => _open.Add(session.Calls.Call(method, json, now), call));
+        await call.Task;
+        if (call.Answer is { } given) return given;
         stop.ThrowIfCancellationRequested();
         throw new PeerLostException(line.WhyEnded ?? "The peer takes no calls. It may not be part of a network.");
-
-        static void GiveUp(object? answer) => ((TaskCompletionSource<CallAnswer?>)answer!).TrySetResult(null);
     }
 
     public void Drain(CallSession calls)
     {
+        List<Action>? due = null;
         while (calls.TryPollEvent(out var news))
             switch (news)
             {
-                case CallEvent.Called call:
-                    ThreadPool.UnsafeQueueUserWorkItem(one => _ = AnswerAsync(one), call, preferLocal: false);
+                case CallEvent.Called call: (due ??= []).Add(() => _ = AnswerAsync(call)); break;
+                case CallEvent.Answered answered when _open.Remove(answered.Id, out var call):
+                    call.Answer = Read(answered);
+                    (due ??= []).Add(() => End(call));
                     break;
-                case CallEvent.Answered answered when _open.Remove(answered.Id, out var waiting):
-                    waiting.TrySetResult(Read(answered));
-                    break;
-                case CallEvent.Unanswered lost when _open.Remove(lost.Id, out var waiting):
+                case CallEvent.Unanswered lost when _open.Remove(lost.Id, out var call):
                     if (lost.IsLate) line.End($"The peer gave no answer in {ProtocolLimits.CallTime.TotalSeconds} s.");
-                    waiting.TrySetResult(null);
+                    (due ??= []).Add(() => End(call));
                     break;
             }
+        if (due is not null) ThreadPool.UnsafeQueueUserWorkItem(line.RunTogether, due, preferLocal: true);
     }
+
+    private static void End(object? call) => ((OpenCall)call!).TrySetResult();
 
     private async Task AnswerAsync(CallEvent.Called call)
     {
@@ -85,6 +87,11 @@ internal sealed class LineCalls(PeerLine line)
             new CallAnswer.Refused(new Refusal(cause.Code, cause.Message) { Field = cause.Context }),
         _ => Failed,
     };
+
+    private sealed class OpenCall : TaskCompletionSource
+    {
+        public CallAnswer? Answer { get; set; }
+    }
 
     private static readonly CallAnswer TooLarge =
         new CallAnswer.Refused(new Refusal(Codes.LimitExceeded, "This is too large to send to another node."));

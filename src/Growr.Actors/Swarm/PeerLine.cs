@@ -15,6 +15,9 @@ namespace Growr.Actors.Swarm;
 [SuppressMessage("Usage", "CA2213", Justification = "The token has no timer, and is read after the end.")]
 internal sealed class PeerLine : IPeerLine
 {
+    [ThreadStatic]
+    private static PeerLine? _gathering;
+
     private readonly ConcurrentQueue<Action<PeerSession, Instant>> _posted = new();
     private readonly TaskCompletionSource<bool> _connected = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly CancellationTokenSource _closed = new();
@@ -61,7 +64,19 @@ internal sealed class PeerLine : IPeerLine
     {
         if (WhyEnded is not null) return;
         _posted.Enqueue(work);
-        Wake();
+        if (_gathering != this) Wake();
+    }
+
+    /// <summary>
+    /// Runs what arrived together, each up to its first wait, and then sends what that has posted in one frame. With a
+    /// thread and a frame for each call, most of the time goes into waking threads.
+    /// </summary>
+    public void RunTogether(List<Action> due)
+    {
+        _gathering = this;
+        foreach (var one in due) one();
+        _gathering = null;
+        if (!_posted.IsEmpty) Wake();
     }
 
     /// <summary>The stage has started. It calls <see cref="TryWork"/> whenever it is woken.</summary>

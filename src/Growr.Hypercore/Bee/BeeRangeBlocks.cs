@@ -46,7 +46,8 @@ public sealed class BeeRangeBlocks
         if (upper is { } to && _tree.Search(node, seq, to.Span, out last)) last++;
         for (var index = first; index <= last && node.Children.Length > 0; index++)
             Descend(node.Children[index], seq, index == first ? lower : null, index == last ? upper : null);
-        for (var index = first; index < last; index++)
+        // A reader ends at the first key outside, on either side.
+        for (var index = Math.Max(0, first - 1); index <= last && index < node.Keys.Length; index++)
         {
             var key = node.Keys[index];
             _steps.Push(() => _tree.KeyAt(key, seq));

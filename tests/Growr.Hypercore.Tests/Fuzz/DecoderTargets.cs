@@ -5,7 +5,9 @@ using Growr.Hypercore.Encoding;
 using Growr.Hypercore.Log;
 using Growr.Hypercore.Replication;
 using Growr.Hypercore.Replication.Messages;
+using Growr.Hypercore.Rpc;
 using Growr.Hypercore.Tests.DhtRpc;
+using Growr.Hypercore.Tests.Rpc;
 
 namespace Growr.Hypercore.Tests.Fuzz;
 
@@ -41,6 +43,14 @@ internal static class DecoderTargets
         new("bitfield", input => BitfieldMessage.TryDecode(input.Span, out _), Messages("bitfield")),
         new("range", input => RangeMessage.TryDecode(input.Span, out _), Messages("range")),
         new("extension", input => ExtensionMessage.TryDecode(input.Span, out _), Messages("extension")) { BytesMax = 4096, BytesPerByteMax = 16 },
+        new("call", input => CallMessages.TryReadRequest(input.Span, out _, out _, out _), CallVectorTests.Bodies(0))
+        {
+            BytesMax = 4096, BytesPerByteMax = 16,
+        },
+        new("answer to a call", input => CallMessages.ReadAnswer(input.Span) is not null, CallVectorTests.Bodies(1))
+        {
+            BytesMax = 4096, BytesPerByteMax = 16,
+        },
         new("manifest", input => Manifest.TryDecode(input.Span, out _), Manifests),
         new("tree nodes", input => { var rest = input.Span; return TreeNodeCodec.TryRead(ref rest, ProtocolLimits.ProofNodesMax, out _); }, Nodes()),
         new("signatures of version 0", input => MultiSignature.TryDecode(input.Span, 0, out _), [Container(0, false), Container(0, true)]),
