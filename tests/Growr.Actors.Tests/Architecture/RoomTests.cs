@@ -24,6 +24,7 @@ public sealed class RoomTests
         ["Feeds"] = ["Common"],
         ["Network"] = ["Common"],
         ["Swarm"] = ["Common", "Feeds", "Network"],
+        ["Marketplace"] = ["Common", "Books", .. DomainRooms],
         ["Accounting"] = ["Common", .. DomainRooms],
         ["Books"] = ["Common", "Feeds", .. DomainRooms],
     };

@@ -47,7 +47,7 @@ public sealed class Neighbours(IEnumerable<Neighbour> earlier)
     /// <summary>Frees the place of the oldest after a week without a new one, who brings what was skipped.</summary>
     public void Rotate(DateTimeOffset now)
     {
-        if (_all.Count > 0 && now - _all.Max(one => one.Since) >= Week) Drop(_all.MinBy(one => one.Since)!.Did);
+        if (Missing == 0 && now - _all.Max(one => one.Since) >= Week) Drop(_all.MinBy(one => one.Since)!.Did);
     }
 
     public void Drop(string did) => _all.RemoveAll(one => one.Did == did);
