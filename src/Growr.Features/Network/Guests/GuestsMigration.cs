@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore.Migrations;
 
 namespace Growr.Features.Network.Guests;
 
-/// <summary>Investors on other nodes, their requests and their books.</summary>
+/// <summary>Investors on other nodes, and the investors' books on both sides.</summary>
 [DbContext(typeof(AccountsDb))]
 [Migration("0022_Guests")]
 internal sealed class GuestsMigration : Migration
@@ -43,5 +43,31 @@ internal sealed class GuestsMigration : Migration
                 IsClosed = table.Column<bool>(),
             },
             constraints: table => table.PrimaryKey("PK_investors_books", row => new { row.TenantId, row.Name }));
+        migrationBuilder.CreateTable("followed_books",
+            columns: table => new
+            {
+                OrganizationDid = table.Column<string>(),
+                ProjectKey = table.Column<string>(),
+                Number = table.Column<int>(),
+                Book = table.Column<string>(),
+                LengthBlocks = table.Column<long>(),
+                TreeHash = table.Column<string>(nullable: true),
+                HeardAt = table.Column<long>(nullable: true),
+                IsUnreadable = table.Column<bool>(),
+                IsForked = table.Column<bool>(),
+                Conflict = table.Column<string>(nullable: true),
+                Compared = table.Column<string>(nullable: true),
+                Differs = table.Column<bool>(),
+            },
+            constraints: table =>
+                table.PrimaryKey("PK_followed_books", row => new { row.OrganizationDid, row.ProjectKey, row.Number }));
+        migrationBuilder.CreateTable("followed_loans",
+            columns: table => new
+            {
+                Place = table.Column<string>(),
+                LoanRef = table.Column<string>(),
+                Loan = table.Column<string>(),
+            },
+            constraints: table => table.PrimaryKey("PK_followed_loans", row => new { row.Place, row.LoanRef }));
     }
 }

@@ -1,0 +1,115 @@
+using System.Text.Json;
+using Growr.Actors.Marketplace;
+using Growr.Actors.Marketplace.Following;
+using Growr.Features.Core.Store;
+using Growr.Features.Funding;
+using Growr.Hypercore.Crypto;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Features.Network.Following;
+
+/// <summary>The loans that our investors have funded on other nodes. The caller checks who may see them.</summary>
+internal sealed class FollowedBooks(AccountsStore store)
+{
+    /// <summary>A lender begins a new book after each restore. Without a limit it could fill our disk.</summary>
+    public const int BooksOfProjectMax = 16;
+
+    /// <summary>Whether a key is that of an investors' book, whose copy must never be served.</summary>
+    public Task<bool> HoldsAsync(CoreKey book) =>
+        store.DoAsync(db => db.Set<FollowedBookRow>().AnyAsync(row => row.Book == book.ToId()));
+
+    /// <summary>DIFFERS and UNREADABLE last while they are true; FORKED and RESTARTED stay.</summary>
+    public async Task<IReadOnlyList<string>> WarningsAsync(string organizationDid, ProjectKey project)
+    {
+        var books = await store.DoAsync(db => BooksAsync(db, organizationDid, project));
+        string?[] warnings =
+        [
+            books.FindLast(book => book.Compared is not null)?.Differs == true ? "DIFFERS" : null,
+            books.Exists(book => book.IsForked) ? "FORKED" : null,
+            books.Count > 1 ? "RESTARTED" : null,
+            books is [.., { IsUnreadable: true }] ? "UNREADABLE" : null,
+        ];
+        return [.. warnings.OfType<string>()];
+    }
+
+    /// <summary>The newest book that was read to its end; null before the first.</summary>
+    public async Task<FollowedBookRow?> ShownAsync(string organizationDid, ProjectKey project) =>
+        (await store.DoAsync(db => BooksAsync(db, organizationDid, project))).FindLast(book => book.HeardAt is not null);
+
+    /// <summary>The loans of that book, in the order of their references.</summary>
+    public async Task<List<FundedLoan>> LoansAsync(
+        string organizationDid, ProjectKey project, string? after = null, int count = int.MaxValue) =>
+        await ShownAsync(organizationDid, project) is not { } book ? []
+            : (await LoansAsync(book, after, count)).ConvertAll(loan => new FundedLoan(
+                loan.LoanRef, loan.Status, loan.ContractAmount, loan.Duration, loan.PaidOutIn, loan.Repaid,
+                loan.OutstandingPrincipal, loan.Bucket));
+
+    public async Task<List<FollowedLoan>> LoansAsync(
+        FollowedBookRow book, string? after = null, int count = int.MaxValue)
+    {
+        var (place, from) = (book.Place(), after ?? "");
+        var texts = await store.DoAsync(db => db.Set<FollowedLoanRow>()
+            .Where(row => row.Place == place && row.LoanRef.CompareTo(from) > 0)
+            .OrderBy(row => row.LoanRef).Take(count).Select(row => row.Loan).ToListAsync());
+        return texts.ConvertAll(text => JsonSerializer.Deserialize<FollowedLoan>(text, PeerJson.Options)!);
+    }
+
+    /// <summary>The row of the book that the lender names now.</summary>
+    /// <returns>Null if it has named too many.</returns>
+    public Task<FollowedBookRow?> NoteAsync(string organizationDid, ProjectKey project, CoreKey key) =>
+        store.DoAsync(async db =>
+        {
+            var books = await BooksAsync(db, organizationDid, project);
+            if (books is [.., var last] && last.Book == key.ToId()) return last;
+            if (books.Count < BooksOfProjectMax)
+                return db.Add(new FollowedBookRow
+                {
+                    OrganizationDid = organizationDid,
+                    ProjectKey = project.Value,
+                    Number = books.Count + 1,
+                    Book = key.ToId(),
+                }).Entity;
+            books[^1].IsUnreadable = true;
+            return null;
+        });
+
+    /// <returns>The row as it is afterwards.</returns>
+    public Task<FollowedBookRow> ChangeAsync(FollowedBookRow book, Action<FollowedBookRow> change) =>
+        store.DoAsync(async db =>
+        {
+            var row = await NewestAsync(db, book);
+            change(row);
+            return row;
+        });
+
+    /// <summary>Stores what changed up to a length, unless another visit has come further.</summary>
+    /// <returns>The row as it is afterwards; null if the book has too many loans.</returns>
+    public Task<FollowedBookRow?> StoreAsync(
+        FollowedBookRow book, IReadOnlyCollection<FollowedLoan> changed, long lengthBlocks, string treeHash) =>
+        store.DoAsync(async db =>
+        {
+            var (row, place) = (await NewestAsync(db, book), book.Place());
+            if (row.LengthBlocks >= lengthBlocks) return row;
+            var all = db.Set<FollowedLoanRow>().Where(one => one.Place == place);
+            var references = changed.Select(loan => loan.LoanRef).ToList();
+            var known = await all.Where(one => references.Contains(one.LoanRef)).ToDictionaryAsync(one => one.LoanRef);
+            if (changed.Count - known.Count is > 0 and var more && await all.CountAsync() + more > FollowedRows.LoansMax)
+                return null;
+            foreach (var loan in changed)
+            {
+                var stored = known.GetValueOrDefault(loan.LoanRef)
+                    ?? db.Add(new FollowedLoanRow { Place = place, LoanRef = loan.LoanRef }).Entity;
+                stored.Loan = JsonSerializer.Serialize(loan, PeerJson.Options);
+            }
+            (row.LengthBlocks, row.TreeHash) = (lengthBlocks, treeHash);
+            return row;
+        });
+
+    private static async Task<FollowedBookRow> NewestAsync(AccountsDb db, FollowedBookRow book) =>
+        (await db.Set<FollowedBookRow>().FindAsync(book.OrganizationDid, book.ProjectKey, book.Number))!;
+
+    private static Task<List<FollowedBookRow>> BooksAsync(AccountsDb db, string organizationDid, ProjectKey project) =>
+        db.Set<FollowedBookRow>()
+            .Where(row => row.OrganizationDid == organizationDid && row.ProjectKey == project.Value)
+            .OrderBy(row => row.Number).ToListAsync();
+}
