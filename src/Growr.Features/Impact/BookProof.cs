@@ -20,12 +20,19 @@ internal sealed record BookProof(
 {
     public const int RowsMax = 500;
 
-    public static BookProof Of(ICoreReader core, string prefix, string? after, ulong sinceBlocks)
+    public static BookProof Of(ICoreReader core, string prefix, string? after, ulong sinceBlocks) =>
+        Of(core, core.Head, prefix, after, sinceBlocks, long.MaxValue);
+
+    /// <summary>The same of a copy, whose writer chooses how large its blocks are.</summary>
+    /// <exception cref="BeeBlockMissingException">The copy lacks a block.</exception>
+    /// <exception cref="InvalidDataException">It lacks a node of its tree, or the blocks have more bytes.</exception>
+    public static BookProof Of(
+        ICoreReader core, LogHead head, string prefix, string? after, ulong sinceBlocks, long bytesMax)
     {
-        var (head, range) = (core.Head, BookReader.Below(prefix, RowsMax));
+        var range = BookReader.Below(prefix, RowsMax);
         if (after?.StartsWith(prefix, StringComparison.Ordinal) == true)
             range = range with { Gte = null, Gt = Encoding.UTF8.GetBytes(after) };
-        var passed = new PassedBlocks(core, head.LengthBlocks);
+        var passed = new PassedBlocks(core, head.LengthBlocks, bytesMax);
         _ = BeeTree.Newest(passed).Range(range).Count();
         var needed = FlatTree.FullRoots(head.LengthBlocks).ToHashSet();
         var earlier = sinceBlocks <= head.LengthBlocks ? FlatTree.FullRoots(sinceBlocks) : [];
@@ -39,7 +46,7 @@ internal sealed record BookProof(
             [.. needed.Order().Select(index => ProofNode.Of(core, index))]);
     }
 
-    private sealed class PassedBlocks(ICoreReader core, ulong length) : IBeeBlocks
+    private sealed class PassedBlocks(ICoreReader core, ulong length, long bytesLeft) : IBeeBlocks
     {
         public SortedDictionary<ulong, string> All { get; } = [];
 
@@ -49,6 +56,8 @@ internal sealed record BookProof(
         {
             if (!core.TryGetBlock(index, out block))
                 return false;
+            if (!All.ContainsKey(index) && (bytesLeft -= block.Length) < 0)
+                throw new InvalidDataException($"The blocks of core {core.Key} are too large.");
             All[index] = Convert.ToBase64String(block.Span);
             return true;
         }

@@ -1,4 +1,5 @@
 using Growr.Actors.Books;
+using Growr.Features.Network.Watching;
 
 namespace Growr.Features.Impact;
 
@@ -10,14 +11,35 @@ namespace Growr.Features.Impact;
 /// <param name="OrganizationId">Only projects of this organization.</param>
 /// <param name="From">Any day of the first month; by default the first there is.</param>
 /// <param name="Until">Any day of the last month; by default the last there is.</param>
+/// <param name="Network">True adds the organizations of watched nodes, except those with a conflict.</param>
+/// <param name="OrganizationDid">With `network`: only projects of this organization. An ID is not unique there.</param>
 [Named("publicFigures"), Anyone, Costly]
 internal sealed record ListPublicFigures(
     string? Country = null, string? Sector = null, TenantId? OrganizationId = null, DateOnly? From = null,
-    DateOnly? Until = null) : ListQuery<Page<PublishedProject>>
+    DateOnly? Until = null, bool? Network = null, string? OrganizationDid = null)
+    : ListQuery<Page<PublishedProject>>
 {
-    protected override Task<Page<PublishedProject>> RunAsync(Call call) => Task.FromResult(this.PageOf(
-        call.Get<PublishedProjects>().All().Where(IsWanted), "figures/", project => project.Key.Value,
-        project => project with { Months = project.Months.RemoveAll(IsOutside) }));
+    /// <summary>For pages that add up all: one answer, so that the network is read once and at one moment.</summary>
+    internal bool IsWhole { get; init; }
+
+    protected override async Task<Page<PublishedProject>> RunAsync(Call call)
+    {
+        var all = Network == true
+            ? (await call.Get<Lenders>().AllAsync(OrganizationDid)).Where(one => one.IsCounted)
+                .SelectMany(one => one.Figures())
+            : call.Get<PublishedProjects>().All();
+        return IsWhole
+            ? this.PageOf(
+                all.Where(IsWanted).OrderBy(KeyOf, StringComparer.Ordinal)
+                    .Select(one => new Edge<PublishedProject>("", Shown(one))), hasMore: false)
+            : this.PageOf(all.Where(IsWanted), "figures/", KeyOf, Shown);
+    }
+
+    private static string KeyOf(PublishedProject project) =>
+        project.OrganizationDid is { } did ? $"{did}/{project.Key}" : project.Key.Value;
+
+    private PublishedProject Shown(PublishedProject project) =>
+        project with { Months = project.Months.RemoveAll(IsOutside) };
 
     private bool IsWanted(PublishedProject project) =>
         (Country is null || project.Country == Country)

@@ -11,7 +11,10 @@ namespace Growr.Host.Commands;
 internal static class NetworkCommand
 {
     public static Command Build(TextWriter output, TextWriter errors) =>
-        new("network", "Work with the network of nodes.") { Id(output, errors) };
+        new("network", "Work with the network of nodes.")
+        {
+            Id(output, errors), ReputationCommand.Build(output, errors),
+        };
 
     private static Command Id(TextWriter output, TextWriter errors)
     {

@@ -1,6 +1,8 @@
 using Growr.Actors.Books;
 using Growr.Features.Core.Wording;
 using Growr.Features.Impact;
+using Growr.Features.Network.Watching;
+using Growr.Web.Portals.Impact;
 
 namespace Growr.Web.Portals;
 
@@ -10,13 +12,26 @@ internal static class FigureWords
     public static string Share(this Words words, Band? band) =>
         band?.From == band?.To ? words.Percent(band?.To) : words["{0} to {1}", band!.From, words.Percent(band.To)];
 
-    public static string Months(this Words words, (DateOnly First, DateOnly Last) months) => months.First == months.Last
+    public static string Months(this Words words, MonthRange months) => months.First == months.Last
         ? words.MonthOfYear(months.Last)
         : words["{0} to {1}", words.MonthOfYear(months.First), words.MonthOfYear(months.Last)];
 
     /// <summary>Anybody can choose any name, so one from another node is always shown with this.</summary>
     public static string Source(this Words words, string? domain, string did) =>
         domain ?? words["no checked domain, …{0}", did[^8..]];
+
+    public static string Age(this Words words, DateTimeOffset? seenAt, DateTimeOffset now) => (now - seenAt) switch
+    {
+        null => words["age not known"],
+        { TotalMinutes: < 2 } => words["seen just now"],
+        { TotalHours: < 2 } age => words["seen {0} minutes ago", (int)age.TotalMinutes],
+        { TotalDays: < 2 } age => words["seen {0} hours ago", (int)age.TotalHours],
+        { } age => words["seen {0} days ago", age.Days],
+    };
+
+    public static string Whereabouts(this Words words, NetworkOrganization lender) => string.Join(
+        " · ", words.Source(lender.Domain, lender.NodeDid), words.Country(lender.Country),
+        words.Age(lender.SeenAt, lender.At));
 
     public static string Lender(this Words words, PublishedProject project) => project.NodeDid is { } node
         ? $"{project.Organization} ({words.Source(project.Domain, node)})"

@@ -52,12 +52,14 @@ public static class ForeignRows
         rows.Sum(row => (long)row.Key.Length + Encoding.UTF8.GetByteCount(row.Value));
 
     /// <summary>Reads all rows of one organization; null if one is malformed, or a limit is passed.</summary>
-    public static PublicRecord? Read(IReadOnlyDictionary<string, string> rows, DateTimeOffset now)
+    /// <param name="rows">By their keys.</param>
+    /// <param name="now">Null for our own rows and for stored ones, whose months need no check.</param>
+    public static PublicRecord? Read(IReadOnlyDictionary<string, string> rows, DateTimeOffset? now)
     {
         if (rows.Count > RowsMax || SizeOf(rows) > BytesMax) return null;
         try
         {
-            return Checked(rows, DateOnly.FromDateTime(now.UtcDateTime));
+            return Checked(rows, DateOnly.FromDateTime(now?.UtcDateTime.AddMonths(1) ?? DateTime.MaxValue));
         }
         catch (Exception wrong) when (wrong is FormatException or InvalidOperationException)
         {
@@ -69,7 +71,7 @@ public static class ForeignRows
     public static bool Restates(IReadOnlyDictionary<string, string> stored, IReadOnlyDictionary<string, string> read) =>
         stored.Any(row => IsMonth(row.Key) && read.GetValueOrDefault(row.Key) != row.Value);
 
-    private static PublicRecord Checked(IReadOnlyDictionary<string, string> rows, DateOnly today)
+    private static PublicRecord Checked(IReadOnlyDictionary<string, string> rows, DateOnly latest)
     {
         var projects = new Dictionary<ProjectKey, ListedProject>();
         var months = new List<(ProjectKey Key, Currency Currency, PublishedMonth Month)>();
@@ -84,7 +86,7 @@ public static class ForeignRows
             {
                 var currency = Currency.Parse((string?)row["currency"] ?? "");
                 var month = PublishedMonth.Of(row, currency);
-                Require(key == BookKeys.Aggregate(project, Coarse.Month(month.Month)) && IsPossible(month, today));
+                Require(key == BookKeys.Aggregate(project, Coarse.Month(month.Month)) && IsPossible(month, latest));
                 months.Add((project, currency, month));
                 continue;
             }
@@ -101,8 +103,8 @@ public static class ForeignRows
     }
 
     // A month far ahead would stay the newest, and keep the warning SILENT away for ever.
-    private static bool IsPossible(PublishedMonth month, DateOnly today) =>
-        month is { Month.Year: >= 2000, Loans: >= 0, Borrowers: >= 0 } && month.Month <= today.AddMonths(1)
+    private static bool IsPossible(PublishedMonth month, DateOnly latest) =>
+        month is { Month.Year: >= 2000, Loans: >= 0, Borrowers: >= 0 } && month.Month <= latest
         && Amounts(month).Min() >= 0
         && Array.TrueForAll(
             [month.RepaymentRatePercent, month.OnTimePercent, month.Par30Percent], share => share is not (< 0 or > 100))

@@ -33,6 +33,18 @@ public sealed partial record ListedProject(ProjectKey Key, string Status, string
 
     public bool TakesCapital => GivesLoans && Sources.Any(source => source.IsOpen);
 
+    /// <summary>The row for an answer, without fields that are nested so deeply that they would break it.</summary>
+    public JsonObject ToJson()
+    {
+        var row = JsonNode.Parse(Row, documentOptions: new() { MaxDepth = StrictJson.DepthMax })!.AsObject();
+        foreach (var (name, _) in row.Where(one => DepthOf(one.Value) > FieldDepthMax).ToList()) row.Remove(name);
+        return row;
+
+        static int DepthOf(JsonNode? node) =>
+            ((node as JsonObject)?.Select(one => one.Value) ?? node as JsonArray ?? [])
+            .Select(inner => 1 + DepthOf(inner)).DefaultIfEmpty().Max();
+    }
+
     /// <summary>Reads a stranger's row; null if it is malformed, or if its name has markup.</summary>
     public static ListedProject? Read(JsonObject row)
     {
@@ -88,6 +100,9 @@ public sealed partial record ListedProject(ProjectKey Key, string Status, string
     // The start of a tag, and the characters that turn the text behind them around.
     [GeneratedRegex(@"<[A-Za-z/!?]|[\u202D\u202E]")]
     private static partial Regex Markup();
+
+    // Many readers of JSON end at 64 levels, and an answer has some of its own.
+    private const int FieldDepthMax = 48;
 
     // The privacy filter can make a name longer.
     private const int NameLengthMax = 2 * ProjectValidation.NameLengthMax;

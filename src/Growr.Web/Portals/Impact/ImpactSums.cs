@@ -16,7 +16,7 @@ internal sealed class ImpactSums
     public long Borrowers => _newest.Sum(month => (long)month.Borrowers);
 
     /// <summary>The earliest and the latest of the months that the counts and shares are from.</summary>
-    public (DateOnly First, DateOnly Last) Months => RangeOf(_newest);
+    public MonthRange Months => RangeOf(_newest);
 
     public DatedSum? Disbursed => Sum(month => month.Disbursed);
 
@@ -73,8 +73,8 @@ internal sealed class ImpactSums
             (int)Math.Round(all.Sum(one => one.Weight!.Value * edge(one.Share!)) / all.Sum(one => one.Weight!.Value));
     }
 
-    private static (DateOnly, DateOnly) RangeOf(List<PublishedMonth> months) =>
-        (months.Min(one => one.Month), months.Max(one => one.Month));
+    private static MonthRange RangeOf(List<PublishedMonth> months) =>
+        new(months.Min(one => one.Month), months.Max(one => one.Month));
 }
 
 /// <summary>A sum with the loans that it is about.</summary>
@@ -82,4 +82,6 @@ internal sealed class ImpactSums
 /// <param name="Loans">How many had been paid out by then.</param>
 /// <param name="Months">The earliest and the latest month that a part of it is from.</param>
 /// <param name="IsWhole">False if a project keeps back the sum of its newest month.</param>
-internal sealed record DatedSum(Money Amount, long Loans, (DateOnly First, DateOnly Last) Months, bool IsWhole);
+internal sealed record DatedSum(Money Amount, long Loans, MonthRange Months, bool IsWhole);
+
+internal sealed record MonthRange(DateOnly First, DateOnly Last);

@@ -1,0 +1,16 @@
+using Growr.Features.Core.Store;
+using Growr.Node.Hosting;
+
+namespace Growr.Features.Network.Watching;
+
+/// <summary>The projects and figures of watched nodes: copied in visits, stored in tables, listed and rated.</summary>
+internal sealed class WatchingFeature : IFeature
+{
+    public void AddTo(NodeBuilder node) => node
+        .Service<WatchedRows>().Service<Lenders>().Service<WatchedProjects>().Service<CopiedProofs>()
+        .Service<RowIntake>().VisitStep<WatchStep>().Worker<BlockedRows>()
+        .Table<ReadingRow>("watched_readings", TableOwner.Nobody, table => table.HasKey(row => row.Did))
+        .Table<CopiedRow>("watched_rows", TableOwner.Nobody, table => table.HasKey(row => new { row.Did, row.Key }))
+        .Table<ProofRow>("watched_proofs", TableOwner.Nobody, table =>
+            table.HasKey(row => new { row.Did, row.Prefix, row.After }));
+}

@@ -1,0 +1,46 @@
+using Growr.Actors.Books;
+using Growr.Actors.Common;
+using Growr.Features.Impact;
+using Growr.Web.Portals.Impact;
+
+namespace Growr.Host.Tests.Web.Portals;
+
+public sealed class ImpactSumsTests
+{
+    private static readonly Currency Kes = Currency.Parse("KES");
+    private static readonly PublishedMonth July = new(new(2026, 7, 1), 7, 7, Of(155), Of(60), Of(100), Of(0), 100, 0);
+
+    private static readonly PublishedMonth March = new(new(2027, 3, 1), 13, 13, null, null, null, null, 60, null)
+    {
+        Par30Band = new(75, 100),
+    };
+
+    [Fact]
+    public void An_older_sum_has_its_own_count_and_month_and_lateness_is_that_of_the_newest()
+    {
+        var sums = ImpactSums.Of([Project(July, March)]);
+        Assert.Equal(new DatedSum(Of(155), 7, new(July.Month, July.Month), IsWhole: false), sums.Disbursed);
+        Assert.Equal((13, March.Month, new Band(75, 100)), (sums.Loans, sums.Months.Last, sums.Late));
+    }
+
+    [Fact]
+    public void Bands_are_weighted_where_the_weights_are_known_and_spanned_elsewhere()
+    {
+        var weighted = Project(March with { OutstandingPrincipal = Of(25) });
+        Assert.Equal(new(15, 20), ImpactSums.Of([Project(July), weighted]).Late);
+        Assert.Equal(new(0, 100), ImpactSums.Of([Project(July), Project(March)]).Late);
+    }
+
+    [Fact]
+    public void The_largest_counts_of_strangers_can_be_added()
+    {
+        var large = Project(July with { Loans = int.MaxValue, Borrowers = int.MaxValue });
+        var sums = ImpactSums.Of([large, large]);
+        Assert.All([sums.Loans, sums.Borrowers, sums.Disbursed!.Loans], sum => Assert.Equal(2L * int.MaxValue, sum));
+    }
+
+    private static Money Of(long units) => new(units, Kes);
+
+    private static PublishedProject Project(params PublishedMonth[] months) =>
+        new(new("p"), null, null, new("t"), "", "KE", Kes, "", [.. months]);
+}
