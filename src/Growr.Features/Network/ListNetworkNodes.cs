@@ -31,11 +31,11 @@ internal sealed record ListNetworkNodes(NodeTrust? Trust = null) : ListQuery<Pag
 /// <param name="IsWatched">True if its projects and figures are copied and shown here.</param>
 /// <param name="ExpiresAt">When its manifest expires; null before that has arrived.</param>
 /// <param name="SeenAt">When it last answered a visit; null if it never has.</param>
-internal sealed record NetworkNode(
+public sealed record NetworkNode(
     string Did, string? Name, string? Domain, NodeTrust Trust, bool IsWatched, DateTimeOffset? ExpiresAt,
     DateTimeOffset? SeenAt)
 {
-    public static NetworkNode Of(NodeRow row) => new(
+    internal static NetworkNode Of(NodeRow row) => new(
         row.Did, row.Manifest is null ? null : NodeManifest.ReadStored(row.Manifest).Name, row.Domain, row.Trust,
         row.IsWatched, row.Manifest is null ? null : row.ExpiresAt, row.SeenAt);
 }
