@@ -36,19 +36,24 @@ internal sealed class HeadChecks(Gate gate, KnownOrganizations organizations, Co
         {
             // It is told again within a day, so a book that always fails does not hold up the others.
             _waiting.TryRemove(waiting);
-            try
-            {
-                if (await organizations.FindAsync(waiting.Key.Organization) is { IsInConflict: false } lender)
-                    await CheckAsync(lender, waiting.Value, stop);
-            }
-            catch (BookConflictException found)
-            {
-                await conflicts.FoundAsync(waiting.Key.Organization, found);
-            }
+            await CheckAsync(waiting.Value, stop);
         }
     }
 
-    private async Task CheckAsync(KnownOrganization lender, Cosignature signed, CancellationToken stop)
+    public async Task CheckAsync(Cosignature signed, CancellationToken stop)
+    {
+        try
+        {
+            if (await organizations.FindAsync(signed.Organization) is { IsInConflict: false } lender)
+                await CompareAsync(lender, signed, stop);
+        }
+        catch (BookConflictException found)
+        {
+            await conflicts.FoundAsync(signed.Organization, found);
+        }
+    }
+
+    private async Task CompareAsync(KnownOrganization lender, Cosignature signed, CancellationToken stop)
     {
         foreach (var head in signed.Books.IntersectBy(lender.Manifest.Books.Select(book => book.Key), one => one.Key))
         {

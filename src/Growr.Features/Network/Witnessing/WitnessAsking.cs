@@ -33,12 +33,13 @@ internal sealed class WitnessAsking(Gate gate, KnownOrganizations organizations,
     {
         foreach (var questions in _due![did].Chunk(GetHeads.CountMax))
         {
+            var now = Node.Now;
             var months = (await heads.ReadAsync(visit, questions.Select(one => one.Organization), hasHistory: false))
                 .ToDictionary(told => told.Organization, told => told.Month);
             // The history grows only when the witness has signed in another month.
             var grown = questions.Where(one => MonthOf(one) != _asked.GetValueOrDefault(one).Month);
             await heads.ReadAsync(visit, grown.Select(one => one.Organization), hasHistory: true);
-            foreach (var one in questions) _asked[one] = new(Node.Now, Stopwatch.GetTimestamp(), MonthOf(one));
+            foreach (var one in questions) _asked[one] = new(now, Stopwatch.GetTimestamp(), MonthOf(one));
 
             int MonthOf(Question question) => months.GetValueOrDefault(question.Organization);
         }
