@@ -44,7 +44,8 @@ internal sealed record EraseUser(ActorId? UserId = null, string? Secret = null) 
             when (await (await CashMovements.ReadAsync(call)).OfAsync(found.Id)).Any(cash => !cash.Held.IsZero) =>
             "This agent still holds cash. Bring it to the bank and enter it with `depositCash`, or have an admin "
                 + "remove the agent with `removeMember`.",
-        UserType.Investor when await call.Get<IntentDesk>().IsInvestedAsync(found.Id) =>
+        UserType.Investor when await call.Get<IntentDesk>().IsInvestedAsync(found.Id)
+            || await call.Get<IHoldingsElsewhere>().BindAsync(found.Id) =>
             "This investor has a contract or capital in a project. Nothing can be erased until it is settled.",
         _ => null,
     };

@@ -15,7 +15,17 @@ internal sealed record CapitalFlow(
     FundingKey Key, DateOnly On, string Organization, ProjectKey ProjectKey, FundingKind Kind, Money Amount,
     bool IsSandbox)
 {
-    /// <summary>The caller's, oldest first.</summary>
+    /// <summary>DID of the lender; null for a lender of this node.</summary>
+    public string? OrganizationDid { get; init; }
+
+    /// <summary>When the lender last sent a statement; null for a lender of this node.</summary>
+    public DateTimeOffset? HeardAt { get; init; }
+
+    /// <summary>The caller's, oldest first, if wanted with those on other nodes.</summary>
+    public static async Task<List<CapitalFlow>> OfAsync(Call call, bool network) =>
+        [.. Of(call).Concat((await Holdings.OfAsync(call, network)).Flows).OrderBy(flow => flow.On)];
+
+    /// <summary>The caller's on this node, oldest first.</summary>
     public static List<CapitalFlow> Of(Call call)
     {
         call.Needs(Actors.Tenancy.Scope.ReadOwn);

@@ -9,14 +9,15 @@ namespace Growr.Features.Funding;
 
 /// <summary>What you paid in and received in a calendar year, as a PDF in English. Sandboxes are left out.</summary>
 /// <param name="Year">The year, such as 2026.</param>
+/// <param name="Network">True to include your investments on other nodes, as they were last heard.</param>
 [Named("investorStatement"), Needs(Act.HandleFunding), Costly]
-internal sealed record GetInvestorStatement(int Year) : Query<DocumentView>
+internal sealed record GetInvestorStatement(int Year, bool Network = false) : Query<DocumentView>
 {
     protected override async Task<DocumentView> RunAsync(Call call)
     {
         var (pdf, title) = (new PdfDocument(new PdfLetters()), $"Statement for {Year}");
-        var currencies = CapitalFlow.Of(call).Where(flow => !flow.IsSandbox && flow.On.Year <= Year)
-            .GroupBy(flow => flow.Amount.Currency).ToList();
+        var currencies = (await CapitalFlow.OfAsync(call, Network))
+            .Where(flow => !flow.IsSandbox && flow.On.Year <= Year).GroupBy(flow => flow.Amount.Currency).ToList();
         pdf.Title(title);
         pdf.Row("For", (await call.Get<UserAccounts>().FindAsync(call.User))!.Name);
         pdf.Row("Date of this statement", LoanAgreement.Day(DateOnly.FromDateTime(call.Now.UtcDateTime)));
@@ -39,6 +40,13 @@ internal sealed record GetInvestorStatement(int Year) : Query<DocumentView>
                 .Where(flow => flow.Kind == kind && counts(flow.Amount))
                 .Aggregate(Money.Zero(all.Key), (sum, flow) => sum + flow.Amount);
         }
+        var elsewhere = currencies.SelectMany(all => all).Where(flow => flow.HeardAt is not null)
+            .OrderBy(flow => flow.HeardAt).DistinctBy(flow => flow.OrganizationDid).ToList();
+        if (elsewhere.Count > 0)
+            pdf.Heading("Lenders on other nodes");
+        foreach (var flow in elsewhere)
+            pdf.Row($"Last heard on {LoanAgreement.Day(DateOnly.FromDateTime(flow.HeardAt!.Value.UtcDateTime))}",
+                $"{flow.Organization}, {flow.OrganizationDid}");
         return DocumentView.Of(new SignableDocument(title, pdf.Write(title, call.Now)));
     }
 }

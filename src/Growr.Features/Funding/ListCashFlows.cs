@@ -4,10 +4,12 @@ namespace Growr.Features.Funding;
 
 /// <summary>What you have paid in and received as an investor, oldest first.</summary>
 /// <param name="Year">Only this calendar year.</param>
+/// <param name="Network">True to include your investments on other nodes, as they were last heard.</param>
 [Named("cashFlows"), Needs(Act.HandleFunding), Costly]
-internal sealed record ListCashFlows(int? Year = null) : ListQuery<Page<CapitalFlow>>
+internal sealed record ListCashFlows(int? Year = null, bool Network = false) : ListQuery<Page<CapitalFlow>>
 {
-    protected override Task<Page<CapitalFlow>> RunAsync(Call call) => Task.FromResult(this.PageOf(
-        CapitalFlow.Of(call).Where(flow => Year is null || flow.On.Year == Year), "flow/",
-        flow => $"{flow.On:O}/{(flow.Amount.IsPositive ? 1 : 0)}/{flow.Key}"));
+    protected override async Task<Page<CapitalFlow>> RunAsync(Call call) => this.PageOf(
+        (await CapitalFlow.OfAsync(call, Network)).Where(flow => Year is null || flow.On.Year == Year), "flow/",
+        flow => $"{flow.On:O}/{(flow.Amount.IsPositive ? 1 : 0)}/"
+            + (flow.OrganizationDid is { } at ? Holdings.KeyAt(at, $"{flow.ProjectKey}/{flow.Key}") : flow.Key.Value));
 }

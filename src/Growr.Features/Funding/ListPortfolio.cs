@@ -3,13 +3,18 @@ using Growr.Actors.Tenancy;
 namespace Growr.Features.Funding;
 
 /// <summary>Your investments: what you have paid in, where, and what came back.</summary>
+/// <param name="Network">True to include your investments on other nodes, as they were last heard.</param>
 [Named("portfolio"), Needs(Act.HandleFunding), Costly]
-internal sealed record ListPortfolio : ListQuery<Page<Position>>
+internal sealed record ListPortfolio(bool Network = false) : ListQuery<Page<Position>>
 {
-    protected override Task<Page<Position>> RunAsync(Call call)
+    protected override async Task<Page<Position>> RunAsync(Call call)
     {
         call.Needs(Scope.ReadOwn);
-        return Task.FromResult(this.PageOf(Positions.Of(call), "position/", one =>
-            one.SourceId is { } source ? $"{one.ProjectKey}/{source}" : one.ProjectKey.Value));
+        var elsewhere = (await Holdings.OfAsync(call, Network)).Positions;
+        return this.PageOf(Positions.Of(call).Concat(elsewhere), "position/", one =>
+            one.HeardAt is null ? KeyOf(one) : Holdings.KeyAt(one.OrganizationDid, KeyOf(one)));
+
+        static string KeyOf(Position one) =>
+            one.SourceId is { } source ? $"{one.ProjectKey}/{source}" : one.ProjectKey.Value;
     }
 }

@@ -6,12 +6,20 @@ using Growr.Actors.Tenancy;
 namespace Growr.Features.Funding;
 
 /// <summary>What each project that you have invested in has paid, owes you, and returns in a year.</summary>
+/// <param name="Network">True to include your investments on other nodes, as they were last heard.</param>
 [Named("returns"), Needs(Act.HandleFunding), Costly]
-internal sealed record ListReturns : ListQuery<Page<ProjectReturn>>
+internal sealed record ListReturns(bool Network = false) : ListQuery<Page<ProjectReturn>>
 {
-    protected override Task<Page<ProjectReturn>> RunAsync(Call call) => this.PageOfAsync(
-        CapitalFlow.Of(call).Where(flow => flow.Kind != FundingKind.Donation).GroupBy(flow => flow.ProjectKey),
-        "return/", flows => flows.Key.Value, flows => OfAsync(call, [.. flows]));
+    protected override async Task<Page<ProjectReturn>> RunAsync(Call call)
+    {
+        var rows = new List<(string Key, Func<Task<ProjectReturn>> Read)>();
+        foreach (var flows in CapitalFlow.Of(call).Where(flow => flow.Kind != FundingKind.Donation)
+            .GroupBy(flow => flow.ProjectKey))
+            rows.Add((flows.Key.Value, () => OfAsync(call, [.. flows])));
+        foreach (var stated in (await Holdings.OfAsync(call, Network)).Returns)
+            rows.Add((Holdings.KeyAt(stated.OrganizationDid!, stated.ProjectKey.Value), () => Task.FromResult(stated)));
+        return await this.PageOfAsync(rows, "return/", row => row.Key, row => row.Read());
+    }
 
     private static async Task<ProjectReturn> OfAsync(Call call, List<CapitalFlow> flows)
     {
@@ -120,6 +128,12 @@ internal sealed record ProjectReturn
 
     /// <summary>Name of the organization.</summary>
     public required string Organization { get; init; }
+
+    /// <summary>DID of the lender; null for a lender of this node.</summary>
+    public string? OrganizationDid { get; init; }
+
+    /// <summary>When the lender last sent a statement; null for a lender of this node.</summary>
+    public DateTimeOffset? HeardAt { get; init; }
 
     /// <summary>Country in which it lends: two letters of ISO 3166-1, such as KE.</summary>
     public required string Country { get; init; }

@@ -14,6 +14,12 @@ namespace Growr.Features.Funding;
 /// <param name="IsSandbox">Whether the organization is a sandbox, which moves no real money.</param>
 internal sealed record Position(TenantId OrganizationId, string Organization, ProjectKey ProjectKey, string? SourceId, Money PaidIn, Money Returned, Money Yield, bool IsSandbox)
 {
+    /// <summary>DID of the organization. Unlike its ID, it is unique among all nodes.</summary>
+    public string OrganizationDid { get; init; } = "";
+
+    /// <summary>When the lender last sent a statement; null for a lender of this node.</summary>
+    public DateTimeOffset? HeardAt { get; init; }
+
     public static Position Of(Organization organization, string project, string? source, IReadOnlyList<JsonObject> entries)
     {
         return new Position(organization.Id, organization.Name, new ProjectKey(project), source, Sum(row => IsIncoming(row)), Sum(row => !IsIncoming(row) && !IsYield(row)), Sum(row => !IsIncoming(row) && IsYield(row)), organization.IsSandbox);

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Growr.Actors.Identity.Jose;
 using Growr.Actors.Tenancy;
 using Growr.Features.Registers;
 
@@ -11,12 +12,16 @@ internal static class Positions
         from one in Rows(call)
         group one by (one.Lender.Id, Project: one.Row.Text("projectKey"),
             Source: (string?)one.Row["fundingId"]) into some
-        select Position.Of(some.First().Lender, some.Key.Project, some.Key.Source, [.. some.Select(one => one.Row)]);
+        select Position.Of(
+            some.First().Lender, some.Key.Project, some.Key.Source, [.. some.Select(one => one.Row)]) with
+        {
+            OrganizationDid = call.Node.Verifiers.SignerOf(some.Key.Id).Did(),
+        };
 
     /// <summary>LIMIT: reads every movement of capital on the node; many of these need an index by investor.</summary>
     public static IEnumerable<(Organization Lender, JsonObject Row)> Rows(Call call) =>
         from organization in call.Node.Organizations
-        where call.Node.Has(organization.Id)
+        where call.Node.Has(organization.Id) && call.Caller.DealsWith(organization.Id)
         // What was reverted says so itself.
         let rows = call.Node.BooksOf(organization.Id).Read("funding").Rows("f/").Select(row => row.Value)
             .Where(row => row["reverts"] is null).ToList()

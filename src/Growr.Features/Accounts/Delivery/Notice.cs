@@ -26,4 +26,7 @@ internal enum Notice
 
     /// <summary>To an organization's admins: the authenticator of one of them was taken away.</summary>
     AdminReset,
+
+    /// <summary>To an investor: a lender on another node has signed two histories of its books.</summary>
+    LenderInConflict,
 }

@@ -9,6 +9,7 @@ using Growr.Features.Funding;
 using Growr.Features.Investing;
 using Growr.Features.Live;
 using Growr.Features.Loans;
+using Growr.Features.Network.Remote;
 using Growr.Features.OpenId;
 using Growr.Features.Payments;
 using Growr.Features.Projects;
@@ -45,6 +46,7 @@ internal static class TypeNames
         [typeof(ProjectShown)] = "Project",
         [typeof(ReceiptView)] = "FundingReceipt",
         [typeof(RecordOverview)] = "CreditRecord",
+        [typeof(RemoteIntentView)] = "RemoteIntent",
         [typeof(RepaymentPlanView)] = "RepaymentPlan",
         [typeof(ReversalView)] = "Reversal",
         [typeof(SecondFactorView)] = "SecondFactor",

@@ -1,0 +1,150 @@
+using System.Diagnostics;
+using System.Text.Json.Serialization;
+using Growr.Actors.Common;
+using Growr.Actors.Investing;
+using static Growr.Actors.Common.Decision;
+using static Growr.Actors.Marketplace.Remote.RemoteIntentCommands;
+using static Growr.Actors.Marketplace.Remote.RemoteIntentEvents;
+
+namespace Growr.Actors.Marketplace.Remote;
+
+/// <summary>
+/// What is between an investor of this node and one project of another node, through all rounds of investing. The
+/// investor opens one step at a time; visits carry it to the lender and bring statements back. It is rebuilt from its
+/// events, and talks to nobody.
+/// </summary>
+public sealed record RemoteIntent : IAggregate<RemoteIntent, IRemoteIntentCommand, IRemoteIntentEvent>, IWire
+{
+    public const string Kind = "remote";
+
+    public RemoteStep? Step { get; init; }
+
+    /// <summary>Why the last step failed, encrypted; null if it did not.</summary>
+    public string? Refusal { get; init; }
+
+    /// <summary>The statement that counts, for the status and all sums.</summary>
+    public StatementFacts? Kept { get; init; }
+
+    /// <summary>What the lender said last. Steps start from it, so that a restored lender can catch up.</summary>
+    public StatementFacts? Latest { get; init; }
+
+    /// <summary>The last acceptance or signature that the lender took.</summary>
+    public RemoteStep? Agreed { get; init; }
+
+    /// <summary>The hash of the last place to pay to, also of an earlier round.</summary>
+    public string? PayTo { get; init; }
+
+    /// <summary>The intent in which that place last changed.</summary>
+    public IntentId? PayToChangedIn { get; init; }
+
+    /// <summary>Whether anything has happened yet.</summary>
+    [JsonIgnore]
+    public bool Exists => Step is not null || Refusal is not null || Kept is not null;
+
+    [JsonIgnore]
+    public bool IsBehind => Kept != Latest;
+
+    [JsonIgnore]
+    public bool HasChangedPayTo => PayToChangedIn is { } id && (id == Kept?.Intent.Id || id == Latest?.Intent.Id);
+
+    /// <summary>Whether the investor has capital there, or a contract that may be in force.</summary>
+    [JsonIgnore]
+    public bool Binds => Step?.Action == RemoteAction.SignContract
+        || Kept is { IsFunded: true } or { Intent.Status: IntentStatus.Signed };
+
+    /// <summary>Whether the lender states another amount, source or contract than the investor agreed to.</summary>
+    [JsonIgnore]
+    public bool HasOtherTerms => Step?.Action != RemoteAction.AcceptInvitation
+        && Agreed is { Before: { } then } && Latest?.Intent is { Terms: not null } now && then.Id == now.Id
+        && (now.Terms != (Agreed.Terms ?? then.Terms)
+            || (Agreed.Action == RemoteAction.SignContract && now.ContractHash != then.ContractHash));
+
+    public static RemoteIntent Empty(EntityId id) => new();
+
+    public Decision<IRemoteIntentEvent> Decide(IRemoteIntentCommand command, EventMeta meta) => command switch
+    {
+        Hear heard => Accept([.. Note(heard, meta)]),
+        EndStep end when Step?.Id == end.Step => Accept<IRemoteIntentEvent>(new StepEnded(meta, end.Refusal)),
+        GiveUp end when Step?.Id == end.Step =>
+            Accept<IRemoteIntentEvent>(new StepEnded(meta, ShowsDone(Step) ? null : end.Refusal)),
+        EndStep or GiveUp => AlreadyDone<IRemoteIntentEvent>(),
+        _ when Step is not null =>
+            Refuse(Codes.IllegalState, "Your last step is still on its way to the lender. Wait for the answer."),
+        _ => Begin(command, meta),
+    };
+
+    public RemoteIntent Apply(IRemoteIntentEvent @event) => @event switch
+    {
+        StepOpened opened => this with { Step = opened.Step, Refusal = null },
+        StepEnded { Refusal: null } when Step!.Action is RemoteAction.AcceptInvitation or RemoteAction.SignContract =>
+            this with { Step = null, Agreed = Step },
+        StepEnded ended => this with { Step = null, Refusal = ended.Refusal },
+        StatementHeard { Facts: var facts } heard => this with
+        {
+            Latest = facts,
+            Kept = heard.IsBehind ? Kept : facts,
+            Refusal = facts?.Intent.Status == Latest?.Intent.Status ? Refusal : null,
+            PayTo = facts?.Intent.PayTo ?? PayTo,
+            PayToChangedIn = facts?.Intent.PayTo is { } to && to != (PayTo ?? to) ? facts.Intent.Id : PayToChangedIn,
+        },
+        _ => throw new UnreachableException(@event.GetType().Name),
+    };
+
+    public IWire Answer(IEntityQuery query) =>
+        query is GetRemoteIntent ? this : new Replies.NotUnderstood(query.EntityId, query.GetType().Name);
+
+    private Decision<IRemoteIntentEvent> Begin(IRemoteIntentCommand command, EventMeta meta)
+    {
+        return (command, Latest?.Intent.Status) switch
+        {
+            (Request, { } status) when Intent.MayEnd(status) =>
+                Refuse(Codes.Duplicate, "You already have an open intent for this project."),
+            (Request request, _) => Open(RemoteAction.RequestInvitation, request.Arguments),
+            (Commit commit, IntentStatus.Invited or IntentStatus.Confirmed) =>
+                commit.Terms.Amount.Currency == Latest!.Acknowledged.Currency
+                    ? Open(RemoteAction.AcceptInvitation, commit.Arguments, commit.Terms)
+                    : WrongCurrency(commit.Terms.Amount, Latest.Acknowledged.Currency),
+            (Commit, _) => Refuse(Codes.IllegalState, "There is no open invitation to accept."),
+            (Sign sign, IntentStatus.Confirmed) when sign.ContractHash != Latest!.Intent.ContractHash => Replaced,
+            (Sign, IntentStatus.Confirmed) when HasOtherTerms => Refuse(
+                Codes.Conflict, "This contract is not for what you accepted. Accept the invitation again, or leave."),
+            (Sign sign, IntentStatus.Confirmed) => Open(RemoteAction.SignContract, sign.Arguments),
+            (Sign, _) => Refuse(Codes.IllegalState, "No contract waits for your signature."),
+            (Leave leave, IntentStatus.Invited or IntentStatus.Confirmed) =>
+                Open(RemoteAction.RejectInvitation, leave.Arguments),
+            (Leave leave, IntentStatus.Signed) => Open(RemoteAction.WithdrawIntent, leave.Arguments),
+            (Leave, _) => Refuse(Codes.IllegalState, "You can leave only between the invitation and your payment."),
+            _ => throw new UnreachableException(command.GetType().Name),
+        };
+
+        Decision<IRemoteIntentEvent> Open(RemoteAction action, string arguments, RemoteTerms? terms = null) =>
+            Accept<IRemoteIntentEvent>(
+                new StepOpened(meta, new(command.CommandId, action, meta.At, arguments, Latest?.Intent, terms)));
+    }
+
+    private IEnumerable<IRemoteIntentEvent> Note(Hear heard, EventMeta meta)
+    {
+        if (heard.Facts != Latest)
+            yield return new StatementHeard(meta, heard.Facts, KnowsLess(heard.Facts));
+        if (Step is not null && Step.Id == heard.Answers)
+            yield return new StepEnded(meta, null);
+    }
+
+    // The version alone would miss a restored lender whose entity has grown again, and one who drops a payment.
+    private bool KnowsLess(StatementFacts? facts) =>
+        Kept is not null && (facts is null || facts.Version < Kept.Version || facts.Acknowledged < Kept.Acknowledged);
+
+    private bool ShowsDone(RemoteStep step) => Latest?.Intent is { } now && step.Action switch
+    {
+        RemoteAction.RequestInvitation => now.Id != step.Before?.Id,
+        RemoteAction.AcceptInvitation => now.Terms == step.Terms && now.ContractHash != step.Before!.ContractHash,
+        RemoteAction.SignContract => now.Status is IntentStatus.Signed or IntentStatus.Funded or IntentStatus.Settled,
+        _ => now.Id != step.Before!.Id || !Intent.MayEnd(now.Status),
+    };
+
+    private static Refusal WrongCurrency(Money amount, Currency currency) =>
+        new(Codes.Validation, $"{amount} is not possible: this project takes {currency}.") { Field = "amount" };
+
+    private static Refusal Replaced =>
+        new(Codes.Conflict, "This is not the current contract. Read it again.") { Field = "contractHash" };
+}

@@ -1,0 +1,83 @@
+using System.Security.Cryptography;
+using System.Text.Json;
+using Growr.Actors.Common;
+using Growr.Actors.Funding;
+using Growr.Actors.Identity.Dids;
+using Growr.Actors.Identity.Jose;
+using Growr.Actors.Investing;
+using Growr.Actors.Marketplace.Investing;
+
+namespace Growr.Actors.Marketplace.Remote;
+
+/// <summary>Reads a lender's statement as its investor, who believes nothing that can be checked.</summary>
+public static class StatementCheck
+{
+    /// <returns>Null unless this lender has signed it for this investor, and each receipt fits its entry.</returns>
+    public static Statement? Read(string text, string organizationDid, string investorDid) =>
+        Statement.TryRead(text, out var read) && read.Organization == organizationDid && read.Investor == investorDid
+        && IsPlausible(read) && read.Entries.All(entry => entry.Receipt is null || HasItsReceipt(read, entry))
+            ? read
+            : null;
+
+    /// <summary>The intent that is under way, or else the last one.</summary>
+    public static StatedIntent Current(this Statement statement) =>
+        statement.Intents.LastOrDefault(intent => Intent.MayEnd(intent.Status)) ?? statement.Intents[^1];
+
+    /// <summary>Whether the lender says that the investor has signed the contract.</summary>
+    public static bool IsSigned(this StatedIntent intent) =>
+        intent.Status is IntentStatus.Signed or IntentStatus.Funded or IntentStatus.Settled;
+
+    public static StatementFacts Facts(this Statement statement)
+    {
+        var now = statement.Current();
+        var terms = now is { Amount: { } amount, SourceId: { } source } ? new RemoteTerms(amount, source) : null;
+        return new(
+            HashOf(statement with { IssuedAtSeconds = 0 }),
+            statement.Version,
+            new(now.Id, now.Status, terms, now.ContractHash, now.PayTo is null ? null : HashOf(now.PayTo)),
+            statement.Sum(entry => entry is
+            {
+                PaymentType: FundingDirection.Incoming, Status: FundingRowStatus.Confirmed or FundingRowStatus.Reverted,
+            }),
+            statement.Intents.Any(intent => intent.Status == IntentStatus.Funded));
+    }
+
+    /// <summary>Whether more capital is stated for an intent than its contract is for.</summary>
+    public static bool ExceedsContract(this Statement statement) => statement.Intents.Any(intent =>
+        intent.Funded > intent.Amount || intent.Amount < statement.Sum(entry => entry.IntentId == intent.Id && entry is
+        {
+            PaymentType: FundingDirection.Incoming, Kind: FundingKind.Principal, Status: FundingRowStatus.Confirmed,
+        }));
+
+    public static Money Sum(this Statement statement, Func<StatedEntry, bool> counts) =>
+        statement.Entries.Where(counts).Aggregate(Money.Zero(statement.Currency), (sum, one) => sum + one.Amount);
+
+    private static bool IsPlausible(Statement statement) =>
+        statement.Intents.Count <= IntentsMax
+        && statement.Intents.Where(intent => intent.IsSigned() || intent.Status == IntentStatus.Confirmed)
+            .All(intent => intent is { Amount: not null, SourceId: not null, ContractHash: not null })
+        && statement.Entries.All(entry => Calendar.IsBusinessDate(entry.ValueDate))
+        && statement.Sum(_ => true).MinorUnits <= MinorUnitsMax
+        && (statement.Returns is not { } returns
+            || (returns.Owed + returns.Lost + returns.OwedThen).MinorUnits <= MinorUnitsMax);
+
+    private static bool HasItsReceipt(Statement statement, StatedEntry entry) =>
+        entry.PaymentType == FundingDirection.Incoming
+        && Jws.TryParse(entry.Receipt!, ReceiptCharsMax, out var jws) && jws.Type == FundingReceipt.Type
+        && jws.KeyId?.Split('#')[0] == statement.Organization
+        && DidKey.TryParse(statement.Organization, out var key) && jws.IsSignedBy(key)
+        && jws.Payload.Text("originatorDid") == statement.Organization
+        && jws.Payload.Text("projectKey") == statement.ProjectKey.Value
+        && jws.Payload.Text("fundingKey") == entry.Key.Value
+        && jws.Payload.Text("intentId") == entry.IntentId?.Value
+        && Money.TryParse(jws.Payload.Text("amount"), statement.Currency, out var amount) && amount == entry.Amount;
+
+    private static string HashOf<T>(T value) =>
+        Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(value, PeerJson.WithoutNulls)));
+
+    private const int ReceiptCharsMax = 8 * 1024;
+    private const int IntentsMax = 200;
+
+    // A portfolio of nine thousand such projects can still be added up.
+    private const long MinorUnitsMax = 1_000_000_000_000_000;
+}

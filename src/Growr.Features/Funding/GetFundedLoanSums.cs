@@ -1,0 +1,37 @@
+using Growr.Actors.Tenancy;
+
+namespace Growr.Features.Funding;
+
+/// <summary>The sums of the loans in `fundedLoans` or `remoteLoans`; null if you see none there.</summary>
+/// <param name="ProjectKey">Key of the project.</param>
+/// <param name="OrganizationDid">DID of the lender, if it is on another node.</param>
+[Named("fundedLoanSums"), Needs(Act.ReadLoans), Costly]
+internal sealed record GetFundedLoanSums(ProjectKey ProjectKey, string? OrganizationDid = null) : Query<FundedLoanSums?>
+{
+    protected override async Task<FundedLoanSums?> RunAsync(Call call)
+    {
+        call.Needs(Scope.FundedPseudonymously);
+        return FundedLoanSums.Of(OrganizationDid is null
+            ? await new ListFundedLoans(ProjectKey).AllAsync(call)
+            : await call.Get<IHoldingsElsewhere>().LoansAsync(call.User, OrganizationDid, ProjectKey));
+    }
+}
+
+/// <summary>What the running loans of a project owe today.</summary>
+/// <param name="OutstandingPrincipal">Principal that is still owed.</param>
+/// <param name="Late">Of that, the principal of loans that are more than 30 days late.</param>
+/// <param name="LatePercent">That share in whole percent, rounded up.</param>
+public sealed record FundedLoanSums(Money OutstandingPrincipal, Money Late, int LatePercent)
+{
+    internal static FundedLoanSums? Of(List<FundedLoan> loans)
+    {
+        if (loans is not [{ ContractAmount.Currency: var currency }, ..])
+            return null;
+        var (all, late) = (Sum(_ => true), Sum(loan => loan.Bucket is not ("CURRENT" or "1-30")));
+        return new(all, late, all.IsPositive ? (int)Math.Ceiling(100m * late.MinorUnits / all.MinorUnits) : 0);
+
+        Money Sum(Func<FundedLoan, bool> counts) => loans
+            .Where(loan => loan.Status is "DISBURSED" or "DEFAULTED" && counts(loan))
+            .Aggregate(Money.Zero(currency), (sum, loan) => sum + loan.OutstandingPrincipal);
+    }
+}

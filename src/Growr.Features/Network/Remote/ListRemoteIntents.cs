@@ -1,0 +1,19 @@
+using Growr.Actors.Tenancy;
+
+namespace Growr.Features.Network.Remote;
+
+/// <summary>Your investments on other nodes, oldest first, as they were last heard.</summary>
+/// <param name="Refresh">True to visit your lenders now. The answer does not wait for that.</param>
+[Named("remoteIntents"), Needs(Act.HandleIntents)]
+internal sealed record ListRemoteIntents(bool Refresh = false) : ListQuery<Page<RemoteIntentView>>
+{
+    protected override async Task<Page<RemoteIntentView>> RunAsync(Call call)
+    {
+        call.Needs(Scope.Own);
+        foreach (var met in Refresh ? await call.Get<MetLenders>().OfAsync(call.User) : [])
+            call.Get<RemoteWorker>().Look(met.OrganizationDid, call.User);
+        return await this.PageOfAsync(
+            await call.Get<RemoteIntents>().OfAsync(call.User), "remote/",
+            deal => $"{deal.Row.CreatedAt.UtcTicks:D20}/{deal.Id}", call.Get<RemoteViews>().OfAsync);
+    }
+}

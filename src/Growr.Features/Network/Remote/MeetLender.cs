@@ -1,0 +1,23 @@
+using Growr.Actors.Identity.Jose;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Features.Network.Remote;
+
+/// <summary>
+/// Returns your DID for a lender on another node. Hand it to the lender, who can then invite you to a project that is
+/// not public. This node asks the lender for invitations from now on, and lists them in `remoteIntents`.
+/// </summary>
+/// <param name="OrganizationDid">DID of the lender.</param>
+[Needs(Act.HandleIntents)]
+internal sealed record MeetLender(string OrganizationDid) : Command<string>
+{
+    protected override async Task<string> RunAsync(Call call)
+    {
+        call.Needs(Scope.Own);
+        call.Get<OwnNetwork>().Require();
+        var lenders = call.Get<MetLenders>();
+        await lenders.MeetAsync(call.User, await lenders.LenderAsync(OrganizationDid));
+        call.Get<RemoteWorker>().VisitNow(OrganizationDid, call.User);
+        return call.Get<LenderCalls>().KeyOf(call.User, OrganizationDid).Did();
+    }
+}

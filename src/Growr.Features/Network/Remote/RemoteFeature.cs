@@ -1,0 +1,27 @@
+using Growr.Actors.Marketplace.Remote;
+using Growr.Features.Core.Store;
+using Growr.Features.Funding;
+using Growr.Node.Hosting;
+
+namespace Growr.Features.Network.Remote;
+
+/// <summary>The investments of this node's investors in projects of other nodes.</summary>
+internal sealed class RemoteFeature : IFeature
+{
+    // Investors belong to no organization, so none of these rows goes when one is deleted.
+    public void AddTo(NodeBuilder node) => node
+        .Entity<RemoteIntent, IRemoteIntentCommand, IRemoteIntentEvent>(RemoteIntent.Kind)
+        .Messages(RemoteIntentWire.Types)
+        .Service<RemoteIntents>().Service<RemotePapers>().Service<RemoteViews>()
+        .Service<MetLenders>().Service<LenderCalls>().Service<StatementIntake>().Service<ContractIntake>()
+        .Service<RemoteHoldings>().Made<IHoldingsElsewhere>(services => services.Get<RemoteHoldings>())
+        .VisitStep<LenderVisit>().VisitStep<RestoreSearch>()
+        .Worker<RemoteWorker>()
+        .Table<MetLenderRow>("remote_lenders", TableOwner.Nobody,
+            table => table.HasKey(row => new { row.OrganizationDid, row.UserId }))
+        .Table<RemoteIntentRow>("remote_intents", TableOwner.Nobody, table => table.HasIndex(row => row.UserId))
+        .Table<RemotePaperRow>("remote_papers", TableOwner.Nobody,
+            table => table.HasKey(row => new { row.IntentId, row.IsContract, row.Hash }))
+        .Table<SearchRow>("remote_searches", TableOwner.Nobody, table => table.HasKey(row => row.OrganizationDid))
+        .AfterRestore("remote_searches", (tables, _) => RestoreSearch.Begin(tables));
+}

@@ -1,0 +1,100 @@
+using Growr.Actors.Funding;
+using Growr.Actors.Marketplace.Investing;
+using Growr.Features.Funding;
+using Growr.Features.Network.Following;
+
+namespace Growr.Features.Network.Remote;
+
+/// <summary>Turns the statements that count into the rows of an investor's portfolio.</summary>
+internal sealed class RemoteHoldings(RemoteIntents intents, RemotePapers papers, FollowedBooks books)
+    : IHoldingsElsewhere
+{
+    public async Task<Holdings> OfAsync(ActorId investor)
+    {
+        var all = new Holdings();
+        foreach (var deal in await intents.OfAsync(investor))
+        {
+            if (await papers.StatementAsync(deal, deal.State.Kept) is not { } statement)
+                continue;
+            var flows = FlowsOf(deal, statement).ToList();
+            all.Flows.AddRange(flows);
+            all.Positions.AddRange(PositionsOf(deal, statement));
+            if (flows.FindAll(flow => flow.Kind != FundingKind.Donation) is [_, ..] invested)
+                all.Returns.Add(ReturnOf(deal, statement, invested));
+        }
+        return all;
+    }
+
+    public async Task<bool> BindAsync(ActorId investor) =>
+        (await intents.OfAsync(investor)).Exists(deal => deal.State.Binds);
+
+    public async Task<List<FundedLoan>> LoansAsync(ActorId investor, string organizationDid, ProjectKey project) =>
+        await intents.FindAsync(investor, organizationDid, project) is { State.Kept.IsFunded: true }
+            ? await books.LoansAsync(organizationDid, project)
+            : [];
+
+    private static IEnumerable<CapitalFlow> FlowsOf(RemoteDeal deal, Statement statement) =>
+        from entry in statement.Entries
+        where entry.Status == FundingRowStatus.Confirmed
+        select new CapitalFlow(
+            entry.Key, entry.ValueDate, deal.Lender.Manifest.Name, deal.ProjectKey, entry.Kind,
+            IsIncoming(entry) ? -entry.Amount : entry.Amount, IsSandbox: false)
+        {
+            OrganizationDid = deal.OrganizationDid,
+            HeardAt = deal.Row.HeardAt,
+        };
+
+    private static IEnumerable<Position> PositionsOf(RemoteDeal deal, Statement statement)
+    {
+        var sources = statement.Entries.GroupBy(entry =>
+            entry.SourceId ?? statement.Intents.FirstOrDefault(intent => intent.Id == entry.IntentId)?.SourceId);
+        foreach (var source in sources)
+        {
+            yield return new(
+                new(deal.Lender.Manifest.Id), deal.Lender.Manifest.Name, deal.ProjectKey, source.Key, Sum(IsIncoming),
+                Sum(entry => !IsIncoming(entry) && entry.Kind != FundingKind.Yield),
+                Sum(entry => !IsIncoming(entry) && entry.Kind == FundingKind.Yield), IsSandbox: false)
+            {
+                OrganizationDid = deal.OrganizationDid,
+                HeardAt = deal.Row.HeardAt,
+            };
+
+            Money Sum(Func<StatedEntry, bool> counts) => source
+                .Where(entry => entry.Status == FundingRowStatus.Confirmed && counts(entry))
+                .Aggregate(Money.Zero(statement.Currency), (sum, entry) => sum + entry.Amount);
+        }
+    }
+
+    // A lender who states no returns owes at least the capital that has not come back.
+    private static ProjectReturn ReturnOf(RemoteDeal deal, Statement statement, List<CapitalFlow> flows)
+    {
+        var (none, day) = (Money.Zero(statement.Currency), DateOnly.FromDateTime(statement.IssuedAt.UtcDateTime));
+        var capital = Money.Max(none, -Sum(flow => flow.Kind == FundingKind.Principal));
+        var stated = statement.Returns ?? new(day, capital, none, day, capital);
+        return new()
+        {
+            ProjectKey = deal.ProjectKey,
+            Project = statement.ProjectName,
+            Organization = deal.Lender.Manifest.Name,
+            Country = deal.Lender.Manifest.Country,
+            PaidIn = -Sum(flow => flow.Amount.IsNegative),
+            Received = Sum(flow => flow.Amount.IsPositive),
+            Owed = stated.Owed,
+            Lost = stated.Lost,
+            ExpectedOn = stated.ExpectedOn,
+            OwedThen = stated.OwedThen,
+            PaidToOthers = [.. stated.PaidToOthers.Select(one => new PaymentToOthers(one.On, one.Amount, one.Reason))],
+            YearlyReturn = stated.HasYearlyReturn
+                ? ListReturns.YearlyReturn([.. flows.Select(flow => (flow.On, flow.Amount)), (stated.On, stated.Owed)])
+                : null,
+            IsSandbox = false,
+            OrganizationDid = deal.OrganizationDid,
+            HeardAt = deal.Row.HeardAt,
+        };
+
+        Money Sum(Func<CapitalFlow, bool> counts) =>
+            flows.Where(counts).Aggregate(none, (sum, flow) => sum + flow.Amount);
+    }
+
+    private static bool IsIncoming(StatedEntry entry) => entry.PaymentType == FundingDirection.Incoming;
+}

@@ -1,0 +1,86 @@
+using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using Growr.Actors.Investing;
+using Growr.Actors.Marketplace.Investing;
+using Growr.Actors.Marketplace.Remote;
+using Growr.Features.Investing;
+
+namespace Growr.Features.Network.Remote;
+
+/// <summary>
+/// Your investment in a project of another node. Status, contract and sums are those of the newest round of investing.
+/// </summary>
+/// <param name="Id">ID on this node. It stays the same in later rounds.</param>
+/// <param name="OrganizationDid">DID of the lender.</param>
+/// <param name="Organization">The name that the lender gives itself.</param>
+/// <param name="NodeDid">DID of the lender's node.</param>
+/// <param name="Domain">The checked domain of that node; null without one.</param>
+/// <param name="ProjectKey">Key of the project at this lender.</param>
+/// <param name="Project">Name of the project.</param>
+/// <param name="InvestorDid">The DID by which this lender knows you.</param>
+public sealed record RemoteIntentView(
+    string Id, string OrganizationDid, string Organization, string NodeDid, string? Domain, ProjectKey ProjectKey,
+    string Project, string InvestorDid)
+{
+    /// <summary>ID of the intent at the lender, which your payment refers to; null before the first answer.</summary>
+    public IntentId? IntentId => Current?.Id;
+
+    /// <summary>How far the investment has come; null before the first answer.</summary>
+    public IntentStatus? Status => Current?.Status;
+
+    /// <summary>Your step that the lender has not answered yet; null if none waits.</summary>
+    public RemoteAction? WaitingStep { get; init; }
+
+    /// <summary>Why your last step failed; null if it did not. The message can be the lender's own text.</summary>
+    public Refusal? Refusal { get; init; }
+
+    /// <summary>Amount of the contract; null without one.</summary>
+    public Money? Amount => Current?.Amount;
+
+    /// <summary>SHA-256 of the current contract in lower-case hex; null without one.</summary>
+    public string? ContractHash { get; init; }
+
+    /// <summary>Where to send the money, from the signed statement; null before you have signed.</summary>
+    public CapitalDestination? PayTo => Current is { Status: IntentStatus.Signed or IntentStatus.Funded, PayTo: { } to }
+        ? new(to.NetworkName, to.TokenName, to.Bank, to.Address)
+        : null;
+
+    /// <summary>Money that has arrived and counts.</summary>
+    public Money? Funded => Current?.Funded;
+
+    /// <summary>Principal that was paid back.</summary>
+    public Money? RepaidPrincipal => Current?.RepaidPrincipal;
+
+    /// <summary>Yield that was paid.</summary>
+    public Money? RepaidYield => Current?.RepaidYield;
+
+    /// <summary>The receipts for your payments in all rounds. This node has verified each.</summary>
+    public ImmutableArray<string> Receipts => [.. Kept?.Entries.Select(entry => entry.Receipt).OfType<string>() ?? []];
+
+    /// <summary>The signed statement that counts, a compact JWS; null before the first answer.</summary>
+    public string? Statement { get; init; }
+
+    /// <summary>
+    /// What you should know: CONFLICT, BLOCKED, BEHIND, PAY_TO_CHANGED, OTHER_TERMS, TAKEN_BACK or BAD_ANSWER, and about
+    /// the book of loans DIFFERS, FORKED, RESTARTED or UNREADABLE.
+    /// </summary>
+    public ImmutableArray<string> Warnings { get; init; } = [];
+
+    /// <summary>When the lender last sent a good statement; null before the first.</summary>
+    public DateTimeOffset? HeardAt { get; init; }
+
+    /// <summary>The currency of the project.</summary>
+    public required Currency Currency { get; init; }
+
+    /// <inheritdoc cref="RemoteIntent.Kept"/>
+    [JsonIgnore]
+    public Statement? Kept { get; init; }
+
+    /// <inheritdoc cref="RemoteIntent.Latest"/>
+    [JsonIgnore]
+    public Statement? Latest { get; init; }
+
+    private StatedIntent? Current => Kept?.Current();
+
+    public override string ToString() => $"remote intent {Id}";
+}

@@ -1,0 +1,93 @@
+using System.Linq.Expressions;
+using System.Text.Json;
+using Growr.Actors.Marketplace;
+using Growr.Actors.Marketplace.Remote;
+using Growr.Features.Core.Store;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Features.Network.Remote;
+
+/// <summary>Finds the investments on other nodes, sends commands to them, and encrypts what is typed.</summary>
+internal sealed class RemoteIntents(
+    AccountsStore store, EntityGateway entities, KnownOrganizations organizations, AccountKeys keys, TimeProvider clock)
+{
+    /// <summary>The most projects of one investor at one lender, who could otherwise invent any number.</summary>
+    public const int ProjectsMax = 100;
+
+    /// <exception cref="RefusedError">NOT_FOUND, also for somebody else's.</exception>
+    public async Task<RemoteDeal> OwnAsync(Call call, string id)
+    {
+        var (wanted, user) = (Input.Id(id), call.User.Value);
+        return (await WhereAsync(row => row.Id == wanted && row.UserId == user)).SingleOrDefault()
+            ?? throw RefusedError.NotFound("No such intent.");
+    }
+
+    public async Task<RemoteDeal?> FindAsync(ActorId investor, string organizationDid, ProjectKey project)
+    {
+        var id = IdOf(investor, organizationDid, project);
+        return (await WhereAsync(row => row.Id == id)).SingleOrDefault();
+    }
+
+    public Task<List<RemoteDeal>> OfAsync(ActorId investor) => WhereAsync(row => row.UserId == investor.Value);
+
+    public Task<List<RemoteDeal>> OfAsync(MetLenderRow met) =>
+        WhereAsync(row => row.UserId == met.UserId && row.OrganizationDid == met.OrganizationDid);
+
+    /// <summary>Those with capital in their project: all, or those at one node.</summary>
+    public async Task<List<RemoteDeal>> FundedAsync(string? nodeDid = null)
+    {
+        var there = nodeDid is null ? [] : (await organizations.OfNodeAsync(nodeDid)).ConvertAll(one => one.Did);
+        return (await WhereAsync(row => nodeDid == null || there.Contains(row.OrganizationDid)))
+            .FindAll(deal => deal.State.Kept is { IsFunded: true });
+    }
+
+    /// <summary>It follows from its parts, so it is the same after a restore.</summary>
+    public string IdOf(ActorId investor, string organizationDid, ProjectKey project) =>
+        keys.MadeBy($"remote intent at {organizationDid}", investor, new CommandId(project.Value));
+
+    /// <summary>Finds or makes the deal for a project.</summary>
+    /// <returns>Null if the investor has too many projects at this lender.</returns>
+    public async Task<RemoteDeal?> OpenAsync(MetLenderRow met, ProjectKey project, string name, Currency currency)
+    {
+        var id = IdOf(new(met.UserId), met.OrganizationDid, project);
+        var row = await store.DoAsync(async db => await db.RemoteIntents.FindAsync(id) ?? await AddAsync(db));
+        return row is null ? null : await DealAsync(row);
+
+        async Task<RemoteIntentRow?> AddAsync(AccountsDb db) => await db.RemoteIntents
+            .CountAsync(one => one.UserId == met.UserId && one.OrganizationDid == met.OrganizationDid) >= ProjectsMax
+            ? null
+            : db.RemoteIntents.Add(new()
+            {
+                Id = id,
+                UserId = met.UserId,
+                OrganizationDid = met.OrganizationDid,
+                ProjectKey = project.Value,
+                Project = TypedText.OneLine(name),
+                Currency = currency.Code,
+                CreatedAt = clock.GetUtcNow(),
+            }).Entity;
+    }
+
+    public Task<bool> HasDoneAsync(string id, CommandId command) => entities.HasDone(RemoteDeal.EntityOf(id), command);
+
+    public async Task SendAsync(IRemoteIntentCommand command) => (await entities.Send(command)).OrThrow();
+
+    public string Seal<T>(string id, T value) =>
+        keys.SealAlike(id, RemoteIntent.Kind, JsonSerializer.Serialize(value, PeerJson.WithoutNulls));
+
+    public T Open<T>(string id, string box) =>
+        JsonSerializer.Deserialize<T>(keys.OpenAlike(id, RemoteIntent.Kind, box), PeerJson.Options)!;
+
+    private async Task<List<RemoteDeal>> WhereAsync(Expression<Func<RemoteIntentRow, bool>> isWanted)
+    {
+        var deals = new List<RemoteDeal>();
+        foreach (var row in await store.DoAsync(db => db.RemoteIntents.AsNoTracking().Where(isWanted).ToListAsync()))
+            deals.Add(await DealAsync(row));
+        return deals.FindAll(deal => deal.State.Exists);
+    }
+
+    private async Task<RemoteDeal> DealAsync(RemoteIntentRow row) => new(
+        row,
+        (await organizations.FindAnyAsync(row.OrganizationDid))!,
+        (await entities.Query<RemoteIntent>(new GetRemoteIntent(RemoteDeal.EntityOf(row.Id))))!);
+}

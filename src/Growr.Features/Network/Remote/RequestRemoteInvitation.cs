@@ -1,0 +1,52 @@
+using Growr.Actors.Marketplace.Remote;
+using Growr.Actors.Tenancy;
+using Growr.Features.Network.Watching;
+
+namespace Growr.Features.Network.Remote;
+
+/// <summary>
+/// Asks a public project of another node to invite you. The answer comes at once, with a `waitingStep`; this node then
+/// delivers the request, with your name and e-mail address. When a round of investing has ended, this begins the next.
+/// </summary>
+/// <param name="OrganizationDid">DID of the lender.</param>
+/// <param name="ProjectKey">Key of the project.</param>
+/// <param name="Message">Message to the organization, up to 500 characters.</param>
+/// <param name="Amount">The amount that you have in mind. It is not binding.</param>
+[Needs(Act.HandleIntents)]
+internal sealed record RequestRemoteInvitation(
+    string OrganizationDid, ProjectKey ProjectKey, string Message, Money? Amount = null) : Command<RemoteIntentView>
+{
+    protected override async Task<RemoteIntentView> RunAsync(Call call)
+    {
+        call.Needs(Scope.Own);
+        var (intents, message) = (call.Get<RemoteIntents>(), Input.Words(Message));
+        var deal = await intents.FindAsync(call.User, OrganizationDid, ProjectKey);
+        if (deal is not null)
+            CheckAmount(Currency.Parse(deal.Row.Currency));
+        deal ??= await FirstAsync(call);
+        var arguments = intents.Seal(deal.Id, new { ProjectKey, message, Amount });
+        return await call.StepAsync(
+            deal, new RemoteIntentCommands.Request(deal.Entity, call.Command, call.User, arguments));
+    }
+
+    private async Task<RemoteDeal> FirstAsync(Call call)
+    {
+        call.Get<OwnNetwork>().Require();
+        var lender = await call.Get<MetLenders>().LenderAsync(OrganizationDid);
+        if (lender.IsInConflict)
+            throw new RefusedError(MetLenders.InConflict);
+        var project = await call.Get<WatchedProjects>().FindAsync(OrganizationDid, ProjectKey)
+            ?? throw RefusedError.NotFound("No such project.");
+        CheckAmount(project.Currency);
+        var met = await call.Get<MetLenders>().MeetAsync(call.User, lender);
+        return await call.Get<RemoteIntents>().OpenAsync(met, ProjectKey, project.Name, project.Currency)
+            ?? throw new RefusedError(Codes.LimitExceeded,
+                $"You can invest in at most {RemoteIntents.ProjectsMax} projects of one lender.");
+    }
+
+    private void CheckAmount(Currency currency)
+    {
+        if (Amount is { } amount && amount.Currency != currency)
+            throw RefusedError.Invalid("amount", $"{amount} is not possible: this project takes {currency}.");
+    }
+}

@@ -1,0 +1,32 @@
+using Growr.Actors.Identity.Jose;
+using Growr.Actors.Marketplace.Remote;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
+
+namespace Growr.Features.Network.Remote;
+
+/// <summary>
+/// Signs the contract with a lender on another node, with the key that this node keeps for you. Your password stays
+/// here. When the status is SIGNED, `payTo` says where to send the money.
+/// </summary>
+/// <param name="Id">ID of the remote intent.</param>
+/// <param name="ContractHash">`hash` of the document that was read: SHA-256 in lower-case hex.</param>
+/// <param name="Password">Your password.</param>
+[Needs(Act.HandleIntents)]
+internal sealed record SignRemoteContract(string Id, string ContractHash, string Password) : Command<RemoteIntentView>
+{
+    protected override async Task<RemoteIntentView> RunAsync(Call call)
+    {
+        var deal = await call.DealAsync(Id);
+        var contract = await call.Get<RemotePapers>().ContractAsync(deal, Input.Id(ContractHash))
+            ?? throw new RefusedError(
+                Codes.Conflict, "This is not the current contract. Read it again.", "contractHash");
+        if (!await call.Get<Profiles>().HasSecretAsync(call.User))
+            throw RefusedError.Invalid("password", "Your account has no password, and you need one to sign.");
+        (await call.Get<Logins>().ProveAsync(call.User, Password)).OrThrow();
+        var key = call.Get<LenderCalls>().KeyOf(call.User, deal.OrganizationDid);
+        var arguments = new { ContractHash, Signature = DetachedJws.Sign(contract.Content, call.Now, key) };
+        return await call.StepAsync(deal, new RemoteIntentCommands.Sign(
+            deal.Entity, call.Command, call.User, call.Get<RemoteIntents>().Seal(Id, arguments), ContractHash));
+    }
+}

@@ -1,0 +1,78 @@
+using Growr.Actors.Identity.Jose;
+using Growr.Actors.Marketplace.Investing;
+using Growr.Actors.Marketplace.Remote;
+using Growr.Features.Core.Store;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Features.Network.Remote;
+
+/// <summary>Checks the statements of a lender, keeps them, and tells the entities.</summary>
+internal sealed class StatementIntake(
+    RemoteIntents intents, RemotePapers papers, ContractIntake contracts, LenderCalls calls, AccountsStore store,
+    NetworkMetrics metrics, TimeProvider clock)
+{
+    /// <param name="visit">The visit that brought them.</param>
+    /// <param name="met">Whose they are.</param>
+    /// <param name="sent">The answer.</param>
+    /// <param name="stepped">The deal whose step was answered; null for the answer to <c>statements</c>.</param>
+    public async Task<Intake> TakeAsync(NodeVisit visit, MetLenderRow met, SentStatements sent, RemoteDeal? stepped)
+    {
+        var (did, intake) = (calls.KeyOf(new(met.UserId), met.OrganizationDid).Did(), Intake.None);
+        var stated = new HashSet<ProjectKey>();
+        if (sent.Statements.Count > RemoteIntents.ProjectsMax)
+            return Refused();
+        foreach (var text in sent.Statements)
+            intake |= StatementCheck.Read(text, met.OrganizationDid, did) is { } read && stated.Add(read.ProjectKey)
+                && await intents.OpenAsync(met, read.ProjectKey, read.ProjectName, read.Currency) is { } deal
+                    ? await TakeAsync(visit, deal, read, text, deal.Id == stepped?.Id ? stepped.State.Step!.Id : null)
+                    : Refused();
+        if (intake.HasFlag(Intake.BadStatement))
+            return intake;
+        if (stepped is not null)
+            return stated.Contains(stepped.ProjectKey) ? intake : intake | Refused();
+        foreach (var deal in await intents.OfAsync(met))
+            if (!stated.Contains(deal.ProjectKey) && deal.State.Latest is not null)
+                await intents.SendAsync(Heard(deal, null));
+        return intake;
+    }
+
+    private async Task<Intake> TakeAsync(
+        NodeVisit visit, RemoteDeal deal, Statement statement, string text, CommandId? step)
+    {
+        var facts = statement.Facts();
+        var isNew = facts != deal.State.Latest;
+        // One in another currency is not believed, but it is signed, and so it is evidence too.
+        if ((isNew && !await papers.KeepAsync(deal, facts, text)) || statement.Currency.Code != deal.Row.Currency)
+            return Refused();
+        // Contracts come first, so that the investor never sees a hash without its document.
+        var intake = await contracts.FetchAsync(visit, deal, statement, isNew) ? Intake.None : Intake.BadContract;
+        var now = clock.GetUtcNow();
+        if (isNew || deal.Row.HeardAt is not { } heard || (now - heard).Duration() >= HeardStep)
+            await store.ChangeAsync(db => db.RemoteIntents.Where(row => row.Id == deal.Id)
+                .ExecuteUpdateAsync(set => set.SetProperty(row => row.HeardAt, now)));
+        await intents.SendAsync(Heard(deal, facts) with { Answers = step });
+        return isNew ? intake | Intake.News : intake;
+    }
+
+    private Intake Refused()
+    {
+        metrics.Refused("statement");
+        return Intake.BadStatement;
+    }
+
+    private static RemoteIntentCommands.Hear Heard(RemoteDeal deal, StatementFacts? facts) =>
+        new(deal.Entity, new(Ids.NewRandom()), ActorId.System, facts);
+
+    // Visits for an open page follow each other closely, and need not each write to the disk.
+    private static readonly TimeSpan HeardStep = TimeSpan.FromSeconds(10);
+}
+
+/// <summary>What the answers of a lender have brought.</summary>
+[Flags]
+internal enum Intake
+{
+    None = 0,
+    News = 1,
+    BadStatement = 2,
+    BadContract = 4,
+}
