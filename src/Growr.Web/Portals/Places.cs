@@ -25,6 +25,7 @@ internal static class Places
             ("office/settings", T["Settings"], visit.May(Act.ManageOrganization)),
             ("invest", T["Discover"], isInvestor),
             ("invest/portfolio", T["Portfolio"], isInvestor),
+            ("invest/remote", T["Other nodes"], isInvestor && visit.IsInNetwork),
             ("invest/live", T["Books"], isInvestor),
             ("invest/statements", T["Statements"], isInvestor),
             ("node", T["Health"], isOperator),

@@ -24,6 +24,8 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
 
     public Caller Caller => caller with { Language = Words.Language };
 
+    public bool IsInNetwork => gate.Get<Features.Network.OwnNetwork>().IsOn;
+
     public CancellationToken Stop => http.RequestAborted;
 
     /// <inheritdoc cref="PortalFront.Demo"/>

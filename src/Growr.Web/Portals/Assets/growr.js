@@ -33,6 +33,29 @@
     })
   }
 
+  // Parts with data-fresh follow the node while the page is seen. One with a form changes only with that attribute.
+  var fresh = [].map.call(document.querySelectorAll('[data-fresh]'), function (part) {
+    return { part: part, state: stateOf(part) }
+  })
+  function stateOf (part) { return part.getAttribute('data-fresh') || part.innerHTML }
+  function refresh () {
+    if (document.hidden) return void setTimeout(refresh, 700)
+    fetch(location.href, { credentials: 'same-origin' })
+      .then(function (answer) { return answer.text() })
+      .catch(function () { return '' })
+      .then(function (text) {
+        var page = new DOMParser().parseFromString(text, 'text/html')
+        fresh.forEach(function (one) {
+          var made = page.getElementById(one.part.id)
+          if (!made || stateOf(made) === one.state) return
+          one.state = stateOf(made)
+          one.part.innerHTML = made.innerHTML
+        })
+        setTimeout(refresh, page.querySelector('[data-fresh]') ? 700 : 10000)
+      })
+  }
+  if (fresh.length && window.fetch) setTimeout(refresh, 700)
+
   if (!window.caches || !navigator.serviceWorker) return
   // Older browsers ignore the header that empties them at signing in and out.
   if (role !== 'Borrower') return void caches.delete('growr')
