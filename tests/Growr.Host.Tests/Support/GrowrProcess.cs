@@ -30,6 +30,8 @@ public sealed class GrowrProcess : IAsyncDisposable
         _process.ErrorDataReceived += (_, line) => Take(_errors, line.Data);
     }
 
+    public int Id => _process.Id;
+
     public static GrowrProcess Start(params string[] arguments) => StartIn(tempFolder: null, arguments);
 
     /// <summary>Started in a folder of its own, which is also the one for what is temporary.</summary>

@@ -1,0 +1,146 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Growr.Actors.Common;
+using Growr.Actors.Investing;
+using Growr.Actors.Marketplace.Investing;
+using Growr.Features.Network;
+using Growr.Host.Tests.Web.Portals;
+
+namespace Growr.Host.Tests.Features.Network.Remote;
+
+/// <summary>What an investor's node believes of a lender who signs anything.</summary>
+[Slow]
+public sealed class LyingLenderTests(TwoNodes nodes) : IClassFixture<TwoNodes>
+{
+    [Fact]
+    public async Task A_statement_that_fails_a_check_changes_nothing_and_is_counted()
+    {
+        var deal = await nodes.UpToAsync(Move.Fund);
+        var refusals = nodes.Fund.Gate.Get<NetworkMetrics>().Refusals;
+        Action[] lies =
+        [
+            () => nodes.Lie(deal, said => said with { Investor = deal.Lender }),
+            () => nodes.Lie(deal, said => said with { Entries = [] }, nodes.Lender.Gate.Get<OwnNetwork>().Signer),
+            () => nodes.Lie(deal, said => said with { Entries = [said.Entries[0] with { Amount = Kes(4000) }] }),
+            () => nodes.Lie(deal, said => Invitation(said, deal.Project, "USD")),
+            () => nodes.Change(deal, answer => answer["statements"] = new JsonArray("not a statement")),
+        ];
+        foreach (var lie in lies)
+        {
+            var before = refusals.GetValueOrDefault("statement");
+            lie();
+            await deal.WarnsAsync("BAD_ANSWER");
+            Assert.Equal(["-5000.00"], await deal.FlowsAsync());
+            Assert.True(refusals["statement"] > before);
+            nodes.Instead = null;
+            await deal.WarnsAsync();
+        }
+    }
+
+    [Fact]
+    public async Task An_answer_about_another_project_does_not_end_the_step()
+    {
+        var deal = await nodes.UpToAsync(Move.Approve);
+        nodes.Change(deal, answer =>
+        {
+            if (answer["statements"] is JsonArray and [{ } text] && Statement.ReadStored($"{text}") is var said
+                && said.Intents[0].Status == IntentStatus.Confirmed)
+                answer["statements"] = new JsonArray(Invitation(said, "another", "KES").Sign(nodes.Signer));
+        });
+
+        await deal.TakeAsync(Move.Accept);
+
+        await deal.WarnsAsync("BEHIND", "BAD_ANSWER");
+        Assert.Equal("ACCEPT_INVITATION", deal.Seen.Text("waitingStep"));
+        nodes.Instead = null;
+        await deal.ArrivesAsync(Move.Accept);
+    }
+
+    [Fact]
+    public async Task A_contract_with_another_hash_or_amount_cannot_be_signed()
+    {
+        var deal = await nodes.UpToAsync(Move.Approve);
+        nodes.Change(deal, answer => answer["content"] = Convert.ToBase64String("%PDF-1.4 other terms"u8));
+        await deal.GoAsync(Move.Accept, Move.Accept);
+
+        await deal.WarnsAsync("BAD_ANSWER");
+        Assert.Equal(JsonValueKind.Null, (await deal.ContractAsync()).ValueKind);
+        Assert.Equal(Codes.Conflict, await deal.Investor.RefusalAsync("signRemoteContract", deal.Signing()));
+
+        nodes.Lie(deal, said => said with { Intents = [said.Intents[0] with { Amount = Kes(50_000) }] });
+        await deal.WarnsAsync("OTHER_TERMS");
+        Assert.Equal(Codes.Conflict, await deal.Investor.RefusalAsync("signRemoteContract", deal.Signing()));
+
+        nodes.Lie(deal, said => said with { Intents = [said.Intents[0] with { Status = IntentStatus.Signed }] });
+        await deal.ArrivesAsync(Move.Sign);
+        Assert.Equal(["OTHER_TERMS"], deal.Warnings);
+    }
+
+    [Fact]
+    public async Task A_changed_account_is_warned_about_and_both_statements_are_kept()
+    {
+        var deal = await nodes.UpToAsync(Move.Sign);
+        var before = await AccountsAsync(deal);
+
+        nodes.Lie(deal, said => said with
+        {
+            Intents = [said.Intents[0] with { PayTo = said.Intents[0].PayTo! with { Bank = new("<b>Thief", "666") } }],
+        });
+        await deal.WarnsAsync("PAY_TO_CHANGED");
+        nodes.Clock.Advance(TimeSpan.FromSeconds(30));
+        await nodes.VisitAsync();
+
+        Assert.Equal([Office.BankAccount], before);
+        Assert.Equal([Office.BankAccount, "666"], await AccountsAsync(deal));
+        var page = await PageClient.Of(await deal.Investor.ClientAsync()).GetAsync($"invest/remote/{deal.Id}");
+        page.Says("The lender has changed where your money is to go.");
+        page.Says("<b>Thief");
+    }
+
+    [Fact]
+    public async Task A_payment_that_is_dropped_still_counts_and_one_that_is_taken_back_is_warned_about()
+    {
+        var deal = await nodes.UpToAsync(Move.Sign);
+        var key = (await deal.TakeAsync(Move.Fund)).GetProperty("row").Text("key");
+        await deal.ArrivesAsync(Move.Fund);
+
+        nodes.Lie(deal, said => said with { Version = said.Version + 1, Entries = [] });
+        await deal.WarnsAsync("BEHIND");
+        Assert.Equal(["-5000.00"], await deal.FlowsAsync());
+
+        nodes.Instead = null;
+        await nodes.Office.Admin.DoAsync(
+            "revertFunding", $"projectKey: \"{deal.Project}\", fundingKey: \"{key}\", reason: \"Never came\"");
+        await deal.WarnsAsync("TAKEN_BACK");
+        Assert.Empty(await deal.FlowsAsync());
+    }
+
+    [Fact]
+    public async Task A_lender_cannot_fill_the_disk_with_statements()
+    {
+        var (deal, sent) = (await nodes.UpToAsync(Move.Request), 0);
+        nodes.Lie(deal, said => Invitation(said, deal.Project, "KES", $"{++sent}".PadRight(700_000)));
+
+        await deal.WarnsAsync("BAD_ANSWER");
+
+        nodes.Instead = null;
+        Assert.InRange((await deal.Investor.ListAsync($"remoteStatements(id: \"{deal.Id}\")", "heardAt")).Count, 10, 16);
+    }
+
+    private static async Task<List<string>> AccountsAsync(Investment deal) =>
+    [
+        .. (await deal.Investor.ListAsync($"remoteStatements(id: \"{deal.Id}\")", "statement"))
+            .Select(one => Statement.ReadStored(one.Text("statement")!).Intents[0].PayTo?.Bank?.Account)
+            .OfType<string>().Order(StringComparer.Ordinal),
+    ];
+
+    private static Statement Invitation(Statement said, string key, string currency, string more = "") => said with
+    {
+        Project = JsonSerializer.SerializeToElement(new { key, name = "Goats", currency, more }),
+        Intents = [new(said.Intents[0].Id, IntentStatus.Invited)],
+        Entries = [],
+        Returns = null,
+    };
+
+    private static Money Kes(int amount) => Money.Parse($"{amount}", Currency.Parse("KES"));
+}

@@ -1,0 +1,65 @@
+using System.Text.Json;
+using Growr.Actors.Common;
+using Growr.Host.Demo;
+using Growr.Host.Tests.Node.Clustering;
+using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
+
+namespace Growr.Host.Tests.Features.Network.Remote;
+
+/// <summary>A lender's admin, who works as on any node.</summary>
+internal sealed record Office(Account Admin, string Id)
+{
+    public const string BankAccount = "0110 4422 9001";
+
+    public static async Task<Office> OpenAsync(ApiClient @operator, Func<ApiClient> node, TimeProvider clock)
+    {
+        var admin = new Account(node, "amina@lakeside.example", clock);
+        var made = (await @operator.DataAsync(Account.Mutation("createOrganization", $$"""
+            admin: { name: "Amina", email: "{{admin.Email}}" }, organization: { name: "Lakeside Growers",
+              legalName: "Lakeside", kind: COOPERATIVE, country: "KE", timeZone: "{{NoonZone.Name}}", currency: "KES" }
+            """, "{ id admin { otp } }"))).GetProperty("createOrganization");
+        await admin.RegisterAsync("registerOriginator", made.GetProperty("admin").Text("otp")!);
+        return new(admin, made.Text("id")!);
+    }
+
+    public static async Task<Account> InvestorAsync(ApiClient @operator, Func<ApiClient> node, TimeProvider clock)
+    {
+        var investor = new Account(node, $"{Ids.NewRandom()}@heron.example", clock);
+        var invited = await @operator.DataAsync(Account.Mutation("addMember",
+            $$"""member: { type: INVESTOR, name: "Heron Fund", email: "{{investor.Email}}" }""", "{ otp }"));
+        return await investor.RegisterAsync("registerInvestor", invited.GetProperty("addMember").Text("otp")!);
+    }
+
+    public async Task<string> ProjectAsync(bool isPublic = true)
+    {
+        var key = (await Admin.DoAsync("createProject", $$"""
+            offer: { name: "Dairy goats", isPublic: {{(isPublic ? "true" : "false")}}, startDate: "2020-01-01",
+              endDate: "2099-12-31", amount: {{Kes(900_000)}}, loanMinDuration: 3, loanMaxDuration: 12,
+              eligibilityCriteria: {{JsonSerializer.Serialize(Cast.Criteria)}}, loanMinAmount: {{Kes(5_000)}},
+              loanMaxAmount: {{Kes(50_000)}}, loanTerms: { type: DECLINING, interestRate: "18" } }
+            """, "{ key }")).Text("key")!;
+        await Admin.DoAsync("addProjectFunding", $$"""
+            key: "{{key}}", source: { id: "own", type: BANK, networkName: BANK, tokenName: "KES", tranche: JUNIOR,
+              bank: { name: "Lakeside", account: "{{BankAccount}}" }, fundingMinAmount: {{Kes(1_000)}},
+              fundingMaxAmount: {{Kes(900_000)}} }
+            """);
+        await Admin.DoAsync("activateProject", $"key: \"{key}\"");
+        return key;
+    }
+
+    /// <summary>Opens a public project, and waits until the investor's node lists it.</summary>
+    public async Task<Investment> OfferAsync(Account investor, Func<Task>? hurry = null)
+    {
+        var (project, found) = (await ProjectAsync(), new List<JsonElement>());
+        await TestCluster.UntilAsync(async () =>
+        {
+            await (hurry?.Invoke() ?? Task.Delay(100));
+            found = await investor.ListAsync($"networkProjects(projectKey: \"{project}\")", "organizationDid");
+            return found.Count == 1;
+        });
+        return new(this, investor, found[0].Text("organizationDid")!, project);
+    }
+
+    public static string Kes(int amount) => $$"""{ amount: "{{amount}}", currency: "KES" }""";
+}
