@@ -90,7 +90,8 @@ internal static class ReputationCommand
             using var copy = await line.OpenAsync(book.Key, stop);
             foreach (var head in signed.SelectMany(one => one.Books).Where(head => head.Key == book.Key).Distinct())
             {
-                if (head.LengthBlocks <= copy?.Core.Head.LengthBlocks) await copy.CopyTreeAsync(head.LengthBlocks, stop);
+                if (head.LengthBlocks <= copy?.Core.Head.LengthBlocks)
+                    await copy.CopyTreeAsync(head.LengthBlocks, stop);
                 if (copy is null || head.Fits(copy.Core) != true)
                     throw new UserError("The peer does not have the book that a witness has signed. Ask that witness.");
             }
@@ -104,7 +105,8 @@ internal static class ReputationCommand
         print.Say(record.Score is null ? "Score: none yet" : $"Score: {record.Score} of 100");
         if (record.Quality is not null) print.Say($"Quality of repayment: {record.Quality} %");
         print.Say($"Witnessed months: {record.WitnessedMonths}");
-        print.Say($"Warnings: {(record.Warnings is [] ? "none" : string.Join(", ", record.Warnings).ToUpperInvariant())}");
+        var warnings = record.Warnings.Select(one => $"{one}".ToUpperInvariant()).DefaultIfEmpty("none");
+        print.Say($"Warnings: {string.Join(", ", warnings)}");
         if (record.OutdatedSince is { } month) print.Say($"The score uses figures of {month:yyyy-MM}.");
         if (record.HighestLate is (var from, > 0 and var to))
             print.Say($"Over 30 days late in one project: {(from == to ? "" : $"{from} to ")}{to} %");

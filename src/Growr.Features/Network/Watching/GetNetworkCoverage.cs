@@ -1,5 +1,3 @@
-using Growr.Actors.Marketplace.Watching;
-
 namespace Growr.Features.Network.Watching;
 
 /// <summary>How much of the network is in its published figures. Null if this node takes part in none.</summary>
@@ -17,7 +15,7 @@ internal sealed record GetNetworkCoverage : Query<NetworkCoverage?>
             lending.Count(node => !counted.Contains(node)), all.Count(one => one.Facts.IsInConflict),
             all.Count(one => !one.IsShown), now)
         {
-            Offers = all.SelectMany(one => one.Offers(), (one, project) => (one.Facts.Manifest.Country, project)),
+            Lenders = all,
         };
     }
 
@@ -35,6 +33,6 @@ internal sealed record GetNetworkCoverage : Query<NetworkCoverage?>
 internal sealed record NetworkCoverage(
     int Counted, int Stale, int LeftOut, int InConflict, int Unreadable, DateTimeOffset At)
 {
-    /// <summary>For the choices of a search form.</summary>
-    internal IEnumerable<(string Country, ListedProject Project)> Offers { get; init; } = [];
+    /// <summary>For a page that offers their countries and sectors as choices.</summary>
+    internal List<NetworkLender> Lenders { get; init; } = [];
 }

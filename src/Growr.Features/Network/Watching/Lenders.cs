@@ -83,11 +83,10 @@ internal sealed class Lenders(GrowrNode node, OwnNetwork network, OwnOrganizatio
         {
             if (Cached(other) is { } meanwhile) return meanwhile;
             var did = other.Row.Did;
-            var rows = other.Stamp is null ? null : await store.DoAsync(db => db.CopiedRows.AsNoTracking()
-                .Where(row => row.Did == did).ToDictionaryAsync(row => row.Key, row => row.Value));
+            var rows = other.Stamp is null ? null : await store.DoAsync(db => db.CopiedRows.FindAsync(did).AsTask());
             return _parsed[did] = new(
                 OrganizationManifest.ReadStored(other.Row.Manifest), other.Stamp,
-                rows is null ? null : ForeignRows.Read(rows, now: null));
+                rows is null ? null : ForeignRows.Read(rows.Read(), now: null));
         }
         finally
         {
@@ -110,9 +109,9 @@ internal sealed class Lenders(GrowrNode node, OwnNetwork network, OwnOrganizatio
                         ? ForeignRows.Read(months.Concat(offers).ToDictionary(), now: null)
                         : null);
             var (book, length) = (one.Manifest.Book("loans")!.Key.ToId(), (long)lengths.Loans);
-            return parsed.Record is { } record
-                ? unread with { Facts = new(one.Manifest, record) { Book = book, LengthBlocks = length }, IsRead = true }
-                : unread;
+            if (parsed.Record is not { } rows) return unread;
+            var facts = new LenderFacts(one.Manifest, rows) { Book = book, LengthBlocks = length };
+            return unread with { Facts = facts, IsRead = true };
         }
         catch (CoreOutOfServiceException)
         {

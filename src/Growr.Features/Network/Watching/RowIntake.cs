@@ -63,7 +63,7 @@ internal sealed record OfferedBooks(IReadOnlyDictionary<CoreKey, ulong> Lengths,
     /// <summary>True at the node that writes them.</summary>
     public bool AreWritten { get; init; }
 
-    public bool Has(ListedBook? book) => book is null || LengthOf(book) > 0;
+    public bool Has(ListedBook? book) => book is null || Lengths.ContainsKey(book.Key);
 
     public ulong LengthOf(ListedBook? book) => book is null ? 0 : Lengths.GetValueOrDefault(book.Key);
 

@@ -69,16 +69,11 @@ internal sealed class WatchedRows(AccountsStore store, TimeProvider clock)
 
     private static async Task<bool> ReplaceRowsAsync(AccountsDb db, ReadingRow state, Dictionary<string, string> read)
     {
-        var stored = await db.CopiedRows.Where(row => row.Did == state.Did).ToDictionaryAsync(row => row.Key);
-        state.HasRestated |= ForeignRows.Restates(stored.ToDictionary(row => row.Key, row => row.Value.Value), read);
-        db.CopiedRows.RemoveRange(stored.Values.Where(row => !read.ContainsKey(row.Key)));
-        var changed = read.Where(row => stored.GetValueOrDefault(row.Key)?.Value != row.Value).ToList();
-        foreach (var (key, value) in changed)
-        {
-            if (stored.TryGetValue(key, out var row)) row.Value = value;
-            else db.CopiedRows.Add(new() { Did = state.Did, Key = key, Value = value });
-        }
-        return changed.Count > 0 || stored.Count != read.Count;
+        var held = await db.CopiedRows.FindAsync(state.Did) ?? db.CopiedRows.Add(new() { Did = state.Did }).Entity;
+        var before = held.Json;
+        state.HasRestated |= ForeignRows.Restates(held.Read(), read);
+        held.Write(read);
+        return held.Json != before;
     }
 
     private static IEnumerable<ProofRow> ProofsOf(string did, string prefix, BookExcerpt book) =>

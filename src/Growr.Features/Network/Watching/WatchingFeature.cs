@@ -10,7 +10,7 @@ internal sealed class WatchingFeature : IFeature
         .Service<WatchedRows>().Service<Lenders>().Service<WatchedProjects>().Service<CopiedProofs>()
         .Service<RowIntake>().VisitStep<WatchStep>().Worker<BlockedRows>()
         .Table<ReadingRow>("watched_readings", TableOwner.Nobody, table => table.HasKey(row => row.Did))
-        .Table<CopiedRow>("watched_rows", TableOwner.Nobody, table => table.HasKey(row => new { row.Did, row.Key }))
+        .Table<CopiedRow>("watched_rows", TableOwner.Nobody, table => table.HasKey(row => row.Did))
         .Table<ProofRow>("watched_proofs", TableOwner.Nobody, table =>
             table.HasKey(row => new { row.Did, row.Prefix, row.After }));
 }

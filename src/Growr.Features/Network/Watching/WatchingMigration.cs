@@ -30,9 +30,8 @@ internal sealed class WatchingMigration : Migration
         migrationBuilder.CreateTable("watched_rows", columns: table => new
         {
             Did = table.Column<string>(),
-            Key = table.Column<string>(),
-            Value = table.Column<string>(),
-        }, constraints: table => table.PrimaryKey("PK_watched_rows", row => new { row.Did, row.Key }));
+            Json = table.Column<string>(),
+        }, constraints: table => table.PrimaryKey("PK_watched_rows", row => row.Did));
         migrationBuilder.CreateTable("watched_proofs", columns: table => new
         {
             Did = table.Column<string>(),

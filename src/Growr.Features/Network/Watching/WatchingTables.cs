@@ -1,3 +1,5 @@
+using System.Text.Encodings.Web;
+using System.Text.Json;
 using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
 
@@ -48,14 +50,22 @@ internal sealed class ReadingRow
     public bool HasRestated { get; set; }
 }
 
-/// <summary>A checked row below <c>p/</c> or <c>agg/</c>.</summary>
+/// <summary>
+/// The checked rows below <c>p/</c> and <c>agg/</c> of one organization. They are one value, because 50,000 statements
+/// would hold up every other writer of SQLite.
+/// </summary>
 internal sealed class CopiedRow
 {
     public required string Did { get; init; }
 
-    public required string Key { get; init; }
+    public string Json { get; private set; } = "{}";
 
-    public required string Value { get; set; }
+    public Dictionary<string, string> Read() => JsonSerializer.Deserialize<Dictionary<string, string>>(Json)!;
+
+    public void Write(Dictionary<string, string> rows) => Json = JsonSerializer.Serialize(rows, Plain);
+
+    private static readonly JsonSerializerOptions Plain =
+        new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 }
 
 /// <summary>One answer of <c>bookProof</c> for stored rows. In a cluster only one member has the copies.</summary>

@@ -24,14 +24,13 @@ internal sealed class ImpactSums
 
     public DatedSum? Outstanding => Sum(month => month.OutstandingPrincipal);
 
-    public Band? Repayment => Mean(
-        _newest, month => month.RepaymentRatePercent is { } paid ? new(paid, paid) : null, month => month.Loans);
+    public MeanShare Repayment => MeanShare.Of(
+        _newest, month => month.RepaymentRatePercent is { } paid ? new(paid, paid) : null, _ => null);
 
-    public Band? Late => _newest.FindAll(month => month.MayOwe()) is [_, ..] owing
-        ? Mean(owing, month => month.Late(), month => month.OutstandingPrincipal?.MinorUnits)
-        : new(0, 0);
+    public MeanShare Late => MeanShare.Of(
+        _newest.FindAll(month => month.MayOwe()), month => month.Late(), month => month.OutstandingPrincipal);
 
-    public Band? Lost => Mean(_newest, month => month.Lost(), month => month.Disbursed?.MinorUnits);
+    public MeanShare Lost => MeanShare.Of(_newest, month => month.Lost(), month => month.Disbursed);
 
     /// <param name="projects">In one currency.</param>
     /// <param name="until">The last month that counts; by default all do.</param>
@@ -48,30 +47,11 @@ internal sealed class ImpactSums
         return sums;
     }
 
-    /// <summary>The highest share of one project, which a mean would hide.</summary>
-    public Band? Highest(Func<PublishedMonth, Band?> share) => Band.Highest(_newest.Select(share));
-
     private DatedSum? Sum(Func<PublishedMonth, Money?> amount) =>
         _summed.FindAll(month => amount(month) is not null) is [_, ..] some
             ? new(some.Total(amount)!.Value, some.Sum(month => (long)month.Loans), RangeOf(some),
                 some.SequenceEqual(_newest))
             : null;
-
-    // Leaving out a project without a share would make the mean look better than it is. Without all weights, the mean
-    // is only known to lie between the lowest share and the highest.
-    private static Band? Mean(
-        List<PublishedMonth> months, Func<PublishedMonth, Band?> share, Func<PublishedMonth, long?> weight)
-    {
-        var all = months.ConvertAll(month => (Share: share(month), Weight: (decimal?)weight(month)))
-            .FindAll(one => one.Weight != 0);
-        if (all.Count == 0 || all.Exists(one => one.Share is null)) return null;
-        return all.Exists(one => one.Weight is null)
-            ? new(all.Min(one => one.Share!.From), all.Max(one => one.Share!.To))
-            : new(Weighted(band => band.From), Weighted(band => band.To));
-
-        int Weighted(Func<Band, int> edge) =>
-            (int)Math.Round(all.Sum(one => one.Weight!.Value * edge(one.Share!)) / all.Sum(one => one.Weight!.Value));
-    }
 
     private static MonthRange RangeOf(List<PublishedMonth> months) =>
         new(months.Min(one => one.Month), months.Max(one => one.Month));

@@ -92,10 +92,10 @@ public sealed class PortalQueryTests(LendingHouse house) : IClassFixture<Lending
     {
         var (good, hidden) = (Project(new(default, 30, 30, Of(900), Of(0), Of(900), null, 100, 0)),
             Project(new(default, 10, 9, Of(100), Of(0), null, null, 20, null)));
-        Assert.Equal(new(0, 0), ImpactSums.Of([good]).Late);
+        Assert.Equal(new(0, 0), ImpactSums.Of([good]).Late.Mean);
         Assert.True(ImpactSums.Of([good, hidden]) is
         {
-            Late: null, Outstanding.IsWhole: false, Repayment: (80, 80),
+            Late.Mean: (0, 25), Outstanding.IsWhole: false, Repayment.Mean: (80, 80),
             Borrowers: 39
         });
 

@@ -36,7 +36,10 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
             "/invest/statements/{Year}/{Kind}", "/join/{Code}", "/loans/{Key}/{Kind}", "/my/sign/{Key}", "/setup",
             "/my/plan/{Key}", "/office/money/held", "/sign-in/with/{Provider}",
         ];
-        Assert.Empty(PortalPages.All.Select(route => route.Template).Except(inspector.Pages).Except(elsewhere));
+        // The pages of a network have tours of their own.
+        Assert.DoesNotContain(
+            PortalPages.All.Select(route => route.Template).Except(inspector.Pages).Except(elsewhere),
+            page => page.Split('/') is not [_, "invest", "lenders" or "remote", ..]);
     }
 
     [Fact]

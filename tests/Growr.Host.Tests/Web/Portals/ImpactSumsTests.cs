@@ -20,15 +20,15 @@ public sealed class ImpactSumsTests
     {
         var sums = ImpactSums.Of([Project(July, March)]);
         Assert.Equal(new DatedSum(Of(155), 7, new(July.Month, July.Month), IsWhole: false), sums.Disbursed);
-        Assert.Equal((13, March.Month, new Band(75, 100)), (sums.Loans, sums.Months.Last, sums.Late));
+        Assert.Equal((13, March.Month, new Band(75, 100)), (sums.Loans, sums.Months.Last, sums.Late.Mean));
     }
 
     [Fact]
-    public void Bands_are_weighted_where_the_weights_are_known_and_spanned_elsewhere()
+    public void Bands_weigh_by_amounts_where_all_are_known_and_otherwise_by_loans()
     {
         var weighted = Project(March with { OutstandingPrincipal = Of(25) });
-        Assert.Equal(new(15, 20), ImpactSums.Of([Project(July), weighted]).Late);
-        Assert.Equal(new(0, 100), ImpactSums.Of([Project(July), Project(March)]).Late);
+        Assert.Equal(new(15, 20), ImpactSums.Of([Project(July), weighted]).Late.Mean);
+        Assert.Equal(new(new(48, 65), new(75, 100), true), ImpactSums.Of([Project(July), Project(March)]).Late);
     }
 
     [Fact]

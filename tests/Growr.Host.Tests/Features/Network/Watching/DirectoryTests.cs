@@ -3,11 +3,13 @@ using Growr.Actors.Common;
 using Growr.Actors.Swarm;
 using Growr.Features.Network;
 using Growr.Features.Network.Watching;
+using Growr.Features.Projects;
 using Growr.Host.Demo;
 using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using Growr.Host.Tests.Web.Portals;
+using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Features.Network.Watching;
 
@@ -17,21 +19,26 @@ public sealed class DirectoryTests(PostgresServer server)
     [Fact]
     public async Task A_node_lists_and_sums_the_projects_of_two_others_also_when_they_are_stopped()
     {
-        var clock = new DemoClock(DateTimeOffset.UnixEpoch);
-        await using var fund = new TestNode(clock);
-        await using (var one = await PortalNode.StartAsync(usual => usual.In(TestNetwork.Usual)))
-        await using (var two = await PortalNode.StartAsync(usual => usual.In(TestNetwork.Usual)))
+        var clock = new DemoClock(new(2026, 1, 30, 9, 0, 0, TimeSpan.Zero));
+        await using TestNode one = new(clock), two = new(clock), fund = new(clock);
+        var lenders = await Task.WhenAll(LendAsync(one), LendAsync(two));
+        // January ends with five loans each. The sixth, in February, is too few for new sums.
+        foreach (var day in (DateOnly[])[new(2026, 2, 1), new(2026, 3, 1), new(2026, 3, 2)])
         {
-            await Task.WhenAll(one.PlayDemoAsync(), two.PlayDemoAsync());
-            clock.Advance(one.Clock.GetUtcNow() - clock.GetUtcNow());
-            await fund.StartAsync(TestNetwork.Trusting(one.Node, two.Node));
-            await TestCluster.UntilAsync(async () => (await fund.Public.ListAsync("networkProjects", "name")).Count == 4);
-            var own = await new ApiClient(one.Api.Endpoint).ListAsync("networkProjects", "row");
-            Assert.Equal(2, own.Intersect(await fund.Public.ListAsync("networkProjects", "row")).Count());
-            Assert.Equal(["Dairy goats"], await FindAsPeerAsync(one, "goats"));
-            Assert.Equal(2, (await FindAsPeerAsync(one, null)).Distinct().Count());
+            clock.GoTo(day);
+            foreach (var lender in lenders)
+            {
+                await new EndOfDay(lender.Gate.Node, lender.Tenant).CloseAsync(day.AddDays(-1));
+                if (day.Month == 2) await lender.LendAsync(await lender.BorrowerAsync());
+            }
         }
-        await fund.StopAsync();
+        await fund.StartAsync(TestNetwork.Trusting(one.Node, two.Node));
+        await TestCluster.UntilAsync(async () => (await fund.Public.ListAsync("networkProjects", "name")).Count == 4);
+        var own = await one.Public.ListAsync("networkProjects", "row");
+        Assert.Equal(2, own.Intersect(await fund.Public.ListAsync("networkProjects", "row")).Count());
+        Assert.Equal(["Dairy goats"], await FindAsPeerAsync(one, "goats"));
+        Assert.Equal(2, (await FindAsPeerAsync(one, null)).Distinct().Count());
+        await Task.WhenAll(one.StopAsync(), two.StopAsync(), fund.StopAsync());
         clock.Advance(TimeSpan.FromDays(3));
         var pages = PageClient.Of((await fund.StartAsync()).Public);
 
@@ -39,11 +46,12 @@ public sealed class DirectoryTests(PostgresServer server)
         Assert.Equal(["[]", "[]"], await fund.Public.ListAsync("networkOrganizations", "warnings"));
         Assert.Empty(await fund.Public.ListAsync("publicFigures", "key"));
         var page = await pages.GetAsync("impact?network=1");
-        page.Says("KES 1,626,000");
+        page.Says("KES 60,000");
+        page.Says("10 loans, as of Jan 2026; newer sums are kept back");
         page.Says("Nodes counted: 2. Of these, not heard from for two days: 2.");
         page.Says("seen 3 days ago");
         var file = JsonNode.Parse((await pages.GetAsync("impact.json?network=1")).Html)!;
-        Assert.Equal("1626000.00", (string?)file["totals"]![0]!["disbursed"]!["amount"]!["amount"]);
+        Assert.Equal("60000.00", (string?)file["totals"]![0]!["disbursed"]!["amount"]!["amount"]);
         Assert.Contains("Band\":{", file["projects"]!.ToJsonString());
         Assert.EndsWith("Z,2,2,0", (await pages.GetAsync("impact.csv?network=1")).Html.TrimEnd());
     }
@@ -69,12 +77,23 @@ public sealed class DirectoryTests(PostgresServer server)
         Assert.Equal(3UL, await anybody.ProvenAsync(lender.Loans, "agg/"));
         Assert.Equal("{quality:90}", await anybody.RecordAsync(lender, "quality"));
 
-        Growr.Node.Running.NodeSettings Member(string name, params string[] roles) =>
+        NodeSettings Member(string name, params string[] roles) =>
             cluster.Settings(name, roles).In(network) with { PublicUrl = "https://127.0.0.1" };
     }
 
+    /// <summary>Two public projects, one of them with five loans of 6,000, and a private one.</summary>
+    private static async Task<Lender> LendAsync(TestNode node)
+    {
+        var lender = await Lender.FoundAsync((await node.StartAsync()).Gate);
+        foreach (var key in (ProjectKey[])[lender.Project, await lender.ProjectAsync("Hens")])
+            await lender.DoAsync(new UpdateProject(key, new() { IsPublic = true }));
+        await lender.ProjectAsync("Private goats");
+        for (var loan = 0; loan < 5; loan++) await lender.LendAsync(await lender.BorrowerAsync());
+        return lender;
+    }
+
     /// <summary>The names of all projects, one a page.</summary>
-    private static async Task<List<string>> FindAsPeerAsync(PortalNode lender, string? text)
+    private static async Task<List<string>> FindAsPeerAsync(TestNode lender, string? text)
     {
         var (names, stop) = (new List<string>(), TestContext.Current.CancellationToken);
         await using var peer = await LonePeer.StartAsync();

@@ -27,7 +27,8 @@ public sealed class OneScoreTests
         {
             clock.GoTo(new(2025, month + 1, 2));
             if (month < 3) shorter.Reports("p", new(2025, month, 1), 10);
-            peer.Show(lender.Reports("p", new(2025, month, 1), 10, month < 3 ? null : row => row["onTimePercent"] = 45));
+            lender.Reports("p", new(2025, month, 1), 10, month < 3 ? null : row => row["onTimePercent"] = 45);
+            peer.Show(lender);
             await mirror.Gate.VisitAsync(peer.Did);
         }
 
@@ -43,12 +44,22 @@ public sealed class OneScoreTests
         Assert.StartsWith("2025-04-02", Assert.Single(await late.Public.ListAsync("networkProjects", "seenAt")));
 
         string[] command = ["network", "reputation", "--peer", $"127.0.0.1:{mirror.Address.Port}", "--trust"];
-        var printed = JsonObject.Create((await InProcess.RunAsync([.. command, mirror.Did, lender.Did, "--json"])).Json)!;
+        var printed = JsonObject.Create(
+            (await InProcess.RunAsync([.. command, mirror.Did, lender.Did, "--json"])).Json)!;
         Assert.Equal(expected, $"{{{string.Join(',', Fields.Split(' ').Select(name => $"{name}:{printed[name]}"))}}}");
         var doubting = await InProcess.RunAsync([.. command, early.Did, lender.Did]);
         Assert.Contains("Score: 0 of 100", doubting.Output);
         Assert.Contains(doubting.Output, line => line.EndsWith("not that the loans exist.", StringComparison.Ordinal));
         (await InProcess.RunAsync([.. command, mirror.Did, shorter.Did])).Fails("does not know this organization");
+
+        peer.Cosignatures = [.. printed["cosignatures"]!.AsArray().Select(text => $"{text}")];
+        peer.Show(lender);
+        (await InProcess.RunAsync(
+                [.. command[..3], $"127.0.0.1:{peer.Address.Port}", "--trust", mirror.Did, lender.Did]))
+            .Fails("does not have the book that a witness has signed");
+        peer.Show(lender.Reports("p", new(2025, 3, 1), 10));
+        await mirror.Gate.VisitAsync(peer.Did);
+        Assert.Contains("Warnings: CONFLICT", (await InProcess.RunAsync([.. command, mirror.Did, lender.Did])).Output);
         await mirror.StopAsync();
         (await InProcess.RunAsync([.. command, mirror.Did, lender.Did])).Fails("cannot be read");
 

@@ -19,6 +19,8 @@ internal sealed class ScriptedNode(LonePeer peer, TimeProvider clock) : IPeerCal
 
     public IReadOnlyList<string> Witnesses { get; set; } = [];
 
+    public IReadOnlyList<string> Cosignatures { get; set; } = [];
+
     public static async Task<ScriptedNode> StartAsync(TimeProvider clock) =>
         new(await LonePeer.StartAsync(new(IPAddress.Loopback, 0)), clock);
 
@@ -58,11 +60,12 @@ internal sealed class ScriptedNode(LonePeer peer, TimeProvider clock) : IPeerCal
 
     private static ScriptedBook[] BooksOf(ScriptedLender lender) => [lender.Projects, lender.Loans];
 
-    private static object HeadsOf(ScriptedLender lender) => new
+    private object HeadsOf(ScriptedLender lender) => new
     {
         id = lender.Did,
         lengths = BooksOf(lender).ToDictionary(book => book.Core.Key.ToId(), book => book.Core.Head.LengthBlocks),
-        cosignatures = Array.Empty<string>(),
+        manifest = lender.ManifestAt(Did),
+        cosignatures = Cosignatures,
         conflicts = Array.Empty<string>(),
     };
 }

@@ -40,7 +40,8 @@ internal static class Watcher
 
     /// <summary>The length at which rows are proven; null if they are not.</summary>
     public static async Task<ulong?> ProvenAsync(this ApiClient client, ScriptedBook book, string prefix) =>
-        await client.FieldAsync($$"""bookProof(book: "{{book.Core.Key.ToId()}}", prefix: "{{prefix}}") { lengthBlocks }""")
+        await client.FieldAsync(
+            $$"""bookProof(book: "{{book.Core.Key.ToId()}}", prefix: "{{prefix}}") { lengthBlocks }""")
             is { ValueKind: JsonValueKind.Object } proof
             ? proof.GetProperty("lengthBlocks").GetUInt64()
             : null;

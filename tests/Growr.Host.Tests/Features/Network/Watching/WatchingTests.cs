@@ -177,7 +177,8 @@ public sealed class WatchingTests(WatchingTests.Pair pair) : IClassFixture<Watch
             var clock = new DemoClock(new(2026, 1, 12, 9, 0, 0, TimeSpan.Zero));
             Peer = await ScriptedNode.StartAsync(clock);
             Peer.Show();
-            Reader = await new TestNode(clock).StartAsync(Watcher.Of(Peer) with { Trusted = [], Watch = WatchedNodes.All });
+            Reader = await new TestNode(clock)
+                .StartAsync(Watcher.Of(Peer) with { Trusted = [], Watch = WatchedNodes.All });
         }
 
         public async ValueTask DisposeAsync()
