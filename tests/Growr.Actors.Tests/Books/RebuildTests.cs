@@ -38,14 +38,14 @@ public sealed class RebuildTests
         }, count: 3);
     }
 
-    private enum Step { Wait, Append, Crash, AppendAndCrash }
+    internal enum Step { Wait, Append, Crash, AppendAndCrash }
 
     /// <summary>A crash leaves the core and takes everything else: a new writer sees the whole journal again.</summary>
-    private static ICoreStore Write(BookKind kind, IReadOnlyList<JournalEntry> entries, Func<int, Step> stepAfter)
+    internal static ICoreStore Write(BookKind kind, IReadOnlyList<JournalEntry> entries, Func<int, Step> stepAfter)
     {
         using var cores = new MemoryCoreStorage();
         var core = cores.Open(Writer.CoreKey);
-        var encryption = kind.IsPublic ? null : FullBooks;
+        var encryption = kind.IsPublic || kind.CoreName is not null ? null : FullBooks;
         var writer = new BookWriter(kind, core, encryption);
         for (var at = 0; at < entries.Count; at++)
         {
@@ -68,7 +68,7 @@ public sealed class RebuildTests
         writer.Committed();
     }
 
-    private static void AssertSame(ICoreReader one, ICoreReader other)
+    internal static void AssertSame(ICoreReader one, ICoreReader other)
     {
         Assert.True(one.Head.IsSameAs(other.Head));
         Assert.Equal(one.Head.Signature.ToArray(), other.Head.Signature.ToArray());

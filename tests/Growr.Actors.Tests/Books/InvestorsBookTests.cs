@@ -1,0 +1,95 @@
+using Growr.Actors.Books;
+using Growr.Actors.Common;
+using Growr.Actors.Investing;
+using static Growr.Actors.Tests.Books.Coop;
+using static Growr.Actors.Tests.Books.RebuildTests;
+
+namespace Growr.Actors.Tests.Books;
+
+public sealed class InvestorsBookTests
+{
+    internal static readonly BookKind Kind =
+        InvestorsBook.KindOf(InvestorsBook.CoreNameOf(Ledger.Tenant, Public, "first"))!;
+
+    [Fact]
+    public void It_begins_when_an_investor_of_another_node_has_paid_into_this_project()
+    {
+        var coop = new Coop();
+        coop.Lend(1, Shillings(10_000_00));
+        Invest(coop, new ActorId("local"), Public);
+        Invest(coop, GuestId.Of("elsewhere"), Private);
+        Invest(coop, GuestId.Of("unpaid"), Public, cents: 0);
+        Assert.Empty(RowsOf(coop));
+        Invest(coop, GuestId.Of("first"), Public);
+        Invest(coop, GuestId.Of("second"), Public);
+        Assert.Single(RowsOf(coop));
+    }
+
+    [Fact]
+    public void Earlier_loans_of_the_project_are_written_once_in_the_order_of_their_references()
+    {
+        var coop = History.Example();
+        Invest(coop, GuestId.Of("one"), Public);
+        var loans = coop.Loans.Select(coop.View).Where(loan => loan.ProjectKey == Public);
+        Assert.Equal(
+            loans.OrderBy(loan => loan.LoanRef, StringComparer.Ordinal)
+                .Select(loan => ($"l/{loan.LoanRef}", loan.RepaidAmount.ToDecimalString())),
+            RowsOf(coop).Select(row => (row.Key, (string)row.Value!["repaid"]!)));
+    }
+
+    [Fact]
+    public void A_repayment_is_a_row_without_person_or_day_and_a_delivery_is_none()
+    {
+        var coop = new Coop();
+        var loan = coop.Lend(1, Shillings(12_000_00));
+        Invest(coop, GuestId.Of("one"), Public);
+        coop.Deliver(loan);
+        coop.RepayCash(loan, Shillings(2_180_00));
+        Assert.Equal(
+            """{"bucket":"CURRENT","contractAmount":"12000.00","currency":"KES","duration":6,"loanRef":"ref-838-2","""
+            + "\"outstandingPrincipal\":\"10000.00\",\"paidOutIn\":\"2026-01\",\"repaid\":\"2180.00\","
+            + "\"status\":\"DISBURSED\",\"v\":1}",
+            System.Text.Encoding.UTF8.GetString(CanonicalJson.Bytes(Assert.Single(RowsOf(coop)[1..]).Value!)));
+    }
+
+    [Fact]
+    public void It_has_the_same_bytes_however_late_it_is_written_and_wherever_its_writer_crashed()
+    {
+        var entries = Followed().Ledger.Entries.Select((entry, at) => entry with { Offset = at + 1 }).ToList();
+        var late = Write(Kind, entries, _ => Step.Wait);
+        Assert.True(late.Head.LengthBlocks > 20);
+        AssertSame(late, Write(Kind, entries, _ => Step.Append));
+        AssertSame(late, Write(Kind, entries, at => (Step)(at % 4)));
+        Assert.Equal(Kind.CoreName, BookWriter.CoreNameOf(late));
+    }
+
+    /// <summary>Seven loans that are public by now, and an eighth that is not.</summary>
+    internal static Coop Followed()
+    {
+        var coop = new Coop();
+        for (var person = 0; person < 7; person++) coop.Lend(person, Shillings(10_123_00 + person * 1_111_00));
+        Invest(coop, GuestId.Of("one"), Public);
+        coop.Ledger.EndDays(40);
+        foreach (var loan in coop.Loans) coop.RepayCash(loan, Shillings(3_000_00));
+        coop.Lend(7, Shillings(5_000_00));
+        return coop;
+    }
+
+    private static List<BookRow> RowsOf(Coop coop) => [.. coop.Ledger.Entries.SelectMany(Kind.Open().Project)];
+
+    private static void Invest(Coop coop, ActorId investor, ProjectKey project, long cents = 5_000_00)
+    {
+        var (id, intent) = (IntentGateway.IdOf(Ledger.Tenant, investor.Value), new IntentId($"{investor}.1"));
+        var (meta, amount, none) = (EventMeta.OfStep(id, 0, coop.Ledger.Now), Shillings(cents), Shillings(0));
+        IIntentEvent[] events =
+        [
+            new IntentEvents.InvestorInvited(meta, intent, project, investor, null),
+            new IntentEvents.InvitationAccepted(meta, intent, new(amount, "bank", "did", "to", null, ContractHash)),
+            new IntentEvents.ContractSigned(meta, intent, new("did", "jws", meta.At)),
+            new IntentEvents.CapitalNoted(meta, intent, new(1, amount, none, none, IsSettled: false)),
+        ];
+        var (fold, entries) = (AllBooks.Fold(), coop.Ledger.Entries);
+        foreach (var (before, @event) in events.Index())
+            entries.Add(fold.Next(id, before + 1, @event, entries[^1].Offset)!);
+    }
+}
