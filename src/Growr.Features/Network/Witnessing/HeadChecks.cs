@@ -32,11 +32,11 @@ internal sealed class HeadChecks(Gate gate, KnownOrganizations organizations, Co
 
     protected override async Task WorkAsync(string did, CancellationToken stop)
     {
-        foreach (var waiting in _waiting.Where(one => one.Key.Witness == did))
+        // In a new order each time, so a book that always fails does not hold up the others.
+        foreach (var waiting in _waiting.Where(one => one.Key.Witness == did).Shuffle())
         {
-            // It is told again within a day, so a book that always fails does not hold up the others.
-            _waiting.TryRemove(waiting);
             await CheckAsync(waiting.Value, stop);
+            _waiting.TryRemove(waiting);
         }
     }
 
