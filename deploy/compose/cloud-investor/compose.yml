@@ -1,5 +1,5 @@
-# For an investor: a node of one process with a PostgreSQL, a proxy that gets its certificates by itself, and a
-# follower that verifies an originator's book.
+# For an investor: a node that finds, funds and follows projects on other nodes of its network. It is one process with
+# a PostgreSQL, and a proxy that gets its certificates by itself.
 # Fill in .env (see .env.example) and secrets/smtp-password, then: docker compose up -d --build
 name: growr
 
@@ -41,21 +41,30 @@ services:
       GROWR_SMTP: ${GROWR_SMTP:?is missing in .env}
       GROWR_SMTP_FROM: ${GROWR_SMTP_FROM:?is missing in .env}
       GROWR_SMTP_PASSWORD_FILE: /run/secrets/smtp-password
+      # The network of nodes, if .env names one.
+      GROWR_NETWORK: ${GROWR_NETWORK:-}
+      GROWR_JOIN: ${GROWR_JOIN:-}
+      GROWR_NODE_NAME: ${GROWR_NODE_NAME:-}
+      GROWR_TRUST: ${GROWR_TRUST:-}
+      GROWR_WATCH: ${GROWR_WATCH:-}
+      GROWR_WITNESS: ${GROWR_WITNESS:-}
+      GROWR_NETWORK_ADDRESS: ${GROWR_NETWORK:+$GROWR_HOST:49737}
     secrets: [smtp-password]
     ports:
-      # Where peers copy the public books.
+      # Where other nodes call. Investing works without it, because this node dials the lenders.
       - "49737:49737"
     volumes:
       # Books and keys. They belong to the database: back up both with growr backup.
       - data:/data
       - database-socket:/var/run/postgresql
 
-  # Prints each entry as JSON once its signature is verified. Copy this service for each further book.
+  # Optional, see .env.example: prints each entry of one book as JSON once its signature is verified.
   follower:
+    profiles: [follower]
     image: growr:1.2.0
     # The service "node" builds it.
     pull_policy: never
-    command: [book, follow, "${BOOK_KEY:?is missing in .env}", --peer, "${BOOK_PEER:?is missing in .env}", --json]
+    command: [book, follow, "${BOOK_KEY:-}", --peer, "${BOOK_PEER:-}", --json]
     restart: unless-stopped
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]

@@ -35,6 +35,12 @@ x-settings: &settings
   GROWR_LOG_FORMAT: json
   GROWR_METRICS: 0.0.0.0:9464
   GROWR_METRICS_COLLECTOR: 10.73.51.0/24
+  # The network of nodes, if .env names one.
+  GROWR_NETWORK: ${GROWR_NETWORK:-}
+  GROWR_JOIN: ${GROWR_JOIN:-}
+  GROWR_NODE_NAME: ${GROWR_NODE_NAME:-}
+  GROWR_TRUST: ${GROWR_TRUST:-}
+  GROWR_WITNESS: ${GROWR_WITNESS:-}
 
 services:
   proxy:
@@ -72,6 +78,7 @@ services:
       GROWR_CLUSTER: 10.73.51.11:4053
       GROWR_CLUSTER_CERTIFICATE: /keys/node-1.pem
       GROWR_CLUSTER_KEY: /keys/node-1.key
+      GROWR_NETWORK_ADDRESS: ${GROWR_NETWORK:+$GROWR_HOST:49737}
     networks:
       default:
         ipv4_address: 10.73.51.11
@@ -86,6 +93,7 @@ services:
       GROWR_CLUSTER: 10.73.51.12:4053
       GROWR_CLUSTER_CERTIFICATE: /keys/node-2.pem
       GROWR_CLUSTER_KEY: /keys/node-2.key
+      GROWR_NETWORK_ADDRESS: ${GROWR_NETWORK:+$GROWR_HOST:49738}
     networks:
       default:
         ipv4_address: 10.73.51.12
@@ -100,6 +108,7 @@ services:
       GROWR_CLUSTER: 10.73.51.13:4053
       GROWR_CLUSTER_CERTIFICATE: /keys/node-3.pem
       GROWR_CLUSTER_KEY: /keys/node-3.key
+      GROWR_NETWORK_ADDRESS: ${GROWR_NETWORK:+$GROWR_HOST:49739}
     networks:
       default:
         ipv4_address: 10.73.51.13

@@ -20,6 +20,13 @@ services:
       GROWR_HTTP: 0.0.0.0:8080
       # Without TLS the node listens to this network alone, in which the machine itself is, too.
       GROWR_HTTP_PROXY: 10.73.49.0/24
+      # The network of nodes, if .env names one.
+      GROWR_NETWORK: ${GROWR_NETWORK:-}
+      GROWR_JOIN: ${GROWR_JOIN:-}
+      GROWR_NODE_NAME: ${GROWR_NODE_NAME:-}
+      GROWR_TRUST: ${GROWR_TRUST:-}
+      GROWR_WITNESS: ${GROWR_WITNESS:-}
+      GROWR_NETWORK_ADDRESS: ${GROWR_NETWORK_ADDRESS:-}
     ports:
       # For a proxy or VPN of this machine that speaks TLS.
       - "127.0.0.1:8080:8080"

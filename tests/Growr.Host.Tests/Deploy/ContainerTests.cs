@@ -15,6 +15,7 @@ public sealed partial class ContainerTests(ServedStory originator, ImageBuild im
 {
     private const string SelfHosted = "compose/self-hosted/compose.yml";
     private const string Cloud = "compose/cloud-investor/compose.yml";
+    private const string Mirror = "compose/mirror/compose.yml";
     private const string Cluster = "compose/cloud-originator/compose.yml";
 
     private static readonly string Image = DeployFile
@@ -23,13 +24,14 @@ public sealed partial class ContainerTests(ServedStory originator, ImageBuild im
 
     private readonly TestFolder _folder = new();
 
-    public static TheoryData<string> Files => [SelfHosted, Cloud];
+    public static TheoryData<string> Files => [SelfHosted, Cloud, Mirror];
 
-    [Theory, MemberData(nameof(Files)), Requires(Need.PostgreSql)]
+    [Theory, InlineData(SelfHosted), InlineData(Cloud), Requires(Need.PostgreSql)]
     public async Task The_program_is_ready_with_the_settings_of_its_container(string file)
     {
         await using var server = new PostgresServer();
         var settings = Settings(file);
+        settings.Remove("GROWR_JOIN");      // It names another machine.
         settings["GROWR_DATA"] = Path.Combine(_folder.Path, "data");
         if (file == Cloud)
         {
@@ -64,11 +66,11 @@ public sealed partial class ContainerTests(ServedStory originator, ImageBuild im
         Assert.Equal(0, (await follower.EndAsync()).ExitCode);
     }
 
-    [Fact]
-    public void Proxies_ask_the_port_of_the_api()
+    [Theory, InlineData(Cloud), InlineData(Mirror)]
+    public void Proxies_ask_the_port_of_the_api(string file)
     {
-        var api = DeployFile.Port(Settings(Cloud)["GROWR_HTTP"]);
-        var caddy = DeployFile.Text("compose/cloud-investor/Caddyfile");
+        var api = DeployFile.Port(Settings(file)["GROWR_HTTP"]);
+        var caddy = DeployFile.Text($"{Path.GetDirectoryName(file)}/Caddyfile");
         Assert.Contains($"reverse_proxy node:{api}\n", caddy, StringComparison.Ordinal);
     }
 
@@ -76,7 +78,7 @@ public sealed partial class ContainerTests(ServedStory originator, ImageBuild im
     public void Every_image_has_a_version_and_ours_that_of_the_program()
     {
         var ours = Version();
-        string[] files = [SelfHosted, Cloud, Cluster];
+        string[] files = [SelfHosted, Cloud, Mirror, Cluster];
         var services = files.SelectMany(file => Yaml(file)["services"]!.AsObject()).Select(one => one.Value!);
         var named = services.Select(service => service["image"]).OfType<JsonNode>().Select(Text).ToList();
         Assert.Equal([$"growr:{ours}"], named.Where(name => name.Split(':')[0] == "growr").Distinct());
@@ -148,7 +150,7 @@ public sealed partial class ContainerTests(ServedStory originator, ImageBuild im
     {
         var settings = OfImage();
         foreach (var (name, value) in Service(file, service)["environment"]!.AsObject())
-            settings[name] = Text(value);
+            settings[name] = (string?)value ?? "";
         return settings;
     }
 

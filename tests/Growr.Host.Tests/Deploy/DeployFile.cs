@@ -18,7 +18,7 @@ internal static partial class DeployFile
     /// <param name="given">The values of variables such as <c>${NAME}</c>.</param>
     public static JsonNode Yaml(string name, IReadOnlyDictionary<string, string>? given = null)
     {
-        var text = Reference().Replace(Text(name), found => given![found.Groups[1].Value]);
+        var text = Reference().Replace(Text(name), found => ValueOf(found, given!));
         using var lines = new StringReader(text);
         var read = new DeserializerBuilder().Build().Deserialize<object>(new MergingParser(new Parser(lines)));
         return JsonNode.Parse(new SerializerBuilder().JsonCompatible().Build().Serialize(read))!;
@@ -41,7 +41,20 @@ internal static partial class DeployFile
         }
     }
 
-    [GeneratedRegex(@"\$\{(\w+)[^}]*\}")]
+    private static string ValueOf(Match reference, IReadOnlyDictionary<string, string> given)
+    {
+        var (name, other) = (reference.Groups["name"].Value, reference.Groups["other"].Value);
+        return (reference.Groups["rule"].Value, given.GetValueOrDefault(name, "")) switch
+        {
+            (":-", "") => other,
+            (":+", "") => "",
+            (":+", _) => given.Aggregate(
+                other, (text, one) => text.Replace($"${one.Key}", one.Value, StringComparison.Ordinal)),
+            _ => given[name],
+        };
+    }
+
+    [GeneratedRegex(@"\$\{(?<name>\w+)(?<rule>:.)?(?<other>[^}]*)\}")]
     private static partial Regex Reference();
 
     [GeneratedRegex("^([A-Z_]+)=(.*)$", RegexOptions.Multiline)]

@@ -20,6 +20,8 @@ internal sealed partial class DeployedMachine : IAsyncDisposable
 
     public Uri Metrics => new(_ready.GetProperty("metrics").GetString()!);
 
+    public string Tcp => _ready.GetProperty("tcp").GetString()!;
+
     public string SetupCode => _ready.GetProperty("setupCode").GetString()!;
 
     /// <summary>A text with the machine's paths as they are here.</summary>
@@ -68,7 +70,7 @@ internal sealed partial class DeployedMachine : IAsyncDisposable
 
     // Only members must know their ports before they listen.
     private string Moved(KeyValuePair<string, string> setting) =>
-        !Place().IsMatch(setting.Value) ? Here(setting.Value)
+        !Place().IsMatch(setting.Value) || setting.Key == "GROWR_JOIN" ? Here(setting.Value)
         : setting.Key.StartsWith("GROWR_CLUSTER", StringComparison.Ordinal) ? $"127.0.0.1:{FreePort.Find()}"
         : "127.0.0.1:0";
 
