@@ -2,9 +2,15 @@ using System.Diagnostics.Metrics;
 using System.Text;
 using GraphQL.Types;
 using Growr.Actors.Common;
+using Growr.Features.Network;
+using Growr.Features.Network.Following;
 using Growr.Host.Run;
 using Growr.Host.Tests.Features.Investing;
 using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Features.Network;
+using Growr.Host.Tests.Features.Network.Following;
+using Growr.Host.Tests.Features.Network.Guests;
+using Growr.Hypercore.Crypto;
 using Growr.Web.Api;
 
 namespace Growr.Host.Tests.Web.Api;
@@ -71,6 +77,54 @@ public sealed class CanaryTests
             Search(Path.GetFileName(file), TextOf(file), All);
         TestContext.Current.TestOutputHelper!.WriteLine(
             $"interop: canary: {All.Length} values of a borrower and an investor were sought, and not found, in answers to 7 others, {rows.Count} public rows, log, metrics, errors and {files.Count} files");
+    }
+
+    [Fact]
+    public async Task Nothing_of_a_borrower_reaches_a_peer_a_fund_or_a_mirror()
+    {
+        await using var house = new LendingHouse { Changed = usual => usual.In(TestNetwork.Usual) };
+        var peers = new CanaryPeers(house);
+        house.Node.Peers!.AnswerWith(peers);
+        var network = TestNetwork.Trusting(house.Node);
+        await using var fund = await new TestNode(house.Clock).StartAsync(network);
+        await using var mirror = await new TestNode(house.Clock).StartAsync(network with { IsMirror = true });
+        var tenant = new TenantId(house.Organization);
+        var investor = await FundedInvestor.InAsync(fund.Gate, new(house.Gate, tenant), new(house.Project));
+        var (_, ids, _) = await StoryAsync(house);
+        await InvestedAsync(house);
+        // With five borrowers her loan becomes public.
+        for (var more = 0; more < 4; more++) await RunningLoan.InAsync(house, house.Project);
+        await house.NextMonthAsync();
+        var books = house.Node.BooksOf(tenant);
+        var loanRef = (string)books.Read("loans").Row($"l/{house.Project}/{ids[1]}")!["loanRef"]!;
+        var published = books.Handles.Single(book => book.Kind is { Name: "loans", IsPublic: true }).Key;
+        var followed = await fund.Gate.AskAsync(investor.Caller, new GetRemoteBook(investor.Deal.Id), TestGuest.Stop);
+        Assert.True(CoreKey.TryParse(followed!.Key, out var ofInvestors));
+        // Her pairwise name, her account, and the keys of her loan and payments.
+        string[] secrets = [.. All, .. ids[1..]];
+
+        foreach (var (node, book) in ((TestNode, CoreKey)[])[(fund, ofInvestors), (mirror, published)])
+        {
+            await investor.VisitUntilAsync(async () =>
+            {
+                await node.Gate.Get<Rounds>().VisitNowAsync(house.Node.Did());
+                using var copy = await node.Node.Copies.OpenAsync(book);
+                var blocks = copy is null ? "" : CanaryPeers.BlocksOf(copy.Core);
+                Search("a copied book", blocks, secrets);
+                return blocks.Contains(loanRef, StringComparison.Ordinal);
+            });
+        }
+        await peers.AskAllAsync(fund.Node, investor.Deal);
+        Assert.Contains("repaidPrincipal", CanaryPeers.Decoded(peers.Text), StringComparison.Ordinal);
+        Search("answers to peers", CanaryPeers.Decoded(peers.Text), secrets);
+        foreach (var node in (TestNode[])[fund, mirror])
+        {
+            await node.StopAsync();
+            var stored = string.Concat(
+                Directory.GetFiles(node.DataFolder, "*", SearchOption.AllDirectories).Select(TextOf));
+            Assert.Contains(loanRef, stored, StringComparison.Ordinal);
+            Search("another node's folder and log", CanaryPeers.Decoded(stored + node.Log), secrets);
+        }
     }
 
     private static async Task<(ApiClient Borrower, string[] Ids, string Told)> StoryAsync(LendingHouse house)
