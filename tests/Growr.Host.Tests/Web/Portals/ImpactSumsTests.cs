@@ -1,5 +1,6 @@
 using Growr.Actors.Books;
 using Growr.Actors.Common;
+using Growr.Features.Core.Wording;
 using Growr.Features.Impact;
 using Growr.Web.Portals.Impact;
 
@@ -38,6 +39,11 @@ public sealed class ImpactSumsTests
         var sums = ImpactSums.Of([large, large]);
         Assert.All([sums.Loans, sums.Borrowers, sums.Disbursed!.Loans], sum => Assert.Equal(2L * int.MaxValue, sum));
     }
+
+    [Fact]
+    public void Every_country_that_a_stranger_can_name_is_written_in_every_language() => Assert.All(
+        Enumerable.Range(0, 26 * 26).Select(number => $"{(char)('A' + number / 26)}{(char)('A' + number % 26)}"),
+        code => Assert.All(Words.All, words => Assert.NotEmpty(words.Country(code))));
 
     private static Money Of(long units) => new(units, Kes);
 
