@@ -35,6 +35,8 @@ internal sealed record Limit(string Name, double Max)
         new("ussd-dialogue-memory", 10),
         new("rail-callback-p99", 200),
         new("change-16-clients", double.MaxValue) { Min = 3 },
+        new("network-projects", 100),
+        new("network-watch-memory", 300),
         new("three-members-cpu", 15),
         new("take-over-command", 5),
         new("take-over-lists", 5),

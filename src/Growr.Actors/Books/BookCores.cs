@@ -1,6 +1,7 @@
 using Akka.Actor;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
+using Growr.Actors.Tenancy;
 using Growr.Hypercore.Log;
 
 namespace Growr.Actors.Books;
@@ -10,7 +11,10 @@ public static class BookCores
 {
     // Full books once stood unencrypted under "full". The same core with other bytes would be a fork, so they have another name.
     public static string NameOf(TenantId tenant, BookKind kind, string? edition = null) =>
-        $"books/{tenant}/{kind.Name}/{(kind.IsPublic ? "public" : "encrypted")}{(edition is null ? "" : $"@{edition}")}";
+        $"books/{tenant}/{kind.Name}/{(kind.IsPublic ? "public" : "encrypted")}{(edition is null ? "" : $"/{edition}")}";
+
+    public static string NameOf(TenantId tenant, ClosedBook book) =>
+        NameOf(tenant, AllBooks.Kinds.First(kind => kind.IsPublic && kind.Name == book.Name), book.Edition);
 
     /// <summary>The names of all books that an organization has had, in its first edition and in these later ones.</summary>
     public static IEnumerable<string> NamesOf(TenantId tenant, IEnumerable<string> editions) =>
@@ -20,7 +24,7 @@ public static class BookCores
 
     /// <summary>The organization whose book has a name; null for a core that is no book of ours.</summary>
     public static TenantId? TenantOf(string name) =>
-        name.Split('/') is ["books", var tenant, _, _] ? new TenantId(tenant) : null;
+        name.Split('/') is ["books", var tenant, _, _, ..] ? new TenantId(tenant) : null;
 
     /// <summary>The cores of one member of a cluster, whose books are agreed with the others.</summary>
     /// <param name="local">The cores on its disk; from now on they are the member's to dispose.</param>

@@ -14,6 +14,10 @@ public static class CoreStandstill
         return isOwn && FeedContinuity.Stored(core) is { } another ? Explain(core, another) : null;
     }
 
+    /// <summary>Whether a core has gone through a signed head, so that it can go on without a conflict.</summary>
+    public static bool IsPast(ICoreReader core, LogHead seen) =>
+        FeedContinuity.IsPast(SharedCores.ForPeers(core), seen);
+
     /// <summary>Two logs of a core are signed.</summary>
     internal static string Explain(ICoreReader core, CoreConflict conflict, bool isOwn) =>
         $"Core {core.Key} is in conflict: {conflict}. "
@@ -33,5 +37,5 @@ public static class CoreStandstill
             + "two logs. The rest of the node keeps running. Stop the node and restore the newest copy of the data "
             + "folder, or the newest backup. If only its cores are old, and its journal is not, run "
             + $"\"growr book rebuild {core.Key}\" instead. If the newest backup is restored already, run "
-            + "\"growr book accept-loss\".";
+            + "\"growr book recover\" with a witness, or else \"growr book accept-loss\".";
 }

@@ -7,7 +7,7 @@ using Growr.Hypercore.Log;
 
 namespace Growr.Actors.Swarm;
 
-/// <summary>A peer of the network without a node around it. Its copies are temporary, and end with it.</summary>
+/// <summary>A peer of the network without a node around it.</summary>
 public sealed class LonePeer : IAsyncDisposable
 {
     private const string Quiet = "\nakka { loglevel = WARNING, stdout-loglevel = OFF, loggers = [] }";
@@ -17,9 +17,9 @@ public sealed class LonePeer : IAsyncDisposable
     private readonly KeyStore _keys = KeyStore.Ephemeral();
     private readonly SharedCores _shared = new();
 
-    private LonePeer(IPEndPoint? listen, KeyPair? identity, DiscoverySettings? discovery)
+    private LonePeer(IPEndPoint? listen, KeyPair? identity, DiscoverySettings? discovery, string? copies)
     {
-        Copies = new BookCopies(_scratch.FullName, message => _system.Log.Warning("{Message}", message));
+        Copies = new BookCopies(copies ?? _scratch.FullName, message => _system.Log.Warning("{Message}", message));
         Peers = new PeerNetwork(_system, new SwarmSettings
         {
             Identity = identity ?? _keys.Writer("identity").KeyPair,
@@ -39,11 +39,13 @@ public sealed class LonePeer : IAsyncDisposable
     /// <param name="listen">Where to accept connections; by default nowhere.</param>
     /// <param name="identity">The key that it proves, which stays the caller's; by default a new one.</param>
     /// <param name="discovery">How it takes part in the DHT; by default not at all.</param>
+    /// <param name="copies">The folder of its copies; by default one that is deleted at its end.</param>
     /// <exception cref="IOException">An address cannot be listened on.</exception>
     public static async Task<LonePeer> StartAsync(
-        IPEndPoint? listen = null, KeyPair? identity = null, DiscoverySettings? discovery = null)
+        IPEndPoint? listen = null, KeyPair? identity = null, DiscoverySettings? discovery = null,
+        string? copies = null)
     {
-        var peer = new LonePeer(listen, identity, discovery);
+        var peer = new LonePeer(listen, identity, discovery, copies);
         var tcp = listen is null ? null : await peer.Peers.Swarm.Ask<object>(new SwarmCommands.GetEndpoint());
         var dht = discovery is null ? null : await peer.Peers.Swarm.Ask<object>(new SwarmCommands.GetDiscovery());
         peer.Endpoint = (tcp as SwarmReplies.Listening)?.Endpoint;
@@ -63,6 +65,7 @@ public sealed class LonePeer : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await _system.Terminate();
+        _system.Dispose();
         Copies.Dispose();
         _keys.Dispose();
         _scratch.Delete(recursive: true);

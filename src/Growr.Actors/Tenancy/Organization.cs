@@ -115,6 +115,11 @@ public sealed record Organization
     [Since(Releases.Third)]
     public ImmutableArray<string>? BookEditions { get; init; }
 
+    /// <summary>The public books of its earlier editions, oldest first.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Since(Releases.Third)]
+    public ImmutableArray<ClosedBook>? ClosedBooks { get; init; }
+
     /// <summary>The edition that is written; null for the first one.</summary>
     [JsonIgnore]
     public string? BookEdition => BookEditions?[^1];

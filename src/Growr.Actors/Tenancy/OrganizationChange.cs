@@ -53,5 +53,6 @@ public abstract record OrganizationChange
 
     /// <summary>Its books hold events that are lost, so new books are written under new keys.</summary>
     /// <param name="Edition">Random: after another restore, a count would name the same keys again.</param>
-    public sealed record AcceptLoss(string Edition) : OrganizationChange;
+    /// <param name="Closed">The public books that end here.</param>
+    public sealed record AcceptLoss(string Edition, IReadOnlyList<ClosedBook> Closed) : OrganizationChange;
 }

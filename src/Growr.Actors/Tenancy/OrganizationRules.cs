@@ -80,6 +80,7 @@ public static class OrganizationRules
         OrganizationChange.AcceptLoss loss => before with
         {
             BookEditions = [.. before.BookEditions ?? [], loss.Edition],
+            ClosedBooks = [.. before.ClosedBooks ?? [], .. loss.Closed],
         },
         _ => throw new UnreachableException(change.GetType().Name),
     };

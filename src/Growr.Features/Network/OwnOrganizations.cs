@@ -67,6 +67,10 @@ internal sealed class OwnOrganizations(GrowrNode node, OwnNetwork network, Accou
                     where kind.IsPublic
                     let writer = node.Keys.Writer(BookCores.NameOf(organization.Id, kind, organization.BookEdition))
                     select ListedBook.Of(signer.Did(), kind.Name, writer.KeyPair);
+        var closed = from book in (organization.ClosedBooks ?? []).TakeLast(ClosedMax)
+                     let writer = node.Keys.Writer(BookCores.NameOf(organization.Id, book))
+                     let listed = ListedBook.Of(signer.Did(), book.Name, writer.KeyPair)
+                     select listed with { ClosedAt = book.LengthBlocks };
         return new OrganizationManifest
         {
             Did = signer.Did(),
@@ -77,9 +81,11 @@ internal sealed class OwnOrganizations(GrowrNode node, OwnNetwork network, Accou
             Kind = JsonNamingPolicy.SnakeCaseUpper.ConvertName($"{organization.Kind}"),
             Country = organization.Country,
             Web = node.Identities.WebNameOf(organization.Id),
-            Books = [.. books],
+            Books = [.. books, .. closed],
         }.Sign(signer);
     }
+
+    private static int ClosedMax => OrganizationManifest.BooksMax - AllBooks.Kinds.Count(kind => kind.IsPublic);
 }
 
 /// <summary>A listed organization of this node.</summary>

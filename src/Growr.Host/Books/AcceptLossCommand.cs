@@ -1,11 +1,7 @@
 using System.CommandLine;
-using Growr.Actors.Books;
 using Growr.Actors.Common;
-using Growr.Actors.Tenancy;
 using Growr.Host.Cli;
-using Growr.Node.Clustering;
 using Growr.Node.Running;
-using Growr.Node.Upgrades;
 
 namespace Growr.Host.Books;
 
@@ -38,31 +34,18 @@ internal static class AcceptLossCommand
     private static int Run(string nameOrId, BookOwner owner, Output print)
     {
         using var books = new StoredBooks(owner);
-        OrganizationList list = owner.Database is null
-            ? new OrganizationFile(owner.Folder)
-            : new OrganizationRows(new SharedDatabase(owner.Database));
-        var before = list.Read().FirstOrDefault(one => one.Id.Value == nameOrId || one.Name == nameOrId)
+        var editions = new NewEditions(owner, books, owner.Database);
+        var before = editions.Organizations.Read().FirstOrDefault(one => one.Id.Value == nameOrId || one.Name == nameOrId)
             ?? throw new UserError(
                 $"There is no organization {TypedText.Quoted(nameOrId)}. growr book audit lists the names.");
-        if (books.Books.All(book => book.Tenant != before.Id || books.StandstillOf(book) is null))
+        if (!editions.HasStoppedBook(before))
             throw new UserError($"No book of {before.Label} in {owner.Folder} holds anything that is lost, so nothing "
                 + "was changed. In a cluster, name the folder of a member that reports the loss.");
-        if (owner.Database is not null && owner.Read(MemberRows.Read).Find(one => one.IsRunning) is { } running)
-            throw new UserError($"{running.Name} is still running. Stop all members first.");
-
-        list.Admit = new DataRelease(books.Cores, owner.Database, member: null).Admit;
-        var edition = Ids.NewRandom();
-        list.Change(before.Id, new OrganizationChange.AcceptLoss(edition) { Command = new(edition) },
-            TimeProvider.System.GetUtcNow());
-
+        var replaced = editions.Begin(before, heldBlocks: _ => null);
         print.Say($"{before.Label} goes on from the restored events. The next start writes its books under new keys.");
-        using var keys = owner.OpenKeys();
-        foreach (var kind in AllBooks.Kinds.Where(kind => kind.IsPublic && !before.IsSandbox))
-            print.Say($"Tell those who follow its public book {kind.Name} that {KeyOf(kind, before.BookEdition)} is now "
-                + $"{KeyOf(kind, edition)}.");
+        foreach (var book in replaced)
+            print.Say($"Tell those who follow its public book {book.Name} that {book.Key} is now {book.NewKey}.");
         print.Say("Its admins must enter again what happened after the backup.");
         return 0;
-
-        string KeyOf(BookKind kind, string? of) => keys.Writer(BookCores.NameOf(before.Id, kind, of)).CoreKey.ToId();
     }
 }

@@ -48,6 +48,7 @@ public static class BookCommand
         return new Command("book", "Read, verify or follow books of other nodes, and look after the books of this one.")
         {
             read, verify, follow, KeyCommand.Build(output, errors), AuditCommand.Build(output, errors), RebuildCommand.Build(output, errors),
+            RecoverCommand.Build(output, errors),
             AcceptLossCommand.Build(output, errors),
         };
 

@@ -9,12 +9,13 @@ internal sealed class OwnerOptions
 {
     private readonly Option<string> _data;
     private readonly KeyFileOption _keyFile = new();
-    private readonly DatabaseOption _database = new("In a cluster: the PostgreSQL of its members");
+    private readonly DatabaseOption _database;
 
     /// <summary>Adds the options of a cluster to a command that has one for the data folder.</summary>
-    public OwnerOptions(Command command, Option<string> data)
+    public OwnerOptions(
+        Command command, Option<string> data, string database = "In a cluster: the PostgreSQL of its members")
     {
-        _data = data;
+        (_data, _database) = (data, new DatabaseOption(database));
         _keyFile.AddTo(command);
         _database.AddTo(command);
     }
@@ -30,4 +31,7 @@ internal sealed class OwnerOptions
                 + $"{DatabaseOption.Variable}.",
             UserError.Usage));
     }
+
+    /// <summary>The database that was named, also without a cluster.</summary>
+    public string? DatabaseOf(ParseResult arguments) => _database.Read(arguments);
 }

@@ -20,4 +20,11 @@ internal static class SharedPause
                 "SELECT events FROM growr_restore WHERE at > now() - interval '1 hour' ORDER BY events",
                 row => new PublicationPause(row.GetInt64(0))).FirstOrDefault();
         });
+
+    /// <summary>This member still waits for witnesses, so members that start within an hour must wait too.</summary>
+    public static void Renew(SharedDatabase database) => database.Change(SharedTurn.Tables, connection =>
+    {
+        connection.Run("UPDATE growr_restore SET at = now() WHERE at = (SELECT max(at) FROM growr_restore)");
+        return true;
+    });
 }

@@ -14,6 +14,7 @@ using Growr.Actors.Identity.Record;
 using Growr.Actors.Identity.Sessions;
 using Growr.Actors.Investing;
 using Growr.Actors.Lending;
+using Growr.Actors.Marketplace;
 using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using Growr.Actors.Swarm;
@@ -53,7 +54,7 @@ public sealed class GrowrNode : IAsyncDisposable
     private GrowrNode(NodeFolder folder, NodeSettings settings, NodeFeatures features)
     {
         (_folder, Settings, Features, ProofGuard) = (folder, settings, features, new(folder.Journal));
-        _copies = new(Path.Combine(folder.Path, BookCopies.FolderName), found => Actors.Log.Warning("{Found}", found));
+        _copies = new(Path.Combine(folder.Path, BookCopies.FolderName), found => Actors.Log.Error("{Found}", found));
         _host = NodeActors.Build(this);
     }
 
@@ -243,7 +244,9 @@ public sealed class GrowrNode : IAsyncDisposable
             if (homes is null) folder.RequireNewestJournal(newest, node._books.Values.Select(books => books.WrittenTo).DefaultIfEmpty().Max());
             node._swarm = await NodeSwarm.StartAsync(node, shared, node._copies);
             foreach (var books in node._books.Values) node._swarm?.Announce(books);
-            if (node.IsRestored) node._publishing = node.PublishAgainAsync();
+            // With witnesses, their answers end the pause.
+            if (node.IsRestored && settings.Find<NetworkSettings>()?.Witnesses is null or [])
+                node._publishing = node.PublishAgainAsync();
             node._resuming = homes is null
                 ? ProcessResumer.RunAsync(system, folder.Journal, node.Stopping)
                 : ProcessResumer.RunAsync(system, folder.Journal, node.Stopping, homes.HasSlotOf,
@@ -308,14 +311,16 @@ public sealed class GrowrNode : IAsyncDisposable
 
     /// <summary>Removes the books of a deleted organization from this process and its disk; can be repeated.</summary>
     /// <exception cref="IOException">The disk refuses.</exception>
-    internal Task DropBooksAsync(TenantId tenant)
+    internal async Task DropBooksAsync(TenantId tenant)
     {
         if (_books.TryRemove(tenant, out var books))
         {
             books.OnlyRead();
             _swarm?.StopAnnouncing(books);
         }
-        return BookCores.DeleteAsync(_feeds, Tenancy.Deletions.BooksOf(tenant));
+        var names = Tenancy.Deletions.BooksOf(tenant).ToList();
+        foreach (var name in names) await _copies.DeleteAsync(Keys.Writer(name).CoreKey);
+        await BookCores.DeleteAsync(_feeds, names);
     }
 
     /// <summary>Learns which organizations other members have made or changed, and opens the books of new ones.</summary>

@@ -1,5 +1,6 @@
 using Growr.Actors.Books;
 using Growr.Actors.Swarm;
+using Growr.Actors.Tests.Support;
 using Growr.Hypercore.Bee;
 using Growr.Hypercore.Log;
 
@@ -174,6 +175,29 @@ public sealed class VisitBookTests : Visiting
         using var again = await ShowAsync(book);
         await again.CopyAllAsync(8, Stop);
         Assert.Null(CoreAudit.Run(again.Core).Fault);
+    }
+
+    [Fact]
+    public async Task Copies_outlast_their_process_and_a_database_that_does_not_open_is_set_aside()
+    {
+        using var place = new TempFolder();
+        var (folder, warnings) = (Path.Combine(place.Path, "copies"), new List<string>());
+        await using (var first = await LonePeer.StartAsync(copies: folder))
+        {
+            using var line = await DialAsync(from: first);
+            Assert.Null(await line.OpenAsync(Key, Stop));
+            Assert.False(Directory.Exists(folder));
+            Host.Share(Book(30));
+            using var visited = await line.OpenAsync(Key, Stop);
+            await visited!.CopyRowsAsync("p/", 31, 9999, Stop);
+        }
+        using (var second = new BookCopies(folder, warnings.Add))
+            Assert.Equal(3, new BookReader((await second.OpenAsync(Key))!.WithRows("p/")!).Rows("p/").Count());
+
+        await File.WriteAllTextAsync(Path.Combine(folder, "CURRENT"), "rot", Stop);
+        using var third = new BookCopies(folder, warnings.Add);
+        Assert.Null(await third.OpenAsync(Key));
+        Assert.Contains("copies.damaged-1", Assert.Single(warnings), StringComparison.Ordinal);
     }
 
     private static int Held(ICoreReader core) =>

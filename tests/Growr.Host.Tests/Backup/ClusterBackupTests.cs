@@ -1,4 +1,6 @@
+using System.Net;
 using Growr.Actors.Common;
+using Growr.Actors.Swarm;
 using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Support;
 using Growr.Node.Clustering;
@@ -52,6 +54,29 @@ public sealed class ClusterBackupTests(PostgresServer server)
         await lost.StopAsync("kisumu");
         await restored.StartAsync("kisumu");
         await restored.ShowsAsync(tenant, 1);
+    }
+
+    [Fact]
+    public async Task A_stopped_cluster_recovers_a_longer_book_and_writes_a_new_one()
+    {
+        await using var lost = await NewClusterAsync();
+        await using var restored = await NewClusterAsync();
+        await using var witness = await LonePeer.StartAsync(new IPEndPoint(IPAddress.Loopback, 0));
+        var node = await lost.StartAsync("kisumu");
+        var tenant = await WorkAsync(lost);
+        await CopyAsync(lost, restored);
+        await lost.CreateProjectAsync(tenant, "goats");
+        await lost.ShowsAsync(tenant, 2);
+        witness.Share(MemberGroup.Projects(node, tenant).Core);
+
+        var report = await InProcess.RunAsync("book", "recover", "--peer", $"{witness.Endpoint}", "--json",
+            "--data", restored.In("kisumu"), "--database", restored.Database);
+        Assert.False(report.Json.GetProperty("hasFullBooks").GetBoolean());
+        var again = await restored.StartAsync("kisumu");
+        await restored.CreateProjectAsync(tenant, "bees");
+        await restored.ShowsAsync(tenant, 2);
+        Assert.NotEqual(MemberGroup.Projects(node, tenant).Key, MemberGroup.Projects(again, tenant).Key);
+        Assert.Equal(4, again.FindOrganization(tenant)!.ClosedBooks?.Length);
     }
 
     private async Task<MemberGroup> NewClusterAsync() =>

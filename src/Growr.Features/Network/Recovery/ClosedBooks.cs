@@ -1,0 +1,61 @@
+using Growr.Actors.Books;
+using Growr.Actors.Swarm;
+using Growr.Features.Core.Work;
+using Growr.Hypercore.Crypto;
+
+namespace Growr.Features.Network.Recovery;
+
+/// <summary>
+/// Serves the public books that our organizations have closed. They are kept as copies, which no peer can put out of
+/// service. No backup has them and no journal gives them, so a process that lacks one gets it from the witnesses.
+/// </summary>
+internal sealed class ClosedBooks(GrowrNode node, OwnNetwork network, Visits visits)
+    : NetworkWorker(node, network, "Copying of closed books")
+{
+    private const int PauseRounds = 12;
+
+    // Books are closed only while the node is stopped, so one start of the line is enough.
+    private bool _hasBegun;
+
+    public override Task<WorkerActor.Wake[]> FindAsync() =>
+        Task.FromResult<WorkerActor.Wake[]>(Interlocked.Exchange(ref _hasBegun, true) ? [] : [new("closed")]);
+
+    protected override async Task<TimeSpan?> RunAsync(string line, CancellationToken stop)
+    {
+        var lacking = await ServeAsync();
+        foreach (var witness in Network.Settings.Witnesses.TakeWhile(_ => lacking.Count > 0))
+        {
+            try { await visits.RunAsync(witness, visit => CopyAsync(visit, lacking), stop); }
+            catch (Exception fault) when (fault is PeerLostException or BookConflictException)
+            {
+                // Another witness may have them, or this one later.
+            }
+            lacking = await ServeAsync();
+        }
+        return lacking.Count > 0 ? Network.Settings.VisitEvery * PauseRounds : null;
+    }
+
+    /// <returns>Those that are not held whole. A mirror would wait in vain for the rest of them.</returns>
+    private async Task<List<(CoreKey Key, ulong LengthBlocks)>> ServeAsync()
+    {
+        var lacking = new List<(CoreKey, ulong)>();
+        foreach (var organization in Node.Organizations)
+            foreach (var closed in (organization.ClosedBooks ?? []).Where(book => book.LengthBlocks > 0))
+            {
+                var key = Node.Keys.Writer(BookCores.NameOf(organization.Id, closed)).CoreKey;
+                using var copy = await Node.Copies.OpenAsync(key);
+                if (copy?.Core.ContiguousLengthBlocks >= (ulong)closed.LengthBlocks) await Node.Copies.ServeAsync(key);
+                else lacking.Add((key, (ulong)closed.LengthBlocks));
+            }
+        return lacking;
+    }
+
+    private static async Task CopyAsync(NodeVisit visit, List<(CoreKey Key, ulong LengthBlocks)> books)
+    {
+        foreach (var (key, length) in books)
+        {
+            using var book = await visit.Line.OpenAsync(key, visit.Stop);
+            if (book?.Core.Head.LengthBlocks >= length) await book.CopyAllAsync(length, visit.Stop);
+        }
+    }
+}

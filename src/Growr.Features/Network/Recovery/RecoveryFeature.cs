@@ -1,0 +1,9 @@
+using Growr.Node.Hosting;
+
+namespace Growr.Features.Network.Recovery;
+
+/// <summary>What a node asks of its witnesses after it was restored from a backup.</summary>
+internal sealed class RecoveryFeature : IFeature
+{
+    public void AddTo(NodeBuilder node) => node.Worker<RestoreCheck>().Worker<ClosedBooks>();
+}

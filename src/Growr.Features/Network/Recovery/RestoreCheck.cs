@@ -1,0 +1,112 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using Akka.Actor;
+using Growr.Actors.Books;
+using Growr.Actors.Feeds;
+using Growr.Actors.Identity.Jose;
+using Growr.Actors.Swarm;
+using Growr.Actors.Tenancy;
+using Growr.Features.Core.Work;
+using Growr.Features.Network.Witnessing;
+using Growr.Node.Clustering;
+using Growr.Node.Telemetry;
+
+namespace Growr.Features.Network.Recovery;
+
+/// <summary>
+/// Ends the pause of a restored node's public books: when all witnesses have answered, or one has and the hour is over.
+/// If one holds more than the backup, the pause stays. Each member of a cluster has a pause, and asks for itself.
+/// </summary>
+internal sealed class RestoreCheck(GrowrNode node, OwnNetwork network, Visits visits, Heads heads, TextWriter log)
+    : NetworkWorker(node, network, "Check after a restore")
+{
+    private readonly ConcurrentDictionary<string, bool> _answered = [];
+    private readonly long _beganAt = Stopwatch.GetTimestamp();
+    private volatile string? _loss;
+    private long _toldAt;
+
+    public override Task<WorkerActor.Wake[]> FindAsync() => Task.FromResult<WorkerActor.Wake[]>(
+        Node.IsRestored ? [.. Network.Settings.Witnesses.Select(witness => new WorkerActor.Wake(witness))] : []);
+
+    protected override async Task<TimeSpan?> RunAsync(string line, CancellationToken stop)
+    {
+        if (!Node.IsRestored) return null;
+        if (Node.Homes is not null) SharedPause.Renew(new SharedDatabase(Node.Settings.Database!));
+        if (_loss is null && !_answered.ContainsKey(line) && await TryAskAsync(line, stop)) _answered[line] = true;
+        var isLate = Stopwatch.GetElapsedTime(_beganAt) >= Node.Settings.PauseAfterRestore;
+        lock (_answered)
+        {
+            var isAnswered = Network.Settings.Witnesses.All(_answered.ContainsKey) || (isLate && !_answered.IsEmpty);
+            if (_loss is { } loss) Remind(loss);
+            else if (isAnswered) Node.Folder.EndPause();
+            else if (isLate) Remind(Silence);
+        }
+        return Network.Settings.VisitEvery;
+    }
+
+    private async Task<bool> TryAskAsync(string witness, CancellationToken stop)
+    {
+        var organizations = Node.Organizations.Where(one => !one.IsSandbox && Node.Has(one.Id)).ToList();
+        try
+        {
+            // Books that are still being written again from the events would seem shorter than they are.
+            foreach (var one in organizations)
+                await (Node.BooksOf(one.Id) is { IsWritten: true } books
+                    ? books.WholeAsync()
+                    : Node.CatchUpBooksAsync(one.Id)).WaitAsync(stop);
+            await visits.RunAsync(witness, visit => CompareAsync(visit, organizations), stop);
+            return true;
+        }
+        // It is asked again in the next round, and the log says so when the hour is over.
+        catch (Exception fault) when (fault is PeerLostException or RefusedError or AskTimeoutException)
+        {
+            return false;
+        }
+    }
+
+    private async Task CompareAsync(NodeVisit visit, List<Organization> organizations)
+    {
+        var told = await heads.AskAsync(visit, organizations.Select(one => Node.Identities.KeyOf(one.Id).Did()));
+        var claimed = told.Values.SelectMany(lengths => lengths).ToLookup(book => book.Key, book => book.Value);
+        foreach (var organization in organizations)
+        {
+            var books = Node.BooksOf(organization.Id);
+            var isLost = books.OutOfService.Any(book => claimed.Contains(book.Key));
+            foreach (var book in books.Handles)
+                isLost |= await HoldsMoreAsync(visit, book, claimed[book.Key].FirstOrDefault());
+            if (!isLost) continue;
+            _loss = $"A witness holds entries of {organization.Label} that the backup lacks, so the public books go "
+                + "on waiting. Restore a newer backup, or stop the node and run: growr book recover --peer "
+                + $"{visit.Node.Manifest.Peers.Select(peer => peer.Tcp).FirstOrDefault() ?? "HOST:PORT"} "
+                + $"--data {Node.Settings.DataFolder}";
+            _toldAt = 0;
+        }
+    }
+
+    // A length is only the witness's word, and full books have none in heads. So our own signature decides.
+    private async Task<bool> HoldsMoreAsync(NodeVisit visit, BookHandle book, ulong claimedBlocks)
+    {
+        try
+        {
+            using var held = await visit.Line.OpenAsync(book.Key, visit.Stop);
+            if ((held?.Core.Head.LengthBlocks ?? 0) < claimedBlocks)
+                throw new PeerLostException("The witness does not show what it claims to hold.");
+            if (held is null || CoreStandstill.IsPast(book.Core, held.Core.Head)) return false;
+            // This outlasts the process, and raises the alarm. The office needs the full books meanwhile.
+            if (book.Kind.IsPublic)
+                Node.Feeds.Tell(new FeedCommands.HeadSeen(book.Key, held.Core.Head), ActorRefs.NoSender);
+            return true;
+        }
+        catch (BookConflictException) { return true; }
+    }
+
+    private void Remind(string message)
+    {
+        if (_toldAt != 0 && Stopwatch.GetElapsedTime(_toldAt) < TimeSpan.FromHours(1)) return;
+        _toldAt = Stopwatch.GetTimestamp();
+        new LogLine("error", message).WriteTo(log);
+    }
+
+    private const string Silence = "No witness has answered since the restore, so the public books go on waiting. "
+        + "If the witnesses are gone for good, start the node without --witness.";
+}
