@@ -26,7 +26,7 @@ internal sealed record Keep(
         await call.Get<WitnessedLists>().TakeAsync(organization, StatusLists ?? []);
 
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(call.Stop);
-        patience.CancelAfter(CopyTimeMax);
+        patience.CancelAfter(call.Get<Mirror>().CallTimeMax);
         try
         {
             var signed = await call.Get<Mirror>().KeepAsync(organization, line, patience.Token);
@@ -52,9 +52,6 @@ internal sealed record Keep(
             : throw new RefusedError(
                 Codes.Forbidden, "This mirror does not watch your node. Ask its operator to trust it.");
     }
-
-    // A call is answered within 30 seconds.
-    private static readonly TimeSpan CopyTimeMax = TimeSpan.FromSeconds(20);
 }
 
 /// <param name="Cosignature">Null while the mirror has more to copy. The lender then calls again.</param>

@@ -16,6 +16,9 @@ internal sealed class Mirror(
     AccountsStore store,
     NetworkMetrics metrics)
 {
+    /// <summary>How long one call of a lender copies. It must be answered within 30 seconds.</summary>
+    public TimeSpan CallTimeMax { get; set; } = TimeSpan.FromSeconds(20);
+
     /// <summary>The lengths up to which public books are held and signed. The head of a copy may be longer.</summary>
     public async Task<IReadOnlyDictionary<CoreKey, ulong>> LengthsAsync(string organization) =>
         !network.Settings.IsMirror ? [] : await store.DoAsync(db => db.MirroredBooks

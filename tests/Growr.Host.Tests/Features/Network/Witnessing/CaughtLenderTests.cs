@@ -16,7 +16,9 @@ namespace Growr.Host.Tests.Features.Network.Witnessing;
 public sealed class CaughtLenderTests : WitnessedNetwork
 {
     // With 90 loans the reader's copy lacks the tree at the mirror's length.
-    [Theory, InlineData(5), InlineData(90)]
+    public static TheoryData<int> Loans => [.. Depth.Pick<int[]>([90], [90], [5, 37, 90])];
+
+    [Theory, MemberData(nameof(Loans))]
     public async Task Two_books_shown_to_two_readers_mark_the_lender_on_a_third_node(int loansShownToReader)
     {
         await MirrorLoansAsync();

@@ -6,6 +6,7 @@ using Growr.Features.Network.Gossip;
 using Growr.Features.Network.Witnessing;
 using Growr.Host.Tests.Features.Network.Watching;
 using Growr.Host.Tests.Support;
+using Growr.Hypercore.Log;
 using Microsoft.EntityFrameworkCore;
 using static Growr.Host.Tests.Node.Clustering.TestCluster;
 
@@ -29,6 +30,8 @@ public sealed class MirrorTests(PostgresServer server) : WitnessedNetwork
             signed.Add(Assert.Single((await Task.WhenAll(KeepAsync(), KeepAsync())).DistinctBy(one => one.Text)));
         }
         Assert.Equal(new(loans.Key, 17, loans.Head.TreeHash.ToHex()), signed[^1].Books[1]);
+        await Witness.Gate.VisitAsync(Lender.NodeDid);
+        Assert.Equal(17UL, await Witness.Public.ProvenAsync(Front.Loans, "agg/"));
 
         await Witness.StopAsync();
         Clock.Advance(TimeSpan.FromDays(400));
@@ -67,6 +70,21 @@ public sealed class MirrorTests(PostgresServer server) : WitnessedNetwork
         await Witness.StartAsync(Waiting);
         Assert.Equal(12UL, (await KeepAsync()).Books[1].LengthBlocks);
         await UntilAsync(() => Gauge(Witness.Gate, "mirror.stopped") == 0);
+    }
+
+    [Fact]
+    public async Task A_call_that_runs_out_of_time_gives_no_cosignature_and_the_next_one_goes_on()
+    {
+        var mirror = (await Witness.StartAsync(Waiting)).Gate.Get<Mirror>();
+        await KeepAsync();
+        var (usual, withheld) = (mirror.CallTimeMax, Front.Loans.Core);
+        Front.Lend(9);
+        Lender.Back.Lend(9);
+        withheld.Commit(Feed.PlanClear(withheld, new(5, 6)));
+        mirror.CallTimeMax = TimeSpan.FromMilliseconds(300);
+        Assert.Equal(new Kept(), await Front.CallAsync<Kept>(Witness, "keep", new Keep(Lender.Did)));
+        mirror.CallTimeMax = usual;
+        Assert.Equal(11UL, (await Lender.Back.KeepAsync(Witness)).Books[1].LengthBlocks);
     }
 
     [Fact]

@@ -34,10 +34,14 @@ public sealed class OfflineIssuerTests
         await mirror.Gate.VisitAsync(issuer.Did);
         await reader.Gate.VisitAsync(issuer.Did);
         await reader.Gate.VisitAsync(mirror.Did);
-        Assert.NotNull(await mirror.Gate.Get<WitnessedLists>().FindAsync(did, uri));
+        var lists = mirror.Gate.Get<WitnessedLists>();
+        var first = (await lists.FindAsync(did, uri))!;
 
         clock.Advance(TimeSpan.FromDays(1));
         await mirror.Gate.VisitAsync(issuer.Did);
+        var (second, known) = (await lists.FindAsync(did, uri), await mirror.Gate.Get<KnownOrganizations>().AllAsync());
+        await lists.TakeAsync(known.Single(), [first, second![..^8] + first[^8..]]);
+        Assert.Equal(second, await lists.FindAsync(did, uri));
         Assert.NotNull(await ReadAsync());
         await issuer.StopAsync();
         // The reader's own copy has lasted 12 hours, and the witness's first token is now too old.

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net;
 using System.Text.Json;
 using Growr.Actors.Common;
@@ -72,8 +73,14 @@ public sealed class RevocationTests : IAsyncDisposable
         var signed = await _mirror.Gate.Get<Cosigning>().LastAsync(IssuerDid);
         Assert.Empty(signed!.Books.Select(book => book.Key).Except(books[true].Select(book => book.Key)));
 
-        _lender.Clock.Advance(TimeSpan.FromDays(3));
-        await UntilAsync(async () => (await WitnessAsync()).SignedAt == _lender.Clock.GetUtcNow());
+        // Idle books are signed on each new day, but two calls are 12 rounds apart.
+        var began = Stopwatch.GetTimestamp();
+        for (var days = 0; days < 2; days++)
+        {
+            _lender.Clock.Advance(TimeSpan.FromDays(1));
+            await UntilAsync(async () => (await WitnessAsync()).SignedAt == _lender.Clock.GetUtcNow());
+        }
+        Assert.True(Stopwatch.GetElapsedTime(began) >= 12 * Open.VisitEvery);
     }
 
     public async ValueTask DisposeAsync()

@@ -115,6 +115,7 @@ internal sealed class TwoFacedLender : IAsyncDisposable
                 "directory" => new DirectoryPage([], "0:0", More: false),
                 "organizations" => new OrganizationPage([_node._organization]),
                 "heads" => new HeadList([new(_node.Did, lengths) { Cosignatures = _node.Cosignatures }]),
+                "manifests" => new ManifestTexts([]),
                 _ => new { },
             };
             return Task.FromResult<CallAnswer>(
