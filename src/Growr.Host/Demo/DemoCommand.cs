@@ -5,6 +5,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Swarm;
 using Growr.Actors.Tenancy;
 using Growr.Host.Cli;
+using Growr.Host.Demo.Network;
 using Growr.Host.Run;
 using Growr.Node.Running;
 using Growr.Web.Http;
@@ -19,7 +20,7 @@ public static class DemoCommand
     private const string LegalName = "Ahero Growers Cooperative Society Ltd";
 
     private static readonly TimeSpan TimeOfWeek = TimeSpan.FromSeconds(5);
-    private static readonly DateTimeOffset FirstMorning = new(2026, 1, 12, 9, 0, 0, TimeSpan.Zero);
+    internal static readonly DateTimeOffset FirstMorning = new(2026, 1, 12, 9, 0, 0, TimeSpan.Zero);
 
     public static Command Build(TextWriter output, TextWriter errors)
     {
@@ -37,14 +38,25 @@ public static class DemoCommand
             Description = "With --serve: address of the portals, on loopback. By default a free port.",
             HelpName = "HOST:PORT",
         };
+        var network = new Option<bool>("--network")
+        {
+            Description = "Show four nodes instead: a fund invests in one lender, and a mirror catches another. With "
+                + "--serve they go on until Ctrl-C.",
+        };
         var command = new Command("demo", "Show the loans of an invented cooperative, from the first application to "
-            + "the last repayment.") { data, json, serve, http };
+            + "the last repayment.") { data, json, serve, http, network };
         var (swarm, database) = (new SwarmOptions(), new DatabaseOption());
         database.AddTo(command);
         swarm.AddTo(command);
         command.SetAction(async (arguments, stop) =>
         {
             var print = new Output(output, errors, arguments.GetValue(json));
+            if (arguments.GetValue(network))
+            {
+                RequireNone(arguments, command.Options.Except([json, serve, network]));
+                return await InFolderAsync(
+                    null, print, folder => NetworkDemo.TellAsync(folder, arguments.GetValue(serve), print, stop));
+            }
             var discovery = await swarm.ReadAsync(arguments, print.Progress, stop);
             var (isServed, at) = (arguments.GetValue(serve), arguments.GetValue(http));
             if (!isServed && (discovery is not null ? "--swarm" : at is not null ? "--http" : null) is { } needless)
@@ -65,19 +77,24 @@ public static class DemoCommand
         if (folder is not null) RequireNobodyElse(folder);
         print.Progress("This demo shows the loans of an invented cooperative, from the first application to the last "
             + $"repayment. It takes about {(pages is null ? "ten" : "twenty")} seconds.");
+        return await InFolderAsync(folder, print, data => TellAsync(
+            new() { DataFolder = data, Discovery = discovery, Database = database, Http = pages, SendsAgain = true },
+            folder is not null, print, stop));
+    }
+
+    private static void RequireNone(ParseResult arguments, IEnumerable<Option> options)
+    {
+        if (options.FirstOrDefault(option => arguments.GetResult(option) is { Implicit: false }) is { } given)
+            throw new UserError($"{given.Name} does not work with --network. Leave one of them out.", UserError.Usage);
+    }
+
+    /// <summary>Without a folder, the story gets one that is removed at its end.</summary>
+    private static async Task<int> InFolderAsync(string? folder, Output print, Func<string, Task> tell)
+    {
         var scratch = folder is null ? Directory.CreateTempSubdirectory("growr-demo-") : null;
         try
         {
-            await TellAsync(
-                new NodeSettings
-                {
-                    DataFolder = folder ?? scratch!.FullName,
-                    Discovery = discovery,
-                    Database = database,
-                    Http = pages,
-                    SendsAgain = true,
-                },
-                folder is not null, print, stop);
+            await tell(folder ?? scratch!.FullName);
             return 0;
         }
         catch (OperationCanceledException)

@@ -14,7 +14,7 @@ namespace Growr.Host.Demo;
 internal sealed class Guests(Stage stage, Cast cast, Story story) : IDisposable
 {
     private readonly SemaphoreSlim _turn = new(1);
-    private readonly string _password = $"goats-{RandomNumberGenerator.GetString("abcdefghkmnpqrstuvwxyz", 12)}";
+    private readonly string _password = NewPassword();
     private Routine _routine = null!;
     private Morning _morning = null!;
     private bool _hasVisitor;
@@ -92,7 +92,9 @@ internal sealed class Guests(Stage stage, Cast cast, Story story) : IDisposable
         return (await stage.DoAsync(Caller.Public, new RegisterInvited(email, invited.Otp!, _password))).User;
     }
 
-    private static string NewAddress() =>
+    public static string NewPassword() => $"goats-{RandomNumberGenerator.GetString("abcdefghkmnpqrstuvwxyz", 12)}";
+
+    public static string NewAddress() =>
         $"guest-{RandomNumberGenerator.GetHexString(8, lowercase: true)}@demo.example";
 
     // From the end of the story in August to the middle of January.

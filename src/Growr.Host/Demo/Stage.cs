@@ -14,9 +14,9 @@ namespace Growr.Host.Demo;
 /// </summary>
 internal sealed class Stage : IAsyncDisposable
 {
-    private readonly DemoClock _clock;
-    private readonly EndOfDay _endOfDay;
-    private readonly Gate _gate;
+    private DemoClock _clock;
+    private EndOfDay _endOfDay;
+    private Gate _gate;
     private readonly LocalServices? _own;
     private int _phones;
 
@@ -71,6 +71,10 @@ internal sealed class Stage : IAsyncDisposable
             throw;
         }
     }
+
+    /// <summary>Goes on with the same people, on a node that was started again.</summary>
+    public void MoveTo(Gate gate, DemoClock clock) =>
+        (_gate, _clock, _endOfDay) = (gate, clock, new(gate.Node, Tenant));
 
     /// <summary>An admin invites somebody, who registers and is assigned to the agent.</summary>
     public async Task<Caller> RegisterAsync(string name)

@@ -30,7 +30,8 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
     public async Task TellAsync()
     {
         print.Progress($"{stage.Today:yyyy-MM-dd}  The cooperative opens a project and activates it.");
-        await OpenProjectAsync();
+        await cast.BeTrustedAsync(stage);
+        Project = await OpenProjectAsync(stage, Offer(stage.Today));
         print.Progress($"{stage.Today:yyyy-MM-dd}  Money arrives by bank: the cooperative's own, and an investor's.");
         await FundAsync("own", 200_000, "RF18 AHERO 1");
         await FundAsync("investor", 400_000, "RF18 INVEST 7");
@@ -49,14 +50,15 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
     /// <summary>The borrower who was behind at the end of the story pays all arrears.</summary>
     public Task CatchUpAsync() => _visits.RepayAsync(_loans[StoppingBorrower]);
 
-    private async Task OpenProjectAsync()
+    /// <summary>Opens a project that takes the cooperative's own capital, and that of investors.</summary>
+    public static async Task<ProjectKey> OpenProjectAsync(Stage stage, ProjectOffer offer)
     {
-        await cast.BeTrustedAsync(stage);
-        Project = (await stage.DoAsync(stage.Admin, new CreateProject(Offer()))).Key;
-        await stage.DoAsync(stage.Admin, new AddProjectFunding(Project, Source("own", Tranche.Junior, null)));
+        var key = (await stage.DoAsync(stage.Admin, new CreateProject(offer))).Key;
+        await stage.DoAsync(stage.Admin, new AddProjectFunding(key, Source("own", Tranche.Junior, null)));
         await stage.DoAsync(
-            stage.Admin, new AddProjectFunding(Project, Source("investor", Tranche.Senior, FactorE4.Parse("3"))));
-        await stage.DoAsync(stage.Admin, new ActivateProject(Project));
+            stage.Admin, new AddProjectFunding(key, Source("investor", Tranche.Senior, FactorE4.Parse("3"))));
+        await stage.DoAsync(stage.Admin, new ActivateProject(key));
+        return key;
     }
 
     private async Task FundAsync(string source, int amount, string proof) =>
@@ -109,13 +111,13 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
     private static bool Pays(int borrower, int month) =>
         !(borrower == LateBorrower && month == LateMonth) && !(borrower == StoppingBorrower && month > 3);
 
-    private ProjectOffer Offer() => new()
+    public static ProjectOffer Offer(DateOnly today) => new()
     {
         Name = "Dairy goats in Nyando",
         Description = "Goats, feed and vaccines for members who sell milk to the cooperative.",
         IsPublic = true,
-        StartDate = stage.Today,
-        EndDate = stage.Today.AddYears(60),
+        StartDate = today,
+        EndDate = today.AddYears(60),
         Amount = Shillings.Of(9_000_000),
         EligibilityCriteria = Cast.Criteria,
         LoanMinDuration = 3,
@@ -132,7 +134,7 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
         Impact = new ProjectImpact { Sdg = [1, 2], Sector = "Dairy", Region = "Kisumu" },
     };
 
-    private FundingSource Source(string id, Tranche tranche, FactorE4? leverage) => new()
+    private static FundingSource Source(string id, Tranche tranche, FactorE4? leverage) => new()
     {
         Id = id,
         Type = FundingType.Bank,

@@ -1,0 +1,101 @@
+using System.Net;
+using Growr.Actors.Common;
+using Growr.Actors.Marketplace;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Network;
+using Growr.Host.Commands;
+using Growr.Host.Run;
+using Growr.Node.Running;
+using Growr.Web.Http;
+using Growr.Web.Portals;
+
+namespace Growr.Host.Demo.Network;
+
+/// <summary>One node of the demo's network. Each start takes new ports, which the others learn by gossip.</summary>
+internal sealed class DemoNode(string role, string name, string folder, bool hasPages) : IAsyncDisposable
+{
+    private readonly List<User> _people = [];
+    private GrowrNode? _node;
+    private ApiServer? _api;
+    private LocalServices? _services;
+
+    public string Role => role;
+
+    public string Name => name;
+
+    public string Folder => folder;
+
+    public string Did { get; } = NetworkCommand.DidOf(folder);
+
+    public string Password { get; } = Guests.NewPassword();
+
+    public Gate Gate => _api?.Gate ?? _services!.Gate;
+
+    public Uri? Api => _api?.Endpoint;
+
+    public Uri? Pages => _api?.Pages;
+
+    /// <param name="clock">Its calendar.</param>
+    /// <param name="network">Null keeps it to itself.</param>
+    public async Task StartAsync(DemoClock clock, NetworkSettings? network)
+    {
+        var settings = new NodeSettings
+        {
+            DataFolder = folder,
+            Clock = clock,
+            HasSessions = true,
+            SendsAgain = true,
+            AsksLoopback = true,
+            Http = hasPages && network is not null ? new IPEndPoint(IPAddress.Loopback, 0) : null,
+        };
+        _node = await GrowrNode.StartAsync(
+            network is null ? settings : settings.With(network with { NodeName = name }), Composition.Features);
+        if (settings.Http is { } at) _api = await ApiServer.StartAsync(_node, at, Console.Error);
+        else _services = await LocalServices.StartAsync(_node, Console.Error);
+    }
+
+    /// <summary>Makes the visit that would come in a later round, because months pass in seconds here.</summary>
+    public Task VisitAsync(DemoNode other) => Gate.Get<Rounds>().VisitNowAsync(other.Did);
+
+    /// <summary>The operator invites somebody, who registers.</summary>
+    public async Task<Caller> InviteAsync(UserType type, string person, TenantId? organization = null)
+    {
+        var email = Guests.NewAddress();
+        var member = new NewMember { Type = type, Name = person, Email = email, OrganizationId = organization };
+        var invited = await DoAsync(await OperatorAsync(), new AddMember(member));
+        _people.Add((await DoAsync(Caller.Public, new RegisterInvited(email, invited.Otp!, Password))).User);
+        return CallerOf(_people[^1]);
+    }
+
+    public async Task<Caller> OperatorAsync()
+    {
+        if (_people.Count == 0)
+            _people.Add(await Gate.Get<Operators>().GuestAsync("Operator", Contact.Email(Guests.NewAddress())!));
+        return CallerOf(_people[0]);
+    }
+
+    /// <summary>Lets a visitor become any of its people with one click.</summary>
+    public async Task WelcomeAsync()
+    {
+        await OperatorAsync();
+        Gate.Get<PortalFront>().Demo = new ReadyAccounts([.. Enumerable.Reverse(_people)], Pin: "", Password,
+            async one => (await Gate.Get<Logins>().BeginAsync(one.Id, Proof.Registration, Attempt.New())).Shown());
+    }
+
+    public Task<T> DoAsync<T>(Caller caller, Command<T> command) => Gate.DoAsync(caller, Ids.NewOrdered(), command);
+
+    public async Task StopAsync()
+    {
+        if (_api is not null) await _api.DisposeAsync();
+        if (_services is not null) await _services.DisposeAsync();
+        if (_node is not null) await _node.DisposeAsync();
+        (_api, _services, _node) = (null, null, null);
+    }
+
+    public async ValueTask DisposeAsync() => await StopAsync();
+
+    private static Caller CallerOf(User person) =>
+        new(UserLifecycle.RoleOf(person.Type), person.Id, person.Tenant, Session: "demo");
+}

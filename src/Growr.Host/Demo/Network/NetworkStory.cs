@@ -1,0 +1,173 @@
+using Growr.Actors.Investing;
+using Growr.Actors.Marketplace;
+using Growr.Actors.Marketplace.Watching;
+using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Features.Investing;
+using Growr.Features.Network.Following;
+using Growr.Features.Network.Remote;
+using Growr.Features.Network.Watching;
+using Growr.Features.Network.Witnessing;
+using Growr.Host.Cli;
+
+namespace Growr.Host.Demo.Network;
+
+/// <summary>
+/// A fund finds two lenders through a mirror. It invests in one and is repaid. The other hides its arrears in a second
+/// set of books, and is caught. The nodes know of each other only what travels over their connections.
+/// </summary>
+internal sealed class NetworkStory(
+    DemoNode honest, DemoNode cheating, DemoNode fund, DemoNode mirror, Output print, CancellationToken stop)
+{
+    private static readonly NetworkSettings Usual = new("demo") { VisitEvery = TimeSpan.FromSeconds(1) };
+
+    private readonly DemoClock _clock = new(DemoCommand.FirstMorning);
+    private NetworkSettings _ofLenders = Usual;
+    private DemoLender _lender = null!, _cheat = null!;
+    private Caller _investor = null!;
+
+    /// <summary>As the fund's node last showed it.</summary>
+    public RemoteIntentView Investment { get; private set; } = null!;
+
+    public IReadOnlyList<DemoLender> Lenders => [_lender, _cheat];
+
+    private string SecretCopy => cheating.Folder + "-copy";
+
+    public async Task TellAsync()
+    {
+        await MeetAsync();
+        await InvestAsync();
+        await RepayAsync();
+        await CatchAsync();
+    }
+
+    private async Task MeetAsync()
+    {
+        await mirror.StartAsync(_clock, Usual with { IsMirror = true, Trusted = [honest.Did, cheating.Did] });
+        var joined = Usual with { Join = [new("127.0.0.1", mirror.Gate.Node.Endpoint.Port)] };
+        _ofLenders = joined with { Witnesses = [mirror.Did] };
+        await honest.StartAsync(_clock, _ofLenders);
+        var goats = Story.Offer(_clock.Today);
+        _lender = await DemoLender.OpenAsync(honest, _clock, goats, capital: 50_000);
+
+        await cheating.StartAsync(_clock, network: null);
+        var stalls = goats with
+        {
+            Name = "Stock for market stalls",
+            Description = "Goods to sell, for members with a stall at the market.",
+            Impact = goats.Impact! with { Sector = "Trade" },
+        };
+        _cheat = await DemoLender.OpenAsync(cheating, _clock, stalls, capital: 150_000);
+        await _cheat.LendAsync();
+        await cheating.StopAsync();
+        Copy(new DirectoryInfo(cheating.Folder), SecretCopy);
+        await _cheat.StartAgainAsync(_clock, _ofLenders);
+        Say($"{honest.Name} and {cheating.Name} each publish a project. A mirror keeps their books.");
+
+        await fund.StartAsync(_clock, joined with { Trusted = [mirror.Did] });
+        _investor = await fund.InviteAsync(UserType.Investor, fund.Name);
+        await UntilAsync(new ListNetworkProjects(), found => found.Edges.Length == 2, mirror, honest, cheating);
+        Say($"{fund.Name} starts a node, names only the mirror, and finds both projects.");
+    }
+
+    private async Task InvestAsync()
+    {
+        var (office, amount) = (_lender.Stage, Shillings.Of(100_000));
+        await StepAsync(new RequestRemoteInvitation(_lender.Did, _lender.Project, "We lend to dairy farmers.", amount));
+        await ReachAsync(IntentStatus.Requested);
+        var intent = Investment.IntentId!.Value;
+        await office.DoAsync(office.Admin, new ApproveInvestor(intent));
+        await ReachAsync(IntentStatus.Invited);
+        await StepAsync(new AcceptRemoteInvitation(Investment.Id,
+            new() { Amount = amount, SourceId = DemoLender.SeniorSource, InvestorAddress = "0110 2233 4455" }));
+        await ReachAsync(IntentStatus.Confirmed);
+        Say($"The fund offers {honest.Name} {amount}, is invited, and gets the contract.");
+
+        await honest.StopAsync();
+        await StepAsync(new SignRemoteContract(Investment.Id, Investment.ContractHash!, fund.Password));
+        Say("The lender is offline. The fund signs with its own key, and its node keeps the step.");
+        await _lender.StartAgainAsync(_clock, _ofLenders);
+        await ReachAsync(IntentStatus.Signed);
+        Say("The lender is back, at another address. The signature arrives.");
+
+        await office.DoAsync(office.Admin, new CountersignContract(intent, Investment.ContractHash!));
+        await _lender.BookAsync(DemoLender.SeniorSource, amount, intent);
+        await ReachAsync(IntentStatus.Funded);
+        await _lender.LendAsync();
+        Say($"The fund pays, and holds a signed receipt. {_lender.Loans} members borrow.");
+    }
+
+    private async Task RepayAsync()
+    {
+        foreach (var (month, day) in DueDays().Index())
+        {
+            await _lender.CollectAsync(day, _lender.Loans);
+            await _cheat.CollectAsync(day, month == 0 ? _cheat.Loans : 2);
+            await WitnessAsync();
+            await UntilAsync(new ListRemoteLoans(Investment.Id),
+                loans => loans.Edges.Sum(loan => loan.Node.Repaid.MinorUnits) == _lender.Collected.MinorUnits, honest);
+            Say($"Instalment {month + 1}. The fund sees each loan, without names: {_lender.Collected} is repaid.");
+        }
+        await _lender.PayBackAsync(Investment.IntentId!.Value);
+        await ReachAsync(IntentStatus.Settled);
+        Say($"The fund gets back {Investment.RepaidPrincipal}, and {Investment.RepaidYield} of yield.");
+    }
+
+    private async Task CatchAsync()
+    {
+        await cheating.StopAsync();
+        Directory.Delete(cheating.Folder, recursive: true);
+        Directory.Move(SecretCopy, cheating.Folder);
+        await _cheat.StartAgainAsync(new DemoClock(DemoCommand.FirstMorning), network: null);
+        foreach (var day in DueDays()) await _cheat.CollectAsync(day, _cheat.Loans);
+        await cheating.StopAsync();
+        _clock.Advance(TimeSpan.FromHours(1));
+        Say($"At {cheating.Name} most borrowers are late. It signs a second set of books, in which all have paid.");
+
+        await _cheat.StartAgainAsync(_clock, _ofLenders);
+        await UntilAsync(new GetReputation(_cheat.Did), record => record!.Warnings.Contains(LenderWarning.Conflict));
+        Say("Its own signatures prove the two histories. The fund's node marks it, and leaves it out of all sums.");
+        var signed = await mirror.Gate.Get<Cosignatures>().TrustedAsync(_lender.Did);
+        var months = signed.DistinctBy(one => one.Month).Count();
+        await UntilAsync(new GetReputation(_lender.Did), record => record!.Cosignatures.Length >= months, honest);
+    }
+
+    private async Task WitnessAsync()
+    {
+        foreach (var lender in Lenders)
+            await Task.WhenAll(mirror.VisitAsync(lender.Node), fund.VisitAsync(lender.Node));
+    }
+
+    private async Task StepAsync(Command<RemoteIntentView> step) => Investment = await fund.DoAsync(_investor, step);
+
+    private async Task ReachAsync(IntentStatus status) => Investment = await UntilAsync(
+        new FindRemoteIntent(Investment.Id), now => now.Status == status && now.WaitingStep is null, honest);
+
+    /// <summary>Asks the fund's node until it has heard something.</summary>
+    private async Task<T> UntilAsync<T>(Query<T> query, Func<T, bool> isSo, params DemoNode[] visited)
+    {
+        using var late = new CancellationTokenSource(TimeSpan.FromMinutes(2));
+        for (; !late.IsCancellationRequested; await Task.Delay(100, stop))
+        {
+            await Task.WhenAll(visited.Select(fund.VisitAsync));
+            if (await fund.Gate.AskAsync(_investor, query, stop) is var answer && isSo(answer)) return answer;
+        }
+        throw new InvalidOperationException($"The story went wrong: {query} did not give what was expected.");
+    }
+
+    private static IEnumerable<DateOnly> DueDays() => Enumerable.Range(1, DemoLender.Months)
+        .Select(DateOnly.FromDateTime(DemoCommand.FirstMorning.UtcDateTime).AddMonths);
+
+    private static void Copy(DirectoryInfo from, string to)
+    {
+        Directory.CreateDirectory(to);
+        foreach (var file in from.GetFiles()) file.CopyTo(Path.Combine(to, file.Name));
+        foreach (var folder in from.GetDirectories()) Copy(folder, Path.Combine(to, folder.Name));
+    }
+
+    private void Say(string line)
+    {
+        stop.ThrowIfCancellationRequested();
+        print.Progress($"{_clock.Today:yyyy-MM-dd}  {line}");
+    }
+}

@@ -1,0 +1,37 @@
+using Growr.Actors.Common;
+using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
+using Growr.Host.Tests.Web.Portals;
+using Growr.Node.Running;
+
+namespace Growr.Host.Tests.Demo;
+
+public sealed class NetworkDemoTests
+{
+    [Fact, Slow]
+    public async Task The_fund_is_repaid_and_the_second_lender_is_caught_and_nothing_is_left_behind()
+    {
+        using var temp = new TestFolder();
+        await using var demo = GrowrProcess.StartIn(temp.Path, "demo", "--network", "--serve", "--json");
+        var told = await demo.JsonAsync();
+
+        var nodes = told.GetProperty("nodes").EnumerateArray().ToList();
+        Assert.Equal(["lender", "lender", "fund", "mirror"], nodes.Select(node => node.Text("role")));
+        Assert.Equal(("SETTLED", 1), (told.GetProperty("investment").Text("status"), told.Whole("conflicts")));
+        var fund = new Uri(nodes[2].Text("http")!);
+        var seen = await new ApiClient(fund).DataAsync("{ networkOrganizations { edges { node { name warnings } } } }");
+        Assert.Contains("""{"name":"Ahero Growers","warnings":[]}""", $"{seen}", StringComparison.Ordinal);
+        Assert.Contains("""{"name":"Bondo Traders","warnings":["CONFLICT"]}""", $"{seen}", StringComparison.Ordinal);
+        var pages = new PageClient(fund);
+        await pages.PostAsync("sign-in", "as:");
+        (await pages.GetAsync("invest/portfolio")).Says("Dairy goats in Nyando");
+
+        await demo.SignalAsync("INT");
+        Assert.Equal(0, (await demo.EndAsync()).ExitCode);
+        Assert.Empty(Directory.GetDirectories(temp.Path));
+    }
+
+    [Fact]
+    public async Task An_option_of_the_single_node_is_refused() =>
+        (await InProcess.RunAsync("demo", "--network", "--data", "d")).Fails("--data does not work", UserError.Usage);
+}
