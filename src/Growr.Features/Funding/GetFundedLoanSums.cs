@@ -11,9 +11,9 @@ internal sealed record GetFundedLoanSums(ProjectKey ProjectKey, string? Organiza
     protected override async Task<FundedLoanSums?> RunAsync(Call call)
     {
         call.Needs(Scope.FundedPseudonymously);
-        return FundedLoanSums.Of(OrganizationDid is null
-            ? await new ListFundedLoans(ProjectKey).AllAsync(call)
-            : await call.Get<IHoldingsElsewhere>().LoansAsync(call.User, OrganizationDid, ProjectKey));
+        return OrganizationDid is null
+            ? FundedLoanSums.Of(await new ListFundedLoans(ProjectKey).AllAsync(call))
+            : await call.Get<IHoldingsElsewhere>().LoanSumsAsync(call.User, OrganizationDid, ProjectKey);
     }
 }
 

@@ -29,6 +29,6 @@ internal interface IHoldingsElsewhere
     /// <summary>Whether an investor has a contract or capital there.</summary>
     Task<bool> BindAsync(ActorId investor);
 
-    /// <summary>The loans of a project, while the investor's capital is in it.</summary>
-    Task<List<FundedLoan>> LoansAsync(ActorId investor, string organizationDid, ProjectKey project);
+    /// <summary>The sums of the loans of a project, while the investor's capital is in it.</summary>
+    Task<FundedLoanSums?> LoanSumsAsync(ActorId investor, string organizationDid, ProjectKey project);
 }

@@ -55,7 +55,8 @@ public sealed record RemoteIntent : IAggregate<RemoteIntent, IRemoteIntentComman
     /// <summary>Whether the lender states another amount, source or contract than the investor agreed to.</summary>
     [JsonIgnore]
     public bool HasOtherTerms => Step?.Action != RemoteAction.AcceptInvitation
-        && Agreed is { Before: { } then } && Latest?.Intent is { Terms: not null } now && then.Id == now.Id
+        && Agreed is { Before: { } then } && Latest?.Intent is { Terms: not null } now
+        && (then.Id == now.Id || now.Status == IntentStatus.Confirmed)
         && (now.Terms != (Agreed.Terms ?? then.Terms)
             || (Agreed.Action == RemoteAction.SignContract && now.ContractHash != then.ContractHash));
 

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Growr.Actors.Funding;
 using Growr.Actors.Marketplace.Investing;
 using Growr.Features.Funding;
@@ -9,6 +10,9 @@ namespace Growr.Features.Network.Remote;
 internal sealed class RemoteHoldings(RemoteIntents intents, RemotePapers papers, FollowedBooks books)
     : IHoldingsElsewhere
 {
+    // An open page asks every second, and a book can have thousands of loans.
+    private readonly ConcurrentDictionary<string, (long LengthBlocks, FundedLoanSums? Sums)> _sums = [];
+
     public async Task<Holdings> OfAsync(ActorId investor)
     {
         var all = new Holdings();
@@ -28,10 +32,17 @@ internal sealed class RemoteHoldings(RemoteIntents intents, RemotePapers papers,
     public async Task<bool> BindAsync(ActorId investor) =>
         (await intents.OfAsync(investor)).Exists(deal => deal.State.Binds);
 
-    public async Task<List<FundedLoan>> LoansAsync(ActorId investor, string organizationDid, ProjectKey project) =>
-        await intents.FindAsync(investor, organizationDid, project) is { State.Kept.IsFunded: true }
-            ? await books.LoansAsync(organizationDid, project)
-            : [];
+    public async Task<FundedLoanSums?> LoanSumsAsync(ActorId investor, string organizationDid, ProjectKey project)
+    {
+        if (await intents.FindAsync(investor, organizationDid, project) is not { State.Kept.IsFunded: true }
+            || await books.ShownAsync(organizationDid, project) is not { } book)
+            return null;
+        if (_sums.TryGetValue(book.Place(), out var known) && known.LengthBlocks == book.LengthBlocks)
+            return known.Sums;
+        var sums = FundedLoanSums.Of(await books.LoansAsync(organizationDid, project));
+        _sums[book.Place()] = (book.LengthBlocks, sums);
+        return sums;
+    }
 
     private static IEnumerable<CapitalFlow> FlowsOf(RemoteDeal deal, Statement statement) =>
         from entry in statement.Entries
