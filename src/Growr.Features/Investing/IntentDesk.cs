@@ -86,12 +86,15 @@ internal sealed class IntentDesk(
             ? (await Node.Projects.Find(tenant, intent.ProjectKey))?.Funding.FirstOrDefault(one => one.Source.Id == terms!.SourceId)?.Source
             : null;
         var guest = await guests.FindAsync(intent.Investor);
-        var name = guest?.Name ?? (isKnown ? guest?.Did ?? (await users.FindAsync(intent.Investor))?.Name : null);
+        var name = guest?.Name ?? (!isKnown ? null
+            : guest is null ? (await users.FindAsync(intent.Investor))?.Name
+            : $"…{guest.Did[^8..]}");
         return new IntentView(intent.Id, tenant, Node.Organizations.First(one => one.Id == tenant).Name, intent.ProjectKey, intent.Investor,
             name, intent.Status, intent.AmountHint, terms?.Amount, terms?.SourceId,
             Opened("address", terms?.Address), Opened("tax", terms?.TaxData), source is null ? null : CapitalDestination.Of(source),
             intent.Capital?.Funded, intent.Capital?.RepaidPrincipal, intent.Capital?.RepaidYield, [.. intent.Contracts.Select(ContractVersion.Of)],
-            [.. intent.Messages.Select(message => message with { Text = Opened(Said, message.Text)! })], intent.History, Node.IsSandbox(tenant))
+            [.. intent.Messages.Select(message => message with { Text = Opened(Said, message.Text)! })],
+            intent.History, Node.IsSandbox(tenant))
         {
             Guest = guest,
         };

@@ -92,7 +92,8 @@ internal sealed class StoredBooks : IDisposable
         // Books that were given up stay on the disk, and are nobody's concern any more.
         left.ExceptWith(organizations.SelectMany(one => BookCores.NamesOf(one.Id, one.BookEditions ?? []))
             .Select(name => _keys.Writer(name).CoreKey));
-        foreach (var key in left.OrderBy(key => key.ToId(), StringComparer.Ordinal)) yield return OfInvestors(key, organizations) ?? new StoredBook(key, null, null, null);
+        foreach (var key in left.OrderBy(key => key.ToId(), StringComparer.Ordinal))
+            yield return OfInvestors(key, organizations) ?? new StoredBook(key, null, null, null);
     }
 
     /// <summary>An investors' book is known by the name that its core stores.</summary>

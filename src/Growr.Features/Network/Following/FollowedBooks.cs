@@ -34,7 +34,8 @@ internal sealed class FollowedBooks(AccountsStore store)
 
     /// <summary>The newest book that was read to its end; null before the first.</summary>
     public async Task<FollowedBookRow?> ShownAsync(string organizationDid, ProjectKey project) =>
-        (await store.DoAsync(db => BooksAsync(db, organizationDid, project))).FindLast(book => book.HeardAt is not null);
+        (await store.DoAsync(db => BooksAsync(db, organizationDid, project)))
+        .FindLast(book => book.HeardAt is not null);
 
     /// <summary>The loans of that book, in the order of their references.</summary>
     public async Task<List<FundedLoan>> LoansAsync(
@@ -93,7 +94,8 @@ internal sealed class FollowedBooks(AccountsStore store)
             var all = db.Set<FollowedLoanRow>().Where(one => one.Place == place);
             var references = changed.Select(loan => loan.LoanRef).ToList();
             var known = await all.Where(one => references.Contains(one.LoanRef)).ToDictionaryAsync(one => one.LoanRef);
-            if (changed.Count - known.Count is > 0 and var more && await all.CountAsync() + more > FollowedRows.LoansMax)
+            var more = changed.Count - known.Count;
+            if (more > 0 && await all.CountAsync() + more > FollowedRows.LoansMax)
                 return null;
             foreach (var loan in changed)
             {

@@ -53,9 +53,10 @@ internal sealed class GuestDesk(
 
     private async Task<GuestAnswer> FollowAsync(Call call, ProjectKey project)
     {
-        // The same is said of a project that does not exist.
+        // The same is said of a project that does not exist. The books can be a moment behind the intent.
         if (call.Get<IntentDesk>().OwnIn(call.Tenant, call.User)
-            .Where(one => one.Project == project && one.Status == IntentStatus.Funded).ToList() is not [var own, ..])
+            .Where(one => one.Project == project && one.Status == IntentStatus.Funded).ToList() is not [var own, ..]
+            || await call.Node.Intents.Find(call.Tenant, own.Id) is not { Status: IntentStatus.Funded })
             throw new RefusedError(Codes.Forbidden, "You see the loans of a project only while your capital is in it.");
         var book = await books.WriteAsync(call.Organization, project);
         var answer = AnswerOf(new { Book = book.Key, Length = book.Core.Head.LengthBlocks });

@@ -23,9 +23,7 @@ public sealed class FollowedPagesTests(Chromium chromium, OpenHouse open) : ICla
         await admin.SendAsync("guest", "investorDid=did:key:cut");
         await admin.IsRefusedAsync("investorDid");
         await admin.SendAsync("guest", $"investorDid={guest.Did}");
-        // Without a name, the DID stands in its place.
-        await guest.AcceptAsync((await guest.StatementAsync()).Intents[0].Id.Value);
-        await admin.GoAsync(admin.Place);
+        Assert.Equal(project, (await guest.StatementAsync()).ProjectKey.Value);
         _inspector.Report("guests");
     }
 

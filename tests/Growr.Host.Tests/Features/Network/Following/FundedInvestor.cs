@@ -58,7 +58,8 @@ internal sealed class FundedInvestor(Gate fund, Lender lender, SignedInView sess
     {
         var (did, amount) = (lender.Gate.Node.Verifiers.SignerOf(lender.Tenant).Did(), Lender.Kes("5000"));
         await VisitUntilAsync(async () => await fund.Get<KnownOrganizations>().FindAsync(did) is not null);
-        var invited = await lender.DoAsync(new InviteInvestor(project, InvestorDid: await DoAsync(new MeetLender(did))));
+        var own = await DoAsync(new MeetLender(did));
+        var invited = await lender.DoAsync(new InviteInvestor(project, InvestorDid: own));
         await UntilAsync(deal => deal.Status == IntentStatus.Invited);
         await DoAsync(new AcceptRemoteInvitation(
             Deal.Id, new() { Amount = amount, SourceId = "own", InvestorAddress = "KE00 1234 at Lake Bank" }));

@@ -6,6 +6,7 @@ using Growr.Actors.Marketplace.Investing;
 using Growr.Features.Accounts;
 using Growr.Host.Tests.Features.Investing;
 using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Web.Portals;
 using static Growr.Host.Tests.Features.Network.Guests.TestGuest;
 
 namespace Growr.Host.Tests.Features.Network.Guests;
@@ -100,7 +101,8 @@ public sealed class InvestTests(OpenHouse open) : IClassFixture<OpenHouse>
         foreach (var person in new[] { House.Investor, await House.MemberAsync("INVESTOR", "later@funds.example") })
             Assert.Empty((await person.DataAsync("{ findByInvestor { edges { node { id } } } }"))
                 .GetProperty("findByInvestor").GetProperty("edges").EnumerateArray());
-        var intent = await House.Node.Intents.Find(new(House.Organization), (await guest.StatementAsync()).Intents[0].Id);
+        var stated = (await guest.StatementAsync()).Intents[0];
+        var intent = await House.Node.Intents.Find(new(House.Organization), stated.Id);
         Assert.Null(await House.Gate.Get<UserAccounts>().FindAsync(intent!.Investor));
     }
 
@@ -108,12 +110,26 @@ public sealed class InvestTests(OpenHouse open) : IClassFixture<OpenHouse>
     public async Task A_project_that_is_not_public_takes_a_guest_only_by_invitation()
     {
         var (guest, project) = (await open.GuestAsync(), await House.ProjectAsync("Quiet"));
-        await House.Admin.DataAsync(Mutation("updateProject", $$"""key: "{{project}}", changes: { isPublic: false }"""));
+        await House.Admin.DataAsync(
+            Mutation("updateProject", $$"""key: "{{project}}", changes: { isPublic: false }"""));
         Assert.Equal(Codes.Forbidden, await CodeAsync(() => guest.AskAsync(project)));
         Assert.Equal(Codes.Validation, await House.Admin.CodeAsync(Invitation(project, guest.Did[..^3])));
         await guest.FundedAsync(project);
         var statement = await guest.StatementAsync();
         Assert.Equal(("Quiet", null), (statement.ProjectName, statement.Project.Text("userId")));
+    }
+
+    [Fact]
+    public async Task An_organization_without_a_public_project_is_reached_once_its_office_lists_it()
+    {
+        var (id, admin) = await House.OrganizationAsync("Hidden");
+        var project = await House.DraftAsync("Quiet", by: admin);
+        await admin.DataAsync(Mutation("updateProject", $$"""key: "{{project}}", changes: { isPublic: false }"""));
+        var guest = await open.GuestAsync() with { Organization = House.Node.Verifiers.SignerOf(new(id)).Did() };
+        await admin.DataAsync(Invitation(project, guest.Did));
+        Assert.Equal(Codes.NotFound, await CodeAsync(guest.StatementAsync));
+        await PageClient.Of(admin).PostAsync($"office/projects/{project}/investors", "list");
+        Assert.Equal(IntentStatus.Invited, (await guest.StatementAsync()).Intents[0].Status);
     }
 
     [Fact]
