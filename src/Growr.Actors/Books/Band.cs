@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+
 namespace Growr.Actors.Books;
 
 /// <summary>A share that lies between two whole percentages. Both are the same for a share that is known.</summary>
@@ -12,6 +14,11 @@ public sealed record Band(int From, int To)
         var step = Edges[1..^1].Count(edge => (Int128)part * 100 >= (Int128)whole * edge);
         return new(Edges[step], Edges[step + 1]);
     }
+
+    /// <summary>Reads a field of a row; null where it is missing.</summary>
+    public static Band? Of(JsonNode? field) => field is null ? null
+        : ((int?)field["from"], (int?)field["to"]) is ({ } from, { } to) ? new(from, to)
+        : throw new FormatException("A band has two ends.");
 
     /// <summary>The highest of those that are known; null if none is.</summary>
     public static Band? Highest(IEnumerable<Band?> bands) => bands.OfType<Band>().MaxBy(one => (one.To, one.From));

@@ -45,13 +45,12 @@ public sealed record PublishedMonth(
             (int?)row["par30Percent"])
         {
             OnTimePercent = (int?)row["onTimePercent"],
-            Par30Band = BandOf("par30Band"),
-            OutstandingBand = BandOf("outstandingBand"),
-            WrittenOffBand = BandOf("writtenOffBand"),
+            Par30Band = Band.Of(row["par30Band"]),
+            OutstandingBand = Band.Of(row["outstandingBand"]),
+            WrittenOffBand = Band.Of(row["writtenOffBand"]),
         };
 
         Money? Amount(string name) => (string?)row[name] is { } text ? Money.Parse(text, currency) : null;
-        Band? BandOf(string name) => row[name] is { } band ? new(Number(band["from"]), Number(band["to"])) : null;
         static int Number(JsonNode? value) => (int?)value ?? throw new InvalidOperationException("No number.");
     }
 

@@ -62,7 +62,7 @@ internal sealed record ProjectPerformance(ProjectKey ProjectKey, bool IsPublishe
             Amount("recovered"), [.. Coarse.Where(days => row[Percent(days)] is not null).Select(days => new PrincipalAtRisk(days, null, RateE4.FromPercent(row[Percent(days)]!.GetValue<int>())))],
             row["onTimePercent"]?.GetValue<int>(), null)
         {
-            Par30Band = PublishedMonth.Of(row, currency).Late(),
+            Par30Band = (int?)row[Percent(30)] is { } exact ? new(exact, exact) : Band.Of(row["par30Band"]),
         };
 
         Money? Amount(string name) => row[name] is { } text ? Money.Parse(text.GetValue<string>(), currency) : null;
