@@ -143,7 +143,8 @@ public sealed class AbsenceTests
 
     private static async Task RunAsync(params string[] arguments)
     {
-        var result = await GrowrProcess.RunAsync(arguments);
+        await using var growr = GrowrProcess.StartWith("GROWR_BACKUP_PASSPHRASE", "six herons at the lake", arguments);
+        var result = await growr.EndAsync();
         Assert.True(result.ExitCode == 0, string.Join('\n', result.Errors));
     }
 }

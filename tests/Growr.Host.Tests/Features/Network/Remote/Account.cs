@@ -8,7 +8,7 @@ namespace Growr.Host.Tests.Features.Network.Remote;
 /// <summary>A person who signs in again whenever the node has restarted or the clock has leapt.</summary>
 internal sealed class Account(Func<ApiClient> node, string email, TimeProvider clock)
 {
-    private ApiClient _client = null!;
+    private ApiClient? _client;
     private byte[]? _secret;
 
     public string Email => email;
@@ -31,7 +31,7 @@ internal sealed class Account(Func<ApiClient> node, string email, TimeProvider c
 
     public async Task<ApiClient> ClientAsync()
     {
-        if (_client.Endpoint == node().Endpoint && await _client.IsInAsync())
+        if (_client?.Endpoint == node().Endpoint && await _client.IsInAsync())
             return _client;
         var code = _secret is null ? "null" : $"\"{Totp.Code(_secret, Totp.StepAt(clock.GetUtcNow()))}\"";
         return _client = await node().SignedInAsync("loginByEmail", $"{Credentials}, secondFactor: {code}");

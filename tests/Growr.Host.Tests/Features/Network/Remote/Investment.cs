@@ -83,7 +83,8 @@ internal sealed record Investment(Office Office, Account Investor, string Lender
         return Seen.ValueKind == JsonValueKind.Object;
     }
 
-    public Task<JsonElement> ContractAsync() => Investor.AskAsync($"remoteContract(id: \"{Id}\") {{ hash signatures }}");
+    public Task<JsonElement> ContractAsync() =>
+        Investor.AskAsync($"remoteContract(id: \"{Id}\") {{ hash signatures }}");
 
     public Task<List<JsonElement>> AtLenderAsync() =>
         Office.Admin.ListAsync($"intents(projectKey: \"{Project}\")", "status investor history { status }");
@@ -94,8 +95,9 @@ internal sealed record Investment(Office Office, Account Investor, string Lender
     /// <summary>Asserts that both sides have each step and each payment exactly once.</summary>
     public async Task IsSettledOnceAsync()
     {
+        var history = Assert.Single(await AtLenderAsync()).GetProperty("history");
         Assert.Equal(["REQUESTED", "INVITED", "CONFIRMED", "SIGNED", "FUNDED", "SETTLED"],
-            Assert.Single(await AtLenderAsync()).GetProperty("history").EnumerateArray().Select(one => one.Text("status")));
+            history.EnumerateArray().Select(one => one.Text("status")));
         await UntilAsync(async () => (await FlowsAsync()).Count >= 3);
         Assert.Equal(["-5000.00", "2000.00", "3000.00"], await FlowsAsync());
         Assert.Single(Seen.GetProperty("receipts").EnumerateArray());

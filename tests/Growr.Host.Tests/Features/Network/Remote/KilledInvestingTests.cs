@@ -2,7 +2,7 @@ using Growr.Host.Commands;
 
 namespace Growr.Host.Tests.Features.Network.Remote;
 
-/// <summary>Real processes, killed with SIGKILL at the steps of an investment, and away for ten days each time.</summary>
+/// <summary>Real processes, killed with SIGKILL at the steps of an investment, and then away for ten days.</summary>
 [Slow, Requires(Need.Tools)]
 public sealed class KilledInvestingTests(ITestOutputHelper output)
 {

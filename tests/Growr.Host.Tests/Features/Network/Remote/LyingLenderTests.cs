@@ -124,7 +124,8 @@ public sealed class LyingLenderTests(TwoNodes nodes) : IClassFixture<TwoNodes>
         await deal.WarnsAsync("BAD_ANSWER");
 
         nodes.Instead = null;
-        Assert.InRange((await deal.Investor.ListAsync($"remoteStatements(id: \"{deal.Id}\")", "heardAt")).Count, 10, 16);
+        var kept = await deal.Investor.ListAsync($"remoteStatements(id: \"{deal.Id}\")", "heardAt");
+        Assert.InRange(kept.Count, 10, 16);
     }
 
     private static async Task<List<string>> AccountsAsync(Investment deal) =>

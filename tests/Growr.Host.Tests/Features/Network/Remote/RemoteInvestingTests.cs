@@ -125,7 +125,8 @@ public sealed class RemoteInvestingTests(TwoNodes nodes) : IClassFixture<TwoNode
         await deal.ArrivesAsync(Move.Accept);
 
         var stored = string.Concat(nodes.Fund.Node.Journal.Read(MembershipRules.Node, 0, 10_000)) + string.Concat(
-            await nodes.Fund.Gate.Get<AccountsStore>().DoAsync(db => db.RemotePapers.Select(one => one.Box).ToListAsync()));
+            await nodes.Fund.Gate.Get<AccountsStore>()
+                .DoAsync(db => db.RemotePapers.Select(one => one.Box).ToListAsync()));
         Assert.Contains(deal.Seen.Text("contractHash")!, stored, StringComparison.Ordinal);
         // The last is the start of a JWS, which only encodes the messages in it.
         foreach (var text in (string[])[Investment.Message, Investment.Address, "eyJhbGciOi"])
