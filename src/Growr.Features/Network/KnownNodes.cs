@@ -29,6 +29,14 @@ internal sealed class KnownNodes(AccountsStore store)
         return (row.HasOurMoney, row.IsWatched) = (true, row is { Manifest: not null, Trust: not NodeTrust.Blocked });
     });
 
+    /// <summary>A node answers at an address of <c>--join</c>. The first time, its whole directory is due.</summary>
+    public Task FoundAtAsync(string did, string address) => store.DoAsync(async db =>
+    {
+        var row = await db.NodeAsync(did);
+        if (row.JoinAddress is null) (row.Cursor, row.IsRead) = (null, false);
+        return row.JoinAddress = address;
+    });
+
     /// <summary>Changes the row of a node, if there is one.</summary>
     public Task ChangeAsync(string did, Action<NodeRow> change) => store.DoAsync(async db =>
     {

@@ -66,7 +66,7 @@ internal sealed class NodeRow
     public string? OrganizationsDigest { get; set; }
 
     public HeldNode Held(NetworkSettings settings) =>
-        new(Trust, Seq, StoredAt, HasOurMoney || settings.Witnesses.Contains(Did));
+        new(Trust, Seq, StoredAt, HasOurMoney || JoinAddress is not null || settings.Witnesses.Contains(Did));
 
     public void Store(NodeManifest manifest, DateTimeOffset now)
     {

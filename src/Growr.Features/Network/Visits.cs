@@ -24,7 +24,7 @@ internal sealed class Visits(
     /// <summary>Visits a node whose manifest we hold. The caller decides whether a blocked one is visited.</summary>
     public async Task<T> RunAsync<T>(string did, Func<NodeVisit, Task<T>> work, CancellationToken stop) =>
         await nodes.FindAsync(did) is { } known
-            ? await RunAsync(WaysTo(known), known, isJoin: false, work, stop)
+            ? await RunAsync(WaysTo(known), known, joined: null, work, stop)
             : throw new PeerLostException("We have no manifest of this node.");
 
     /// <inheritdoc cref="RunAsync{T}(string, Func{NodeVisit, Task{T}}, CancellationToken)"/>
@@ -36,14 +36,15 @@ internal sealed class Visits(
 
     /// <summary>Visits whichever node is at an address of <c>--join</c>.</summary>
     public Task<T> JoinAsync<T>(DnsEndPoint address, Func<NodeVisit, Task<T>> work, CancellationToken stop) =>
-        RunAsync([end => DialAsync(address, _ => true, end)], expected: null, isJoin: true, work, stop);
+        RunAsync([end => DialAsync(address, _ => true, end)], expected: null, address, work, stop);
 
     /// <summary>Visits whichever node has a key that was found in the DHT.</summary>
     public Task<T> MeetAsync<T>(PublicKey key, Func<NodeVisit, Task<T>> work, CancellationToken stop) =>
-        RunAsync([end => node.Peers!.DialAsync(key, end)], expected: null, isJoin: false, work, stop);
+        RunAsync([end => node.Peers!.DialAsync(key, end)], expected: null, joined: null, work, stop);
 
     private async Task<T> RunAsync<T>(
-        IEnumerable<Way> ways, KnownNode? expected, bool isJoin, Func<NodeVisit, Task<T>> work, CancellationToken stop)
+        IEnumerable<Way> ways, KnownNode? expected, DnsEndPoint? joined, Func<NodeVisit, Task<T>> work,
+        CancellationToken stop)
     {
         var why = "The node has no address that we can dial.";
         foreach (var way in ways)
@@ -52,7 +53,7 @@ internal sealed class Visits(
             try
             {
                 using var line = await way(stop);
-                visit = new(await GreetAsync(line, expected, isJoin, stop), line, stop) { Metrics = metrics };
+                visit = new(await GreetAsync(line, expected, joined, stop), line, stop) { Metrics = metrics };
                 metrics.Visited(isDone: true);
                 return await work(visit);
             }
@@ -65,7 +66,8 @@ internal sealed class Visits(
         throw new PeerLostException(why);
     }
 
-    private async Task<KnownNode> GreetAsync(IPeerLine line, KnownNode? expected, bool isJoin, CancellationToken stop)
+    private async Task<KnownNode> GreetAsync(
+        IPeerLine line, KnownNode? expected, DnsEndPoint? joined, CancellationToken stop)
     {
         var tells = !network.Settings.IsUnlisted || (expected?.Manifest.HasKey(line.PeerKey) == true
             && (expected.Trust == NodeTrust.Trusted || network.Settings.Witnesses.Contains(expected.Did)));
@@ -74,7 +76,10 @@ internal sealed class Visits(
         var manifest = intake.Read(answer.Manifest, expected);
         if (manifest.Did == network.Did) throw new PeerLostException("This is the address of our own node.");
 
-        var source = new GossipSource(manifest.Did) { IsFirstReading = isJoin };
+        // Before its manifest is stored: from then on other visits can begin the first reading of its directory.
+        if (joined is not null && manifest.HasKey(line.PeerKey))
+            await nodes.FoundAtAsync(manifest.Did, HostAddress.Format(joined));
+        var source = new GossipSource(manifest.Did);
         var known = expected?.Row.Seq >= manifest.Seq ? expected : await intake.OfferAsync(manifest, source);
         if (manifest.Did != (expected ?? known).Did || !known.Manifest.HasKey(line.PeerKey))
         {

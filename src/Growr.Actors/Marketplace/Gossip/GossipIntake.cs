@@ -82,7 +82,7 @@ public enum Intake { Known, Take, OverLimit, Blocked }
 /// <param name="Trust">Our trust in it.</param>
 /// <param name="Seq">The number of its manifest; null if we hold none.</param>
 /// <param name="StoredAt">When we stored that manifest.</param>
-/// <param name="IsNeeded">True for our witness, and for a node that has our money.</param>
+/// <param name="IsNeeded">True for our witness, a node that we join, and one that has our money.</param>
 public readonly record struct HeldNode(NodeTrust Trust, long? Seq, DateTimeOffset StoredAt, bool IsNeeded = false);
 
 /// <summary>Who offers manifests.</summary>

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Gossip;
 using Growr.Actors.Swarm;
@@ -14,7 +15,7 @@ internal sealed class DirectoryReading(
     /// <summary>The nodes that one trusted node can introduce.</summary>
     public const int IntroductionsMax = 2_000;
 
-    private readonly System.Collections.Concurrent.ConcurrentDictionary<string, bool> _reading = [];
+    private readonly ConcurrentDictionary<string, bool> _reading = [];
 
     /// <returns>True if the node's introductions have changed.</returns>
     public async Task<bool> ReadAsync(NodeVisit visit)
@@ -61,8 +62,9 @@ internal sealed class DirectoryReading(
 
             var isOver = !page.More || page.Entries.Count == 0;
             cursor = page.Cursor;
-            // If it has become trusted meanwhile, its directory must be read again from the beginning.
+            // If it has become trusted or joined meanwhile, its directory must be read again from the beginning.
             await store.ChangeAsync(db => db.Nodes.Where(row => row.Did == from.Did && row.Trust == from.Trust)
+                .Where(row => row.JoinAddress == null || from.JoinAddress != null)
                 .ExecuteUpdateAsync(set => set
                     .SetProperty(row => row.Cursor, cursor).SetProperty(row => row.IsRead, from.IsRead || isOver)));
             if (isOver) break;

@@ -81,12 +81,7 @@ internal sealed class Neighbourhood(
     private async Task JoinAsync(DnsEndPoint address, CancellationToken stop)
     {
         var text = HostAddress.Format(address);
-        var fault = await FaultOfAsync(() => visits.JoinAsync(address, async visit =>
-        {
-            if (visit.Node.Row.JoinAddress != text)
-                await nodes.ChangeAsync(visit.Node.Did, row => row.JoinAddress = visit.Node.Row.JoinAddress = text);
-            return await ReadAsync(visit);
-        }, stop));
+        var fault = await FaultOfAsync(() => visits.JoinAsync(address, ReadAsync, stop));
         if (fault is not null && !_joinFaults.ContainsKey(text))
             LogLine.Warning($"--join {text} does not lead to a node of the network yet: {fault}").WriteTo(log);
         if (fault is null) _joinFaults.TryRemove(text, out _);

@@ -53,6 +53,22 @@ public sealed class JoiningTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_neighbour_brings_250_nodes_and_all_others_once_it_is_joined()
+    {
+        await using var other = await _node.PlayAsync();
+        for (var left = 300; left > 0; left--) other.List(PlayedNode.Invent(_node.Now));
+        await _node.Own.StartAsync();
+        await other.GreetAsync(_node.At);
+        await UntilAsync(async () => (await _node.FindAsync(other.Did))!.Row.IsRead);
+        Assert.Equal(251, await HeldAsync());
+
+        await _node.Own.StopAsync();
+        await _node.Own.StartAsync(TestNetwork.Usual with { Join = [other.Address] });
+
+        await UntilAsync(async () => await HeldAsync() == 301);
+    }
+
+    [Fact]
     public async Task An_address_that_points_inward_is_dialled_only_if_the_operator_has_named_it()
     {
         await using var joined = await _node.PlayAsync();

@@ -7,6 +7,7 @@ using Growr.Actors.Identity.Jose;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Swarm;
 using Growr.Features.Core;
+using Growr.Features.Funding;
 using Growr.Features.Network;
 using Growr.Features.Network.Gossip;
 using Growr.Hypercore.Crypto;
@@ -40,6 +41,21 @@ public sealed class StrangerTests(GossipNode node) : IClassFixture<GossipNode>
         Assert.InRange(node.Refusals("manifest") - before, 4, 8);
         var refused = await Assert.ThrowsAsync<RefusedError>(() => other.GreetAsync(node.At, foreign));
         Assert.Equal((Codes.Validation, "manifest"), (refused.Refusal.Code, refused.Refusal.Field));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_receipt_is_verified_for_a_peer(bool isGenuine)
+    {
+        await using var other = await node.PlayAsync();
+        var signer = PlayedNode.NewSigner();
+        var content = new { OriginatorDid = isGenuine ? signer.Did() : other.Did };
+
+        var check = await other.CallAsync<ReceiptCheck>(
+            node.At, "verifyReceipt", new { Receipt = SignedForm.Sign("growr-receipt+jwt", content, signer) });
+
+        Assert.Equal((isGenuine, isGenuine), (check.IsValid, check.Content is not null));
     }
 
     [Fact]
