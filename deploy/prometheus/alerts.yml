@@ -128,3 +128,38 @@ groups:
         annotations:
           summary: "Organizations are stopped: the database is older than their books."
           runbook: docs/operations/database-older-than-books.md
+
+      - alert: GrowrNoNeighbours
+        expr: growr_network_neighbours == 0
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "The node reaches no other node of its network."
+          runbook: docs/operations/no-neighbours.md
+
+      - alert: GrowrMirrorFull
+        expr: growr_network_mirror_stopped > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The mirror has no room for some books."
+          runbook: docs/operations/mirror-full.md
+
+      - alert: GrowrLenderInConflict
+        expr: growr_network_conflicts_recent > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "A watched lender has signed two versions of a book."
+          runbook: docs/operations/lender-in-conflict.md
+
+      - alert: GrowrWitnessOverdue
+        expr: growr_network_witnesses_overdue > 0
+        for: 2h
+        labels:
+          severity: warning
+        annotations:
+          summary: "A witness has not signed our books for two days."
+          runbook: docs/operations/witness-overdue.md

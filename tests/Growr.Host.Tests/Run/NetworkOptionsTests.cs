@@ -3,6 +3,8 @@ using Growr.Actors.Common;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Swarm;
 using Growr.Host.Tests.Features.Network.Gossip;
+using Growr.Host.Tests.Node.Clustering;
+using Growr.Host.Tests.Node.Telemetry;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using Growr.Node.Running;
@@ -60,18 +62,22 @@ public sealed class NetworkOptionsTests(ApiNode plain) : IDisposable
     }
 
     [Fact, Slow]
-    public async Task A_node_without_HTTP_answers_under_the_DID_that_was_printed_before_its_start()
+    public async Task A_mirror_without_HTTP_answers_under_its_printed_DID_and_has_the_metrics_of_the_alarms()
     {
         var did = Assert.Single((await InProcess.RunAsync("network", "id", "--data", Data)).Output);
         await using var other = await PlayedNode.StartAsync(TimeProvider.System);
         await using var node = GrowrProcess.Start("run", "--data", Data, "--listen", "127.0.0.1:0", "--json",
-            "--network", "test", "--node-name", "Lakeside", "--network-address", "localhost:7", "--mirror");
+            "--network", "test", "--node-name", "Lakeside", "--network-address", "localhost:7", "--mirror",
+            "--metrics", "127.0.0.1:0");
         var ready = await node.JsonAsync();
 
         var told = NodeManifest.ReadStored((await other.GreetAsync(IPEndPoint.Parse(ready.Text("tcp")!))).Manifest);
 
         Assert.Equal((did, did, "Lakeside", true, "localhost:7"),
             (ready.Text("nodeDid"), told.Did, told.Name, told.Mirror, Assert.Single(told.Peers).Tcp));
+        Assert.NotEmpty(AlarmTests.OfNetwork);
+        await TestCluster.UntilAsync(async () =>
+            !AlarmTests.OfNetwork.Except((await Scrape.OfAsync(new Uri(ready.Text("metrics")!))).Names).Any());
     }
 
     [Fact]

@@ -18,6 +18,10 @@ public sealed partial class AlarmTests
             .SelectMany(rule => Metric().Matches($"{rule!["expr"]} {new ManualPage(PageOf(rule)).Text}"))
             .Select(found => found.Value);
 
+    /// <summary>Those that only a node of a network has. NetworkOptionsTests compares them with a mirror.</summary>
+    internal static IEnumerable<string> OfNetwork =>
+        Metrics.Where(name => name.StartsWith("growr_network_", StringComparison.Ordinal));
+
     [Fact]
     public void Every_alarm_has_a_page_that_says_what_it_means_what_to_look_at_and_what_to_do() =>
         Assert.All(Rules, rule =>

@@ -57,7 +57,7 @@ public sealed class TracedClusterTests(TracedClusterTests.Cluster cluster, ITest
     {
         var scrapes = await Task.WhenAll(cluster.Members.Select(member => Scrape.OfAsync(member.Metrics)));
         Assert.NotEmpty(AlarmTests.Metrics);
-        Assert.Empty(AlarmTests.Metrics.Except(scrapes.SelectMany(seen => seen.Names)));
+        Assert.Empty(AlarmTests.Metrics.Except(AlarmTests.OfNetwork).Except(scrapes.SelectMany(seen => seen.Names)));
     }
 
     private Task HasPathAsync(string pattern) =>
