@@ -185,7 +185,10 @@ public static class RunCommand
             swarm = SwarmView.Of(node), nodeDid = network.IsOn ? network.Did : null,
         });
         foreach (var book in outOfService) print.Progress($"The {(book.@public ? "public" : "full")} book {book.name} of {book.organization} is out of service. {book.message}");
-        if (node.IsRestored)
+        if (node.IsRestored && network is { IsOn: true, Settings.Witnesses.Count: > 0 })
+            print.Progress("This node was restored. Nothing new is added to its public books until its witnesses have "
+                + "shown what they hold.");
+        else if (node.IsRestored)
             print.Progress("This node was restored. For an hour nothing new is added to its public books, so that "
                 + "peers can show newer entries that the backup lacks.");
         print.Say($"Node {(node.PeerAddress is { } peers ? $"on {peers}" : "without peers")}, data in {node.Settings.DataFolder}, until Ctrl-C.");

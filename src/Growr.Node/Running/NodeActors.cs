@@ -32,7 +32,7 @@ internal static class NodeActors
                 .WithGrowrJournal(folder.Journal, homes?.Fence)
                 .WithEntities(entities, homes is null ? null : homes.IsReady)
                 .AddHocon(FeedDispatcher.Hocon, HoconAddMode.Append)
-                .AddHocon(Quiet, HoconAddMode.Prepend)
+                .AddHocon(settings.IsSilent ? $"{Quiet}\nakka.loglevel = OFF" : Quiet, HoconAddMode.Prepend)
         );
         return app.Build();
     }

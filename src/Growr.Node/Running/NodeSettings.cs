@@ -64,6 +64,9 @@ public sealed record NodeSettings
     /// <summary>Whether a command that could not be stored is sent again by the node, for as long as minutes: where people do not do so themselves.</summary>
     internal bool SendsAgain { get; init; }
 
+    /// <summary>Keeps the errors of actors off the log, for a node of the demo that goes wrong on purpose.</summary>
+    internal bool IsSilent { get; init; }
+
     /// <summary>How long the public books of a restored node wait for peers that hold more of them.</summary>
     internal TimeSpan PauseAfterRestore { get; init; } = TimeSpan.FromHours(1);
 

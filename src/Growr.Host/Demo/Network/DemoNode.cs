@@ -31,6 +31,9 @@ internal sealed class DemoNode(string role, string name, string folder, bool has
 
     public string Password { get; } = Guests.NewPassword();
 
+    /// <inheritdoc cref="NodeSettings.IsSilent"/>
+    public bool IsSilent { get; set; }
+
     public Gate Gate => _api?.Gate ?? _services!.Gate;
 
     public Uri? Api => _api?.Endpoint;
@@ -47,6 +50,7 @@ internal sealed class DemoNode(string role, string name, string folder, bool has
             Clock = clock,
             HasSessions = true,
             SendsAgain = true,
+            IsSilent = IsSilent,
             AsksLoopback = true,
             Http = hasPages && network is not null ? new IPEndPoint(IPAddress.Loopback, 0) : null,
         };

@@ -124,6 +124,8 @@ internal sealed class NetworkStory(
         _clock.Advance(TimeSpan.FromHours(1));
         Say($"At {cheating.Name} most borrowers are late. It signs a second set of books, in which all have paid.");
 
+        // Its own node notices too, and would tell the reader of the demo to restore a backup.
+        cheating.IsSilent = true;
         await _cheat.StartAgainAsync(_clock, _ofLenders);
         await UntilAsync(new GetReputation(_cheat.Did), record => record!.Warnings.Contains(LenderWarning.Conflict));
         Say("Its own signatures prove the two histories. The fund's node marks it, and leaves it out of all sums.");
