@@ -25,6 +25,7 @@ public sealed partial class ServiceTests : IDisposable
         // A database of the test: the one that is proposed is nobody's here.
         await using var server = new PostgresServer();
         proposed["GROWR_DATABASE"] = await server.NewDatabaseAsync();
+        Assert.True(proposed.Remove("GROWR_JOIN"));     // It names another machine.
         proposed["GROWR_HTTP"] = "127.0.0.1:0";
         await DeployedNode.RunAsync(proposed, ["run", "--data", _state.Path, "--listen", "127.0.0.1:0"]);
     }
