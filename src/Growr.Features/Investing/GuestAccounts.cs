@@ -45,6 +45,13 @@ internal sealed class GuestAccounts(GrowrNode node, AccountsStore store, Account
         string? Sealed(string field, string? text) => text is null ? null : keys.SealAlike(id.Value, field, text);
     }
 
+    /// <summary>The DIDs stay: contracts name the one, and a block must still find the other.</summary>
+    public Task EraseAsync(ActorId id) => store.DoAsync(async db =>
+    {
+        var row = (await db.Set<GuestRow>().FindAsync(id.Value))!;
+        return row.Name = row.Contact = null;
+    });
+
     private const int KeyChars = 32;
 }
 

@@ -14,10 +14,6 @@ internal sealed class FollowedBooks(AccountsStore store)
     /// <summary>A lender begins a new book after each restore. Without a limit it could fill our disk.</summary>
     public const int BooksOfProjectMax = 16;
 
-    /// <summary>Whether a key is that of an investors' book, whose copy must never be served.</summary>
-    public Task<bool> HoldsAsync(CoreKey book) =>
-        store.DoAsync(db => db.Set<FollowedBookRow>().AnyAsync(row => row.Book == book.ToId()));
-
     /// <summary>DIFFERS and UNREADABLE last while they are true; FORKED and RESTARTED stay.</summary>
     public async Task<IReadOnlyList<string>> WarningsAsync(string organizationDid, ProjectKey project)
     {

@@ -67,24 +67,24 @@ internal sealed class GuestSteps(GuestAccounts guests, GuestLimits limits, Inten
     {
         if (accept.Commitment.InvestorDid != request.Signed.Investor)
             throw RefusedError.Invalid("commitment.investorDid", "The contract must name the key that signs the call.");
-        await RefuseBlockedAsync(request, accept.IntentId);
-        await guests.KeepAsync(request.Call.Tenant, request.Claimed());
+        if (await IsNewAsync(request.Call, accept.IntentId))
+        {
+            await RefuseBlockedAsync(request);
+            await guests.KeepAsync(request.Call.Tenant, request.Claimed());
+        }
         await request.DoAsync(accept);
     }
 
     private async Task SignAsync(GuestRequest request, SignContract sign)
     {
-        await RefuseBlockedAsync(request, sign.IntentId);
+        if (await IsNewAsync(request.Call, sign.IntentId))
+            await RefuseBlockedAsync(request);
         await request.DoAsync(sign);
     }
 
-    /// <summary>A step that was taken before the node was blocked keeps its answer.</summary>
-    private async Task RefuseBlockedAsync(GuestRequest request, IntentId intent)
-    {
-        var (place, _) = await desk.IntentAsync(request.Call, intent);
-        if (!await desk.Node.Intents.HasDone(place, request.Call.Command))
-            await RefuseBlockedAsync(request);
-    }
+    /// <summary>A repeat keeps its answer after a block, and does not bring an erased name back.</summary>
+    private async Task<bool> IsNewAsync(Call call, IntentId intent) =>
+        !await call.Node.Intents.HasDone((await desk.IntentAsync(call, intent)).Id, call.Command);
 
     /// <summary>A guest's node is also known when it does not say who it is this time.</summary>
     private async Task RefuseBlockedAsync(GuestRequest request)

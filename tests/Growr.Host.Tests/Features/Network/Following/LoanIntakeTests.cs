@@ -75,7 +75,6 @@ public sealed class LoanIntakeTests(PostgresServer server) : IAsyncLifetime
         await Task.WhenAll(TakeAsync(rows), TakeAsync(rows));
         Assert.Equal("n0 2097.00 KES, n1 2098.00 KES, n2 2099.00 KES", await ShownAsync());
         Assert.Equal("n1", Assert.Single(await Books.LoansAsync(Lender, Project, after: "n0", count: 1)).LoanRef);
-        Assert.True(await Books.HoldsAsync(_writer.CoreKey));
     }
 
     public async ValueTask DisposeAsync()

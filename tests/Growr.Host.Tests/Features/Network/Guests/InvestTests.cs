@@ -128,8 +128,28 @@ public sealed class InvestTests(OpenHouse open) : IClassFixture<OpenHouse>
         var guest = await open.GuestAsync() with { Organization = House.Node.Verifiers.SignerOf(new(id)).Did() };
         await admin.DataAsync(Invitation(project, guest.Did));
         Assert.Equal(Codes.NotFound, await CodeAsync(guest.StatementAsync));
-        await PageClient.Of(admin).PostAsync($"office/projects/{project}/investors", "list");
+        var (office, page) = (PageClient.Of(admin), $"office/projects/{project}/investors");
+        (await office.GetAsync(page)).Says(guest.Organization);
+        await office.PostAsync(page, "list");
         Assert.Equal(IntentStatus.Invited, (await guest.StatementAsync()).Intents[0].Status);
+    }
+
+    [Fact]
+    public async Task A_guests_name_and_contact_are_erased_once_everything_is_paid()
+    {
+        var (guest, project) = (await open.GuestAsync(), await House.ProjectAsync("Forgotten"));
+        var (office, page) = (PageClient.Of(House.Admin), $"office/projects/{project}/investors");
+        await guest.AskAsync(project, "ask");
+        var intent = await guest.FundedAsync(project);
+        Assert.Equal(Codes.IllegalState,
+            await House.Admin.CodeAsync(Mutation("eraseGuest", $"intentId: \"{intent}\"")));
+        await House.PayBackAsync(project, intent, "5000");
+        (await office.GetAsync(page)).Says("desk@heron.example");
+        await office.PostAsync(page, "erase:");
+        await guest.AskAsync(project, "ask");
+        var shown = await office.GetAsync(page);
+        shown.Says("We lend to farmers.");
+        Assert.DoesNotContain("heron", shown.Text, StringComparison.OrdinalIgnoreCase);
     }
 
     [Fact]
