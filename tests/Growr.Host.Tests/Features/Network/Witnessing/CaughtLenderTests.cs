@@ -15,18 +15,21 @@ namespace Growr.Host.Tests.Features.Network.Witnessing;
 [Slow]
 public sealed class CaughtLenderTests : WitnessedNetwork
 {
-    // With 90 loans the reader's copy lacks the tree at the mirror's length.
-    public static TheoryData<int> Loans => [.. Depth.Pick<int[]>([90], [90], [5, 37, 90])];
+    // The books differ in the mirror's last loan. After 90 more, the reader's copy lacks the tree there.
+    public static TheoryData<int> Loans => [.. Depth.Pick<int[]>([90], [90], [1, 90])];
 
     [Theory, MemberData(nameof(Loans))]
     public async Task Two_books_shown_to_two_readers_mark_the_lender_on_a_third_node(int loansShownToReader)
     {
-        await MirrorLoansAsync();
+        var signed = await MirrorLoansAsync();
         await Third.StartAsync(Lender.Front.Seen);
+        Lender.Back.Lend(136);
         Lender.Back.Lend(loansShownToReader, "repaid");
         await Reader.StartAsync(Lender.Back.Seen);
         await ShowsAsync(Third, Lender.Front);
         await ShowsAsync(Reader, Lender.Back);
+        using (var copy = await Reader.Node.Copies.OpenAsync(signed.Key))
+            Assert.Equal(loansShownToReader == 1 ? false : null, signed.Fits(copy!.Core));
 
         // The reader does not trust the witness: the lender's own signatures are the proof.
         await Reader.StopAsync();
@@ -35,7 +38,7 @@ public sealed class CaughtLenderTests : WitnessedNetwork
         foreach (var node in (TestNode[])[Reader, Witness, Third]) await UntilAsync(() => IsMarkedAsync(node));
         Assert.NotNull(Assert.Single((await HeadsAtAsync(Third))!.Conflicts).Evidence);
         Assert.Contains("CONFLICT", Assert.Single(await Third.Public.ListAsync("networkOrganizations", "warnings")));
-        Assert.Equal(39UL, await Witness.Public.ProvenAsync(Lender.Front.Loans, "agg/"));
+        Assert.Equal(139UL, await Witness.Public.ProvenAsync(Lender.Front.Loans, "agg/"));
         Assert.Empty(await Reader.Gate.Get<Cosignatures>().TrustedAsync(Lender.Did));
     }
 
@@ -143,7 +146,8 @@ public sealed class CaughtLenderTests : WitnessedNetwork
     /// <summary>The mirror visits the front, copies its loans and signs, without being asked.</summary>
     private async Task<CosignedHead> MirrorLoansAsync()
     {
-        Lender.Front.Lend(37, "late");
+        Lender.Front.Lend(136);
+        Lender.Front.Lend(1, "late");
         await Witness.StartAsync(Lender.Front.Seen with { IsMirror = true });
         await ShowsAsync(Witness, Lender.Front);
         await UntilAsync(async () => await Witness.Gate.Get<Cosigning>().LastAsync(Lender.Did) is not null);

@@ -75,12 +75,12 @@ public sealed class RevocationTests : IAsyncDisposable
 
         // Idle books are signed on each new day, but two calls are 12 rounds apart.
         var began = Stopwatch.GetTimestamp();
-        for (var days = 0; days < 2; days++)
+        for (var days = 0; days < 3; days++)
         {
             _lender.Clock.Advance(TimeSpan.FromDays(1));
             await UntilAsync(async () => (await WitnessAsync()).SignedAt == _lender.Clock.GetUtcNow());
         }
-        Assert.True(Stopwatch.GetElapsedTime(began) >= 12 * Open.VisitEvery);
+        Assert.True(Stopwatch.GetElapsedTime(began) >= 2 * 12 * Open.VisitEvery);
     }
 
     public async ValueTask DisposeAsync()
