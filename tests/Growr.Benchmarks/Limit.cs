@@ -37,6 +37,7 @@ internal sealed record Limit(string Name, double Max)
         new("change-16-clients", double.MaxValue) { Min = 3 },
         new("network-projects", 100),
         new("network-watch-memory", 300),
+        new("network-repayment-shown", 2000),
         new("three-members-cpu", 15),
         new("take-over-command", 5),
         new("take-over-lists", 5),

@@ -66,7 +66,8 @@ internal sealed class CopiedCore(CoreKey key, ICoreStore? stored, CopyStorage st
         {
             var head = _earlierHeads.Append(Core.Head).FirstOrDefault(one => one.LengthBlocks == lengthBlocks);
             if (IsOver || head is null || Marked(name)?.LengthBlocks >= lengthBlocks) return;
-            Dictionary<string, ReadOnlyMemory<byte>> mark = new() { [name] = new CoreRecord(head, default, 0).Encode() };
+            var record = new CoreRecord(head, default, 0);
+            var mark = new Dictionary<string, ReadOnlyMemory<byte>> { [name] = record.Encode() };
             while (Core.Commit(new CoreCommit { Expected = Core.Head, UserData = mark }) == CommitOutcome.HeadMoved) { }
         }
     }

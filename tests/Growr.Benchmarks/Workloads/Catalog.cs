@@ -58,6 +58,7 @@ internal static class Catalog
             PhoneWorkloads.Run),
         new("change-16-clients", ["change-16-clients"], SizeWorkloads.ChangeTogether),
         new("network-projects", ["network-projects", "network-watch-memory"], WatchWorkloads.Run),
+        new("network-repayment-shown", ["network-repayment-shown"], FollowingWorkload.Run),
     ];
 
     public static IReadOnlyList<string> Names { get; } = [.. Groups.SelectMany(group => group.Names)];
