@@ -101,6 +101,9 @@ internal sealed record ListReturns(bool Network = false) : ListQuery<Page<Projec
             return null;
         if (!moved.Exists(flow => flow.Amount.IsPositive))
             return RateE4.FromPercent(-100);
+        // Money that came back on the day it was paid in has no rate.
+        if (moved.TrueForAll(flow => flow.On == moved[0].On))
+            return null;
         return EffectiveRate.Solve(
             [.. moved.Select(flow => new CashFlow((flow.On.DayNumber - first) / 365.0, flow.Amount.MinorUnits))])
                 is { } rate
