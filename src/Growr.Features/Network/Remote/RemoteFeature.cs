@@ -1,4 +1,5 @@
 using Growr.Actors.Marketplace.Remote;
+using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Features.Funding;
 using Growr.Node.Hosting;
@@ -17,9 +18,10 @@ internal sealed class RemoteFeature : IFeature
         .Service<RemoteHoldings>().Made<IHoldingsElsewhere>(services => services.Get<RemoteHoldings>())
         .VisitStep<LenderVisit>().VisitStep<RestoreSearch>()
         .Worker<RemoteWorker>()
-        .Table<MetLenderRow>("remote_lenders", TableOwner.Nobody,
+        .Table<MetLenderRow>("remote_lenders", AccountsFeature.OfPeople,
             table => table.HasKey(row => new { row.OrganizationDid, row.UserId }))
-        .Table<RemoteIntentRow>("remote_intents", TableOwner.Nobody, table => table.HasIndex(row => row.UserId))
+        .Table<RemoteIntentRow>("remote_intents", AccountsFeature.OfPeople,
+            table => table.HasIndex(row => row.UserId))
         .Table<RemotePaperRow>("remote_papers", TableOwner.Nobody,
             table => table.HasKey(row => new { row.IntentId, row.IsContract, row.Hash }))
         .Table<SearchRow>("remote_searches", TableOwner.Nobody, table => table.HasKey(row => row.OrganizationDid))

@@ -27,7 +27,8 @@ public sealed partial class FeatureTests(ApiNode node)
             from Match one in Asking().Matches(File.ReadAllText(file))
             select one.Groups[1].Value).ToHashSet();
         Assert.InRange(asked.Count, 40, 1_000);
-        var made = Composition.Features.Types.Where(type => asked.Contains(type.Name) && !type.IsNested)
+        var made = Composition.Features.Assemblies.SelectMany(assembly => assembly.GetTypes())
+            .Where(type => asked.Contains(type.Name) && !type.IsNested)
             .Where(type => Services.GetService(type) is not null);
         Assert.Empty(asked.Except(made.Select(type => type.Name)));
     }

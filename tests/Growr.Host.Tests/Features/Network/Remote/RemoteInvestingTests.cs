@@ -28,6 +28,7 @@ public sealed class RemoteInvestingTests(TwoNodes nodes) : IClassFixture<TwoNode
 
         await deal.GoAsync(Move.Countersign, Move.RepayRest);
         await deal.IsSettledOnceAsync();
+        Assert.Null((await deal.Investor.ListAsync("returns(network: true)", "yearlyReturn"))[0].Text("yearlyReturn"));
         var (id, first) = (deal.Id, deal.Seen.Text("contractHash"));
 
         await deal.GoAsync(Move.Request, Move.Fund);
@@ -118,6 +119,8 @@ public sealed class RemoteInvestingTests(TwoNodes nodes) : IClassFixture<TwoNode
 
         await deal.Investor.RefusalAsync("signRemoteContract", deal.Signing("not the right password"));
         Assert.Equal(Codes.NotFound, await other.RefusalAsync("signRemoteContract", deal.Signing()));
+        Assert.Equal(Codes.NotFound, await other.RefusalAsync("acceptRemoteInvitation", deal.Accepting()));
+        Assert.Equal(Codes.NotFound, await other.RefusalAsync("leaveRemoteIntent", deal.Leaving));
         foreach (var field in (string[])["remoteIntent", "remoteContract", "remoteStatements"])
             Assert.Equal(Codes.NotFound,
                 await (await other.ClientAsync()).CodeAsync($"{{ {field}(id: \"{deal.Id}\") {{ __typename }} }}"));
