@@ -22,7 +22,10 @@ public sealed class ForeignIdTests
         "confirmReturn", "depositCash", "setTrustedIssuer", "createPairwiseDid", "requestInvitation",
         "deleteWebhook", "publicFigures", "publicLoans", "sendAgain", "answerHelpRequest",
         "payout", "settlePayout", "dismissPayout", "assignArrival", "checkArrival", "dismissArrival", "returnArrival",
-        "dismissPrompt", "confirmAdmin"];
+        "dismissPrompt", "confirmAdmin",
+        // These need a network, and are asked in its tests.
+        "networkProjects", "remoteIntent", "remoteContract", "remoteStatements", "remoteLoans", "remoteBook",
+        "requestRemoteInvitation", "acceptRemoteInvitation", "signRemoteContract", "leaveRemoteIntent"];
 
     [Fact]
     public async Task Every_field_answers_an_id_of_another_organization_as_one_that_does_not_exist()
