@@ -39,7 +39,8 @@ public sealed class OfflineIssuerTests
 
         clock.Advance(TimeSpan.FromDays(1));
         await mirror.Gate.VisitAsync(issuer.Did);
-        var (second, known) = (await lists.FindAsync(did, uri), await mirror.Gate.Get<KnownOrganizations>().AllAsync());
+        var second = await lists.FindAsync(did, uri);
+        var known = await mirror.Gate.Get<KnownOrganizations>().AllAsync();
         await lists.TakeAsync(known.Single(), [first, second![..^8] + first[^8..]]);
         Assert.Equal(second, await lists.FindAsync(did, uri));
         Assert.NotNull(await ReadAsync());
