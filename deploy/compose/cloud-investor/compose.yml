@@ -60,7 +60,8 @@ services:
 
   # Optional, see .env.example: prints each entry of one book as JSON once its signature is verified.
   follower:
-    profiles: [follower]
+    # One container if .env has a BOOK_KEY, and otherwise none.
+    scale: 0${BOOK_KEY:+1}
     image: growr:1.2.0
     # The service "node" builds it.
     pull_policy: never

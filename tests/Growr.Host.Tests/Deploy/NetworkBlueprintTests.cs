@@ -39,12 +39,12 @@ public sealed class NetworkBlueprintTests(PostgresServer server) : IDisposable
     [Fact, Requires(Need.Tools)]
     public async Task An_investor_without_a_network_can_still_run_the_follower()
     {
-        var services = await ServicesAsync(
-            "cloud-investor", "GROWR_NETWORK=\nCOMPOSE_PROFILES=follower\nBOOK_KEY=key\nBOOK_PEER=peer");
+        var services = await ServicesAsync("cloud-investor", "GROWR_NETWORK=\nBOOK_KEY=key\nBOOK_PEER=peer");
         Assert.Equal(
             "book follow key --peer peer --json", string.Join(' ', services["follower"]!["command"]!.AsArray()));
         Assert.Equal("", (string?)services["node"]!["environment"]!["GROWR_NETWORK_ADDRESS"]);
-        Assert.Null((await ServicesAsync("cloud-investor", ""))["follower"]);
+        Assert.Equal(1, (int?)services["follower"]!["scale"]);
+        Assert.Equal(0, (int?)(await ServicesAsync("cloud-investor", ""))["follower"]!["scale"]);
     }
 
     [Theory, InlineData("cloud-originator", 3), InlineData("cloud-investor", 1), InlineData("mirror", 1)]
