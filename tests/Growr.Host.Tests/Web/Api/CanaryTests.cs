@@ -11,6 +11,7 @@ using Growr.Host.Tests.Features.Network;
 using Growr.Host.Tests.Features.Network.Following;
 using Growr.Host.Tests.Features.Network.Guests;
 using Growr.Hypercore.Crypto;
+using Growr.Node.Running;
 using Growr.Web.Api;
 
 namespace Growr.Host.Tests.Web.Api;
@@ -85,7 +86,7 @@ public sealed class CanaryTests
         await using var house = new LendingHouse { Changed = usual => usual.In(TestNetwork.Usual) };
         var peers = new CanaryPeers(house);
         house.Node.Peers!.AnswerWith(peers);
-        var network = TestNetwork.Trusting(house.Node);
+        var network = TestNetwork.Trusting(house.Node) with { VisitEvery = TimeSpan.FromHours(1) };
         await using var fund = await new TestNode(house.Clock).StartAsync(network);
         await using var mirror = await new TestNode(house.Clock).StartAsync(network with { IsMirror = true });
         var tenant = new TenantId(house.Organization);
@@ -94,7 +95,8 @@ public sealed class CanaryTests
         await InvestedAsync(house);
         // With five borrowers her loan becomes public.
         for (var more = 0; more < 4; more++) await RunningLoan.InAsync(house, house.Project);
-        await house.NextMonthAsync();
+        house.Clock.GoTo(house.Clock.Today.AddDays(3));
+        await new EndOfDay(house.Node, tenant).CloseAsync(house.Clock.Today.AddDays(-1));
         var books = house.Node.BooksOf(tenant);
         var loanRef = (string)books.Read("loans").Row($"l/{house.Project}/{ids[1]}")!["loanRef"]!;
         var published = books.Handles.Single(book => book.Kind is { Name: "loans", IsPublic: true }).Key;

@@ -15,11 +15,8 @@ public sealed class ClusterGuestTests(PostgresServer server)
     public async Task A_member_passes_calls_to_the_home_and_serves_the_book_that_each_home_writes_on()
     {
         await using var cluster = new TestCluster(await server.NewDatabaseAsync());
-        await using var house = new LendingHouse
-        {
-            Changed = usual => cluster.Settings("door", MemberRoles.Gateway, MemberRoles.Swarm)
-                .In(TestNetwork.Usual) with { Clock = usual.Clock },
-        };
+        var door = cluster.Settings("door", MemberRoles.Gateway, MemberRoles.Swarm).In(TestNetwork.Usual);
+        await using var house = new LendingHouse { Changed = usual => door with { Clock = usual.Clock } };
         var home = await cluster.StartAsync(Home("first"));
         await using var peer = await LonePeer.StartAsync();
         var guest = await OfAsync(house, peer.Peers);
