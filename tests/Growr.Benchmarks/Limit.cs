@@ -35,6 +35,7 @@ internal sealed record Limit(string Name, double Max)
         new("ussd-dialogue-memory", 10),
         new("rail-callback-p99", 200),
         new("change-16-clients", double.MaxValue) { Min = 3 },
+        new("network-manifests", 30),
         new("network-projects", 100),
         new("network-watch-memory", 300),
         new("network-repayment-shown", 2000),

@@ -57,6 +57,7 @@ internal static class Catalog
         new("ussd-rate", ["ussd-rate", "ussd-p99", "ussd-rate-first", "ussd-dialogue-memory", "rail-callback-p99"],
             PhoneWorkloads.Run),
         new("change-16-clients", ["change-16-clients"], SizeWorkloads.ChangeTogether),
+        new("network-manifests", ["network-manifests"], GossipWorkloads.Run),
         new("network-projects", ["network-projects", "network-watch-memory"], WatchWorkloads.Run),
         new("network-repayment-shown", ["network-repayment-shown"], FollowingWorkload.Run),
     ];
