@@ -112,6 +112,9 @@ public interface IBookCopy : IDisposable
 /// </summary>
 public interface IVisitedBook : IBookCopy
 {
+    /// <summary>How much the peer has sent of it since it was opened.</summary>
+    long ReceivedBytes { get; }
+
     /// <summary>Copies the blocks that a reader passes for the rows below a prefix, and no others.</summary>
     /// <param name="prefix">What the keys of the rows begin with.</param>
     /// <param name="lengthBlocks">The length of the book at which the rows are read.</param>

@@ -11,7 +11,11 @@ internal sealed class VisitedBook(BookExchange exchange, BookCopy ownedCopy, Boo
 {
     private const int BlocksAtOnce = 256;
 
+    private readonly long _receivedBefore = exchange.ReceivedBytes;
+
     public ICoreReader Core => ownedCopy.Core;
+
+    public long ReceivedBytes => exchange.ReceivedBytes - _receivedBefore;
 
     public ICoreReader? WithRows(string prefix) => ownedCopy.WithRows(prefix);
 

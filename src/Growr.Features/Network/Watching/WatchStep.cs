@@ -9,7 +9,7 @@ namespace Growr.Features.Network.Watching;
 /// </summary>
 internal sealed class WatchStep(
     GrowrNode node, OwnNetwork network, KnownNodes nodes, KnownOrganizations organizations, Visits visits, Heads heads,
-    Cosignatures cosignatures, Mirror mirror, WatchedRows rows, RowIntake intake) : IVisitStep
+    Cosignatures cosignatures, Mirror mirror, WatchedRows rows, RowIntake intake, CopySpace space) : IVisitStep
 {
     public async Task<bool> VisitAsync(NodeVisit visit)
     {
@@ -45,7 +45,10 @@ internal sealed class WatchStep(
             {
                 using var copy = await visit.Line.OpenAsync(book.Key, visit.Stop);
                 var held = offer.AreWritten ? ulong.MaxValue : lengths[book.Key];
-                return await BookExcerpt.CopyAsync(copy, prefix, held, visit.Stop);
+                // A lender without room is still compared with our copy, which opening has done.
+                if (!await space.HasRoomAsync(lender)) return null;
+                try { return await BookExcerpt.CopyAsync(copy, prefix, held, visit.Stop); }
+                finally { await space.CountAsync(lender.Manifest, copy?.ReceivedBytes ?? 0); }
             });
         }
         return hasNews;

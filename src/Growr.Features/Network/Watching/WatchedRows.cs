@@ -79,7 +79,7 @@ internal sealed class WatchedRows(AccountsStore store, TimeProvider clock)
     private static IEnumerable<ProofRow> ProofsOf(string did, string prefix, BookExcerpt book) =>
         book.Proofs.Select(page => new ProofRow(did, prefix, page.Key, JsonSerializer.Serialize(page.Value)));
 
-    private static async Task<ReadingRow> StateAsync(AccountsDb db, OrganizationManifest lender)
+    public static async Task<ReadingRow> StateAsync(AccountsDb db, OrganizationManifest lender)
     {
         var state = await db.Readings.FindAsync(lender.Did) ?? db.Readings.Add(new() { Did = lender.Did }).Entity;
         state.NodeDid = lender.Node;

@@ -7,6 +7,7 @@ namespace Growr.Features.Network.Watching;
 internal sealed class WatchingFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
+        .Service<CopySpace>()
         .Service<WatchedRows>().Service<Lenders>().Service<WatchedProjects>().Service<CopiedProofs>()
         .Service<RowIntake>().VisitStep<WatchStep>().Worker<BlockedRows>()
         .Table<ReadingRow>("watched_readings", TableOwner.Nobody, table => table.HasKey(row => row.Did))

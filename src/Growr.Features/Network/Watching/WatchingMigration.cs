@@ -21,6 +21,7 @@ internal sealed class WatchingMigration : Migration
             LoansLength = table.Column<long>(),
             Stamp = table.Column<string>(nullable: true),
             SizeBytes = table.Column<long>(),
+            CopiedBytes = table.Column<long>(),
             SeenAt = table.Column<long>(nullable: true),
             Refused = table.Column<string>(nullable: true),
             RefusedAt = table.Column<long>(nullable: true),

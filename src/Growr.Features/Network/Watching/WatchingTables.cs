@@ -37,6 +37,9 @@ internal sealed class ReadingRow
 
     public long SizeBytes { get; set; }
 
+    /// <summary>See <see cref="CopySpace"/>.</summary>
+    public long CopiedBytes { get; set; }
+
     /// <summary>When the rows were last known to be the newest.</summary>
     public DateTimeOffset? SeenAt { get; set; }
 

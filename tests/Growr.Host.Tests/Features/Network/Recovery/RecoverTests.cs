@@ -1,8 +1,11 @@
 using System.Net;
 using Growr.Actors.Common;
 using Growr.Actors.Marketplace;
+using Growr.Actors.Marketplace.Watching;
 using Growr.Actors.Swarm;
+using Growr.Features.Core;
 using Growr.Features.Network;
+using Growr.Features.Network.Watching;
 using Growr.Features.Network.Witnessing;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Support;
@@ -119,6 +122,8 @@ public sealed class RecoverTests : IAsyncDisposable
         await UntilAsync(async () => (await _mirror.Gate.Get<Mirror>().LengthsAsync(before.Did)).Count == 8);
         var known = (await _mirror.Gate.Get<KnownOrganizations>().FindAsync(before.Did))!;
         Assert.False(known.IsInConflict);
+        await UntilAsync(async () => await _mirror.Gate.AskAsync(Caller.Public, new GetReputation(before.Did))
+            is { Warnings: [LenderWarning.Restarted] });
         Assert.Equal(before.Books, known.Manifest.Books.Where(book => book.ClosedAt is not null));
         Assert.Equal(
             node.Keys.Writer($"books/{_tenant}/loans/public/{node.FindOrganization(_tenant)!.BookEdition}").CoreKey,

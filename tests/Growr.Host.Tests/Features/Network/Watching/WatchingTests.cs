@@ -47,6 +47,23 @@ public sealed class WatchingTests(WatchingTests.Pair pair) : IClassFixture<Watch
     }
 
     [Fact]
+    public async Task A_lender_that_has_used_up_its_space_by_rewriting_rows_is_hidden_and_not_copied_further()
+    {
+        var (other, gate) = (new ScriptedLender("Lake").Offers("p", "Nets"), pair.Reader.Gate);
+        await ShowAsync(_lender, other.Reports("p", November, 5));
+        var known = (await gate.Get<KnownOrganizations>().FindAsync(_lender.Did))!;
+        await gate.Get<CopySpace>().CountAsync(known.Manifest, CopySpace.OrganizationBytesMax - 50_000);
+        await ShowAsync(_lender.Offers("p", "Ducks", row => row["more"] = new string('x', 60_000)), other);
+        Assert.Equal(["Ducks", "Nets"], await ProjectsAsync());
+
+        await ShowAsync(_lender.Offers("p", "Geese"), other.Offers("p", "Boats"));
+
+        Assert.Equal(["Boats"], await ProjectsAsync());
+        using var copy = await pair.Reader.Node.Copies.OpenAsync(_lender.Projects.Core.Key);
+        Assert.False(copy!.Core.HasBlock(_lender.Projects.Core.Head.LengthBlocks - 1));
+    }
+
+    [Fact]
     public async Task A_core_that_is_not_a_book_and_a_deeply_nested_row_break_no_list()
     {
         var (junk, deep) = (new ScriptedLender("Junk").Offers("p", "Junk"), new string('[', 75) + new string(']', 75));
