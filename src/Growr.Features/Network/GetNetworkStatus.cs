@@ -7,7 +7,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Network;
 
-/// <summary>How this node stands in its network of nodes; null if it takes part in none.</summary>
+/// <summary>The state of this node in its network of nodes; null if it takes part in none.</summary>
 [Named("networkStatus"), Needs(Act.ManageNode)]
 internal sealed record GetNetworkStatus : Query<NetworkStatus?>
 {

@@ -46,7 +46,7 @@ internal sealed class Visits(
         IEnumerable<Way> ways, KnownNode? expected, DnsEndPoint? joined, Func<NodeVisit, Task<T>> work,
         CancellationToken stop)
     {
-        var why = "The node has no address that we can dial.";
+        string? why = null;
         foreach (var way in ways)
         {
             NodeVisit? visit = null;
@@ -63,7 +63,7 @@ internal sealed class Visits(
             }
         }
         metrics.Visited(isDone: false);
-        throw new PeerLostException(why);
+        throw new PeerLostException(why ?? "The node has no address that we can dial.");
     }
 
     private async Task<KnownNode> GreetAsync(

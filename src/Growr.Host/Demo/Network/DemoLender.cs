@@ -5,7 +5,6 @@ using Growr.Actors.Marketplace;
 using Growr.Actors.Projects;
 using Growr.Features.Funding;
 using Growr.Features.Loans;
-using Growr.Features.Projects;
 
 namespace Growr.Host.Demo.Network;
 

@@ -90,7 +90,8 @@ internal static partial class SourceMessages
     private static partial Regex TakesPhrase();
 
     [GeneratedRegex(
-        @"^(Unreachable|Invalid(Operation|Data)|Argument\w*|IO|Crypto\w+|AskTimeout|NotSupported)Ex|^UserError$")]
+        @"^(Unreachable|Invalid(Operation|Data)|Argument\w*|IO|Crypto\w+|AskTimeout|NotSupported|PeerLost)Ex"
+        + "|^UserError$")]
     private static partial Regex Fault();
 
     [GeneratedRegex(@"[lL]og\.\w+$|LogLine\.")]
@@ -101,7 +102,7 @@ internal static partial class SourceMessages
         "Growr.Actors/Common", "Growr.Actors/Funding", "Growr.Actors/Identity", "Growr.Actors/Investing",
         "Growr.Actors/Lending", "Growr.Actors/Payments", "Growr.Actors/Projects", "Growr.Actors/Statements",
         "Growr.Actors/Tenancy", "Growr.Actors/Rails", "Growr.Node/Storage", "Growr.Node/Tenancy", "Growr.Features",
-        "Growr.Web/Api", "Growr.Web/Endpoints", "Growr.Web/Http",
+        "Growr.Web/Api", "Growr.Web/Endpoints", "Growr.Web/Http", "Growr.Actors/Marketplace/Remote",
     ];
 
     private static readonly string[] WithPhrases =
@@ -120,6 +121,8 @@ internal static partial class SourceMessages
         "KnownDocuments", "ApiMetrics", "AddressSecret",
         // For wallets' programmers, in ASCII as RFC 6749 demands.
         "IssuanceDesk", "KeyProof",
+        // Metrics and the log of the network.
+        "NetworkMetrics", "Neighbourhood", "WitnessingUpkeep", "RestoreCheck",
         // Between members of a cluster.
         "Common/Reject", "EntityActors", "HomeFence", "WireTypes",
     ];
