@@ -48,7 +48,8 @@ public sealed class KilledInvestingTests(ITestOutputHelper output)
     {
         var all = All().SelectMany(kills => kills).ToArray();
         new Random(Depth.Seed).Shuffle(all);
-        var first = all.First(kill => kill.IsDelivered);
+        // An acceptance is the step that a lender would take twice.
+        var first = all.First(kill => kill.IsDelivered && kill.Move == Move.Accept);
         return [first, all.First(kill => kill.IsLender != first.IsLender && kill.Move != first.Move)];
     }
 
