@@ -4,6 +4,7 @@ using Akka.Actor;
 using Growr.Actors.Books;
 using Growr.Actors.Feeds;
 using Growr.Actors.Identity.Jose;
+using Growr.Actors.Marketplace.Gossip;
 using Growr.Actors.Swarm;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core.Work;
@@ -38,11 +39,16 @@ internal sealed class RestoreCheck(GrowrNode node, OwnNetwork network, Visits vi
         {
             var isAnswered = Network.Settings.Witnesses.All(_answered.ContainsKey) || (isLate && !_answered.IsEmpty);
             if (_loss is { } loss) Remind(loss);
-            else if (isAnswered) Node.Folder.EndPause();
-            else if (isLate) Remind(Silence);
+            else if (isAnswered && HaveReadersCome) Node.Folder.EndPause();
+            else if (!isAnswered && isLate) Remind(Silence);
         }
         return Network.Settings.VisitEvery;
     }
+
+    // A reader can hold more than the witnesses, and would take our next row for a second history. Within its longest
+    // pause it comes, sees the shorter book, and shows its own.
+    private bool HaveReadersCome =>
+        Stopwatch.GetElapsedTime(_beganAt) >= (VisitPlan.PauseRoundsMax + 1) * Network.Settings.VisitEvery;
 
     private async Task<bool> TryAskAsync(string witness, CancellationToken stop)
     {

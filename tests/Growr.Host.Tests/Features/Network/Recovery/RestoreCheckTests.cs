@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Growr.Actors.Marketplace;
 using Growr.Node.Running;
 using static Growr.Host.Tests.Node.Clustering.TestCluster;
@@ -27,6 +28,13 @@ public sealed class RestoreCheckTests
         Assert.True(restored.Node.IsRestored);
         await silent.StartAsync(network with { IsMirror = true });
         await UntilAsync(() => !restored.Node.IsRestored);
+
+        // Readers get their 13 rounds, although every witness answers at once.
+        network = network with { VisitEvery = TimeSpan.FromMilliseconds(300) };
+        var waited = Stopwatch.StartNew();
+        await RestoreAsync(witness);
+        await UntilAsync(() => !restored.Node.IsRestored);
+        Assert.True(waited.Elapsed >= 13 * network.VisitEvery);
 
         async Task RestoreAsync(params TestNode[] witnesses)
         {
