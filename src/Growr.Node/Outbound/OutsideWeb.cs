@@ -49,7 +49,9 @@ internal sealed class OutsideWeb(bool isLoopbackAllowed, int atOnceMax = Outside
             }
             return null;
         }
-        catch (Exception fault) when (fault is HttpRequestException or IOException or OperationCanceledException)
+        // The last two are thrown for a body that is not compressed as its head says.
+        catch (Exception fault) when (fault is HttpRequestException or IOException or OperationCanceledException
+            or UriFormatException or InvalidDataException or InvalidOperationException)
         {
             return null;
         }

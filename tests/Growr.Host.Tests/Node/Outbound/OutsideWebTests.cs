@@ -43,6 +43,12 @@ public sealed class OutsideWebTests : IAsyncLifetime
     }
 
     [Theory]
+    [InlineData("gzip")]
+    [InlineData("br")]
+    public async Task A_page_that_cannot_be_unpacked_is_not_an_answer(string coding) =>
+        Assert.Null(await _web.ReadAsync(new Uri(At, $"/broken?as={coding}"), 100));
+
+    [Theory]
     [InlineData("public, max-age=90", "60", 30)]
     [InlineData("public, max-age=90", "100", 0)]
     [InlineData("no-cache, max-age=90", null, 0)]
@@ -138,6 +144,9 @@ public sealed class OutsideWebTests : IAsyncLifetime
                 return http.Response.WriteAsync($"{http.Request.Headers.UserAgent}");
             case "/saved": return http.Response.WriteAsync("\uFEFF{}\r\n");
             case "/packed/gzip" or "/packed/br": return PackedAsync(http, http.Request.Path.Value["/packed/".Length..]);
+            case "/broken":
+                http.Response.Headers.ContentEncoding = http.Request.Query["as"];
+                return http.Response.Body.WriteAsync(Enumerable.Repeat(byte.MaxValue, 64).ToArray()).AsTask();
             case "/long": return http.Response.WriteAsync(new string('x', 1000));
             case "/crowd": return CrowdAsync(http);
             case "/moved": http.Response.Redirect("/page"); break;
