@@ -97,8 +97,8 @@ public sealed partial record ListedProject(ProjectKey Key, string Status, string
         _ => throw new FormatException("No tranche."),
     };
 
-    // The start of a tag, and the characters that turn the text behind them around.
-    [GeneratedRegex(@"<[A-Za-z/!?]|[\u202D\u202E]")]
+    // A whole tag, and the characters that turn the text behind them around.
+    [GeneratedRegex(@"<[A-Za-z/!?][^<>]*>|[\u202D\u202E]")]
     private static partial Regex Markup();
 
     // Many readers of JSON end at 64 levels, and an answer has some of its own.

@@ -64,6 +64,13 @@ public sealed class WatchingTests(WatchingTests.Pair pair) : IClassFixture<Watch
     }
 
     [Fact]
+    public async Task A_less_than_sign_in_a_name_is_not_markup()
+    {
+        await ShowAsync(_lender.Offers("p", "Loans <KES 5000"));
+        Assert.Equal(["Loans <KES 5000"], await ProjectsAsync());
+    }
+
+    [Fact]
     public async Task A_core_that_is_not_a_book_and_a_deeply_nested_row_break_no_list()
     {
         var (junk, deep) = (new ScriptedLender("Junk").Offers("p", "Junk"), new string('[', 75) + new string(']', 75));
