@@ -24,7 +24,7 @@ internal sealed class NetworkFeature : IFeature
         {
             nodes.HasKey(row => row.Did);
             nodes.HasIndex(row => row.Number);
-            nodes.HasIndex(row => row.Trust);
+            nodes.HasIndex(row => new { row.Trust, row.ExpiresAt });
         })
         .Table<IntroductionRow>("network_introductions", TableOwner.Nobody,
             introductions => introductions.HasKey(row => new { row.ByDid, row.Did }))

@@ -51,7 +51,7 @@ internal sealed class NetworkMigration : Migration
             },
             constraints: table => table.PrimaryKey("PK_network_nodes", row => row.Did));
         migrationBuilder.CreateIndex("IX_network_nodes_Number", "network_nodes", "Number");
-        migrationBuilder.CreateIndex("IX_network_nodes_Trust", "network_nodes", "Trust");
+        migrationBuilder.CreateIndex("IX_network_nodes_Trust_ExpiresAt", "network_nodes", ["Trust", "ExpiresAt"]);
         migrationBuilder.CreateTable("network_introductions",
             columns: table => new
             {

@@ -52,7 +52,7 @@ internal sealed class ManifestIntake(
         var (ids, now, chosen) = (entries.Select(entry => entry.Id).ToList(), clock.GetUtcNow(), new List<string>());
         var (rows, strangers) = await store.DoAsync(async db => (
             await db.Nodes.AsNoTracking().Where(row => ids.Contains(row.Did)).ToDictionaryAsync(row => row.Did),
-            await CountStrangersAsync(db)));
+            await CountStrangersAsync(db, now)));
         lock (_rules)
         {
             foreach (var entry in entries.DistinctBy(entry => entry.Id).Where(entry => entry.Id != network.Did))
@@ -78,7 +78,7 @@ internal sealed class ManifestIntake(
             var head = await db.Directory.SingleAsync();
             var rows = await db.Nodes.Where(row => ids.Contains(row.Did)).ToDictionaryAsync(row => row.Did);
             // Other visits may have taken the last places meanwhile.
-            var room = GossipIntake.StrangersMax - await CountStrangersAsync(db);
+            var room = GossipIntake.StrangersMax - await CountStrangersAsync(db, now);
             foreach (var manifest in manifests)
             {
                 if (!rows.TryGetValue(manifest.Did, out var row) && room-- > 0)
@@ -109,6 +109,7 @@ internal sealed class ManifestIntake(
         return refusal;
     }
 
-    private static Task<int> CountStrangersAsync(AccountsDb db) =>
-        db.Nodes.CountAsync(row => row.Trust == NodeTrust.Unknown);
+    // Vanished lenders are remembered, and must not hold places for ever.
+    private static Task<int> CountStrangersAsync(AccountsDb db, DateTimeOffset now) =>
+        db.Nodes.CountAsync(row => row.Trust == NodeTrust.Unknown && row.ExpiresAt > now);
 }

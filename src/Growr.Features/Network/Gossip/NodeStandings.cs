@@ -80,7 +80,7 @@ internal sealed class NodeStandings(OwnNetwork network, AccountsStore store, Tim
         var candidates = await db.Nodes.Where(row => row.Seq != null)
             .Where(row => takesStrangers || row.IsWatched || row.HasOurMoney || row.Trust != NodeTrust.Unknown)
             .Select(row => new WatchCandidate(
-                row.Did, row.Trust, Math.Max(row.OrganizationCount, organizations.Count(one => one.NodeDid == row.Did)),
+                row.Did, row.Trust, row.OrganizationCount, organizations.Count(one => one.NodeDid == row.Did),
                 row.HasOurMoney, row.Domain != null, row.IsWatched, row.ExpiresAt <= now))
             .ToListAsync();
         var chosen = Watchlist.Choose(candidates, network.Settings.Watch);

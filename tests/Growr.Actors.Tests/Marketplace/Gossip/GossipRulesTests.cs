@@ -131,7 +131,7 @@ public sealed class GossipRulesTests
         [
             new("stranger", NodeTrust.Unknown, 1), new("named", NodeTrust.Unknown, 1, HasDomain: true),
             new("introduced", NodeTrust.Introduced, 1), new("trusted", NodeTrust.Trusted, 1),
-            new("lender", NodeTrust.Unknown, 1, HasOurMoney: true), new("blocked", NodeTrust.Blocked, 1, true, true),
+            new("lender", NodeTrust.Unknown, 1, HasOurMoney: true), new("blocked", NodeTrust.Blocked, 1, 1, true),
         ];
 
         Assert.Equal(expected, string.Join(' ', Watchlist.Choose(nodes, whom).Order()));
@@ -141,11 +141,20 @@ public sealed class GossipRulesTests
     public void Of_too_many_organizations_the_trusted_come_first_and_a_new_stranger_displaces_nobody()
     {
         var strangers = Enumerable.Range(0, 20)
-            .Select(at => new WatchCandidate($"{at}", NodeTrust.Unknown, 1_000, IsWatched: at >= 10));
+            .Select(at => new WatchCandidate($"{at}", NodeTrust.Unknown, 1_000, 1_000, IsWatched: at >= 10));
 
         var chosen = Watchlist.Choose([.. strangers, new("99", NodeTrust.Trusted, 1)], WatchedNodes.All);
 
         Assert.Equal([.. Enumerable.Range(10, 9), 99], chosen.Select(int.Parse).Order());
+    }
+
+    [Fact]
+    public void Organizations_that_are_only_claimed_keep_nobody_out()
+    {
+        var claiming = Enumerable.Range(0, 10)
+            .Select(at => new WatchCandidate($"{at}", NodeTrust.Unknown, 1_000, IsWatched: true));
+
+        Assert.Contains("new", Watchlist.Choose([.. claiming, new("new", NodeTrust.Unknown, 1)], WatchedNodes.All));
     }
 
     private int Flood(GossipSource source, int day = 0, int count = 1_000)
