@@ -245,7 +245,8 @@ public sealed class SwarmActor : ReceiveActor
 
     private bool Connect(IPeerLink ownedLink, ConnectedPeer peer)
     {
-        if (_connections.Count >= _settings.ConnectionsMax + (peer.Visit is null ? 0 : PlacesForVisits))
+        if (_connections.Count >= _settings.ConnectionsMax + (peer.Visit is null ? 0 : PlacesForVisits)
+            || (peer.Visit is null && HasItsShare(peer)))
         {
             peer.Visit?.End("This node has too many connections.");
             ownedLink.Close();
@@ -257,6 +258,9 @@ public sealed class SwarmActor : ReceiveActor
         foreach (var core in peer.Visit is null ? _followed.All : []) connection.Tell(Replicate(core));
         return true;
     }
+
+    private bool HasItsShare(ConnectedPeer peer) => _settings.HostOf(peer.Endpoint.Address) is { } host
+        && _connections.Endpoints.Count(at => _settings.HostOf(at.Address) == host) >= _settings.ConnectionsMax / 8;
 
     private PeerStageCommands.Open Replicate(FollowedCore core) => new(core.Replica, _settings.ForFollowing);
 

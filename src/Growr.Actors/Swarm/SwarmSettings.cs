@@ -43,6 +43,9 @@ public sealed record SwarmSettings
     /// <summary>Connections, accepted and dialled together; each holds up to some megabytes while it replicates.</summary>
     public int ConnectionsMax { get; init; } = 256;
 
+    /// <summary>Names the host of an address, which gets an eighth of the connections; null for no limit.</summary>
+    public Func<IPAddress, string?> HostOf { get; init; } = _ => null;
+
     /// <summary>Take blocks of followed cores that peers send unasked, see <see cref="SwarmCommands.PushBlocks"/>.</summary>
     public bool AllowPush { get; init; }
 

@@ -5,6 +5,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Swarm;
+using Growr.Node.Outbound;
 
 namespace Growr.Node.Running;
 
@@ -40,6 +41,8 @@ internal sealed class NodeSwarm
         {
             Identity = node.Keys.Writer(given.Member is { } one ? $"identity/{one.Name}" : "identity").KeyPair,
             Published = shared,
+            // A private address may be a balancer that stands for everybody.
+            HostOf = address => visits && PublicAddress.Is(address) ? HostAddress.BlockOf(address, 32) : null,
             ListenOn = serves ? given.Listen : null,
             Discovery = visits && given.Discovery is { } dht ? dht with { IsReachableByKey = serves } : given.Discovery,
         };

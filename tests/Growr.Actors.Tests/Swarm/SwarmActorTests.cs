@@ -223,6 +223,17 @@ public sealed class SwarmActorTests
     }
 
     [Fact]
+    public async Task One_host_gets_an_eighth_of_the_connections()
+    {
+        await using var server =
+            await SwarmNode.StartAsync("server", usual => usual with { ConnectionsMax = 8, HostOf = _ => "one" });
+        using var first = await ConnectTo(server);
+        using var second = await ConnectTo(server);
+        Assert.Equal(new PeerEnding.TooMany(), (await server.Hear<SwarmEvents.PeerGone>()).Ending);
+        await AssertClosed(second);
+    }
+
+    [Fact]
     public async Task A_taken_port_is_reported_in_words()
     {
         await using var server = await SwarmNode.StartAsync("server");
