@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using Growr.Actors.Marketplace;
@@ -47,7 +48,8 @@ internal sealed class Visits(
         CancellationToken stop)
     {
         string? why = null;
-        foreach (var way in ways)
+        var dialling = Stopwatch.StartNew();
+        foreach (var way in ways.TakeWhile(_ => dialling.Elapsed < DiallingMax))
         {
             NodeVisit? visit = null;
             try
@@ -96,7 +98,7 @@ internal sealed class Visits(
     {
         foreach (var joined in network.Settings.Join.Where(one => HostAddress.Format(one) == known.Row.JoinAddress))
             yield return stop => DialAsync(joined, _ => true, stop);
-        foreach (var tcp in known.Manifest.Peers.Select(peer => peer.Tcp).Distinct())
+        foreach (var tcp in known.Manifest.Peers.Select(peer => peer.Tcp).Distinct().Shuffle())
             if (HostAddress.TryParse(tcp, out var address)) yield return stop => DialAsync(address, MayDial, stop);
         foreach (var peer in known.Manifest.Peers.Where(peer => peer.Dht && node.Settings.Discovery is not null))
             yield return stop => node.Peers!.DialAsync(peer.Key, stop);
@@ -109,7 +111,7 @@ internal sealed class Visits(
     private async Task<IPeerLine> DialAsync(DnsEndPoint place, Func<IPAddress, bool> mayDial, CancellationToken stop)
     {
         PeerLostException? lost = null;
-        foreach (var address in (await ResolveAsync(place.Host, stop)).Where(mayDial).Take(AddressesMax))
+        foreach (var address in (await ResolveAsync(place.Host, stop)).Where(mayDial).Shuffle().Take(AddressesMax))
         {
             try { return await node.Peers!.DialAsync(new IPEndPoint(address, place.Port), stop); }
             catch (PeerLostException fault) { lost = fault; }
@@ -131,6 +133,9 @@ internal sealed class Visits(
     }
 
     private const int AddressesMax = 4;
+
+    // Addresses that drop packets must leave a visit the time to ask the witnesses.
+    private static readonly TimeSpan DiallingMax = TimeSpan.FromSeconds(100);
 
     // Visits for an open page follow each other closely, and need not each write to the disk.
     private static readonly TimeSpan SeenStep = TimeSpan.FromSeconds(10);

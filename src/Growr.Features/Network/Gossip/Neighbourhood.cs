@@ -78,7 +78,15 @@ internal sealed class Neighbourhood(
         }
     }
 
+    // Nodes often start together, and one that knows nobody yet should not wait a whole round.
     private async Task JoinAsync(DnsEndPoint address, CancellationToken stop)
+    {
+        var pause = TimeSpan.FromSeconds(1);
+        for (; !await TryJoinAsync(address, stop) && !_hasTried && pause < network.Settings.VisitEvery / 4; pause *= 2)
+            await Task.Delay(pause, stop);
+    }
+
+    private async Task<bool> TryJoinAsync(DnsEndPoint address, CancellationToken stop)
     {
         var text = HostAddress.Format(address);
         var fault = await FaultOfAsync(() => visits.JoinAsync(address, ReadAsync, stop));
@@ -86,6 +94,7 @@ internal sealed class Neighbourhood(
             LogLine.Warning($"--join {text} does not lead to a node of the network yet: {fault}").WriteTo(log);
         if (fault is null) _joinFaults.TryRemove(text, out _);
         else _joinFaults[text] = fault;
+        return fault is null;
     }
 
     private async Task SearchAsync(CancellationToken stop)

@@ -14,7 +14,7 @@ internal abstract class VisitingWorker(Gate gate, string name) : NetworkWorker(g
 {
     protected const int PauseRoundsMax = 12;
 
-    private readonly ConcurrentDictionary<string, (long Since, int Rounds)> _pauses = [];
+    private readonly ConcurrentDictionary<string, (long Since, int Rounds, bool HasFailed)> _pauses = [];
     private readonly ConcurrentDictionary<string, bool> _running = [];
 
     protected Visits Visits { get; } = gate.Get<Visits>();
@@ -61,14 +61,15 @@ internal abstract class VisitingWorker(Gate gate, string name) : NetworkWorker(g
     {
         // After a fault of ours the actor repeats the line by itself, but only the plan knows whether it is due.
         if (!_running.ContainsKey(did)) return;
-        var rounds = Math.Clamp(2 * _pauses.GetValueOrDefault(did).Rounds, 1, PauseRoundsMax);
+        var last = _pauses.GetValueOrDefault(did);
+        var (rounds, hasFailed) = (last.HasFailed ? Math.Min(2 * last.Rounds, PauseRoundsMax) : 1, true);
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(stop);
         deadline.CancelAfter(WorkTimeMax);
         try
         {
             if (await Nodes.TrustAsync(did) == NodeTrust.Blocked) return;
             await WorkAsync(did, deadline.Token);
-            rounds = RestRounds;
+            (rounds, hasFailed) = (RestRounds, false);
         }
         catch (Exception fault) when (fault is PeerLostException or RefusedError or OperationCanceledException)
         {
@@ -76,7 +77,7 @@ internal abstract class VisitingWorker(Gate gate, string name) : NetworkWorker(g
         }
         finally
         {
-            _pauses[did] = (Stopwatch.GetTimestamp(), rounds);
+            _pauses[did] = (Stopwatch.GetTimestamp(), rounds, hasFailed);
             _running.TryRemove(did, out _);
         }
     }

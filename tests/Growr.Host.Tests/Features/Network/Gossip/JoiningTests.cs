@@ -69,6 +69,21 @@ public sealed class JoiningTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task With_rounds_of_five_minutes_a_new_node_visits_introduced_ones_at_once_even_after_a_failed_join()
+    {
+        await using var hub = await _node.PlayAsync();
+        await using var lender = await _node.PlayAsync();
+        hub.List(lender.Sign(own => own with { Organizations = OrganizationSet.Of(["one"]) }), isTrusted: true);
+        hub.Instead["hello"] = Task.FromResult<object>(new { });
+        await _node.Own.StartAsync(new("test") { Join = [hub.Address], Trusted = [hub.Did] });
+        await UntilAsync(() => _node.Own.Gate.Get<Neighbourhood>().JoinFaults.Count > 0);
+
+        hub.Instead.Clear();
+
+        await UntilAsync(() => lender.Calls.Any(call => call.Method == "organizations"));
+    }
+
+    [Fact]
     public async Task An_address_that_points_inward_is_dialled_only_if_the_operator_has_named_it()
     {
         await using var joined = await _node.PlayAsync();
