@@ -182,7 +182,8 @@ public static class RunCommand
             books,
             fullBooks = full.Count == 0 ? null : full,
             outOfService = outOfService.Count == 0 ? null : outOfService,
-            swarm = SwarmView.Of(node), nodeDid = network.IsOn ? network.Did : null,
+            swarm = SwarmView.Of(node),
+            nodeDid = network.IsOn ? network.Did : null,
         });
         foreach (var book in outOfService) print.Progress($"The {(book.@public ? "public" : "full")} book {book.name} of {book.organization} is out of service. {book.message}");
         if (node.IsRestored && network is { IsOn: true, Settings.Witnesses.Count: > 0 })
