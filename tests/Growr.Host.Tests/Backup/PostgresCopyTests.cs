@@ -32,7 +32,9 @@ public sealed class PostgresCopyTests(PostgresServer server) : IDisposable
 
         Assert.Equal(0, (await RestoreAsync("--database", to)).ExitCode);
         var copy = (await DumpedAsync(to)).ToLookup(line => line.Contains("'held:", StringComparison.Ordinal));
-        Assert.Equal(await DumpedAsync(from), copy[false]);
+        // Investments on other nodes are searched for, because the node may have joined a network after its backup.
+        var search = Assert.Single(copy[false], line => line.Contains("INTO public.remote_searches"));
+        Assert.Equal(await DumpedAsync(from), copy[false].Where(line => line != search));
         // The restore holds the payouts of the demo's organization.
         Assert.Contains(copy[true], line => line.Contains("'held:MPESA'", StringComparison.Ordinal));
         await AuditedBooks.WriteAsync(In("restored"), before, to);
