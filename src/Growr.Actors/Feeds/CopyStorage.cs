@@ -101,6 +101,7 @@ internal sealed class CopyStorage(string folder, Action<string> warn) : IDisposa
             var aside = Enumerable.Range(1, int.MaxValue).Select(number => $"{folder}.damaged-{number}")
                 .First(path => !Directory.Exists(path));
             Directory.Move(folder, aside);
+            FolderFlush.Flush(Path.GetDirectoryName(Path.GetFullPath(aside))!);
             warn($"{damage.Found} The folder was moved to {aside}, and books are copied again.");
             return RocksCoreStorage.Open(folder);
         }

@@ -117,7 +117,7 @@ internal sealed class NetworkStory(
     {
         await cheating.StopAsync();
         Directory.Delete(cheating.Folder, recursive: true);
-        Directory.Move(SecretCopy, cheating.Folder);
+        Copy(new DirectoryInfo(SecretCopy), cheating.Folder);
         await _cheat.StartAgainAsync(new DemoClock(DemoCommand.FirstMorning), network: null);
         foreach (var day in DueDays()) await _cheat.CollectAsync(day, _cheat.Loans);
         await cheating.StopAsync();
