@@ -1,5 +1,6 @@
 using System.Data;
 using System.Data.Common;
+using System.Runtime.CompilerServices;
 using Microsoft.Data.Sqlite;
 
 namespace Growr.Actors.Common;
@@ -7,10 +8,18 @@ namespace Growr.Actors.Common;
 /// <summary>Statements that SQLite and PostgreSQL both take; their parameters are <c>@p1</c>, <c>@p2</c> and so on.</summary>
 public static class PlainSql
 {
+    private static readonly ConditionalWeakTable<DbConnection, Dictionary<string, DbCommand>> Kept = [];
+
+    /// <summary>For a connection to SQLite that stays open: each statement is compiled only once.</summary>
+    public static void KeepStatements(this DbConnection connection)
+    {
+        if (connection is SqliteConnection) Kept.TryAdd(connection, []);
+    }
+
     public static void Run(this DbConnection connection, string text, params ReadOnlySpan<object> values)
     {
-        using var command = Command(connection, text, values);
-        command.ExecuteNonQuery();
+        using var statement = new Statement(connection, text, values);
+        statement.Command.ExecuteNonQuery();
     }
 
     public static List<T> Rows<T>(
@@ -20,8 +29,8 @@ public static class PlainSql
         params ReadOnlySpan<object> values
     )
     {
-        using var command = Command(connection, text, values);
-        using var reader = command.ExecuteReader();
+        using var statement = new Statement(connection, text, values);
+        using var reader = statement.Command.ExecuteReader();
         var rows = new List<T>();
         while (reader.Read())
             rows.Add(read(reader));
@@ -55,5 +64,33 @@ public static class PlainSql
             command.Parameters.Add(parameter);
         }
         return command;
+    }
+
+    /// <summary>A command for one use. It goes back to its connection if that keeps them.</summary>
+    private readonly struct Statement : IDisposable
+    {
+        private const int KeptMax = 200;
+        private readonly Dictionary<string, DbCommand>? _kept;
+
+        public Statement(DbConnection connection, string text, ReadOnlySpan<object> values)
+        {
+            if (!Kept.TryGetValue(connection, out _kept) || !_kept.Remove(text, out var known))
+            {
+                Command = PlainSql.Command(connection, text, values);
+                return;
+            }
+            // A connection shows its transaction only through a new command.
+            using (var fresh = connection.CreateCommand()) known.Transaction = fresh.Transaction;
+            for (var i = 0; i < Math.Min(values.Length, known.Parameters.Count); i++)
+                known.Parameters[i].Value = values[i];
+            Command = known;
+        }
+
+        public DbCommand Command { get; }
+
+        public void Dispose()
+        {
+            if (_kept is not { Count: < KeptMax } || !_kept.TryAdd(Command.CommandText, Command)) Command.Dispose();
+        }
     }
 }
