@@ -1,11 +1,10 @@
 using System.Text.Json.Serialization;
-using Growr.Actors.Common;
 
-namespace Growr.Node.Lists;
+namespace Growr.Features.Registers;
 
 /// <summary>What a list of loans is sorted by.</summary>
 [JsonConverter(typeof(CodeEnumConverter<LoanOrder>))]
-public enum LoanOrder
+internal enum LoanOrder
 {
     /// <summary>Project and key of the loan. This order never changes.</summary>
     Key,

@@ -1,11 +1,10 @@
 using System.Text.Json.Serialization;
-using Growr.Actors.Common;
 
-namespace Growr.Node.Lists;
+namespace Growr.Features.Registers;
 
 /// <summary>What a list of payments is sorted by.</summary>
 [JsonConverter(typeof(CodeEnumConverter<PaymentOrder>))]
-public enum PaymentOrder
+internal enum PaymentOrder
 {
     /// <summary>Loan and key of the payment. This order never changes.</summary>
     Key,
