@@ -22,7 +22,6 @@ internal sealed record Limit(string Name, double Max)
         new("sessions-memory", 150),
         new("bee-get-growth", 2),
         new("bee-get-growth-kept", 2),
-        new("start-2000-loans", 6),
         new("start-500-organizations", 10),
         new("idle-500-organizations", 1),
         new("list-100-loans-cpu", 5),
@@ -39,9 +38,6 @@ internal sealed record Limit(string Name, double Max)
         new("network-projects", 100),
         new("network-watch-memory", 300),
         new("network-repayment-shown", 2000),
-        new("three-members-cpu", 15),
-        new("take-over-command", 5),
-        new("take-over-lists", 5),
         new("member-idle-memory", 400),
         new("member-idle-statements", 20),
         new("member-first-p99", 150),
@@ -49,10 +45,6 @@ internal sealed record Limit(string Name, double Max)
         new("single-idle-statements", 20),
         new("single-first-p99", 150),
         new("noisy-neighbour", 2),
-        new("released-start", 1),
-        new("released-memory", 1),
-        new("released-memory-worked", 1),
-        new("released-cpu", 1),
     ];
 
     public string Compared(Measurement measurement, bool isJson) => isJson

@@ -1,10 +1,10 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
 using Growr.Benchmarks;
+using Growr.Benchmarks.Fills;
+using Growr.Benchmarks.Floors;
 using Growr.Benchmarks.Workloads;
-using Growr.Benchmarks.Workloads.Applying;
 using Growr.Benchmarks.Workloads.Clustering;
-using Growr.Benchmarks.Workloads.Sizes;
 
 // How fast is Growr beside the JavaScript original, on this machine, in the same minutes? The answer of another day or another
 // machine says nothing, so nothing is compared with a stored figure.
@@ -13,9 +13,8 @@ const string usage = """
     Growr.Benchmarks limits [--json]                         memory and growth of cost, ours alone, against their limits
     Growr.Benchmarks cluster [--small] [--keep DIR] [GROUP ...]    what a cluster costs, against its limits
     Growr.Benchmarks run GROUP [TIMES]                       our side of one group, one JSON object a line, costs on the error stream
-    Growr.Benchmarks run-theirs GROUP                        the other side of a group, where this program asks both
-    Growr.Benchmarks lend [DATABASE]                         a node that lends, until the end of the standard input
-    Growr.Benchmarks fill DIR LOANS [ORGANIZATIONS]          a data folder of this size, for growr run
+    Growr.Benchmarks floors [--small] [--keep DIR] [--program FILE] [GROUP ...]    growth and speed against their floors
+    Growr.Benchmarks fill DIR LOANS                          a data folder of this size in DIR, kept for the day
     Growr.Benchmarks serve PORT BLOCKS                       announces a core to the DHT until the end of the standard input
     Growr.Benchmarks guests PORT NODE-KEY COUNT              connects many peers to a node, until the end of the standard input
     """;
@@ -29,14 +28,8 @@ switch (args)
         for (var i = 0; i < (times is [var count] ? int.Parse(count, CultureInfo.InvariantCulture) : 1); i++)
             foreach (var measurement in found.Run()) Console.WriteLine(measurement.ToJson());
         return 0;
-    case ["run-theirs", var group] when Catalog.Find(group)?.Theirs is { } theirs:
-        foreach (var measurement in theirs()) Console.WriteLine(measurement.ToJson());
-        return 0;
-    case ["lend", .. var database]:
-        await LendingNode.ServeAsync(database is [var connection] ? connection : null);
-        return 0;
-    case ["fill", var folder, var loans, .. var organizations]:
-        await FilledFolder.FillAsync(folder, int.Parse(loans, CultureInfo.InvariantCulture), organizations is [var many] ? int.Parse(many, CultureInfo.InvariantCulture) : 1);
+    case ["fill", var kept, var loans]:
+        Console.WriteLine(await new Fill(int.Parse(loans, CultureInfo.InvariantCulture)).RawAsync(kept, stop.Token));
         return 0;
     case ["serve", var port, var blocks]:
         SwarmWorkloads.ServeOthers(int.Parse(port, CultureInfo.InvariantCulture), int.Parse(blocks, CultureInfo.InvariantCulture));
@@ -44,6 +37,8 @@ switch (args)
     case ["guests", var port, var host, var count]:
         SwarmWorkloads.BeGuests(int.Parse(port, CultureInfo.InvariantCulture), host, int.Parse(count, CultureInfo.InvariantCulture));
         return 0;
+    case ["floors", .. var rest]:
+        return await FloorTable.RunAsync(rest, stop.Token);
     case ["cluster", .. var rest]:
         return await ClusterFigures.RunAsync(rest, stop.Token);
     case ["limits"] or ["limits", "--json"]:

@@ -12,9 +12,6 @@ internal sealed class Runner(string program, params string[] arguments)
 
     public static Runner OurStack { get; } = ThisProgram("run");
 
-    /// <summary>JavaScript that this program asks.</summary>
-    public static Runner TheirStack { get; } = ThisProgram("run-theirs");
-
     public static Runner JavaScript { get; } = new("node", PeerScript("holepunch.mjs"));
 
     public string Program => program;

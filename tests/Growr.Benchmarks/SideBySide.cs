@@ -36,7 +36,7 @@ internal static class SideBySide
             await Console.Error.WriteLineAsync($"{group.Name}: round {round} of {Rounds}");
             // Who goes first changes, so that neither always finds the disk as the other left it.
             foreach (var isOurs in round % 2 == 0 ? new[] { true, false } : [false, true])
-                (isOurs ? ours : theirs).AddRange(await (isOurs ? Runner.OurStack : group.Theirs is null ? Runner.JavaScript : Runner.TheirStack).RunAsync(group.Name, stop));
+                (isOurs ? ours : theirs).AddRange(await (isOurs ? Runner.OurStack : Runner.JavaScript).RunAsync(group.Name, stop));
         }
         return [.. group.Names.Select(name => Comparison.Of(
             name, [.. ours.Where(one => one.Name == name)], [.. theirs.Where(one => one.Name == name)]))];

@@ -1,7 +1,8 @@
 // Applying for a loan on the stack the original node was written in: MoleculerJS services behind moleculer-web, signatures by jose, the
 // journal and the public book as hyperbees. Does for an application what our node does, for Growr.Benchmarks: nothing is answered before
 // it is synced, every change is in an audit log, and a repeated command gets its first answer.
-// usage: node apply.mjs    reads [[uri, token], ...], the status lists, as a line; prints { port }; ends with its stdin
+// usage: node apply.mjs LOANS    begins with so many loans in the project "main";
+//   reads [[uri, token], ...], the status lists, as a line; prints { port }; ends with its stdin
 //   POST /sessions     { }                                         a signed-in borrower: { token, user }
 //   POST /requests     { projectKey }                              what to show: { requestId, nonce, audience }
 //   POST /applications { commandId, requestId, projectKey, amount, duration, presentations: [{ credentialId, text }] }    the loan, or 422 with reasons
@@ -250,7 +251,7 @@ broker.createService({
         if (earlier.content === content) return earlier.loan
         throw new Errors.MoleculerClientError('This command id was used for something else.', 409, 'CONFLICT')
       }
-      if (amount + (lent.get(projectKey) ?? 0) > 50_000_000) throw new Errors.MoleculerClientError('The project is used up.', 422, 'LIMIT_EXCEEDED')
+      if (amount + (lent.get(projectKey) ?? 0) > 5_000_000_000) throw new Errors.MoleculerClientError('The project is used up.', 422, 'LIMIT_EXCEEDED')
       const own = `${ctx.meta.user}/${projectKey}`
       if (open.has(own)) throw new Errors.MoleculerClientError('There is an open application.', 422, 'DUPLICATE')
       open.add(own)
@@ -269,6 +270,19 @@ broker.createService({
 const open = new Set()
 const lent = new Map()
 const commands = new Map()
+
+for (let left = Number(process.argv[2]); left > 0; left -= 1000) {
+  const loans = Array.from({ length: Math.min(left, 1000) },
+    () => ({ key: id(), projectKey: 'main', amount: 20_000, duration: 6, status: 'DRAFT', appliedAt: now() }))
+  const whole = loans.map((loan) => ({ ...loan, user: id(), schedule: instalments(loan.amount, loan.duration) }))
+  for (const loan of whole) {
+    open.add(`${loan.user}/main`)
+    lent.set('main', loan.amount + (lent.get('main') ?? 0))
+    commands.set(`${loan.user}/earlier`, { content: sha256(loan.key), loan })
+  }
+  await journal.write(whole.map((loan) => [`loan/${loan.key}`, loan]))
+  await book.write(loans.map((loan) => [`loan/${loan.key}`, loan]))
+}
 
 const web = broker.createService({
   name: 'web',

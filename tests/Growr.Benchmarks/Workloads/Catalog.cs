@@ -1,4 +1,3 @@
-using Growr.Benchmarks.Workloads.Applying;
 using Growr.Benchmarks.Workloads.Sizes;
 
 namespace Growr.Benchmarks.Workloads;
@@ -29,14 +28,6 @@ internal static class Catalog
         new("udx-stream", ["udx-stream"], UdxWorkloads.Stream),
         new("udp-plain", ["udp-plain"], UdxWorkloads.Plain),
         new("udx-goodput", ["udx-goodput"], UdxWorkloads.Goodput),
-        new("apply-http", ["apply-http", "apply-http-p99", "apply-http-cpu"], ApplyWorkload.Ours)
-        {
-            Theirs = () => ApplyWorkload.Theirs("apply-http"),
-        },
-        new("apply-http-postgresql", ["apply-http-postgresql", "apply-http-postgresql-p99", "apply-http-postgresql-cpu"], ApplyWorkload.OursOnPostgreSql)
-        {
-            Theirs = () => ApplyWorkload.Theirs("apply-http-postgresql"),
-        },
     ];
 
     /// <summary>Ours alone: what has a limit instead of a rival.</summary>
@@ -49,7 +40,6 @@ internal static class Catalog
         new("credential-verify", ["credential-verify"], IdentityWorkloads.Verify),
         new("sessions-memory", ["sessions-memory"], IdentityWorkloads.Live),
         new("bee-get-growth", ["bee-get-growth", "bee-get-growth-kept"], LimitWorkloads.BeeGrowth),
-        new("start-2000-loans", ["start-2000-loans"], SizeWorkloads.StartWithLoans),
         new("start-500-organizations", ["start-500-organizations", "idle-500-organizations"], SizeWorkloads.StartWithOrganizations),
         new("office-page-20", ["office-page-20"], () => SizeWorkloads.OfficePages(20)),
         new("office-page-5000", ["office-page-5000"], () => SizeWorkloads.OfficePages(5_000)),

@@ -39,11 +39,10 @@ internal sealed class OtherEnd : IDisposable
     /// <summary>This program, with peers that connect to a node and keep still.</summary>
     public static OtherEnd OurGuests(int port, PublicKey host, int count) => Ours("guests", $"{port}", host.ToHex(), $"{count}");
 
-    /// <summary>This program, as a node that lends.</summary>
-    public static OtherEnd OurLending(string? database) => Ours(database is null ? ["lend"] : ["lend", database]);
-
     /// <summary>JavaScript services that lend.</summary>
-    public static OtherEnd Moleculer() => Script("apply.mjs");
+    public static OtherEnd Moleculer(int loans, string compiledFile) => new(
+        "node", "--trace-opt", "--redirect-code-traces", $"--redirect-code-traces-to={compiledFile}",
+        Runner.PeerScript("apply.mjs"), $"{loans}");
 
     /// <summary>Processor time it has used, on all processors.</summary>
     public TimeSpan Processor

@@ -9,13 +9,19 @@ namespace Growr.Benchmarks.Workloads.Clustering;
 /// <summary>One person, who asks the members in turn, renews a lost session and repeats what may be repeated.</summary>
 internal sealed class Client(IReadOnlyList<NodeProcess> nodes, CancellationToken stop, string? refreshToken = null)
 {
-    private static readonly HttpClient Http = new();
+    private static readonly HttpClient Http =
+        new(new SocketsHttpHandler { UseCookies = false, AllowAutoRedirect = false });
 
     private string? _access;
     private string? _refresh = refreshToken;
     private int _sent;
 
     public IReadOnlyList<NodeProcess> Nodes { get; set; } = nodes;
+
+    /// <summary>For how long a request is repeated.</summary>
+    public TimeSpan Patience { get; set; } = TimeSpan.FromMinutes(3);
+
+    public string RefreshToken => _refresh!;
 
     public TenantId Tenant => new(_refresh!.Split('~')[0]);
 
@@ -53,6 +59,21 @@ internal sealed class Client(IReadOnlyList<NodeProcess> nodes, CancellationToken
         }
     }
 
+    /// <summary>Reads a page or a file to its end.</summary>
+    /// <returns>Its length in bytes.</returns>
+    public async Task<long> GetAsync(string place)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Get, new Uri(Nodes[0].Endpoint, place));
+        if (place.StartsWith("/office", StringComparison.Ordinal))
+            request.Headers.Add("Cookie", $"__Host-growr={_access}");
+        else request.Headers.Authorization = new("Bearer", _access);
+        using var answer = await Http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, stop);
+        var body = await answer.EnsureSuccessStatusCode().Content.ReadAsStreamAsync(stop);
+        var (buffer, length) = (new byte[1 << 16], 0L);
+        while (await body.ReadAsync(buffer, stop) is > 0 and var read) length += read;
+        return length;
+    }
+
     private static bool MayRepeat(HttpStatusCode status, string text) =>
         status is HttpStatusCode.ServiceUnavailable or HttpStatusCode.GatewayTimeout or HttpStatusCode.TooManyRequests
         || text.Contains("\"retryable\":true", StringComparison.Ordinal);
@@ -63,5 +84,4 @@ internal sealed class Client(IReadOnlyList<NodeProcess> nodes, CancellationToken
         """;
 
     private static readonly TimeSpan BetweenTries = TimeSpan.FromMilliseconds(50);
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(3);
 }

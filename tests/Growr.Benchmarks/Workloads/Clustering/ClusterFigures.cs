@@ -8,12 +8,7 @@ internal static class ClusterFigures
     {
         var names = arguments.ToList();
         var isSmall = names.Remove("--small");
-        string? kept = null;
-        if (names.IndexOf("--keep") is >= 0 and var at && at + 1 < names.Count)
-        {
-            kept = Path.GetFullPath(names[at + 1]);
-            names.RemoveRange(at, 2);
-        }
+        var kept = TakePath(names, "--keep");
         if (names.Except(Groups.Keys).FirstOrDefault() is { } unknown)
         {
             await Console.Error.WriteLineAsync(
@@ -38,13 +33,20 @@ internal static class ClusterFigures
         }
     }
 
+    /// <summary>Takes an option and its path out of the arguments; null if it is not among them.</summary>
+    public static string? TakePath(List<string> arguments, string option)
+    {
+        var at = arguments.IndexOf(option);
+        if (at < 0 || at + 1 == arguments.Count) return null;
+        var path = Path.GetFullPath(arguments[at + 1]);
+        arguments.RemoveRange(at, 2);
+        return path;
+    }
+
     private static readonly OrderedDictionary<string, Func<Site, Task<Measurement[]>>> Groups = new()
     {
-        ["members"] = CommandCost.OfThreeMembersAsync,
-        ["take-over"] = TakeOver.MeasureAsync,
         ["member-idle"] = site => IdleOrganizations.MeasureAsync(site, isMember: true),
         ["single-idle"] = site => IdleOrganizations.MeasureAsync(site, isMember: false),
         ["noisy"] = NoisyNeighbour.MeasureAsync,
-        ["released"] = CommandCost.BesideReleasedAsync,
     };
 }

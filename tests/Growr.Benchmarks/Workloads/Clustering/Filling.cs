@@ -15,8 +15,7 @@ namespace Growr.Benchmarks.Workloads.Clustering;
 /// <param name="IsMember">Whether that node is a member of a cluster.</param>
 /// <param name="Organizations">Each has a funded project in its books.</param>
 /// <param name="Admins">So many of them have an admin who is signed in.</param>
-/// <param name="Loans">Of the first organization; about 63 events each.</param>
-internal sealed record Filling(bool IsMember, int Organizations, int Admins, int Loans)
+internal sealed record Filling(bool IsMember, int Organizations, int Admins)
 {
     /// <returns>The data, and the refresh tokens of the admins.</returns>
     public async Task<(NodeData Data, string[] Tokens)> MakeAsync(Site site)
@@ -24,7 +23,7 @@ internal sealed record Filling(bool IsMember, int Organizations, int Admins, int
         var (began, data) = (Stopwatch.GetTimestamp(), await site.NewDataAsync());
         // Data of another day would begin with the end of that day.
         var name = $"{TimeProvider.System.GetUtcNow():yyyy-MM-dd}-{(IsMember ? "member" : "single")}";
-        var kept = site.Kept is null ? null : Path.Combine(site.Kept, $"{name}-{Organizations}-{Admins}-{Loans}");
+        var kept = site.Kept is null ? null : Path.Combine(site.Kept, $"{name}-{Organizations}-{Admins}");
         if (Directory.Exists(kept))
             await CopyAsync(Load, data, kept);
         else
@@ -34,7 +33,7 @@ internal sealed record Filling(bool IsMember, int Organizations, int Admins, int
                 await CopyAsync(Save, data, kept);
         }
         Site.Rows(data.Database, "VACUUM ANALYZE", _ => 0);
-        Site.Note($"{Organizations} organizations, {Loans} loans: {Stopwatch.GetElapsedTime(began).TotalSeconds:0} s");
+        Site.Note($"{Organizations} organizations: {Stopwatch.GetElapsedTime(began).TotalSeconds:0} s");
         return (data, await File.ReadAllLinesAsync(Path.Combine(data.Folder, TokensName)));
     }
 
@@ -64,15 +63,15 @@ internal sealed record Filling(bool IsMember, int Organizations, int Admins, int
             await node.AddOrganizationAsync(organization);
             if (node.Homes is { } homes)
                 await homes.FindAsync(organization.Id);
-            var cooperative = new Cooperative(node, organization.Id);
-            await (number == 0 && Loans > 0 ? cooperative.LendAsync(Loans) : cooperative.OpenAsync()).WaitAsync(stop);
+            await new Cooperative(node, organization.Id).OpenAsync().WaitAsync(stop);
             if (number < Admins)
-                tokens[number] = await SignInAsync(gate, organization.Id, number);
+                tokens[number] = (await SignInAsync(gate, organization.Id, number)).Refresh.Reveal();
         });
         await File.WriteAllLinesAsync(Path.Combine(data.Folder, TokensName), tokens, stop);
     }
 
-    private static async Task<string> SignInAsync(Gate gate, TenantId tenant, int number)
+    /// <summary>Makes an admin with a second factor.</summary>
+    public static async Task<SignedIn> SignInAsync(Gate gate, TenantId tenant, int number)
     {
         const UserType type = UserType.OriginatorAdmin;
         var (email, command) = (Contact.Stored($"amina{number}@ahero.example"), new CommandId($"admin-{number}"));
@@ -82,19 +81,14 @@ internal sealed record Filling(bool IsMember, int Organizations, int Admins, int
         (await gate.Get<UserAccounts>().RegisterAsync(email, [type], otp, AdminWork.Password, Attempt.New())).OrThrow();
         var secret = (await gate.Get<SecondFactors>().BeginAsync(admin, null, command)).OrThrow().Secret;
         (await gate.Get<SecondFactors>().ConfirmAsync(admin, AdminWork.CodeOf(secret))).OrThrow();
-        return (await gate.Get<Logins>().BeginAsync(admin, Proof.SecondFactor, Attempt.New())).OrThrow()
-            .Refresh.Reveal();
+        return (await gate.Get<Logins>().BeginAsync(admin, Proof.SecondFactor, Attempt.New())).OrThrow();
     }
 
     private static async Task CopyAsync(string script, NodeData data, string kept)
     {
         var to = new NpgsqlConnectionStringBuilder(data.Database);
         var database = $"postgresql://{to.Username}@{to.Host}:{to.Port}/{to.Database}";
-        using var shell =
-            Process.Start("sh", ["-ec", script, "sh", data.Folder, kept, PostgresServer.Programs, database]);
-        await shell.WaitForExitAsync();
-        if (shell.ExitCode != 0)
-            throw new IOException($"The data in {kept} cannot be copied. Delete it, or choose another folder.");
+        await Shell.RunAsync(script, [data.Folder, kept, PostgresServer.Programs, database], CancellationToken.None);
     }
 
     private const string Save = """

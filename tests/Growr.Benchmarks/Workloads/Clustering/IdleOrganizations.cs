@@ -8,7 +8,7 @@ internal static class IdleOrganizations
     public static async Task<Measurement[]> MeasureAsync(Site site, bool isMember)
     {
         var (organizations, warming, asked, seconds) = site.IsSmall ? (6, 1, 3, 4) : (1_000, 5, 200, 30);
-        var (data, tokens) = await new Filling(isMember, organizations, warming + asked, Loans: 0).MakeAsync(site);
+        var (data, tokens) = await new Filling(isMember, organizations, warming + asked).MakeAsync(site);
         var node = isMember
             ? (await site.StartMembersAsync(data, 1))[0]
             : await site.StartAsync(data.Folder, ["--database", data.Database]);

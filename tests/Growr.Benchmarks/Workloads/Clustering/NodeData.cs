@@ -15,7 +15,4 @@ internal sealed record NodeData(string Folder, string Database)
         Database,
         $"SELECT member FROM growr_home WHERE slot = {EntityExtractor.ShardOf(tenant)}",
         row => row.GetString(0)).Single();
-
-    public long EventsOf(TenantId tenant) => Site.Rows(
-        Database, $"SELECT count(*) FROM journal WHERE persistence_id LIKE '{tenant}/%'", row => row.GetInt64(0))[0];
 }

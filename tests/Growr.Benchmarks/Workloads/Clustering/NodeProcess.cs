@@ -4,16 +4,42 @@ using System.Text.Json;
 namespace Growr.Benchmarks.Workloads.Clustering;
 
 /// <summary>One <c>growr run</c>, and what it uses of the machine.</summary>
-internal sealed class NodeProcess(string program, string folder, string[] options) : IDisposable
+internal sealed class NodeProcess : IDisposable
 {
     private readonly long _began = Stopwatch.GetTimestamp();
-    private readonly Process _process = Process.Start(
-        new ProcessStartInfo(program, ["run", "--data", folder, .. Always, .. options])
+    private readonly TaskCompletionSource _dayClosed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly Process _process;
+    private readonly string? _methodsFolder;
+    private JsonElement _ready;
+
+    /// <summary>Starts it. With a folder for that, the runtime lists each method that it compiles.</summary>
+    public NodeProcess(string program, string folder, string[] options, string? methodsFolder)
+    {
+        (Program, Folder, Options, _methodsFolder) = (program, folder, options, methodsFolder);
+        _process = Process.Start(new ProcessStartInfo(program, ["run", "--data", folder, .. Always, .. options])
         {
             RedirectStandardOutput = true,
+            RedirectStandardError = true,
+            Environment =
+            {
+                ["DOTNET_PerfMapEnabled"] = methodsFolder is null ? "0" : "3",
+                ["DOTNET_PerfMapJitDumpPath"] = methodsFolder,
+            },
         })!;
+        _process.ErrorDataReceived += (_, line) =>
+        {
+            if (line.Data is null) _dayClosed.TrySetCanceled();
+            else if (line.Data.EndsWith(" is closed.", StringComparison.Ordinal)) _dayClosed.TrySetResult();
+            else Console.Error.WriteLine(line.Data);
+        };
+        _process.BeginErrorReadLine();
+    }
 
-    private JsonElement _ready;
+    public string Program { get; }
+
+    public string Folder { get; }
+
+    public string[] Options { get; }
 
     public Uri Endpoint { get; private set; } = null!;
 
@@ -22,11 +48,21 @@ internal sealed class NodeProcess(string program, string folder, string[] option
     /// <summary>From the start of the process to its first answer.</summary>
     public TimeSpan Started { get; private set; }
 
+    public TimeSpan Age => Stopwatch.GetElapsedTime(_began);
+
     public int Id => _process.Id;
 
     public TimeSpan Processor => Refreshed().TotalProcessorTime;
 
     public double ResidentMegabytes => Refreshed().WorkingSet64 / 1e6;
+
+    public double PeakMegabytes => Refreshed().PeakWorkingSet64 / 1e6;
+
+    public int CompiledMethods => File.ReadLines($"{_methodsFolder}/perf-{Id}.map")
+        .Count(line => line.EndsWith(']') && !line.EndsWith("[PreJIT]", StringComparison.Ordinal));
+
+    /// <summary>Ends when the node has closed a business day.</summary>
+    public Task DayClosed => _dayClosed.Task;
 
     public async Task ReadyAsync(CancellationToken stop)
     {
@@ -34,7 +70,14 @@ internal sealed class NodeProcess(string program, string folder, string[] option
             ?? throw new InvalidOperationException("The node ended before it was ready."));
         Endpoint = new Uri(_ready.GetProperty("http").GetString()!);
         await new Client([this], stop).AskAsync("{ __typename }");
-        Started = Stopwatch.GetElapsedTime(_began);
+        Started = Age;
+    }
+
+    /// <summary>Ends it as an operator does.</summary>
+    public async Task StopAsync(CancellationToken stop)
+    {
+        await Shell.RunAsync("kill $1", [$"{Id}"], stop);
+        await _process.WaitForExitAsync(stop);
     }
 
     public void Kill()

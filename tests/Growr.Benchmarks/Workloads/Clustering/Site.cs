@@ -11,6 +11,7 @@ internal sealed class Site : IAsyncDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("growr-cluster-");
     private readonly PostgresServer _server = new() { IsDurable = true };
+    private readonly List<PostgresServer> _servers = [];
     private readonly List<NodeProcess> _processes = [];
     private string? _statistics;
 
@@ -48,20 +49,38 @@ internal sealed class Site : IAsyncDisposable
     }
 
     /// <summary>Starts a node without a cluster, or with these options; by default of the present program.</summary>
-    public async Task<NodeProcess> StartAsync(string folder, string[] options, string? program = null)
+    public async Task<NodeProcess> StartAsync(
+        string folder, string[] options, string? program = null, bool countsMethods = false)
     {
-        var node = new NodeProcess(program ?? Path.Combine(AppContext.BaseDirectory, "growr"), folder, options);
-        _processes.Add(node);
+        program ??= Path.Combine(AppContext.BaseDirectory, "growr");
+        var node = new NodeProcess(program, folder, options, countsMethods ? NewFolder() : null);
+        lock (_processes) _processes.Add(node);
         await node.ReadyAsync(Stop);
         return node;
     }
 
+    /// <summary>Starts a node that has ended again, as it was started before.</summary>
+    public Task<NodeProcess> RestartAsync(NodeProcess node) => StartAsync(node.Folder, node.Options, node.Program);
+
     /// <summary>Starts a cluster. Its first member has the folder of the data; the others begin empty.</summary>
-    public Task<NodeProcess[]> StartMembersAsync(NodeData data, int count) =>
-        Task.WhenAll(Enumerable.Range(0, count).Select(number => StartAsync(
-            number == 0 ? data.Folder : NewFolder(),
-            ["--database", data.Database, "--key-file", data.KeyFile, "--member", NodeData.Member(number),
-                "--cluster", $"127.0.0.1:{FreePort.Find()}"])));
+    public Task<NodeProcess[]> StartMembersAsync(NodeData data, int count, string? program = null) =>
+        Task.WhenAll(Enumerable.Range(0, count).Select(number =>
+            StartMemberAsync(data, number, number == 0 ? data.Folder : NewFolder(), program)));
+
+    public Task<NodeProcess> StartMemberAsync(NodeData data, int number, string folder, string? program) => StartAsync(
+        folder,
+        [
+            "--database", data.Database, "--key-file", data.KeyFile, "--member", NodeData.Member(number),
+            "--cluster", $"127.0.0.1:{FreePort.Find()}",
+        ],
+        program);
+
+    /// <summary>A further PostgreSQL, whose files can be replaced.</summary>
+    public PostgresServer NewServer()
+    {
+        _servers.Add(new() { IsDurable = true });
+        return _servers[^1];
+    }
 
     /// <summary>The statements that PostgreSQL ran for nodes during some work, the most frequent first.</summary>
     public async Task<List<(long Calls, string Text)>> StatementsAsync(Func<Task> work)
@@ -80,7 +99,7 @@ internal sealed class Site : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         _processes.ForEach(process => process.Dispose());
-        await _server.DisposeAsync();
+        foreach (var server in _servers.Append(_server)) await server.DisposeAsync();
         _folder.Delete(recursive: true);
     }
 }

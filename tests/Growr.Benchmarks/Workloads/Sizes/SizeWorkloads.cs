@@ -21,12 +21,6 @@ internal static class SizeWorkloads
 
     private static int _people;
 
-    public static IEnumerable<Measurement> StartWithLoans() => OnFolder(loans: 2_000, organizations: 1, async folder =>
-        {
-            using var node = await RunningNode.StartAsync(folder);
-            return [new Measurement("start-2000-loans", node.Started.TotalSeconds, "s")];
-        });
-
     public static IEnumerable<Measurement> StartWithOrganizations() =>
         OnFolder(loans: 1, organizations: 500, async folder =>
         {

@@ -1,0 +1,75 @@
+using System.Diagnostics;
+using Growr.Benchmarks.Workloads.Clustering;
+
+namespace Growr.Benchmarks.Floors;
+
+/// <summary>Growth and speed of the published program, each as a ratio within one run.</summary>
+internal static class FloorTable
+{
+    private static bool _hasFailed;
+
+    /// <returns>The exit code: 1 if a row could not be measured. A floor that is missed is only printed.</returns>
+    public static async Task<int> RunAsync(string[] arguments, CancellationToken stop)
+    {
+        var names = arguments.ToList();
+        var isSmall = names.Remove("--small");
+        var kept = ClusterFigures.TakePath(names, "--keep") ?? Path.Combine(Path.GetTempPath(), "growr-fills");
+        var program = ClusterFigures.TakePath(names, "--program");
+        if (names.Except(Groups.Keys).FirstOrDefault() is { } unknown)
+        {
+            await Console.Error.WriteLineAsync(
+                $"There is no group {unknown}. Choose from: {string.Join(' ', Groups.Keys)}");
+            return 2;
+        }
+        Console.WriteLine(Floor.Head);
+        foreach (var name in names is [] ? [.. Groups.Keys] : names)
+            await TryAsync(name, async () =>
+            {
+                program ??= await Bench.PublishAsync("HEAD", stop);
+                var began = Stopwatch.StartNew();
+                await using var site = new Site { IsSmall = isSmall, Kept = kept, Stop = stop };
+                await Groups[name](new Bench(site, program));
+                Site.Note($"{name} took {began.Elapsed.TotalSeconds:0} s");
+            }, stop);
+        return _hasFailed || stop.IsCancellationRequested ? 1 : 0;
+    }
+
+    /// <summary>A failure is printed, and the other rows go on.</summary>
+    public static async Task TryAsync(string name, Func<Task> work, CancellationToken stop)
+    {
+        try
+        {
+            if (!stop.IsCancellationRequested) await work();
+        }
+        catch (Exception fault)
+        {
+            _hasFailed = true;
+            Console.WriteLine($"{name,-54} FAILED: {fault.Message.ReplaceLineEndings(" ")}");
+        }
+    }
+
+    /// <summary>Makes all that is kept for the day, which other groups would make when they need it.</summary>
+    private static async Task PrepareAsync(Bench bench)
+    {
+        await bench.ReleasedAsync();
+        await bench.StartedAsync(bench.Small);
+        await bench.StartedAsync(bench.TenthOfMedium);
+        await bench.OnPostgresAsync(bench.Medium, isCluster: false);
+        await bench.OnPostgresAsync(bench.Empty, isCluster: true);
+        await bench.OnPostgresAsync(bench.Large, isCluster: true);
+    }
+
+    private static readonly OrderedDictionary<string, Func<Bench, Task>> Groups = new()
+    {
+        ["prepare"] = PrepareAsync,
+        ["start"] = StartRows.BesideReleasedAsync,
+        ["released"] = RequestRows.BesideReleasedAsync,
+        ["apply-http"] = RequestRows.BesideMoleculerAsync,
+        ["sizes"] = RequestRows.BySizeAsync,
+        ["large"] = StartRows.BySizeAsync,
+        ["exports"] = StartRows.ExportsAsync,
+        ["take-over"] = ClusterRows.TakeOverAsync,
+        ["members"] = ClusterRows.MembersAsync,
+        ["silence"] = ClusterRows.SilenceAsync,
+    };
+}

@@ -1,0 +1,74 @@
+using System.Diagnostics;
+using System.Text.Json;
+using Growr.Benchmarks.Fills;
+using Growr.Benchmarks.Workloads.Clustering;
+
+namespace Growr.Benchmarks.Floors;
+
+/// <summary>What the admin of a filled organization reads. Every answer is checked.</summary>
+internal sealed class Office(Client admin, FilledLender lender, string tokenFile, CancellationToken stop)
+{
+    private string? _cursor;
+    private int _searches;
+
+    public Client Admin => admin;
+
+    public FilledLender Lender => lender;
+
+    /// <summary>Signs the admin in, and waits for the first complete list.</summary>
+    public static async Task<Office> OpenAsync(
+        NodeProcess[] nodes, FilledLender lender, CancellationToken stop, TimeSpan? patience = null)
+    {
+        var file = Fill.TokenFile(nodes[0].Folder, lender);
+        var admin = new Client(nodes, stop, await File.ReadAllTextAsync(file, stop));
+        admin.Patience = patience ?? admin.Patience;
+        await admin.RenewAsync();
+        var office = new Office(admin, lender, file, stop);
+        await office.ListedAsync(lender.Loans);
+        office.KeepToken();
+        return office;
+    }
+
+    /// <summary>For the next start on this folder.</summary>
+    public void KeepToken() => File.WriteAllText(tokenFile, admin.RefreshToken);
+
+    /// <summary>Waits until the list counts so many loans.</summary>
+    public async Task ListedAsync(int loans)
+    {
+        const string list = "{ loans(first: 20) { totalCount edges { node { key status } } } }";
+        var began = Stopwatch.StartNew();
+        for (; Total(await admin.AskAsync(list)) is var listed && listed != loans; await Task.Delay(50, stop))
+            if (listed > loans || began.Elapsed > admin.Patience)
+                throw new InvalidOperationException($"{listed} loans are listed instead of {loans}.");
+    }
+
+    public Task TodayAsync() => admin.GetAsync("/office");
+
+    /// <summary>The next 50 loans; after the last ones the first again.</summary>
+    public async Task PageAsync()
+    {
+        var page = await admin.AskAsync(Loans, new { after = _cursor });
+        if (page.GetProperty("edges").GetArrayLength() != 50) throw new InvalidOperationException("A page is short.");
+        var info = page.GetProperty("pageInfo");
+        _cursor = info.GetProperty("hasNextPage").GetBoolean() ? info.GetProperty("endCursor").GetString() : null;
+    }
+
+    /// <summary>Looks for the five loans of another family.</summary>
+    public async Task SearchAsync()
+    {
+        var search = FilledLender.FamilyOf(Scattered(_searches++));
+        if (Total(await admin.AskAsync(Loans, new { search })) is var found and not 5)
+            throw new InvalidOperationException($"{search} has {found} loans.");
+    }
+
+    /// <summary>Goes through all borrowers, in steps that leave no two of them side by side.</summary>
+    public int Scattered(int number) => (int)(number * 7_919L % lender.Loans);
+
+    private static int Total(JsonElement page) => page.GetProperty("totalCount").GetInt32();
+
+    private const string Loans = """
+        query($after: String, $search: String) { loans(first: 50, after: $after, search: $search) {
+          totalCount pageInfo { hasNextPage endCursor }
+          edges { node { key status daysPastDue borrower { id name } outstandingAmount { amount currency } } } } }
+        """;
+}

@@ -1,0 +1,174 @@
+using System.Diagnostics;
+using System.Text.Json;
+using Growr.Benchmarks.Fills;
+using Growr.Benchmarks.Workloads;
+using Growr.Benchmarks.Workloads.Clustering;
+using Growr.Host.Tests.Features.Rails;
+
+namespace Growr.Benchmarks.Floors;
+
+/// <summary>
+/// What requests cost. Commands are warmed up in a neighbour on the same node, so that the measured organization keeps
+/// its size, and its loans and records are not in memory yet.
+/// </summary>
+internal sealed class RequestRows(Bench bench, Applicants applicants)
+{
+    public static async Task BySizeAsync(Bench bench)
+    {
+        await using var applicants = await Applicants.StartAsync();
+        var (rows, floor) = (new RequestRows(bench, applicants), new Floor(1.5, 1.1));
+        Side<GrowrLender>[] sides =
+        [
+            await rows.StartAsync("large", await bench.CopyOfStartedAsync(bench.Large), bench.Ours),
+            await rows.StartAsync("small", await bench.CopyOfStartedAsync(bench.Small), bench.Ours),
+        ];
+        await RowAsync("Today", () => rows.ReadsAsync(sides, office => office.TodayAsync()));
+        await RowAsync("50 loans", () => rows.ReadsAsync(sides, office => office.PageAsync()));
+        await RowAsync("a search", () => rows.ReadsAsync(sides, office => office.SearchAsync()));
+        await RowAsync("a repayment", () => rows.RepaymentsAsync(sides));
+        await RowAsync("an application", () => rows.ApplicationsAsync(sides));
+        await RowAsync("an arrival", () => rows.ArrivalsAsync(sides));
+
+        Task RowAsync(string what, Func<Task<double[]>> measure) => floor.RowAsync(
+            $"{what}: {bench.Large.Loans} loans beside {bench.Small.Loans}", "ms", measure, bench.Stop);
+    }
+
+    public static async Task BesideReleasedAsync(Bench bench)
+    {
+        await using var applicants = await Applicants.StartAsync();
+        var (rows, floor, then) = (new RequestRows(bench, applicants), new Floor(0.55, 0.35), Bench.Released);
+        Side<GrowrLender>[] sides =
+        [
+            await rows.StartAsync("ours", await bench.CopyOfStartedAsync(bench.Small), bench.Ours),
+            await rows.StartAsync(then, await bench.CopyOfRawAsync(bench.Small), await bench.ReleasedAsync()),
+        ];
+        await floor.RowAsync($"an application beside {then}", "ms", () => rows.ApplicationsAsync(sides), bench.Stop);
+        await floor.RowAsync($"a repayment beside {then}", "ms", () => rows.RepaymentsAsync(sides), bench.Stop);
+    }
+
+    public static async Task BesideMoleculerAsync(Bench bench)
+    {
+        await using var applicants = await Applicants.StartAsync();
+        var (rows, compiled) = (new RequestRows(bench, applicants), Path.Combine(bench.Site.NewFolder(), "compiled"));
+        using var services = OtherEnd.Moleculer(bench.Medium.Loans, compiled);
+        services.Tell(applicants.StatusListsLine);
+        var main = new MoleculerLender(services, services.Answer().GetProperty("port").GetInt32(), compiled, "main");
+        var theirs = new Side<ILender>("MoleculerJS", main, main with { ProjectKey = "neighbour" });
+        await new Floor(0.8, 1.3).RowAsync("apply-http beside MoleculerJS", "/s", async () => await rows.RatesAsync(
+            await rows.StartAsync("SQLite", await bench.CopyOfStartedAsync(bench.Medium), bench.Ours), theirs),
+            bench.Stop);
+        await new Floor(0.6, 1.0).RowAsync("apply-http on PostgreSQL beside MoleculerJS", "/s", async () =>
+        {
+            var data = await bench.CopyOnPostgresAsync(bench.Medium, isCluster: false);
+            var ours = await rows.StartAsync("PostgreSQL", data.Folder, bench.Ours, "--database", data.Database);
+            return await rows.RatesAsync(ours, theirs);
+        }, bench.Stop);
+    }
+
+    private async Task<Side<GrowrLender>> StartAsync(string name, string folder, string program, params string[] more)
+    {
+        var node = await bench.Site.StartAsync(folder, ["--ask-loopback", .. more], program, countsMethods: true);
+        var lenders = await Task.WhenAll(Fill.LendersIn(folder).Select(async lender =>
+            new GrowrLender(node, await Office.OpenAsync([node], lender, bench.Stop), bench.Stop)));
+        return new(name, lenders[0], lenders[1]);
+    }
+
+    private async Task<double[]> RatesAsync(Side<GrowrLender> ours, Side<ILender> theirs)
+    {
+        var (count, costs) = (bench.Pick(400, 8), new List<(ILender Of, double Milliseconds)>());
+        Side<ILender>[] sides = [new(ours.Name, ours.Lender, ours.Neighbour), theirs];
+        var rates = await CompareAsync(sides, 2 * count, blocksMax: 20, async lender =>
+        {
+            var (cost, rate) = await ApplyAsync(lender, count, lender.BookedAsync);
+            costs.Add((lender, cost));
+            return rate;
+        });
+        ours.Lender.Office.Admin.Nodes[0].Kill();
+        var byLender = costs.ToLookup(one => one.Of, one => one.Milliseconds);
+        Site.Note($"processor: {Costs.Median([.. byLender[ours.Lender]]):0.00} ms an application without a database "
+            + $"server, beside {Costs.Median([.. byLender[theirs.Lender]]):0.00}");
+        return rates;
+    }
+
+    private Task<double[]> ApplicationsAsync(Side<GrowrLender>[] sides)
+    {
+        // Small blocks, because each adds to the loans. No list is asked for: release 1.1.0 would pay more for it.
+        var (warming, measured) = (bench.Pick(400, 8), bench.Pick(120, 8));
+        return CompareAsync(sides, 2 * warming, blocksMax: 20, async lender => (await ApplyAsync(
+            lender, lender.Office.Lender.IsNeighbour ? warming : measured, () => Task.CompletedTask)).Milliseconds);
+    }
+
+    /// <summary>Both requests count. Signing in does not, nor what wallets do between the requests.</summary>
+    private async Task<(double Milliseconds, double PerSecond)> ApplyAsync(ILender lender, int count, Func<Task> end)
+    {
+        var (people, asked, time) = (new Applicant[count], new JsonElement[count], TimeSpan.Zero);
+        await Costs.TogetherAsync(count, async one => people[one] = await lender.SignInAsync());
+        await Costs.QuietAsync(() => lender.Processor, bench.Stop);
+        var cost = await CostAsync(lender, count, async () =>
+        {
+            time = await Costs.TogetherAsync(count, async one => asked[one] = await people[one].AskAsync());
+            var (shown, began) = (Array.ConvertAll(asked, applicants.Answer), Stopwatch.StartNew());
+            await Costs.TogetherAsync(count, one => people[one].ApplyAsync(asked[one], shown[one]));
+            await end();
+            time += began.Elapsed;
+        });
+        return (cost, count / time.TotalSeconds);
+    }
+
+    private async Task<double[]> RepaymentsAsync(Side<GrowrLender>[] sides)
+    {
+        var count = bench.Pick(250, 8);
+        await Task.WhenAll(sides.SelectMany(side => side.Both).Select(lender => lender.SignAgentsInAsync()));
+        return await CompareAsync(sides, 2 * count, blocksMax: 20, lender =>
+            CostAsync(lender, count, () => Costs.TogetherAsync(count, _ => lender.RepayAsync())));
+    }
+
+    private async Task<double[]> ArrivalsAsync(Side<GrowrLender>[] sides)
+    {
+        var (count, providers) = (bench.Pick(100, 4), new List<MomoSim>());
+        try
+        {
+            foreach (var lender in sides.SelectMany(side => side.Both))
+            {
+                providers.Add(await MomoSim.StartAsync());
+                await lender.ConnectAsync(providers[^1]);
+            }
+            return await CompareAsync(sides, 2 * count, blocksMax: 10, lender => CostAsync(lender, count, async () =>
+            {
+                await Costs.TogetherAsync(count, _ => lender.ArriveAsync());
+                await lender.ArrivedAsync();
+            }));
+        }
+        finally
+        {
+            foreach (var provider in providers) await provider.DisposeAsync();
+        }
+    }
+
+    private Task<double[]> ReadsAsync(Side<GrowrLender>[] sides, Func<Office, Task> read)
+    {
+        var count = bench.Pick(100, 5);
+        return CompareAsync(sides, count, blocksMax: 8, lender => CostAsync(lender, count, async () =>
+        {
+            for (var i = 0; i < count; i++) await read(lender.Office);
+        }));
+    }
+
+    private async Task<double> CostAsync(ILender lender, int count, Func<Task> work) =>
+        await Costs.OfAsync(() => lender.Processor, work, bench.Stop) / count;
+
+    /// <summary>Warms all sides at once, then takes the median of five blocks in turns.</summary>
+    private async Task<double[]> CompareAsync<T>(
+        Side<T>[] sides, int requests, int blocksMax, Func<T, Task<double>> block) where T : ILender
+    {
+        await Task.WhenAll(sides.Select(side => Costs.WarmAsync(
+            side.Name, () => side.Lender.CompiledMethods, requests, bench.Pick(blocksMax, 1),
+            () => block(side.Neighbour))));
+        return await Costs.InTurnsAsync(sides, bench.Pick(5, 1), side => block(side.Lender));
+    }
+
+    private sealed record Side<T>(string Name, T Lender, T Neighbour)
+    {
+        public T[] Both => [Lender, Neighbour];
+    }
+}
