@@ -7,7 +7,6 @@ using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.OpenId;
 using Growr.Actors.Identity.Status;
-using Growr.Actors.Projects;
 
 namespace Growr.Actors.Identity;
 
@@ -109,9 +108,7 @@ public sealed class PresentationGateway(IEntityRouter router, TimeProvider clock
     {
         ResultId = submitted.ResultId,
         Project = request.ProjectKey,
-        Criteria = EligibilityCriteria.TryParse(request.Criteria, out var criteria, out _)
-            ? criteria
-            : throw new InvalidOperationException($"The criteria of {submitted.EntityId} can no longer be read."),
+        Criteria = KeptCriteria.Of(request.Criteria).Criteria,
         Terms = new PresentationTerms(submitted.IsFromForeignWallet ? WalletRequest.ClientIdOf(request.Audience) : request.Audience, request.Nonce, now),
         VerifierDid = request.Audience,
         RequestExpiresAt = request.ExpiresAt,

@@ -10,6 +10,15 @@ namespace Growr.Actors.Identity;
 /// <param name="Text">The credential as an SD-JWT, with the claims that are shown and the key binding.</param>
 public sealed record Presentation(string CredentialId, string Text)
 {
+    private ParsedCredential? _parsed;
+
+    /// <summary>Parses the text the first time; a copy with another text parses its own.</summary>
+    public ParsedCredential? Read() => _parsed?.Text == Text ? _parsed : _parsed = ParsedCredential.Of(Text);
+
+    public bool Equals(Presentation? other) => (CredentialId, Text) == (other?.CredentialId, other?.Text);
+
+    public override int GetHashCode() => HashCode.Combine(CredentialId, Text);
+
     public override string ToString() => $"presentation of {CredentialId}";
 }
 

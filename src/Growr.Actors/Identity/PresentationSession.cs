@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Eligibility;
-using Growr.Actors.Projects;
 using static Growr.Actors.Common.Decision;
 
 namespace Growr.Actors.Identity;
@@ -55,12 +54,14 @@ public sealed record PresentationSession(EntityId Id) : IAggregate<PresentationS
     {
         if (!PresentationNonce.IsNonce(open.Nonce))
             return Refuse(Codes.Validation, "The nonce must have 128 random bits.", "nonce");
-        if (!EligibilityCriteria.TryParse(open.Criteria, out var criteria, out var faults))
+        var kept = KeptCriteria.Of(open.Criteria);
+        if (kept.Faults is { IsEmpty: false } faults)
             return Refuse(Codes.Validation, "These criteria cannot be read. Fix the problems listed under "
                 + "reasons.", [.. faults]);
-        if (CriteriaProblems.Of(criteria) is { IsEmpty: false } problems)
+        if (kept.Problems is { IsEmpty: false } problems)
             return Refuse(Codes.Validation, "No borrower could meet these criteria. Fix the problems listed under "
                 + "reasons.", [.. problems]);
+        var criteria = kept.Criteria;
         return Accept<IPresentationEvent>(new PresentationEvents.PresentationOpened(meta, open.Nonce, open.ProjectKey, criteria.Version,
             open.Criteria, open.Audience, meta.At + IdentityLimits.RequestLifetime) { For = open.For });
     }

@@ -29,7 +29,7 @@ internal sealed record CreatePresentationRequest(ProjectKey ProjectKey, ActorId?
         return Shown(opened.Nonce, opened.Audience, criteria, opened.ExpiresAt);
 
         PresentationRequestView Shown(string nonce, string audience, string asked, DateTimeOffset expiresAt) =>
-            new(id, ProjectKey, nonce, audience, PresentationRequest.ToDcql(Presenting.CriteriaOf(asked)), expiresAt);
+            new(id, ProjectKey, nonce, audience, KeptCriteria.Of(asked).ToDcql(), expiresAt);
     }
 
     /// <summary>Who answers: the borrower who asks, or the one that an admin or agent asks for.</summary>

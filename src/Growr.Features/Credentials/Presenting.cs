@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Growr.Actors.Identity;
+using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Projects;
@@ -24,10 +25,7 @@ internal static class Presenting
             .AsSpan(0, PresentationNonce.Bytes));
 
     /// <summary>Criteria that were checked when they were stored.</summary>
-    public static EligibilityCriteria CriteriaOf(string stored) =>
-        EligibilityCriteria.TryParse(stored, out var criteria, out _)
-            ? criteria
-            : throw new InvalidOperationException("Stored criteria cannot be read any more.");
+    public static EligibilityCriteria CriteriaOf(string stored) => KeptCriteria.Of(stored).Criteria;
 
     /// <summary>Shows credentials out of a record that the node keeps.</summary>
     public static async Task<ImmutableArray<Presentation>> PresentAsync(this Call call, PresentOrder order) =>

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
@@ -20,6 +21,8 @@ internal sealed class KeyRing(KeyStore root, ICustody custody)
     private readonly Lock _turn = new();
     // Replaced whole, so each reader has keys that belong together.
     private volatile Kept<Rings> _known = Newest(custody);
+    // An opened key goes with its wrapped form, which the node's secret in the same memory would open anyway.
+    private readonly ConditionalWeakTable<WrappedKey, byte[]> _opened = [];
 
     /// <param name="root">The node's secret.</param>
     /// <param name="path">The file that has the keys.</param>
@@ -52,7 +55,9 @@ internal sealed class KeyRing(KeyStore root, ICustody custody)
     public T With<T>(TenantId tenant, string id, Func<byte[], T> use)
     {
         if (Find(_known.Content, tenant, id) is null) Refresh();
-        return With(_known.Content, tenant, id, use);
+        var rings = _known.Content;
+        var wrapped = Find(rings, tenant, id) ?? throw Gone(tenant, id);
+        return Using([.. _opened.GetValue(wrapped, _ => With(rings, tenant, id, key => key.ToArray()))], use);
     }
 
     /// <summary>A further data key of an organization, from now on its newest.</summary>
@@ -155,7 +160,10 @@ internal sealed class KeyRing(KeyStore root, ICustody custody)
 
     private T With<T>(Rings rings, TenantId tenant, string id, Func<byte[], T> use) => Find(rings, tenant, id) is { } wrapped
         ? WithMaster(rings, wrapped.Box.KeyId, master => Using(Open(master, Place(wrapped.Box.KeyId, tenant.Value, id), wrapped), use))
-        : throw new CryptographicException($"Data key {id} of {tenant} is gone.");
+        : throw Gone(tenant, id);
+
+    private static CryptographicException Gone(TenantId tenant, string id) =>
+        new($"Data key {id} of {tenant} is gone.");
 
     private T WithMaster<T>(Rings rings, string id, Func<byte[], T> use)
     {

@@ -16,9 +16,11 @@ internal sealed class IssuerIdentities(KeyStore keys, string publicUrl)
 {
     private readonly ConcurrentDictionary<TenantId, ImmutableArray<DateTimeOffset>> _retiredAt = new();
     private readonly ConcurrentDictionary<string, TenantId> _organizations = new();
+    private readonly ConcurrentDictionary<TenantId, Names> _names = new();
 
     /// <summary>The key an organization verifies and signs papers with, which is its name.</summary>
-    public ISigner KeyOf(TenantId tenant) => new Ed25519Signer(keys.Writer($"did/{tenant}").KeyPair);
+    public ISigner KeyOf(TenantId tenant) =>
+        new Ed25519Signer(keys.Writer($"did/{tenant}").KeyPair, _names.GetValueOrDefault(tenant)?.KeyId);
 
     /// <summary>What an organization issued with at a time, as the name it has now.</summary>
     public ISigner IssuerOf(TenantId tenant, DateTimeOffset at)
@@ -29,13 +31,15 @@ internal sealed class IssuerIdentities(KeyStore keys, string publicUrl)
     }
 
     /// <summary>The organization's did:web; null where nobody else reaches the node.</summary>
-    public string? WebNameOf(TenantId tenant) => WebName("orgs", tenant.Value);
+    public string? WebNameOf(TenantId tenant) =>
+        _names.TryGetValue(tenant, out var names) ? names.Web : WebName("orgs", tenant.Value);
 
     /// <summary>Takes over which keys an organization has had, unless more are known.</summary>
     public void Use(TenantId tenant, IssuerKeys known)
     {
         _retiredAt.AddOrUpdate(tenant, known.RetiredAt,
             (_, before) => before.Length > known.RetiredAt.Length ? before : known.RetiredAt);
+        _names[tenant] = new Names(KeyOf(tenant).KeyId, WebNameOf(tenant));
         _organizations[KeyOf(tenant).Did()] = tenant;
         if (WebNameOf(tenant) is { } did) _organizations[did] = tenant;
     }
@@ -44,7 +48,11 @@ internal sealed class IssuerIdentities(KeyStore keys, string publicUrl)
     public TenantId? OrganizationOf(string did) => _organizations.TryGetValue(did, out var tenant) ? tenant : null;
 
     /// <summary>A deleted organization has no document.</summary>
-    public void Forget(TenantId tenant) => _retiredAt.TryRemove(tenant, out _);
+    public void Forget(TenantId tenant)
+    {
+        _retiredAt.TryRemove(tenant, out _);
+        _names.TryRemove(tenant, out _);
+    }
 
     /// <summary>The document of an organization's did:web; null where it has none.</summary>
     public DidDocument? DocumentOf(TenantId tenant)
@@ -74,4 +82,7 @@ internal sealed class IssuerIdentities(KeyStore keys, string publicUrl)
     private static string KeyName(TenantId tenant, int number) => $"issuer/{tenant}/{number}";
 
     private static string MethodId(string did, int number) => $"{did}#key-{number + 1}";
+
+    /// <summary>They never change, and each application needs them several times.</summary>
+    private sealed record Names(string KeyId, string? Web);
 }

@@ -67,12 +67,14 @@ public sealed class NodeVerifiers : IVerifierSource, IStatusListSource, IIssuerS
 
     /// <inheritdoc/>
     public Task LearnAsync(TenantId tenant, ImmutableArray<Presentation> shown, EligibilityCriteria criteria) =>
-        LearnAsync(tenant, shown.Take(IdentityLimits.PresentationsMax).Select(one => one.Text), criteria.Credentials.SelectMany(credential => credential.Issuers));
+        LearnAsync(tenant, shown.Take(IdentityLimits.PresentationsMax).Select(one => one.Read()),
+            criteria.Credentials.SelectMany(credential => credential.Issuers));
 
     /// <summary>Learns how credentials in a record stand, those of issuers that the organization trusts.</summary>
-    internal Task LearnAsync(TenantId tenant, IEnumerable<HeldCredential> held) => LearnAsync(tenant, held.Select(one => one.Text), []);
+    internal Task LearnAsync(TenantId tenant, IEnumerable<HeldCredential> held) =>
+        LearnAsync(tenant, held.Select(one => ParsedCredential.Of(one.Text)), []);
 
-    private Task LearnAsync(TenantId tenant, IEnumerable<string> credentials, IEnumerable<string> issuers)
+    private Task LearnAsync(TenantId tenant, IEnumerable<ParsedCredential?> credentials, IEnumerable<string> issuers)
     {
         var wanted = RegistryOf(tenant).Issuers.Select(issuer => issuer.Did).Concat(issuers).Where(did => _identities.OrganizationOf(did) is null).ToHashSet();
         return wanted.Count == 0 ? Task.CompletedTask : Task.WhenAll(credentials.Select(one => _foreign.LearnAsync(one, wanted.Contains, _statusLists.ContainsKey)));

@@ -13,6 +13,8 @@ public sealed record PresentedCredential(
     string Issuer, string KeyId, string Type, DateTimeOffset IssuedAt, DateTimeOffset? NotBefore, DateTimeOffset ExpiresAt,
     VerificationKey Holder, StatusReference? Status, JsonObject Payload)
 {
+    private Written? _shown;
+
     /// <summary>The claims of the category, without those every credential has.</summary>
     public JsonObject CategoryClaims()
     {
@@ -22,7 +24,10 @@ public sealed record PresentedCredential(
     }
 
     /// <summary>The same to look at.</summary>
-    public JsonElement ShownClaims()
+    public JsonElement ShownClaims() =>
+        (_shown is { } known && known.Of == Payload ? known : _shown = new Written(Payload, WriteClaims())).Claims;
+
+    private JsonElement WriteClaims()
     {
         var written = new ArrayBufferWriter<byte>(RoomForClaims);
         using (var writer = new Utf8JsonWriter(written))
@@ -42,6 +47,8 @@ public sealed record PresentedCredential(
 
     /// <summary>Type and issuer only.</summary>
     public override string ToString() => $"{Type} by {Issuer}";
+
+    private sealed record Written(JsonObject Of, JsonElement Claims);
 
     private const int RoomForClaims = 1024;
     private static readonly string[] Registered = ["iss", "sub", "iat", "nbf", "exp", "jti", "vct", "cnf", "status"];

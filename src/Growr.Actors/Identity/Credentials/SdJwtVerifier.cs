@@ -11,9 +11,13 @@ namespace Growr.Actors.Identity.Credentials;
 /// </summary>
 public static class SdJwtVerifier
 {
-    public static CredentialVerification Verify(string text, PresentationTerms terms, IDidResolver resolver)
+    public static CredentialVerification Verify(string text, PresentationTerms terms, IDidResolver resolver) =>
+        Verify(ParsedCredential.Of(text), terms, resolver);
+
+    internal static CredentialVerification Verify(
+        ParsedCredential? shown, PresentationTerms terms, IDidResolver resolver)
     {
-        if (!SdJwtText.TrySplit(text, out var parts) || !Jws.TryParse(parts.IssuerJwt, IdentityLimits.PresentationCharsMax, out var issuerJwt, takesSandbox: true))
+        if (shown is not { Parts: var parts, IssuerJwt: var issuerJwt })
             return new CredentialVerification([new CredentialFailure(CredentialFault.Malformed)], null);
         var failures = new List<CredentialFailure>();
         void Require(bool condition, CredentialFault fault, string? path = null)
@@ -24,12 +28,11 @@ public static class SdJwtVerifier
         Require(issuerJwt.Type is "dc+sd-jwt" or "vc+sd-jwt", CredentialFault.TypeNotAllowed);
         Require(Algorithms.IsAllowed(issuerJwt.Algorithm), CredentialFault.AlgorithmNotAllowed);
         if (IssuerFaultOf(issuerJwt, resolver) is { } fault) Require(false, fault);
-        var rebuilt = DisclosedPayload.Rebuild(issuerJwt.Payload, parts.Disclosures);
-        failures.AddRange(rebuilt.Failures);
+        failures.AddRange(shown.Disclosed.Failures);
         var binding = Jws.TryParse(parts.KeyBinding, IdentityLimits.JwsCharsMax, out var parsed) ? parsed : null;
-        var isRead = CredentialReader.TryReadWithAnyHolder(issuerJwt, rebuilt.Claims, out var credential);
-        var isBound = isRead && binding?.IsSignedBy(credential.Holder) == true;
-        if (!isRead || !(isBound || credential.Holder.IsPoint))
+        var credential = shown.Content;
+        var isBound = credential is not null && binding?.IsSignedBy(credential.Holder) == true;
+        if (credential is null || !(isBound || credential.Holder.IsPoint))
         {
             Require(false, CredentialFault.Malformed);
             return new CredentialVerification([.. failures], null);

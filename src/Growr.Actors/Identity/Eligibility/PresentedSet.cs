@@ -20,7 +20,7 @@ internal sealed class PresentedSet
         Items = [.. question.Presentations.Take(IdentityLimits.PresentationsMax).Select((presentation, place) => new Item(
             place, presentation.CredentialId,
             _criteria.Credentials.FirstOrDefault(wanted => wanted.Id == presentation.CredentialId),
-            SdJwtVerifier.Verify(presentation.Text, question.Terms, environment.Dids)))];
+            SdJwtVerifier.Verify(presentation.Read(), question.Terms, environment.Dids)))];
     }
 
     public ImmutableArray<Item> Items { get; }
@@ -53,7 +53,7 @@ internal sealed class PresentedSet
         };
         foreach (var wanted in _criteria.Credentials)
         {
-            var shown = Proven(wanted.Id).Select(credential => credential.CategoryClaims()).ToArray();
+            var shown = Proven(wanted.Id).Select(credential => JsonObject.Create(credential.ShownClaims())).ToArray();
             if (wanted.IsMultiple) data[wanted.Id] = new JsonArray([.. shown]);
             else if (shown.Length == 1) data[wanted.Id] = shown[0];
         }

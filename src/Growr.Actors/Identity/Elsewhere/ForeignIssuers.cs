@@ -41,10 +41,13 @@ public sealed class ForeignIssuers(IPublished published, TimeProvider clock) : I
     /// <param name="credential">With or without key binding; anything else leads to nothing.</param>
     /// <param name="isWanted">Whether credentials of an issuer may count: nobody is asked for the others.</param>
     /// <param name="isKnown">Whether the list of an address is here already.</param>
-    public async Task LearnAsync(string credential, Func<string, bool> isWanted, Func<string, bool> isKnown)
+    public Task LearnAsync(string credential, Func<string, bool> isWanted, Func<string, bool> isKnown) =>
+        LearnAsync(ParsedCredential.Of(credential), isWanted, isKnown);
+
+    /// <summary>The same for a credential that was parsed before.</summary>
+    public async Task LearnAsync(ParsedCredential? credential, Func<string, bool> isWanted, Func<string, bool> isKnown)
     {
-        if (!SdJwtText.TrySplit(credential, out var parts)
-            || !Jws.TryParse(parts.IssuerJwt, IdentityLimits.PresentationCharsMax, out var jws))
+        if (credential is not { IssuerJwt: { IsSandbox: false } jws })
             return;
         if (jws.Payload.Text("iss") is not { } issuer || jws.KeyOf(issuer) is not { } keyId || !isWanted(issuer))
             return;

@@ -13,6 +13,7 @@ public sealed class Jws
 
     private readonly byte[] _signature;
     private readonly byte[] _signed;
+    private VerificationKey? _signer;
 
     private Jws(JsonElement header, JsonElement payload, byte[] signed, byte[] signature) =>
         (Header, Payload, _signed, _signature) = (header, payload, signed, signature);
@@ -54,7 +55,13 @@ public sealed class Jws
     }
 
     /// <summary>Whether the owner of a key made this signature with an allowed algorithm.</summary>
-    public bool IsSignedBy(VerificationKey key) => Algorithm is { } algorithm && key.Verify(algorithm, _signed, _signature);
+    public bool IsSignedBy(VerificationKey key)
+    {
+        if (key.Equals(_signer)) return true;
+        if (Algorithm is not { } algorithm || !key.Verify(algorithm, _signed, _signature)) return false;
+        _signer = key;
+        return true;
+    }
 
     /// <summary>Signs a header and a payload as they are.</summary>
     public static string Sign(JsonObject header, JsonObject payload, ISigner signer)

@@ -18,6 +18,8 @@ namespace Growr.Actors.Identity.Record;
 public sealed class PersonNames(TenantId tenant, byte[] ownedSeed, ImmutableArray<SealedBox>? projects = null) : IDisposable
 {
     private readonly byte[] _seed = ownedSeed;
+    private byte[]? _key;
+    private Named? _first;
 
     internal ReadOnlySpan<byte> Seed => _seed;
 
@@ -27,7 +29,13 @@ public sealed class PersonNames(TenantId tenant, byte[] ownedSeed, ImmutableArra
     public bool AreThose(PersonNames other) => CryptographicOperations.FixedTimeEquals(_seed, other._seed);
 
     /// <summary>Her DID in a project.</summary>
-    public string In(ProjectKey project) => PairwiseDid.Of(_seed, tenant, project);
+    public string In(ProjectKey project) => (_first ??= NameIn(project)) is var first && first.Project == project
+        ? first.Did
+        : NameIn(project).Did;
+
+    /// <summary>A copy for a later state of the same record, to be disposed. It derives nothing again.</summary>
+    public PersonNames With(ImmutableArray<SealedBox>? noted) =>
+        new(tenant, [.. _seed], noted) { _first = _first, _key = _key?.ToArray() };
 
     /// <summary>The key behind the name, which the caller disposes.</summary>
     public KeyPair KeysIn(ProjectKey project) => PairwiseDid.Derive(_seed, tenant, project);
@@ -43,17 +51,21 @@ public sealed class PersonNames(TenantId tenant, byte[] ownedSeed, ImmutableArra
     public SealedBox Seal(ProjectKey project) =>
         WithKey(key => Envelope.Seal(key, KeyId, Place, Encoding.UTF8.GetBytes(project.Value), RandomNumberGenerator.GetBytes(Envelope.NonceBytes)));
 
-    public void Dispose() => CryptographicOperations.ZeroMemory(_seed);
+    public void Dispose()
+    {
+        CryptographicOperations.ZeroMemory(_seed);
+        CryptographicOperations.ZeroMemory(_key);
+    }
 
     public override string ToString() => "names of a person";
 
     // Of its own, as the seed makes names.
-    private T WithKey<T>(Func<byte[], T> use)
-    {
-        var key = HKDF.DeriveKey(HashAlgorithmName.SHA256, _seed, Envelope.KeyBytes, Encoding.UTF8.GetBytes(tenant.Value), "growr/projects/v1"u8.ToArray());
-        try { return use(key); }
-        finally { CryptographicOperations.ZeroMemory(key); }
-    }
+    private T WithKey<T>(Func<byte[], T> use) => use(_key ??= HKDF.DeriveKey(HashAlgorithmName.SHA256, _seed,
+        Envelope.KeyBytes, Encoding.UTF8.GetBytes(tenant.Value), "growr/projects/v1"u8.ToArray()));
+
+    private Named NameIn(ProjectKey project) => new(project, PairwiseDid.Of(_seed, tenant, project));
+
+    private sealed record Named(ProjectKey Project, string Did);
 
     private string Place => Envelope.Place("sscr", tenant.Value, KeyId, "project");
 
