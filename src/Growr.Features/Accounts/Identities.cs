@@ -9,25 +9,32 @@ namespace Growr.Features.Accounts;
 /// </summary>
 internal sealed class Identities(AccountsStore store, AccountKeys keys)
 {
-    private readonly Func<AccountsDb, string, IAsyncEnumerable<string>> _ofUser = EF.CompileAsyncQuery((AccountsDb db, string user) => db.Set<IdentityRow>().Where(row => row.UserId == user).Select(row => row.Hash));
-
     /// <summary>The hash of an identity, another one in each organization.</summary>
     public string HashOf(TenantId tenant, string identity) => keys.Lookup("identity", $"{tenant}\0{identity}");
 
+    /// <summary>All identities that were noted of a user.</summary>
+    public Task<List<string>> OfAsync(ActorId user) =>
+        store.ReadAsync(new("""SELECT "Hash" FROM identities WHERE "UserId" = @p1""", user.Value),
+            row => row.GetString(0));
+
     /// <summary>Notes identities of a user.</summary>
-    /// <returns>All that were ever noted.</returns>
-    public Task<List<string>> NoteAsync(ActorId user, IReadOnlyCollection<string> hashes) => store.DoAsync(async db =>
-    {
-        var known = new List<string>();
-        await foreach (var hash in _ofUser(db, user.Value)) known.Add(hash);
-        var added = hashes.Except(known).ToList();
-        db.Identities.AddRange(added.Select(hash => new IdentityRow { Hash = hash, UserId = user.Value }));
-        return known.Concat(added).ToList();
-    });
+    public Task NoteAsync(ActorId user, IEnumerable<string> hashes) => store.WriteAsync([.. Noting(user, hashes)]);
+
+    /// <summary>The same as a part of another commit.</summary>
+    public static IEnumerable<Sql> Noting(ActorId user, IEnumerable<string> hashes) => hashes.Select(hash =>
+        new Sql("""INSERT INTO identities ("Hash", "UserId") VALUES (@p1, @p2) ON CONFLICT DO NOTHING""",
+            hash, user.Value));
 
     /// <summary>Everybody else with one of these identities.</summary>
-    public Task<List<ActorId>> OthersAsync(ActorId user, List<string> hashes) => hashes.Count == 0 ? Task.FromResult(new List<ActorId>()) : store.DoAsync(async db =>
-        (await db.Identities.Where(row => hashes.Contains(row.Hash) && row.UserId != user.Value).Select(row => row.UserId).Distinct().ToListAsync()).ConvertAll(id => new ActorId(id)));
+    public async Task<HashSet<ActorId>> OthersAsync(ActorId user, List<string> hashes)
+    {
+        var others = new HashSet<ActorId>();
+        foreach (var hash in hashes)
+            others.UnionWith(await store.ReadAsync(new("""SELECT "UserId" FROM identities WHERE "Hash" = @p1""", hash),
+                row => new ActorId(row.GetString(0))));
+        others.Remove(user);
+        return others;
+    }
 
     /// <summary>The credentials are gone, and what was known from them.</summary>
     public Task ForgetAsync(ActorId user) => store.ChangeAsync(db => db.Identities.Where(row => row.UserId == user.Value).ExecuteDeleteAsync());

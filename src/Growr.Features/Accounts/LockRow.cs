@@ -8,6 +8,9 @@ internal sealed class LockRow
     public int Locks { get; set; }
     public DateTimeOffset? ShutUntil { get; set; }
 
+    /// <summary>For the cash codes of a loan: the key of the payment that got the last one.</summary>
+    public string? Waiting { get; set; }
+
     /// <summary>From when on it says nothing any more.</summary>
     public DateTimeOffset ForgottenAt { get; set; }
 

@@ -9,15 +9,20 @@ namespace Growr.Features.Accounts;
 /// </summary>
 internal sealed class Subjects(AccountsStore store, AccountKeys keys)
 {
-    private readonly Func<AccountsDb, string, Task<bool>> _isKnown =
-        EF.CompileAsyncQuery((AccountsDb db, string hash) => db.Set<SubjectRow>().Any(row => row.Hash == hash));
-
     /// <summary>Notes whose a name is, before anything is done under it.</summary>
-    public Task NoteAsync(TenantId tenant, string subjectDid, ActorId person) => store.DoAsync(async db =>
-    {
-        var row = new SubjectRow { Hash = HashOf(tenant, subjectDid), TenantId = tenant.Value, UserId = person.Value };
-        return await _isKnown(db, row.Hash) ? null : db.Subjects.Add(row);
-    });
+    public Task NoteAsync(TenantId tenant, string subjectDid, ActorId person) =>
+        store.WriteAsync(Noting(tenant, subjectDid, person));
+
+    /// <summary>The same as a part of another commit.</summary>
+    public Sql Noting(TenantId tenant, string subjectDid, ActorId person) => new(
+        """INSERT INTO subjects ("Hash", "TenantId", "UserId") VALUES (@p1, @p2, @p3) ON CONFLICT DO NOTHING""",
+        HashOf(tenant, subjectDid), tenant.Value, person.Value);
+
+    /// <summary>Whether an agent visits the borrower behind a name; null if the name was never noted.</summary>
+    public async Task<bool?> IsVisitedByAsync(TenantId tenant, string subjectDid, ActorId agent) =>
+        await store.ReadAsync(new(AgentOfName, HashOf(tenant, subjectDid)), row => row.TextOrNull(0)) is [var found]
+            ? found == agent.Value
+            : null;
 
     /// <summary>
     /// Notes whose several names are; null for nobody's. A name that was noted before stays as it was.
@@ -47,7 +52,7 @@ internal sealed class Subjects(AccountsStore store, AccountKeys keys)
 
     /// <summary>Whose these names are; null for nobody's. Names that were never noted are left out.</summary>
     public Task<Dictionary<string, ActorId?>> FindAsync(TenantId tenant, IReadOnlyCollection<string> subjectDids) =>
-        store.DoAsync(async db =>
+        subjectDids.Count == 1 ? FindOneAsync(tenant, subjectDids.First()) : store.DoAsync(async db =>
         {
             var found = new Dictionary<string, ActorId?>();
             foreach (var some in subjectDids.Distinct().ToDictionary(did => HashOf(tenant, did)).Chunk(AtOnce))
@@ -71,7 +76,14 @@ internal sealed class Subjects(AccountsStore store, AccountKeys keys)
     /// <summary>The first release erases people without this table. Names are noted again when needed.</summary>
     public Task ClearAsync() => store.ChangeAsync(db => db.Subjects.ExecuteDeleteAsync());
 
+    private async Task<Dictionary<string, ActorId?>> FindOneAsync(TenantId tenant, string name) =>
+        (await store.ReadAsync(new("""SELECT "UserId" FROM subjects WHERE "Hash" = @p1""", HashOf(tenant, name)),
+            row => row.TextOrNull(0) is { } person ? new ActorId(person) : (ActorId?)null)).ToDictionary(_ => name);
+
     private string HashOf(TenantId tenant, string subjectDid) => keys.Lookup("subject", $"{tenant}\0{subjectDid}");
+
+    private const string AgentOfName =
+        """SELECT (SELECT "AgentId" FROM users WHERE "Id" = "UserId") FROM subjects WHERE "Hash" = @p1""";
 
     // Each is a parameter of one query.
     private const int AtOnce = 500;

@@ -15,9 +15,6 @@ namespace Growr.Features.Accounts;
 /// </summary>
 internal sealed class UserAccounts(AccountsStore store, AccountKeys keys, SecretHasher hasher, AttemptLimits doors, OneTimeCodes codes, DoneCommands commands, Func<TenantId, bool> isSuspended, TimeProvider clock)
 {
-    // Asked at most calls. Compiled for the one kind of database that the store has.
-    private readonly Func<AccountsDb, string, Task<UserRow?>> _byId = EF.CompileAsyncQuery((AccountsDb db, string id) => db.Set<UserRow>().AsNoTracking().SingleOrDefault(row => row.Id == id));
-
     /// <summary>Where users stand who belong to no organization.</summary>
     public static readonly TenantId NodeTenant = MembershipRules.Node;
 
@@ -45,7 +42,8 @@ internal sealed class UserAccounts(AccountsStore store, AccountKeys keys, Secret
         return used is Answer<User>.Refused late ? await DoneByAsync(contact, attempt, late.Refusal) : used;
     }
 
-    public Task<User?> FindAsync(ActorId id) => store.DoAsync(async db => await _byId(db, id.Value) is { } row ? Shown(row) : null);
+    public async Task<User?> FindAsync(ActorId id) =>
+        (await store.ReadAsync(ShownColumns.Of(id), row => Shown(ShownColumns.Read(row)))).SingleOrDefault();
 
     /// <summary>Who is reached by a contact; null when nobody is.</summary>
     public Task<User?> FindAsync(Contact contact) => store.DoAsync(async db =>

@@ -21,7 +21,7 @@ internal sealed class AuditLog : IAsyncDisposable
     private readonly TimeProvider _clock;
     private readonly Channel<Entry> _entries = Channel.CreateBounded<Entry>(WaitingMax);
     // The newest row of each chain, unless another member of a cluster has written to it since.
-    private readonly Dictionary<string, AuditRow> _ends = [];
+    private readonly Dictionary<string, End> _ends = [];
     private readonly Task _writing;
 
     // What each person was refused in this minute.
@@ -41,10 +41,12 @@ internal sealed class AuditLog : IAsyncDisposable
     /// <param name="target">The id of what it was done to.</param>
     /// <param name="outcome">What came of it.</param>
     /// <param name="reason">Why, where the action takes one of a few reasons.</param>
-    public async Task AppendAsync(TenantId tenant, ActorId actor, string action, string? target, string outcome, string? reason = null)
+    /// <param name="beside">Stored in the same commit; see <see cref="Call.WithAudit"/>.</param>
+    public async Task AppendAsync(TenantId tenant, ActorId actor, string action, string? target, string outcome,
+        string? reason = null, IReadOnlyList<Sql>? beside = null)
     {
         var entry = new Entry(tenant, actor, action, target, outcome, reason, _clock.GetUtcNow(), new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously));
-        await _entries.Writer.WriteAsync(entry);
+        await _entries.Writer.WriteAsync(entry with { Beside = beside ?? [] });
         await entry.Stored.Task;
     }
 
@@ -109,7 +111,7 @@ internal sealed class AuditLog : IAsyncDisposable
     }
 
     /// <returns>The rows at which the chains now end.</returns>
-    private async Task<List<AuditRow>> StoreAsync(List<Entry> batch)
+    private async Task<List<End>> StoreAsync(List<Entry> batch)
     {
         while (true)
         {
@@ -119,30 +121,31 @@ internal sealed class AuditLog : IAsyncDisposable
         }
     }
 
-    private Task<List<AuditRow>> TryAsync(List<Entry> batch) => _store.DoAsync(async db =>
+    private async Task<List<End>> TryAsync(List<Entry> batch)
     {
-        var ends = new List<AuditRow>();
-        foreach (var chain in batch.GroupBy(entry => entry.Tenant))
+        var (ends, statements) = (new List<End>(), new List<Sql>());
+        foreach (var chain in batch.GroupBy(entry => entry.Tenant.Value))
         {
-            var tenant = chain.Key.Value;
-            // When the unit is done again, somebody else has written to the chain.
-            var last = _ends.Remove(tenant, out var end) ? end
-                : await db.Audit.AsNoTracking().Where(row => row.TenantId == tenant).OrderByDescending(row => row.Seq).FirstOrDefaultAsync();
+            // When this is done again, somebody else has written to the chain.
+            var (tenant, seq, prev) = _ends.Remove(chain.Key, out var end) ? end : await EndOfAsync(chain.Key);
             foreach (var entry in chain)
             {
-                var (seq, prev) = ((last?.Seq ?? 0) + 1, last?.Hash ?? "");
-                // As it is stored, to the millisecond.
-                var at = DateTimeOffset.FromUnixTimeMilliseconds(entry.At.ToUnixTimeMilliseconds());
-                db.Audit.Add(last = new AuditRow
-                {
-                    TenantId = tenant, Seq = seq, At = at, Actor = entry.Actor.Value, Action = entry.Action, Target = entry.Target, Reason = entry.Reason, Outcome = entry.Outcome, PrevHash = prev,
-                    Hash = Hash(tenant, seq, at, entry.Actor.Value, entry.Action, entry.Target, entry.Outcome, prev, entry.Reason),
-                });
+                var (actor, action, outcome) = (entry.Actor.Value, entry.Action, entry.Outcome);
+                var hash = Hash(tenant, ++seq, entry.At, actor, action, entry.Target, outcome, prev, entry.Reason);
+                statements.Add(new(Insert, tenant, seq, entry.At.ToUnixTimeMilliseconds(), actor, action,
+                    Sql.OrNull(entry.Target), Sql.OrNull(entry.Reason), outcome, prev, hash));
+                statements.AddRange(entry.Beside);
+                prev = hash;
             }
-            ends.Add(last!);
+            ends.Add(new End(tenant, seq, prev));
         }
+        await _store.WriteAsync(statements);
         return ends;
-    });
+    }
+
+    private async Task<End> EndOfAsync(string tenant) =>
+        (await _store.ReadAsync(new(Newest, tenant), row => new End(tenant, row.GetInt64(0), row.GetString(1))))
+        .SingleOrDefault(new End(tenant, 0, ""));
 
     private string Hash(string tenant, long seq, DateTimeOffset at, string actor, string action, string? target, string outcome, string prev, string? reason) =>
         _keys.Lookup("audit", string.Join('\n', tenant, seq.ToString(CultureInfo.InvariantCulture), at.ToUnixTimeMilliseconds().ToString(CultureInfo.InvariantCulture), actor, action, target ?? "", outcome, reason is null ? prev : $"{prev}\n{reason}"));
@@ -153,5 +156,19 @@ internal sealed class AuditLog : IAsyncDisposable
     private const int WaitingMax = 1_000;
     private const int BatchMax = 200;
 
-    private sealed record Entry(TenantId Tenant, ActorId Actor, string Action, string? Target, string Outcome, string? Reason, DateTimeOffset At, TaskCompletionSource Stored);
+    private const string Newest = """SELECT "Seq", "Hash" FROM audit WHERE "TenantId" = @p1 ORDER BY 1 DESC LIMIT 1""";
+
+    private const string Insert = """
+        INSERT INTO audit
+            ("TenantId", "Seq", "At", "Actor", "Action", "Target", "Reason", "Outcome", "PrevHash", "Hash")
+        VALUES (@p1, @p2, @p3, @p4, @p5, @p6, @p7, @p8, @p9, @p10)
+        """;
+
+    private sealed record End(string TenantId, long Seq, string Hash);
+
+    private sealed record Entry(TenantId Tenant, ActorId Actor, string Action, string? Target, string Outcome,
+        string? Reason, DateTimeOffset At, TaskCompletionSource Stored)
+    {
+        public IReadOnlyList<Sql> Beside { get; init; } = [];
+    }
 }

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core.Store;
 
 namespace Growr.Features.Core;
 
@@ -13,6 +14,9 @@ namespace Growr.Features.Core;
 /// <param name="asked">Null if its arguments could not be read.</param>
 internal sealed class Audited(AuditLog log, UseCaseInfo info, Caller caller, UseCase? asked)
 {
+    /// <inheritdoc cref="Call.WithAudit"/>
+    public List<Sql> Beside { get; } = [];
+
     public async Task<object?> RunAsync(Func<Task<object?>> act)
     {
         object? answer;
@@ -40,7 +44,7 @@ internal sealed class Audited(AuditLog log, UseCaseInfo info, Caller caller, Use
         var target = info.IdArguments.Select(argument => IdIn(argument.GetValue(asked))).OfType<string>()
             .FirstOrDefault()
             ?? IdIn(Member(answer, "Key")) ?? IdIn(Member(answer, "Id")) ?? UserIn(answer)?.Id.Value;
-        await log.AppendAsync(caller.Tenant, caller.Actor, info.Name, target, AuditLog.Done, Reason);
+        await log.AppendAsync(caller.Tenant, caller.Actor, info.Name, target, AuditLog.Done, Reason, Beside);
         // An operator belongs to no organization. The one that is concerned reads of it, too.
         if (caller.Role == Role.NodeOperator && OrganizationIn(answer) is { } concerned)
             await log.AppendAsync(concerned, caller.Actor, info.Name, target, AuditLog.Done, Reason);

@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using Growr.Actors.Tenancy;
+using Growr.Features.Core.Store;
 
 namespace Growr.Features.Core;
 
@@ -40,6 +41,18 @@ internal sealed record Call(Gate Gate, Caller Caller, Scope Scope)
     public string? ClientId { private get; init; }
 
     public UseCase? Asked { private get; init; }
+
+    /// <summary>
+    /// The last writes of a command, which need no commit of their own: if it succeeds, they are stored with its entry
+    /// in the audit log, before the answer leaves. No constraint may refuse them.
+    /// </summary>
+    public List<Sql> WithAudit
+    {
+        get => field ?? throw new InvalidOperationException("Only commands of signed-in callers always get an entry.");
+        init;
+    }
+
+    public override string ToString() => $"call of {Caller.Actor}";
 
     /// <summary>
     /// The command as entities know it, made from its sender and the client's ID. Never that ID itself: the node's own

@@ -106,15 +106,18 @@ internal sealed class Gate(IServiceProvider services, GrowrNode node, AuditLog l
         CancellationToken stop)
     {
         using var span = Tracing.Begin(info.Name);
-        if (!info.IsCommand)
+        var audited = info.IsCommand ? new Audited(log, info, caller, asked) : null;
+        if (audited is null)
             return await AnswerAsync();
         if (!info.IsEssential)
             await TakeQuotaAsync(caller);
-        return await new Audited(log, info, caller, asked).RunAsync(AnswerAsync);
+        return await audited.RunAsync(AnswerAsync);
 
         Task<object?> AnswerAsync()
         {
             var call = Admit(caller, info.Access) with { Asked = asked, ClientId = commandId, Stop = stop };
+            if (audited is not null && caller.IsSignedIn)
+                call = call with { WithAudit = audited.Beside };
             return info.TakesSecret ? signIns.ThroughAsync(caller.From, () => answer(call)) : answer(call);
         }
     }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Growr.Actors.Identity;
+using Growr.Actors.Identity.Credentials;
 using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Identity.Schemas;
@@ -16,23 +17,26 @@ internal sealed class IdentityNotes(GrowrNode node, Identities identities)
     /// <param name="project">For which they were shown.</param>
     /// <param name="answer">What she shows for it.</param>
     /// <param name="kept">What the node keeps of the person.</param>
-    /// <returns>Hashes of all that were ever noted.</returns>
-    public async Task<List<string>> NoteAsync(TenantId tenant, ActorId person, ProjectKey project, ShownCredentials answer, IEnumerable<HeldCredential> kept)
+    public async Task NoteAsync(TenantId tenant, ActorId person, ProjectKey project, ShownCredentials answer,
+        IEnumerable<HeldCredential> kept) =>
+        await identities.NoteAsync(person, await HashesAsync(tenant, project, answer, kept));
+
+    /// <summary>What <see cref="NoteAsync"/> would note.</summary>
+    public async Task<List<string>> HashesAsync(
+        TenantId tenant, ProjectKey project, ShownCredentials answer, IEnumerable<HeldCredential> kept)
     {
         var (trusted, now) = (node.Verifiers.Of(tenant).Environment.Issuers, node.Settings.Clock.GetUtcNow());
         var named = answer.Criteria.Credentials.Where(one => one.Types.Contains(CredentialCategory.VctOf("kyc"))).SelectMany(one => one.Issuers).ToHashSet(StringComparer.Ordinal);
         // What came in with a wallet's file nobody has checked yet.
-        var own = kept.Where(IsIdentity).ToList();
+        var own = kept.Where(held => IsTrusted(held.Content) && KycIdentity.Of(held.Content).Count > 0).ToList();
         await Task.WhenAll(own.Select(held => node.Verifiers.LearnKeyAsync(held.Content.KeyId)));
-        return await identities.NoteAsync(person, [.. answer.Presentations.Select(Read).OfType<HeldCredential>().Where(IsIdentity).Concat(own.Where(held => held.IsIssued(node.Verifiers)))
-            .SelectMany(held => KycIdentity.Of(held.Content)).Select(identity => identities.HashOf(tenant, identity)).Distinct()]);
+        return [.. answer.Presentations.Select(shown => shown.Read()?.Content).OfType<PresentedCredential>()
+            .Where(IsTrusted).Concat(own.Where(held => held.IsIssued(node.Verifiers)).Select(held => held.Content))
+            .SelectMany(KycIdentity.Of).Select(identity => identities.HashOf(tenant, identity)).Distinct()];
 
-        bool IsIdentity(HeldCredential held) =>
-            (named.Contains(held.Content.Issuer) || trusted.Trusts(held.Content.Issuer, "kyc", IssuerLevel.Network, project, held.Content.IssuedAt, now)) && KycIdentity.Of(held.Content).Count > 0;
+        bool IsTrusted(PresentedCredential one) => named.Contains(one.Issuer)
+            || trusted.Trusts(one.Issuer, "kyc", IssuerLevel.Network, project, one.IssuedAt, now);
     }
-
-    // Without the proof of the key at its end.
-    private static HeldCredential? Read(Presentation shown) => HeldCredential.TryRead(shown.Text[..(shown.Text.LastIndexOf('~') + 1)], out var held) ? held : null;
 }
 
 /// <summary>What somebody has shown, and to which question.</summary>

@@ -38,6 +38,12 @@ internal sealed class Applicant(GrowrNode node, ActorId by, (EntityId Id, Credit
         if (!_isNoted) (await node.Wallets.Send(new CreditRecordCommands.NoteProject(own.Id, new CommandId(Ids.NewRandom()), by, names.Seal(project)))).OrThrow();
     }
 
+    /// <summary>The names as the record has them now, to be disposed; null once it is erased.</summary>
+    public async Task<PersonNames?> NamesNowAsync() =>
+        await node.Wallets.Find(own.Id) is { IsErased: false, Names: { } box } now && box == own.Record.Names
+            ? names.With(now.Projects)
+            : await node.Wallets.NamesAsync(own.Id);
+
     /// <summary>What the node keeps for her.</summary>
     public async Task<ImmutableArray<HeldCredential>> CredentialsAsync()
     {

@@ -4,6 +4,7 @@ using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Features.Accounts;
+using Growr.Features.Core.Store;
 using Growr.Features.Credentials;
 
 namespace Growr.Features.Loans;
@@ -15,7 +16,8 @@ namespace Growr.Features.Loans;
 /// nothing.
 /// </summary>
 internal sealed class Applications(
-    GrowrNode node, Identities holders, Subjects subjects, ApplicantLocks applicants, LoanLookup lookup)
+    GrowrNode node, Identities holders, Subjects subjects, ApplicantLocks applicants, LoanLookup lookup,
+    AccountsStore store)
 {
     /// <param name="call">Of whom applies.</param>
     /// <param name="borrower">For whom.</param>
@@ -29,12 +31,17 @@ internal sealed class Applications(
         var (tenant, id) = (call.OwnTenant, call.IdOf(key));
         await borrower.NoteProjectAsync();
         // Hashes of who she is, as credentials say that the node keeps for her or that she shows.
-        var identities = await new IdentityNotes(node, holders)
-            .NoteAsync(tenant, borrower.Id, project.Key, shown, await borrower.CredentialsAsync());
+        var proven = await new IdentityNotes(node, holders)
+            .HashesAsync(tenant, project.Key, shown, await borrower.CredentialsAsync());
+        var known = await holders.OfAsync(borrower.Id);
+        var identities = known.Union(proven).ToList();
         var answer = await applicants.RunAsync([borrower.Id.Value, .. identities], async () =>
         {
-            var reply = await ApplyAsync(With(application.Verification,
-                [.. await FailuresAsync(tenant, borrower, project, application, identities)]));
+            var failures = await FailuresAsync(tenant, borrower, project, application, identities);
+            // Before the loan, so that no crash leaves one that the next application would not find.
+            await store.WriteAsync([subjects.Noting(tenant, borrower.Subject, borrower.Id),
+                .. Identities.Noting(borrower.Id, proven.Except(known))]);
+            var reply = await ApplyAsync(With(application.Verification, [.. failures]));
             // A repeat finds other things by now. It says what was said first, so that it gets the first answer.
             return reply is Replies.Refused { Refusal.Code: Codes.Conflict }
                 && await node.Lending.FindApplication(id) is { Application.Verification: var first }
@@ -47,12 +54,8 @@ internal sealed class Applications(
             node.BooksOf(tenant).Promise(id, declined.Version);
         return answer;
 
-        async Task<CommandReply> ApplyAsync(VerificationOutcome verification)
-        {
-            await subjects.NoteAsync(tenant, borrower.Subject, borrower.Id);
-            return await node.Lending.Send(new LoanCommands.Apply(id, call.Command,
-                call.ActorAs(application.SubjectDid), application with { Verification = verification }));
-        }
+        Task<CommandReply> ApplyAsync(VerificationOutcome verification) => node.Lending.Send(new LoanCommands.Apply(
+            id, call.Command, call.ActorAs(application.SubjectDid), application with { Verification = verification }));
     }
 
     /// <summary>Whether what was shown is signed by who it says, and not only whether it is enough.</summary>
@@ -71,7 +74,7 @@ internal sealed class Applications(
             failures.Add(new FailedCheck(Checks.Funds, Codes.InsufficientFunds, $"Only {free} is free."));
         // Read anew in her turn: applications that came first are noted now. Whoever erases her waits for this turn, or
         // has ended before; then her name here leads nowhere, whether or not she has begun another record.
-        using var names = await NamesAsync(tenant, borrower.Id);
+        using var names = await borrower.NamesNowAsync();
         if (names?.AreThose(borrower.Names) != true) throw Borrowers.Erased;
         var own = await LoansAsync(tenant, names);
         failures.AddRange(own.Faults(project.Offer.OpenLoansPerBorrowerMax)

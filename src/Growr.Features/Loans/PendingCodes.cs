@@ -45,23 +45,22 @@ public sealed record WaitingCode(
 internal sealed class PendingCodes
 {
     private readonly ConcurrentDictionary<string, (string SubjectDid, WaitingCode Code)> _waiting = [];
+    private long _sweptInMinute;
 
     /// <param name="subjectDid">Whose it is.</param>
     /// <param name="code">The code.</param>
-    /// <param name="now">Codes that are too old by now are forgotten.</param>
+    /// <param name="now">Codes that are too old by now are forgotten, once a minute.</param>
     public void Put(string subjectDid, WaitingCode code, DateTimeOffset now)
     {
-        foreach (var (key, old) in _waiting)
-            if (now >= old.Code.ExpiresAt) _waiting.TryRemove(key, out _);
+        var minute = now.ToUnixTimeSeconds() / 60;
+        if (Interlocked.Exchange(ref _sweptInMinute, minute) != minute)
+            foreach (var (key, old) in _waiting)
+                if (now >= old.Code.ExpiresAt) _waiting.TryRemove(key, out _);
         if (now < code.ExpiresAt && (_waiting.Count < CodesMax || _waiting.ContainsKey(code.Key))) _waiting[code.Key] = (subjectDid, code);
     }
 
     /// <summary>What it was for is done.</summary>
     public void Forget(string key) => _waiting.TryRemove(key, out _);
-
-    /// <summary>What else waits for a code on a loan for the same purpose.</summary>
-    public IEnumerable<string> Others(LoanKey loan, CodePurpose purpose, string than) =>
-        _waiting.Values.Where(waiting => waiting.Code.LoanKey == loan && waiting.Code.Purpose == purpose && waiting.Code.Key != than).Select(waiting => waiting.Code.Key);
 
     /// <summary>Somebody's codes, those first that end first.</summary>
     public IEnumerable<WaitingCode> Of(IReadOnlySet<string> subjectDids, DateTimeOffset now) => _waiting.Values

@@ -31,8 +31,8 @@ internal sealed record Confirmation(PaymentKey Key, string? Code, string? Proof,
         call.Get<PendingCodes>().Forget(Key.Value);
         // Once: a repeat confirms nothing, and must not give another five codes.
         if (payment is { Facts.Direction: PaymentDirection.Repayment, Status: PaymentStatus.Pending })
-            await call.Get<AttemptLimits>().ForgiveAsync(call.CashDoorOf(loan.Key));
-        await call.ShownAsync(loan.Key);
+            CashCodes.Forgive(call, loan.Key, Key);
+        call.Books.Promise(call.IdOf(loan.Key), (await call.FindApplicationAsync(loan.Key))!.Version);
         return await call.ShownAsync(Key);
     }
 

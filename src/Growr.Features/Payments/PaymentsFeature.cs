@@ -5,5 +5,5 @@ namespace Growr.Features.Payments;
 /// <summary>Payouts, repayments and cash.</summary>
 internal sealed class PaymentsFeature : IFeature
 {
-    public void AddTo(NodeBuilder node) => node.Service<PayoutObstacles>().Service<Reversals>();
+    public void AddTo(NodeBuilder node) => node.Service<CashCodes>().Service<PayoutObstacles>().Service<Reversals>();
 }

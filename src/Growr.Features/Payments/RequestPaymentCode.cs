@@ -22,29 +22,13 @@ internal sealed record RequestPaymentCode(LoanKey LoanKey, Money Amount, DateOnl
         // Borrowers who asked for a code themselves could confirm money that nobody took.
         call.Needs(Scope.Any);
         var (loan, today, key) = (await call.LoanAsync(LoanKey), await call.TodayAsync(), call.NewPayment());
-        if (await call.Node.Payments.Find(call.Tenant, key) is not null)
-            return await call.WaitingAsync(loan, key, await RequestAsync());
-        var sent = await call.CountAsync(call.CashDoorOf(LoanKey), LockPolicy.CashCode, RequestAsync);
-        await VoidOthersAsync(call, key.Value);
+        var (codes, made) = (call.Get<CashCodes>(), await call.Node.Payments.Find(call.Tenant, key));
+        var sent = await (made is null ? codes.MakeAsync(call, LoanKey, key, RequestAsync) : RequestAsync());
+        if (made is { Status: PaymentStatus.Pending })
+            await codes.RepeatAsync(call, made.Facts.LoanKey, key);
         return await call.WaitingAsync(loan, key, sent);
 
         Task<CodeSent> RequestAsync() => call.Node.Payments.RequestCashCode(
             call.IdOf(key), call.Command, call.User, LoanKey, loan.ProjectKey, Amount, today, ValueDate);
-    }
-
-    // The newest may not be in the book yet, and those from before a restart are in no memory.
-    private async Task VoidOthersAsync(Call call, string key)
-    {
-        var others = call.PaymentsOf(LoanKey)
-            .Where(one => one is { Direction: PaymentDirection.Repayment, Rail: PaymentRail.Cash })
-            .Where(one => one.Status == PaymentStatus.Pending).Select(one => one.Key.Value)
-            .Concat(call.Get<PendingCodes>().Others(LoanKey, CodePurpose.MoneyPaid, key));
-        foreach (var other in others.Where(one => one != key).ToHashSet())
-        {
-            // One that is being confirmed in this moment stays: its money counts.
-            await call.Node.Payments.Send(new PaymentCommands.FailPayment(
-                call.IdOf(new PaymentKey(other)), new($"instead:{key}"), call.User, "Another code was asked for."));
-            call.Get<PendingCodes>().Forget(other);
-        }
     }
 }

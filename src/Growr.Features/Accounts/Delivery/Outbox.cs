@@ -114,11 +114,7 @@ internal sealed class Outbox : Worker
     {
         try
         {
-            await _store.DoAsync(async db =>
-            {
-                await SentRow.NoteAsync(db, user, id, kind, _clock.GetUtcNow(), isTaken, parts);
-                return true;
-            });
+            await _store.WriteAsync(SentRow.Noting(user, id, kind, _clock.GetUtcNow(), isTaken, parts));
         }
         catch (Exception fault) when (fault is StorageException or DbException or DbUpdateException)
         {

@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
 
 namespace Growr.Features.Accounts.Delivery;
@@ -21,17 +20,14 @@ internal sealed class SentRow
     /// <summary>Null for one.</summary>
     public int? Parts { get; set; }
 
-    /// <summary>Notes a try as part of a unit of work. Messages to others than borrowers are not noted.</summary>
-    public static async Task NoteAsync(
-        AccountsDb db, string user, string message, MessageKind kind, DateTimeOffset at, bool isTaken, int parts)
-    {
-        if (await db.Users.FindAsync(user) is not { Type: UserType.Borrower, Status: not UserStatus.Erased } to)
-            return;
-        var id = $"{user}/{message}";
-        if (await db.SentMessages.FindAsync(id) is not { } row)
-            db.SentMessages.Add(row = new() { Id = id, TenantId = to.TenantId, UserId = user, Kind = kind });
-        (row.At, row.IsTaken, row.Parts) = (at, row.IsTaken || isTaken, parts);
-    }
+    /// <summary>Notes a try. Messages to others than borrowers are not noted.</summary>
+    public static Sql Noting(
+        string user, string message, MessageKind kind, DateTimeOffset at, bool isTaken, int parts) => new("""
+        INSERT INTO sent_messages ("Id", "TenantId", "UserId", "Kind", "At", "IsTaken", "Parts")
+        SELECT @p1, "TenantId", "Id", @p3, @p4, @p5, @p6 FROM users
+        WHERE "Id" = @p2 AND "Type" = 'BORROWER' AND "Status" <> 'ERASED'
+        ON CONFLICT ("Id") DO UPDATE SET "At" = @p4, "IsTaken" = sent_messages."IsTaken" OR @p5, "Parts" = @p6
+        """, $"{user}/{message}", user, $"{kind}", at.ToUnixTimeMilliseconds(), isTaken, parts);
 }
 
 /// <summary>What a message to a borrower was for.</summary>

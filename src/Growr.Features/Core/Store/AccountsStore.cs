@@ -1,4 +1,6 @@
 using System.Collections.Concurrent;
+using System.Data;
+using System.Data.Common;
 using System.Diagnostics;
 using System.Security.Cryptography;
 using Growr.Node.Clustering;
@@ -23,16 +25,18 @@ internal sealed class AccountsStore : IDisposable
     private readonly string? _holder;
     private readonly SealingFence? _fence;
     private readonly PooledDbContextFactory<AccountsDb> _contexts;
-    private readonly AccountsWriter? _writer;
+    private readonly IPlainTables _plain;
+    private readonly AccountsWriter _writer;
     private readonly SemaphoreSlim _losers = new(1);
     private readonly ConcurrentDictionary<TaskCompletionSource, bool> _running = new();
 
     internal AccountsStore(string? file, DbContextOptions<AccountsDb> options, string? holder = null,
-        SealingFence? fence = null)
+        SealingFence? fence = null, IPlainTables? plain = null)
     {
         (_file, _holder, _fence) = (file, holder, fence);
         _contexts = new PooledDbContextFactory<AccountsDb>(options);
-        if (file is not null) _writer = new AccountsWriter(new AccountsDb(options));
+        _plain = plain ?? new SqliteTables(RelationalOptionsExtension.Extract(options).ConnectionString!);
+        _writer = new AccountsWriter(new AccountsDb(options), _plain);
     }
 
     private string? Server { get; init; }
@@ -52,7 +56,8 @@ internal sealed class AccountsStore : IDisposable
     {
         var file = database is null ? $"{SqlJournal.Open(Path.Combine(folder, TenantTables.AccountsFile))};Default Timeout={BusySecondsMax}" : null;
         var options = database is null ? AccountsDb.Sqlite(features, file!) : AccountsDb.PostgreSql(features, database);
-        return new AccountsStore(file, options, holder, fence) { Server = database };
+        var plain = database is null ? null : new PostgresTables(database, holder);
+        return new AccountsStore(file, options, holder, fence, plain) { Server = database };
     }
 
     /// <summary>Makes the tables, or brings them to the form of this version.</summary>
@@ -89,7 +94,38 @@ internal sealed class AccountsStore : IDisposable
     /// <exception cref="StorageException">The database cannot be read or written. Whether the unit was stored is found
     /// out by the same command, sent again.</exception>
     /// <exception cref="DbUpdateException">Others changed the same rows time and again.</exception>
-    public async Task<T> DoAsync<T>(Func<AccountsDb, Task<T>> work)
+    public Task<T> DoAsync<T>(Func<AccountsDb, Task<T>> work) => RunAsync(hasLost => TryAsync(work, hasLost));
+
+    /// <summary>Reads rows by a prepared statement, as a unit of work of its own.</summary>
+    /// <exception cref="StorageException">The database cannot be read.</exception>
+    public Task<List<T>> ReadAsync<T>(Sql query, Func<IDataRecord, T> read) =>
+        RunAsync(_ => _plain.ReadAsync(query, read));
+
+    /// <summary>
+    /// Stores prepared statements, all or none, in one commit with those of other callers. After a lost connection
+    /// they are sent again, so running them twice must do no harm.
+    /// </summary>
+    /// <exception cref="StorageException">Nobody knows whether they are stored.</exception>
+    /// <exception cref="DbUpdateException">The database refuses a row, and has stored nothing.</exception>
+    public async Task WriteAsync(params IReadOnlyList<Sql> statements)
+    {
+        if (statements.Count > 0 && await RunAsync(_ => ConflictOfAsync(statements)) is { } conflict)
+            throw new DbUpdateException("The database has refused a row.", conflict);
+    }
+
+    // The same statements would meet the same conflict again, unless it was a deadlock.
+    private async Task<Exception?> ConflictOfAsync(IReadOnlyList<Sql> statements)
+    {
+        try { await _writer.StoreAsync(statements); }
+        catch (DbException fault) when (StorageFaults.Of(fault) == StorageFault.Conflict && !fault.IsTransient)
+        {
+            return fault;
+        }
+        return null;
+    }
+
+    /// <param name="work">One try; it is told whether an earlier one met a conflict.</param>
+    private async Task<T> RunAsync<T>(Func<bool, Task<T>> work)
     {
         var ended = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         _running[ended] = true;
@@ -119,12 +155,12 @@ internal sealed class AccountsStore : IDisposable
         if (_fence is not null) await ChangeAsync(db => SealingFence.RaiseAsync(db, tenant, key));
     }
 
-    private async Task<T> DoAgainAsync<T>(Func<AccountsDb, Task<T>> work)
+    private async Task<T> DoAgainAsync<T>(Func<bool, Task<T>> work)
     {
         var (conflicts, began, isReadAgain) = (0, Stopwatch.GetTimestamp(), false);
         while (true)
         {
-            try { return await TryAsync(work, hasLost: conflicts > 0); }
+            try { return await work(conflicts > 0); }
             catch (Exception fault) when (StorageFaults.Of(fault) is { } kind)
             {
                 var isLong = Stopwatch.GetElapsedTime(began) > StorageFaults.GapMax;
@@ -143,7 +179,7 @@ internal sealed class AccountsStore : IDisposable
     private async Task<T> TryAsync<T>(Func<AccountsDb, Task<T>> work, bool hasLost)
     {
         await using var db = Db();
-        if (hasLost && _writer is not null)
+        if (hasLost && _file is not null)
         {
             var redone = default(T)!;
             await _writer.DoAloneAsync(db, async () => redone = await work(db));
@@ -153,7 +189,7 @@ internal sealed class AccountsStore : IDisposable
         try
         {
             var outcome = await work(db);
-            if (db.HasChanges) await (_writer?.StoreAsync(db) ?? db.StoreAsync(_holder, _fence));
+            if (db.HasChanges) await (_file is null ? db.StoreAsync(_holder, _fence) : _writer.StoreAsync(db));
             return outcome;
         }
         finally
@@ -165,8 +201,9 @@ internal sealed class AccountsStore : IDisposable
     public void Dispose()
     {
         _losers.Dispose();
+        _writer.Dispose();
+        _plain.Dispose();
         if (_file is null) return;
-        _writer!.Dispose();
         using var connection = new SqliteConnection(_file);
         SqliteConnection.ClearPool(connection);
     }

@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using Growr.Node.Storage;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Storage;
 
@@ -6,23 +7,29 @@ namespace Growr.Features.Core.Store;
 
 /// <summary>
 /// The one writer of <c>accounts.db</c>, as the journal has one: whatever waits goes to the file in one commit. SQLite
-/// lets a second writer sleep until it looks again.
+/// lets a second writer sleep until it looks again. With PostgreSQL it gets only plain statements.
 /// </summary>
 internal sealed class AccountsWriter : IDisposable
 {
     private readonly AccountsDb _db;
+    private readonly IPlainTables _plain;
     private readonly AsyncLocal<bool> _isWriting = new();
     private readonly Channel<Job> _jobs = Channel.CreateBounded<Job>(WaitingMax);
 
     /// <param name="db">Whose connection it writes through; it ends with the writer.</param>
-    public AccountsWriter(AccountsDb db)
+    /// <param name="plain">Takes plain statements.</param>
+    public AccountsWriter(AccountsDb db, IPlainTables plain)
     {
-        _db = db;
+        (_db, _plain) = (db, plain);
         _ = Task.Run(WriteAsync);
     }
 
     /// <summary>Returns when the changes of a unit of work are stored, all of them.</summary>
     public Task StoreAsync(AccountsDb unit) => EnqueueAsync(new Job(unit, null));
+
+    /// <summary>Returns when all these statements are stored.</summary>
+    public Task StoreAsync(IReadOnlyList<Sql> statements) =>
+        EnqueueAsync(new Job(null, null) { Statements = statements });
 
     /// <summary>Does a whole unit of work while nobody else writes: reads, and stores what it changes.</summary>
     public Task DoAloneAsync(AccountsDb unit, Func<Task> work) => EnqueueAsync(new Job(unit, work));
@@ -50,17 +57,23 @@ internal sealed class AccountsWriter : IDisposable
                     batch.Add(job);
                 else
                     alone = job;
-            // One unit that cannot be stored does not take others with it.
-            if (batch.Count > 0 && await FaultOfAsync(batch) is { } fault)
-                foreach (var job in batch)
-                    End(job, batch.Count == 1 ? fault : await FaultOfAsync([job]));
-            else
-                foreach (var job in batch)
-                    End(job, null);
+            await StoreAsync(batch.FindAll(job => job.Unit is null));
+            await StoreAsync(batch.FindAll(job => job.Unit is not null));
             if (alone is not null)
                 End(alone, await FaultOfAsync([alone]));
         }
         await _db.DisposeAsync();
+    }
+
+    private async Task StoreAsync(List<Job> batch)
+    {
+        if (batch.Count == 0)
+            return;
+        var fault = await FaultOfAsync(batch);
+        // One unit that cannot be stored does not take others with it. A server that is away is asked only once.
+        var isForAll = fault is null || batch.Count == 1 || StorageFaults.Of(fault) == StorageFault.Gap;
+        foreach (var job in batch)
+            End(job, isForAll ? fault : await FaultOfAsync([job]));
     }
 
     /// <summary>Stores all or nothing.</summary>
@@ -69,14 +82,9 @@ internal sealed class AccountsWriter : IDisposable
     {
         try
         {
-            foreach (var job in jobs)
-                if (job.Work is { } work)
-                    await work();
-            await using var transaction = await _db.Database.BeginTransactionAsync();
-            var (connection, shared) = (_db.Database.GetDbConnection(), transaction.GetDbTransaction());
-            foreach (var job in jobs)
-                await job.Unit.StoreInAsync(connection, shared);
-            await transaction.CommitAsync();
+            await (jobs[0].Unit is null
+                ? _plain.WriteAsync(jobs.SelectMany(job => job.Statements))
+                : StoreUnitsAsync(jobs));
             return null;
         }
         // Whatever it is, those who wait are told, and those who come later must find the writer here.
@@ -84,6 +92,18 @@ internal sealed class AccountsWriter : IDisposable
         {
             return fault;
         }
+    }
+
+    private async Task StoreUnitsAsync(List<Job> jobs)
+    {
+        foreach (var job in jobs)
+            if (job.Work is { } work)
+                await work();
+        await using var transaction = await _db.Database.BeginTransactionAsync();
+        var (connection, shared) = (_db.Database.GetDbConnection(), transaction.GetDbTransaction());
+        foreach (var job in jobs)
+            await job.Unit!.StoreInAsync(connection, shared);
+        await transaction.CommitAsync();
     }
 
     private static void End(Job job, Exception? fault)
@@ -97,10 +117,12 @@ internal sealed class AccountsWriter : IDisposable
     private const int WaitingMax = 1_000;
     private const int BatchMax = 50;
 
-    /// <param name="Unit">With its changes.</param>
+    /// <param name="Unit">With its changes; null for plain statements.</param>
     /// <param name="Work">What makes the changes; null where they are made.</param>
-    private sealed record Job(AccountsDb Unit, Func<Task>? Work)
+    private sealed record Job(AccountsDb? Unit, Func<Task>? Work)
     {
+        public IReadOnlyList<Sql> Statements { get; init; } = [];
+
         public TaskCompletionSource Done { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
     }
 }

@@ -1,4 +1,3 @@
-using System.Data.Common;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Features.Core;
@@ -8,7 +7,6 @@ using Growr.Host.Tests.Features.Accounts.Delivery;
 using Growr.Host.Tests.Support;
 using Growr.Node.Custody;
 using Microsoft.EntityFrameworkCore;
-using Microsoft.EntityFrameworkCore.Diagnostics;
 
 namespace Growr.Host.Tests.Features.Accounts;
 
@@ -53,8 +51,9 @@ public sealed class AuditLogTests
         using var folder = new TestFolder();
         using var keys = KeyStore.Open(folder.Path, mayCreate: true);
         (await TestStore.OpenAsync(folder.Path)).Dispose();
-        var (file, faults) = ($"Data Source={Path.Combine(folder.Path, "accounts.db")}", new Faults());
-        using var store = new AccountsStore(file, new DbContextOptionsBuilder<AccountsDb>(AccountsDb.Sqlite(Composition.Features, file)).AddInterceptors(faults).Options);
+        var file = $"Data Source={Path.Combine(folder.Path, "accounts.db")}";
+        var faults = new Faults(new SqliteTables(file));
+        using var store = new AccountsStore(file, AccountsDb.Sqlite(Composition.Features, file), plain: faults);
         await using var log = new AuditLog(store, new AccountKeys(keys, new KeyRing(keys, Path.Combine(folder.Path, "keyring.json"))), TimeProvider.System);
         foreach (var fault in (Exception[])[new TimeoutException(), new IOException(), new OperationCanceledException(), new FormatException()])
         {
@@ -66,15 +65,20 @@ public sealed class AuditLogTests
         Assert.Single(await log.ReadAsync(Coop, 0, 10));
     }
 
-    private sealed class Faults : DbCommandInterceptor
+    private sealed class Faults(IPlainTables tables) : IPlainTables
     {
         public Exception? Next { get; set; }
 
-        public override ValueTask<InterceptionResult<DbDataReader>> ReaderExecutingAsync(DbCommand command, CommandEventData eventData, InterceptionResult<DbDataReader> result, CancellationToken cancellationToken = default)
+        public Task<List<T>> ReadAsync<T>(Sql query, Func<System.Data.IDataRecord, T> read) =>
+            tables.ReadAsync(query, read);
+
+        public void Dispose() => tables.Dispose();
+
+        public Task WriteAsync(IEnumerable<Sql> statements)
         {
             var fault = Next;
             Next = null;
-            return fault is null ? base.ReaderExecutingAsync(command, eventData, result, cancellationToken) : throw fault;
+            return fault is null ? tables.WriteAsync(statements) : throw fault;
         }
     }
 
