@@ -9,6 +9,14 @@ public sealed record AggregateSettings(TimeProvider Clock, IEntityRouter Router)
     /// <summary>How long an entity may stand idle before it leaves memory.</summary>
     public TimeSpan IdleUntilPassivated { get; init; } = TimeSpan.FromMinutes(2);
 
+    /// <summary>The same for a short entity that wakes beside more than <see cref="AwakeMax"/> others.</summary>
+    public TimeSpan IdleWhenCrowded { get; init; } = TimeSpan.FromSeconds(2);
+
+    public int AwakeMax { get; init; } = 2_000;
+
+    /// <summary>After how many events a long entity stores a checkpoint.</summary>
+    public int EventsPerCheckpoint { get; init; } = 500;
+
     /// <summary>How long one try of a process step may take.</summary>
     public TimeSpan StepDeadline { get; init; } = TimeSpan.FromSeconds(5);
 

@@ -71,8 +71,10 @@ public static class ClusterHosting
         });
 
     // Entities passivate themselves: they know when a process step is still open.
-    private const string Sharding = """
+    private static readonly string Sharding = $$"""
+        {{InPlaceDispatcher.Hocon}}
         akka.cluster.sharding {
+          use-dispatcher = {{InPlaceDispatcher.Id}}
           state-store-mode = ddata
           remember-entities = off
           passivate-idle-entity-after = off

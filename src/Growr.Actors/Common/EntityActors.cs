@@ -1,4 +1,5 @@
 using Akka.Actor;
+using Akka.Dispatch;
 
 namespace Growr.Actors.Common;
 
@@ -19,7 +20,9 @@ public sealed class EntityActors
         where TCommand : class, IEntityCommand
         where TEvent : class, IDomainEvent =>
         Add(kind, (id, router) => AggregateProps<TState, TCommand, TEvent>(
-            id, new AggregateSettings(clock, Steps(router)) { Admit = Admit }));
+            id, new AggregateSettings(clock, Steps(router)) { Admit = Admit })
+            // A long entity may wait for the pages of its checkpoint.
+            .WithDispatcher(TState.IsLong ? Dispatchers.DefaultDispatcherId : InPlaceDispatcher.Id));
 
     /// <summary>Any other actor; it ends itself by asking its parent for passivation.</summary>
     public EntityActors Add(string kind, Func<EntityId, IEntityRouter, Props> props)
@@ -32,7 +35,7 @@ public sealed class EntityActors
         where TState : class, IAggregate<TState, TCommand, TEvent>
         where TCommand : class, IEntityCommand
         where TEvent : class, IDomainEvent =>
-        Props.Create(() => new AggregateActor<TState, TCommand, TEvent>(id, settings));
+        Props.Create<AggregateActor<TState, TCommand, TEvent>>(id, settings);
 
     internal Props Of(EntityId id, IEntityRouter router) =>
         _kinds.TryGetValue(id.Kind, out var props) ? props(id, router) : Props.Create(() => new UnknownKind(id.Kind));

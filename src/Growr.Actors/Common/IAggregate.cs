@@ -14,6 +14,12 @@ public interface IAggregate<TSelf, TCommand, TEvent>
     static abstract TSelf Empty(EntityId id);
 
     /// <summary>
+    /// True if its events grow with the organization. Then it gets checkpoints, and keeps what grows in
+    /// <see cref="Checkpoints.Items{TKey,TValue}"/>.
+    /// </summary>
+    static virtual bool IsLong => false;
+
+    /// <summary>
     /// Answers a command. <c>meta.At</c> is the only "now"; every event made carries <paramref name="meta"/>.
     /// </summary>
     Decision<TEvent> Decide(TCommand command, EventMeta meta);

@@ -9,6 +9,7 @@ using Akka.Persistence.Query;
 using Akka.Persistence.Sql;
 using Akka.Persistence.Sql.Config;
 using Akka.Persistence.Sql.Query;
+using Growr.Actors.Common.Checkpoints;
 using LinqToDB;
 using LinqToDB.Data;
 using Microsoft.Data.Sqlite;
@@ -35,6 +36,7 @@ public sealed class SqlJournal(JournalDatabase database) : JournalOptions(isDefa
         // The filter drops a process's events once another process wrote in between, as when a home moves and returns.
         // The unique key already keeps two writers of an entity apart.
         sb.AppendLine("replay-filter.mode = off");
+        sb.AppendLine($"plugin-dispatcher = {InPlaceDispatcher.Id}");
         if (database.Holder is { } holder) sb.AppendLine($"{HolderKey} = {Quoted(holder)}");
         return base.Build(sb);
     }
@@ -196,7 +198,16 @@ public static class JournalHosting
         .WithJournal(new SqlJournal(database) { AutoInitialize = database.NeedsTable() }, journal =>
             journal.AddWriteEventAdapter<EventTagger>("tagger", [typeof(IDomainEvent), typeof(Tagged)]))
         .AddHocon(SqlJournal.QueryConfig(database), HoconAddMode.Prepend)
-        // Entities take no snapshots; the default store would make a folder where the program was started.
+        // Short entities take no snapshots; the default store would make a folder where the program was started.
         .AddHocon("akka.persistence.snapshot-store.plugin = akka.persistence.no-snapshot-store", HoconAddMode.Prepend)
-        .AddHocon(SqlPersistence.DefaultConfiguration, HoconAddMode.Append);
+        .AddHocon($"""
+                {InPlaceDispatcher.Hocon}
+                akka.persistence.no-snapshot-store.plugin-dispatcher = {InPlaceDispatcher.Id}
+                """, HoconAddMode.Prepend)
+            .AddHocon(SqlPersistence.DefaultConfiguration, HoconAddMode.Append);
+
+    /// <summary>Lets long entities and books go on from checkpoints.</summary>
+    public static AkkaConfigurationBuilder WithCheckpoints(
+        this AkkaConfigurationBuilder builder, CheckpointDatabase database) =>
+        builder.AddSetup(new CheckpointStore(database)).AddHocon(CheckpointSnapshots.Hocon, HoconAddMode.Prepend);
 }

@@ -1,3 +1,5 @@
+using System.Data;
+using System.Text.Json;
 using Akka.Actor;
 
 namespace Growr.Actors.Common;
@@ -10,13 +12,17 @@ public sealed class JournalReader
 {
     private readonly JournalDatabase _database;
     private readonly WireSerializer _wire;
+    private readonly AwakeEntities _awake;
     private readonly Lock _turn = new();
     private volatile bool _isIndexed;
 
     public JournalReader(ActorSystem system, JournalDatabase database)
     {
-        (_database, _wire) = (database, WireSerializer.In(system));
-        Watch = system.ActorOf(Props.Create(() => new JournalWatch(this)));
+        (_database, _wire, _awake) = (database, WireSerializer.In(system), AwakeEntities.In(system));
+        var watch = Props.Create(() => new JournalWatch(this));
+        // A command that only reads the journal has no entities, and so no such dispatcher.
+        Watch = system.ActorOf(
+            system.Dispatchers.HasDispatcher(InPlaceDispatcher.Id) ? watch.WithDispatcher(InPlaceDispatcher.Id) : watch);
     }
 
     /// <summary>Takes <see cref="JournalWatch.Follow"/>.</summary>
@@ -33,17 +39,34 @@ public sealed class JournalReader
             return [];
         using var connection = _database.OpenForReading();
         return connection.Rows(
-            $"SELECT ordering, persistence_id, sequence_number, manifest, message FROM journal WHERE {Organization} = @p1 AND ordering > @p2 ORDER BY ordering LIMIT {max}",
-            row => new StoredEvent(
-                row.GetInt64(0),
-                EntityId.Parse(row.GetString(1)),
-                row.GetInt64(2),
-                (IDomainEvent)_wire.FromBinary((byte[])row.GetValue(4), row.GetString(3))
-            ),
-            tenant.Value,
-            after
-        );
+            $"SELECT {Columns} FROM journal WHERE {Organization} = @p1 AND ordering > @p2 ORDER BY ordering LIMIT {max}",
+            EventOf, tenant.Value, after);
     }
+
+    /// <summary>The events of some entities up to an offset, oldest first.</summary>
+    /// <exception cref="System.Data.Common.DbException">The database is away.</exception>
+    public IReadOnlyList<StoredEvent> ReadOf(IEnumerable<EntityId> entities, long upTo)
+    {
+        string[] names = [.. entities.Select(id => id.ToString())];
+        if (names is [] || upTo == 0) return [];
+        using var connection = _database.OpenForReading();
+        var among = _database.IsFile ? "IN (SELECT value FROM json_each(@p1))" : "= ANY(@p1)";
+        // With the sum, no plan goes through the whole journal in its order.
+        var events = connection.Rows(
+            $"SELECT {Columns} FROM journal WHERE persistence_id {among} AND ordering + 0 <= @p2",
+            EventOf, _database.IsFile ? JsonSerializer.Serialize(names) : names, upTo);
+        return [.. events.OrderBy(one => one.Offset)];
+    }
+
+    private StoredEvent EventOf(IDataRecord row)
+    {
+        var (id, seq) = (EntityId.Parse(row.GetString(1)), row.GetInt64(2));
+        var known = _awake.Recall(id, seq);
+        var @event = known?.Event ?? (IDomainEvent)_wire.FromBinary((byte[])row.GetValue(4), row.GetString(3));
+        return new StoredEvent(row.GetInt64(0), id, seq, @event) { State = known?.State };
+    }
+
+    private const string Columns = "ordering, persistence_id, sequence_number, manifest, message";
 
     /// <summary>The offset of the newest event of all organizations; 0 before the first.</summary>
     public long NewestOffset() => _database.NewestOffset();
@@ -96,4 +119,8 @@ public sealed class JournalReader
 /// <param name="Entity">Whose it is.</param>
 /// <param name="Seq">Its number within the entity, from 1.</param>
 /// <param name="Event">What happened.</param>
-public sealed record StoredEvent(long Offset, EntityId Entity, long Seq, IDomainEvent Event);
+public sealed record StoredEvent(long Offset, EntityId Entity, long Seq, IDomainEvent Event)
+{
+    /// <summary>The state that it led to, if its entity has just told that.</summary>
+    internal object? State { get; init; }
+}

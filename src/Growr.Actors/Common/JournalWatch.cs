@@ -4,19 +4,36 @@ using Akka.Event;
 namespace Growr.Actors.Common;
 
 /// <summary>
-/// Tells whoever follows an organization's events that there are more: at once when an entity of this node says that it stored some, and after a slow look at the
+/// Tells whoever follows an organization's events that there are more: soon after an entity of this node says that it stored some, and after a slow look at the
 /// journal, one for all, for what nobody said. While nothing happens, that look is all there is to do.
 /// </summary>
 internal sealed class JournalWatch : ReceiveActor, IWithTimers
 {
-    private readonly Dictionary<TenantId, IActorRef> _followers = [];
+    private readonly Dictionary<TenantId, HashSet<IActorRef>> _followers = [];
+    private readonly HashSet<EntityId> _grown = [];
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private long? _seen;
 
     public JournalWatch(JournalReader journal)
     {
-        Receive<Follow>(follow => _followers[follow.Tenant] = Sender);
-        Receive<JournalGrew>(grew => Tell(grew.TenantId));
+        Receive<Follow>(follow =>
+        {
+            _followers.TryAdd(follow.Tenant, []);
+            if (_followers[follow.Tenant].Add(Sender)) Context.WatchWith(Sender, new Left(follow.Tenant, Sender));
+        });
+        Receive<Left>(left => _followers[left.Tenant].Remove(left.Follower));
+        Receive<JournalGrew>(grew =>
+        {
+            // Finer than the actors' timers.
+            if (_grown.Count == 0) _ = Task.Delay(Moment).PipeTo(Self, success: () => new Gathered());
+            _grown.Add(grew.Entity);
+        });
+        Receive<Gathered>(_ =>
+        {
+            Context.System.EventStream.Publish(new EntitiesGrew([.. _grown]));
+            foreach (var tenant in _grown.Select(id => id.Tenant).Distinct()) Tell(tenant);
+            _grown.Clear();
+        });
         Receive<Look>(_ => LookAt(journal));
         Receive<Looked>(looked =>
         {
@@ -51,8 +68,7 @@ internal sealed class JournalWatch : ReceiveActor, IWithTimers
 
     private void Tell(TenantId tenant)
     {
-        if (_followers.TryGetValue(tenant, out var follower))
-            follower.Tell(Grew.Instance);
+        foreach (var follower in _followers.GetValueOrDefault(tenant) ?? []) follower.Tell(Grew.Instance);
     }
 
     private void LookLater() => Timers.StartSingleTimer(nameof(Look), new Look(), BetweenLooks);
@@ -66,10 +82,15 @@ internal sealed class JournalWatch : ReceiveActor, IWithTimers
         public static readonly Grew Instance = new();
     }
 
+    private sealed record Left(TenantId Tenant, IActorRef Follower) : INoSerializationVerificationNeeded;
+
+    private sealed record Gathered : INoSerializationVerificationNeeded;
+
     private sealed record Look : INoSerializationVerificationNeeded;
 
     private sealed record Looked(IReadOnlyCollection<TenantId> Tenants, long Newest)
         : INoSerializationVerificationNeeded;
 
+    private static readonly TimeSpan Moment = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan BetweenLooks = TimeSpan.FromSeconds(10);
 }

@@ -90,3 +90,6 @@ public sealed record JournalGrew(EntityId Entity)
 {
     public TenantId TenantId => Entity.Tenant;
 }
+
+/// <summary>All <see cref="JournalGrew"/> of a moment, as one message on the event stream.</summary>
+public sealed record EntitiesGrew(IReadOnlyList<EntityId> Entities);

@@ -29,10 +29,13 @@ internal sealed class NewsActor : ReceiveActor
             _listeners.Remove(leave.Topic);
             if (leave.Topic is Topic.Book book) feeds.Tell(new FeedCommands.Unsubscribe(book.Core));
         });
-        Receive<JournalGrew>(grew =>
+        Receive<EntitiesGrew>(grew =>
         {
-            Tell(new Topic.One(grew.Entity), grew.Entity.Key);
-            Tell(new Topic.All(grew.TenantId, grew.Entity.Kind), grew.Entity.Key);
+            foreach (var entity in grew.Entities)
+            {
+                Tell(new Topic.One(entity), entity.Key);
+                Tell(new Topic.All(entity.Tenant, entity.Kind), entity.Key);
+            }
         });
         // People outside an organization follow its projects one by one, on any member.
         Receive<MemberNews>(news =>
@@ -46,7 +49,7 @@ internal sealed class NewsActor : ReceiveActor
 
     protected override void PreStart()
     {
-        Context.System.EventStream.Subscribe(Self, typeof(JournalGrew));
+        Context.System.EventStream.Subscribe(Self, typeof(EntitiesGrew));
         Context.System.EventStream.Subscribe(Self, typeof(SessionEnded));
         Context.System.EventStream.Subscribe(Self, typeof(MemberNews));
     }

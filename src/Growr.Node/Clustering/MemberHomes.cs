@@ -207,6 +207,7 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
     /// <summary>Ends all entities of a slot that another member has taken: they may lack what it has stored.</summary>
     private void Drop(int slot)
     {
+        AwakeEntities.In(_system).Withdraw(slot);
         _system.ActorSelection($"/system/sharding/{EntityRouter.RegionName}/{slot}/*").Tell(PoisonPill.Instance);
         if (Close(slot))
             _metrics.Fences.Add(1);

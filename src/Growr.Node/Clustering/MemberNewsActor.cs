@@ -24,11 +24,12 @@ internal sealed class MemberNewsActor : ReceiveActor, IWithTimers
     public MemberNewsActor(NewsReader reader, TimeSpan betweenLooks)
     {
         (_reader, _betweenLooks) = (reader, betweenLooks);
-        Receive<JournalGrew>(grew =>
+        Receive<EntitiesGrew>(grew =>
         {
             // A busy project changes with every loan.
-            if (MemberNews.Kinds.Contains(grew.Entity.Kind) && _unpublished.Add(grew.Entity) && _unpublished.Count == 1)
-                Timers.StartSingleTimer(nameof(Flush), new Flush(), CollectedFor);
+            foreach (var entity in grew.Entities)
+                if (MemberNews.Kinds.Contains(entity.Kind) && _unpublished.Add(entity) && _unpublished.Count == 1)
+                    Timers.StartSingleTimer(nameof(Flush), new Flush(), CollectedFor);
         });
         Receive<Flush>(_ =>
         {
@@ -58,7 +59,7 @@ internal sealed class MemberNewsActor : ReceiveActor, IWithTimers
 
     protected override void PreStart()
     {
-        Context.System.EventStream.Subscribe<JournalGrew>(Self);
+        Context.System.EventStream.Subscribe<EntitiesGrew>(Self);
         _mediator.Tell(new Subscribe(MemberNews.Topic, Self));
         Timers.StartPeriodicTimer("look", new MemberNews([], OfOrganizations: true), _betweenLooks);
     }

@@ -30,6 +30,7 @@ internal static class NodeActors
                 ? akka.WithCluster(member, messages, TlsOf(settings))
                 : akka.WithClusterOfOne(port: 0, messages))
                 .WithGrowrJournal(folder.Journal, homes?.Fence)
+                .WithCheckpoints(folder.Checkpoints)
                 .WithEntities(entities, homes is null ? null : homes.IsReady)
                 .AddHocon(FeedDispatcher.Hocon, HoconAddMode.Append)
                 .AddHocon(settings.IsSilent ? $"{Quiet}\nakka.loglevel = OFF" : Quiet, HoconAddMode.Prepend)

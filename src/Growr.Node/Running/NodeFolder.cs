@@ -1,6 +1,7 @@
 using System.Globalization;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
+using Growr.Actors.Common.Checkpoints;
 using Growr.Actors.Feeds;
 using Growr.Actors.Identity.Custody;
 using Growr.Hypercore.Log;
@@ -70,6 +71,7 @@ public sealed class NodeFolder : IDisposable
         Journal = database is null
             ? JournalDatabase.Sqlite(SqlJournal.Open(File(JournalName)))
             : JournalDatabase.PostgreSql(database);
+        Checkpoints = new CheckpointDatabase(Journal);
         try
         {
             Release = new DataRelease((RocksCoreStorage)Cores, database, member);
@@ -120,6 +122,7 @@ public sealed class NodeFolder : IDisposable
     public KeyStore Keys { get; }
 
     public JournalDatabase Journal { get; }
+    public CheckpointDatabase Checkpoints { get; }
     public FeedQuarantine Quarantine { get; }
     public OrganizationList Organizations { get; }
 
@@ -170,6 +173,7 @@ public sealed class NodeFolder : IDisposable
 
     public void Dispose()
     {
+        Checkpoints.Dispose();
         _claim?.Dispose();
         Keys.Dispose();
         Cores.Dispose();

@@ -106,7 +106,7 @@ internal sealed class SimulatedEntity<TState, TCommand, TEvent>(EntityId id, Sim
     private void Learn(TEvent @event, long version)
     {
         _state = _state.Apply(@event);
-        _memory.Learn(@event, version);
+        _memory = _memory.Learn(@event, version);
     }
 
     private TEvent Read(int i) => (TEvent)NodeTypes.All.Named(_journal[i].Manifest).Read(_journal[i].Bytes);

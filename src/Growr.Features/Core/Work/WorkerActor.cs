@@ -30,15 +30,15 @@ internal sealed class WorkerActor : ReceiveActor, IWithTimers
         });
         Receive<Status.Failure>(_ => Timers.StartSingleTimer(nameof(Look), new Look(), AfterFault));
         Receive<Wake>(Run);
-        Receive<JournalGrew>(grew =>
+        Receive<EntitiesGrew>(grew =>
         {
-            if (!work.Kinds.Contains(grew.Entity.Kind))
-                return;
-            if (work.IsForEveryOrganization)
-                Run(new Wake(grew.TenantId.Value, grew.TenantId));
-            else
-                foreach (var (id, _) in _lines.Where(line => line.Value.Tenant == grew.TenantId).ToList())
-                    Run(new Wake(id, grew.TenantId));
+            var tenants = grew.Entities.Where(id => work.Kinds.Contains(id.Kind)).Select(id => id.Tenant).Distinct();
+            foreach (var tenant in tenants)
+                if (work.IsForEveryOrganization)
+                    Run(new Wake(tenant.Value, tenant));
+                else
+                    foreach (var (id, _) in _lines.Where(line => line.Value.Tenant == tenant).ToList())
+                        Run(new Wake(id, tenant));
         });
         Receive<Rest>(rest =>
         {
@@ -52,7 +52,7 @@ internal sealed class WorkerActor : ReceiveActor, IWithTimers
 
     protected override void PreStart()
     {
-        Context.System.EventStream.Subscribe<JournalGrew>(Self);
+        Context.System.EventStream.Subscribe<EntitiesGrew>(Self);
         Self.Tell(new Arrived());
     }
 

@@ -1,0 +1,82 @@
+using System.Collections.Concurrent;
+using Akka.Actor;
+using Growr.Actors.Common.Checkpoints;
+
+namespace Growr.Actors.Common;
+
+/// <summary>What the entities in this process show of themselves, so that reading them takes no message.</summary>
+public sealed class AwakeEntities : IExtension
+{
+    private readonly ConcurrentDictionary<EntityId, Window> _windows = [];
+    private readonly Stored?[] _recent = new Stored?[4096];
+    private int _count;
+    private long _messages;
+
+    /// <summary>How many messages the entities have handled.</summary>
+    public long Messages => Interlocked.Read(ref _messages);
+
+    internal int Count => _count;
+
+    public static AwakeEntities In(ActorSystem system) => system.WithExtension<AwakeEntities, Provider>();
+
+    /// <summary>Another member has taken a slot: its entities here may lack what that one has stored.</summary>
+    public void Withdraw(int slot)
+    {
+        foreach (var (id, window) in _windows)
+            if (EntityExtractor.ShardOf(id.Tenant) == slot) _windows.TryRemove(KeyValuePair.Create(id, window));
+    }
+
+    internal void CountMessage() => Interlocked.Increment(ref _messages);
+
+    internal void Open(EntityId id, Window window)
+    {
+        _windows[id] = window;
+        Interlocked.Increment(ref _count);
+    }
+
+    internal void Close(EntityId id, Window window)
+    {
+        _windows.TryRemove(KeyValuePair.Create(id, window));
+        Interlocked.Decrement(ref _count);
+    }
+
+    /// <returns>Null if the entity itself must be asked.</returns>
+    internal IWire? Answer(IEntityQuery query)
+    {
+        if (!_windows.TryGetValue(query.EntityId, out var window) || window.Shown is not { } state) return null;
+        window.WasRead = true;
+        try { return state.Answer(query, window.Clock.GetUtcNow()); }
+        catch (CheckpointException) { return null; }     // the entity knows a newer checkpoint, or mends this one
+    }
+
+    /// <summary>Keeps an event that is durable, until another one takes its place.</summary>
+    internal void Remember(Stored stored) => Place(stored.Entity, stored.Seq) = stored;
+
+    /// <summary>An event that was stored a moment ago: its readers need neither parse nor apply it again.</summary>
+    internal Stored? Recall(EntityId id, long seq) =>
+        Place(id, seq) is { } known && known.Entity == id && known.Seq == seq ? known : null;
+
+    private ref Stored? Place(EntityId id, long seq) => ref _recent[HashCode.Combine(id, seq) & (_recent.Length - 1)];
+
+    internal sealed record Stored(EntityId Entity, long Seq, IDomainEvent Event, object? State);
+
+    internal sealed class Window(TimeProvider clock)
+    {
+        private volatile IEntityState? _shown;
+
+        public TimeProvider Clock => clock;
+
+        /// <summary>
+        /// Null while events are being stored. Readers of the journal can see those sooner than the entity does, and
+        /// must not be answered from before them.
+        /// </summary>
+        public IEntityState? Shown { get => _shown; set => _shown = value; }
+
+        public bool WasRead { get; set; }
+    }
+
+    internal sealed class Provider : ExtensionIdProvider<AwakeEntities>
+    {
+        public override AwakeEntities CreateExtension(ExtendedActorSystem system) => new();
+    }
+}

@@ -1,0 +1,51 @@
+using Growr.Actors.Common.Checkpoints;
+
+namespace Growr.Actors.Common;
+
+/// <summary>All that follows from the events of an entity, up to one of them. Any thread may read it.</summary>
+internal sealed class EntityState<TState, TCommand, TEvent>(TState state, CommandMemory memory, long version)
+    : IEntityState
+    where TState : class, IAggregate<TState, TCommand, TEvent>
+    where TCommand : class, IEntityCommand
+    where TEvent : class, IDomainEvent
+{
+    public TState State => state;
+    public CommandMemory Memory => memory;
+    public long Version => version;
+    public ProcessStep? Step => field ??= state.PendingStep;
+
+    /// <summary>What its checkpoint holds.</summary>
+    public Dictionary<string, object> Values => new()
+    {
+        [nameof(State)] = state,
+        [nameof(Memory)] = memory,
+        [CheckpointSnapshots.VersionName] = version,
+    };
+
+    /// <exception cref="CheckpointException">Another release has stored it.</exception>
+    public static EntityState<TState, TCommand, TEvent> Of(Checkpoint checkpoint) =>
+        checkpoint.Read(nameof(State), typeof(TState)) is TState state
+        && checkpoint.Read(nameof(Memory), typeof(CommandMemory)) is CommandMemory memory
+        && checkpoint.Read(CheckpointSnapshots.VersionName, typeof(long)) is long version
+            ? new(state, memory, version)
+            : throw new CheckpointException("The checkpoint has another form.");
+
+    public EntityState<TState, TCommand, TEvent> After(TEvent @event) =>
+        new(state.Apply(@event), memory.Learn(@event, version + 1), version + 1);
+
+    public IWire Answer(IEntityQuery query, DateTimeOffset now) => query is not FindCommand find ? state.Answer(query)
+        : memory.Find(find.CommandId, now) is { } known ? new Replies.Done(find.CommandId, known.Version)
+        : new Replies.Absent(find.EntityId);
+
+    /// <summary>The answer to a command that was carried out, now or before.</summary>
+    public CommandReply Reply(TCommand command, DateTimeOffset now) => memory.Find(command.CommandId, now) switch
+    {
+        { Refusal: { } refusal } => new Replies.Refused(command.CommandId, refusal),
+        var known => state.Reply(command, new Replies.Done(command.CommandId, known?.Version ?? version)),
+    };
+}
+
+internal interface IEntityState
+{
+    IWire Answer(IEntityQuery query, DateTimeOffset now);
+}
