@@ -1,6 +1,6 @@
-using System.Collections.Immutable;
 using System.Diagnostics;
 using Growr.Actors.Common;
+using Growr.Actors.Common.Checkpoints;
 using static Growr.Actors.Common.Decision;
 using static Growr.Actors.Funding.FundingCommands;
 using static Growr.Actors.Funding.FundingEvents;
@@ -11,14 +11,14 @@ namespace Growr.Actors.Funding;
 public enum CashBackState { Held, Released, Paid, Reversed }
 
 /// <summary>Cash-backs of the account's loans, each under the payment that brings it; the payment is the idempotency key.</summary>
-public sealed record CashBacks(ImmutableDictionary<PaymentKey, CashBacks.One> ByPayment)
+public sealed record CashBacks(Items<PaymentKey, CashBacks.One> ByPayment, int HeldCount)
 {
-    public static readonly CashBacks None = new(ImmutableDictionary<PaymentKey, One>.Empty);
+    public static readonly CashBacks None = new(new(), 0);
 
     /// <summary>The loan is null where nothing was held before the release.</summary>
     public sealed record One(LoanKey? Loan, Money Amount, CashBackState State);
 
-    public bool AreHeld => ByPayment.Values.Any(one => one.State == CashBackState.Held);
+    public bool AreHeld => HeldCount > 0;
 
     internal static Decision<IFundingEvent> Decide(FundingAccount account, IFundingCommand command, EventMeta meta)
     {
@@ -61,6 +61,11 @@ public sealed record CashBacks(ImmutableDictionary<PaymentKey, CashBacks.One> By
         _ => throw new UnreachableException(@event.GetType().Name),
     };
 
+    private CashBacks With(PaymentKey payment, One one) =>
+        new(ByPayment.SetItem(payment, one), HeldCount + HeldIn(one) - HeldIn(Find(payment)));
+
+    private static int HeldIn(One? one) => one?.State == CashBackState.Held ? 1 : 0;
+
     private One? Find(PaymentKey payment) => ByPayment.GetValueOrDefault(payment);
 
     private static Decision<IFundingEvent> Reserve(FundingAccount account, ReserveCashBack reserve, EventMeta meta)
@@ -83,6 +88,6 @@ public sealed record CashBacks(ImmutableDictionary<PaymentKey, CashBacks.One> By
     private static FundingAccount Moved(FundingAccount account, PaymentKey payment, One one, Money more) => account with
     {
         Balance = account.Balance with { CashBackOut = account.Balance.CashBackOut + more },
-        CashBacks = new CashBacks(account.CashBacks.ByPayment.SetItem(payment, one)),
+        CashBacks = account.CashBacks.With(payment, one),
     };
 }

@@ -25,6 +25,8 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
 
     internal ProjectKey Key => new(Id.Key);
 
+    public static bool IsLong => true;
+
     public static FundingAccount Empty(EntityId id) => new(id);
 
     public Decision<IFundingEvent> Decide(IFundingCommand command, EventMeta meta) => command switch

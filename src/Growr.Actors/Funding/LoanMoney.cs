@@ -1,5 +1,5 @@
-using System.Collections.Immutable;
 using Growr.Actors.Common;
+using Growr.Actors.Common.Checkpoints;
 
 namespace Growr.Actors.Funding;
 
@@ -7,28 +7,27 @@ namespace Growr.Actors.Funding;
 /// What the account holds for loans, which loans will need nothing any more, and which payments moved its money. Each payment
 /// counts once.
 /// </summary>
-public sealed record LoanMoney(ImmutableDictionary<LoanKey, Money> Held, ImmutableDictionary<PaymentKey, LoanMoney.Payout> Payouts,
-    ImmutableDictionary<PaymentKey, LoanMoney.Collection> Collections, ImmutableHashSet<LoanKey> Released, ImmutableDictionary<LoanKey, LoanMoney.Lent> Loans)
+public sealed record LoanMoney
 {
-    public static readonly LoanMoney None = new(ImmutableDictionary<LoanKey, Money>.Empty, ImmutableDictionary<PaymentKey, Payout>.Empty,
-        ImmutableDictionary<PaymentKey, Collection>.Empty, [], ImmutableDictionary<LoanKey, Lent>.Empty);
+    public static readonly LoanMoney None = new();
+
+    public Items<LoanKey, Money> Held { get; private init; } = new();
+    public Items<PaymentKey, Payout> Payouts { get; private init; } = new();
+    public Items<PaymentKey, Collection> Collections { get; private init; } = new();
+    public Items<LoanKey, bool> Released { get; private init; } = new();
+    public Items<LoanKey, Lent> Loans { get; private init; } = new();
 
     /// <summary>What loans gave back and are owed again.</summary>
-    public ImmutableDictionary<LoanKey, Money> Overdrawn { get; init; } = ImmutableDictionary<LoanKey, Money>.Empty;
+    public Items<LoanKey, Money> Overdrawn { get; init; } = new();
 
-    /// <summary>Principal of imported loans when they were taken over.</summary>
-    public ImmutableDictionary<LoanKey, Money> Imported { get; init; } = ImmutableDictionary<LoanKey, Money>.Empty;
+    private long ImportedBackMinorUnits { get; init; }
+    private long UnreturnedMinorUnits { get; init; }
 
-    /// <summary>What has come back of it: the organization lent it before there was any capital here.</summary>
-    public Money ImportedBack(Currency currency) => Imported.Aggregate(
-        Money.Zero(currency),
-        (sum, one) => sum + Money.Max(Money.Zero(currency), Money.Min(Loans[one.Key].Repaid, one.Value))
-    );
+    /// <summary>What has come back of imported loans, which were lent before there was any capital here.</summary>
+    public Money ImportedBack(Currency currency) => new(ImportedBackMinorUnits, currency);
 
     /// <summary>What was paid out here and has not come back, whether it is lost or not.</summary>
-    public Money Unreturned(Currency currency) => Loans.Where(one => !Imported.ContainsKey(one.Key)).Aggregate(
-        Money.Zero(currency), (sum, one) =>
-            sum + Money.Max(Money.Zero(currency), one.Value.PaidOut - one.Value.Repaid));
+    public Money Unreturned(Currency currency) => new(UnreturnedMinorUnits, currency);
 
     public sealed record Payout(LoanKey Loan, Money Amount, bool IsReversed);
 
@@ -38,6 +37,13 @@ public sealed record LoanMoney(ImmutableDictionary<LoanKey, Money> Held, Immutab
     /// <summary>What a loan got, and the principal it gave back.</summary>
     public sealed record Lent(Money PaidOut, Money Repaid)
     {
+        /// <summary>Principal of an imported loan when it was taken over.</summary>
+        public Money? Imported { get; init; }
+
+        internal long ImportedBack => Imported is { } lent ? Math.Max(0, Money.Min(Repaid, lent).MinorUnits) : 0;
+
+        internal long Unreturned => Imported is null ? Math.Max(0, (PaidOut - Repaid).MinorUnits) : 0;
+
         /// <summary>Nothing while the payout is still on its way here.</summary>
         public Money Earned => PaidOut.IsPositive && Repaid > PaidOut ? Repaid - PaidOut : Money.Zero(PaidOut.Currency);
     }
@@ -49,21 +55,21 @@ public sealed record LoanMoney(ImmutableDictionary<LoanKey, Money> Held, Immutab
     public LoanMoney Free(LoanKey loan) => this with { Held = Held.Remove(loan) };
 
     /// <summary>The loan is over before its payout: a question that comes late finds nothing to hold any more.</summary>
-    public LoanMoney Release(LoanKey loan) => Free(loan) with { Released = Released.Add(loan) };
+    public LoanMoney Release(LoanKey loan) => Free(loan) with { Released = Released.SetItem(loan, true) };
 
     public LoanMoney PayOut(PaymentKey payment, LoanKey loan, Money amount) =>
         Moved(loan, amount, Money.Zero(amount.Currency)).Free(loan) with { Payouts = Payouts.SetItem(payment, new Payout(loan, amount, IsReversed: false)) };
 
     /// <summary>What a loan had got before this account knew it.</summary>
     public LoanMoney NoteLent(LoanKey loan, Money principal) =>
-        Moved(loan, principal, Money.Zero(principal.Currency)) with { Imported = Imported.SetItem(loan, principal) };
+        Moved(loan, principal, Money.Zero(principal.Currency), imported: principal);
 
     /// <summary>The payout came back; it is held again unless the loan ended meanwhile.</summary>
     public LoanMoney TakeBack(PaymentKey payment)
     {
         var payout = Payouts[payment];
         var moved = Moved(payout.Loan, -payout.Amount, Money.Zero(payout.Amount.Currency));
-        var held = Released.Contains(payout.Loan) ? moved : moved.Hold(payout.Loan, payout.Amount);
+        var held = Released.ContainsKey(payout.Loan) ? moved : moved.Hold(payout.Loan, payout.Amount);
         return held with { Payouts = Payouts.SetItem(payment, payout with { IsReversed = true }) };
     }
 
@@ -84,9 +90,18 @@ public sealed record LoanMoney(ImmutableDictionary<LoanKey, Money> Held, Immutab
 
     private LoanMoney Repaid(LoanKey loan, Money principal) => Moved(loan, Money.Zero(principal.Currency), principal);
 
-    private LoanMoney Moved(LoanKey loan, Money paidOut, Money repaid)
+    private LoanMoney Moved(LoanKey loan, Money paidOut, Money repaid, Money? imported = null)
     {
         var before = Loans.GetValueOrDefault(loan, new Lent(Money.Zero(paidOut.Currency), Money.Zero(paidOut.Currency)));
-        return this with { Loans = Loans.SetItem(loan, new Lent(before.PaidOut + paidOut, before.Repaid + repaid)) };
+        var after = new Lent(before.PaidOut + paidOut, before.Repaid + repaid)
+        {
+            Imported = imported ?? before.Imported,
+        };
+        return this with
+        {
+            Loans = Loans.SetItem(loan, after),
+            ImportedBackMinorUnits = checked(ImportedBackMinorUnits - before.ImportedBack + after.ImportedBack),
+            UnreturnedMinorUnits = checked(UnreturnedMinorUnits - before.Unreturned + after.Unreturned),
+        };
     }
 }

@@ -12,7 +12,7 @@ internal static class LoanMoneyRules
     public static Decision<IFundingEvent> Decide(FundingAccount account, IFundingCommand command, EventMeta meta) => command switch
     {
         ReserveForLoan reserve => Reserve(account, reserve, meta),
-        ReleaseReservation release when account.Loans.Released.Contains(release.LoanKey) => AlreadyDone<IFundingEvent>(),
+        ReleaseReservation release when account.Loans.Released.ContainsKey(release.LoanKey) => AlreadyDone<IFundingEvent>(),
         ReleaseReservation release => Accept<IFundingEvent>(new ReservationReleased(meta, account.Key, release.LoanKey,
             account.Loans.Held.GetValueOrDefault(release.LoanKey, Money.Zero(account.Capital!.Currency)))),
         ConfirmDisbursement confirm => Confirm(account, confirm, meta),
@@ -62,7 +62,7 @@ internal static class LoanMoneyRules
             {
                 Balance = balance with
                 {
-                    Reserved = loans.Released.Contains(e.LoanKey) ? balance.Reserved : balance.Reserved + e.Amount,
+                    Reserved = loans.Released.ContainsKey(e.LoanKey) ? balance.Reserved : balance.Reserved + e.Amount,
                     Disbursed = balance.Disbursed - e.Amount,
                 },
                 Loans = loans.TakeBack(e.PaymentKey),
@@ -90,7 +90,7 @@ internal static class LoanMoneyRules
                 ? AlreadyDone<IFundingEvent>()
                 : Refuse(Codes.Conflict, $"{held} is already reserved for this loan, not {reserve.Amount}.");
         if (account.IsClosed) return Refuse(Codes.IllegalState, "The project's capital account is closed.");
-        if (account.Loans.Released.Contains(reserve.LoanKey))
+        if (account.Loans.Released.ContainsKey(reserve.LoanKey))
             return Refuse(Codes.IllegalState, "This loan has ended, so it cannot be paid out any more.");
         if (account.Loans.IsPaidOut(reserve.LoanKey))
             return Refuse(Codes.IllegalState, "This loan has already been paid out.");

@@ -27,6 +27,8 @@ public sealed record Project(EntityId Id) : IAggregate<Project, IProjectCommand,
 
     private ProjectKey Key => new(Id.Key);
 
+    public static bool IsLong => true;
+
     public static Project Empty(EntityId id) => new(id);
 
     public Decision<IProjectEvent> Decide(IProjectCommand command, EventMeta meta) => command switch

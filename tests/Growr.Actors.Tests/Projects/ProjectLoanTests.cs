@@ -109,7 +109,7 @@ public sealed class ProjectLoanTests
         var running = applied.After(Note(LoanStanding.Disbursed));
         IsRefused(running, Reserve("l2"), Codes.NotEligible);
         IsRefused(running.After(Note(LoanStanding.Defaulted)), Reserve("l2"), Codes.NotEligible);
-        Assert.Equal(2, running.After(Note(LoanStanding.Ended)).After(Reserve("l2")).Loans.ByKey.Count);
+        Assert.Equal(2, running.After(Note(LoanStanding.Ended)).After(Reserve("l2")).Loans.ByKey.Count());
     }
 
     [Fact]

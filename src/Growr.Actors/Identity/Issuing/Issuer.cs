@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
 using Growr.Actors.Common;
+using Growr.Actors.Common.Checkpoints;
 using Growr.Actors.Identity.Schemas;
 using Growr.Actors.Identity.Status;
 using static Growr.Actors.Common.Decision;
@@ -13,11 +14,7 @@ namespace Growr.Actors.Identity.Issuing;
 /// </summary>
 public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, IIssuerEvent>
 {
-    private ImmutableList<string> Order { get; init; } = [];
-
-    private ImmutableDictionary<string, IssuedCredential> Credentials { get; init; } = ImmutableDictionary<string, IssuedCredential>.Empty;
-
-    private ImmutableHashSet<int> Places { get; init; } = [];
+    private IssuedCredentials Credentials { get; init; } = new();
 
     private ImmutableSortedDictionary<int, int> Marked { get; init; } = ImmutableSortedDictionary<int, int>.Empty;
 
@@ -28,16 +25,18 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
     private ImmutableList<CredentialWish> Wishes { get; init; } = [];
 
     /// <summary>Credentials by what they are about, oldest first.</summary>
-    private ImmutableDictionary<string, ImmutableList<string>> About { get; init; } = ImmutableDictionary<string, ImmutableList<string>>.Empty;
+    private Items<string, ImmutableArray<string>> About { get; init; } = new();
 
     private ImmutableDictionary<string, CategoryOffer> Offers { get; init; } = ImmutableDictionary<string, CategoryOffer>.Empty;
+
+    public static bool IsLong => true;
 
     public static Issuer Empty(EntityId id) => new(id);
 
     public Decision<IIssuerEvent> Decide(IIssuerCommand command, EventMeta meta) => command switch
     {
         IssuerCommands.ReserveCredential reserve => Reserve(reserve, meta),
-        IssuerCommands.SetCredentialState set when Credentials.TryGetValue(set.CredentialId, out var known) => Set(set, known, meta),
+        IssuerCommands.SetCredentialState set when Credentials.Find(set.CredentialId) is { } known => Set(set, known, meta),
         IssuerCommands.SetCredentialState =>
             Refuse(Codes.NotFound, "Your organization has not issued a credential with this ID."),
         IssuerCommands.EndFormer end => Former(end).Where(one => one.State is CredentialState.Valid or CredentialState.Suspended && meta.At < one.ExpiresAt).ToArray() is { Length: > 0 } former
@@ -62,15 +61,13 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
     {
         IssuerEvents.CredentialIssued issued => this with
         {
-            Order = Order.Add(issued.CredentialId),
-            Places = Places.Add(issued.StatusIndex),
             About = issued.SubjectTag is { } subject ? About.SetItem(subject, About.GetValueOrDefault(subject, []).Add(issued.CredentialId)) : About,
-            Credentials = Credentials.Add(issued.CredentialId, new IssuedCredential(issued.CredentialId, issued.Category, issued.HolderThumbprint,
+            Credentials = Credentials.Add(issued.SubjectTag, new IssuedCredential(issued.CredentialId, issued.Category, issued.HolderThumbprint,
                 issued.StatusIndex, issued.Replaces is { } old ? Credentials[old].IssuedAt : issued.Meta.At, issued.ExpiresAt, CredentialState.Valid) { Replaces = issued.Replaces }),
         },
         IssuerEvents.CredentialStateSet set => this with
         {
-            Credentials = Credentials.SetItem(set.CredentialId, Credentials[set.CredentialId] with { State = set.State, Reason = set.Reason }),
+            Credentials = Credentials.With(Credentials[set.CredentialId] with { State = set.State, Reason = set.Reason }),
             Marked = set.State == CredentialState.Valid ? Marked.Remove(set.StatusIndex) : Marked.SetItem(set.StatusIndex, ValueOf(set.State)),
             Changes = Changes + 1,
         },
@@ -92,7 +89,7 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
     public IWire Answer(IEntityQuery query) => query switch
     {
         IssuerQueries.ListIssued list => PageOf(list),
-        IssuerQueries.GetIssuedAt find => new IssuedPage(At(find.StatusIndex) is { } found ? [find.IsNewest ? UnderEachKey(found)[^1] : found] : [], false),
+        IssuerQueries.GetIssuedAt find => new IssuedPage(Credentials.At(find.StatusIndex) is { } found ? [find.IsNewest ? Credentials.UnderEachKey(found)[^1] : found] : [], false),
         IssuerQueries.GetOffers => new CategoryOffers([.. CredentialCategory.All.Select(category => OfferOf(category.Name))]),
         IssuerQueries.GetWishes => new CredentialWishes([.. Wishes]),
         IssuerQueries.GetKeys => new IssuerKeys(KeysRetiredAt),
@@ -122,21 +119,21 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
         if (!Ids.IsValid(reserve.CredentialId) || reserve.IndexFrom is < 0 or >= IdentityLimits.StatusEntries)
             return Refuse(Codes.Validation, "This is not the ID of a credential, or not a place in the status list.",
                 "credentialId");
-        if (Credentials.ContainsKey(reserve.CredentialId))
+        if (Credentials.Find(reserve.CredentialId) is not null)
             return Refuse(Codes.Duplicate, "This credential has already been issued.");
-        if (Places.Count >= IdentityLimits.StatusEntriesUsedMax)
+        if (Credentials.Count >= IdentityLimits.StatusEntriesUsedMax)
             return Refuse(Codes.LimitExceeded, "The status list of this issuer is full, so it cannot issue more "
                 + "credentials.");
-        var old = reserve.InPlaceOf is { } before ? At(before) : null;
+        var old = reserve.InPlaceOf is { } before ? Credentials.At(before) : null;
         if (reserve.InPlaceOf is not null && (old is null || old.Category != reserve.Category))
             return Refuse(Codes.NotFound, "Your organization has not issued a credential with this ID.");
         if (old is { State: not (CredentialState.Valid or CredentialState.Suspended) } || old?.ExpiresAt <= meta.At)
             return Refuse(Codes.IllegalState, "This credential has expired, or was revoked or replaced. Issue a new "
                 + "one instead.");
         var place = reserve.IndexFrom;
-        while (Places.Contains(place)) place = (place + 1) % IdentityLimits.StatusEntries;
+        while (Credentials.Uses(place)) place = (place + 1) % IdentityLimits.StatusEntries;
         var issued = new IssuerEvents.CredentialIssued(meta, reserve.CredentialId, reserve.Category, reserve.HolderThumbprint,
-            reserve.ContentTag, place, old?.ExpiresAt ?? meta.At.AddMonths(reserve.ValidityMonths)) { Replaces = old?.Id, SubjectTag = old is null ? reserve.SubjectTag : SubjectOf(old.Id) ?? reserve.SubjectTag };
+            reserve.ContentTag, place, old?.ExpiresAt ?? meta.At.AddMonths(reserve.ValidityMonths)) { Replaces = old?.Id, SubjectTag = old is null ? reserve.SubjectTag : Credentials.SubjectOf(old.Id) ?? reserve.SubjectTag };
         return old is { State: CredentialState.Suspended, Reason: { } reason }
             ? Accept<IIssuerEvent>(issued, new IssuerEvents.CredentialStateSet(meta, reserve.CredentialId, place, CredentialState.Suspended, reason))
             : Accept<IIssuerEvent>(issued);
@@ -159,25 +156,15 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
             return Refuse(Codes.IllegalState, "A credential that was revoked or replaced cannot be used again. Issue "
                 + "a new one.");
         // Only this one has ended when its holder has it under her next key; all else is said of what it says, whichever key it is for.
-        var changed = (set.State == CredentialState.Superseded ? [known] : UnderEachKey(known))
+        var changed = (set.State == CredentialState.Superseded ? [known] : Credentials.UnderEachKey(known))
             .FindAll(one => one.State != set.State && (set.State == CredentialState.Revoked || one.State is CredentialState.Valid or CredentialState.Suspended));
         return changed.Count == 0
             ? AlreadyDone<IIssuerEvent>()
             : Accept([.. changed.Select(one => (IIssuerEvent)new IssuerEvents.CredentialStateSet(meta, one.Id, one.StatusIndex, set.State, set.Reason))]);
     }
 
-    /// <summary>A credential, what it was issued in place of, and what was issued in place of these; oldest first.</summary>
-    private List<IssuedCredential> UnderEachKey(IssuedCredential credential)
-    {
-        while (credential.Replaces is { } old) credential = Credentials[old];
-        var found = new List<IssuedCredential> { credential };
-        foreach (var id in Order)
-            if (Credentials[id] is { Replaces: { } old } next && found.Exists(one => one.Id == old)) found.Add(next);
-        return found;
-    }
-
     private IEnumerable<IssuedCredential> Former(IssuerCommands.EndFormer end) =>
-        About.GetValueOrDefault(end.SubjectTag, []) is var about && (end.CredentialId is { } newest ? about.IndexOf(newest) : about.Count) is > 0 and var at ? about.Take(at).Select(id => Credentials[id]) : [];
+        About.GetValueOrDefault(end.SubjectTag, []) is var about && (end.CredentialId is { } newest ? about.IndexOf(newest) : about.Length) is > 0 and var at ? about.Take(at).Select(id => Credentials[id]) : [];
 
     private Decision<IIssuerEvent> Set(IssuerCommands.SetOffer set, EventMeta meta) =>
         CredentialCategory.Named(set.Offer.Category) is null
@@ -191,17 +178,10 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
     /// <summary>Every kind is issued, for nothing, unless the organization says something else. What the node issues by itself is no offer.</summary>
     private CategoryOffer OfferOf(string category) => Offers.GetValueOrDefault(category) ?? new CategoryOffer(category, IsOpen: true, Price: null);
 
-    // Its holder may hold claims back when it is issued for another key: what it is about must not change by that.
-    private string? SubjectOf(string credentialId) => About.FirstOrDefault(one => one.Value.Contains(credentialId)).Key;
-
-    private IssuedCredential? At(int place) => Places.Contains(place) ? Credentials.Values.FirstOrDefault(one => one.StatusIndex == place) : null;
-
     private IssuedPage PageOf(IssuerQueries.ListIssued list)
     {
-        var from = list.After is null ? 0 : Order.IndexOf(list.After) + 1;
-        if (list.After is not null && from == 0) return new IssuedPage([], false);
         var count = Math.Clamp(list.First, 0, IdentityLimits.IssuedPageMax);
-        var found = Order.Skip(from).Select(id => Credentials[id]).Where(list.Means).Take(count + 1).ToList();
+        var found = Credentials.After(list.After).Where(list.Means).Take(count + 1).ToList();
         return new IssuedPage([.. found.Take(count)], found.Count > count);
     }
     private const string NotOffered = "This organization does not issue credentials of this kind.";
