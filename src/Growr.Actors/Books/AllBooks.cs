@@ -24,14 +24,17 @@ public static class AllBooks
         new("payments", IsPublic: true, () => new PublicPaymentBook()),
     ];
 
+    /// <summary>No row shows what projects and funds know of single loans, or issuers of credentials.</summary>
     public static JournalFold Fold() => new(new Dictionary<string, JournalFold.Kind>
     {
-        [EntityKinds.Projects] = JournalFold.Kind.Of<Project, IProjectCommand, IProjectEvent>(),
+        [EntityKinds.Projects] = JournalFold.Kind.Head<Project, IProjectCommand, IProjectEvent>(@event => @event
+            is not (ProjectEvents.LoanReserved or ProjectEvents.LoanReleased or ProjectEvents.LoanStandingChanged)),
         [EntityKinds.Loans] = JournalFold.Kind.Of<Loan, ILoanCommand, ILoanEvent>(),
-        [EntityKinds.Funding] = JournalFold.Kind.Of<FundingAccount, IFundingCommand, IFundingEvent>(),
+        [EntityKinds.Funding] = JournalFold.Kind.Head<FundingAccount, IFundingCommand, IFundingEvent>(
+            FundingBook.IsAboutCapital),
         [EntityKinds.Intents] = JournalFold.Kind.Of<ProjectInvestor, IIntentCommand, IIntentEvent>(),
         [EntityKinds.Payments] = JournalFold.Kind.Of<Payment, IPaymentCommand, IPaymentEvent>(),
-        [EntityKinds.Issuers] = JournalFold.Kind.Of<Issuer, IIssuerCommand, IIssuerEvent>(),
-        [EntityKinds.Days] = JournalFold.Kind.Of<BusinessDay, IBusinessDayCommand, IBusinessDayEvent>(),
+        [EntityKinds.Issuers] = JournalFold.Kind.Head<Issuer, IIssuerCommand, IIssuerEvent>(_ => false),
+        [EntityKinds.Days] = JournalFold.Kind.Head<BusinessDay, IBusinessDayCommand, IBusinessDayEvent>(_ => true),
     });
 }

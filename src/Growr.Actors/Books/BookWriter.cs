@@ -24,9 +24,9 @@ public sealed class BookWriter
     private long _committedOffset;
     private long _pendingOffset;
 
-    public BookWriter(BookKind kind, ICoreReader core, BlockEncryption? encryption = null)
+    public BookWriter(BookKind kind, ICoreReader core, BlockEncryption? encryption = null, IBook? book = null)
     {
-        (_book, _core, _encryption, _coreName) = (kind.Open(), core, encryption, kind.CoreName);
+        (_book, _core, _encryption, _coreName) = (book ?? kind.Open(), core, encryption, kind.CoreName);
         Expected = core.Head;
         _bee = new BeeWriter(BookReader.Plain(core, encryption));
         _committedOffset = OffsetOf(core);
@@ -40,6 +40,9 @@ public sealed class BookWriter
     /// <summary>The <see cref="BookKind.CoreName"/> that a core has stored; null if it has none.</summary>
     public static string? CoreNameOf(ICoreReader core) =>
         core.TryGetUserData(CoreNameName, out var stored) ? Encoding.UTF8.GetString(stored.Span) : null;
+
+    /// <summary>With what it remembers of the events so far.</summary>
+    public IBook Book => _book;
 
     /// <summary>The head the pending blocks were made for; the append must be refused by any other.</summary>
     public LogHead Expected { get; private set; }

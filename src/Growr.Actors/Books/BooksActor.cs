@@ -1,7 +1,9 @@
+using System.Diagnostics;
 using Akka.Actor;
 using Akka.Event;
 using Akka.Pattern;
 using Growr.Actors.Common;
+using Growr.Actors.Common.Checkpoints;
 using Growr.Actors.Feeds;
 using Growr.Hypercore.Crypto;
 
@@ -9,17 +11,14 @@ namespace Growr.Actors.Books;
 
 /// <summary>
 /// Owns all books of one tenant: follows the tenant's journal, lets every book say its rows, and has the feeds append
-/// them. Talks to the journal and to the catalog of feeds. A restart loses nothing: it reads the journal from the start
-/// to know the states again, and every book skips what its core has already committed. While the journal or the feeds
-/// fail, whoever waits is told so at once, and what was promised is remembered.
+/// them. Talks to the journal and to the catalog of feeds. A restart loses nothing: see <see cref="OpenBooks"/>. While
+/// the journal or the feeds fail, whoever waits is told so at once, and what was promised is remembered.
 /// </summary>
-/// <remarks>
-/// LIMIT: every entity's state is held in memory while the tenant works. Its whole journal is read at start, and
-/// again after it was idle.
-/// </remarks>
 public sealed class BooksActor : ReceiveActor, IWithTimers
 {
     private const int EventsPerReadMax = 500;
+    private const int UnlistedMax = 10_000;
+    private const int UnsavedMax = 20_000;
 
     private readonly TenantId _tenant;
     private readonly List<BookHandle> _handles;
@@ -28,27 +27,30 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     private readonly JournalReader _journal;
     private readonly IActorRef _feeds;
     private readonly PublicationPause? _pause;
-    private readonly List<(BookHandle Handle, BookWriter Writer)> _books = [];
+    private readonly BooksMemory _memory;
+    private readonly CheckpointStore? _checkpoints = CheckpointStore.In(Context.System);
     private readonly Dictionary<EntityId, long> _promised = [];
     private readonly List<Waiting> _waiting = [];
     private readonly StateReaders _readers = new();
     private readonly BookProgress _progress = new();
     private readonly ILoggingAdapter _log = Context.GetLogger();
-    private JournalFold? _fold;
+    private OpenBooks? _open;
     private Task<IReadOnlyList<StoredEvent>>? _ahead;
-    private long _events;
+    private Dictionary<EntityId, long> _lookedUp = [];
+    private long _drainedAt, _savedAt;
     private bool _hasReadAll;
     private bool _isUsed;
-    private long _offset;
     private int _failedTries;
     private bool _isDraining;
     private bool _isWoken;
     private bool _isSoon;
+    private bool _isMending;
 
     public BooksActor(
         TenantId tenant, IReadOnlyList<BookHandle> books, Func<JournalFold> fold, IActorRef feeds,
-        JournalReader journal, PublicationPause? pause)
+        JournalReader journal, PublicationPause? pause, BooksMemory memory)
     {
+        _memory = memory;
         (_tenant, _handles, _newFold, _feeds, _journal, _pause) = (tenant, [.. books], fold, feeds, journal, pause);
 
         Receive<JournalWatch.Grew>(_ =>
@@ -61,7 +63,7 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         Receive<Soon>(_ =>
         {
             _isSoon = false;
-            if (!IsFailing) Drain();
+            if (!IsFailing && _isWoken) Drain();
         });
         Receive<Drained>(Continue);
         Receive<Status.Failure>(failure => TryLater(failure.Cause));
@@ -92,9 +94,10 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     /// <summary>The books under a supervisor that starts them again, with backoff, from what the cores hold.</summary>
     public static Props Supervised(
         TenantId tenant, IReadOnlyList<BookHandle> books, Func<JournalFold> fold, IActorRef feeds,
-        JournalReader journal, PublicationPause? pause = null) =>
+        JournalReader journal, PublicationPause? pause = null, BooksMemory? memory = null) =>
         BackoffSupervisor.Props(Backoff.OnFailure(
-            Props.Create(() => new BooksActor(tenant, books, fold, feeds, journal, pause)), "books",
+            Props.Create(() => new BooksActor(tenant, books, fold, feeds, journal, pause, memory ?? BooksMemory.Plain)),
+            "books",
             minBackoff: BackoffMin, maxBackoff: BackoffMax, randomFactor: 0.2, maxNrOfRetries: -1));
 
     protected override void PreStart()
@@ -107,20 +110,8 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
 
     protected override void PostStop() => _progress.End();
 
-    /// <summary>Begins with what the cores hold, and with the journal's first event.</summary>
-    private void Open()
-    {
-        (_fold, _offset, _events) = (_newFold(), 0, 0);
-        foreach (var handle in _handles)
-            UnlessOutOfService(() => _books.Add((handle, new BookWriter(handle.Kind, handle.Core, handle.Encryption))));
-    }
-
-    /// <summary>Forgets the states; the next drain reads the journal from its start.</summary>
-    private void Close()
-    {
-        (_fold, _ahead) = (null, null);
-        _books.Clear();
-    }
+    /// <summary>Forgets the states; the next drain begins at the checkpoint.</summary>
+    private void Close() => (_open, _ahead) = (null, null);
 
     /// <summary>A book must see every event, so all begin again.</summary>
     private void TakeAdded()
@@ -131,12 +122,12 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         Close();
     }
 
-    /// <summary>An idle tenant takes no memory. The longer its journal takes to read, the longer it is kept.</summary>
+    /// <summary>An idle tenant takes no memory.</summary>
     private void RestLater()
     {
         if (Timers.IsTimerActive(nameof(Idle))) return;
-        if (!_isUsed && _events <= EventsPerReadMax) RestIfIdle();
-        else Timers.StartSingleTimer(nameof(Idle), new Idle(), IdleMin + IdlePerEvent * Math.Min(_events, 100_000));
+        if (_isUsed) Timers.StartSingleTimer(nameof(Idle), new Idle(), IdleMin);
+        else RestIfIdle();
     }
 
     private void RestIfIdle()
@@ -146,13 +137,15 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         _isUsed = false;
     }
 
-    /// <summary>A moment later more events are there, and one read and one append take them all.</summary>
+    /// <summary>Rounds that nobody waits for keep a distance, so that one read and one append take much.</summary>
     private void DrainSoon()
     {
         _isWoken = true;
         if (_isDraining || IsFailing || _isSoon) return;
         _isSoon = true;
-        _ = Task.Delay(Moment).PipeTo(Self, success: () => new Soon());     // finer than the actors' timers
+        var left = (_waiting.Count > 0 ? Moment : BetweenRounds) - Stopwatch.GetElapsedTime(_drainedAt);
+        // Finer than the actors' timers.
+        _ = Task.Delay(left > TimeSpan.Zero ? left : TimeSpan.Zero).PipeTo(Self, success: () => new Soon());
     }
 
     private void Drain()
@@ -160,12 +153,15 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         _isWoken = true;
         if (_isDraining) return;
         if (_added.Count > 0) TakeAdded();
-        if (_fold is null) Open();
+        if (_open is { IsOutdated: true }) Close();
         // What was read ahead may lack the event that woke it.
         (_isDraining, _isWoken) = (true, _ahead is not null);
         if (_ahead is null) _readers.BeginRead();
         _progress.Begin();
-        _ = DrainOnceAsync(_offset).PipeTo(Self);
+        _drainedAt = Stopwatch.GetTimestamp();
+        var awaited = _waiting.SelectMany(one => one.Entries).Concat(_promised).Select(one => one.Key).ToHashSet();
+        var areRead = _readers.AreWaiting;
+        _ = Task.Run(() => DrainOnceAsync(awaited, areRead)).PipeTo(Self);
     }
 
     private void Continue(Drained drained)
@@ -176,10 +172,10 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
             TryAgain(cause);
             return;
         }
-        (_offset, _failedTries) = (drained.Offset, 0);
+        (_failedTries, _isMending) = (0, _isMending && drained.HasMore);
         _hasReadAll |= !drained.HasMore;
         AnswerWaiting();
-        _readers.EndRead(_fold!, drained.HasMore);
+        _readers.EndRead(_open!.Fold, drained.HasMore);
         if (drained.HasMore || _readers.AreWaiting) Drain();
         // The journal shows an event a moment after it is stored. Callers should not wait for the slow look.
         else if (_isWoken || _waiting.Count > 0) DrainSoon();
@@ -189,30 +185,40 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     /// <summary>
     /// Reads the next events, has every book take them, and appends. Runs alone: nothing else touches the writers.
     /// </summary>
-    private async Task<Drained> DrainOnceAsync(long from)
+    private async Task<Drained> DrainOnceAsync(HashSet<EntityId> awaited, bool areRead)
     {
+        if (_open is null) _savedAt = 0;
+        var open = _open ??= new OpenBooks(
+            _memory.OwnerIn(_tenant), _handles, _newFold().Forgetting(_journal.ReadOf), _checkpoints, _memory.Tables);
         IReadOnlyList<StoredEvent> events;
-        (var reading, _ahead) = (_ahead ?? ReadAsync(from), null);
+        (var reading, _ahead) = (_ahead ?? ReadAsync(open.Offset), null);
         try { events = await reading; }
-        catch (System.Data.Common.DbException away) { return new Drained(from, HasMore: false, away); }
+        catch (System.Data.Common.DbException away) { return new Drained(HasMore: false, away); }
         var hasMore = events.Count == EventsPerReadMax;
         // Public books are written up to what was restored, without anything that has to wait.
         var free = _pause is null ? events : [.. events.TakeWhile(stored => !_pause.Holds(stored.Offset))];
         if (free.Count > 0 && free.Count < events.Count) (events, hasMore) = (free, true);
         // Reading takes about as long as folding, so a long journal does both at once.
         if (hasMore) _ahead = ReadAsync(events[^1].Offset);
-        _events += events.Count;
-        foreach (var stored in events)
-        {
-            if (_fold!.Next(stored.Entity, stored.Seq, stored.Event, stored.Offset) is not { } entry) continue;
-            _books.RemoveAll(book => !UnlessOutOfService(() => book.Writer.Add(entry)));
-        }
-        var due = _books.Where(book => book.Writer.HasPendingBlocks && !IsHeld(book));
+        open.Take(events);
+        var due = open.Books.Where(book => book.Writer.HasPendingBlocks && !IsHeld(book));
         var stopped = await Task.WhenAll(due.Select(AppendAsync));
-        _books.RemoveAll(book => stopped.Contains(book.Handle.Key));
+        open.Books.RemoveAll(book => stopped.Contains(book.Handle.Key));
+        if ((areRead && !hasMore) || open.Unlisted >= UnlistedMax) open.List();
+        if (open.Unsaved >= UnsavedAllowed(hasMore))
+        {
+            open.Save();
+            _savedAt = Stopwatch.GetTimestamp();
+        }
+        if (!hasMore) _lookedUp = awaited.ToDictionary(id => id, open.Fold.SeqOf);
         _progress.Written(events, hasMore);
-        return new Drained(events.Count == 0 ? from : events[^1].Offset, hasMore, null);
+        return new Drained(hasMore, null);
     }
+
+    /// <summary>The first checkpoint comes early: books that rest often would read the same events each time.</summary>
+    private int UnsavedAllowed(bool hasMore) =>
+        hasMore || Stopwatch.GetElapsedTime(_savedAt) < BetweenCheckpoints ? UnsavedMax
+        : OpenBooks.EventsPerCheckpoint / (_savedAt == 0 ? 10 : 1);
 
     private Task<IReadOnlyList<StoredEvent>> ReadAsync(long from) =>
         Task.Run(() => _journal.Read(_tenant, from, EventsPerReadMax));
@@ -224,8 +230,13 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     private void TryLater(Exception cause)
     {
         _isDraining = false;
+        var (open, damage) = (_open, cause as CheckpointException);
+        if (damage is not null) open?.GiveUp(damage);
         Close();
-        TryAgain(cause);
+        // The journal has all that the checkpoint had, so callers notice only the delay.
+        if (damage is not null && !_isMending) Drain();
+        else TryAgain(cause);
+        _isMending = true;
     }
 
     /// <summary>Tells everybody who waits. What was promised is kept once it works again.</summary>
@@ -254,14 +265,6 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         return null;
     }
 
-    // One book out of service must not keep the others from being written; the feeds have told why it is not.
-    private static bool UnlessOutOfService(Action use)
-    {
-        try { use(); }
-        catch (CoreOutOfServiceException) { return false; }
-        return true;
-    }
-
     private void Await(Waiting waiting)
     {
         _waiting.Add(waiting);
@@ -285,7 +288,9 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     private bool IsReached(Waiting waiting) =>
         ((_hasReadAll && _added.Count == 0) || !waiting.NeedsEarlier) && waiting.Entries.All(IsReached);
 
-    private bool IsReached(KeyValuePair<EntityId, long> entry) => (_fold?.SeqOf(entry.Key) ?? 0) >= entry.Value;
+    private bool IsReached(KeyValuePair<EntityId, long> entry) =>
+        _open is not null && Math.Max(_open.Fold.KnownSeqOf(entry.Key), _lookedUp.GetValueOrDefault(entry.Key))
+            >= entry.Value;
 
     private sealed record Waiting(IActorRef Asker, IReadOnlyList<KeyValuePair<EntityId, long>> Entries, object Answer)
     {
@@ -298,15 +303,15 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
 
     private sealed record Soon;
 
-    /// <param name="Offset">Up to which the events were read.</param>
     /// <param name="HasMore">Whether there may be more.</param>
     /// <param name="Unread">Why none could be.</param>
-    private sealed record Drained(long Offset, bool HasMore, Exception? Unread);
+    private sealed record Drained(bool HasMore, Exception? Unread);
 
     private static readonly TimeSpan BackoffMin = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan BackoffMax = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan IdleMin = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan IdlePerEvent = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan BetweenRounds = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan BetweenCheckpoints = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Moment = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan AppendDeadline = TimeSpan.FromSeconds(30);
 }

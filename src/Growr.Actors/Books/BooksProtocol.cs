@@ -40,7 +40,7 @@ public static class BooksQueries
     /// </summary>
     public sealed record AwaitEarlier;
 
-    /// <summary>Answers <see cref="BooksReplies.States"/> once they show everything that was stored before.</summary>
+    /// <summary>Answers <see cref="BooksReplies.States"/> once they and the tables show all that is stored.</summary>
     /// <param name="WaitsForBacklog">False to hear of none while the books are far behind the journal.</param>
     public sealed record GetStates(bool WaitsForBacklog);
 }
@@ -61,6 +61,16 @@ public static class BooksReplies
     /// The journal or the feeds fail at the moment, and nobody should wait. What was promised will be kept.
     /// </summary>
     public sealed record Failing;
+}
+
+/// <summary>What a writer of books keeps beside them.</summary>
+/// <param name="Name">Tells its checkpoint from those of the tenant's other writers.</param>
+/// <param name="Tables">Null for none.</param>
+public sealed record BooksMemory(string Name, IJournalTables? Tables)
+{
+    public static readonly BooksMemory Plain = new("all", null);
+
+    internal EntityId OwnerIn(TenantId tenant) => new(tenant, "books", Name);
 }
 
 /// <summary>The books of a tenant, as far as their cores are in service.</summary>

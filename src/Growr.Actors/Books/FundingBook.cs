@@ -52,6 +52,13 @@ public sealed class FundingBook : IBook
         ["v"] = 1,
     };
 
+    /// <summary>Whether an event changes the sources or rows of an account.</summary>
+    internal static bool IsAboutCapital(IFundingEvent @event) => @event
+        is FundingEvents.FundingSourceRegistered or FundingEvents.SourceStatusChanged or FundingEvents.AccountClosed
+        or FundingEvents.FundingAnnounced or FundingEvents.FundingReceived or FundingEvents.FundingUnmatched
+        or FundingEvents.FundingRepaid or FundingEvents.FundingRejected or FundingEvents.FundingReverted
+        or FundingEvents.ReceiptAttached;
+
     internal static string TokenOf(TouchedRow touched) => touched.Source?.TokenName ?? touched.View.Row.Amount.Currency.Code;
 
     /// <summary>The rows an event wrote or changed.</summary>

@@ -4,7 +4,7 @@ namespace Growr.Actors.Books;
 
 /// <summary>
 /// What one book says about the journal. Pure: the same entries in the same order always give the same rows, so that a book
-/// can be rebuilt byte for byte. An implementation may remember what it saw; after a restart it sees everything again.
+/// can be rebuilt byte for byte. Its fields go into checkpoints, so it keeps in <c>Items</c> what grows with the loans.
 /// </summary>
 public interface IBook
 {

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
+using Growr.Actors.Common.Checkpoints;
 using Growr.Actors.Investing;
 using Growr.Actors.Lending;
 
@@ -12,7 +13,7 @@ namespace Growr.Actors.Books;
 public sealed class InvestorsBook(ProjectKey project) : IBook
 {
     // In the order of their random references, which does not show who borrowed first.
-    private readonly SortedDictionary<string, LoanRow> _loans = new(StringComparer.Ordinal);
+    private Items<string, LoanRow> _loans = new();
     private bool _hasBegun;
 
     /// <summary>What its first row calls it.</summary>
@@ -57,7 +58,7 @@ public sealed class InvestorsBook(ProjectKey project) : IBook
             loan.Bucket);
         // A row that says nothing new would still say that something happened.
         var isNews = _hasBegun && _loans.GetValueOrDefault(row.LoanRef) != row;
-        _loans[row.LoanRef] = row;
+        _loans = _loans.SetItem(row.LoanRef, row);
         return isNews ? [row] : [];
     }
 

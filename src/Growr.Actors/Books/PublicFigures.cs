@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
-using Growr.Actors.Lending;
+using Growr.Actors.Common.Checkpoints;
 using Growr.Actors.Tenancy;
 
 namespace Growr.Actors.Books;
@@ -14,13 +14,14 @@ namespace Growr.Actors.Books;
 /// estimate how a payment was split into interest and principal.</remarks>
 internal sealed class PublicFigures
 {
-    private Dictionary<LoanKey, Amounts> _said = [];
+    private Items<string, LoanAmounts> _said = new();
 
     /// <summary>The figures after a day; null while fewer than five borrowers stand behind the project.</summary>
     public JsonObject? Of(
-        ProjectKey project, string month, BusinessDayEvents.DayClosed closed, IReadOnlyCollection<PublicLoan> loans)
+        ProjectKey project, string month, BusinessDayEvents.DayClosed closed, Items<LoanKey, PublicLoan> all)
     {
-        var paidOut = loans.Where(known => known.Loan.Disbursement is not null).ToList();
+        var loans = all.Select(one => new Counted(one.Key, one.Value.Share, one.Value.DueBy(closed.On))).ToList();
+        var paidOut = loans.Where(known => known.Loan.IsPaidOut).ToList();
         if (Persons(paidOut) < Coarse.PersonsMin) return null;
         var figures = new JsonObject
         {
@@ -31,9 +32,9 @@ internal sealed class PublicFigures
             ["borrowers"] = Persons(paidOut),
             ["v"] = 1,
         };
-        SayPunctuality(figures, paidOut, closed.On);
+        SayPunctuality(figures, paidOut);
         SaySums(figures, loans, paidOut);
-        var lost = paidOut.FindAll(known => known.Loan.Status == LoanStatus.WrittenOff);
+        var lost = paidOut.FindAll(known => known.Loan.IsWrittenOff);
         if (Coarse.MayBeSaid(Persons(lost))) figures["writtenOffLoans"] = lost.Count;
         if (closed.WithBands) SayBands(figures, paidOut);
         return figures;
@@ -43,15 +44,15 @@ internal sealed class PublicFigures
     /// Sums are kept back most often when few people pay, so silence would hide just the bad months. A band is much
     /// coarser than the public rows of the loans, which have each one's rounded amount and lateness.
     /// </summary>
-    private static void SayBands(JsonObject figures, List<PublicLoan> paidOut)
+    private static void SayBands(JsonObject figures, List<Counted> paidOut)
     {
-        var all = paidOut.ConvertAll(Amounts.Of);
+        var all = paidOut.ConvertAll(known => known.Loan.Amounts);
         var (lent, owed) = (all.Sum(one => one.Disbursed), all.Sum(one => one.Outstanding));
         Say("outstandingPrincipal", "outstandingBand", owed, lent);
         Say("writtenOff", "writtenOffBand", all.Sum(one => one.WrittenOff), lent);
         foreach (var days in DaysAtRisk)
             Say($"par{days}Percent", $"par{days}Band",
-                paidOut.Where(known => IsAtRisk(known, days)).Sum(known => Amounts.Of(known).Outstanding), owed);
+                paidOut.Where(known => IsAtRisk(known, days)).Sum(known => known.Loan.Amounts.Outstanding), owed);
 
         void Say(string exact, string name, long part, long whole)
         {
@@ -59,12 +60,13 @@ internal sealed class PublicFigures
         }
     }
 
-    private void SaySums(JsonObject figures, IReadOnlyCollection<PublicLoan> loans, List<PublicLoan> paidOut)
+    private void SaySums(JsonObject figures, List<Counted> loans, List<Counted> paidOut)
     {
-        var now = loans.ToDictionary(known => known.Loan.Key, Amounts.Of);
-        if (!Array.TrueForAll(Amounts.Parts, part => KAnonymity.MaySay(loans.Select(known =>
-                (known.Loan.UserDid, part(now[known.Loan.Key]) - part(_said.GetValueOrDefault(known.Loan.Key))))))) return;
-        _said = now;
+        var said = _said.ToDictionary();
+        if (!Array.TrueForAll(LoanAmounts.Parts, part => KAnonymity.MaySay(loans.Select(known =>
+                (known.Loan.UserDid, part(known.Loan.Amounts) - part(said.GetValueOrDefault(known.Key))))))) return;
+        foreach (var known in loans.Where(known => known.Loan.Amounts != said.GetValueOrDefault(known.Key)))
+            _said = _said.SetItem(known.Key, known.Loan.Amounts);
         Say("disbursed", amounts => amounts.Disbursed);
         Say("repaid", amounts => amounts.Repaid);
         Say("outstandingPrincipal", amounts => amounts.Outstanding);
@@ -72,13 +74,13 @@ internal sealed class PublicFigures
         Say("recovered", amounts => amounts.Recovered);
         // The mean would give the sum away where the sum is left out.
         if (figures["disbursed"] is not null)
-            figures["averageSize"] = Rows.Value(Coarse.Amount(new Money(now.Values.Sum(amounts => amounts.Disbursed) / paidOut.Count, CurrencyOf(paidOut))));
-        if (figures["outstandingPrincipal"] is not null) SayAtRisk(figures, paidOut, now);
+            figures["averageSize"] = Rows.Value(Coarse.Amount(new Money(loans.Sum(known => known.Loan.Amounts.Disbursed) / paidOut.Count, CurrencyOf(paidOut))));
+        if (figures["outstandingPrincipal"] is not null) SayAtRisk(figures, paidOut);
 
-        void Say(string name, Func<Amounts, long> part)
+        void Say(string name, Func<LoanAmounts, long> part)
         {
-            if (KAnonymity.MaySay(paidOut.Select(known => (known.Loan.UserDid, part(now[known.Loan.Key])))))
-                figures[name] = Rows.Value(new Money(paidOut.Sum(known => part(now[known.Loan.Key])), CurrencyOf(paidOut)));
+            if (KAnonymity.MaySay(paidOut.Select(known => (known.Loan.UserDid, part(known.Loan.Amounts)))))
+                figures[name] = Rows.Value(new Money(paidOut.Sum(known => part(known.Loan.Amounts)), CurrencyOf(paidOut)));
         }
     }
 
@@ -86,7 +88,7 @@ internal sealed class PublicFigures
     /// The share at risk in whole percent, so that a month's change does not tell a balance. Each group lies in the one before, and
     /// what lies between two that are said must be able to stand alone.
     /// </summary>
-    private static void SayAtRisk(JsonObject figures, List<PublicLoan> paidOut, Dictionary<LoanKey, Amounts> now)
+    private static void SayAtRisk(JsonObject figures, List<Counted> paidOut)
     {
         var around = paidOut.FindAll(known => Balance(known) > 0);
         var whole = around.Sum(Balance);
@@ -98,48 +100,30 @@ internal sealed class PublicFigures
             around = late;
         }
 
-        long Balance(PublicLoan known) => now[known.Loan.Key].Outstanding;
-        bool MaySay(IEnumerable<PublicLoan> group) => KAnonymity.MaySay(group.Select(known => (known.Loan.UserDid, Balance(known))));
+        long Balance(Counted known) => known.Loan.Amounts.Outstanding;
+        bool MaySay(IEnumerable<Counted> group) => KAnonymity.MaySay(group.Select(known => (known.Loan.UserDid, Balance(known))));
     }
 
     /// <summary>How many of the instalments due so far were paid on time, and how much of what was due is paid.</summary>
-    private static void SayPunctuality(JsonObject figures, List<PublicLoan> paidOut, DateOnly on)
+    private static void SayPunctuality(JsonObject figures, List<Counted> paidOut)
     {
-        var due = paidOut.SelectMany(known => known.Loan.Schedule.Where(line => line.Due <= on)).ToList();
-        if (Persons(paidOut.Where(known => known.Loan.Schedule.Any(line => line.Due <= on))) < Coarse.PersonsMin) return;
-        figures["onTimePercent"] = due.Count(line => line.DaysPastDue == 0 && (line.SettledOn is not null || line.Due < on)) * 100 / due.Count;
-        var owed = due.Sum(line => (line.Principal + line.Interest + line.Fee).MinorUnits);
-        var paid = due.Sum(line => (line.PaidPrincipal + line.PaidInterest + line.PaidFee).MinorUnits);
+        var due = paidOut.FindAll(known => known.Due.Instalments > 0);
+        if (Persons(due) < Coarse.PersonsMin) return;
+        figures["onTimePercent"] =
+            (int)(due.Sum(known => known.Due.OnTime) * 100L / due.Sum(known => known.Due.Instalments));
+        var (owed, paid) = (due.Sum(known => known.Due.Owed), due.Sum(known => known.Due.Paid));
         if (owed > 0) figures["repaymentRatePercent"] = (int)((Int128)paid * 100 / owed);
     }
 
-    private static bool IsAtRisk(PublicLoan known, int days) => known.Loan.DaysPastDue > days
-        || (known.Loan.IsRescheduledNotCured && (days <= DaysAtRisk[0] || known.KeepsDefault));
+    private static bool IsAtRisk(Counted known, int days) => known.Loan.DaysPastDue > days
+        || (known.Loan.IsRescheduledNotCured && (days <= DaysAtRisk[0] || known.Loan.KeepsDefault));
 
-    private static int Persons(IEnumerable<PublicLoan> loans) => loans.Select(known => known.Loan.UserDid).Distinct().Count();
+    private static int Persons(IEnumerable<Counted> loans) => loans.Select(known => known.Loan.UserDid).Distinct().Count();
 
-    private static Currency CurrencyOf(List<PublicLoan> loans) => loans[0].Loan.ContractAmount.Currency;
+    private static Currency CurrencyOf(List<Counted> loans) => loans[0].Loan.Currency;
 
     private static readonly int[] DaysAtRisk = [30, 60, 90];
 
-    /// <summary>What one loan adds to the sums, in minor units.</summary>
-    private readonly record struct Amounts(long Disbursed, long Repaid, long Outstanding, long WrittenOff, long Recovered, long Charges)
-    {
-        /// <summary>All that is said, and what could be computed from it.</summary>
-        public static readonly Func<Amounts, long>[] Parts =
-        [
-            amounts => amounts.Disbursed, amounts => amounts.Repaid, amounts => amounts.Outstanding, amounts => amounts.WrittenOff,
-            amounts => amounts.Recovered, amounts => amounts.Charges, amounts => amounts.Disbursed - amounts.Outstanding - amounts.WrittenOff,
-        ];
-
-        public static Amounts Of(PublicLoan known)
-        {
-            var loan = known.Loan;
-            if (loan.Disbursement is null) return default;
-            var (contract, repaid, unpaid) = (loan.ContractAmount.MinorUnits, loan.RepaidAmount.MinorUnits, loan.OutstandingPrincipal.MinorUnits);
-            var isRunning = loan.Status is LoanStatus.Disbursed or LoanStatus.Defaulted;
-            return new Amounts(contract, repaid, isRunning ? unpaid : 0, known.WrittenOff?.MinorUnits ?? 0,
-                loan.RecoveredAfterWriteOff.MinorUnits, repaid - (contract - unpaid));
-        }
-    }
+    /// <summary>What the figures of one day need of a loan.</summary>
+    private sealed record Counted(string Key, LoanShare Loan, Punctuality Due);
 }

@@ -16,7 +16,7 @@ public sealed class PublicFundingBook : IBook
 {
     private readonly PublicProjects _public = new();
     private readonly HashSet<FundingKey> _counted = [];
-    private readonly Dictionary<ProjectKey, SortedDictionary<long, JsonObject>> _unsaid = [];
+    private readonly Dictionary<ProjectKey, Dictionary<long, JsonObject>> _unsaid = [];
 
     public IEnumerable<BookRow> Project(JournalEntry entry)
     {
@@ -46,7 +46,8 @@ public sealed class PublicFundingBook : IBook
     private List<BookRow> Said(ProjectKey project)
     {
         if (!_public.Shows(project) || !_unsaid.Remove(project, out var rows)) return [];
-        return [.. rows.Select(row => new BookRow(BookKeys.Funding(project, row.Key), row.Value))];
+        return [.. rows.OrderBy(row => row.Key)
+            .Select(row => new BookRow(BookKeys.Funding(project, row.Key), row.Value))];
     }
 
     private static JsonObject Sanitized(ProjectKey project, FundingBook.TouchedRow touched)

@@ -14,7 +14,7 @@ namespace Growr.Actors.Books;
 public sealed class PublicLoanBook : IBook
 {
     private readonly PublicProjects _public = new();
-    private readonly SortedDictionary<string, PublicPortfolio> _portfolios = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, PublicPortfolio> _portfolios = [];
     private readonly MonthEnd _monthEnd = new();
     private string _previousHash = new('0', 64);
     private long _trail;
@@ -39,7 +39,7 @@ public sealed class PublicLoanBook : IBook
     {
         var rows = new List<BookRow>();
         foreach (var (project, portfolio) in Shown())
-            foreach (var (loanRef, row) in portfolio.Release(closed.Meta.At)) Add("LOAN", new BookRow(BookKeys.Loan(project, loanRef), row));
+            foreach (var (loanRef, row) in portfolio.Release(project, closed.Meta.At)) Add("LOAN", new BookRow(BookKeys.Loan(project, loanRef), row));
         foreach (var row in _monthEnd.Close(closed, _public, month => Figures(month, closed))) Add("AGGREGATE", row);
         return rows;
 
@@ -72,7 +72,8 @@ public sealed class PublicLoanBook : IBook
     }
 
     private IEnumerable<(ProjectKey Project, PublicPortfolio Portfolio)> Shown() =>
-        _portfolios.Select(entry => (Project: new ProjectKey(entry.Key), entry.Value)).Where(entry => _public.Shows(entry.Project));
+        _portfolios.OrderBy(entry => entry.Key, StringComparer.Ordinal)
+            .Select(entry => (Project: new ProjectKey(entry.Key), entry.Value)).Where(entry => _public.Shows(entry.Project));
 
     private PublicPortfolio Portfolio(ProjectKey key)
     {

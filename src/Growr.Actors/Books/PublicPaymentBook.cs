@@ -1,5 +1,7 @@
+using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
+using Growr.Actors.Common.Checkpoints;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Projects;
@@ -20,8 +22,9 @@ public sealed class PublicPaymentBook : IBook
     public const string AllRails = "ALL";
 
     private readonly PublicProjects _public = new();
-    private readonly Dictionary<LoanKey, string> _borrowers = [];
-    private readonly SortedDictionary<string, List<Movement>> _unsaid = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Items<PaymentKey, ImmutableArray<Movement>>> _unsaid = [];
+    private readonly List<string> _cutMonths = [];
+    private Items<LoanKey, string> _borrowers = new();
     private readonly MonthEnd _monthEnd = new();
 
     public IEnumerable<BookRow> Project(JournalEntry entry)
@@ -32,13 +35,13 @@ public sealed class PublicPaymentBook : IBook
                 _public.Learn(entry);
                 break;
             case LoanEvents.ApplicationReceived received:
-                _borrowers[received.LoanKey] = received.Application.SubjectDid;
+                _borrowers = _borrowers.SetItem(received.LoanKey, received.Application.SubjectDid);
                 break;
             case LoanEvents.LoanImported imported:
-                _borrowers[imported.LoanKey] = imported.Application.SubjectDid;
+                _borrowers = _borrowers.SetItem(imported.LoanKey, imported.Application.SubjectDid);
                 break;
             case PaymentEvents.PaymentConfirmed confirmed:
-                Unsaid(confirmed.Facts.ProjectKey).Add(new Movement(confirmed.PaymentKey, confirmed.Facts, confirmed.Facts.Amount));
+                Add(confirmed.PaymentKey, confirmed.Facts, confirmed.Facts.Amount);
                 break;
             case PaymentEvents.PaymentReversed reversed:
                 Reverse(reversed);
@@ -49,68 +52,73 @@ public sealed class PublicPaymentBook : IBook
         return [];
     }
 
+    private void Add(PaymentKey key, PaymentFacts facts, Money amount)
+    {
+        var (unsaid, borrower) = (Unsaid(facts.ProjectKey), _borrowers.GetValueOrDefault(facts.LoanKey, ""));
+        var movement = new Movement(borrower, facts.Direction, facts.Rail, amount, _cutMonths.Count);
+        _unsaid[facts.ProjectKey.Value] = unsaid.SetItem(key, unsaid.GetValueOrDefault(key, []).Add(movement));
+    }
+
     private void Reverse(PaymentEvents.PaymentReversed reversed)
     {
-        var unsaid = Unsaid(reversed.Facts.ProjectKey);
-        if (unsaid.RemoveAll(movement => movement.Key == reversed.PaymentKey) == 0)
-            unsaid.Add(new Movement(reversed.PaymentKey, reversed.Facts, -reversed.Facts.Amount));
+        var (key, facts, unsaid) = (reversed.PaymentKey, reversed.Facts, Unsaid(reversed.Facts.ProjectKey));
+        if (unsaid.ContainsKey(key)) _unsaid[facts.ProjectKey.Value] = unsaid.Remove(key);
+        else Add(key, facts, -facts.Amount);
     }
 
     private List<BookRow> Cut(string month)
     {
         var rows = new List<BookRow>();
-        foreach (var (project, unsaid) in _unsaid)
+        _cutMonths.Add(month);
+        foreach (var project in _unsaid.Keys.Order(StringComparer.Ordinal).ToList())
         {
             var key = new ProjectKey(project);
-            var cells = _public.Shows(key) ? Cells(unsaid, month) : [];
+            var cells = _public.Shows(key) ? Cells(project) : [];
             if (cells.Count > 0)
                 rows.Add(new BookRow(BookKeys.PaymentMonth(key, month), new JsonObject { ["projectKey"] = project, ["month"] = month, ["cells"] = cells, ["v"] = 1 }));
-            foreach (var (at, movement) in unsaid.Index().ToList()) unsaid[at] = movement with { Since = movement.Since ?? month };
         }
         return rows;
     }
 
-    private JsonArray Cells(List<Movement> unsaid, string month)
+    private JsonArray Cells(string project)
     {
-        var cells = new JsonArray();
-        foreach (var direction in unsaid.GroupBy(movement => movement.Facts.Direction).OrderBy(group => group.Key).ToList())
+        var (cells, unsaid) = (new JsonArray(), _unsaid[project].ToList());
+        var directions = unsaid.SelectMany(payment => payment.Value).GroupBy(movement => movement.Direction);
+        foreach (var direction in directions.OrderBy(group => group.Key).ToList())
         {
             if (!MaySay(direction)) continue;
-            var rails = direction.GroupBy(movement => movement.Facts.Rail).OrderBy(group => group.Key).ToList();
+            var rails = direction.GroupBy(movement => movement.Rail).OrderBy(group => group.Key).ToList();
             // One rail that must be left out would be the difference between the total and the others.
-            if (rails.TrueForAll(MaySay)) foreach (var rail in rails) cells.Add(Cell(rail, Rows.Value(rail.Key), month));
-            else cells.Add(Cell(direction, AllRails, month));
-            unsaid.RemoveAll(movement => movement.Facts.Direction == direction.Key);
+            if (rails.TrueForAll(MaySay)) foreach (var rail in rails) cells.Add(Cell(rail, Rows.Value(rail.Key)));
+            else cells.Add(Cell(direction, AllRails));
+            unsaid.RemoveAll(payment => payment.Value[0].Direction == direction.Key);
         }
+        _unsaid[project] = unsaid.Aggregate(new Items<PaymentKey, ImmutableArray<Movement>>(),
+            (left, payment) => left.SetItem(new PaymentKey(payment.Key), payment.Value));
         return cells;
     }
 
-    private bool MaySay(IEnumerable<Movement> movements) =>
-        KAnonymity.MaySay(movements.Select(movement => (_borrowers[movement.Facts.LoanKey], movement.Amount.MinorUnits)));
+    private static bool MaySay(IEnumerable<Movement> movements) =>
+        KAnonymity.MaySay(movements.Select(movement => (movement.Borrower, movement.Amount.MinorUnits)));
 
-    private static JsonObject Cell(IEnumerable<Movement> movements, JsonNode? rail, string month)
+    private JsonObject Cell(IEnumerable<Movement> movements, JsonNode? rail)
     {
         var all = movements.ToList();
         return new JsonObject
         {
-            ["direction"] = Rows.Value(all[0].Facts.Direction),
+            ["direction"] = Rows.Value(all[0].Direction),
             ["rail"] = rail,
             ["currency"] = all[0].Amount.Currency.Code,
             ["count"] = all.Count(movement => movement.Amount.IsPositive),
             ["sum"] = Rows.Value(all.Select(movement => movement.Amount).Aggregate((sum, amount) => sum + amount)),
-            ["since"] = all.Min(movement => movement.Since ?? month),
+            ["since"] = all.Min(movement => _cutMonths[movement.CutsBefore]),
         };
     }
 
-    private List<Movement> Unsaid(ProjectKey project)
-    {
-        if (!_unsaid.TryGetValue(project.Value, out var unsaid)) _unsaid[project.Value] = unsaid = [];
-        return unsaid;
-    }
+    private Items<PaymentKey, ImmutableArray<Movement>> Unsaid(ProjectKey project) =>
+        _unsaid.GetValueOrDefault(project.Value) ?? new();
 
-    /// <param name="Key">The payment.</param>
-    /// <param name="Facts">What it was.</param>
-    /// <param name="Amount">Negative for one that was said before and then taken back.</param>
-    /// <param name="Since">The month at whose end it stayed unsaid; null in its own.</param>
-    private sealed record Movement(PaymentKey Key, PaymentFacts Facts, Money Amount, string? Since = null);
+    /// <summary>Its amount is negative for a payment that was said before and then taken back.</summary>
+    private sealed record Movement(
+        string Borrower, PaymentDirection Direction, PaymentRail Rail, Money Amount, int CutsBefore);
 }

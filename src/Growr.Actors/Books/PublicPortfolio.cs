@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
+using Growr.Actors.Common.Checkpoints;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 
@@ -8,16 +9,16 @@ namespace Growr.Actors.Books;
 /// <summary>What the public loan book remembers of one project, and how it says it.</summary>
 internal sealed class PublicPortfolio
 {
-    private readonly PublicationQueue<JsonObject> _queue = new();
-    private readonly Dictionary<LoanKey, PublicLoan> _loans = [];
-    private readonly Dictionary<LoanKey, JsonObject> _newest = [];
-    private readonly Dictionary<string, HashSet<string>> _servedBy = [];
+    private readonly PublicationQueue<PublicLoanRow> _queue = new();
+    private readonly Dictionary<string, Crowd> _servedBy = [];
     private readonly PublicFigures _figures = new();
+    private Items<LoanKey, PublicLoan> _loans = new();
 
-    public IReadOnlyList<(string LoanRef, JsonObject Row)> Release(DateTimeOffset now) => _queue.Release(now);
+    public IEnumerable<(string LoanRef, JsonObject Row)> Release(ProjectKey project, DateTimeOffset now) =>
+        _queue.Release(now).Select(one => (one.LoanRef, one.Row.ToJson(project, one.LoanRef, _loans[one.Row.Key])));
 
     public JsonObject? Figures(ProjectKey project, string month, BusinessDayEvents.DayClosed closed) =>
-        _figures.Of(project, month, closed, _loans.Values);
+        _figures.Of(project, month, closed, _loans);
 
     /// <summary>Takes over what an event made of a loan. Drafts and what never became a loan stay unknown.</summary>
     public void Learn(ILoanEvent @event, LoanView loan, Loan state)
@@ -25,50 +26,23 @@ internal sealed class PublicPortfolio
         if (!_loans.TryGetValue(loan.Key, out var known))
         {
             if (loan.Status != LoanStatus.Approved && @event is not LoanEvents.LoanImported) return;
-            known = new PublicLoan(loan, [], null);
             _queue.AddBorrower(loan.UserDid);
-            if (!_servedBy.TryGetValue(loan.VerifierDid, out var served)) _servedBy[loan.VerifierDid] = served = [];
-            served.Add(loan.UserDid);
+            _servedBy.TryAdd(loan.VerifierDid, new Crowd());
+            _servedBy[loan.VerifierDid].Add(loan.UserDid);
         }
-        if (LoanBook.TypeOf(@event) is { } type) known.Events.Add(new JsonObject { ["type"] = type, ["week"] = Coarse.Week(@event.Meta.At) });
-        _loans[loan.Key] = known with
+        var events = known?.Events ?? [];
+        if (LoanBook.TypeOf(@event) is { } type) events = events.Add((type, Coarse.Week(@event.Meta.At)));
+        var writtenOff = @event switch
         {
-            Loan = loan,
-            WrittenOff = @event switch
-            {
-                LoanEvents.LoanWrittenOff lost => lost.Principal,
-                LoanEvents.RepaymentRegistered or LoanEvents.LoanRecounted or LoanEvents.WriteOffUndone
-                    or LoanEvents.ImportTakenBack => loan.WrittenOffPrincipal,
-                _ => known.WrittenOff,
-            },
-            KeepsDefault = state is { Status: LoanStatus.Defaulted, Account.Contract.HasEarlierRules: false },
+            LoanEvents.LoanWrittenOff lost => lost.Principal,
+            LoanEvents.RepaymentRegistered or LoanEvents.LoanRecounted or LoanEvents.WriteOffUndone
+                or LoanEvents.ImportTakenBack => loan.WrittenOffPrincipal,
+            _ => known?.WrittenOff,
         };
-        var row = Row(loan, known.Events);
+        var row = PublicLoanRow.Of(loan, _servedBy[loan.VerifierDid].HidesOne, events.Length);
+        _loans = _loans.SetItem(loan.Key,
+            new(row, events, writtenOff, LoanShare.Of(loan, state, writtenOff), PublicLoan.ScheduleOf(loan)));
         // A row that says nothing new would still say that something happened.
-        if (_newest.TryGetValue(loan.Key, out var newest) && JsonNode.DeepEquals(newest, row)) return;
-        _newest[loan.Key] = row;
-        _queue.Add(loan.LoanRef, @event.Meta.At, row);
+        if (row != known?.Row) _queue.Add(loan.LoanRef, @event.Meta.At, row);
     }
-
-    /// <summary>The allow-list of one loan: coarse in amount and time, without any borrower's name, even a pairwise one.</summary>
-    private JsonObject Row(LoanView loan, JsonArray events) => new JsonObject
-    {
-        ["loanRef"] = loan.LoanRef,
-        ["projectKey"] = loan.ProjectKey.Value,
-        ["verifierDid"] = _servedBy[loan.VerifierDid].Count >= Coarse.PersonsMin ? loan.VerifierDid : null,
-        ["status"] = Rows.Value(loan.Status),
-        ["type"] = Rows.Value(loan.Terms.Type),
-        ["duration"] = loan.Duration,
-        ["interestRate"] = Rows.Value(loan.Terms.InterestRate),
-        ["cashBackRate"] = Rows.Value(loan.Terms.CashBackRate),
-        ["currency"] = loan.ContractAmount.Currency.Code,
-        ["contractAmount"] = Rows.Value(Coarse.Amount(loan.ContractAmount)),
-        ["repaidPercent"] = Coarse.ShareInTens(loan.RepaidAmount, loan.CommitmentAmount ?? Money.Zero(loan.RepaidAmount.Currency)),
-        ["scheduleVersion"] = loan.ScheduleVersion,
-        ["bucket"] = Rows.Value(loan.Bucket),
-        ["startMonth"] = loan.StartDate is { } start ? Coarse.Month(start) : null,
-        ["endMonth"] = loan.EndDate is { } end ? Coarse.Month(end) : null,
-        ["events"] = events.DeepClone(),
-        ["v"] = 1,
-    }.WithoutNulls();
 }

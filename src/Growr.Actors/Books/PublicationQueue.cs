@@ -1,3 +1,6 @@
+using System.Collections.Immutable;
+using Growr.Actors.Common.Checkpoints;
+
 namespace Growr.Actors.Books;
 
 /// <summary>
@@ -12,36 +15,28 @@ public sealed class PublicationQueue<TRow>
     /// <summary>After this time a row appears even when few others wait with it.</summary>
     public static readonly TimeSpan PatienceMax = TimeSpan.FromDays(30);
 
-    private readonly Dictionary<string, List<(DateTimeOffset At, TRow Row)>> _waiting = [];
-    private readonly HashSet<string> _borrowers = [];
-
-    public int Borrowers => _borrowers.Count;
+    private Items<string, ImmutableArray<(DateTimeOffset At, TRow Row)>> _waiting = new();
+    private readonly Crowd _borrowers = new();
 
     public void AddBorrower(string person) => _borrowers.Add(person);
 
     /// <summary>A loan's row is this from now on.</summary>
-    public void Add(string loanRef, DateTimeOffset at, TRow row)
-    {
-        if (!_waiting.TryGetValue(loanRef, out var rows)) _waiting[loanRef] = rows = [];
-        rows.Add((at, row));
-    }
+    public void Add(string loanRef, DateTimeOffset at, TRow row) =>
+        _waiting = _waiting.SetItem(loanRef, _waiting.GetValueOrDefault(loanRef, []).Add((at, row)));
 
     /// <summary>The rows that may be written now, each as it was a day ago, in the order of their random references.</summary>
     public IReadOnlyList<(string LoanRef, TRow Row)> Release(DateTimeOffset now)
     {
-        if (Borrowers < Coarse.PersonsMin) return [];
+        if (!_borrowers.HidesOne) return [];
         var ready = _waiting.Where(loan => now - loan.Value[0].At >= Delay).ToList();
         if (ready.Count < Coarse.PersonsMin && !ready.Exists(loan => now - loan.Value[0].At >= PatienceMax)) return [];
-        return [.. ready.OrderBy(loan => loan.Key, StringComparer.Ordinal).Select(loan => (loan.Key, Take(loan.Key, now)))];
+        return [.. ready.Select(loan => (loan.Key, Take(loan.Key, loan.Value, now)))];
     }
 
-    private TRow Take(string loanRef, DateTimeOffset now)
+    private TRow Take(string loanRef, ImmutableArray<(DateTimeOffset At, TRow Row)> rows, DateTimeOffset now)
     {
-        var rows = _waiting[loanRef];
-        var old = rows.FindLastIndex(row => now - row.At >= Delay);
-        var newest = rows[old].Row;
-        rows.RemoveRange(0, old + 1);
-        if (rows.Count == 0) _waiting.Remove(loanRef);
-        return newest;
+        var old = rows.Index().Last(row => now - row.Item.At >= Delay).Index;
+        _waiting = old == rows.Length - 1 ? _waiting.Remove(loanRef) : _waiting.SetItem(loanRef, rows[(old + 1)..]);
+        return rows[old].Row;
     }
 }

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Growr.Actors.Common.Checkpoints;
 
 namespace Growr.Actors.Books;
 
@@ -7,7 +8,7 @@ internal sealed class StatusIndex
 {
     private const string Name = "status";
 
-    private readonly Dictionary<string, string> _codes = [];
+    private Items<string, string> _codes = new();
 
     /// <summary>The rows that move a record to its status; none when it stands there, and out of the index with null.</summary>
     public IEnumerable<BookRow> Move(string key, JsonNode? status, string project)
@@ -18,11 +19,11 @@ internal sealed class StatusIndex
         if (isKnown) yield return new BookRow(BookKeys.Index(Name, before!, key), null);
         if (code is null)
         {
-            _codes.Remove(key);
+            _codes = _codes.Remove(key);
             yield break;
         }
         yield return new BookRow(BookKeys.Index(Name, code, key), new JsonObject { ["projectKey"] = project, ["v"] = 1 });
-        _codes[key] = code;
+        _codes = _codes.SetItem(key, code);
     }
 
     public static bool Has(BookReader book, string key, JsonNode? status) =>

@@ -5,6 +5,7 @@ using Akka.Actor;
 using Akka.Event;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
+using Growr.Actors.Common.Checkpoints;
 using Growr.Actors.Feeds;
 using Growr.Actors.Funding;
 using Growr.Actors.Identity;
@@ -26,6 +27,7 @@ using Growr.Node.Hosting;
 using Growr.Node.Outbound;
 using Growr.Node.Tenancy;
 using Growr.Node.Upgrades;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
 namespace Growr.Node.Running;
@@ -195,6 +197,7 @@ public sealed class GrowrNode : IAsyncDisposable
     internal IDocuments Documents => _folder.Documents;
 
     internal JournalReader Journal => field ??= Get<JournalReader>();
+    internal CheckpointDatabase Checkpoints => _folder.Checkpoints;
     internal ProofGuard ProofGuard { get; }
     internal ProofHolders ProofHolders => new(Entities, _folder.Journal);
 
@@ -296,8 +299,12 @@ public sealed class GrowrNode : IAsyncDisposable
     private async Task<TenantBooks> OpenBooksAsync(Organization organization)
     {
         var books = await TenantBooks.OpenAsync(_feeds, organization, Settings.SharesFullBooks);
-        return Homes is null ? books.Write(Actors, _feeds, Journal, _folder.Pause) : books;
+        return Homes is null ? Write(organization.Id, books) : books;
     }
+
+    private TenantBooks Write(TenantId tenant, TenantBooks books) =>
+        books.Write(
+            Actors, _feeds, Journal, Parts.GetService<Func<TenantId, IJournalTables>>()?.Invoke(tenant), _folder.Pause);
 
     /// <summary>Makes the books of an organization what they are in the cluster.</summary>
     internal Task CatchUpBooksAsync(TenantId tenant) => BookCores.CatchUpAsync(_feeds, _books[tenant].Handles);
@@ -306,7 +313,7 @@ public sealed class GrowrNode : IAsyncDisposable
     internal TenantBooks WriteBooks(TenantId tenant)
     {
         _books[tenant].IsTakenOver = true;
-        return _books[tenant].Write(Actors, _feeds, Journal, _folder.Pause);
+        return Write(tenant, _books[tenant]);
     }
 
     /// <summary>Removes the books of a deleted organization from this process and its disk; can be repeated.</summary>

@@ -14,6 +14,11 @@ public sealed class TenantBooks
 
     // Nobody while another member of a cluster writes them.
     private volatile IActorRef _writer = ActorRefs.Nobody;
+
+    // A new book must see the whole journal. It has another writer, so that lists do not wait for it.
+    private IActorRef? _furtherWriter;
+    private Func<IReadOnlyList<BookHandle>, IActorRef>? _newFurtherWriter;
+    private readonly Lock _further = new();
     private readonly Signal _writerEnded = new();
     private Task _takingOver = Task.CompletedTask;
 
@@ -46,11 +51,15 @@ public sealed class TenantBooks
 
     /// <summary>From now on they follow the organization's journal, until <see cref="OnlyRead"/>.</summary>
     public TenantBooks Write(
-        IActorRefFactory place, IActorRef feeds, JournalReader journal, PublicationPause? pause = null)
+        IActorRefFactory place, IActorRef feeds, JournalReader journal, IJournalTables? tables, PublicationPause? pause)
     {
         // In a cluster the previous writer may still be ending.
         var name = IsTakenOver ? null : $"books-{_tenant}";
-        _writer = place.ActorOf(BooksActor.Supervised(_tenant, Handles, AllBooks.Fold, feeds, journal, pause), name);
+        var memory = BooksMemory.Plain with { Tables = tables };
+        _newFurtherWriter = books => place.ActorOf(
+            BooksActor.Supervised(_tenant, books, AllBooks.Fold, feeds, journal, null, new("further", null)));
+        _writer = place.ActorOf(
+            BooksActor.Supervised(_tenant, Handles, AllBooks.Fold, feeds, journal, pause, memory), name);
         if (IsTakenOver) _takingOver = AskAsync(new BooksQueries.AwaitEarlier(), TakeOverTimeMax);
         return this;
     }
@@ -63,6 +72,11 @@ public sealed class TenantBooks
     {
         _writer.Tell(PoisonPill.Instance);
         _writer = ActorRefs.Nobody;
+        lock (_further)
+        {
+            _furtherWriter?.Tell(PoisonPill.Instance);
+            (_furtherWriter, _newFurtherWriter) = (null, null);
+        }
         _writerEnded.Raise();
     }
 
@@ -106,9 +120,19 @@ public sealed class TenantBooks
     /// <inheritdoc cref="CaughtUpAsync"/>
     internal Task WholeAsync() => AwaitAsync(new BooksQueries.AwaitEarlier());
 
-    /// <summary>Has further books written by the present writer, and waits until they have caught up.</summary>
+    /// <summary>Has further books written for as long as these are, and waits until they have caught up.</summary>
     /// <inheritdoc cref="CaughtUpAsync"/>
-    internal Task WriteAlsoAsync(IReadOnlyList<BookHandle> books) => AwaitAsync(new BooksCommands.WriteAlso(books));
+    internal async Task WriteAlsoAsync(IReadOnlyList<BookHandle> books)
+    {
+        IActorRef writer;
+        lock (_further) writer = (_furtherWriter ??= _newFurtherWriter?.Invoke(books)) ?? ActorRefs.Nobody;
+        await AwaitAsync(new BooksCommands.WriteAlso(books), writer);
+        await AwaitAsync(new BooksQueries.GetStates(WaitsForBacklog: true), writer);
+    }
+
+    /// <summary>Waits until books and tables show everything that was stored before.</summary>
+    /// <inheritdoc cref="CaughtUpAsync"/>
+    internal Task ListedAsync() => AwaitAsync(new BooksQueries.GetStates(WaitsForBacklog: true));
 
     /// <summary>The states of the organization's entities, with everything that was stored before.</summary>
     /// <param name="waitsForBacklog">False to get null at once while a long journal is read from its start.</param>
@@ -116,15 +140,15 @@ public sealed class TenantBooks
     internal async Task<JournalFold?> StatesAsync(bool waitsForBacklog) =>
         (await AskAsync(new BooksQueries.GetStates(waitsForBacklog), Deadline) as BooksReplies.States)?.Fold;
 
-    private async Task AwaitAsync(object query)
+    private async Task AwaitAsync(object query, IActorRef? of = null)
     {
-        if (await AskAsync(query, Deadline) is BooksReplies.Failing)
+        if (await AskAsync(query, Deadline, of) is BooksReplies.Failing)
             throw new AskTimeoutException("The books cannot be brought up to date at the moment.");
     }
 
-    private async Task<object> AskAsync(object query, TimeSpan deadline)
+    private async Task<object> AskAsync(object query, TimeSpan deadline, IActorRef? of = null)
     {
-        var (ended, writer) = (_writerEnded.Next, _writer);
+        var (ended, writer) = (_writerEnded.Next, of ?? _writer);
         if (writer.IsNobody()) return new BooksReplies.Failing();
         var answer = writer.Ask<object>(query, deadline);
         return await Task.WhenAny(answer, ended) == answer ? await answer : new BooksReplies.Failing();

@@ -11,7 +11,12 @@ namespace Growr.Node.Tenancy;
 /// </summary>
 internal sealed class OpenBusiness(TenantId tenant, JournalReader journal)
 {
-    private readonly JournalFold _fold = AllBooks.Fold();
+    private readonly JournalFold _fold = new(new Dictionary<string, JournalFold.Kind>
+    {
+        [EntityKinds.Loans] = JournalFold.Kind.Of<Loan, ILoanCommand, ILoanEvent>(),
+        [EntityKinds.Funding] = JournalFold.Kind.Of<FundingAccount, IFundingCommand, IFundingEvent>(),
+    });
+
     private readonly Dictionary<EntityId, object> _states = [];
     private long _offset;
 

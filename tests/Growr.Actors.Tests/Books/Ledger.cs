@@ -26,6 +26,9 @@ internal sealed class Ledger
 
     public List<JournalEntry> Entries { get; } = [];
 
+    /// <summary>Every command, also those of steps.</summary>
+    public List<IEntityCommand> Commands { get; } = [];
+
     public DateTimeOffset Now { get; set; } = new(2026, 1, 5, 9, 0, 0, TimeSpan.Zero);
 
     public DateOnly Today => DateOnly.FromDateTime(Now.UtcDateTime);
@@ -130,6 +133,7 @@ internal sealed class Ledger
         public CommandReply Handle(IEntityCommand message)
         {
             var command = (TCommand)message;
+            ledger.Commands.Add(command);
             switch (_state.Decide(command, new EventMeta(Tenant, command.CommandId, "digest", command.By, ledger.Now)))
             {
                 case Decision<TEvent>.Refused no:
