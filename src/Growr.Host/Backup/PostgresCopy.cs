@@ -1,5 +1,6 @@
 using System.Data;
 using System.Globalization;
+using Growr.Actors.Common.Checkpoints;
 using Growr.Host.Run;
 using Growr.Node.Clustering;
 using Growr.Node.Custody;
@@ -140,8 +141,9 @@ internal static class PostgresCopy
     private const string RowsSuffix = ".copy";
     private const int BufferChars = 1 << 16;
 
-    // Keys have backups of their own, which do not live as long.
-    private const string IsData = $"NOT IN ('{CustodyRows.TableName}', '{SharedTables.PairTable}')";
+    // Keys have backups of their own, which do not live as long. Checkpoints are made again.
+    private const string IsData =
+        $"!~ '^({CustodyRows.TableName}|{SharedTables.PairTable}|{CheckpointDatabase.Prefix}.*)$'";
 
     private const string Tables = $"""
         SELECT relname::text FROM pg_class

@@ -1,5 +1,6 @@
 using System.Data.Common;
 using Growr.Actors.Common;
+using Growr.Actors.Common.Checkpoints;
 
 namespace Growr.Node.Tenancy;
 
@@ -10,7 +11,7 @@ namespace Growr.Node.Tenancy;
 internal sealed class DeletionFence(TenantTables tables)
 {
     /// <summary>The table of those whose rows are refused.</summary>
-    public const string Names = "growr_closed";
+    public const string Names = CheckpointDatabase.ClosedTable;
 
     /// <summary>Makes the triggers that are missing. Backups of PostgreSQL do not contain them.</summary>
     public void Install()
@@ -82,5 +83,5 @@ internal sealed class DeletionFence(TenantTables tables)
 
     private const string Message = "The organization was deleted.";
     private const string FindTrigger = "SELECT FROM pg_trigger WHERE tgname = @p1 AND tgrelid = to_regclass(@p2)";
-    private const int LockSpace = 7408;
+    private const int LockSpace = CheckpointDatabase.ClosedLockSpace;
 }

@@ -1,5 +1,6 @@
 using System.Data.Common;
 using Growr.Actors.Common;
+using Growr.Actors.Common.Checkpoints;
 using Growr.Hypercore.Crypto;
 
 namespace Growr.Node.Tenancy;
@@ -20,6 +21,8 @@ internal sealed class RowPurge(TenantTables tables)
             await DeleteAsync(tables.Events, table, "tenant = @p1", tenant.Value, stop);
         foreach (var book in books)
             await DeleteAsync(tables.Events, "book_commit", "core = @p1", book.Span.ToArray(), stop);
+        foreach (var table in tables.Checkpoints.Use(CheckpointDatabase.TablesIn))
+            await DeleteAsync(tables.Checkpoints, table, "tenant = @p1", tenant.Value, stop);
         foreach (var file in tables.All.Where(database => database.IsFile))
             await CleanAsync(file, stop);
     }
@@ -30,8 +33,12 @@ internal sealed class RowPurge(TenantTables tables)
         if (!database.Has(table))
             return;
         var rows = $"FROM {table} WHERE {condition}";
+        // Not every table of SQLite has a rowid.
+        var key = database.IsFile && database.Use(connection => connection.Rows(
+            "SELECT name FROM pragma_index_info(@p1)", row => $"\"{row.GetString(0)}\"", table)) is [_, ..] columns
+            ? string.Join(", ", columns) : "rowid";
         var some = database.IsFile
-            ? $"rowid IN (SELECT rowid {rows} LIMIT {RowsMax})"
+            ? $"({key}) IN (SELECT {key} {rows} LIMIT {RowsMax})"
             : $"ctid = ANY(ARRAY(SELECT ctid {rows} LIMIT {RowsMax}))";
         while (database.Change(connection =>
         {

@@ -1,5 +1,6 @@
 using System.Data.Common;
 using Growr.Actors.Common;
+using Growr.Actors.Common.Checkpoints;
 using Growr.Node.Clustering;
 using Growr.Node.Hosting;
 using Growr.Node.Storage;
@@ -7,7 +8,7 @@ using Microsoft.Data.Sqlite;
 
 namespace Growr.Node.Tenancy;
 
-/// <summary>Where the rows of organizations are: in two files of SQLite, or in one PostgreSQL.</summary>
+/// <summary>Where the rows of organizations are: in three files of SQLite, or in one PostgreSQL.</summary>
 internal sealed class TenantTables
 {
     public const string AccountsFile = "accounts.db";
@@ -17,6 +18,8 @@ internal sealed class TenantTables
         (Events, OfFeatures) = (new SqlDatabase(journal), [.. ofFeatures]);
         var file = new SqliteConnectionStringBuilder { DataSource = Path.Combine(folder, AccountsFile) };
         Accounts = journal.IsFile ? new SqlDatabase(JournalDatabase.Sqlite(file.ToString())) : Events;
+        file.DataSource = Path.Combine(folder, CheckpointDatabase.FileName);
+        Checkpoints = journal.IsFile ? new SqlDatabase(JournalDatabase.Sqlite(file.ToString())) : Events;
     }
 
     /// <summary>Has the journal.</summary>
@@ -25,10 +28,13 @@ internal sealed class TenantTables
     /// <summary>Has people, sessions, letters and the audit log.</summary>
     public SqlDatabase Accounts { get; }
 
+    /// <summary>Has what can be made again from the others.</summary>
+    public SqlDatabase Checkpoints { get; }
+
     /// <summary>The tables of <see cref="Accounts"/>.</summary>
     public IReadOnlyList<FeatureTable> OfFeatures { get; }
 
-    public IEnumerable<SqlDatabase> All => new[] { Events, Accounts }.Distinct();
+    public IEnumerable<SqlDatabase> All => new[] { Events, Accounts, Checkpoints }.Distinct();
 
     /// <summary>The organization in a persistence ID, written as the journal's index has it.</summary>
     public string OwnerOf(string column = "persistence_id") =>
