@@ -1,5 +1,6 @@
 using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
+using Growr.Features.Registers;
 using Growr.Node.Hosting;
 using Microsoft.EntityFrameworkCore;
 
@@ -11,7 +12,7 @@ internal sealed class AccountsFeature : IFeature
     public void AddTo(NodeBuilder node) => node
         .Service<SecretHasher>().Service<AttemptLimits>().Service<DoneCommands>()
         .Service<UserAccounts>(on => [CodesOf(on, Invitation), (TenantId id) => on.IsSuspended(id)])
-        .Service<Members>().Service<AdminAccounts>().Service<MemberChanges>().Service<Profiles>()
+        .Service<Members>().Service<AdminAccounts>().Service<Profiles>()
         .Service<Invitations>(on => [CodesOf(on, Invitation)])
         .Service<MemberImports>(on => [CodesOf(on, Invitation)])
         .Service<ForgottenSecrets>(on => [CodesOf(on, Invitation)])
@@ -30,6 +31,9 @@ internal sealed class AccountsFeature : IFeature
         {
             user.HasIndex(row => row.ContactHash).IsUnique();
             user.HasIndex(row => row.TenantId);
+            user.HasIndex(row => new { row.TenantId, row.Type });
+            user.HasIndex(row => new { row.TenantId, row.ChangeRound });
+            user.HasIndex(row => row.TenantId, "IX_users_Uncounted").HasFilter(PeopleChanges.IsUncounted);
             user.HasIndex(row => row.AgentId);
             user.HasIndex(row => row.MemberNumberHash).IsUnique();
             user.Property(row => row.Version).IsConcurrencyToken();

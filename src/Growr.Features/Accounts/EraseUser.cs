@@ -7,6 +7,7 @@ using Growr.Features.Loans;
 using Growr.Features.OpenId;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
+using Growr.Features.Registers;
 
 namespace Growr.Features.Accounts;
 
@@ -32,7 +33,9 @@ internal sealed record EraseUser(ActorId? UserId = null, string? Secret = null) 
         var erased = found is { Type: UserType.Borrower, Status: not UserStatus.Erased }
             ? await EraseBorrowerAsync(call, found)
             : await call.Get<Profiles>().EraseAsync(found.Id, call.Command);
-        return ErasureReceipt.Of(found, await call.EndingSessionsAsync(erased));
+        var at = await call.EndingSessionsAsync(erased);
+        await call.Get<PeopleIndex>().ErasedAsync(found.Tenant, found.Id);
+        return ErasureReceipt.Of(found, at);
     }
 
     /// <summary>Why somebody's name is still needed, apart from loans; null when it is not.</summary>

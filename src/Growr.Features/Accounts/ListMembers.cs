@@ -45,29 +45,49 @@ internal sealed record ListMembers(
         if (Search is not null || OrderBy is not null || Descending)
             return await SearchAsync(call, organization, type, agent, contact);
         var first = this.Size();
-        var (found, count) = await call.Get<Members>().ListAsync(
-            organization, type, Status, agent, contact, PlaceAfter(), first + 1);
+        // The accounts find staff and single people by themselves, but would sort and count all borrowers.
+        var (found, count) = contact is null && type is null or UserType.Borrower
+            ? await OldestAsync(call, organization, type, agent)
+            : await call.Get<Members>().ListAsync(organization, type, Status, agent, contact, PlaceAfter(), first + 1);
         var edges = found.Take(first).Select(one => new Edge<User>(CursorOf(one.Place), one.User));
         return new(this.PageOf(edges, found.Count > first), count);
     }
 
-    /// <summary>The tables have names and contacts encrypted, so they can neither search nor sort by them.</summary>
+    private async Task<(List<(MemberPlace Place, User User)>, int)> OldestAsync(
+        Call call, TenantId organization, UserType? type, ActorId? agent)
+    {
+        var lists = (await call.Get<PeopleIndex>().OfAsync(organization)).Lists;
+        var count = PersonRow.Count(lists, type, Status, agent);
+        var rows = lists.Rows(PersonRow.Table, QueryOf(type, agent) with
+        {
+            After = PlaceAfter() is var (at, id) ? (Place.Of(at.ToUnixTimeMilliseconds()), id) : null,
+            Limit = First + 1,
+            Count = count,
+        });
+        var users = await call.Get<People>().UsersAsync(organization, rows.Select(row => row.Id));
+        return (rows.ConvertAll(row => (new MemberPlace(users[row.Id].CreatedAt, row.Id), users[row.Id])), count);
+    }
+
     private async Task<CountedPage<User>> SearchAsync(Call call, TenantId organization, UserType? type,
         ActorId? agent, Contact? contact)
     {
-        var (search, order) = (SearchText.Of(Search), OrderBy ?? MemberOrder.Came);
-        var found = (
-            from one in (await call.Get<OfficeRegisters>().Of(organization).PeopleAsync()).Values
-            where (type is null || one.Type == type) && (Status is null || one.Status == Status)
-                && (agent is null || one.AgentId == agent) && (contact is null || one.Contact == contact.Value)
-                && search?.Fits(one, [], one.Number) != false
-            let place = order == MemberOrder.Name ? one.Sought : Place.Of(one.Place.CreatedAt.ToUnixTimeMilliseconds())
-            select new Listed<PersonEntry>(place, one.Id.Value, one)
-        ).ToList();
-        var page = await Listed<PersonEntry>.PageAsync(
-            this, $"{order}", Descending, found, one => call.Get<UserAccounts>().FindAsync(one.Id));
-        return new(page, found.Count);
+        var (people, search) = (await call.Get<PeopleIndex>().OfAsync(organization), SearchText.Of(Search));
+        var listed =
+            new Listed<PersonRow>(this, $"{OrderBy ?? MemberOrder.Came}", PersonRow.Table, QueryOf(type, agent));
+        var found = (search ?? SearchText.Of(contact?.Value)) is not { } sought ? null : (
+            from one in people.Search(sought)
+            where (type is null || one.Row.Type == type) && (Status is null || one.Row.Status == Status)
+                && (agent is null || one.Row.Agent == agent) && (contact is null || one.Person.Contact == contact.Value)
+            select (one.Row, (PersonEntry?)one.Person)).ToList();
+        var count = found?.Count ?? PersonRow.Count(people.Lists, type, Status, agent);
+        var page = found is null ? listed.Read(people.Lists, count, people) : listed.Of(found);
+        var users = await call.Get<People>().UsersAsync(organization, page.Edges.Select(edge => edge.Node.Id));
+        return new(await this.ShownAsync(page, row => Task.FromResult(users.GetValueOrDefault(row.Id))), count);
     }
+
+    private RowQuery QueryOf(UserType? type, ActorId? agent) =>
+        new RowQuery { Order = OrderBy == MemberOrder.Name ? "name_rank" : "came_at", IsDown = Descending }
+            .Where("agent", "=", agent?.Value).Where("type", "=", type).Where("status", "=", Status);
 
     private async Task<Contact?> ContactAsync(Call call, TenantId organization)
     {

@@ -1,4 +1,5 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Registers;
 
 namespace Growr.Features.Accounts;
 
@@ -16,7 +17,9 @@ internal sealed record RemoveMember(ActorId UserId) : Command<User>
         var mayRemove = MembershipRules.MayRemove(call.Scope, call.Tenant, found.Tenant);
         if (!mayRemove && !call.MayBlock(found))
             throw MemberAccess.NoSuchUser;
-        return await call.EndingSessionsAsync(
+        var removed = await call.EndingSessionsAsync(
             await call.Get<Members>().RemoveAsync(UserId, isInvitationOnly: !mayRemove, call.Command));
+        await call.Get<PeopleIndex>().ErasedAsync(found.Tenant, found.Id);
+        return removed;
     }
 }

@@ -3,6 +3,7 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
+using Growr.Features.Registers;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Accounts;
@@ -10,7 +11,8 @@ namespace Growr.Features.Accounts;
 /// <summary>Takes away what nobody needs any more, at the start and then once a day: sessions that are over, and people who were invited and never came.</summary>
 /// <remarks>Members whom an organization had before stay: they may have a loan.</remarks>
 internal sealed class Retention(
-    ActorSystem actors, AccountsStore store, Members members, Func<bool> isInCharge, TimeProvider clock, TextWriter log)
+    ActorSystem actors, AccountsStore store, Members members, Func<bool> isInCharge, TimeProvider clock, TextWriter log,
+    PeopleIndex? index = null)
     : Worker(actors, "Retention")
 {
     /// <summary>So long whoever invited somebody sees that the code has ended, and may send another one.</summary>
@@ -32,7 +34,9 @@ internal sealed class Retention(
         var ended = now - InvitationKept;
         foreach (var id in await store.DoAsync(db => db.Users.Where(user => user.Status == UserStatus.Invited
             && user.Membership == null && user.InvitationExpiresAt <= ended).Select(user => user.Id).ToListAsync()))
-            await members.RemoveAsync(new ActorId(id), isInvitationOnly: true, new CommandId($"never-came:{id}"), ended);
+            if (await members.RemoveAsync(new ActorId(id), isInvitationOnly: true, new($"never-came:{id}"), ended)
+                is Answer<(User User, IReadOnlyList<EntityId>)>.Granted { Value.User: var gone } && index is not null)
+                await index.ErasedAsync(gone.Tenant, gone.Id);
     }
 
     protected override async Task<TimeSpan?> RunAsync(string line, CancellationToken stop)

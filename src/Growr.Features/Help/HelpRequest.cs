@@ -22,7 +22,7 @@ internal sealed record HelpRequest(string Id, BorrowerName Borrower, HelpKind Ki
                 .ToListAsync());
         if (rows.Count == 0)
             return [];
-        var people = await call.Get<OfficeRegisters>().Of(call.Tenant).PeopleAsync();
+        var people = await call.Get<People>().FindAsync(call.Tenant, rows.Select(row => new ActorId(row.UserId)));
         return
         [
             .. from row in rows

@@ -34,75 +34,79 @@ internal sealed record ListLoans(
             return new(this.EmptyPage<LoanView>(), 0, []);
         if ((Search ?? BorrowerName) is not null || (BorrowerId ?? AgentId) is not null || Order == LoanOrder.Borrower)
             call.NeedsPeople();
-        var records = await ListedRecords.OfAsync(call);
-        var found = await FindAsync(call, call.Get<OfficeRegisters>().Of(call.Tenant));
-        var page = await Listed<LoanEntry>.PageAsync(
-            this, $"{Order}", Descending, found, loan => records.LoanAsync(loan.Key));
-        return new(page, found.Count, LoanTotals.Of(found.Select(one => one.Item)));
+        if (BorrowerId is { } named)
+            await CheckBorrowerAsync(call, named);
+        var (page, sums) = await FindAsync(call, await (await call.Node.ListsAsync(call.Tenant)).AgedAsync());
+        var records = await ListedRecords.OfAsync(call, page.Edges.Select(edge => call.IdOf(edge.Node.Key)));
+        var shown = await this.ShownAsync(page, loan => records.LoanAsync(loan.Key));
+        return new(shown, sums.Sum(sum => sum.Count), LoanTotals.Of(sums));
     }
 
     private LoanOrder Order => OrderBy ?? LoanOrder.Key;
 
-    private async Task<List<Listed<LoanEntry>>> FindAsync(Call call, Register register)
+    private async Task<(Page<LoanEntry> Page, List<LoanSum> Sums)> FindAsync(Call call, ListReader lists)
     {
-        // Without this a borrower's own list would look up the owners of all loans.
-        var own = call.Scope == Scope.Self ? await call.OwnSubjectsAsync() : null;
-        var loans = (await register.LoansTodayAsync(loan => IsWanted(loan) && own?.Contains(loan.UserDid) != false))
-            .Where(one => LateByMoreThan is null || one.Value.DaysPastDue > LateByMoreThan).ToList();
-        if (BorrowerId is { } named)
-            await CheckBorrowerAsync(call, register, named);
+        var filter = new LoanFilter
+        {
+            Project = ProjectKey,
+            Status = Status,
+            DueUntil = DueUntil,
+            LateByMoreThan = LateByMoreThan,
+            Agent = call.Scope == Scope.AssignedBorrowers ? call.User : AgentId,
+        };
+        var query = filter.Query(Order) with { IsDown = Descending };
+        var listed = new Listed<LoanEntry>(this, $"{Order}", Tables.Loans, query);
+        if (await SearchAsync(call, lists, filter.Query()) is { } found)
+            return (listed.Of(found), found.ConvertAll(one => LoanSum.Of(one.Loan)));
+        var people = filter.Agent is not null || Order == LoanOrder.Borrower
+            ? await call.Get<PeopleIndex>().LinkedAsync(call.Tenant)
+            : null;
+        var sums = filter.SumsIn(lists).ToList();
+        return (listed.Read(lists, sums.Sum(sum => sum.Count), people), sums);
+    }
+
+    /// <summary>The loans of one borrower, or those that fit what was typed; null if neither is asked for.</summary>
+    private async Task<List<(LoanEntry Loan, PersonEntry? Borrower)>?> SearchAsync(
+        Call call, ListReader lists, RowQuery query)
+    {
         var (search, name) = (SearchText.Of(Search), SearchText.Folded(BorrowerName ?? "").Trim());
-        // Whose loans they are is looked up only where it matters.
-        var isByName = call.Scope != Scope.OwnOrganization || (BorrowerId ?? AgentId) is not null
-            || search is not null || name.Length > 0 || Order == LoanOrder.Borrower;
-        var people = await register.BorrowersAsync(isByName ? loans.Select(loan => loan.Value.UserDid) : []);
         // The number that an imported loan had before leads to its key, and is in no book.
         var numbered = Search is null ? null : call.Get<LoanLookup>().ImportedKeyOf(call.Tenant, Search);
-        var found = new List<Listed<LoanEntry>>();
-        foreach (var (key, loan) in loans)
-        {
-            var borrower = people.GetValueOrDefault(loan.UserDid);
-            if (name.Length > 0 && borrower?.Sought.Contains(name, StringComparison.Ordinal) != true)
-                continue;
-            if (IsShown(call, borrower) && ((loan.Key == numbered && borrower is not null)
-                || search?.Fits(borrower, [loan.ContractAmount, loan.Outstanding], loan.Key.Value) != false))
-                found.Add(new Listed<LoanEntry>(PlaceOf(loan, borrower), key, loan));
-        }
-        return found;
+        if (call.Scope == Scope.Self)
+            return [.. (await OwnAsync(call, lists, query)).Where(Fits)];
+        List<Clue> clues = [.. search?.Clues ?? []];
+        if (name.Length > 0)
+            clues.Add(Clue.OfName(name));
+        if (BorrowerId is null && clues is [])
+            return null;
+        var people = await call.Get<PeopleIndex>().LinkedAsync(call.Tenant);
+        var loans = BorrowerId is { } id
+            ? lists.Rows(Tables.Loans, query.Among("owner", [id.Value]))
+            : people.Candidates(Tables.Loans, query, clues).UnionBy(
+                lists.Rows(Tables.Loans, query.Among("sought_key", [$"{numbered}".ToUpperInvariant()])), one => one.Id);
+        return [.. people.WithOwners([.. loans]).Where(Fits)];
+
+        bool Fits((LoanEntry, PersonEntry?) one) => one is var (loan, borrower)
+            && (name.Length == 0 || borrower?.Sought.Contains(name, StringComparison.Ordinal) == true)
+            && ((loan.Key == numbered && borrower is not null)
+                || search?.Fits(borrower, [loan.ContractAmount, loan.Outstanding], loan.Key.Value) != false);
     }
 
-    private bool IsWanted(LoanEntry loan) =>
-        (ProjectKey is null || loan.ProjectKey == ProjectKey)
-        && (Status is null || loan.Status == Status)
-        && (DueUntil is null || loan.NextDueOn <= DueUntil);
+    /// <summary>A borrower does not wait for the index of all people.</summary>
+    private static async Task<IEnumerable<(LoanEntry, PersonEntry?)>> OwnAsync(
+        Call call, ListReader lists, RowQuery query)
+    {
+        var loans = lists.Rows(Tables.Loans, query.Among("subject", await call.OwnSubjectsAsync()));
+        var owners = await call.Get<People>().BorrowersAsync(call.Tenant, loans.Select(loan => loan.UserDid));
+        return loans.Select(loan => (loan, Owner: owners.GetValueOrDefault(loan.UserDid)))
+            .Where(one => one.Owner?.Id == call.User);
+    }
 
-    /// <summary>Whose loans the caller may see, and wants to.</summary>
-    private bool IsShown(Call call, PersonEntry? person) =>
-        (BorrowerId is null || person?.Id == BorrowerId)
-        && (AgentId is null || person?.AgentId == AgentId)
-        && call.Scope switch
-        {
-            Scope.OwnOrganization => true,
-            Scope.AssignedBorrowers => person?.AgentId == call.User,
-            _ => person?.Id == call.User,
-        };
-
-    private static async Task CheckBorrowerAsync(Call call, Register register, ActorId id)
+    private static async Task CheckBorrowerAsync(Call call, ActorId id)
     {
         call.Needs(Scope.OwnOrganization, Scope.AssignedBorrowers);
-        if ((await register.PeopleAsync()).GetValueOrDefault(id) is not { Type: UserType.Borrower } person
-            || (call.Scope == Scope.AssignedBorrowers && person.AgentId != call.User))
+        var person = (await call.Get<People>().FindAsync(call.Tenant, [id])).GetValueOrDefault(id);
+        if (person?.Type != UserType.Borrower || (call.Scope == Scope.AssignedBorrowers && person.AgentId != call.User))
             throw RefusedError.NotFound("No such borrower.");
     }
-
-    private string PlaceOf(LoanEntry loan, PersonEntry? borrower) => Order switch
-    {
-        LoanOrder.Borrower => borrower?.Sought ?? "~",
-        LoanOrder.AppliedOn => Place.Of(loan.AppliedOn),
-        LoanOrder.Amount => Place.Of(loan.ContractAmount),
-        LoanOrder.Outstanding => Place.Of(loan.Outstanding),
-        LoanOrder.NextDueOn => Place.Of(loan.NextDueOn),
-        LoanOrder.DaysPastDue => Place.Of(loan.DaysPastDue),
-        _ => "",
-    };
 }

@@ -3,6 +3,7 @@ using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
 using Growr.Features.Documents;
 using Growr.Features.Projects;
 using Growr.Features.Registers;
@@ -64,7 +65,7 @@ internal static class LoanAccess
         this Call call, IReadOnlyCollection<string> keys)
     {
         var isList = keys.Count > 1 && call.Scope is Scope.OwnOrganization or Scope.AssignedBorrowers;
-        var records = isList ? await ListedRecords.OfAsync(call) : null;
+        var records = isList ? await ListedRecords.OfAsync(call, keys.Select(key => call.IdOf(new(key)))) : null;
         var found = await Task.WhenAll(
             keys.Select(key => records?.LoanAsync(new(key)) ?? call.FindLoanAsync(new(key))));
         return (isList ? await call.InReachAsync(found.OfType<LoanView>()) : found.OfType<LoanView>())
@@ -79,7 +80,7 @@ internal static class LoanAccess
         var all = loans.ToList();
         if (call.Scope == Scope.OwnOrganization)
             return all;
-        var people = await call.Get<OfficeRegisters>().Of(call.Tenant).BorrowersAsync(all.Select(loan => loan.UserDid));
+        var people = await call.Get<People>().BorrowersAsync(call.Tenant, all.Select(loan => loan.UserDid));
         return all.FindAll(loan => people.GetValueOrDefault(loan.UserDid)?.AgentId == call.User);
     }
 
@@ -169,7 +170,8 @@ internal static class LoanAccess
     {
         // An agent handles loans of assigned borrowers alone, whatever for.
         if (Rights.Of(call.Caller.Role, Act.ReadLoans) == Scope.AssignedBorrowers)
-            return (await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan))?.AgentId == call.User;
+            return await call.Get<Subjects>().IsVisitedByAsync(call.Tenant, loan.UserDid, call.User)
+                ?? (await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan))?.AgentId == call.User;
         if (call.Scope is not (Scope.Self or Scope.Confirming))
             return call.Scope
                 is Scope.OwnOrganization or Scope.OwnOrganizationTwoPersons or Scope.OnBehalfWithCode or Scope.Any;

@@ -162,10 +162,9 @@ internal sealed record DeclinedApplication(LoanKey Key, ProjectKey ProjectKey, M
     /// </summary>
     public ImmutableArray<ExplainedCheck> FailedChecks { get; init; } = [];
 
-    public static DeclinedApplication Of(DeclinedEntry entry, ApplicationView? application, BorrowerName? borrower) =>
-        new(entry.Key, entry.ProjectKey, entry.Amount, entry.Row["duration"]!.GetValue<int>(), entry.Row.Text("code"),
-            [.. entry.Row["reasons"]!.AsArray().Select(reason => reason!.GetValue<string>())],
-            entry.Row["at"]!.GetValue<DateTimeOffset>(), application?.Application.Verification.ResultId, borrower);
+    public static DeclinedApplication Of(DeclinedEntry entry, ApplicationView application, BorrowerName? borrower) =>
+        new(entry.Key, entry.ProjectKey, entry.Amount, application.Application.Duration, application.Declined!.Code,
+            application.Declined.Reasons, entry.At, application.Application.Verification.ResultId, borrower);
 }
 
 /// <summary>The amount that settles a loan on a day.</summary>

@@ -13,7 +13,7 @@ namespace Growr.Features.Loans;
 /// </summary>
 internal sealed class LoanLookup(
     GrowrNode node, UserAccounts users, Subjects subjects, AccountKeys accountKeys, NameSearch search,
-    OfficeRegisters registers)
+    PeopleIndex index)
 {
     /// <summary>Whether a loan or application is not over.</summary>
     public static bool IsOpen(LoanView loan) =>
@@ -63,7 +63,7 @@ internal sealed class LoanLookup(
     public async Task ForgetNamesAsync(TenantId tenant, ActorId person)
     {
         await subjects.ForgetAsync(person);
-        registers.Forget(tenant);
+        await index.ErasedAsync(tenant, person);
     }
 
     /// <summary>The loan that had a number before it was imported; null for what cannot be a number.</summary>

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Growr.Actors.Payments;
-using Growr.Features.Registers;
 
 namespace Growr.Features.Payments;
 
@@ -14,16 +13,11 @@ internal sealed class CashMovements(Call call, ILookup<ActorId, Money> moved)
 
     public static async Task<CashMovements> ReadAsync(Call call)
     {
-        var moved = new List<(ActorId By, Money Amount)>();
-        foreach (var payment in (await call.Get<OfficeRegisters>().Of(call.OwnTenant).PaymentsAsync()).Values)
-            if (payment is not { Rail: PaymentRail.Cash, Status: PaymentStatus.Confirmed })
-                continue;
-            else if (payment.Direction == PaymentDirection.Repayment)
-                moved.Add((payment.By, payment.Amount));
-            // Whoever entered the borrower's code has handed the money over.
-            else if (payment is { Method: ConfirmationMethod.AgentCode, ConfirmedBy: { } giver }
-                && payment.Direction != PaymentDirection.Disbursement)
-                moved.Add((giver, -payment.Amount));
+        var lists = await call.Node.ListsAsync(call.OwnTenant);
+        var moved =
+            from sum in lists.Sums(Tables.Payments, new(SumKind.Cash) { IsByPart = true })
+            from amount in (Money[])[sum[0], -sum[1]]
+            select (By: new ActorId(sum.Key.Part), Amount: amount);
         return new CashMovements(call, moved.ToLookup(one => one.By, one => one.Amount));
     }
 

@@ -19,7 +19,7 @@ internal sealed record FindByLoan(LoanKey LoanKey, bool Waiting = false)
         var page = await this.ReadAsync(call.Books, "payments", BookKeys.PaymentsOf(LoanKey), async (key, _) =>
             await records.PaymentAsync(new(key)) is { } found && IsWanted(found.Status) ? found : null);
         var all = call.PaymentsOf(LoanKey).Where(one => IsWanted(one.Status)).ToList();
-        return new(page, all.Count, PaymentTotals.Of(all));
+        return new(page, all.Count, PaymentTotals.Of(all.Select(PaymentSum.Of)));
     }
 
     private bool IsWanted(PaymentStatus status) => !Waiting || status == PaymentStatus.Pending;

@@ -35,51 +35,44 @@ internal sealed record ListPayments(
             return new(this.EmptyPage<PaymentView>(), 0, []);
         if (Search is not null || Order == PaymentOrder.Borrower)
             call.NeedsPeople();
-        var records = await ListedRecords.OfAsync(call);
-        var (register, search) = (call.Get<OfficeRegisters>().Of(call.Tenant), SearchText.Of(Search));
-        var payments = (await register.PaymentsAsync()).Where(one => IsWanted(one.Value)).ToList();
-        // There are many payments: whose they are is looked up only where it matters.
-        var isByName = call.Scope == Scope.AssignedBorrowers || search is not null || Order == PaymentOrder.Borrower;
-        var borrowers = isByName ? await BorrowersAsync(register) : [];
-        var found = new List<Listed<PaymentEntry>>();
-        foreach (var (key, payment) in payments)
-        {
-            var borrower = borrowers.GetValueOrDefault(payment.LoanKey);
-            if ((call.Scope == Scope.OwnOrganization || borrower?.AgentId == call.User)
-                && search?.Fits(borrower, [payment.Amount], payment.Sought, payment.Key.Value) != false)
-                found.Add(new Listed<PaymentEntry>(PlaceOf(payment, borrower), key, payment));
-        }
-        var page = await Listed<PaymentEntry>.PageAsync(
-            this, $"{Order}", Descending, found, payment => records.PaymentAsync(payment.Key));
-        return new(page, found.Count, PaymentTotals.Of(found.Select(one => one.Item)));
+        var (page, sums) = await FindAsync(call, await call.Node.ListsAsync(call.Tenant));
+        var records = await ListedRecords.OfAsync(call, page.Edges.Select(edge => call.IdOf(edge.Node.Key)));
+        var shown = await this.ShownAsync(page, payment => records.PaymentAsync(payment.Key));
+        return new(shown, sums.Sum(sum => sum.Count), PaymentTotals.Of(sums));
     }
 
     private PaymentOrder Order => OrderBy ?? PaymentOrder.Key;
 
-    private bool IsWanted(PaymentEntry payment) =>
-        (FromOn is null || payment.On >= FromOn)
-        && (UntilOn is null || payment.On <= UntilOn)
-        && (Direction is null || payment.Direction == Direction)
-        && (Status is null || payment.Status == Status)
-        && (Rail is null || payment.Rail == Rail)
-        && (CollectedBy is null || payment.By == CollectedBy)
-        && (NeedsChecker is null || payment.NeedsChecker == NeedsChecker)
-        && (ProjectKey is null || payment.ProjectKey == ProjectKey)
-        && (!Waiting || payment.Status == PaymentStatus.Pending);
-
-    private static async Task<Dictionary<LoanKey, PersonEntry>> BorrowersAsync(Register register)
+    private async Task<(Page<PaymentEntry> Page, List<PaymentSum> Sums)> FindAsync(Call call, ListReader lists)
     {
-        var loans = (await register.LoansAsync()).Values.ToList();
-        var people = await register.BorrowersAsync(loans.Select(loan => loan.UserDid));
-        return loans.Where(loan => people.ContainsKey(loan.UserDid))
-            .ToDictionary(loan => loan.Key, loan => people[loan.UserDid]);
+        var (filter, search) = (FilterFor(call), SearchText.Of(Search));
+        var query = filter.Query(Order) with { IsDown = Descending };
+        var listed = new Listed<PaymentEntry>(this, $"{Order}", Tables.Payments, query);
+        if (Waiting && Status is not (null or PaymentStatus.Pending))
+            return (listed.Of([]), []);
+        var people = filter.Agent is not null || search is not null || Order == PaymentOrder.Borrower
+            ? await call.Get<PeopleIndex>().LinkedAsync(call.Tenant)
+            : null;
+        if (people is not null && search is { Clues: [_, ..] clues })
+        {
+            var found = people.WithOwners(people.Candidates(Tables.Payments, filter.Query(), clues))
+                .Where(one => search.Fits(one.Borrower, [one.Row.Amount], one.Row.Sought, one.Row.Key.Value)).ToList();
+            return (listed.Of(found), found.ConvertAll(one => PaymentSum.Of(one.Row)));
+        }
+        var sums = filter.SumsIn(lists).ToList();
+        return (listed.Read(lists, sums.Sum(sum => sum.Count), people), sums);
     }
 
-    private string PlaceOf(PaymentEntry payment, PersonEntry? borrower) => Order switch
+    private PaymentFilter FilterFor(Call call) => new()
     {
-        PaymentOrder.On => Place.Of(payment.On),
-        PaymentOrder.Amount => Place.Of(payment.Amount),
-        PaymentOrder.Borrower => borrower?.Sought ?? "~",
-        _ => "",
+        FromOn = FromOn,
+        UntilOn = UntilOn,
+        Status = Waiting ? PaymentStatus.Pending : Status,
+        Rail = Rail,
+        Direction = Direction,
+        Project = ProjectKey,
+        NeedsChecker = NeedsChecker,
+        CollectedBy = CollectedBy,
+        Agent = call.Scope == Scope.AssignedBorrowers ? call.User : null,
     };
 }

@@ -1,7 +1,6 @@
 using Growr.Actors.Books;
 using Growr.Actors.Tenancy;
 using Growr.Features.Loans;
-using Growr.Features.Registers;
 
 namespace Growr.Features.Projects;
 
@@ -17,8 +16,7 @@ internal sealed record GetProjectPerformance(ProjectKey Key) : Query<ProjectPerf
     {
         if (call.Scope != Scope.OwnOrganization || await call.FindProjectAsync(Key) is not { } project)
             return Published(call.Node);
-        var loans = (await call.Get<OfficeRegisters>().Of(call.Tenant).LoansTodayAsync(one => one.ProjectKey == Key))
-            .Values;
+        var loans = (await (await call.Node.ListsAsync(call.Tenant)).AgedAsync()).Standings(Key);
         var capital = await call.Node.Funding.Find(call.Tenant, Key);
         return ProjectPerformance.Of(
             Key, await call.TodayAsync(), project.Offer.Amount.Currency, loans,

@@ -3,7 +3,6 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using Growr.Actors.Books;
 using Growr.Actors.Lending;
-using Growr.Features.Registers;
 
 namespace Growr.Features.Projects;
 
@@ -40,17 +39,20 @@ internal sealed record ProjectPerformance(ProjectKey ProjectKey, bool IsPublishe
     /// <param name="currency">Of the project.</param>
     /// <param name="loans">All of its loans.</param>
     /// <param name="capital">In place; null before there is an account.</param>
-    public static ProjectPerformance Of(ProjectKey key, DateOnly today, Currency currency, IEnumerable<LoanEntry> loans, Money? capital)
+    public static ProjectPerformance Of(
+        ProjectKey key, DateOnly today, Currency currency, IEnumerable<LoanSum> loans, Money? capital)
     {
         var paidOut = loans.Where(loan => loan.IsPaidOut).ToList();
-        var quality = new PortfolioQuality(currency, paidOut.Select(loan => new PortfolioLoan(loan.Status, loan.OutstandingPrincipal, loan.DaysPastDue, loan.IsRescheduledNotCured)));
-        return new ProjectPerformance(key, IsPublished: false, today, paidOut.Count, Sum(paidOut, loan => loan.ContractAmount), Sum(paidOut, loan => loan.Repaid), quality.GrossLoanPortfolio,
-            Sum(paidOut, loan => loan.WrittenOffPrincipal ?? Money.Zero(currency)),
+        var quality = new PortfolioQuality(currency, paidOut.Select(loan => loan.AsOne));
+        return new ProjectPerformance(key, IsPublished: false, today, paidOut.Sum(loan => loan.Count),
+            Sum(paidOut, loan => loan.ContractAmount), Sum(paidOut, loan => loan.Repaid), quality.GrossLoanPortfolio,
+            Sum(paidOut, loan => loan.WrittenOffPrincipal),
                 Sum(paidOut, loan => loan.Recovered),
             [.. Exact.Select(days => (Days: days, Late: quality.LateByMoreThan(days))).Select(one => new PrincipalAtRisk(one.Days, one.Late.Amount, one.Late.Ratio))], null,
             capital is { } place ? RateE4.Ratio(quality.GrossLoanPortfolio.Exact(), place.Exact()) : null);
 
-        Money Sum(IEnumerable<LoanEntry> some, Func<LoanEntry, Money> part) => some.Aggregate(Money.Zero(currency), (sum, loan) => sum + part(loan));
+        Money Sum(IEnumerable<LoanSum> some, Func<LoanSum, Money> part) =>
+            some.Aggregate(Money.Zero(currency), (sum, loan) => sum + part(loan));
     }
 
     /// <summary>A month's figures from the public book of loans.</summary>

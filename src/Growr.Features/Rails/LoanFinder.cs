@@ -13,7 +13,7 @@ namespace Growr.Features.Rails;
 /// was typed as the account; by the payer's own number if the account says nothing else. It never chooses between two
 /// loans.
 /// </summary>
-internal sealed class LoanFinder(GrowrNode node, OfficeRegisters registers, LoanLookup lookup)
+internal sealed class LoanFinder(GrowrNode node, PeopleIndex index, LoanLookup lookup)
 {
     /// <returns>Without a doubt the loan; with one a likely loan, or none.</returns>
     public async Task<(LoanView? Loan, ArrivalDoubt? Doubt)> FindAsync(
@@ -37,11 +37,10 @@ internal sealed class LoanFinder(GrowrNode node, OfficeRegisters registers, Loan
 
     private async Task<(LoanView? Loan, ArrivalDoubt? Doubt)> ByAccountAsync(TenantId tenant, Payer payer)
     {
-        var people = (await registers.Of(tenant).PeopleAsync()).Values
-            .Where(one => one.Type == UserType.Borrower).ToList();
+        var people = await index.OfAsync(tenant);
         var (typed, phone) =
             (Reference.Canonical(payer.Reference), Contact.Phone(payer.Reference, node.CountryOf(tenant)));
-        var named = people.FindAll(one => one.Contact == phone?.Value || (typed.Length > 0 && one.Number == typed));
+        var named = people.WithContact(phone?.Value ?? "").Union(people.WithNumber(typed)).Where(IsBorrower).ToList();
         var numbered = lookup.ImportedKeyOf(tenant, payer.Reference) is { } key
             ? await node.Lending.Find(tenant, key, null)
             : null;
@@ -60,7 +59,11 @@ internal sealed class LoanFinder(GrowrNode node, OfficeRegisters registers, Loan
             numbered is null ? await LoanOfAsync(tenant, named[0].Id)
             : (numbered, IsBeingRepaid(numbered) ? null : ArrivalDoubt.NoOpenLoan), isUnclear);
 
-        PersonEntry? Paying() => people.Find(one => IsOf(payer.Phone, one.Digits));
+        PersonEntry? Paying() => (payer.Phone?.Length == 2 * SHA256.HashSizeInBytes
+            ? people.WithPhoneHash(payer.Phone)
+            : people.WithContact($"+{payer.Phone?.TrimStart('+')}")).Find(IsBorrower);
+
+        static bool IsBorrower(PersonEntry person) => person.Type == UserType.Borrower;
 
         static (LoanView?, ArrivalDoubt?) Doubted((LoanView? Loan, ArrivalDoubt? Doubt) found, bool isUnclear) =>
             (found.Loan, found.Doubt ?? (isUnclear ? ArrivalDoubt.UnclearAccount : null));

@@ -22,7 +22,7 @@ internal sealed record BorrowerName(ActorId Id, string Name)
     {
         if (call.Scope is not (Scope.OwnOrganization or Scope.AssignedBorrowers) || !call.Node.Has(call.Tenant))
             return new Dictionary<string, BorrowerName>();
-        return (await call.Get<OfficeRegisters>().Of(call.Tenant).BorrowersAsync(subjectDids))
+        return (await call.Get<People>().BorrowersAsync(call.Tenant, subjectDids))
             .Where(one => call.Scope == Scope.OwnOrganization || one.Value.AgentId == call.User)
             .ToDictionary(one => one.Key, one => Of(one.Value));
     }
@@ -35,7 +35,7 @@ internal sealed record BorrowerName(ActorId Id, string Name)
     {
         if (!call.Node.Has(call.Tenant))
             return new Dictionary<string, BorrowerName>();
-        var loans = await call.Get<OfficeRegisters>().Of(call.Tenant).LoansAsync();
+        var loans = (await call.Node.ListsAsync(call.Tenant)).Read(sql => Tables.Loans.Find(sql, rows));
         var subjects = rows.Where(loans.ContainsKey).ToDictionary(row => row, row => loans[row].UserDid);
         var people = await OfSubjectsAsync(call, subjects.Values);
         return subjects.Where(one => people.ContainsKey(one.Value))

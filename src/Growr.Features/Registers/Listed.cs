@@ -1,80 +1,87 @@
 using System.Buffers.Text;
-using System.Globalization;
 using System.Text;
 
 namespace Growr.Features.Registers;
 
-/// <summary>Something on a list that has an order of its own.</summary>
-/// <param name="Place">Where it stands: a text that sorts, byte by byte, as the order goes.</param>
-/// <param name="Key">Tells apart what stands in one place; it stays.</param>
-/// <param name="Item">Itself.</param>
-internal readonly record struct Listed<T>(string Place, string Key, T Item)
+/// <summary>
+/// Cuts one page out of a list that has an order of its own. A cursor says where the page before ended, so that no row
+/// that stays in its place is shown twice or left out, whatever comes and goes meanwhile.
+/// </summary>
+/// <param name="paging">Which page.</param>
+/// <param name="order">Name of the order; a cursor is good for its own.</param>
+/// <param name="table">Of the rows.</param>
+/// <param name="query">The rows and their order.</param>
+internal sealed class Listed<T>(IPaging paging, string order, ListTable<T> table, RowQuery query)
+    where T : class, IListRow
 {
-    /// <summary>
-    /// One page. A cursor says where the one before ended, so that nobody is shown twice or left out who stays in his
-    /// place, whatever comes and goes meanwhile.
-    /// </summary>
-    /// <param name="paging">Which page.</param>
-    /// <param name="order">Name of the order; a cursor is good for its own.</param>
-    /// <param name="isDown">Whether the order is reversed.</param>
-    /// <param name="all">Everything on the list.</param>
-    /// <param name="shown">What the items of the page are shown as; null for what is gone by now.</param>
+    private readonly string _name = $"{order}{(query.IsDown ? "-" : "+")}";
+
+    private bool IsByName => query.Order == "name_rank";
+
+    /// <summary>Reads the page from the table.</summary>
+    /// <param name="lists">Of the organization.</param>
+    /// <param name="count">Length of the whole list.</param>
+    /// <param name="people">Needed for the order of names.</param>
     /// <exception cref="RefusedError">VALIDATION: not a page of this list.</exception>
-    public static async Task<Page<TShown>> PageAsync<TShown>(
-        IPaging paging,
-        string order,
-        bool isDown,
-        IReadOnlyCollection<Listed<T>> all,
-        Func<T, Task<TShown?>> shown
-    )
-        where TShown : class
+    public Page<T> Read(ListReader lists, int count, IndexedPeople? people)
     {
-        var (first, name, sign) = (paging.Size(), $"{order}{(isDown ? "-" : "+")}", isDown ? -1 : 1);
-        var after = After(paging, name);
-        var rest = all.Where(one => after is not var (place, key) || sign * Compare(one.Place, one.Key, place, key) > 0)
-            .ToList();
-        rest.Sort((one, other) => sign * Compare(one.Place, one.Key, other.Place, other.Key));
-        var items = await Task.WhenAll(
-            rest.Take(first).Select(async one =>
-                await shown(one.Item) is { } item ? new Edge<TShown>(CursorOf(name, one), item) : null)
-        );
-        return paging.PageOf(items.OfType<Edge<TShown>>(), rest.Count > first);
+        var (size, after) = (paging.Size(), After());
+        var rows = lists.Rows(table, query with
+        {
+            After = IsByName && after is var (name, id) ? people!.Ranks.Locate(name, id) : after,
+            Limit = size + 1,
+            Count = count,
+        });
+        var named = IsByName ? people!.Find(rows.Select(row => row.Person)) : [];
+        return PageOf(rows.Select(row => Placed(row, row.Person is { } one ? named.GetValueOrDefault(one) : null)));
     }
 
-    private static int Compare(string place, string key, string otherPlace, string otherKey) =>
-        string.CompareOrdinal(place, otherPlace) is not 0 and var sign ? sign : string.CompareOrdinal(key, otherKey);
-
-    private static string CursorOf(string name, Listed<T> one) =>
-        Base64Url.EncodeToString(Encoding.UTF8.GetBytes($"{name}\0{one.Place}\0{one.Key}"));
-
-    private static (string Place, string Key)? After(IPaging paging, string name)
+    /// <summary>Takes the page from all that a search has found.</summary>
+    /// <exception cref="RefusedError">VALIDATION: not a page of this list.</exception>
+    public Page<T> Of(IEnumerable<(T Row, PersonEntry? Person)> found)
     {
-        if (paging.After is not { } text)
-            return null;
-        return
-            text.Length <= CursorLengthMax
-            && Base64Url.IsValid(text)
-            && Encoding.UTF8.GetString(Base64Url.DecodeFromChars(text)).Split('\0') is [var order, var place, var key]
-            && order == name
-            ? (place, key)
+        var (after, sign) = (After(), query.IsDown ? -1 : 1);
+        var sorted = Comparer<(string Place, string Id)>.Create((one, other) => sign * (one.Place == other.Place
+            ? string.CompareOrdinal(one.Id, other.Id)
+            : string.CompareOrdinal(one.Place, other.Place)));
+        return PageOf(found.Select(one => Placed(one.Row, one.Person))
+            .Where(one => after is not { } last || sorted.Compare((one.Place, one.Row.Id), last) > 0)
+            .OrderBy(one => (one.Place, one.Row.Id), sorted));
+    }
+
+    private (string Place, T Row) Placed(T row, PersonEntry? person) =>
+        (IsByName ? person?.Sought ?? Place.Last : (string)table.PlaceOf(row, query.Order!), row);
+
+    private Page<T> PageOf(IEnumerable<(string Place, T Row)> rest)
+    {
+        var edges = rest.Take(paging.Size() + 1).Select(one => new Edge<T>(
+            Base64Url.EncodeToString(Encoding.UTF8.GetBytes($"{_name}\0{one.Place}\0{one.Row.Id}")), one.Row)).ToList();
+        return paging.PageOf(edges.Take(paging.First), edges.Count > paging.First);
+    }
+
+    private (string Place, string Id)? After() =>
+        paging.After is not { } text ? null
+        : text.Length <= CursorLengthMax && Base64Url.IsValid(text)
+            && Encoding.UTF8.GetString(Base64Url.DecodeFromChars(text)).Split('\0') is [var name, var place, var id]
+            && name == _name
+            ? (place, id)
             : throw RefusedError.Invalid(
-                "after",
-                "This is not a cursor of this list in this order. Use `endCursor` of the page before."
-            );
-    }
+                "after", "This is not a cursor of this list in this order. Use `endCursor` of the page before.");
 
     // A name of 120 characters, with up to four bytes each, and an id or two.
     private const int CursorLengthMax = 1_024;
 }
 
-/// <summary>Makes texts that sort as what they stand for.</summary>
-internal static class Place
+internal static class ListedPages
 {
-    public static string Of(long number) =>
-        unchecked((ulong)number ^ 1UL << 63).ToString("D20", CultureInfo.InvariantCulture);
-
-    public static string Of(Money amount) => $"{amount.Currency.Code} {Of(amount.MinorUnits)}";
-
-    /// <summary>What has no day comes last.</summary>
-    public static string Of(DateOnly? day) => day?.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture) ?? "~";
+    /// <summary>The page with what its rows are shown as; null leaves out what is gone by now.</summary>
+    public static async Task<Page<TShown>> ShownAsync<T, TShown>(
+        this IPaging paging, Page<T> page, Func<T, Task<TShown?>> shown)
+        where T : class
+        where TShown : class
+    {
+        var edges = await Task.WhenAll(page.Edges.Select(async edge =>
+            await shown(edge.Node) is { } item ? new Edge<TShown>(edge.Cursor, item) : null));
+        return paging.PageOf(edges.OfType<Edge<TShown>>(), page.PageInfo.HasNextPage);
+    }
 }

@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using Akka.Actor;
 using Growr.Actors.Books;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
@@ -9,40 +8,35 @@ using Growr.Features.Loans;
 namespace Growr.Features.Registers;
 
 /// <summary>
-/// Loans and payments for lists, from the states that the books keep in memory. Entities are asked only while those
-/// states are far behind: after a start or a large import. The caller checks who may see what.
+/// The loans and payments of a page, from the states that the books have or read together. Entities are asked only
+/// while the books are far behind. The caller checks who may see what.
 /// </summary>
-internal sealed class ListedRecords(Call call, JournalFold? states)
+internal sealed class ListedRecords(Call call, JournalFold? fold, IEnumerable<EntityId> wanted)
 {
     // A loan is computed once for each of its states and days, and forgotten with the state.
     private static readonly ConditionalWeakTable<Loan, Tuple<DateOnly?, LoanView?>> Views = [];
 
-    private readonly DateOnly? _today = (states?.StateOf(BusinessDay.IdOf(call.Tenant)) as BusinessDay)?.On;
+    private readonly DateOnly? _today = (fold?.StateOf(BusinessDay.IdOf(call.Tenant)) as BusinessDay)?.On;
+    private readonly IReadOnlyDictionary<EntityId, object>? _states = fold?.StatesOf([.. wanted]);
 
-    public static async Task<ListedRecords> OfAsync(Call call) =>
-        new(call, await call.Books.StatesAsync(waitsForBacklog: false));
+    /// <param name="call">For whom.</param>
+    /// <param name="wanted">What will be asked for, as far as that is known.</param>
+    public static async Task<ListedRecords> OfAsync(Call call, params IEnumerable<EntityId> wanted) =>
+        new(call, await call.Books.StatesAsync(waitsForBacklog: false), wanted);
 
-    /// <summary>All loans of the caller's organization, in no order.</summary>
-    /// <exception cref="AskTimeoutException">The books are not up to date; ask again.</exception>
-    public static async Task<IEnumerable<LoanView>> AllLoansAsync(Call call)
-    {
-        var states = await call.Books.StatesAsync(waitsForBacklog: true)
-            ?? throw new AskTimeoutException("The books cannot be brought up to date at the moment.");
-        return states.All<Loan>().Select(new ListedRecords(call, states).ViewOf).OfType<LoanView>();
-    }
+    public async Task<LoanView?> LoanAsync(LoanKey key) =>
+        fold is null ? await call.FindAnyLoanAsync(key)
+        : StateOf(call.IdOf(key)) is Loan loan && ViewOn(loan, _today) is { } view ? call.Seen(view)
+        : null;
 
-    public Task<LoanView?> LoanAsync(LoanKey key) => states is null
-        ? call.FindAnyLoanAsync(key)
-        : Task.FromResult(states.StateOf(LendingGateway.IdOf(call.Tenant, key)) is Loan loan ? ViewOf(loan) : null);
+    public async Task<ApplicationView?> ApplicationAsync(LoanKey key) => StateOf(call.IdOf(key)) is Loan loan
+        ? loan.Answer(new LoanQueries.GetApplication(loan.Id)) as ApplicationView
+        : await call.FindApplicationAsync(key);
 
-    public Task<PaymentView?> PaymentAsync(PaymentKey key)
-    {
-        var id = PaymentGateway.IdOf(call.Tenant, key);
-        return states is null
-            ? call.Node.Payments.Find(call.Tenant, key)
-            : Task.FromResult(
-                (states.StateOf(id) as Payment)?.Answer(new PaymentQueries.GetPayment(id)) as PaymentView);
-    }
+    public async Task<PaymentView?> PaymentAsync(PaymentKey key) =>
+        StateOf(PaymentGateway.IdOf(call.Tenant, key)) is Payment payment
+            ? payment.Answer(new PaymentQueries.GetPayment(payment.Id)) as PaymentView
+            : await call.Node.Payments.Find(call.Tenant, key);
 
     /// <summary>A loan on a day, whoever may see it.</summary>
     public static LoanView? ViewOn(Loan loan, DateOnly? today)
@@ -53,5 +47,5 @@ internal sealed class ListedRecords(Call call, JournalFold? states)
         return known.Item2;
     }
 
-    private LoanView? ViewOf(Loan loan) => ViewOn(loan, _today) is { } view ? call.Seen(view) : null;
+    private object? StateOf(EntityId id) => _states?.GetValueOrDefault(id) ?? fold?.StateOf(id);
 }

@@ -14,18 +14,18 @@ internal sealed record LoanTotals(
     Money OutstandingPrincipal
 )
 {
-    public static IEnumerable<LoanTotals> Of(IEnumerable<LoanEntry> loans) =>
+    public static IEnumerable<LoanTotals> Of(IEnumerable<LoanSum> loans) =>
         loans
-            .GroupBy(loan => loan.ContractAmount.Currency)
+            .GroupBy(loan => loan.Currency)
             .OrderBy(some => some.Key.Code, StringComparer.Ordinal)
             .Select(some => new LoanTotals(
-                some.Count(),
+                some.Sum(one => one.Count),
                 Sum(some, one => one.ContractAmount),
                 Sum(some, one => one.Repaid),
                 Sum(some, one => one.Outstanding),
                 Sum(some, one => one.OutstandingPrincipal)
             ));
 
-    private static Money Sum(IGrouping<Currency, LoanEntry> loans, Func<LoanEntry, Money> part) =>
+    private static Money Sum(IGrouping<Currency, LoanSum> loans, Func<LoanSum, Money> part) =>
         loans.Aggregate(Money.Zero(loans.Key), (sum, loan) => sum + part(loan));
 }

@@ -9,7 +9,7 @@ namespace Growr.Features.Registers;
 /// <param name="Amount">Sum of the payments.</param>
 internal sealed record PaymentTotals(PaymentDirection Direction, PaymentStatus Status, int Count, Money Amount)
 {
-    public static IEnumerable<PaymentTotals> Of(IEnumerable<PaymentEntry> payments) =>
+    public static IEnumerable<PaymentTotals> Of(IEnumerable<PaymentSum> payments) =>
         payments
             .GroupBy(one => (one.Amount.Currency, one.Direction, one.Status))
             .OrderBy(some => some.Key.Currency.Code, StringComparer.Ordinal)
@@ -18,7 +18,7 @@ internal sealed record PaymentTotals(PaymentDirection Direction, PaymentStatus S
             .Select(some => new PaymentTotals(
                 some.Key.Direction,
                 some.Key.Status,
-                some.Count(),
+                some.Sum(one => one.Count),
                 some.Aggregate(Money.Zero(some.Key.Currency), (sum, one) => sum + one.Amount)
             ));
 }

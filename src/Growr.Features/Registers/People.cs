@@ -1,38 +1,49 @@
-using System.Collections.Immutable;
+using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
+using Growr.Features.Core.Store;
+using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Registers;
 
-/// <summary>
-/// The people of one organization with their names and contacts, opened once and kept in memory, as the tables have
-/// them sealed and can search neither. Each use asks whether anybody changed, which costs one sum.
-/// </summary>
-internal sealed class People(TenantId tenant, MemberChanges members)
+/// <summary>Reads people from their accounts. <see cref="PeopleIndex"/> searches and sorts them.</summary>
+internal sealed class People(AccountsStore store, UserAccounts users, NameSearch names)
 {
-    private readonly SemaphoreSlim _turn = new(1);
-    private readonly Dictionary<string, long> _versions = [];
-    private MemberStamp _stamp = MemberStamp.Nobody;
-    private ImmutableDictionary<ActorId, PersonEntry> _people = ImmutableDictionary<ActorId, PersonEntry>.Empty;
+    public async Task<IReadOnlyDictionary<ActorId, PersonEntry>> FindAsync(TenantId tenant, IEnumerable<ActorId> ids) =>
+        (await UsersAsync(tenant, ids.Select(id => id.Value))).Values.ToDictionary(user => user.Id, PersonEntry.Of);
 
-    public async Task<IReadOnlyDictionary<ActorId, PersonEntry>> AllAsync()
+    public async Task<Dictionary<string, User>> UsersAsync(TenantId tenant, IEnumerable<string> ids)
     {
-        await _turn.WaitAsync();
-        try
-        {
-            // First the sum: who changes meanwhile makes another one, and is read again next time.
-            var stamp = await members.StampAsync(tenant);
-            if (stamp == _stamp)
-                return _people;
-            var changed = await members.SinceAsync(tenant, _versions);
-            _people = _people.SetItems(changed.Select(row => KeyValuePair.Create(row.User.Id, PersonEntry.Of(row))));
-            foreach (var row in changed)
-                _versions[row.User.Id.Value] = row.Version;
-            _stamp = stamp;
-            return _people;
-        }
-        finally
-        {
-            _turn.Release();
-        }
+        var found = new List<User>();
+        // With the organization in the statement, SQLite would read all of its people.
+        foreach (var some in ids.Distinct().Chunk(AtOnce).Select(part => part.ToList()))
+            found.AddRange(await store.DoAsync(async db =>
+                (await db.Users.AsNoTracking().Where(row => EF.Parameter(some).Contains(row.Id)).ToListAsync())
+                    .FindAll(row => row.TenantId == tenant.Value).ConvertAll(users.Shown)));
+        return found.ToDictionary(user => user.Id.Value);
     }
+
+    /// <summary>The borrowers behind names in projects, without those who have erased their record.</summary>
+    public async Task<IReadOnlyDictionary<string, PersonEntry>> BorrowersAsync(
+        TenantId tenant, IEnumerable<string> subjectDids)
+    {
+        var owners = await names.OwnersAsync(tenant, subjectDids.ToHashSet());
+        var people = await FindAsync(tenant, owners.Values.OfType<ActorId>());
+        return (
+            from owner in owners
+            let person = owner.Value is { } id ? people.GetValueOrDefault(id) : null
+            where person is { Status: not (UserStatus.Erased or UserStatus.Left) }
+            select (owner.Key, person)).ToDictionary();
+    }
+
+    /// <summary>Everybody of an organization, in no order.</summary>
+    public async IAsyncEnumerable<PersonEntry> AllAsync(TenantId tenant)
+    {
+        var ids = await store.DoAsync(db =>
+            db.Users.Where(row => row.TenantId == tenant.Value).Select(row => new ActorId(row.Id)).ToListAsync());
+        foreach (var some in ids.Chunk(AtOnce))
+            foreach (var person in (await FindAsync(tenant, some)).Values)
+                yield return person;
+    }
+
+    private const int AtOnce = 500;
 }

@@ -3,7 +3,7 @@ using Growr.Features.Accounts;
 
 namespace Growr.Features.Registers;
 
-/// <summary>What lists and searches need of a person of an organization: personal data, in memory alone.</summary>
+/// <summary>What lists and searches need of a person of an organization: personal data, never stored plain.</summary>
 /// <param name="Id">Of the account.</param>
 /// <param name="Type">What the account is for.</param>
 /// <param name="Status">Where it stands.</param>
@@ -21,18 +21,18 @@ internal sealed record PersonEntry(
     MemberPlace Place
 )
 {
-    public static PersonEntry Of(MemberRow row) =>
+    public static PersonEntry Of(User user) =>
         new(
-            row.User.Id,
-            row.User.Type,
-            row.User.Status,
-            row.User.Name,
-            row.User.Phone ?? row.User.Email ?? "",
-            row.User.AgentId,
-            row.Place
+            user.Id,
+            user.Type,
+            user.Status,
+            user.Name,
+            user.Phone ?? user.Email ?? "",
+            user.AgentId,
+            new MemberPlace(user.CreatedAt, user.Id.Value)
         )
         {
-            Number = row.User.Membership?.Number is { } number ? Reference.Canonical(number) : null,
+            Number = user.Membership?.Number is { } number ? Reference.Canonical(number) : null,
         };
 
     /// <summary>The name as searches compare it.</summary>

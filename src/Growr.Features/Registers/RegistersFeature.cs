@@ -6,5 +6,7 @@ namespace Growr.Features.Registers;
 internal sealed class RegistersFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<OfficeRegisters>().Service<NameSearch>().Exported<BorrowersFile>();
+        .Service<OfficeRegisters>()
+        .Service<People>().Service<PeopleChanges>().Service<PeopleIndex>().Service<NameSearch>()
+        .Exported<BorrowersFile>();
 }

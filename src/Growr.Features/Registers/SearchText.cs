@@ -45,6 +45,9 @@ internal sealed class SearchText
         return true;
     }
 
+    /// <summary>Where to look for what can fit each word. A text of invisible characters has none.</summary>
+    public IReadOnlyList<Clue> Clues => _words.ConvertAll(word => word.Clue);
+
     /// <summary>A name without accents and capitals, so that it is found however it is typed.</summary>
     public static string Folded(string text) => TypedText.WithoutAccents(text).ToLowerInvariant();
 
@@ -62,6 +65,15 @@ internal sealed class SearchText
             return new Word(typed, SearchText.Folded(typed), digits, Actors.Common.Reference.Canonical(typed));
         }
 
+        public Clue Clue => new(
+            [
+                new(TermKind.NamePart, Folded), Term.OfContact(Typed),
+                // A number that has the digits with their leading zeros also has them without.
+                .. ((string[])[Digits.TrimStart('0'), Digits]).Where(digits => digits.Length >= Term.DigitsMin).Take(1)
+                    .Select(digits => new Term(TermKind.Digits, digits)),
+            ],
+            Array.FindAll([Typed.ToUpperInvariant(), Reference], Ids.IsValid), Reference, In);
+
         // Within a country numbers begin with a zero that they lack behind its code; 00 stands for the plus.
         public bool FitsPerson(PersonEntry person) =>
             BeginsPart(person.Sought)
@@ -70,7 +82,7 @@ internal sealed class SearchText
             || (person.Digits.Length == 0 && Typed.Equals(person.Contact, StringComparison.OrdinalIgnoreCase));
 
         private static bool IsIn(string phone, string digits) =>
-            digits.Length >= DigitsMin && phone.Contains(digits, StringComparison.Ordinal);
+            digits.Length >= Term.DigitsMin && phone.Contains(digits, StringComparison.Ordinal);
 
         public bool FitsAmount(ReadOnlySpan<Money> amounts)
         {
@@ -115,8 +127,5 @@ internal sealed class SearchText
                     return true;
             return false;
         }
-
-        // Of fewer digits almost everybody has some.
-        private const int DigitsMin = 3;
     }
 }

@@ -1,7 +1,5 @@
-using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Loans;
-using Growr.Features.Registers;
 
 namespace Growr.Features.Reports;
 
@@ -22,19 +20,13 @@ internal sealed record GetLendingFigures(
         var (portfolio, today) = (await ReportedLoans.ReadAsync(call, ProjectKey), await call.TodayAsync());
         var seesFunds = call.Scope == Scope.OwnOrganization && call.Caller.Key?.RefusalOf(ApiRight.ReadFunding) is null;
         var free = seesFunds ? await FreeAsync(call) : null;
-        var waiting = (await call.Get<OfficeRegisters>().Of(call.Tenant).PaymentsAsync()).Values
-            .Where(payment => payment is { Status: PaymentStatus.Pending, NeedsChecker: true })
-            .ToLookup(payment => payment.LoanKey);
+        var (dueUntil, collectedOn, isAdmin) = (DueUntil ?? today, CollectedOn ?? today, call.May(Act.MoveLoans));
         return
         [
             .. portfolio.ByCurrency(free?.Select(some => some.Key) ?? []).Select(some =>
-                LendingFigures.Of(some.Currency, some.Loans, DueUntil ?? today, CollectedOn ?? today) with
+                LendingFigures.Of(portfolio, some.Loans, some.Currency, dueUntil, collectedOn, isAdmin) with
                 {
                     FreeToLend = free?[some.Currency].Aggregate(Money.Zero(some.Currency), (sum, one) => sum + one),
-                    ProposedChanges =
-                        [.. some.Loans.Where(loan => loan.Proposal is not null).Select(loan => loan.Key).Take(10)],
-                    WaitingForSecondPerson =
-                        some.Loans.Sum(loan => waiting[loan.Key].Count() + (loan.Proposal is null ? 0 : 1)),
                 }),
         ];
     }

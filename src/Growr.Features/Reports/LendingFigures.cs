@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Growr.Actors.Lending;
+using Growr.Actors.Payments;
 using Growr.Features.Projects;
 
 namespace Growr.Features.Reports;
@@ -54,34 +55,35 @@ internal sealed record LendingFigures
     public ImmutableArray<LoanKey> Overpaid { get; init; } = [];
 
     public static LendingFigures Of(
-        Currency currency, IReadOnlyList<LoanView> loans, DateOnly dueUntil, DateOnly collectedOn)
+        ReportedLoans portfolio, IReadOnlyList<LoanSum> loans, Currency currency, DateOnly dueUntil,
+        DateOnly collectedOn, bool seesProposals)
     {
-        var running = loans.Where(loan => loan.Status is LoanStatus.Disbursed or LoanStatus.Defaulted).ToList();
-        var quality = new PortfolioQuality(currency, running.Select(loan =>
-            new PortfolioLoan(loan.Status, loan.OutstandingPrincipal, loan.DaysPastDue, loan.IsRescheduledNotCured)));
+        var quality = new PortfolioQuality(currency, loans.Select(some => some.AsOne));
+        var payments = portfolio.Payments(new() { Status = PaymentStatus.Pending, NeedsChecker = true })
+            .Where(some => some.Amount.Currency == currency).Sum(some => some.Count);
         return new LendingFigures
         {
             Currency = currency,
-            RunningLoans = running.Count,
+            RunningLoans = Count(some => some.Status is LoanStatus.Disbursed or LoanStatus.Defaulted),
             OutstandingPrincipal = quality.GrossLoanPortfolio,
             AtRisk30 = AtRisk(30),
             AtRisk90 = AtRisk(90),
-            Due = Sum(running.SelectMany(loan => loan.Schedule).Where(line => line.Due <= dueUntil)
-                .Select(line => line.Unpaid())),
-            Collected = Sum(loans.SelectMany(loan => loan.Payments)
-                .Where(payment => !payment.IsReversed && payment.On == collectedOn).Select(payment => payment.Amount)),
-            WaitingForApproval = loans.Count(loan => loan.Status == LoanStatus.Draft),
-            WaitingForSignature = loans.Count(loan => loan is { Status: LoanStatus.Approved, Signature: null }),
-            WaitingForPayout = loans.Count(loan =>
-                loan is { Status: LoanStatus.Approved, Signature: not null, PayoutUnderWay: null }),
-            Overpaid =
-            [
-                .. loans.Where(loan => loan is { CreditBalance.IsPositive: true, PayoutUnderWay: null })
-                    .Select(loan => loan.Key).Take(10),
-            ],
+            Due = Sum(SumKind.Unpaid, null, dueUntil),
+            Collected = Sum(SumKind.Paid, collectedOn, collectedOn),
+            WaitingForApproval = Count(some => some.Status == LoanStatus.Draft),
+            WaitingForSignature = Waiting(LoanWaits.Signature),
+            WaitingForPayout = Waiting(LoanWaits.Payout),
+            WaitingForSecondPerson = payments + (seesProposals ? Waiting(LoanWaits.SecondAdmin) : 0),
+            ProposedChanges = seesProposals ? [.. portfolio.Waiting(LoanWaits.SecondAdmin, currency)] : [],
+            Overpaid = [.. portfolio.Waiting(LoanWaits.Refund, currency)],
         };
 
-        Money Sum(IEnumerable<Money> amounts) => amounts.Aggregate(Money.Zero(currency), (sum, one) => sum + one);
+        int Count(Func<LoanSum, bool> isCounted) => loans.Where(isCounted).Sum(some => some.Count);
+
+        int Waiting(LoanWaits what) => Count(some => some.Waits.HasFlag(what));
+
+        Money Sum(SumKind kind, DateOnly? from, DateOnly until) =>
+            portfolio.Sums(kind, from, until).Find(sum => sum.Currency == currency)?[0] ?? Money.Zero(currency);
 
         PrincipalAtRisk AtRisk(int days)
         {

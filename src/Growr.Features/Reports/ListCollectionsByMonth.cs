@@ -1,4 +1,3 @@
-using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Reports;
@@ -21,24 +20,19 @@ internal sealed record ListCollectionsByMonth(DateOnly From, DateOnly Until, Pro
             throw RefusedError.Invalid("until", $"Give a period of 1 to {MonthsMax} months that does not end before "
                 + "it begins.");
         var portfolio = await ReportedLoans.ReadAsync(call, ProjectKey);
-        return [.. portfolio.ByCurrency([]).SelectMany(some => Of(some.Currency, some.Loans, months))];
-    }
+        var first = From.AddDays(1 - From.Day);
+        var (due, paid) = (ByMonth(SumKind.DueInMonth), ByMonth(SumKind.PaidInMonth));
+        return
+        [
+            .. from some in portfolio.ByCurrency([])
+               from month in Enumerable.Range(0, months).Select(first.AddMonths)
+               let key = (some.Currency, month.DayNumber)
+               let none = Money.Zero(some.Currency)
+               select new MonthlyCollection(month, due.GetValueOrDefault(key, none), paid.GetValueOrDefault(key, none)),
+        ];
 
-    private IEnumerable<MonthlyCollection> Of(Currency currency, IReadOnlyList<LoanView> loans, int months)
-    {
-        var due = (
-            from loan in loans
-            where loan.StartDate is not null
-            // The first line of an imported loan is what was repaid before it came here.
-            from line in loan.Schedule.Skip(loan.Opening is { } rest && loan.ContractAmount > rest.Principal ? 1 : 0)
-            where loan.WrittenOffOn is null || line.Due <= loan.WrittenOffOn
-            select line).ToLookup(line => MonthOf(line.Due), line => line.Total());
-        var paid = loans.SelectMany(loan => loan.Payments).Where(payment => !payment.IsReversed)
-            .ToLookup(payment => MonthOf(payment.On), payment => payment.Amount);
-        return Enumerable.Range(MonthOf(From), months).Select(month =>
-            new MonthlyCollection(new DateOnly(month / 12, month % 12 + 1, 1), Sum(due[month]), Sum(paid[month])));
-
-        Money Sum(IEnumerable<Money> amounts) => amounts.Aggregate(Money.Zero(currency), (sum, one) => sum + one);
+        Dictionary<(Currency, int), Money> ByMonth(SumKind kind) => portfolio.Sums(kind, first, Until, isBySlot: true)
+            .ToDictionary(sum => (sum.Currency, sum.Key.Slot), sum => sum[0]);
     }
 
     private static int MonthOf(DateOnly day) => day.Year * 12 + day.Month - 1;

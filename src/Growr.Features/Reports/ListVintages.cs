@@ -12,10 +12,10 @@ namespace Growr.Features.Reports;
 internal sealed record ListVintages(ProjectKey? ProjectKey = null) : ListQuery<Page<Vintage>>
 {
     protected override async Task<Page<Vintage>> RunAsync(Call call) => this.PageOf(
-        from some in (await ReportedLoans.ReadAsync(call, ProjectKey)).ByCurrency([])
-        from loan in some.Loans
-        where loan.StartDate is not null
-        group loan by (some.Currency, Month: loan.StartDate!.Value.AddDays(1 - loan.StartDate.Value.Day)) into month
+        from sum in (await ReportedLoans.ReadAsync(call, ProjectKey)).Sums(SumKind.All, null, null, isBySlot: true)
+        let loans = new LoanSum(sum)
+        where loans.Month != default
+        group loans by (loans.Currency, loans.Month) into month
         select Vintage.Of(month.Key.Month, [.. month]),
         "vintage/", one => $"{DateOnly.MaxValue.DayNumber - one.Month.DayNumber:D7}/{one.Disbursed.Currency}");
 }
@@ -31,13 +31,12 @@ internal sealed record ListVintages(ProjectKey? ProjectKey = null) : ListQuery<P
 internal sealed record Vintage(
     DateOnly Month, int Loans, Money Disbursed, Money OutstandingPrincipal, Money AtRisk30, Money WrittenOff)
 {
-    public static Vintage Of(DateOnly month, IReadOnlyList<LoanView> loans)
+    public static Vintage Of(DateOnly month, IReadOnlyList<LoanSum> loans)
     {
         var none = Money.Zero(loans[0].ContractAmount.Currency);
-        var quality = new PortfolioQuality(none.Currency, loans.Select(loan =>
-            new PortfolioLoan(loan.Status, loan.OutstandingPrincipal, loan.DaysPastDue, loan.IsRescheduledNotCured)));
+        var quality = new PortfolioQuality(none.Currency, loans.Select(loan => loan.AsOne));
         return new(
-            month, loans.Count, loans.Aggregate(none, (sum, loan) => sum + loan.ContractAmount),
+            month, loans.Sum(loan => loan.Count), loans.Aggregate(none, (sum, loan) => sum + loan.ContractAmount),
             quality.GrossLoanPortfolio, quality.LateByMoreThan(30).Amount,
             loans.Where(loan => loan.Status == LoanStatus.WrittenOff)
                 .Aggregate(none, (sum, loan) => sum + loan.OutstandingPrincipal));

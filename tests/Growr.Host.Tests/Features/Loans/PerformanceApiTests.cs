@@ -1,9 +1,10 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
+using Growr.Actors.Lending;
 using Growr.Features.Projects;
-using Growr.Features.Registers;
 using Growr.Host.Tests.Web.Api;
+using Growr.Node.Lists;
 
 namespace Growr.Host.Tests.Features.Loans;
 
@@ -38,19 +39,29 @@ public sealed class PerformanceApiTests
     {
         var kes = Currency.Parse("KES");
         var told = ProjectPerformance.Of(new ProjectKey("p1"), new DateOnly(2026, 5, 1), kes,
-            [Loan("DISBURSED", "500.00", 0), Loan("DISBURSED", "420.00", 1), Loan("DEFAULTED", "200.00", 100), Loan("DISBURSED", "80.00", 0, isRescheduled: true), Loan("WRITTEN_OFF", "120.00", 400) with { WrittenOffPrincipal = Money.Parse("300.00", kes) }, Loan("APPROVED", "900.00", 0, isPaidOut: false)],
+            Array.ConvertAll([Loan("DISBURSED", "500.00", 0), Loan("DISBURSED", "420.00", 1),
+                Loan("DEFAULTED", "200.00", 100), Loan("DISBURSED", "80.00", 0, isRescheduled: true),
+                Loan("WRITTEN_OFF", "120.00", 400) with { WrittenOffPrincipal = Money.Parse("300.00", kes) },
+                Loan("APPROVED", "900.00", 0, isPaidOut: false)], LoanSum.Of),
             Money.Parse("2400.00", kes));
         Assert.Equal((5, "5000.00", "1200.00", "300.00", "50"), (told.Loans, told.Disbursed!.Value.ToDecimalString(), told.OutstandingPrincipal!.Value.ToDecimalString(), told.WrittenOff!.Value.ToDecimalString(), told.Utilization.ToString()));
         Assert.Equal([(0, "700.00"), (30, "280.00"), (60, "200.00"), (90, "200.00"), (180, "0.00")], told.AtRisk.Select(one => (one.DaysLateMoreThan, one.Amount!.Value.ToDecimalString())));
         Assert.Null(ProjectPerformance.Of(new ProjectKey("p1"), default, kes, [], null).AtRisk[0].Ratio);
     }
 
-    private static LoanEntry Loan(string status, string principal, int daysPastDue, bool isRescheduled = false, bool isPaidOut = true) => LoanEntry.Of(new JsonObject
+    private static LoanEntry Loan(
+        string status, string principal, int daysPastDue, bool isRescheduled = false, bool isPaidOut = true)
     {
-        ["key"] = "l1", ["projectKey"] = "p1", ["userDid"] = "did:key:z1", ["currency"] = "KES", ["appliedOn"] = "2026-01-12",
-        ["status"] = status, ["outstandingPrincipal"] = principal, ["outstandingAmount"] = principal, ["daysPastDue"] = daysPastDue, ["isRescheduledNotCured"] = isRescheduled, ["contractAmount"] = "1000.00",
-        ["repaidAmount"] = "0.00", ["recoveredAfterWriteOff"] = "0.00", ["disbursement"] = isPaidOut ? new JsonObject() : null,
-    });
+        return new(
+            new("l1"), new("p1"), "did:key:z1", JsonValue.Create(status).Deserialize<LoanStatus>(), Kes("1000.00"),
+            Kes("0.00"), Kes(principal), Kes(principal), Kes("0.00"), daysPastDue, new(2026, 1, 12), isPaidOut,
+            isRescheduled, null)
+        {
+            Position = null!,
+        };
+
+        static Money Kes(string amount) => Money.Parse(amount, Currency.Parse("KES"));
+    }
 
     [Fact]
     public void What_was_published_is_told_as_it_was()

@@ -1,10 +1,11 @@
 using System.Text.Json.Serialization;
+using Growr.Actors.Common;
 
-namespace Growr.Features.Registers;
+namespace Growr.Node.Lists;
 
 /// <summary>What a list of payments is sorted by.</summary>
 [JsonConverter(typeof(CodeEnumConverter<PaymentOrder>))]
-internal enum PaymentOrder
+public enum PaymentOrder
 {
     /// <summary>Loan and key of the payment. This order never changes.</summary>
     Key,

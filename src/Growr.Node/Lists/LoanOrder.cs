@@ -1,10 +1,11 @@
 using System.Text.Json.Serialization;
+using Growr.Actors.Common;
 
-namespace Growr.Features.Registers;
+namespace Growr.Node.Lists;
 
 /// <summary>What a list of loans is sorted by.</summary>
 [JsonConverter(typeof(CodeEnumConverter<LoanOrder>))]
-internal enum LoanOrder
+public enum LoanOrder
 {
     /// <summary>Project and key of the loan. This order never changes.</summary>
     Key,

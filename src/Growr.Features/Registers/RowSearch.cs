@@ -1,0 +1,38 @@
+namespace Growr.Features.Registers;
+
+/// <summary>Searches loans, payments and applications. The work grows with what the rarest word fits.</summary>
+internal static class RowSearch
+{
+    /// <summary>The rows of a query that fit all clues, among some that do not.</summary>
+    public static List<T> Candidates<T>(
+        this IndexedPeople people, ListTable<T> table, RowQuery query, IReadOnlyList<Clue> clues) where T : OwnedRow
+    {
+        if (clues.Count == 0)
+            return people.Lists.Rows(table, query);
+        var currencies = people.Lists.Sums(table, new(SumKind.All)).Select(sum => sum.Currency).Distinct().ToList();
+        var (owners, rows) = people.Candidates(clues, Direct);
+        return [.. rows.UnionBy(Among("owner", [.. owners.Select(one => one.Id)], int.MaxValue), row => row.Id)];
+
+        List<T> Direct(Clue clue, int limit)
+        {
+            string[] amounts = [.. currencies.Select(clue.AmountIn).OfType<Money>().Select(Place.Of)];
+            return
+            [
+                .. Among("sought_key", clue.Keys, limit), .. Among("sought_proof", [clue.Proof], limit),
+                .. Among("amount", amounts, limit), .. Among("outstanding", amounts, limit),
+            ];
+        }
+
+        List<T> Among(string column, string[] values, int limit) => values.Length > 0 && table.Has(column)
+            ? people.Lists.Rows(table, query.Among(column, values) with { Limit = limit })
+            : [];
+    }
+
+    /// <summary>Each row with its borrower, or null for none.</summary>
+    public static IEnumerable<(T Row, PersonEntry? Borrower)> WithOwners<T>(
+        this IndexedPeople people, IReadOnlyCollection<T> rows) where T : OwnedRow
+    {
+        var owners = people.Find(rows.Select(row => row.Owner.Id));
+        return rows.Select(row => (row, row.Owner.Id is { } id ? owners.GetValueOrDefault(id) : null));
+    }
+}

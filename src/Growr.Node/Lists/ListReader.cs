@@ -1,0 +1,102 @@
+using System.Data.Common;
+using Akka.Actor;
+using Growr.Actors.Common;
+using Growr.Actors.Common.Checkpoints;
+using Growr.Actors.Lending;
+using Growr.Node.Running;
+using Growr.Node.Storage;
+
+namespace Growr.Node.Lists;
+
+/// <summary>Reads the lists and sums of one organization. It holds no connection.</summary>
+public class ListReader(CheckpointDatabase database, TenantId tenant)
+{
+    public TenantId Tenant => tenant;
+
+    /// <summary>Waits until the tables show everything that was stored before.</summary>
+    /// <exception cref="AskTimeoutException">They cannot yet, or are written elsewhere now; ask again.</exception>
+    public static async Task<CurrentLists> OpenAsync(CheckpointDatabase database, TenantBooks books, TenantId tenant)
+    {
+        var lists =
+            new CurrentLists(database, tenant, await books.StatesAsync(waitsForBacklog: true) ?? throw Behind());
+        // Tables that somebody has emptied must not pass for an organization without loans.
+        lists.Today();
+        return lists;
+    }
+
+    /// <summary>The business date, as far as the tables are written.</summary>
+    /// <exception cref="AskTimeoutException">They were thrown away; ask again.</exception>
+    public DateOnly? Today() => Read(ListTables.MarkIn) is (not null, var today) ? today : throw Behind();
+
+    public T Read<T>(Func<ListSql, T> read)
+    {
+        try
+        {
+            return ListSql.Read(database, tenant, read);
+        }
+        catch (DbException fault)
+        {
+            throw new StorageException(fault);
+        }
+    }
+
+    public List<T> Rows<T>(ListTable<T> table, RowQuery query) where T : class, IListRow =>
+        Read(sql => table.Rows(sql, query));
+
+    public List<RowSum> Sums<T>(ListTable<T> table, SumQuery query) where T : class, IListRow =>
+        Read(sql => table.Sums.Read(sql, query));
+
+    /// <summary>All rows of a query that has an order. They are read in parts, as they are needed.</summary>
+    public IEnumerable<T> All<T>(ListTable<T> table, RowQuery query) where T : class, IListRow
+    {
+        while (true)
+        {
+            var rows = Rows(table, query with { Limit = PartMax });
+            foreach (var row in rows)
+                yield return row;
+            if (rows.Count < PartMax)
+                yield break;
+            query = query with { After = (table.PlaceOf(rows[^1], query.Order!), rows[^1].Id) };
+        }
+    }
+
+    public IEnumerable<LoanEntry> Loans(LoanFilter filter, LoanOrder order = LoanOrder.Key) =>
+        All(Tables.Loans, filter.Query(order));
+
+    public IEnumerable<PaymentEntry> Payments(PaymentFilter filter, PaymentOrder order = PaymentOrder.Key) =>
+        All(Tables.Payments, filter.Query(order));
+
+    public Dictionary<LoanKey, LoanEntry> LoansOf(IEnumerable<LoanKey> keys)
+    {
+        var wanted = keys.ToHashSet();
+        return Rows(Tables.Loans,
+            new RowQuery().Among("sought_key", wanted.Select(key => key.Value.ToUpperInvariant())))
+            .Where(loan => wanted.Contains(loan.Key)).ToDictionary(loan => loan.Key);
+    }
+
+    /// <summary>The sums of a project's loans.</summary>
+    public List<LoanSum> Standings(ProjectKey project) => [.. new LoanFilter { Project = project }.SumsIn(this)];
+
+    /// <summary>Some of the loans whose figures have moved with the date.</summary>
+    public List<LoanEntry> Outdated() => Today() is { } today
+        ? Rows(Tables.Loans, new RowQuery { Order = "ages_on", Limit = PartMax }.Where("ages_on", "<=", today))
+        : [];
+
+    /// <summary>Writes the figures of today, except where a row is newer than the state.</summary>
+    /// <exception cref="AskTimeoutException">The states are behind the tables; ask again.</exception>
+    public void Age(IReadOnlyList<LoanEntry> outdated, IEnumerable<Loan> states)
+    {
+        var today = Today();
+        var aged = states.Select(loan => LoanEntry.Of(loan, today)).OfType<LoanEntry>().ToDictionary(loan => loan.Id);
+        if (!outdated.All(row => aged.GetValueOrDefault(row.Id)?.Version >= row.Version))
+            throw Behind();
+        ListSql.Change(database, tenant, sql => Tables.Loans.Write(sql,
+            from old in Tables.Loans.Find(sql, aged.Keys).Values
+            where old.Version <= aged[old.Id].Version && old.AgesOn <= today
+            select ListTables.Replacing(old, aged[old.Id])));
+    }
+
+    private static AskTimeoutException Behind() => new("The books cannot be brought up to date at the moment.");
+
+    private const int PartMax = 500;
+}

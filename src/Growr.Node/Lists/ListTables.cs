@@ -1,0 +1,116 @@
+using Growr.Actors.Books;
+using Growr.Actors.Common;
+using Growr.Actors.Common.Checkpoints;
+using Growr.Actors.Lending;
+using Growr.Actors.Payments;
+using Growr.Actors.Tenancy;
+using Growr.Node.Hosting;
+
+namespace Growr.Node.Lists;
+
+/// <summary>
+/// Writes the loans, payments and declined applications of one organization into <see cref="Tables"/>, from which
+/// lists and sums are read. Its books call it. All of it can be thrown away, and is then made again from the journal.
+/// </summary>
+public sealed class ListTables(CheckpointDatabase database, TenantId tenant) : IJournalTables
+{
+    private const int StatesMax = 1_000;
+
+    // Most entities change several times in a row, so a state becomes a row only later.
+    private readonly Dictionary<EntityId, object> _states = [];
+    private readonly Dictionary<EntityId, OwnedRow?> _taken = [];
+    private JournalMark _mark = JournalMark.Start;
+    private DateOnly? _today;
+
+    public static IJournalTables Of(CheckpointDatabase database, TenantId tenant) => new ListTables(database, tenant);
+
+    public JournalMark Open()
+    {
+        _states.Clear();
+        _taken.Clear();
+        Tables.Make(database);
+        (var mark, _today) = ListSql.Read(database, tenant, MarkIn);
+        if (mark is null)
+            Clear();
+        return _mark = mark ?? JournalMark.Start;
+    }
+
+    public void Clear()
+    {
+        _states.Clear();
+        _taken.Clear();
+        ListSql.Change(database, tenant, sql =>
+        {
+            Tables.Loans.Clear(sql);
+            Tables.Payments.Clear(sql);
+            Tables.Declined.Clear(sql);
+            Mark(sql, JournalMark.Start, null);
+        });
+        (_mark, _today) = (JournalMark.Start, null);
+    }
+
+    public void Take(JournalEntry entry)
+    {
+        if (entry is { Event: LoanEvents.ApplicationDeclined declined, State: Loan { Application: { } asked } })
+            _taken[entry.EntityId] =
+                new DeclinedEntry(declined.LoanKey, asked.ProjectKey, asked.SubjectDid, asked.Amount, declined.Meta.At);
+        else if (entry.State is Loan { Status: not null } or Payment)
+            _states[entry.EntityId] = entry.State;
+        else if (entry.State is BusinessDay day)
+            _today = day.On;
+        if (_states.Count == StatesMax)
+            MakeRows();
+    }
+
+    /// <exception cref="CheckpointException">Another process has written or emptied the tables.</exception>
+    public void Store(JournalMark mark)
+    {
+        MakeRows();
+        var loans = _taken.Values.OfType<LoanEntry>().ToList();
+        var payments = _taken.Values.OfType<PaymentEntry>().ToList();
+        ListSql.Change(database, tenant, sql =>
+        {
+            if (MarkIn(sql).Mark != _mark)
+                throw new CheckpointException("Another process has changed the tables of the lists.");
+            var ids = loans.Select(loan => loan.Id).Concat(payments.Select(payment => payment.LoanId));
+            var known = Tables.Loans.Find(sql, ids);
+            var paid = Tables.Payments.Find(sql, payments.Select(payment => payment.Id));
+            Tables.Loans.Write(sql, loans.Select(loan => Replacing(known.GetValueOrDefault(loan.Id), loan)));
+            Tables.Payments.Write(sql, payments.Select(payment => (
+                paid.GetValueOrDefault(payment.Id),
+                payment with { Owner = known.GetValueOrDefault(payment.LoanId)?.Owner ?? RowOwner.Nobody })));
+            Tables.Declined.Write(sql,
+                _taken.Values.OfType<DeclinedEntry>().Select(one => ((DeclinedEntry?)null, one)));
+            Mark(sql, mark, _today);
+        });
+        _mark = mark;
+        _taken.Clear();
+    }
+
+    internal static (LoanEntry?, LoanEntry) Replacing(LoanEntry? old, LoanEntry loan) =>
+        (old, old is null ? loan : loan with { Owner = old.Owner, IsLinked = old.IsLinked });
+
+    /// <summary>How far the tables are written, and the business date there; no mark for another form.</summary>
+    internal static (JournalMark? Mark, DateOnly? Today) MarkIn(ListSql sql) => sql.Rows(
+        $"SELECT journal_offset, hash, today FROM {Tables.Marks} WHERE tenant = @p1 AND form = {Tables.Form}",
+        row => (new JournalMark(row.Number(), row.Text()), row.Day())).SingleOrDefault();
+
+    private void MakeRows()
+    {
+        foreach (var (id, state) in _states)
+            _taken[id] = state is Loan loan ? LoanEntry.Of(loan, _today) : PaymentEntry.Of((Payment)state);
+        _states.Clear();
+    }
+
+    private static void Mark(ListSql sql, JournalMark mark, DateOnly? today) => sql.Run(
+        $"""
+        INSERT INTO {Tables.Marks} VALUES (@p1, @p2, @p3, @p4, @p5)
+        ON CONFLICT (tenant) DO UPDATE SET form = @p2, journal_offset = @p3, hash = @p4, today = @p5
+        """, Tables.Form, mark.Offset, mark.Hash, Place.Of(today));
+}
+
+internal sealed class ListsFeature : IFeature
+{
+    public void AddTo(NodeBuilder node) =>
+        node.Part<Func<TenantId, IJournalTables>>(on => tenant => ListTables.Of(on.Checkpoints, tenant));
+}

@@ -1,0 +1,103 @@
+using Growr.Actors.Books;
+using Growr.Actors.Common;
+using Growr.Actors.Funding;
+using Growr.Actors.Lending;
+
+namespace Growr.Node.Lists;
+
+/// <summary>What lists, searches and sums need of a <see cref="LoanView"/>.</summary>
+public sealed record LoanEntry(
+    LoanKey Key, ProjectKey ProjectKey, string UserDid, LoanStatus Status, Money ContractAmount, Money Repaid,
+    Money Outstanding, Money OutstandingPrincipal, Money Recovered, int DaysPastDue, DateOnly AppliedOn,
+    bool IsPaidOut, bool IsRescheduledNotCured, DateOnly? NextDueOn) : LinkedRow(UserDid)
+{
+    public override string Id => BookKeys.Loan(ProjectKey, Key.Value);
+
+    /// <summary>Whether it ran before its organization came here.</summary>
+    public bool IsImported { get; init; }
+
+    public Money? WrittenOffPrincipal { get; init; }
+
+    public DateOnly? StartDate { get; init; }
+
+    /// <summary>As in <see cref="LoanView.LoanRef"/>.</summary>
+    public string Ref { get; init; } = "";
+
+    /// <summary>Whether it was more than 30 days late at its last event, as the book has it.</summary>
+    public bool IsMarkedLate { get; init; }
+
+    public required LoanPosition Position { get; init; }
+
+    public LoanWaits Waits { get; init; }
+
+    public long Version { get; init; }
+
+    /// <summary>The first day on which these figures can be outdated without an event.</summary>
+    public DateOnly? AgesOn { get; init; }
+
+    /// <summary>The first day whose end can change the loan.</summary>
+    public DateOnly? WakesOn { get; init; }
+
+    /// <summary>Its <see cref="LoanFlows"/>.</summary>
+    internal string Flows { get; init; } = "";
+
+    /// <summary>A loan as it shows itself on a day; null while it is only an application.</summary>
+    public static LoanEntry? Of(Loan state, DateOnly? today) =>
+        state.Answer(new LoanQueries.GetLoan(state.Id) { On = today }) is not LoanView loan ? null : new(
+            loan.Key, loan.ProjectKey, loan.UserDid, loan.Status, loan.ContractAmount, loan.RepaidAmount,
+            loan.OutstandingAmount, loan.OutstandingPrincipal, loan.RecoveredAfterWriteOff, loan.DaysPastDue,
+            loan.AppliedOn, loan.Disbursement is not null, loan.IsRescheduledNotCured, NextDueOf(loan))
+        {
+            IsImported = loan.Opening is not null && loan.Status != LoanStatus.Cancelled,
+            WrittenOffPrincipal = loan.WrittenOffPrincipal,
+            StartDate = loan.StartDate,
+            Ref = loan.LoanRef,
+            IsMarkedLate = state.DaysPastDue > 30,
+            Position = LoanPosition.Of(loan),
+            Waits = WaitsOf(loan),
+            Version = loan.Version,
+            AgesOn = OldestDebtOf(state.Account) is { } due ? (today > due ? today : due)?.AddDays(1) : null,
+            WakesOn = LoanDays.NextChangeOn(state),
+            Flows = LoanFlows.Of(loan),
+        };
+
+    public override IEnumerable<Share> Shares()
+    {
+        var all = LoanSum.ShareOf(this);
+        List<Share> shares = [all, .. LoanFlows.SharesOf(Flows, all.Key with { Traits = 0 })];
+        if (NextDueOn is { } due)
+            shares.Add(By(SumKind.ByDay, due.DayNumber));
+        if (DaysPastDue > 0)
+            shares.Add(By(SumKind.ByDaysLate, DaysPastDue));
+        return (Owner.Agent is { } agent ? shares.SelectMany(share => share.AlsoFor(agent.Value)) : shares)
+            .Append(OfCapital());
+
+        Share By(SumKind kind, int slot) => all with { Key = all.Key with { Kind = kind, Slot = slot } };
+    }
+
+    private Share OfCapital()
+    {
+        var running = Status is LoanStatus.Disbursed or LoanStatus.Defaulted ? OutstandingPrincipal.MinorUnits : 0;
+        return new(
+            new(SumKind.Capital, 0, ProjectKey.Value, ContractAmount.Currency.Code, 0),
+            Position.Lent.MinorUnits, Position.Lost.MinorUnits, Position.CashBack.MinorUnits,
+            Position.SharesDeposit ? Position.Deposit.MinorUnits : 0, running, IsMarkedLate ? running : 0);
+    }
+
+    private static DateOnly? NextDueOf(LoanView loan) => loan.Status is LoanStatus.Disbursed or LoanStatus.Defaulted
+        ? loan.Schedule.Where(line => line.SettledOn is null && !line.Total().IsZero).Min(line => (DateOnly?)line.Due)
+        : null;
+
+    private static DateOnly? OldestDebtOf(LoanAccount? account) => account?.Instalments
+        .Where(one => !one.IsSettled).Select(one => (DateOnly?)one.PayBy).Append(account.OverdrawnDueOn).Min();
+
+    private static LoanWaits WaitsOf(LoanView loan) =>
+        (loan is { Status: LoanStatus.Approved, Signature: null } ? LoanWaits.Signature : 0)
+        | (loan is { Status: LoanStatus.Approved, Signature: not null, PayoutUnderWay: null } ? LoanWaits.Payout : 0)
+        | (loan.Proposal is not null ? LoanWaits.SecondAdmin : 0)
+        | (loan is { CreditBalance.IsPositive: true, PayoutUnderWay: null } ? LoanWaits.Refund : 0);
+}
+
+/// <summary>What a loan waits for.</summary>
+[Flags]
+public enum LoanWaits { None = 0, Signature = 1, Payout = 2, SecondAdmin = 4, Refund = 8 }

@@ -1,0 +1,52 @@
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+
+namespace Growr.Node.Lists;
+
+/// <summary>
+/// What a loan adds to the sums of days and months, packed into one column. When the loan changes, exactly this is
+/// taken out of them again.
+/// </summary>
+internal static class LoanFlows
+{
+    public static string Of(LoanView loan)
+    {
+        using var bytes = new MemoryStream();
+        using var writer = new BinaryWriter(bytes);
+        foreach (var (kind, slot, amount) in All(loan).Where(flow => !flow.Amount.IsZero))
+        {
+            writer.Write((byte)kind);
+            writer.Write7BitEncodedInt(slot);
+            writer.Write7BitEncodedInt64(amount.MinorUnits);
+        }
+        return Convert.ToBase64String(bytes.ToArray());
+    }
+
+    public static IEnumerable<Share> SharesOf(string flows, SumKey key)
+    {
+        using var reader = new BinaryReader(new MemoryStream(Convert.FromBase64String(flows)));
+        while (reader.BaseStream.Position < reader.BaseStream.Length)
+            yield return new(
+                key with { Kind = (SumKind)reader.ReadByte(), Slot = reader.Read7BitEncodedInt() },
+                reader.Read7BitEncodedInt64());
+    }
+
+    public static int MonthOf(DateOnly day) => day.DayNumber + 1 - day.Day;
+
+    private static IEnumerable<(SumKind Kind, int Slot, Money Amount)> All(LoanView loan)
+    {
+        if (loan.Status is LoanStatus.Disbursed or LoanStatus.Defaulted)
+            foreach (var line in loan.Schedule)
+                yield return (SumKind.Unpaid, line.Due.DayNumber, line.Unpaid());
+        // The first line of an imported loan is what was repaid before it came here.
+        var before = loan.Opening is { } rest && loan.ContractAmount > rest.Principal ? 1 : 0;
+        foreach (var line in loan.Schedule.Skip(before))
+            if (loan.StartDate is not null && !(line.Due > loan.WrittenOffOn))
+                yield return (SumKind.DueInMonth, MonthOf(line.Due), line.Total());
+        foreach (var payment in loan.Payments.Where(payment => !payment.IsReversed))
+        {
+            yield return (SumKind.Paid, payment.On.DayNumber, payment.Amount);
+            yield return (SumKind.PaidInMonth, MonthOf(payment.On), payment.Amount);
+        }
+    }
+}

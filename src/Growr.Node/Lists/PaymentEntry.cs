@@ -1,0 +1,58 @@
+using Growr.Actors.Books;
+using Growr.Actors.Common;
+using Growr.Actors.Payments;
+
+namespace Growr.Node.Lists;
+
+/// <summary>What lists, searches and sums need of a <see cref="PaymentView"/>.</summary>
+public sealed record PaymentEntry(
+    PaymentKey Key, LoanKey LoanKey, ProjectKey ProjectKey, PaymentDirection Direction, PaymentRail Rail,
+    PaymentStatus Status, Money Amount, DateOnly On, ActorId By, ActorId? ConfirmedBy, ConfirmationMethod? Method,
+    string? Proof) : OwnedRow
+{
+    public override string Id => BookKeys.Payment(LoanKey, Key);
+
+    /// <summary>Whether a second person must confirm it.</summary>
+    public bool NeedsChecker { get; init; }
+
+    public long Version { get; init; }
+
+    /// <summary>The reference as searches compare it.</summary>
+    public string? Sought => Proof is null ? null : Reference.Canonical(Proof);
+
+    internal string LoanId => BookKeys.Loan(ProjectKey, LoanKey.Value);
+
+    /// <returns>Null before it was added.</returns>
+    public static PaymentEntry? Of(Payment state) =>
+        state.Answer(new PaymentQueries.GetPayment(state.Id)) is not PaymentView { Facts: var facts } view ? null : new(
+            view.Key, facts.LoanKey, facts.ProjectKey, facts.Direction, facts.Rail, view.Status, facts.Amount, facts.On,
+            facts.By, view.ConfirmedBy, view.Method, view.Proof)
+        {
+            NeedsChecker = facts.NeedsChecker,
+            Version = view.Version,
+        };
+
+    public override IEnumerable<Share> Shares()
+    {
+        var all = PaymentSum.ShareOf(this);
+        var ofDay = all with { Key = all.Key with { Kind = SumKind.ByDay, Slot = On.DayNumber } };
+        string?[] scopes = [Owner.Agent?.Value, ScopeOf(By)];
+        return [.. all.AlsoFor(scopes), .. ofDay.AlsoFor(scopes), .. Cash()];
+    }
+
+    /// <summary>The scope of the sums of what a person has entered.</summary>
+    internal static string ScopeOf(ActorId collector) => $"by {collector}";
+
+    /// <summary>What somebody took, and gave back. Loans are paid out of the organization's own cash.</summary>
+    private Share[] Cash() => this switch
+    {
+        not { Rail: PaymentRail.Cash, Status: PaymentStatus.Confirmed } => [],
+        { Direction: PaymentDirection.Repayment } => [new(CashOf(By), Amount.MinorUnits)],
+        // Whoever entered the borrower's code has handed the money over.
+        { Direction: not PaymentDirection.Disbursement, Method: ConfirmationMethod.AgentCode, ConfirmedBy: { } giver }
+            => [new(CashOf(giver), 0, Amount.MinorUnits)],
+        _ => [],
+    };
+
+    private SumKey CashOf(ActorId person) => new(SumKind.Cash, 0, person.Value, Amount.Currency.Code, 0);
+}

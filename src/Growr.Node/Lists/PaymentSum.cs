@@ -1,0 +1,27 @@
+using Growr.Actors.Common;
+using Growr.Actors.Payments;
+
+namespace Growr.Node.Lists;
+
+/// <summary>Payments that are alike in currency, status, direction, rail and need of a checker, added up.</summary>
+public sealed class PaymentSum(RowSum sum)
+{
+    public int Count => sum.Count;
+
+    public Money Amount => sum[0];
+
+    public PaymentStatus Status => (PaymentStatus)Traits.At(sum.Key.Traits, 0);
+
+    public PaymentDirection Direction => (PaymentDirection)Traits.At(sum.Key.Traits, 1);
+
+    public PaymentRail Rail => (PaymentRail)Traits.At(sum.Key.Traits, 2);
+
+    public bool NeedsChecker => Traits.At(sum.Key.Traits, 3) != 0;
+
+    public static PaymentSum Of(PaymentEntry payment) => new(RowSum.Of(ShareOf(payment)));
+
+    internal static Share ShareOf(PaymentEntry payment) => new(
+        new(SumKind.All, 0, payment.ProjectKey.Value, payment.Amount.Currency.Code,
+            Traits.Of((int)payment.Status, (int)payment.Direction, (int)payment.Rail, payment.NeedsChecker ? 1 : 0)),
+        payment.Amount.MinorUnits);
+}

@@ -1,0 +1,21 @@
+using Growr.Actors.Common;
+using Growr.Actors.Common.Checkpoints;
+
+namespace Growr.Host.Tests.Support;
+
+/// <summary>A database of checkpoints without a node.</summary>
+/// <param name="server">Connection string of a PostgreSQL; null for a file that goes with the test.</param>
+internal sealed class TestCheckpoints(string? server = null) : IDisposable
+{
+    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("growr-checkpoints-");
+
+    public CheckpointDatabase Database => field ??= new(server is null
+        ? JournalDatabase.Sqlite($"Data Source={Path.Combine(_folder.FullName, "journal.db")}")
+        : JournalDatabase.PostgreSql(server));
+
+    public void Dispose()
+    {
+        Database.Dispose();
+        _folder.Delete(recursive: true);
+    }
+}
