@@ -89,6 +89,7 @@ public static class ClusterHosting
         akka.scheduler.tick-duration = 50ms
         akka.cluster {
           sharding.distributed-data.durable.keys = []
+          sharding.retry-interval = 200ms
           distributed-data.durable.keys = []
           min-nr-of-members = 1
           periodic-tasks-initial-delay = 50ms

@@ -19,6 +19,7 @@ public sealed class MemberWatch : ReceiveActor, IWithTimers
     private readonly Cluster _cluster = Cluster.Get(Context.System);
     private readonly ILoggingAdapter _log = Context.GetLogger();
     private readonly HashSet<Address> _asked = [];
+    private Task _hurry = Task.CompletedTask;
 
     public MemberWatch()
     {
@@ -27,6 +28,7 @@ public sealed class MemberWatch : ReceiveActor, IWithTimers
         Receive<AssociationErrorEvent>(end => !IsLeaving(end.RemoteAddress), end => Ask(end.RemoteAddress));
         Receive<ClusterEvent.UnreachableMember>(lost => Ask(lost.Member.Address));
         Receive<Address>(Ask);
+        Receive<Status.Failure>(failure => _log.Error(failure.Cause, "A dead member may be replaced late."));
         Receive<Asked>(asked =>
         {
             _asked.Remove(asked.Member);
@@ -67,6 +69,8 @@ public sealed class MemberWatch : ReceiveActor, IWithTimers
             _log.Error("The member at {0} is dead: its machine refuses connections.", member);
         ProvenDetector.Believe(Context.System, member);
         _cluster.Down(member);
+        if (_hurry.IsCompleted)
+            _hurry = ClusterTimers.HurryAsync(Context.System, member).PipeTo(Self);
     }
 
     private bool IsLeaving(Address address) =>

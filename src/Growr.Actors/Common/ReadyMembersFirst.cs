@@ -13,7 +13,7 @@ namespace Growr.Actors.Common;
 /// </summary>
 internal sealed class ReadyMembersFirst(Func<Address, bool> isReady) : IActorSystemDependentAllocationStrategy
 {
-    // Sessions end when their slot moves, so a few slots move at a time.
+    // Organizations pause while their slot moves, so a few slots move at a time.
     private readonly IShardAllocationStrategy _evenly =
         ShardAllocationStrategy.LeastShardAllocationStrategy(absoluteLimit: 4, relativeLimit: 1);
 

@@ -18,6 +18,7 @@ internal sealed class HomeFinderActor : ReceiveActor, IWithTimers
     private readonly Dictionary<int, IActorRef> _homes = [];
     private readonly HashSet<int> _missing = [];
     private readonly HomeMap _map;
+    private int _quickTriesLeft;
 
     /// <param name="map">Kept up to date.</param>
     /// <param name="region">Reaches the homes.</param>
@@ -61,8 +62,10 @@ internal sealed class HomeFinderActor : ReceiveActor, IWithTimers
     private void Miss(int slot)
     {
         _map.Slots[slot].Door = null;
-        if (_missing.Add(slot))
-            Ask(slot);
+        if (!_missing.Add(slot))
+            return;
+        _quickTriesLeft = QuickTriesMax;
+        Ask(slot);
     }
 
     private void Found(HomeReplies.Place place)
@@ -100,11 +103,16 @@ internal sealed class HomeFinderActor : ReceiveActor, IWithTimers
     // What is on its way to a member that dies is lost without a word.
     private void AskAgainSoon()
     {
-        if (!Timers.IsTimerActive(nameof(Again)))
-            Timers.StartSingleTimer(nameof(Again), new Again(), BetweenTries);
+        if (Timers.IsTimerActive(nameof(Again)))
+            return;
+        _quickTriesLeft = Math.Max(0, _quickTriesLeft - 1);
+        Timers.StartSingleTimer(nameof(Again), new Again(), _quickTriesLeft > 0 ? BetweenQuickTries : BetweenTries);
     }
 
     private sealed record Again : INoSerializationVerificationNeeded;
 
+    // For about a second, in which a member that was killed is replaced.
+    private const int QuickTriesMax = 20;
+    private static readonly TimeSpan BetweenQuickTries = TimeSpan.FromMilliseconds(20);
     private static readonly TimeSpan BetweenTries = TimeSpan.FromMilliseconds(200);
 }
