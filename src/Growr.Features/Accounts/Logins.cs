@@ -85,23 +85,24 @@ internal sealed class Logins(AccountsStore store, AccountKeys keys, UserAccounts
             if (RefusalOf(row) is { } refusal) return refusal;
             if (seen is not null && !OpensAlike(seen, row!)) return NotSignedIn;
             var earlier = await db.Sessions.FindAsync(attempt.SessionId);
-            if (IsLately(earlier)) return (users.Shown(row!), attempt.TokenIn(new TenantId(row!.TenantId)));
+            var isLimited = IsLimited(proof, row!.Type);
+            if (IsLately(earlier))
+                return (users.Shown(row), await KeepAsync(db, attempt.TokenIn(new TenantId(row.TenantId)), isLimited));
             // A code opens one session. A copy of its request gets none once that one was renewed or has ended.
             if (isRepeat) return NotSignedIn;
             if (proof == Proof.Registration && IsYoung(earlier)) return UserAccounts.CodeUsed;
             // The user's row changes, too: a block or a second factor that comes between is noticed.
-            row!.LastLoginAt = now;
+            row.LastLoginAt = now;
             row.Version++;
             db.AtStoring(() => ForgetAsync(db, db.Sessions.Where(session => session.UserId == row.Id && session.ExpiresAt <= now)));
             // A client that uses an id again, long after, begins another session.
             var used = earlier is null ? attempt : Attempt.New();
             var refresh = used.TokenIn(new TenantId(row.TenantId));
             db.Sessions.Add(new SessionRow { Id = used.SessionId, UserId = row.Id, TenantId = row.TenantId, CreatedAt = now, RefreshedAt = now, ExpiresAt = now + RefreshLifetime });
-            db.RefreshTokens.Add(new RefreshRow { Hash = refresh.Hash, SessionId = used.SessionId });
-            return (users.Shown(row), refresh);
+            return (users.Shown(row), await KeepAsync(db, refresh, isLimited));
         });
         return begun is Answer<(User User, SessionToken Refresh)>.Granted granted
-            ? await LetInAsync(granted.Value.User, granted.Value.Refresh, proof == Proof.Secret && UserLifecycle.NeedsSecondFactor(granted.Value.User.Type))
+            ? await LetInAsync(granted.Value.User, granted.Value.Refresh, IsLimited(proof, granted.Value.User.Type))
             : ((Answer<(User, SessionToken)>.Refused)begun).Refusal;
     }
 
@@ -123,7 +124,8 @@ internal sealed class Logins(AccountsStore store, AccountKeys keys, UserAccounts
             if (shown.IsUsed)
             {
                 isRepeat = now < session.RefreshedAt + Attempt.RepeatedWithin && await db.RefreshTokens.FindAsync(next.Hash) is { IsUsed: false };
-                if (isRepeat && await db.Users.FindAsync(session.UserId) is { } same && RefusalOf(same) is null) return (users.Shown(same), next);
+                if (isRepeat && await db.Users.FindAsync(session.UserId) is { } same && RefusalOf(same) is null)
+                    return (users.Shown(same), await KeepAsync(db, next, isLimited: false));
                 stolen = true;
                 End(session, SessionEnd.RefreshTokenReused, now);
                 return NotSignedIn;
@@ -134,8 +136,7 @@ internal sealed class Logins(AccountsStore store, AccountKeys keys, UserAccounts
             shown.IsUsed = true;
             (session.RefreshedAt, session.ExpiresAt) = (now, now + RefreshLifetime);
             session.Version++;
-            db.RefreshTokens.Add(new RefreshRow { Hash = next.Hash, SessionId = session.Id });
-            return (users.Shown(user!), next);
+            return (users.Shown(user!), await KeepAsync(db, next, isLimited: false));
         });
         if (stolen) await sessions.EndAsync(token.Session);
         return renewed is Answer<(User User, SessionToken Refresh)>.Granted granted
@@ -205,9 +206,26 @@ internal sealed class Logins(AccountsStore store, AccountKeys keys, UserAccounts
         await EndLiveAsync(ended);
     }
 
+    /// <summary>Stores the hashes of a refresh token and of its access token, as part of a unit of work.</summary>
+    private async Task<SessionToken> KeepAsync(AccountsDb db, SessionToken refresh, bool isLimited)
+    {
+        var now = clock.GetUtcNow();
+        var row = await db.RefreshTokens.FindAsync(refresh.Hash)
+            ?? db.RefreshTokens.Add(new RefreshRow { Hash = refresh.Hash, SessionId = refresh.Session.Key }).Entity;
+        (row.AccessHash, row.IsAccessLimited) = (AccessOf(refresh).Hash, isLimited);
+        (row.AccessUsedAt, row.AccessEndsAt) = (now, now + IdentitySession.TokenLifetime);
+        return refresh;
+    }
+
+    private SessionToken AccessOf(SessionToken refresh) =>
+        SessionToken.Of(refresh.Session, keys.TokenSecret("access", refresh.Reveal()));
+
+    private static bool IsLimited(Proof proof, UserType type) =>
+        proof == Proof.Secret && UserLifecycle.NeedsSecondFactor(type);
+
     private async Task<Answer<SignedIn>> LetInAsync(User user, SessionToken refresh, bool isLimited = false, bool isRepeat = false)
     {
-        var access = SessionToken.Of(refresh.Session, keys.TokenSecret("access", refresh.Reveal()));
+        var access = AccessOf(refresh);
         var grant = new SessionGrant(user.Id, user.Tenant, user.Type, isLimited) { Locale = user.Locale };
         return await sessions.BeginAsync(access, grant) is { } endsAt
             ? new SignedIn(access, endsAt, refresh, clock.GetUtcNow() + RefreshLifetime, user, isLimited, isRepeat)

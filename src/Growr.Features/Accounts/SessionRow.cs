@@ -29,4 +29,10 @@ internal sealed class RefreshRow
     public required string Hash { get; init; }
     public required string SessionId { get; init; }
     public bool IsUsed { get; set; }
+
+    /// <summary>Of the access token that came with it, which counts only while this one is not used.</summary>
+    public string? AccessHash { get; set; }
+    public DateTimeOffset? AccessEndsAt { get; set; }
+    public DateTimeOffset? AccessUsedAt { get; set; }
+    public bool? IsAccessLimited { get; set; }
 }

@@ -45,8 +45,8 @@ internal sealed class IdentityEntities : IFeature
 
     private static Props SessionOf(GrowrNode node, EntityId id)
     {
-        var (clock, keys) = (node.Settings.Clock, node.UnlockedKeys);
-        return Props.Create(() => new IdentitySessionActor(clock, keys));
+        var (clock, keys, stored) = (node.Settings.Clock, node.UnlockedKeys, node.Sessions.Stored);
+        return Props.Create(() => new IdentitySessionActor(clock, keys, stored));
     }
 
     /// <summary>Keys of issuers have connections of their own, so that what people ask there does not hold them up.

@@ -25,6 +25,10 @@ public abstract record IdentitySession
     {
         public DateTimeOffset EndsAt => TokenEndsAt < UsedAt + IdleMax ? TokenEndsAt : UsedAt + IdleMax;
 
+        /// <summary>Whether uses have moved its end far enough to store it again: at most five times a token.</summary>
+        public bool HasOutgrown(DateTimeOffset storedEnd) =>
+            EndsAt > storedEnd && (EndsAt == TokenEndsAt || EndsAt - storedEnd >= TimeSpan.FromMinutes(1));
+
         public bool IsOpenTo(string tokenHash, DateTimeOffset now) => now < EndsAt && OneTimeCodes.IsSame(TokenHash, tokenHash);
     }
 

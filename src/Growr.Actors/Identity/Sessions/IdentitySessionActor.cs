@@ -1,5 +1,6 @@
 using Akka.Actor;
 using Akka.Cluster.Sharding;
+using Akka.Event;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Custody;
 using Growr.Actors.Tenancy;
@@ -7,29 +8,29 @@ using Growr.Actors.Tenancy;
 namespace Growr.Actors.Identity.Sessions;
 
 /// <summary>
-/// One session, alone in its actor: it reads the clock, asks the rules and answers, and holds a borrower's keys open as long as it lives. A restart costs
-/// its person a refresh. Sharded, so that every member of a cluster asks the same one.
+/// One session, alone in its actor: it reads the clock, asks the rules and answers, and holds a borrower's keys open as
+/// long as it lives. A restart costs one read. Sharded, so that every member of a cluster asks the same one.
 /// </summary>
 public sealed class IdentitySessionActor : ReceiveActor
 {
+    private readonly TimeProvider _clock;
     private readonly UnlockedKeys _keys;
+    private readonly IStoredSessions? _stored;
+    private readonly ILoggingAdapter _log = Context.GetLogger();
     private IdentitySession _session = IdentitySession.None;
+    private DateTimeOffset _storedEnd;
     private IDisposable? _unlocked;
     private EntityId _id;
 
-    public IdentitySessionActor(TimeProvider clock, UnlockedKeys keys)
+    public IdentitySessionActor(TimeProvider clock, UnlockedKeys keys, IStoredSessions? stored = null)
     {
-        _keys = keys;
+        (_clock, _keys, _stored) = (clock, keys, stored);
         SetReceiveTimeout(LooksAtItself);
-        Receive<ISessionMessage>(message =>
-        {
-            var before = _session;
-            _id = message.EntityId;
-            (_session, var answer) = before.On(message, clock.GetUtcNow());
-            HoldKeys(clock.GetUtcNow());
-            if (before is IdentitySession.Live && _session is IdentitySession.Over) Context.System.EventStream.Publish(new SessionEnded(message.EntityId));
-            Sender.Tell(answer);
-        });
+        // An End that comes during the read waits for it, so the read cannot undo it.
+        ReceiveAsync<SessionCommands.Use>(_ => stored is not null && _session is IdentitySession.Absent, ResumeAsync);
+        Receive<ISessionMessage>(Answer);
+        Receive<Akka.Actor.Status.Failure>(lost =>
+            _log.Warning("The use of {0} is not stored: {1}", _id, lost.Cause.Message));
         Receive<ReceiveTimeout>(_ =>
         {
             if (_session.MayBeForgotten(clock.GetUtcNow())) Context.Parent.Tell(new Passivate(Stop.Instance));
@@ -42,6 +43,39 @@ public sealed class IdentitySessionActor : ReceiveActor
         _unlocked?.Dispose();
         // Its organization may have moved to another member: its subscriptions here would hear nothing more.
         if (_session is IdentitySession.Live) Context.System.EventStream.Publish(new SessionEnded(_id));
+    }
+
+    private async Task ResumeAsync(SessionCommands.Use use)
+    {
+        try
+        {
+            if (await _stored!.FindAsync(use.EntityId) is { } live)
+                (_session, _storedEnd) = (live, live.EndsAt);
+        }
+        catch (Exception fault)
+        {
+            // Without an answer the client is told to ask again. A refusal would sign it out.
+            _log.Error("{0} cannot be read: {1}", use.EntityId, fault.Message);
+            return;
+        }
+        Answer(use);
+    }
+
+    private void Answer(ISessionMessage message)
+    {
+        var (before, now) = (_session, _clock.GetUtcNow());
+        _id = message.EntityId;
+        (_session, var answer) = before.On(message, now);
+        HoldKeys(now);
+        if (before is IdentitySession.Live && _session is IdentitySession.Over)
+            Context.System.EventStream.Publish(new SessionEnded(_id));
+        if (_session is IdentitySession.Live live && (message is SessionCommands.Begin || live.HasOutgrown(_storedEnd)))
+        {
+            _storedEnd = live.EndsAt;
+            if (message is SessionCommands.Use)
+                _ = _stored?.NoteUseAsync(_id, live).PipeTo(Self);
+        }
+        Sender.Tell(answer);
     }
 
     private void HoldKeys(DateTimeOffset now)

@@ -17,8 +17,8 @@ public sealed record SessionGrant(ActorId User, TenantId Tenant, UserType Type, 
 }
 
 /// <summary>
-/// Entity: <c>tenant/logins/session id</c>, one person signed in on one device. It lives in memory and ends with its member; the
-/// person then comes back with the refresh token.
+/// Entity: <c>tenant/logins/session id</c>, one person signed in on one device.
+/// After a restart or a take-over it goes on from <see cref="IStoredSessions"/>.
 /// </summary>
 public interface ISessionMessage : IEntityMessage;
 

@@ -5,6 +5,9 @@ namespace Growr.Actors.Identity.Sessions;
 /// <summary>The door to live sessions: one Ask with a deadline each.</summary>
 public sealed class SessionGateway(IEntityRouter router, TimeSpan deadline)
 {
+    /// <summary>Null on a node that has no accounts: its sessions end with their actors.</summary>
+    public IStoredSessions? Stored { get; set; }
+
     public static EntityId IdOf(TenantId tenant, string session) => EntityId.Of(tenant, EntityKinds.Logins, session);
 
     /// <summary>Lets the owner of a token in.</summary>

@@ -14,7 +14,7 @@ public sealed class RestartTests
     private static readonly DateTimeOffset Morning = new(2026, 1, 12, 9, 0, 0, TimeSpan.Zero);
 
     [Fact]
-    public async Task A_session_survives_a_restart_by_its_refresh_token_alone()
+    public async Task A_session_survives_a_restart_with_both_of_its_tokens()
     {
         using var folder = new TestFolder();
         ApiClient first = null!;
@@ -26,7 +26,7 @@ public sealed class RestartTests
         await WithNodeAsync(folder, Morning, async (client, setupCode) =>
         {
             Assert.Null(setupCode);
-            Assert.False(await client.With(first.Token).IsInAsync());
+            Assert.True(await client.With(first.Token).IsInAsync());
             Assert.True(await (await client.SignedInAsync("refreshToken", $"refreshToken: \"{first.Refresh}\"")).IsInAsync());
         });
     }
