@@ -66,13 +66,7 @@ public class ListReader(CheckpointDatabase database, TenantId tenant)
     public IEnumerable<PaymentEntry> Payments(PaymentFilter filter, PaymentOrder order = PaymentOrder.Key) =>
         All(Tables.Payments, filter.Query(order));
 
-    public Dictionary<LoanKey, LoanEntry> LoansOf(IEnumerable<LoanKey> keys)
-    {
-        var wanted = keys.ToHashSet();
-        return Rows(Tables.Loans,
-            new RowQuery().Among("sought_key", wanted.Select(key => key.Value.ToUpperInvariant())))
-            .Where(loan => wanted.Contains(loan.Key)).ToDictionary(loan => loan.Key);
-    }
+    public Dictionary<LoanKey, LoanEntry> LoansOf(IEnumerable<LoanKey> keys) => Read(sql => Tables.LoansOf(sql, keys));
 
     /// <summary>The sums of a project's loans.</summary>
     public List<LoanSum> Standings(ProjectKey project) => [.. new LoanFilter { Project = project }.SumsIn(this)];

@@ -72,13 +72,12 @@ public sealed class ListTables(CheckpointDatabase database, TenantId tenant) : I
         {
             if (MarkIn(sql).Mark != _mark)
                 throw new CheckpointException("Another process has changed the tables of the lists.");
-            var ids = loans.Select(loan => loan.Id).Concat(payments.Select(payment => payment.LoanId));
-            var known = Tables.Loans.Find(sql, ids);
+            var known = Tables.LoansOf(sql, loans.Select(one => one.Key).Concat(payments.Select(one => one.LoanKey)));
             var paid = Tables.Payments.Find(sql, payments.Select(payment => payment.Id));
-            Tables.Loans.Write(sql, loans.Select(loan => Replacing(known.GetValueOrDefault(loan.Id), loan)));
+            Tables.Loans.Write(sql, loans.Select(loan => Replacing(known.GetValueOrDefault(loan.Key), loan)));
             Tables.Payments.Write(sql, payments.Select(payment => (
                 paid.GetValueOrDefault(payment.Id),
-                payment with { Owner = known.GetValueOrDefault(payment.LoanId)?.Owner ?? RowOwner.Nobody })));
+                payment with { Owner = known.GetValueOrDefault(payment.LoanKey)?.Owner ?? RowOwner.Nobody })));
             Tables.Declined.Write(sql,
                 _taken.Values.OfType<DeclinedEntry>().Select(one => ((DeclinedEntry?)null, one)));
             Mark(sql, mark, _today);

@@ -20,8 +20,6 @@ public sealed record PaymentEntry(
     /// <summary>The reference as searches compare it.</summary>
     public string? Sought => Proof is null ? null : Reference.Canonical(Proof);
 
-    internal string LoanId => BookKeys.Loan(ProjectKey, LoanKey.Value);
-
     /// <returns>Null before it was added.</returns>
     public static PaymentEntry? Of(Payment state) =>
         state.Answer(new PaymentQueries.GetPayment(state.Id)) is not PaymentView { Facts: var facts } view ? null : new(

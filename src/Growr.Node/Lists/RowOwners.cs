@@ -19,10 +19,11 @@ public static class RowOwners
     public static void Link(ListSql sql, IReadOnlyDictionary<string, RowOwner> owners)
     {
         var loans = Tables.Loans.Find(sql, owners.Keys).Values;
-        var moved = loans.Where(loan => loan.Owner != owners[loan.Id]).Select(loan => loan.Key.Value);
+        var moved = loans.Where(loan => loan.Owner != owners[loan.Id])
+            .ToDictionary(loan => loan.Key.Value, loan => owners[loan.Id]);
         Tables.Payments.Change(
-            sql, Tables.Payments.Rows(sql, new RowQuery().Among("loan", moved)),
-            row => row with { Owner = owners.GetValueOrDefault(row.LoanId, RowOwner.Nobody) });
+            sql, Tables.Payments.Rows(sql, new RowQuery().Among("loan", moved.Keys)),
+            row => row with { Owner = moved[row.LoanKey.Value] });
         Tables.Loans.Change(sql, loans, row => row with { Owner = owners[row.Id], IsLinked = true });
         Tables.Declined.Change(
             sql, Tables.Declined.Find(sql, owners.Keys).Values,

@@ -106,6 +106,13 @@ public static class Tables
         Declined.Make(database, Marks);
     }
 
+    internal static Dictionary<LoanKey, LoanEntry> LoansOf(ListSql sql, IEnumerable<LoanKey> keys)
+    {
+        var wanted = keys.ToHashSet();
+        return Loans.Rows(sql, new RowQuery().Among("sought_key", wanted.Select(key => key.Value.ToUpperInvariant())))
+            .Where(loan => wanted.Contains(loan.Key)).ToDictionary(loan => loan.Key);
+    }
+
     private static Column<T>[] Owned<T>() where T : OwnedRow =>
     [
         new("owner", row => row.Owner.Id?.Value), new("agent", row => row.Owner.Agent?.Value),

@@ -82,7 +82,8 @@ internal sealed class PlainScan(ListedWorld world, Random random)
         var expected = all.Where(one => Is(filter.Status, one.Status) && Is(filter.Direction, one.Direction)
                 && Is(filter.Rail, one.Rail) && Is(filter.CollectedBy, one.By) && Is(filter.Agent, one.Owner.Agent)
                 && !(one.On < filter.FromOn) && !(one.On > filter.UntilOn))
-            .OrderBy(one => order switch
+            .OrderBy(one => order == PaymentOrder.Amount ? one.Amount.Currency.Code : "", StringComparer.Ordinal)
+            .ThenBy(one => order switch
             {
                 PaymentOrder.On => one.On.DayNumber,
                 PaymentOrder.Amount => one.Amount.MinorUnits,
