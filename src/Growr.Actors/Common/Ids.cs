@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Diagnostics.CodeAnalysis;
 using System.Text.Json;
 using System.Text.Json.Serialization;
@@ -108,9 +109,10 @@ public static class Ids
     public static string Form => $"An ID has 1 to {LengthMax} letters, digits, '-', '_', '.' or ':', such as loan-17.";
 
     public static bool IsValid(string? value) =>
-        !string.IsNullOrEmpty(value) && value.Length <= LengthMax && value.All(IsAllowed);
+        !string.IsNullOrEmpty(value) && value.Length <= LengthMax && !value.AsSpan().ContainsAnyExcept(Allowed);
 
-    private static bool IsAllowed(char c) => char.IsAsciiLetterOrDigit(c) || c is '-' or '_' or '.' or ':';
+    private static readonly SearchValues<char> Allowed =
+        SearchValues.Create("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_.:");
 }
 
 /// <summary>Ids are plain strings in JSON.</summary>

@@ -15,6 +15,10 @@ public readonly struct Rational : IEquatable<Rational>, IComparable<Rational>
 
     public Rational(BigInteger whole) => Numerator = whole;
 
+    // The opposite of a fraction is in lowest terms already.
+    private Rational(in Rational opposite) =>
+        (Numerator, _denominatorLessOne) = (-opposite.Numerator, opposite._denominatorLessOne);
+
     public static Rational Zero => default;
     public static Rational One => new(BigInteger.One);
 
@@ -28,15 +32,16 @@ public readonly struct Rational : IEquatable<Rational>, IComparable<Rational>
     public static implicit operator Rational(long whole) => new(whole);
 
     public static Rational operator +(Rational left, Rational right) =>
+        left.Sign == 0 ? right : right.Sign == 0 ? left :
         new(left.Numerator * right.Denominator + right.Numerator * left.Denominator, left.Denominator * right.Denominator);
 
     public static Rational operator -(Rational left, Rational right) => left + -right;
-    public static Rational operator -(Rational value) => new(-value.Numerator, value.Denominator);
+    public static Rational operator -(Rational value) => new(opposite: value);
 
     public static Rational operator *(Rational left, Rational right) =>
         new(left.Numerator * right.Numerator, left.Denominator * right.Denominator);
 
-    public static Rational operator /(Rational left, Rational right) =>
+    public static Rational operator /(Rational left, Rational right) => right == One ? left :
         new(left.Numerator * right.Denominator, left.Denominator * right.Numerator);
 
     public static bool operator ==(Rational left, Rational right) => left.Equals(right);

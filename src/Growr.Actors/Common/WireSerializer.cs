@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Akka.Actor;
 using Akka.Serialization;
 
@@ -19,14 +18,8 @@ public sealed class WireSerializer(ExtendedActorSystem system, WireTypes types) 
     public override object FromBinary(byte[] bytes, string manifest) => types.Named(manifest).Read(bytes);
 
     /// <summary>SHA-256 over name and content, lower hex: two commands with one id are the same command if this is equal.</summary>
-    public string Digest(object message)
-    {
-        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        hash.AppendData(System.Text.Encoding.UTF8.GetBytes(Manifest(message)));
-        hash.AppendData([0]);
-        hash.AppendData(ToBinary(message));
-        return Convert.ToHexStringLower(hash.GetHashAndReset());
-    }
+    public string Digest(object message) =>
+        Convert.ToHexStringLower(ShortHashes.Sha256($"{Manifest(message)}\0", ToBinary(message)));
 
     /// <summary>The serializer this system was started with.</summary>
     public static WireSerializer In(ActorSystem system) => (WireSerializer)system.Serialization.FindSerializerForType(typeof(IWire));

@@ -17,9 +17,9 @@ namespace Growr.Features.Core;
 internal sealed class AccountKeys(KeyStore keys, KeyRing ring)
 {
     private readonly byte[] _sealing = Key(keys, "accounts/seal");
-    private readonly byte[] _lookups = Key(keys, "accounts/lookup");
-    private readonly byte[] _secrets = Key(keys, "accounts/secret");
-    private readonly byte[] _ids = Key(keys, "accounts/ids");
+    private readonly KeyedHash _lookups = new(Key(keys, "accounts/lookup"));
+    private readonly KeyedHash _secrets = new(Key(keys, "accounts/secret"));
+    private readonly KeyedHash _ids = new(Key(keys, "accounts/ids"));
 
     /// <summary>A <see cref="SealedBox"/> in UTF-8. It opens in this row and field alone.</summary>
     public byte[] Seal(ISealedRow row, string field, string text)
@@ -91,7 +91,7 @@ internal sealed class AccountKeys(KeyStore keys, KeyRing ring)
 
     public override string ToString() => "account keys";
 
-    private static byte[] Mac(byte[] key, string purpose, string text) => HMACSHA256.HashData(key, Encoding.UTF8.GetBytes($"{purpose}\0{text}"));
+    private static byte[] Mac(KeyedHash key, string purpose, string text) => key.Of($"{purpose}\0{text}");
 
     private static string Place(ISealedRow row, string field, string key) =>
         Envelope.Place("account", row.TenantId, key, row.Id, field);

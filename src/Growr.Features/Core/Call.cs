@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
 using System.Text.Json;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
@@ -62,7 +60,7 @@ internal sealed record Call(Gate Gate, Caller Caller, Scope Scope)
     {
         get
         {
-            var hash = SHA256.HashData(Encoding.UTF8.GetBytes($"{User}\0{Input.Id(ClientId!, "commandId")}"));
+            var hash = ShortHashes.Sha256($"{User}\0{Input.Id(ClientId!, "commandId")}");
             return new($"api:{Convert.ToHexStringLower(hash.AsSpan(0, 20))}");
         }
     }

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
-using System.Text;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Identity.Custody;
@@ -122,7 +121,7 @@ internal sealed class PersonKeyFiles(KeyStore root, ICustody custody) : IPersonK
     private static string NameOf(TenantId tenant, ActorId person) => $"{Named(tenant.Value)}/{Named(person.Value)}.json";
 
     // Ids may hold what a file's name may not.
-    private static string Named(string id) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(id)).AsSpan(0, 16));
+    private static string Named(string id) => Convert.ToHexStringLower(ShortHashes.Sha256(id).AsSpan(0, 16));
 
     private sealed record PersonKeyring(string Person, ImmutableArray<WrappedKey> Keys);
 }

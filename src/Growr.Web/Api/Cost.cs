@@ -66,6 +66,15 @@ internal static class Cost
         return new ComplexityValidationRule(options);
     }
 
+    /// <summary>True where no variable can change the cost: nothing is paged, skipped or in a fragment.</summary>
+    public static bool IsFixed(GraphQLDocument document) =>
+        document.Definitions is [GraphQLOperationDefinition operation] && IsFixed(operation.SelectionSet);
+
+    // By these three arguments the rule guesses the length of a list.
+    private static bool IsFixed(GraphQLSelectionSet? fields) => fields is null || fields.Selections.TrueForAll(one =>
+        one is GraphQLField { Directives: null } field && IsFixed(field.SelectionSet)
+        && field.Arguments?.Items.Exists(argument => argument.Name.StringValue is "first" or "last" or "id") != true);
+
     /// <summary>How many items the lists of a schema have, roughly.</summary>
     private static int ItemsOf(string field) => field switch
     {

@@ -29,7 +29,7 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
     private readonly PersistedQueries _persisted = new(offered.Documents);
     private readonly ValidDocuments _valid = new();
 
-    // What a document costs depends on its variables.
+    // What a document costs can depend on its variables.
     private readonly IValidationRule[] _rulesOfEachRun = [Cost.Rule()];
     private readonly IValidationRule[] _rules = offered.IsSchemaTold
         ? [.. DocumentValidator.CoreRules, Cost.Rule()]
@@ -138,7 +138,7 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
                 Variables = asked.Variables,
                 UserContext = request,
                 CancellationToken = deadline.Token,
-                ValidationRules = valid is null ? _rules : _rulesOfEachRun,
+                ValidationRules = valid is null ? _rules : Cost.IsFixed(valid) ? [] : _rulesOfEachRun,
             });
             if (valid is null && result.Executed && document is not null) _valid.Keep(asked.Query, document);
             return Told(result, reader);

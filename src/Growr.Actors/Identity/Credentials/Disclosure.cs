@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -14,7 +13,7 @@ namespace Growr.Actors.Identity.Credentials;
 public sealed record Disclosure(string Encoded, string? Name, JsonElement Value)
 {
     /// <summary>Base64url SHA-256 of the encoded text.</summary>
-    public string Digest { get; } = Base64UrlText.Encode(SHA256.HashData(Encoding.ASCII.GetBytes(Encoded)));
+    public string Digest { get; } = Base64UrlText.Encode(ShortHashes.Sha256(Encoded));
 
     /// <summary>Hides a claim behind a salt.</summary>
     public static Disclosure OfClaim(string salt, string name, JsonNode value) => Of(new JsonArray(salt, name, value.DeepClone()), name);

@@ -1,6 +1,5 @@
-using System.Security.Cryptography;
-using System.Text;
 using System.Text.Json.Nodes;
+using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
 
 namespace Growr.Actors.Identity.Credentials;
@@ -24,5 +23,5 @@ public static class KeyBinding
 
     /// <summary>Base64url SHA-256 of everything before the key binding.</summary>
     public static string HashOf(SdJwtText presentation) =>
-        Base64UrlText.Encode(SHA256.HashData(Encoding.UTF8.GetBytes(presentation.WithoutKeyBinding)));
+        Base64UrlText.Encode(ShortHashes.Sha256(presentation.WithoutKeyBinding));
 }

@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
@@ -30,7 +28,8 @@ public static class SignedResult
     }
 
     /// <summary>SHA-256 of the signed result, lower hex: names it without saying what is in it.</summary>
-    public static string HashOf(VerificationResult result) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(result.Signature)));
+    public static string HashOf(VerificationResult result) =>
+        Convert.ToHexStringLower(ShortHashes.Sha256(result.Signature));
 
     private static JsonObject Payload(VerificationResult result) => new()
     {

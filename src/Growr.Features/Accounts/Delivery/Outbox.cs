@@ -46,8 +46,9 @@ internal sealed class Outbox : Worker
     /// <summary>Makes all that was left due.</summary>
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
-        var now = _clock.GetUtcNow();
-        if (!_store.IsShared) await _store.ChangeAsync(db => db.Dispatches.Where(row => row.DueAt > now).ExecuteUpdateAsync(row => row.SetProperty(one => one.DueAt, now)));
+        var now = _clock.GetUtcNow().ToUnixTimeMilliseconds();
+        if (!_store.IsShared)
+            await _store.WriteAsync(new Sql("""UPDATE dispatches SET "DueAt" = @p1 WHERE "DueAt" > @p1""", now));
     }
 
     public override async Task StartedAsync(CancellationToken cancellationToken)
