@@ -44,7 +44,7 @@ internal static class PostgresTables
     {
         using var select = PlainSql.Command(from, $"SELECT * FROM {table}", []);
         using var row = select.ExecuteReader();
-        if (!row.HasRows) return;
+        if (!row.HasRows && !to.Has(table)) return;
         var columns = Enumerable.Range(0, row.FieldCount).ToList();
         to.Run($"DELETE FROM {table}");
         using var rows = to.BeginTextImport(

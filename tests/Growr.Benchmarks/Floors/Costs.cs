@@ -8,6 +8,9 @@ internal static class Costs
 {
     public const int Clients = 16;
 
+    /// <summary>A node checks its stored blocks at a fixed rate, which is no part of a request's cost.</summary>
+    public static readonly string[] NoPatrol = ["--verify-rate", "0"];
+
     /// <summary>The medians of some rounds. Who goes first changes with each round.</summary>
     public static async Task<double[]> InTurnsAsync<T>(T[] sides, int rounds, Func<T, Task<double>> measure)
     {

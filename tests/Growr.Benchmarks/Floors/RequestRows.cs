@@ -19,8 +19,8 @@ internal sealed class RequestRows(Bench bench, Applicants applicants)
         var (rows, floor) = (new RequestRows(bench, applicants), new Floor(1.5, 1.1));
         Side<GrowrLender>[] sides =
         [
-            await rows.StartAsync("large", await bench.CopyOfStartedAsync(bench.Large), bench.Ours),
-            await rows.StartAsync("small", await bench.CopyOfStartedAsync(bench.Small), bench.Ours),
+            await rows.StartAsync("large", await bench.CopyOfStartedAsync(bench.Large), bench.Ours, Costs.NoPatrol),
+            await rows.StartAsync("small", await bench.CopyOfStartedAsync(bench.Small), bench.Ours, Costs.NoPatrol),
         ];
         await RowAsync("Today", () => rows.ReadsAsync(sides, office => office.TodayAsync()));
         await RowAsync("50 loans", () => rows.ReadsAsync(sides, office => office.PageAsync()));
@@ -39,8 +39,9 @@ internal sealed class RequestRows(Bench bench, Applicants applicants)
         var (rows, floor, then) = (new RequestRows(bench, applicants), new Floor(0.55, 0.35), Bench.Released);
         Side<GrowrLender>[] sides =
         [
-            await rows.StartAsync("ours", await bench.CopyOfStartedAsync(bench.Small), bench.Ours),
-            await rows.StartAsync(then, await bench.CopyOfRawAsync(bench.Small), await bench.ReleasedAsync()),
+            await rows.StartAsync("ours", await bench.CopyOfStartedAsync(bench.Small), bench.Ours, Costs.NoPatrol),
+            await rows.StartAsync(
+                then, await bench.CopyOfRawAsync(bench.Small), await bench.ReleasedAsync(), Costs.NoPatrol),
         ];
         await floor.RowAsync($"an application beside {then}", "ms", () => rows.ApplicationsAsync(sides), bench.Stop);
         await floor.RowAsync($"a repayment beside {then}", "ms", () => rows.RepaymentsAsync(sides), bench.Stop);

@@ -61,11 +61,11 @@ internal static class StartRows
         foreach (var fill in (Fill[])[bench.Medium, bench.TenthOfMedium])
         {
             var folder = await bench.CopyOfStartedAsync(fill);
-            var (plain, _) = await StartAsync(bench, folder);
+            var (plain, _) = await StartAsync(bench, folder, bench.Ours, Costs.NoPatrol);
             await Costs.QuietAsync(() => plain.Processor, bench.Stop);
             var start = plain.Processor;
             await plain.StopAsync(bench.Stop);
-            var (node, office) = await EndDayAsync(bench, folder);
+            var (node, office) = await EndDayAsync(bench, folder, Costs.NoPatrol);
             var seconds = (node.Processor - start).TotalSeconds;
             var neighbour = await Office.OpenAsync([node], Fill.LendersIn(folder)[1], bench.Stop);
             sides.Add((node, office.Admin, neighbour.Admin, seconds));
@@ -96,19 +96,20 @@ internal static class StartRows
         }
     }
 
-    private static async Task<(NodeProcess Node, Office Office)> EndDayAsync(Bench bench, string folder)
+    private static async Task<(NodeProcess Node, Office Office)> EndDayAsync(
+        Bench bench, string folder, params string[] options)
     {
         Fill.PassDay(folder);
-        var (node, office) = await StartAsync(bench, folder);
+        var (node, office) = await StartAsync(bench, folder, bench.Ours, options);
         await node.DayClosed.WaitAsync(TimeSpan.FromMinutes(5), bench.Stop);
         await Costs.QuietAsync(() => node.Processor, bench.Stop);
         return (node, office);
     }
 
     private static async Task<(NodeProcess Node, Office Office)> StartAsync(
-        Bench bench, string folder, string? program = null)
+        Bench bench, string folder, string? program = null, params string[] options)
     {
-        var node = await bench.Site.StartAsync(folder, [], program ?? bench.Ours);
+        var node = await bench.Site.StartAsync(folder, options, program ?? bench.Ours);
         return (node, await Office.OpenAsync([node], Fill.LendersIn(folder)[0], bench.Stop));
     }
 }
