@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using Akka.Actor;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
@@ -8,11 +9,13 @@ using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Node.Lists;
 
 namespace Growr.Node.Running;
 
 /// <summary>
-/// Closes a tenant's business days: ages every open loan, voids payments whose codes are too old, ends projects that are over and idle
+/// Closes a tenant's business days: ages the loans that a day can change,
+/// voids payments whose codes are too old, ends projects that are over and idle
 /// investment intents, then closes the day itself, upon which the public books are written; returns when they are. Every command carries an id made of the
 /// date, so doing it twice changes nothing.
 /// </summary>
@@ -39,11 +42,11 @@ public sealed class EndOfDay(GrowrNode node, TenantId tenant)
     public async Task CloseAsync(DateOnly first, DateOnly last, CancellationToken stop)
     {
         var (books, calendar, version) = (node.BooksOf(tenant), BusinessDay.IdOf(tenant), 0L);
-        await books.WholeAsync();
-        var open = Open(books);
+        var lists = await CaughtUpAsync(stop);
+        var open = Open(books, lists, last);
         for (var on = first; on <= last; on = on.AddDays(1))
         {
-            await EndAsync(open, on, stop);
+            await EndAsync(open.Where(one => one.From <= on).Select(one => one.Id), on, stop);
             var close = new BusinessDayCommands.CloseDay(calendar, CommandOf(on), ActorId.System, on)
             {
                 // The end of a day must neither wait for an upgrade nor end the way back.
@@ -69,21 +72,40 @@ public sealed class EndOfDay(GrowrNode node, TenantId tenant)
         await EndAsync(late, _closed, stop);
     }
 
-    /// <summary>Everybody on whom a passing day may leave a mark.</summary>
-    private List<EntityId> Open(TenantBooks books)
+    /// <summary>Brings the lists to the new date, so that the first person who asks need not wait for that.</summary>
+    public async Task AgeListsAsync(CancellationToken stop) => await (await CaughtUpAsync(stop)).AgedAsync();
+
+    /// <summary>Waits for the books for as long as they get on, and not only as long as a request would.</summary>
+    private async Task<CurrentLists> CaughtUpAsync(CancellationToken stop)
+    {
+        while (true)
+        {
+            var (books, began) = (node.BooksOf(tenant), Stopwatch.GetTimestamp());
+            try { return await node.ListsAsync(tenant).WaitAsync(stop); }
+            // Books that fail say so at once.
+            catch (AskTimeoutException) when (Stopwatch.GetElapsedTime(began) > BacklogMin)
+            {
+                await books.AnswerAsync().WaitAsync(stop);
+            }
+        }
+    }
+
+    /// <summary>Everybody on whom the days up to one may leave a mark, with the first day that may.</summary>
+    internal List<(EntityId Id, DateOnly From)> Open(TenantBooks books, ListReader lists, DateOnly last)
     {
         _unread.Clear();
         var projects = In("projects", book => book.Rows(BookKeys.AllProjects).Select(row => (Key: new ProjectKey(row.Key[BookKeys.AllProjects.Length..]), IsClosed: row.Value["status"]!.GetValue<string>() == "CLOSED")));
         var closed = projects.Where(one => one.IsClosed).Select(one => one.Key).ToHashSet();
-        return
+        var loans = In("loans", _ => lists.Loans(new LoanFilter { WakesBy = last })
+            .Select(loan => (LendingGateway.IdOf(tenant, loan.Key), loan.WakesOn!.Value)));
+        EntityId[] others =
         [
-            .. In("loans", book => Enum.GetValues<LoanStatus>().Except([LoanStatus.Repaid, LoanStatus.Cancelled])
-                .SelectMany(status => LoanBook.WithStatus(book, status)).Select(key => LendingGateway.IdOf(tenant, key))),
             .. In("payments", book => PaymentBook.Waiting(book).Select(key => PaymentGateway.IdOf(tenant, key))),
             .. projects.Select(one => ProjectGateway.IdOf(tenant, one.Key)),
             // A bank may take back what settled one. What a closed project still owes is never paid.
             .. In("funding", book => IntentRows.All(book).Where(one => Intent.MayEnd(one.Status) || (one.Status == IntentStatus.Settled && !closed.Contains(one.Project))).Select(one => IntentGateway.IdOf(tenant, one.Id)).Distinct()),
         ];
+        return [.. loans, .. others.Select(id => (id, DateOnly.MinValue))];
 
         // The others' days must not stand still with one book.
         List<T> In<T>(string name, Func<BookReader, IEnumerable<T>> open)
@@ -94,8 +116,17 @@ public sealed class EndOfDay(GrowrNode node, TenantId tenant)
         }
     }
 
-    private Task EndAsync(IEnumerable<EntityId> entities, DateOnly on, CancellationToken stop) => Parallel.ForEachAsync(
-        entities.Where(id => !_late.ContainsKey(id)).ToList(), new ParallelOptions { MaxDegreeOfParallelism = AtOnceMax, CancellationToken = stop }, async (id, _) =>
+    private async Task EndAsync(IEnumerable<EntityId> entities, DateOnly on, CancellationToken stop)
+    {
+        foreach (var some in entities.Where(id => !_late.ContainsKey(id)).Chunk(AheadOfBooksMax))
+        {
+            await EndEachAsync(some, on, stop);
+            if (some.Length == AheadOfBooksMax) await CaughtUpAsync(stop);
+        }
+    }
+
+    private Task EndEachAsync(EntityId[] entities, DateOnly on, CancellationToken stop) => Parallel.ForEachAsync(
+        entities, new ParallelOptions { MaxDegreeOfParallelism = AtOnceMax, CancellationToken = stop }, async (id, _) =>
         {
             if (await (id.Kind == EntityKinds.Intents ? IntentMoney.EndDayAsync(node, id, CommandOf(on), on) : node.Entities.Send(EndOf(id, on))) is Replies.Refused refused) _late[id] = refused.Refusal;
         });
@@ -115,4 +146,8 @@ public sealed class EndOfDay(GrowrNode node, TenantId tenant)
 
     // Enough that some who do not answer hold nobody up for long.
     private const int AtOnceMax = 16;
+
+    // Lists wait for the books, and people use them meanwhile.
+    private const int AheadOfBooksMax = 500;
+    private static readonly TimeSpan BacklogMin = TimeSpan.FromSeconds(20);
 }

@@ -136,6 +136,11 @@ internal sealed class EndOfDayScheduler : IAsyncDisposable
                     await TellAsync(organization, "these days are not closed for what is only in books that are out of "
                         + $"service ({string.Join(", ", days.Unread)}); that follows once the books are repaired.");
                 await TellLateAsync(organization, [.. days.Late.ExceptBy(late, one => one.Key)]);
+                if (last.AddDays(1) == today)
+                {
+                    _node.Dates.CaughtUp(organization.Id);
+                    await days.AgeListsAsync(_stopping.Token);
+                }
                 return true;
             }
         }

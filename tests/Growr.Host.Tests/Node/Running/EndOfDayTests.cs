@@ -4,6 +4,7 @@ using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Host.Demo;
 using Growr.Host.Tests.Support;
+using Growr.Node.Lists;
 using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Node.Running;
@@ -47,6 +48,25 @@ public sealed class EndOfDayTests(ToldFolder told)
         await day.CloseAsync(clock.Today);
         Assert.Equal(["loans"], day.Unread);
         Assert.Equal(clock.Today.AddDays(1), await node.Dates.OfAsync(tenant));
+    }
+
+    [Fact, Slow]
+    public async Task A_loan_is_left_alone_until_its_due_date_and_ages_on_each_day_after_it()
+    {
+        await using var house = new Features.Loans.LendingHouse();
+        await house.InitializeAsync();
+        var (node, tenant) = (house.Node, new TenantId(house.Organization));
+        var (borrower, person) = await house.BorrowerAsync("+254744240001");
+        var key = new LoanKey(await house.AppliedAsync(borrower, person));
+        await house.PaidOutAsync(borrower, key.Value);
+        var (days, lists) = (new EndOfDay(node, tenant), await node.ListsAsync(tenant));
+        var (id, dueOn) = (LendingGateway.IdOf(tenant, key), (await node.Lending.Find(tenant, key))!.Schedule[0].Due);
+        Assert.DoesNotContain(days.Open(node.BooksOf(tenant), lists, dueOn.AddDays(-1)), one => one.Id == id);
+        Assert.Contains((id, dueOn), days.Open(node.BooksOf(tenant), lists, dueOn));
+
+        await days.CloseAsync(house.Clock.Today, dueOn.AddDays(3), TestContext.Current.CancellationToken);
+        Assert.Equal([1, 2, 3], node.Journal.ReadOf([id], long.MaxValue).Select(stored => stored.Event)
+            .OfType<LoanEvents.LoanAged>().Select(aged => aged.DaysPastDue));
     }
 
     private static async Task<LoanView> LateLoanAsync(GrowrNode node, TenantId tenant) =>
