@@ -29,9 +29,14 @@ internal sealed partial class KnownMovements(IReadOnlyCollection<BookedMovement>
     /// By references inside of texts: some words after one another are the proof of a movement. Only proofs with
     /// digits, which no text has by chance.
     /// </summary>
-    public List<BookedMovement> In(StatementEntry entry)
+    public List<BookedMovement> In(StatementEntry entry) =>
+    [
+        .. PhrasesIn(entry).SelectMany(phrase =>
+            _byProof[phrase.Canonical].Where(one => Reference.IsSame(one.Proof!, phrase.Written))),
+    ];
+
+    public static IEnumerable<(string Canonical, string Written)> PhrasesIn(StatementEntry entry)
     {
-        var found = new List<BookedMovement>();
         var text = string.Join(' ', entry.References.Append(entry.Text));
         var places = Word().Matches(text).Take(WordsMax).ToList();
         var words = places.ConvertAll(word => Reference.Canonical(word.Value));
@@ -39,18 +44,12 @@ internal sealed partial class KnownMovements(IReadOnlyCollection<BookedMovement>
         {
             var phrase = new StringBuilder();
             for (var next = first; next < words.Count && next < first + PartsMax && phrase.Length < LengthMax; next++)
-                if (
-                    phrase.Append(words[next]).Length >= LengthMin
-                    && _byProof[Whole(phrase.ToString())] is var proven
-                    && proven.Any()
-                    && phrase.ToString().Any(char.IsAsciiDigit)
-                )
-                {
-                    var written = text[places[first].Index..(places[next].Index + places[next].Length)];
-                    found.AddRange(proven.Where(one => Reference.IsSame(one.Proof!, written)));
-                }
+                if (phrase.Append(words[next]).Length >= LengthMin && phrase.ToString().Any(char.IsAsciiDigit))
+                    yield return (
+                        Whole(phrase.ToString()),
+                        text[places[first].Index..(places[next].Index + places[next].Length)]
+                    );
         }
-        return found;
     }
 
     /// <summary>A creditor reference may have zeros in it that don't count.</summary>

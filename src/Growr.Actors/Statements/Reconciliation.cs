@@ -78,6 +78,11 @@ public sealed record Reconciliation(
     ImmutableArray<SkippedLine> Skipped
 )
 {
+    /// <summary>A movement of another day matters only if its canonical proof or key is one of these.</summary>
+    public static IEnumerable<string> NamedIn(Statement statement) => statement.Entries.SelectMany(entry => entry
+        .References.Select(Reference.Canonical).Where(name => name.Length > 0)
+        .Union(KnownMovements.PhrasesIn(entry).Select(phrase => phrase.Canonical)));
+
     public static Reconciliation Of(Statement statement, IReadOnlyCollection<BookedMovement> booked)
     {
         var (known, taken) = (

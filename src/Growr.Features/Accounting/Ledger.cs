@@ -1,109 +1,67 @@
-using System.Text.Json.Nodes;
+using System.Runtime.CompilerServices;
 using Growr.Actors.Accounting;
-using Growr.Actors.Books;
-using Growr.Actors.Payments;
+using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Payments;
-using Growr.Features.Registers;
 
 namespace Growr.Features.Accounting;
 
 /// <summary>The double-entry journal of an organization, made from its books as they are now.</summary>
-internal sealed class Ledger(GrowrNode node, UnmatchedPostings unmatched, OfficeRegisters registers)
+internal sealed class Ledger(GrowrNode node, UnmatchedPostings unmatched)
 {
-    /// <returns>All postings, in the order of their days.</returns>
-    public async Task<List<Posting>> ReadAsync(Organization organization)
+    /// <returns>The postings of a period, in the order of their days.</returns>
+    public async IAsyncEnumerable<Posting> ReadAsync(
+        Organization organization, DateOnly from, DateOnly until, [EnumeratorCancellation] CancellationToken stop)
     {
-        var (register, books) = (registers.Of(organization.Id), node.BooksOf(organization.Id));
-        await books.CaughtUpAsync();
-        var floats = await CashSlips.OfAsync(node, organization.Id,
-            from person in (await register.PeopleAsync()).Values
-            where person.Type is UserType.OriginatorAgent or UserType.OriginatorAdmin
-            select person.Id);
-        var booked = Of(
-            books.Read("loans"), books.Read("payments"), books.Read("funding"),
-            floats.SelectMany(one => one.Deposits), await node.Dates.DaysOfAsync(organization));
-        // Cash is drawn before it is paid out.
-        return
-        [
-            .. floats.SelectMany(one => one.Withdrawals ?? []).Select(OfficePostings.OfWithdrawal).Concat(booked)
-                .Concat(await unmatched.ReadAsync(organization.Id, booked))
-                .OrderBy(posting => posting.On),
-        ];
-    }
-
-    /// <param name="loans">The book of loans.</param>
-    /// <param name="payments">The book of payments.</param>
-    /// <param name="funding">The book of capital.</param>
-    /// <param name="deposits">Cash that was brought to the bank.</param>
-    /// <param name="dayOf">The day of an instant where the organization is.</param>
-    /// <returns>All postings, in the order of their days.</returns>
-    public static List<Posting> Of(
-        BookReader loans,
-        BookReader payments,
-        BookReader funding,
-        IEnumerable<CashDeposit> deposits,
-        Func<DateTimeOffset, DateOnly> dayOf
-    )
-    {
-        var ofLoans = payments
-            .Rows(BookKeys.AllPayments)
-            .ToLookup(row => row.Value.Text("loanKey"), row => LedgerRows.PaymentOf(row.Value));
-        var ofProjects = funding
-            .Rows(BookKeys.AllFunding)
-            .ToLookup(row => row.Value.Text("projectKey"), row => LedgerRows.CapitalOf(row.Value));
-        var postings = loans
-            .Rows(BookKeys.AllLoans)
-            .Select(row => LedgerRows.LoanOf(row.Value))
-            .SelectMany(loan => LoanPostings.Of(loan, [.. ofLoans[loan.Key.Value]], DaysOf(loans, loan.Key, dayOf)))
-            .Concat(funding.Rows(BookKeys.AllDepositsUsed).Select(LedgerRows.DepositsUsedOf))
-            .Concat(ofProjects.SelectMany(project => CapitalPostings.Of(new ProjectKey(project.Key), [.. project])))
-            .Concat(deposits.Select(deposit => CapitalPostings.Of(deposit)));
-        return
-        [
-            .. postings
-                .Where(posting => !posting.Lines.IsEmpty)
-                .OrderBy(posting => posting.On)
-                .ThenBy(posting => posting.Document, StringComparer.Ordinal),
-        ];
+        using var sorted = new Spool();
+        await foreach (var (posting, place) in UnsortedAsync(organization, stop))
+            if (posting.On >= from && posting.On <= until)
+                sorted.Add($"{posting.On:O} {place}", PostingBytes.Of(posting));
+        foreach (var bytes in sorted.Read())
+            yield return PostingBytes.Read(bytes);
     }
 
     /// <summary>
     /// What each account had before a period, what came to it and went in it, and what it had after it.
     /// </summary>
-    public static IEnumerable<LedgerBalance> Balances(IEnumerable<Posting> postings, DateOnly from, DateOnly until) =>
-        from line in postings
-            .Where(posting => posting.On <= until)
-            .SelectMany(posting => posting.Lines.Select(line => (posting.On, line.Account, line.Amount)))
-        group line by (line.Account, line.Amount.Currency) into same
-        orderby same.Key.Account.Number, same.Key.Currency.Code
-        let none = Money.Zero(same.Key.Currency)
-        select new LedgerBalance(
-            same.Key.Account,
-            Sum(same.Where(line => line.On < @from).Select(line => line.Amount), none),
-            Sum(same.Where(line => line.On >= @from && line.Amount.IsPositive).Select(line => line.Amount), none),
-            -Sum(same.Where(line => line.On >= @from && line.Amount.IsNegative).Select(line => line.Amount), none)
-        );
-
-    private static Money Sum(IEnumerable<Money> amounts, Money none) =>
-        amounts.Aggregate(none, (sum, one) => sum + one);
-
-    // Read only where a payment was taken back or principal changed: few loans have such days.
-    private static LedgerDays DaysOf(BookReader loans, LoanKey loan, Func<DateTimeOffset, DateOnly> dayOf)
+    public async Task<List<LedgerBalance>> BalancesAsync(
+        Organization organization, DateOnly from, DateOnly until, CancellationToken stop)
     {
-        var events = new Lazy<List<JsonObject>>(() =>
-            [.. loans.Rows(BookKeys.LoanEvents(loan)).Select(row => row.Value)]
-        );
-        return new LedgerDays(
-            payment =>
-                LastOf(one =>
-                    one.Text("type") == "REVERSAL" && one["data"]!["paymentKey"]?.GetValue<string>() == payment.Value
-                ),
-            () => LastOf(one => one.Text("type") is "RESCHEDULED" or "REST_WAIVED")
-        );
+        var balances = new Dictionary<(LedgerAccount, Currency), LedgerBalance>();
+        await foreach (var (posting, _) in UnsortedAsync(organization, stop))
+            foreach (var (account, amount) in posting.On <= until ? posting.Lines : [])
+            {
+                var (key, none) = ((account, amount.Currency), Money.Zero(amount.Currency));
+                var sum = balances.GetValueOrDefault(key) ?? new(account, none, none, none);
+                balances[key] = posting.On < from ? sum with { Opening = sum.Opening + amount }
+                    : amount.IsPositive ? sum with { Debit = sum.Debit + amount }
+                    : sum with { Credit = sum.Credit - amount };
+            }
+        return [.. balances.Values.OrderBy(one => one.Account.Number).ThenBy(one => one.Opening.Currency.Code)];
+    }
 
-        DateOnly? LastOf(Func<JsonObject, bool> isMeant) =>
-            events.Value.LastOrDefault(isMeant) is { } found ? dayOf(found["at"]!.GetValue<DateTimeOffset>()) : null;
+    /// <returns>All postings, each with its place within its day.</returns>
+    private async IAsyncEnumerable<(Posting Posting, string Place)> UnsortedAsync(
+        Organization organization, [EnumeratorCancellation] CancellationToken stop)
+    {
+        var (tenant, books) = (organization.Id, node.BooksOf(organization.Id));
+        await books.CaughtUpAsync();
+        var booked = new BookedPostings(books, await node.Dates.DaysOfAsync(organization));
+        var (floats, waiting) = (await CashSlips.AllAsync(node, tenant), await unmatched.ReadAsync(tenant));
+        // Cash is drawn before it is paid out.
+        foreach (var slip in floats.SelectMany(one => one.Withdrawals ?? []))
+            yield return (OfficePostings.OfWithdrawal(slip), "1");
+        foreach (var posting in booked.Read().Concat(floats.SelectMany(one => one.Deposits).Select(CapitalPostings.Of)))
+        {
+            stop.ThrowIfCancellationRequested();
+            // Until a repayment was taken back, the money was in its loan.
+            if (Arrival.Behind(new(tenant, EntityKinds.Payments, posting.Document)) is { } id
+                && waiting.TryGetValue(id, out var money) && money.On < posting.On)
+                waiting[id] = (money.Arrival, posting.On);
+            yield return (posting, $"2 {posting.Document}");
+        }
+        foreach (var (arrival, on) in waiting.Values)
+            yield return (OfficePostings.Of(arrival, on), "3");
     }
 }
 

@@ -6,27 +6,20 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Accounting;
 
-/// <summary>The postings of mobile money that waits for an admin. No book has it.</summary>
+/// <summary>Mobile money that waits for an admin, and is to be posted. No book has it.</summary>
 internal sealed class UnmatchedPostings(GrowrNode node, AccountsStore store, RailReports reports)
 {
-    /// <param name="tenant">Whose.</param>
-    /// <param name="booked">The postings of the books.</param>
-    public async Task<List<Posting>> ReadAsync(TenantId tenant, IEnumerable<Posting> booked)
+    /// <returns>Each with the day on which it came.</returns>
+    public async Task<OrderedDictionary<EntityId, (ArrivalView Arrival, DateOnly On)>> ReadAsync(TenantId tenant)
     {
-        var postings = new List<Posting>();
+        var waiting = new OrderedDictionary<EntityId, (ArrivalView, DateOnly)>();
         var rows = await store.DoAsync(db => db.RailItems.AsNoTracking()
             .Where(row => row.TenantId == tenant.Value && row.IsListed && row.Kind == EntityKinds.Arrivals)
             .ToListAsync());
-        if (rows is [])
-            return postings;
-        // Until a repayment was taken back, the money was in its loan.
-        var repaid = booked.ToLookup(
-            posting => Arrival.Behind(new(tenant, EntityKinds.Payments, posting.Document)), posting => posting.On);
         foreach (var id in rows.Select(row => row.Entity()))
             if (await node.Entities.Query<ArrivalView>(new GetArrival(id)) is { Facts: var facts } arrival
                 && OfficePostings.IsWaiting(arrival) && !await reports.IsEnteredByHandAsync(tenant, facts.Proof))
-                postings.Add(
-                    OfficePostings.Of(arrival, repaid[id].Append(await reports.DayAsync(tenant, facts.At)).Max()));
-        return postings;
+                waiting[id] = (arrival, await reports.DayAsync(tenant, facts.At));
+        return waiting;
     }
 }

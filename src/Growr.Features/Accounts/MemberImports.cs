@@ -171,6 +171,15 @@ internal sealed class MemberImports(
         return true;
     }
 
+    /// <summary>The members who have some numbers, however these are written.</summary>
+    public Task<List<ActorId>> WithNumbersAsync(TenantId tenant, IEnumerable<string> numbers)
+    {
+        List<string> hashes = [.. numbers.Select(number => NumberHash(tenant, number)).OfType<string>()];
+        return store.DoAsync(db => db.Users
+            .Where(row => row.MemberNumberHash != null && EF.Parameter(hashes).Contains(row.MemberNumberHash))
+            .Select(row => new ActorId(row.Id)).ToListAsync());
+    }
+
     private async Task<Known> KnownAsync(AccountsDb db, TenantId tenant, IReadOnlyList<ImportedMember> members)
     {
         List<string> contacts =

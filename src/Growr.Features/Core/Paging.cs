@@ -63,7 +63,7 @@ internal static class Paging
         this IPaging paging, string prefix, Func<string?, int, Task<(IReadOnlyList<T> Items, bool HasMore)>> read,
         Func<T, string> key) where T : class
     {
-        var (items, hasMore) = await read(RowAfter(paging, prefix)?[prefix.Length..], paging.Size());
+        var (items, hasMore) = await read(paging.KeyAfter(prefix), paging.Size());
         return paging.PageOf(items.Select(item => EdgeOf(prefix + key(item), item)), hasMore);
     }
 
@@ -94,6 +94,9 @@ internal static class Paging
         }
         return paging.PageOf(seen, hasMore: false);
     }
+
+    /// <summary>The key of the last item seen; null for the first page.</summary>
+    public static string? KeyAfter(this IPaging paging, string prefix) => RowAfter(paging, prefix)?[prefix.Length..];
 
     public static Page<T> EmptyPage<T>(this IPaging paging) where T : class => paging.PageOf<T>([], hasMore: false);
 

@@ -15,7 +15,7 @@ internal static class CsvExport
     {
         await using var csv = CsvWriter.Create(to, Options, leaveOpen: true);
         await csv.WriteRecordAsync([.. table.Head], stop);
-        foreach (var row in table.Rows)
+        await foreach (var row in table.Rows)
         {
             foreach (var value in row)
                 switch (value)

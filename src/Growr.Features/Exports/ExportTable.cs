@@ -8,8 +8,12 @@ namespace Growr.Features.Exports;
 /// <param name="Name">Of the sheet.</param>
 /// <param name="Head">Names of the columns.</param>
 /// <param name="Rows">Made while they are written.</param>
-internal sealed record ExportTable(string Name, ImmutableArray<string> Head, IEnumerable<IReadOnlyList<object?>> Rows)
+internal sealed record ExportTable(
+    string Name, ImmutableArray<string> Head, IAsyncEnumerable<IReadOnlyList<object?>> Rows)
 {
+    public ExportTable(string name, ImmutableArray<string> head, IEnumerable<IReadOnlyList<object?>> rows)
+        : this(name, head, rows.ToAsyncEnumerable()) { }
+
     /// <summary>Begins the file's name, and the sheet's.</summary>
     public const string SandboxMark = "TEST";
 

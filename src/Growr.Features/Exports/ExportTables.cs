@@ -12,42 +12,28 @@ namespace Growr.Features.Exports;
 /// What an organization's accountant takes away, each as one table of a period: loans, payments, capital, and the
 /// double-entry journal with its balances.
 /// </summary>
-internal sealed class ExportTables(
-    GrowrNode node, Ledger ledger, OfficeRegisters registers, Organization organization)
+internal sealed class ExportTables(GrowrNode node, Organization organization, ExportNames names)
 {
-    /// <summary>The tables of the caller's organization.</summary>
-    public static ExportTables Of(Call call) =>
-        new(call.Node, call.Get<Ledger>(), call.Get<OfficeRegisters>(), call.Organization);
-
     public static readonly ImmutableArray<string> Names = ["loans", "payments", "funding", "journal", "balances"];
 
     private readonly TimeZoneInfo _zone = TimeZoneInfo.FindSystemTimeZoneById(organization.TimeZone);
-    private IReadOnlyDictionary<ActorId, PersonEntry> _people = ImmutableDictionary<ActorId, PersonEntry>.Empty;
-    private IReadOnlyDictionary<string, PersonEntry> _borrowers = ImmutableDictionary<string, PersonEntry>.Empty;
-    private Dictionary<LoanKey, LoanEntry> _loans = [];
-    private Dictionary<ProjectKey, string> _projects = [];
+    private readonly Dictionary<ProjectKey, string> _projects = node.BooksOf(organization.Id).Read("projects")
+        .Rows(BookKeys.AllProjects)
+        .ToDictionary(row => new ProjectKey(row.Key[BookKeys.AllProjects.Length..]), row => row.Value.Text("name"));
 
-    /// <param name="name">One of <see cref="Names"/>.</param>
-    /// <param name="from">The first day.</param>
-    /// <param name="until">The last day.</param>
-    public async Task<ExportTable> ReadAsync(string name, DateOnly from, DateOnly until)
+    /// <summary>A table of the caller's organization, by one of <see cref="Names"/>.</summary>
+    public static async Task<ExportTable> ReadAsync(
+        Call call, string name, DateOnly from, DateOnly until, CancellationToken stop)
     {
-        var register = registers.Of(organization.Id);
-        (_loans, _people) = (
-            (await register.LoansTodayAsync(_ => true)).Values.ToDictionary(loan => loan.Key),
-            await register.PeopleAsync()
-        );
-        _borrowers = await register.BorrowersAsync(_loans.Values.Select(loan => loan.UserDid));
-        _projects = Book("projects")
-            .Rows(BookKeys.AllProjects)
-            .ToDictionary(row => new ProjectKey(row.Key[BookKeys.AllProjects.Length..]), row => row.Value.Text("name"));
+        var lists = await (await call.Node.ListsAsync(call.Tenant)).AgedAsync();
+        var tables = new ExportTables(call.Node, call.Organization, new(call.Node, lists, call.Get<People>()));
         return name switch
         {
-            "loans" => Loans(from, until),
-            "payments" => Payments(from, until),
-            "funding" => Funding(from, until),
-            "journal" => Journal(await ledger.ReadAsync(organization), from, until),
-            _ => Balances(await ledger.ReadAsync(organization), from, until),
+            "loans" => tables.Loans(from, until),
+            "payments" => tables.Payments(from, until),
+            "funding" => tables.Funding(from, until),
+            "journal" => tables.Journal(call.Get<Ledger>().ReadAsync(call.Organization, from, until, stop)),
+            _ => Balances(await call.Get<Ledger>().BalancesAsync(call.Organization, from, until, stop)),
         };
     }
 
@@ -74,10 +60,10 @@ internal sealed class ExportTables(
                 "Written off on",
                 "Currency",
             ],
-            from row in Book("loans").Rows(BookKeys.AllLoans)
-            let loan = _loans.GetValueOrDefault(new LoanKey(row.Value.Text("key"))) ?? LoanEntry.Of(row.Value)
-            where loan.AppliedOn >= @from && loan.AppliedOn <= until
-            let borrower = _borrowers.GetValueOrDefault(loan.UserDid)
+            from row in names.AlongAsync(
+                RowsOf("loans", BookKeys.AllLoans, "appliedOn", @from, until), row => new(row.Value.Text("key")))
+            let loan = names.LoanOf(new(row.Value.Text("key")))
+            let borrower = names.BorrowerOf(loan.Key)
             let payout = row.Value["disbursement"]?.AsObject()
             select (IReadOnlyList<object?>)
                 [
@@ -87,7 +73,7 @@ internal sealed class ExportTables(
                     row.Value.Text("status"),
                     borrower?.Name,
                     borrower?.Contact,
-                    NameOf(borrower?.AgentId),
+                    names.NameOf(borrower?.AgentId),
                     ProjectOf(loan.ProjectKey),
                     loan.ContractAmount,
                     payout?.Amount("amount", loan.ContractAmount.Currency),
@@ -128,10 +114,12 @@ internal sealed class ExportTables(
                 "Made by",
                 "Confirmed by",
             ],
-            from row in Book("payments").Rows(BookKeys.AllPayments)
-            let entry = PaymentEntry.Of(row.Value)
-            where entry.On >= @from && entry.On <= until
-            let borrower = BorrowerOf(entry.LoanKey)
+            from row in names.AlongAsync(
+                RowsOf("payments", BookKeys.AllPayments, "valueDate", @from, until)
+                    .Select(row => (row.Value, Entry: PaymentEntry.Of(row.Value))),
+                row => row.Entry.LoanKey, row => [row.Entry.By, row.Entry.ConfirmedBy])
+            let entry = row.Entry
+            let borrower = names.BorrowerOf(entry.LoanKey)
             let split = LedgerRows.SplitOf(row.Value, entry.Amount.Currency)
             select (IReadOnlyList<object?>)
                 [
@@ -154,8 +142,8 @@ internal sealed class ExportTables(
                     borrower?.Contact,
                     entry.LoanKey.Value,
                     ProjectOf(entry.ProjectKey),
-                    NameOf(entry.By),
-                    NameOf(entry.ConfirmedBy),
+                    names.NameOf(entry.By),
+                    names.NameOf(entry.ConfirmedBy),
                 ]
         );
 
@@ -201,7 +189,7 @@ internal sealed class ExportTables(
                 ]
         );
 
-    private ExportTable Journal(List<Posting> postings, DateOnly from, DateOnly until) =>
+    private ExportTable Journal(IAsyncEnumerable<Posting> postings) =>
         new(
             "Journal",
             [
@@ -219,9 +207,8 @@ internal sealed class ExportTables(
                 "Reference",
                 "Document",
             ],
-            from one in postings
-                .Where(posting => posting.On >= @from && posting.On <= until)
-                .Select((posting, place) => (Posting: posting, Number: place + 1))
+            from one in names.AlongAsync(postings, posting => posting.LoanKey)
+                .Select((Posting posting, int place) => (Posting: posting, Number: place + 1))
             let posting = one.Posting
             from line in posting.Lines
             select (IReadOnlyList<object?>)
@@ -235,18 +222,18 @@ internal sealed class ExportTables(
                     line.Amount.Currency.Code,
                     posting.Text,
                     posting.ProjectKey is { } project ? ProjectOf(project) : null,
-                    posting.LoanKey is { } loan ? BorrowerOf(loan)?.Name : null,
+                    posting.LoanKey is { } loan ? names.BorrowerOf(loan)?.Name : null,
                     posting.LoanKey?.Value,
                     posting.Reference,
                     posting.Document,
                 ]
         );
 
-    private static ExportTable Balances(List<Posting> postings, DateOnly from, DateOnly until) =>
+    private static ExportTable Balances(List<LedgerBalance> balances) =>
         new(
             "Balances",
             ["Account", "Account name", "Opening balance", "Debit", "Credit", "Closing balance", "Currency"],
-            from balance in Ledger.Balances(postings, @from, until)
+            from balance in balances
             select (IReadOnlyList<object?>)
                 [
                     balance.Account.Number,
@@ -261,19 +248,12 @@ internal sealed class ExportTables(
 
     private BookReader Book(string name) => node.BooksOf(organization.Id).Read(name);
 
-    private PersonEntry? BorrowerOf(LoanKey loan) =>
-        _loans.TryGetValue(loan, out var entry) ? _borrowers.GetValueOrDefault(entry.UserDid) : null;
+    private IAsyncEnumerable<(string Key, JsonObject Value)> RowsOf(
+        string book, string prefix, string dayField, DateOnly from, DateOnly until) =>
+        Book(book).Rows(prefix).Where(row => row.Value.Day(dayField) is var day && day >= from && day <= until)
+            .ToAsyncEnumerable();
 
     private string ProjectOf(ProjectKey key) => _projects.GetValueOrDefault(key, key.Value);
-
-    /// <summary>
-    /// Borrowers who confirm payments themselves are there by their names in projects, and the node by its own.
-    /// </summary>
-    private string? NameOf(ActorId? person) =>
-        person is not { } id ? null
-        : _people.TryGetValue(id, out var known) ? known.Name
-        : _borrowers.TryGetValue(id.Value, out var borrower) ? borrower.Name
-        : id.Value;
 
     private DateTime TimeOf(JsonObject row) => Local(row["at"]!.GetValue<DateTimeOffset>());
 

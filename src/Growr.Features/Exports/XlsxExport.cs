@@ -31,7 +31,7 @@ internal static class XlsxExport
             sheet.Column(column).Width = WidthOf(table.Head[column - 1]);
         await book.StartWorksheetAsync(table.Name, sheet, stop);
         await book.AddHeaderRowAsync(table.Head.ToArray(), head, stop);
-        foreach (var row in table.Rows)
+        await foreach (var row in table.Rows)
             await book.AddRowAsync(row.Select(CellOf).ToArray(), stop);
         await book.FinishAsync(stop);
 

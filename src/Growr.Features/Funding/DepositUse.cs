@@ -22,9 +22,7 @@ internal static class DepositUse
     {
         if (!loan.RiskDeposit.IsPositive) return;
         var account = (await call.Node.Funding.Find(call.Tenant, loan.ProjectKey))!;
-        // The loan's last payment may not be in the book yet.
-        await call.Books.RequireShownAsync(LendingGateway.IdOf(call.Tenant, loan.Key), loan.Version);
-        var loans = await call.Get<FundedLoans>().PositionsAsync(call.Tenant, loan.ProjectKey);
+        var loans = await call.Get<FundedLoans>().SharingWithAsync(loan);
         if (RiskDeposits.ReturnFault(loans, loan.Key, amount, account.IsClosed) is { } fault)
             throw new RefusedError(fault);
         await call.UseDepositsAsync(account);

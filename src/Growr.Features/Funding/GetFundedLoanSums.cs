@@ -11,9 +11,13 @@ internal sealed record GetFundedLoanSums(ProjectKey ProjectKey, string? Organiza
     protected override async Task<FundedLoanSums?> RunAsync(Call call)
     {
         call.Needs(Scope.FundedPseudonymously);
-        return OrganizationDid is null
-            ? FundedLoanSums.Of(await new ListFundedLoans(ProjectKey).AllAsync(call))
-            : await call.Get<IHoldingsElsewhere>().LoanSumsAsync(call.User, OrganizationDid, ProjectKey);
+        if (OrganizationDid is not null)
+            return await call.Get<IHoldingsElsewhere>().LoanSumsAsync(call.User, OrganizationDid, ProjectKey);
+        return await new ListFundedLoans(ProjectKey).LenderAsync(call) is { } lender
+            && await ProjectCapital.OfAsync(call.Node, lender, ProjectKey) is { Currency: { } currency } capital
+            && capital.PrincipalIn(currency) is var (all, late)
+                ? FundedLoanSums.Of(all, late)
+                : null;
     }
 }
 
@@ -23,12 +27,14 @@ internal sealed record GetFundedLoanSums(ProjectKey ProjectKey, string? Organiza
 /// <param name="LatePercent">That share in whole percent, rounded up.</param>
 public sealed record FundedLoanSums(Money OutstandingPrincipal, Money Late, int LatePercent)
 {
+    internal static FundedLoanSums Of(Money all, Money late) =>
+        new(all, late, all.IsPositive ? (int)Math.Ceiling(100m * late.MinorUnits / all.MinorUnits) : 0);
+
     internal static FundedLoanSums? Of(List<FundedLoan> loans)
     {
         if (loans is not [{ ContractAmount.Currency: var currency }, ..])
             return null;
-        var (all, late) = (Sum(_ => true), Sum(loan => loan.Bucket is not ("CURRENT" or "1-30")));
-        return new(all, late, all.IsPositive ? (int)Math.Ceiling(100m * late.MinorUnits / all.MinorUnits) : 0);
+        return Of(Sum(_ => true), Sum(loan => loan.Bucket is not ("CURRENT" or "1-30")));
 
         Money Sum(Func<FundedLoan, bool> counts) => loans
             .Where(loan => loan.Status is "DISBURSED" or "DEFAULTED" && counts(loan))

@@ -1,4 +1,4 @@
-using Growr.Actors.Books;
+using System.Text.Json.Nodes;
 using Growr.Actors.Funding;
 using Growr.Actors.Investing;
 using Growr.Actors.Tenancy;
@@ -9,21 +9,32 @@ namespace Growr.Features.Funding;
 [Named("fundedLoans"), Needs(Act.ReadLoans), Costly]
 internal sealed record ListFundedLoans(ProjectKey ProjectKey) : ListQuery<Page<FundedLoan>>
 {
-    protected override async Task<Page<FundedLoan>> RunAsync(Call call) =>
-        this.PageOf(await AllAsync(call), "ref/", loan => loan.LoanRef);
+    protected override async Task<Page<FundedLoan>> RunAsync(Call call)
+    {
+        var (loans, lender) = (new List<FundedLoan>(), await LenderAsync(call));
+        if (lender is { } tenant)
+        {
+            var capital = await ProjectCapital.OfAsync(call.Node, tenant, ProjectKey);
+            var book = call.Node.BooksOf(tenant).Read("loans");
+            // Another member's copy of the book may still lack the newest loans.
+            for (var after = this.KeyAfter("ref/");
+                loans.Count <= this.Size() && capital.After(after, this.Size() + 1).ToList() is [.., var last] some;
+                after = last.Ref)
+                loans.AddRange(some.Select(loan => book.Row(loan.Id)).OfType<JsonObject>().Select(FundedLoan.Of));
+        }
+        return this.PageOf(loans, "ref/", loan => loan.LoanRef);
+    }
 
-    /// <summary>The loans of all pages.</summary>
-    internal async Task<List<FundedLoan>> AllAsync(Call call)
+    /// <summary>The project's organization; null if the caller may not see its loans.</summary>
+    internal async Task<TenantId?> LenderAsync(Call call)
     {
         call.Needs(Scope.FundedPseudonymously);
         // Of a project that one has not funded there are none, whether it exists or not.
         if (Positions.Of(call)
             .FirstOrDefault(one => one.ProjectKey == ProjectKey && one.PaidIn.IsPositive) is not { } own
             || !await HasMoneyInAsync(call, own.OrganizationId))
-            return [];
-        var books = call.Node.BooksOf(own.OrganizationId);
-        await books.CaughtUpIfHereAsync();
-        return [.. books.Read("loans").Rows(BookKeys.Loan(ProjectKey, "")).Select(row => FundedLoan.Of(row.Value))];
+            return null;
+        return own.OrganizationId;
     }
 
     /// <summary>Money of an intent counts while that is FUNDED; other capital, until nothing is owed for it.</summary>

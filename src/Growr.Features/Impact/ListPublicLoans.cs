@@ -10,8 +10,12 @@ internal sealed record ListPublicLoans(ProjectKey ProjectKey) : ListQuery<Page<P
 {
     protected override Task<Page<PublishedLoan>> RunAsync(Call call) => Task.FromResult(this.PageOf(
         call.Get<PublishedProjects>().Books("loans").SelectMany(one => call.Node.BooksOf(one.Lender.Id)
-            .ReadIfSound("loans", book => book.Rows(BookKeys.Loan(ProjectKey, "")), isPublic: true)),
+            .ReadIfSound("loans", NextRowsIn, isPublic: true)),
         "ref/", row => row.Value.Text("loanRef"), row => PublishedLoan.Of(row.Value)));
+
+    private IEnumerable<(string Key, JsonObject Value)> NextRowsIn(BookReader book) => book.Rows(
+        BookKeys.Loan(ProjectKey, ""), (ulong)this.Size() + 1,
+        this.KeyAfter("ref/") is { } last ? BookKeys.Loan(ProjectKey, last) : null);
 }
 
 /// <summary>A loan as anybody can read it.</summary>

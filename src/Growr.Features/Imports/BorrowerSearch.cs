@@ -9,7 +9,7 @@ namespace Growr.Features.Imports;
 /// Finds the member whom a row names by number, phone or name. All that the row has must fit one person: a loan never
 /// goes to somebody who is only likely.
 /// </summary>
-/// <param name="people">Of the organization.</param>
+/// <param name="people">At least all whom a row can mean.</param>
 /// <param name="country">Whose national phone numbers are meant.</param>
 internal sealed class BorrowerSearch(IEnumerable<PersonEntry> people, string? country)
 {
@@ -22,6 +22,27 @@ internal sealed class BorrowerSearch(IEnumerable<PersonEntry> people, string? co
     private ILookup<string, PersonEntry>? _byNumber;
     private ILookup<string, PersonEntry>? _byPhone;
     private ILookup<string, PersonEntry>? _byName;
+
+    /// <summary>Reads the people whom some rows can mean.</summary>
+    /// <remarks>LIMIT: if a row has only a name, all people of the organization are looked at.</remarks>
+    public static async Task<BorrowerSearch> OfAsync(
+        Organization lender, IEnumerable<ListRow> rows, People people, PeopleIndex index, MemberImports members)
+    {
+        var (numbers, names, found) = (new List<string>(), new HashSet<string>(), new List<PersonEntry>());
+        var indexed = await index.OfAsync(lender.Id);
+        foreach (var row in rows)
+            if (MemberImports.Canonical(row["member"]).Length > 0)
+                numbers.Add(row["member"]);
+            else if (Contact.Phone(row["phone"], lender.Country) is { } phone)
+                found.AddRange(indexed.WithContact(phone.Value));
+            else if (row["name"].Length > 0)
+                names.Add(NameKey(row["name"]));
+        found.AddRange((await people.FindAsync(lender.Id, await members.WithNumbersAsync(lender.Id, numbers))).Values);
+        if (names.Count > 0)
+            found.AddRange(
+                await people.AllAsync(lender.Id).Where(person => names.Contains(NameKey(person.Name))).ToListAsync());
+        return new(found.DistinctBy(person => person.Id), lender.Country);
+    }
 
     public (PersonEntry? Borrower, ImportFault? Fault) Find(ListRow row)
     {

@@ -14,7 +14,7 @@ namespace Growr.Features.Imports;
 /// <summary>An organization brings its running loans from a list.</summary>
 internal sealed class LoanImport(
     GrowrNode node, BorrowerTexts borrowerTexts, UserAccounts users, Subjects subjects, AccountKeys keys,
-    OfficeRegisters registers, ApplicantLocks applicants, LoanLookup lookup)
+    People people, PeopleIndex index, MemberImports members, ApplicantLocks applicants, LoanLookup lookup)
 {
     public static readonly FileUse Use = new("importLoans", Access.To(Act.MoveLoans)) { IsChange = true };
 
@@ -37,24 +37,25 @@ internal sealed class LoanImport(
                     + $"on={ValueDate.Text(today)}."
             );
         var lender = node.Organizations.First(one => one.Id == tenant);
-        var register = registers.Of(tenant);
+        var list = await file.ReadListAsync(LoanList.Form, form.Hints(offer.Amount.Currency, today, lender.TimeZone));
         var run = new Run(
             caller,
             project.Key,
             new LoanList(offer.LoanTerms, offer.Amount.Currency, on),
-            new BorrowerSearch((await register.PeopleAsync()).Values, lender.Country),
+            await BorrowerSearch.OfAsync(lender, list.Rows, people, index, members),
             DueDates.Of(null, null, lender.WorkingDays?.KeptFrom(on)),
             node.Verifiers.SignerOf(tenant).Did(),
             today
         );
-        var list = await file.ReadListAsync(LoanList.Form, form.Hints(offer.Amount.Currency, today, lender.TimeZone));
         var rows = new List<ReadRow>();
         foreach (var row in list.Rows)
         {
             file.Stop.ThrowIfCancellationRequested();
             rows.Add(Read(run, row));
         }
-        (await ImportedLoans.OfAsync(register)).Compare(rows);
+        var lists = await node.ListsAsync(tenant);
+        await index.LinkedAsync(tenant);
+        (await ImportedLoans.OfAsync(lists, people, rows)).Compare(rows);
         if (form.IsDryRun || form.IsAllOrNothing)
             await EachBorrowerAsync(rows, (borrower, loans) => CanTakeAsync(tenant, borrower, loans), file.Stop);
         var isDone =

@@ -5,6 +5,12 @@ namespace Growr.Features.Payments;
 /// <summary>Cash that goes to the bank or comes from it, each time with a reference that counts once.</summary>
 internal static class CashSlips
 {
+    /// <summary>The floats of all agents and admins, and that of the office.</summary>
+    public static Task<List<CashFloatView>> AllAsync(GrowrNode node, TenantId tenant) =>
+        OfAsync(node, tenant, node.Tenancy.Tables.Accounts.Use(connection => connection.Rows(
+            """SELECT "Id" FROM users WHERE "TenantId" = @p1 AND "Type" IN ('ORIGINATOR_AGENT', 'ORIGINATOR_ADMIN')""",
+            row => new ActorId(row.GetString(0)), tenant.Value)));
+
     /// <summary>The floats of some people, and that of the office.</summary>
     public static async Task<List<CashFloatView>> OfAsync(
         GrowrNode node, TenantId tenant, IEnumerable<ActorId> people) =>

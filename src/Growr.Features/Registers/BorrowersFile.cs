@@ -9,7 +9,11 @@ internal sealed class BorrowersFile(NameSearch names) : IExportedFile
 
     public async IAsyncEnumerable<object> LinesAsync(TenantId tenant, BookValues books)
     {
-        foreach (var owner in await names.OwnersAsync(tenant, books("loans", BookKeys.AllLoans, "userDid").ToHashSet()))
-            yield return new { UserDid = owner.Key, UserId = owner.Value };
+        using var seen = new Spool();
+        foreach (var some in books("loans", BookKeys.AllLoans, "userDid").Where(seen.IsNew).Chunk(AtOnceMax))
+            foreach (var owner in await names.OwnersAsync(tenant, some))
+                yield return new { UserDid = owner.Key, UserId = owner.Value };
     }
+
+    private const int AtOnceMax = 5_000;
 }

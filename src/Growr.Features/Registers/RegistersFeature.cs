@@ -6,7 +6,6 @@ namespace Growr.Features.Registers;
 internal sealed class RegistersFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<OfficeRegisters>()
         .Service<People>().Service<PeopleChanges>().Service<PeopleIndex>().Service<NameSearch>()
         .Exported<BorrowersFile>();
 }

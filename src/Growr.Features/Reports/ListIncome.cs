@@ -16,13 +16,9 @@ internal sealed record ListIncome(DateOnly From, DateOnly Until) : ListQuery<Pag
     {
         call.Needs(Scope.OwnOrganization);
         return this.PageOf(
-            from posting in await call.Get<Ledger>().ReadAsync(call.Organization)
-            where posting.On >= From && posting.On <= Until
-            from line in posting.Lines
-            where line.Account.Number >= LedgerAccount.Interest.Number
-            group line.Amount by (line.Account, line.Amount.Currency) into some
-            select new IncomeLine(some.Key.Account.Number, some.Key.Account.Name,
-                -some.Aggregate((sum, one) => sum + one)),
+            from sum in await call.Get<Ledger>().BalancesAsync(call.Organization, From, Until, call.Stop)
+            where sum.Account.Number >= LedgerAccount.Interest.Number && (sum.Debit.IsPositive || sum.Credit.IsPositive)
+            select new IncomeLine(sum.Account.Number, sum.Account.Name, sum.Credit - sum.Debit),
             "account/", line => $"{line.Amount.Currency}/{line.Account}");
     }
 }

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
-using Growr.Actors.Books;
 using Growr.Actors.Payments;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
@@ -45,7 +44,8 @@ internal sealed class StatementDesk(GrowrNode node)
         {
             var statement = await read(hints);
             var skipped = statement.Skipped.Select(line => line with { Reason = caller.Language.Say(line.Reason) });
-            return Reconciliation.Of(statement with { Skipped = [.. skipped] }, await BookedAsync(caller.Tenant));
+            var booked = await BookedAsync(caller.Tenant, statement);
+            return Reconciliation.Of(statement with { Skipped = [.. skipped] }, booked);
         }
         catch (StatementException wrong)
         {
@@ -53,20 +53,15 @@ internal sealed class StatementDesk(GrowrNode node)
         }
     }
 
-    private async Task<IReadOnlyCollection<BookedMovement>> BookedAsync(TenantId tenant)
+    private async Task<IReadOnlyCollection<BookedMovement>> BookedAsync(TenantId tenant, Statement statement)
     {
-        var books = node.BooksOf(tenant);
-        await books.CaughtUpAsync();
-        var (booked, carriers) = (new List<BookedMovement>(), new HashSet<ActorId>());
-        foreach (var row in books.Read("payments").Rows(BookKeys.AllPayments).Select(row => row.Value))
-            if (Text(row, "rail") == "CASH")
-                carriers.Add(new(Text(row, "collectedBy")!));
-            else if (Text(row, "status") is "CONFIRMED" or "PENDING")
-                booked.Add(Of(MovementKind.Payment, row, Text(row, "direction") == "REPAYMENT"));
-        var floats = await CashSlips.OfAsync(node, tenant, carriers);
+        var (books, lists) = (node.BooksOf(tenant), await node.ListsAsync(tenant));
+        var floats = await CashSlips.AllAsync(node, tenant);
         return
         [
-            .. booked,
+            .. PaymentsOf(statement, lists).Select(one => new BookedMovement(
+                MovementKind.Payment, one.Key.Value, one.Direction == PaymentDirection.Repayment, one.Amount, one.On,
+                one.Proof)),
             .. floats.SelectMany(cash => cash.Deposits).Select(slip => Of(slip, isIncoming: true)),
             .. floats.SelectMany(cash => cash.Withdrawals ?? []).Select(slip => Of(slip, isIncoming: false)),
             .. from row in books.Read("funding").Rows("f/").Select(row => row.Value)
@@ -74,6 +69,18 @@ internal sealed class StatementDesk(GrowrNode node)
             select Of(MovementKind.Funding, row, Text(row, "paymentType") == "INCOMING"),
         ];
     }
+
+    /// <summary>The payments of a statement's days, and those that it names.</summary>
+    private static IEnumerable<PaymentEntry> PaymentsOf(Statement statement, ListReader lists) => statement.Periods
+        .Distinct()
+        .SelectMany(days => lists.Payments(new() { FromOn = days.From, UntilOn = days.Until }, PaymentOrder.On))
+        .Concat(
+            from names in Reconciliation.NamedIn(statement).Chunk(2_000)
+            from column in (string[])["sought_proof", "canonical_key"]
+            from payment in lists.Rows(Tables.Payments, new RowQuery().Among(column, names))
+            select payment)
+        .Where(one => one is { Rail: not PaymentRail.Cash, Status: PaymentStatus.Confirmed or PaymentStatus.Pending })
+        .DistinctBy(one => one.Id).OrderBy(one => one.Id, StringComparer.Ordinal);
 
     private static BookedMovement Of(CashDeposit slip, bool isIncoming) =>
         new(MovementKind.Cash, slip.Key, isIncoming, slip.Amount, slip.On, slip.Reference);

@@ -28,12 +28,13 @@ internal sealed class ChecksumZip(Stream output, CancellationToken stop)
         });
 
     /// <inheritdoc cref="AddLinesAsync(string, IAsyncEnumerable{object})"/>
-    public Task AddLinesAsync(string name, IEnumerable<object> values) =>
-        WriteAsync(name, async write =>
-        {
-            foreach (var value in values)
-                await write(Line(value));
-        });
+    public Task AddLinesAsync(string name, IEnumerable<object> values) => AddPartsAsync(name, values.Select(Line));
+
+    public Task AddPartsAsync(string name, IEnumerable<byte[]> parts) => WriteAsync(name, async write =>
+    {
+        foreach (var part in parts)
+            await write(part);
+    });
 
     public async Task FinishAsync()
     {
@@ -54,7 +55,7 @@ internal sealed class ChecksumZip(Stream output, CancellationToken stop)
         _sums.Append(Convert.ToHexStringLower(hash.GetHashAndReset())).Append("  ").Append(name).Append('\n');
     }
 
-    private static byte[] Line(object value) => [.. JsonSerializer.SerializeToUtf8Bytes(value, Options), (byte)'\n'];
+    public static byte[] Line(object value) => [.. JsonSerializer.SerializeToUtf8Bytes(value, Options), (byte)'\n'];
 
     private static readonly JsonSerializerOptions Options = new(WireTypes.JsonOptions())
     {

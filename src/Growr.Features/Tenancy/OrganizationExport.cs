@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using System.Text;
 using System.Text.Json;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
@@ -8,19 +9,19 @@ using Growr.Features.Loans;
 namespace Growr.Features.Tenancy;
 
 /// <summary>Everything of one organization that its admins may see, as the files of docs/tenancy.md.</summary>
-internal sealed class OrganizationExport
+internal sealed class OrganizationExport : IDisposable
 {
     private readonly Gate _gate;
     private readonly Organization _organization;
-    private readonly HashSet<string> _boxes = [];
+    private readonly Spool _people = new(), _boxes = new(), _seenBoxes = new();
 
     private OrganizationExport(Gate gate, Organization organization) =>
         (_gate, _organization) = (gate, organization);
 
     public required DateTimeOffset At { get; init; }
     public required IReadOnlyList<ExportedBook> Books { get; init; }
-    public required ExportMoment Moment { get; init; }
-    public required IReadOnlyList<string> Documents { get; init; }
+    public ExportMoment Moment { get; private set; } = null!;
+    public IReadOnlyList<string> Documents { get; private set; } = [];
 
     /// <summary>Files that are left out because they are damaged.</summary>
     public required List<string> Damaged { get; init; }
@@ -33,15 +34,31 @@ internal sealed class OrganizationExport
         var node = gate.Node;
         var books = node.BooksOf(tenant);
         await books.CaughtUpAsync();
-        return new OrganizationExport(gate, node.Organizations.First(one => one.Id == tenant))
+        var export = new OrganizationExport(gate, node.Organizations.First(one => one.Id == tenant))
         {
             At = node.Settings.Clock.GetUtcNow(),
             Books = [.. books.Handles.Select(book => new ExportedBook(node, tenant, book.Kind, book.Core.Head))],
-            Moment = await ExportMoment.ReadAsync(
-                tenant, node.Tenancy.Tables, gate.Get<AccountsStore>(), gate.Get<Profiles>()),
-            Documents = node.Documents.HashesOf(tenant),
             Damaged = [.. books.OutOfService.Select(book => $"books/{ExportedBook.NameOf(book.Kind)}")],
         };
+        try
+        {
+            export.Moment = await ExportMoment.ReadAsync(
+                tenant, node.Tenancy.Tables, gate.Get<AccountsStore>(), gate.Get<Profiles>(), export._people);
+            export.Documents = node.Documents.HashesOf(tenant);
+            return export;
+        }
+        catch
+        {
+            export.Dispose();
+            throw;
+        }
+    }
+
+    public void Dispose()
+    {
+        _people.Dispose();
+        _boxes.Dispose();
+        _seenBoxes.Dispose();
     }
 
     /// <exception cref="InvalidOperationException">The organization was deleted meanwhile.</exception>
@@ -49,7 +66,7 @@ internal sealed class OrganizationExport
     {
         var zip = new ChecksumZip(output, stop);
         await zip.AddJsonAsync("organization.json", _organization with { Done = [] });
-        await zip.AddLinesAsync("people.jsonl", Moment.People);
+        await zip.AddPartsAsync("people.jsonl", _people.Read());
         foreach (var file in _gate.Get<IEnumerable<IExportedFile>>())
             await zip.AddLinesAsync(file.Name, file.LinesAsync(Tenant, Values));
         await zip.AddLinesAsync("events.jsonl", Events());
@@ -79,7 +96,8 @@ internal sealed class OrganizationExport
                 {
                     if (one.Entity.Kind is EntityKinds.Loans or EntityKinds.Payments
                         && one.Event.GetRawText().Contains(BorrowerTexts.Mark, StringComparison.Ordinal))
-                        _boxes.UnionWith(TextsIn(one.Event).Where(BorrowerTexts.IsSealed));
+                        foreach (var box in TextsIn(one.Event).Where(BorrowerTexts.IsSealed).Where(_seenBoxes.IsNew))
+                            _boxes.Add("", Encoding.UTF8.GetBytes(box));
                     yield return one;
                 }
     }
@@ -94,7 +112,7 @@ internal sealed class OrganizationExport
     /// <summary>What the events that were written have sealed with the keys of borrowers.</summary>
     private async IAsyncEnumerable<object> TextsAsync()
     {
-        foreach (var box in _boxes)
+        foreach (var box in _boxes.Read().Select(Encoding.UTF8.GetString))
             yield return new { Sealed = box, Text = await TextAsync(box) };
     }
 

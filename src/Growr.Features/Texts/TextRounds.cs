@@ -4,7 +4,6 @@ using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
-using Growr.Features.Registers;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Texts;
@@ -14,7 +13,7 @@ namespace Growr.Features.Texts;
 /// messages that wait, and those that are due are sent. After a crash one may come twice, with the same key.
 /// </summary>
 internal sealed class TextRounds(
-    GrowrNode node, TextMessages messages, AccountKeys keys, UserAccounts users, OfficeRegisters registers,
+    GrowrNode node, TextMessages messages, AccountKeys keys, UserAccounts users,
     AccountsStore store, BorrowerNews news, DeliverySettings delivery, TextWriter log)
     : Worker(node, "Text messages of")
 {
@@ -105,12 +104,14 @@ internal sealed class TextRounds(
         {
             var (since, rows) =
                 (last == 0 ? today.AddDays(-1) : DateOnly.FromDayNumber((int)last), new List<TextRow>());
-            foreach (var loan in (await registers.Of(tenant).LoansAsync()).Values.ToList())
+            var due = new LoanFilter { DueUntil = today.AddDays(Reminders.DaysBefore) };
+            // All keys first: a payment moves its loan in this order.
+            var loans = (await _node.ListsAsync(tenant)).Loans(due, LoanOrder.NextDueOn).Select(loan => loan.Key);
+            foreach (var loan in loans.ToHashSet())
             {
                 stop.ThrowIfCancellationRequested();
-                if (loan.NextDueOn <= today.AddDays(Reminders.DaysBefore)
-                    && await news.ReminderAsync(tenant, loan.Key, since, today) is var (to, text))
-                    rows.Add(RowOf(to, $"{loan.Key}:{today:O}", MessageKind.Reminder, text));
+                if (await news.ReminderAsync(tenant, loan, since, today) is var (to, text))
+                    rows.Add(RowOf(to, $"{loan}:{today:O}", MessageKind.Reminder, text));
             }
             await Store.DoAsync(async db =>
             {

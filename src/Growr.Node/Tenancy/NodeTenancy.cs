@@ -13,7 +13,7 @@ internal sealed class NodeTenancy
     public NodeTenancy(GrowrNode node, NodeFolder folder, JournalReader journal)
     {
         Tables = new TenantTables(folder.Journal, folder.Path, node.Features.All<FeatureTable>());
-        Quotas = new Quotas(folder.Organizations, Tables, folder.Documents, node.Settings.Clock);
+        Quotas = new Quotas(folder.Organizations, Tables, folder.Documents, node.Settings.Clock, node.Actors);
         Deletions = new Deletions(node, folder, Tables, journal, Console.Error);
         if (folder.Homes is not null)
             node.Actors.ActorOf(TrafficActor.Props(Quotas), TrafficActor.Name);

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Akka.Actor;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Node.Documents;
@@ -11,7 +12,7 @@ namespace Growr.Node.Tenancy;
 /// are no timers. In a cluster all requests of an organization reach its home, so they are counted in one place.
 /// </summary>
 internal sealed class Quotas(
-    OrganizationList organizations, TenantTables tables, IDocuments documents, TimeProvider clock)
+    OrganizationList organizations, TenantTables tables, IDocuments documents, TimeProvider clock, ActorSystem system)
 {
     private readonly ConcurrentDictionary<TenantId, Counters> _counters = [];
 
@@ -57,7 +58,7 @@ internal sealed class Quotas(
     }
 
     private Counters CountersOf(TenantId tenant) =>
-        _counters.GetOrAdd(tenant, _ => new Counters(new StorageMeter(tenant, tables, documents)));
+        _counters.GetOrAdd(tenant, _ => new Counters(new StorageMeter(tenant, tables, documents, system)));
 
     private sealed class Counters(StorageMeter storage)
     {

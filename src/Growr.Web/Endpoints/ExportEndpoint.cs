@@ -57,8 +57,11 @@ internal sealed class ExportEndpoint(CallerReader callers, Gate gate) : IEndpoin
                 var (from, until) = Period(http.Request.Query);
                 if (!(hasTurn = await _atOnce.WaitAsync(0, http.RequestAborted)))
                     throw Busy(http);
-                return await ExportTables.Of(call).ReadAsync(name, from, until);
+                return await ExportTables.ReadAsync(call, name, from, until, http.RequestAborted);
             });
+            // Until the first row is there, a fault can still be answered as one.
+            await using var rows = table.Rows.GetAsyncEnumerator(http.RequestAborted);
+            table = table with { Rows = RestAsync(rows, await rows.MoveNextAsync()) };
             var ending = file[file.LastIndexOf('.')..];
             if (gate.Node.IsSandbox(caller.Tenant))
                 await SendAsync(http, table.Marked(), $"{ExportTable.SandboxMark}-{name}{ending}");
@@ -70,6 +73,12 @@ internal sealed class ExportEndpoint(CallerReader callers, Gate gate) : IEndpoin
             if (hasTurn)
                 _atOnce.Release();
         }
+    }
+
+    private static async IAsyncEnumerable<T> RestAsync<T>(IAsyncEnumerator<T> begun, bool hasRow)
+    {
+        for (; hasRow; hasRow = await begun.MoveNextAsync())
+            yield return begun.Current;
     }
 
     private static HttpProblem Busy(HttpContext http)

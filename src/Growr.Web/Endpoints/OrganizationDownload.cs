@@ -22,7 +22,8 @@ internal sealed class OrganizationDownload(Gate gate)
         try
         {
             await gate.HandleFileAsync(caller, Use, _ => Task.FromResult(hasTurn = TakeTurn(http, caller.Tenant)));
-            await SendAsync(http, await OrganizationExport.BeginAsync(gate, caller.Tenant));
+            using var export = await OrganizationExport.BeginAsync(gate, caller.Tenant);
+            await SendAsync(http, export);
         }
         finally
         {

@@ -8,9 +8,11 @@ namespace Growr.Web.Portals;
 /// <summary>A file that a page answers with.</summary>
 /// <param name="Name">Made by the page, never of what somebody typed.</param>
 /// <param name="MediaType">Of its content.</param>
-/// <param name="Content">All of it.</param>
+/// <param name="Content">All of it, unless it is a table.</param>
 internal sealed record Download(string Name, string MediaType, byte[] Content)
 {
+    private ExportTable? Table { get; init; }
+
     public static Download Of(string name, DocumentView document) =>
         new(name, document.MediaType, Convert.FromBase64String(document.Content));
 
@@ -19,11 +21,17 @@ internal sealed record Download(string Name, string MediaType, byte[] Content)
         string name, string[] head, IEnumerable<IReadOnlyList<object?>> rows, bool isSandbox = false)
     {
         using var file = new MemoryStream();
-        var table = new ExportTable(name, [.. head], rows);
-        await CsvExport.WriteAsync(isSandbox ? table.Marked() : table, file, CancellationToken.None);
-        return new(isSandbox ? $"{ExportTable.SandboxMark}-{name}.csv"
-            : $"{name}.csv", CsvExport.MediaType, file.ToArray());
+        var download = Csv(new(name, [.. head], rows), isSandbox);
+        await CsvExport.WriteAsync(download.Table!, file, CancellationToken.None);
+        return download with { Content = file.ToArray(), Table = null };
     }
+
+    /// <summary>The same for a long table, whose rows are made while they are sent.</summary>
+    public static Download Csv(ExportTable table, bool isSandbox) =>
+        new(isSandbox ? $"{ExportTable.SandboxMark}-{table.Name}.csv" : $"{table.Name}.csv", CsvExport.MediaType, [])
+        {
+            Table = isSandbox ? table.Marked() : table,
+        };
 
     /// <summary>With the names that the API gives the same record.</summary>
     public static Download Json<T>(string name, T value) =>
@@ -32,8 +40,11 @@ internal sealed record Download(string Name, string MediaType, byte[] Content)
     public async Task WriteAsync(HttpContext http)
     {
         http.Response.Headers.ContentDisposition = $"attachment; filename=\"{Name}\"";
-        (http.Response.ContentType, http.Response.ContentLength) = (MediaType, Content.Length);
-        await http.Response.Body.WriteAsync(Content, http.RequestAborted);
+        (http.Response.ContentType, http.Response.ContentLength) = (MediaType, Table is null ? Content.Length : null);
+        if (Table is not null)
+            await CsvExport.WriteAsync(Table, http.Response.Body, http.RequestAborted);
+        else
+            await http.Response.Body.WriteAsync(Content, http.RequestAborted);
     }
 
     private static readonly JsonSerializerOptions Wire = WireTypes.JsonOptions();

@@ -61,7 +61,8 @@ internal sealed class Lender(Gate gate, TenantId tenant)
     public async Task<LoanView> LoanAsync(LoanKey key) => (await AskAsync(new GetLoan(key)))!;
 
     public Task<List<Posting>> JournalAsync() =>
-        gate.Get<Ledger>().ReadAsync(gate.Node.FindOrganization(tenant)!);
+        gate.Get<Ledger>().ReadAsync(gate.Node.FindOrganization(tenant)!, default, DateOnly.MaxValue, default)
+            .ToListAsync().AsTask();
 
     /// <summary>What an account of the journal holds; credits are below zero.</summary>
     public async Task<Money> BalanceAsync(LedgerAccount account) => (await JournalAsync())

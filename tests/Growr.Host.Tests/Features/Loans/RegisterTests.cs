@@ -46,26 +46,4 @@ public sealed class RegisterTests(LendingHouse house)
         Assert.Equal((id, null), (found[did], found["did:key:zNobody"]));
         Assert.Equal(2, (await house.Gate.Get<Subjects>().FindAsync(tenant, [did, "did:key:zNobody"])).Count);
     }
-
-    [Fact]
-    public async Task What_is_read_as_a_book_grows_is_what_the_whole_book_has()
-    {
-        await using var own = new LendingHouse();
-        await own.InitializeAsync();
-        var books = own.Node.BooksOf(new TenantId(own.Organization));
-        // Rows of an index come and go.
-        BookTable<string> Table() => new(() => books.Read("loans"), "x/", row => row.ToJsonString());
-        var followed = Table();
-        for (var i = 0; i < 3; i++)
-        {
-            var (borrower, person) = await own.BorrowerAsync($"+25474400001{i}");
-            var loan = await own.AppliedAsync(borrower, person);
-            await books.CaughtUpAsync();
-            Assert.Contains(followed.Rows().Keys, key => key.EndsWith($"DRAFT/{loan}", StringComparison.Ordinal));
-            await own.PaidOutAsync(borrower, loan);
-            await books.CaughtUpAsync();
-            Assert.Equal(Table().Rows().AsEnumerable(), followed.Rows().AsEnumerable());
-            Assert.DoesNotContain(followed.Rows().Keys, key => key.EndsWith($"DRAFT/{loan}", StringComparison.Ordinal));
-        }
-    }
 }

@@ -65,7 +65,7 @@ public sealed class OrganizationExportTests(LendingHouse shared, PostgresServer 
         await admin.ProjectAsync("Early");
         await Task.WhenAll(Enumerable.Range(0, 600).Select(_ =>
             shared.Gate.Get<AuditLog>().AppendAsync(new TenantId(id), ActorId.System, "early", null, AuditLog.Done)));
-        var export = await BeginAsync(id);
+        using var export = await BeginAsync(id);
         await admin.ProjectAsync("LateCanary");
         var (late, _) = await ApiNode.InviteAsync(admin, "BORROWER", "+254726000003", null);
         await shared.Node.BooksOf(new TenantId(id)).CaughtUpAsync();
@@ -82,7 +82,7 @@ public sealed class OrganizationExportTests(LendingHouse shared, PostgresServer 
     public async Task An_export_that_a_deletion_cuts_short_cannot_be_opened()
     {
         var (id, _) = await shared.OrganizationAsync("Cut");
-        var export = await BeginAsync(id);
+        using var export = await BeginAsync(id);
         await shared.Operator.DeleteAsync(id, "Cut");
         using var zip = new MemoryStream();
         await Assert.ThrowsAnyAsync<Exception>(() => export.WriteAsync(zip, CancellationToken.None));

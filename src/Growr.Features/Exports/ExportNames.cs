@@ -1,0 +1,43 @@
+using Growr.Features.Registers;
+
+namespace Growr.Features.Exports;
+
+/// <summary>The loans and people of the part of an export that is being written.</summary>
+internal sealed class ExportNames(GrowrNode node, ListReader lists, People people)
+{
+    private Dictionary<LoanKey, LoanEntry> _loans = [];
+    private IReadOnlyDictionary<string, PersonEntry> _borrowers = new Dictionary<string, PersonEntry>();
+    private IReadOnlyDictionary<ActorId, PersonEntry> _people = new Dictionary<ActorId, PersonEntry>();
+
+    /// <summary>Passes rows on, and knows the loan and the people of each until the next one is asked for.</summary>
+    public async IAsyncEnumerable<T> AlongAsync<T>(
+        IAsyncEnumerable<T> rows, Func<T, LoanKey?> loanOf, Func<T, ActorId?[]>? peopleOf = null)
+    {
+        await foreach (var part in rows.Chunk(PartMax))
+        {
+            var keys = part.Select(loanOf).OfType<LoanKey>().ToHashSet();
+            // The books are ahead of the lists by loans that have just been made.
+            if ((_loans = lists.LoansOf(keys)).Count < keys.Count)
+                _loans = (await node.ListsAsync(lists.Tenant)).LoansOf(keys);
+            _borrowers = await people.BorrowersAsync(lists.Tenant, _loans.Values.Select(loan => loan.UserDid));
+            _people = await people.FindAsync(lists.Tenant, part.SelectMany(row => peopleOf?.Invoke(row) ?? [])
+                .Concat(_borrowers.Values.Select(borrower => borrower.AgentId)).OfType<ActorId>());
+            foreach (var row in part)
+                yield return row;
+        }
+    }
+
+    public LoanEntry LoanOf(LoanKey key) => _loans[key];
+
+    public PersonEntry? BorrowerOf(LoanKey key) =>
+        _loans.TryGetValue(key, out var loan) ? _borrowers.GetValueOrDefault(loan.UserDid) : null;
+
+    /// <summary>
+    /// Borrowers who confirm payments themselves are there by their names in projects, and the node by its own.
+    /// </summary>
+    public string? NameOf(ActorId? person) => person is not { } id
+        ? null
+        : (_people.GetValueOrDefault(id) ?? _borrowers.GetValueOrDefault(id.Value))?.Name ?? id.Value;
+
+    private const int PartMax = 250;
+}
