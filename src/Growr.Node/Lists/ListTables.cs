@@ -1,6 +1,7 @@
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Common.Checkpoints;
+using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
@@ -19,6 +20,7 @@ public sealed class ListTables(CheckpointDatabase database, TenantId tenant) : I
     // Most entities change several times in a row, so a state becomes a row only later.
     private readonly Dictionary<EntityId, object> _states = [];
     private readonly Dictionary<EntityId, OwnedRow?> _taken = [];
+    private readonly List<ActorId> _erased = [];
     private JournalMark _mark = JournalMark.Start;
     private DateOnly? _today;
 
@@ -26,8 +28,7 @@ public sealed class ListTables(CheckpointDatabase database, TenantId tenant) : I
 
     public JournalMark Open()
     {
-        _states.Clear();
-        _taken.Clear();
+        Drop();
         Tables.Make(database);
         (var mark, _today) = ListSql.Read(database, tenant, MarkIn);
         if (mark is null)
@@ -37,8 +38,7 @@ public sealed class ListTables(CheckpointDatabase database, TenantId tenant) : I
 
     public void Clear()
     {
-        _states.Clear();
-        _taken.Clear();
+        Drop();
         ListSql.Change(database, tenant, sql =>
         {
             Tables.Loans.Clear(sql);
@@ -58,6 +58,9 @@ public sealed class ListTables(CheckpointDatabase database, TenantId tenant) : I
             _states[entry.EntityId] = entry.State;
         else if (entry.State is BusinessDay day)
             _today = day.On;
+        // An older release that erases a record leaves no other sign of it.
+        else if (entry.Event is CreditRecordEvents.RecordErased)
+            _erased.Add(new(entry.EntityId.Key));
         if (_states.Count == StatesMax)
             MakeRows();
     }
@@ -80,10 +83,12 @@ public sealed class ListTables(CheckpointDatabase database, TenantId tenant) : I
                 payment with { Owner = known.GetValueOrDefault(payment.LoanKey)?.Owner ?? RowOwner.Nobody })));
             Tables.Declined.Write(sql,
                 _taken.Values.OfType<DeclinedEntry>().Select(one => ((DeclinedEntry?)null, one)));
+            if (_erased.Count > 0)
+                RowOwners.Unlink(sql, _erased);
             Mark(sql, mark, _today);
         });
         _mark = mark;
-        _taken.Clear();
+        Drop();
     }
 
     internal static (LoanEntry?, LoanEntry) Replacing(LoanEntry? old, LoanEntry loan) =>
@@ -93,6 +98,13 @@ public sealed class ListTables(CheckpointDatabase database, TenantId tenant) : I
     internal static (JournalMark? Mark, DateOnly? Today) MarkIn(ListSql sql) => sql.Rows(
         $"SELECT journal_offset, hash, today FROM {Tables.Marks} WHERE tenant = @p1 AND form = {Tables.Form}",
         row => (new JournalMark(row.Number(), row.Text()), row.Day())).SingleOrDefault();
+
+    private void Drop()
+    {
+        _states.Clear();
+        _taken.Clear();
+        _erased.Clear();
+    }
 
     private void MakeRows()
     {

@@ -1,5 +1,6 @@
 using Growr.Actors.Common;
 using Growr.Actors.Common.Checkpoints;
+using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Host.Tests.Support;
@@ -50,6 +51,19 @@ public sealed class ListTablesTests : IDisposable
         world.CatchUp();
         Assert.NotEmpty(world.Lists.Payments(new()));
         new PlainScan(world, new(1)).Check();
+    }
+
+    [Fact]
+    public void The_loans_of_an_erased_record_have_their_owner_looked_up_again()
+    {
+        var world = new ListedWorld(_file.Database, 1);
+        world.Play(2, () => { });
+        var loan = world.Lists.Loans(new()).First();
+        var record = WalletGateway.IdOf(Tenant, loan.Owner.Id!.Value);
+        var erased = new CreditRecordEvents.RecordErased(EventMeta.OfStep(record, 0, default));
+        world.Writer.Take(new(record, 2, erased, erased, 9_999));
+        world.Writer.Store(new(9_999, "hash"));
+        Assert.Equal([loan.UserDid], world.Lists.Read(RowOwners.Unlinked).Values.Distinct());
     }
 
     [Fact]
