@@ -23,7 +23,8 @@ public abstract class ResumedSessionStories(ApiNode node)
         Assert.Null(await ResumedAsync(renewed.With(renewed.Refresh)));
         Assert.Equal(before, await ResumedAsync(renewed));
         Assert.True(await renewed.IsInAsync());
-        Assert.False(await renewed.With(renewed.Token.Replace(node.Organization, node.StrangeOrganization)).IsInAsync());
+        Assert.False(
+            await renewed.With(renewed.Token.Replace(node.Organization, node.StrangeOrganization)).IsInAsync());
     }
 
     [Fact]
