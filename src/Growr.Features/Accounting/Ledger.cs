@@ -7,6 +7,7 @@ using Growr.Features.Payments;
 namespace Growr.Features.Accounting;
 
 /// <summary>The double-entry journal of an organization, made from its books as they are now.</summary>
+/// <remarks>LIMIT: it reads all loans and payments, however short the period is.</remarks>
 internal sealed class Ledger(GrowrNode node, UnmatchedPostings unmatched)
 {
     /// <returns>The postings of a period, in the order of their days.</returns>
