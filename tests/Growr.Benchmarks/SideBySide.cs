@@ -36,7 +36,8 @@ internal static class SideBySide
             await Console.Error.WriteLineAsync($"{group.Name}: round {round} of {Rounds}");
             // Who goes first changes, so that neither always finds the disk as the other left it.
             foreach (var isOurs in round % 2 == 0 ? new[] { true, false } : [false, true])
-                (isOurs ? ours : theirs).AddRange(await (isOurs ? Runner.OurStack : Runner.JavaScript).RunAsync(group.Name, stop));
+                (isOurs ? ours : theirs).AddRange(
+                    await (isOurs ? Runner.OurStack : Runner.JavaScript).RunAsync(group.Name, stop));
         }
         return [.. group.Names.Select(name => Comparison.Of(
             name, [.. ours.Where(one => one.Name == name)], [.. theirs.Where(one => one.Name == name)]))];

@@ -31,13 +31,13 @@ internal sealed record Fill(int Loans, ApprovalMode Mode = ApprovalMode.Auto)
     public static string TokenFile(string folder, FilledLender lender) =>
         Path.Combine(folder, lender.IsNeighbour ? "neighbour.token" : "admin.token");
 
-    /// <summary>Moves the lender across the date line: the next start has one day to close.</summary>
+    /// <summary>Crosses the date line: the next start closes a day of the neighbour, then of the lender.</summary>
     public static void PassDay(string folder)
     {
         var file = Path.Combine(folder, OrganizationFile.FileName);
-        var all = JsonNode.Parse(File.ReadAllText(file))!;
-        all[0]!["timeZone"] = "Etc/GMT-12";
-        File.WriteAllText(file, all.ToJsonString());
+        var all = JsonNode.Parse(File.ReadAllText(file))!.AsArray();
+        foreach (var organization in all) organization!["timeZone"] = "Etc/GMT-12";
+        File.WriteAllText(file, JsonSerializer.Serialize(all.Reverse()));
     }
 
     /// <summary>Journal, accounts and keys, without books or checkpoints. Run nodes on copies of it.</summary>

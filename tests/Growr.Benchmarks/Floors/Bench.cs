@@ -1,3 +1,5 @@
+using Growr.Actors.Common;
+using Growr.Actors.Common.Checkpoints;
 using Growr.Actors.Projects;
 using Growr.Benchmarks.Fills;
 using Growr.Benchmarks.Workloads.Clustering;
@@ -97,6 +99,9 @@ internal sealed record Bench(Site Site, string Ours)
         node = await Site.RestartAsync(node);
         await Costs.QuietAsync(() => node.Processor, Stop);
         await node.StopAsync(Stop);
+        using var checkpoints = new CheckpointDatabase(JournalDatabase.PostgreSql($"{data.Database};Pooling=false"));
+        new CheckpointStore(checkpoints).Begin(new(admins[0].Tenant, "none", "none"))
+            .Store(JournalMark.Start, new Dictionary<string, object>());
     }
 
     private async Task UseOnceAsync(NodeProcess node, string what)

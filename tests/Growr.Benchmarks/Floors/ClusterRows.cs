@@ -10,6 +10,7 @@ internal static class ClusterRows
     /// <summary>Admins of twelve organizations ask the members in turn, so most requests are passed on.</summary>
     public static async Task MembersAsync(Bench bench)
     {
+        bench.Site.CountsMethods = true;
         var sides = new[] { await WarmAsync(3), await WarmAsync(1) };
         var costs = await Costs.InTurnsAsync(sides, bench.Pick(5, 1), async side =>
         {
@@ -23,12 +24,14 @@ internal static class ClusterRows
         {
             var nodes = await bench.Site.StartMembersAsync(await bench.Site.NewDataAsync(), members, bench.Ours);
             var (_, admins) = await AdminWork.OpenAsync(nodes, bench.Pick(12, 3), bench.Stop);
-            // Each member gets as many commands to warm up with, and pauses in which it compiles.
-            for (var round = 0; round < bench.Pick(4, 1); round++)
-            {
-                await AdminWork.WorkAsync(admins, members * bench.Pick(10, 1));
-                await QuietAsync(bench, nodes);
-            }
+            var projects = members * bench.Pick(15, 1);
+            await Costs.WarmAsync(
+                $"{members} member(s)", () => nodes.Sum(node => node.CompiledMethods), admins.Count * projects * 4,
+                bench.Pick(8, 1), async () =>
+                {
+                    await AdminWork.WorkAsync(admins, projects);
+                    await QuietAsync(bench, nodes);
+                });
             return (nodes, admins);
         }
     }

@@ -68,7 +68,8 @@ internal sealed class RequestRows(Bench bench, Applicants applicants)
 
     private async Task<Side<GrowrLender>> StartAsync(string name, string folder, string program, params string[] more)
     {
-        var node = await bench.Site.StartAsync(folder, ["--ask-loopback", .. more], program, countsMethods: true);
+        bench.Site.CountsMethods = true;
+        var node = await bench.Site.StartAsync(folder, ["--ask-loopback", .. more], program);
         var lenders = await Task.WhenAll(Fill.LendersIn(folder).Select(async lender =>
             new GrowrLender(node, await Office.OpenAsync([node], lender, bench.Stop), bench.Stop)));
         return new(name, lenders[0], lenders[1]);

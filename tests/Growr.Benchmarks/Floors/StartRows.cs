@@ -44,7 +44,7 @@ internal static class StartRows
         await new Floor(2.5, 1.6).RowAsync($"memory: {sizes}", "MB", async () =>
         {
             var (empty, _) = await StartAsync(bench, folders[1]);
-            var (node, office) = await EndDayAsync(bench, folders[0]);
+            var (node, office, _) = await EndDayAsync(bench, folders[0]);
             var (closed, megabytes) = (node.Age, node.ResidentMegabytes);
             var bytes = await office.Admin.GetAsync("/export/loans.csv");
             Site.Note($"day closed after {closed.TotalSeconds:0.0} s, with {megabytes:0} MB; loans.csv of {bytes} "
@@ -61,12 +61,7 @@ internal static class StartRows
         foreach (var fill in (Fill[])[bench.Medium, bench.TenthOfMedium])
         {
             var folder = await bench.CopyOfStartedAsync(fill);
-            var (plain, _) = await StartAsync(bench, folder, bench.Ours, Costs.NoPatrol);
-            await Costs.QuietAsync(() => plain.Processor, bench.Stop);
-            var start = plain.Processor;
-            await plain.StopAsync(bench.Stop);
-            var (node, office) = await EndDayAsync(bench, folder, Costs.NoPatrol);
-            var seconds = (node.Processor - start).TotalSeconds;
+            var (node, office, seconds) = await EndDayAsync(bench, folder, Costs.NoPatrol);
             var neighbour = await Office.OpenAsync([node], Fill.LendersIn(folder)[1], bench.Stop);
             sides.Add((node, office.Admin, neighbour.Admin, seconds));
         }
@@ -96,20 +91,27 @@ internal static class StartRows
         }
     }
 
-    private static async Task<(NodeProcess Node, Office Office)> EndDayAsync(
+    /// <summary>The neighbour's day comes first, so that neither the start nor compiling is counted.</summary>
+    private static async Task<(NodeProcess Node, Office Office, double Seconds)> EndDayAsync(
         Bench bench, string folder, params string[] options)
     {
         Fill.PassDay(folder);
-        var (node, office) = await StartAsync(bench, folder, bench.Ours, options);
-        await node.DayClosed.WaitAsync(TimeSpan.FromMinutes(5), bench.Stop);
-        await Costs.QuietAsync(() => node.Processor, bench.Stop);
-        return (node, office);
+        var node = await bench.Site.StartAsync(folder, options, bench.Ours);
+        var (neighbour, lender) = (await ClosedAsync("Neighbour"), await ClosedAsync("Lender"));
+        var office = await Office.OpenAsync([node], Fill.LendersIn(folder)[0], bench.Stop);
+        return (node, office, (lender - neighbour).TotalSeconds);
+
+        async Task<TimeSpan> ClosedAsync(string name)
+        {
+            var (line, used) = await node.ClosedDays.ReadAsync(bench.Stop).AsTask().WaitAsync(TimeSpan.FromMinutes(5));
+            return line.Contains(name, StringComparison.Ordinal) ? used : throw new InvalidOperationException(line);
+        }
     }
 
     private static async Task<(NodeProcess Node, Office Office)> StartAsync(
-        Bench bench, string folder, string? program = null, params string[] options)
+        Bench bench, string folder, string? program = null)
     {
-        var node = await bench.Site.StartAsync(folder, options, program ?? bench.Ours);
+        var node = await bench.Site.StartAsync(folder, [], program ?? bench.Ours);
         return (node, await Office.OpenAsync([node], Fill.LendersIn(folder)[0], bench.Stop));
     }
 }

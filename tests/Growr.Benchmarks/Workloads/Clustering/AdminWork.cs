@@ -44,9 +44,10 @@ internal static class AdminWork
             for (var i = 0; i < projectsEach; i++)
             {
                 var key = await admin.CreateProjectAsync();
-                await admin.AskAsync(AddSource, new { id = Ids.NewRandom(), key });
+                await admin.AskAsync(AddSource, new { id = Ids.NewRandom(), key, source = Source });
                 await admin.AskAsync(Activate, new { id = Ids.NewRandom(), key });
-                await admin.AskAsync(Fund, new { id = Ids.NewRandom(), key, proof = key });
+                var funding = new { sourceId = "own", amount = Kes("100000"), proof = key, valueDate = "2026-01-12" };
+                await admin.AskAsync(Fund, new { id = Ids.NewRandom(), key, funding });
             }
         }));
         return admins.Count * projectsEach * 4;
@@ -54,7 +55,7 @@ internal static class AdminWork
 
     /// <returns>Its key.</returns>
     public static async Task<string> CreateProjectAsync(this Client admin) =>
-        (await admin.AskAsync(Create, new { id = Ids.NewRandom(), name = Ids.NewRandom(), criteria = Criteria }))
+        (await admin.AskAsync(Create, new { id = Ids.NewRandom(), offer = NewOffer() }))
             .GetProperty("key").GetString()!;
 
     public static string CodeOf(string secret) =>
@@ -71,33 +72,54 @@ internal static class AdminWork
         person.Use(confirmed.GetProperty("signedIn"));
     }
 
+    private static object NewOffer() => new
+    {
+        name = Ids.NewRandom(),
+        isPublic = true,
+        startDate = "2026-01-01",
+        endDate = "2099-12-31",
+        eligibilityCriteria = Criteria,
+        amount = Kes("500000"),
+        loanMinDuration = 3,
+        loanMaxDuration = 12,
+        loanMinAmount = Kes("5000"),
+        loanMaxAmount = Kes("50000"),
+        loanTerms = new { type = "DECLINING", interestRate = "18" },
+    };
+
+    private static object Source => new
+    {
+        id = "own",
+        type = "BANK",
+        networkName = "BANK",
+        tokenName = "KES",
+        tranche = "JUNIOR",
+        fundingMinAmount = Kes("1000"),
+        fundingMaxAmount = Kes("500000"),
+    };
+
+    private static object Kes(string amount) => new { amount, currency = "KES" };
+
     private const string Tokens = "{ accessToken refreshToken }";
 
     private const string Criteria = """
         {"version":1,"credentials":[{"id":"kyc","categories":["kyc"]}],"rule":{"==":[{"var":"kyc.aml_clear"},true]}}
         """;
 
-    private const string Create = """
-        mutation($id: ID!, $name: String!, $criteria: String!) { createProject(commandId: $id, offer: {
-          name: $name, isPublic: true, startDate: "2026-01-01", endDate: "2099-12-31", eligibilityCriteria: $criteria,
-          amount: { amount: "500000", currency: "KES" }, loanMinDuration: 3, loanMaxDuration: 12,
-          loanMinAmount: { amount: "5000", currency: "KES" }, loanMaxAmount: { amount: "50000", currency: "KES" },
-          loanTerms: { type: DECLINING, interestRate: "18" } }) { key } }
-        """;
+    // Values are variables, as clients send them: a document with a text in it is validated at each request.
+    private const string Create =
+        "mutation($id: ID!, $offer: ProjectOfferInput!) { createProject(commandId: $id, offer: $offer) { key } }";
 
     private const string AddSource = """
-        mutation($id: ID!, $key: ID!) { addProjectFunding(commandId: $id, key: $key, source: {
-          id: "own", type: BANK, networkName: BANK, tokenName: "KES", tranche: JUNIOR,
-          fundingMinAmount: { amount: "1000", currency: "KES" },
-          fundingMaxAmount: { amount: "500000", currency: "KES" } }) { key } }
+        mutation($id: ID!, $key: ID!, $source: FundingSourceInput!) {
+          addProjectFunding(commandId: $id, key: $key, source: $source) { key } }
         """;
 
     private const string Activate =
         "mutation($id: ID!, $key: ID!) { activateProject(commandId: $id, key: $key) { key } }";
 
     private const string Fund = """
-        mutation($id: ID!, $key: ID!, $proof: String!) { fund(commandId: $id, projectKey: $key, funding: {
-          sourceId: "own", amount: { amount: "100000", currency: "KES" }, proof: $proof, valueDate: "2026-01-12"
-          }) { status } }
+        mutation($id: ID!, $key: ID!, $funding: IncomingFundingInput!) {
+          fund(commandId: $id, projectKey: $key, funding: $funding) { status } }
         """;
 }

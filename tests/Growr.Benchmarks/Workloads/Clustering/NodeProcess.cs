@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json;
+using System.Threading.Channels;
 
 namespace Growr.Benchmarks.Workloads.Clustering;
 
@@ -7,7 +8,7 @@ namespace Growr.Benchmarks.Workloads.Clustering;
 internal sealed class NodeProcess : IDisposable
 {
     private readonly long _began = Stopwatch.GetTimestamp();
-    private readonly TaskCompletionSource _dayClosed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly Channel<(string, TimeSpan)> _closed = Channel.CreateUnbounded<(string, TimeSpan)>();
     private readonly Process _process;
     private readonly string? _methodsFolder;
     private JsonElement _ready;
@@ -28,8 +29,9 @@ internal sealed class NodeProcess : IDisposable
         })!;
         _process.ErrorDataReceived += (_, line) =>
         {
-            if (line.Data is null) _dayClosed.TrySetCanceled();
-            else if (line.Data.EndsWith(" is closed.", StringComparison.Ordinal)) _dayClosed.TrySetResult();
+            if (line.Data is null) _closed.Writer.TryComplete();
+            else if (line.Data.EndsWith(" is closed.", StringComparison.Ordinal))
+                _closed.Writer.TryWrite((line.Data, Processor));
             else Console.Error.WriteLine(line.Data);
         };
         _process.BeginErrorReadLine();
@@ -61,8 +63,8 @@ internal sealed class NodeProcess : IDisposable
     public int CompiledMethods => File.ReadLines($"{_methodsFolder}/perf-{Id}.map")
         .Count(line => line.EndsWith(']') && !line.EndsWith("[PreJIT]", StringComparison.Ordinal));
 
-    /// <summary>Ends when the node has closed a business day.</summary>
-    public Task DayClosed => _dayClosed.Task;
+    /// <summary>What the node has said of each day that it closed, and its processor time until then.</summary>
+    public ChannelReader<(string Line, TimeSpan Processor)> ClosedDays => _closed.Reader;
 
     public async Task ReadyAsync(CancellationToken stop)
     {

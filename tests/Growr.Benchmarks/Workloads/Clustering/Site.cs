@@ -23,6 +23,9 @@ internal sealed class Site : IAsyncDisposable
 
     public required CancellationToken Stop { get; init; }
 
+    /// <summary>Whether nodes that start from now on list the methods that they compile. It slows a start.</summary>
+    public bool CountsMethods { get; set; }
+
     /// <summary>Prints a figure from which a row is computed.</summary>
     public static void Note(string text) => Console.WriteLine($"  {text}");
 
@@ -49,11 +52,10 @@ internal sealed class Site : IAsyncDisposable
     }
 
     /// <summary>Starts a node without a cluster, or with these options; by default of the present program.</summary>
-    public async Task<NodeProcess> StartAsync(
-        string folder, string[] options, string? program = null, bool countsMethods = false)
+    public async Task<NodeProcess> StartAsync(string folder, string[] options, string? program = null)
     {
         program ??= Path.Combine(AppContext.BaseDirectory, "growr");
-        var node = new NodeProcess(program, folder, options, countsMethods ? NewFolder() : null);
+        var node = new NodeProcess(program, folder, options, CountsMethods ? NewFolder() : null);
         lock (_processes) _processes.Add(node);
         await node.ReadyAsync(Stop);
         return node;
