@@ -7,7 +7,10 @@ namespace Growr.Features.Accounts;
 /// <summary>How people who run the node come in besides being invited by one another: the first by the setup code, and whoever has the data folder by a recovery code.</summary>
 internal sealed class Operators(AccountsStore store, AccountKeys keys, UserAccounts users, AttemptLimits doors, IRecoveryCode recovery, TimeProvider clock)
 {
-    public Task<bool> AnyAsync() => store.DoAsync(AnyAsync);
+    /// <summary>Every start asks this, and should not wait until EF Core has compiled a query.</summary>
+    public async Task<bool> AnyAsync() => await store.ReadAsync(
+        new Sql("""SELECT 1 FROM users WHERE "TenantId" = @p1 AND "Type" = 'NODE_OPERATOR' AND "Id" <> @p2 LIMIT 1""",
+            UserAccounts.NodeTenant.Value, GuestId), _ => true) is not [];
 
     /// <summary>
     /// The operator that visitors of a served demo look through. It has no password and is not the first operator, so

@@ -121,6 +121,7 @@ public static class RunCommand
 
     private static async Task<int> RunAsync(NodeSettings settings, MetricsSettings? metricsAt, Output print, CancellationToken stop)
     {
+        var preloading = Preload.RunAsync(isPostgreSql: settings.Database is not null);
         // Bad files are refused before anything is written.
         if (settings.MemberTls is { } files) _ = new MemberTls(files, settings.Clock, TextWriter.Null);
         if (settings.Member is { } member)
@@ -137,6 +138,7 @@ public static class RunCommand
         if (api?.MemberAddress is { } door) node.Homes!.TakeRequestsAt(door);
         metrics?.Node.Watch(node, settings.Find<HttpSettings>()?.Tls);
         Introduce(node, api, metrics, print);
+        await preloading;
         await AnnouncementReport.TellAsync(node, print, stop);
         var stopped = new TaskCompletionSource();
         await using (stop.Register(stopped.SetResult)) await Task.WhenAny(stopped.Task, node.DatabaseLost, node.MembershipEnded);

@@ -69,5 +69,5 @@ public sealed class OrganizationFile(string folder) : OrganizationList
 
     private static string At(JsonException wrong) => wrong.LineNumber is { } line ? $" in line {line + 1}" : "";
 
-    private static readonly JsonSerializerOptions Options = new(WireTypes.JsonOptions()) { WriteIndented = true };
+    internal static readonly JsonSerializerOptions Options = new(WireTypes.JsonOptions()) { WriteIndented = true };
 }

@@ -11,7 +11,7 @@ public sealed class InstallTests(ImageBuild image)
     public Task The_tool_is_installed_from_its_package_and_tells_its_story() =>
         RunAsync(
             """
-            dotnet pack "$root/src/Growr.Host" -c "$configuration" --no-build -o packages
+            dotnet pack "$root/src/Growr.Host" -c "$configuration" --no-build -p:PublishReadyToRun=false -o packages
             export NUGET_PACKAGES=$PWD/restored      # a package of an earlier run would be taken for this one
             dotnet tool install growr --tool-path tools --source packages
             tools/growr demo --json
@@ -43,7 +43,8 @@ public sealed class InstallTests(ImageBuild image)
             await image.RunAsync(
                 """
                 runtime=$(dotnet msbuild source/src/Growr.Host -getProperty:NETCoreSdkPortableRuntimeIdentifier)
-                dotnet publish source/src/Growr.Host -c Release -r "$runtime" --self-contained -o alone
+                dotnet publish source/src/Growr.Host -c Release -r "$runtime" --self-contained -o alone \
+                    -p:PublishReadyToRun=false
                 DOTNET_ROOT=/nowhere alone/growr demo --json
                 """
             ),

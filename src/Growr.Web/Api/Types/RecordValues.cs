@@ -1,13 +1,15 @@
 using System.Collections;
 using System.Collections.Concurrent;
+using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
 
 namespace Growr.Web.Api.Types;
 
 /// <summary>
 /// Turns values into what GraphQL writes. Records stay as they are, so only fields that are asked for cost anything.
-/// Single values get the form they have on the wire, by the same converters.
+/// Single values get the form they have on the wire.
 /// </summary>
 internal static class RecordValues
 {
@@ -17,11 +19,16 @@ internal static class RecordValues
         JsonObject json => new GivenJson(json),
         Money money => new MoneyText(money.ToDecimalString(), money.Currency.Code),
         IEnumerable items => items.Cast<object?>().Select(Shown).ToList(),
-        Enum name => Names.GetOrAdd(name, OnTheWire),
+        Enum name => Names.GetOrAdd(name, NameOf),
         DateOnly or DateTimeOffset or RateE4 or FactorE4 or Currency => OnTheWire(value),
         ValueType id when IdAttribute.IsTyped(id.GetType()) => OnTheWire(id),
         _ => value,
     };
+
+    // The serializer would compile a converter for each enumeration of the schema, at every start.
+    private static string NameOf(Enum value) =>
+        value.GetType().GetField($"{value}")!.GetCustomAttribute<JsonStringEnumMemberNameAttribute>()?.Name
+        ?? JsonNamingPolicy.SnakeCaseUpper.ConvertName($"{value}");
 
     private static string? OnTheWire(object value) =>
         JsonSerializer.SerializeToElement(value, value.GetType(), Wire).GetString();
