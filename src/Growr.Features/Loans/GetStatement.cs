@@ -1,7 +1,6 @@
 using Growr.Actors.Books;
 using Growr.Actors.Tenancy;
 using Growr.Features.Payments;
-using Growr.Features.Registers;
 
 namespace Growr.Features.Loans;
 

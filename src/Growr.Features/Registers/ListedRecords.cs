@@ -39,7 +39,7 @@ internal sealed class ListedRecords(Call call, JournalFold? fold, IEnumerable<En
             : await call.Node.Payments.Find(call.Tenant, key);
 
     /// <summary>A loan on a day, whoever may see it.</summary>
-    public static LoanView? ViewOn(Loan loan, DateOnly? today)
+    private static LoanView? ViewOn(Loan loan, DateOnly? today)
     {
         if (!Views.TryGetValue(loan, out var known) || known.Item1 != today)
             Views.AddOrUpdate(

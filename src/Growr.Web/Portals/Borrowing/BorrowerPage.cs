@@ -1,7 +1,6 @@
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 using Growr.Features.Loans;
-using Growr.Features.Registers;
 
 namespace Growr.Web.Portals.Borrowing;
 

@@ -56,7 +56,7 @@ public sealed class PeopleTablesTests(PostgresServer server) : IDisposable
         var tables = Empty(_file.Database);
         tables.Put([.. Enumerable.Range(0, 600).Select(i => Person(i, $"Mary x{i:D3}y", ""))]);
         Assert.Single(tables.People.Candidates<PersonRow>(SearchText.Of("mary x123y")!.Clues, (_, _) => []).People);
-        Assert.Equal(600, tables.People.Fitting(SearchText.Of("mary")!).Count);
+        Assert.Equal(600, tables.People.Search(SearchText.Of("mary")!).Count());
     }
 
     [Fact]
@@ -102,7 +102,7 @@ public sealed class PeopleTablesTests(PostgresServer server) : IDisposable
                 if (SearchText.Of($"{Typed(person)} {(random.Next(3) == 0 ? Typed(person) : "")}") is { } search)
                     Assert.Equal(
                         sorted.Where(one => search.Fits(one, [], one.Number)).ToHashSet(),
-                        tables.People.Fitting(search).ToHashSet());
+                        tables.People.Search(search).Select(one => one.Person).ToHashSet());
                 if (Piece(person.Sought).Trim() is { Length: > 0 } part)
                     Assert.Contains(
                         tables.People.Candidates<PersonRow>([Clue.OfName(part)], (_, _) => []).People,
