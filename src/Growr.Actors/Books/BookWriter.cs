@@ -96,7 +96,7 @@ public sealed class BookWriter
         foreach (var row in rows)
         {
             var key = Encoding.UTF8.GetBytes(row.Key);
-            if (row.Value is { } value) batch.Put(key, CanonicalJson.Bytes(value));
+            if (row.Bytes is { } value) batch.Put(key, value);
             else batch.Delete(key);
         }
         batch.Flush();

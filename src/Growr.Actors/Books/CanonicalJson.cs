@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -7,11 +8,14 @@ namespace Growr.Actors.Books;
 /// <summary>One way to write a value: members sorted by name, no white space. The same value always gives the same bytes.</summary>
 public static class CanonicalJson
 {
+    [ThreadStatic] private static ArrayBufferWriter<byte>? _buffer;
+
     public static byte[] Bytes(JsonObject value)
     {
-        using var buffer = new MemoryStream();
+        var buffer = _buffer ??= new();
+        buffer.ResetWrittenCount();
         using (var writer = new Utf8JsonWriter(buffer, Options)) Write(writer, value);
-        return buffer.ToArray();
+        return buffer.WrittenSpan.ToArray();
     }
 
     private static void Write(Utf8JsonWriter writer, JsonNode? node)

@@ -67,12 +67,6 @@ public sealed class JournalFold(IReadOnlyDictionary<string, JournalFold.Kind> ki
     public IReadOnlyDictionary<EntityId, object> StatesOf(IReadOnlyCollection<EntityId> ids) =>
         Find(isKept: ids.Count <= _newerMax / 8, ids).ToDictionary(one => one.Key, one => one.Value.State);
 
-    /// <summary>The states of one kind that are kept, in no order.</summary>
-    public IEnumerable<TState> All<TState>()
-    {
-        lock (_turn) return [.. _newer.Keys.Union(_older.Keys).Select(id => Kept(id)!.State).OfType<TState>()];
-    }
-
     /// <summary>Adds what cannot be read again quickly to the values of a checkpoint.</summary>
     internal void Save(Dictionary<string, object> values)
     {

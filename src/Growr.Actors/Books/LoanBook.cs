@@ -14,7 +14,7 @@ public sealed class LoanBook : IBook
         if (entry.Event is not ILoanEvent { LoanKey: var key } @event) return [];
         if (@event is LoanEvents.ApplicationDeclined declined) return [Declined(key, declined, entry)];
         return ChangesRecord(@event) && View(entry) is { } loan
-            ? [Record(loan), .. Happened(@event, entry), .. Index(loan)]
+            ? [LoanRows.Record(loan), .. Happened(@event, entry), .. Index(loan)]
             : [];
     }
 
@@ -39,55 +39,6 @@ public sealed class LoanBook : IBook
     internal static LoanView? View(JournalEntry entry) =>
         (entry.View ??= ((Loan)entry.State).Answer(new LoanQueries.GetLoan(entry.EntityId))) as LoanView;
 
-    /// <summary>A loan as the full book stores it.</summary>
-    private static BookRow Record(LoanView loan)
-    {
-        var record = Rows.Of(loan).With(new JsonObject
-        {
-            ["type"] = Rows.Value(loan.Terms.Type),
-            ["interestRate"] = Rows.Value(loan.Terms.InterestRate),
-            ["cashBackRate"] = Rows.Value(loan.Terms.CashBackRate),
-            ["gracePeriod"] = loan.Terms.GracePeriod,
-            ["currency"] = loan.ContractAmount.Currency.Code,
-            ["v"] = 1,
-        });
-        if (loan.Signature is { } signature)
-        {
-            record["contractHash"] = signature.ContractHash;
-            record["signature"] = new JsonObject { ["method"] = Rows.Value(signature.Method), ["at"] = Rows.Value(signature.At) };
-        }
-        if (loan.Disbursement is { } payout)
-            record["disbursement"] = Rows.Of(payout.To).With(new JsonObject
-            {
-                ["paymentKey"] = payout.PaymentKey.Value,
-                ["amount"] = Rows.Value(payout.Amount),
-                ["on"] = Rows.Value(payout.On),
-                ["at"] = Rows.Value(payout.At),
-            });
-        // Deliveries stand among the events, once they are confirmed.
-        record.Remove("services");
-        record.Remove("payoutUnderWay");
-        record.Remove("resultId");
-        record.Remove("approvedBy");
-        record.Remove("agreementVersion");
-        // The schedule has the dates that follow from them.
-        record.Remove("dueDates");
-        record.Remove("amountDue");
-        record.Remove("nextDue");
-        // It grows every day without an event, and rows that were signed before do not have it.
-        foreach (var instalment in record["schedule"] as JsonArray ?? []) instalment!.AsObject().Remove("daysPastDue");
-        // Rows from before this was asked have no such field, and are written again as they were.
-        if (loan.Unproven.IsEmpty) record.Remove("unproven");
-        // An old number can lead to a person.
-        record.Remove("reference");
-        record.Remove("planOffer");
-        // The events have them, and rows that were signed before do not.
-        record.Remove("planTerms");
-        record.Remove("writtenOffPrincipal");
-        record.Remove("version");
-        return new BookRow(BookKeys.Loan(loan.ProjectKey, loan.Key.Value), record);
-    }
-
     private static BookRow Declined(LoanKey key, LoanEvents.ApplicationDeclined declined, JournalEntry entry)
     {
         var application = ((Loan)entry.State).Application!;
@@ -105,19 +56,8 @@ public sealed class LoanBook : IBook
         });
     }
 
-    private static IEnumerable<BookRow> Happened(ILoanEvent @event, JournalEntry entry)
-    {
-        if (TypeOf(@event) is not { } type) yield break;
-        yield return new BookRow(BookKeys.LoanEvent(@event.LoanKey, entry.Seq), new JsonObject
-        {
-            ["seq"] = entry.Seq,
-            ["at"] = Rows.Value(@event.Meta.At),
-            ["type"] = type,
-            ["actor"] = @event.Meta.By.Value,
-            ["data"] = DataOf(@event),
-            ["v"] = 1,
-        });
-    }
+    private static BookRow[] Happened(ILoanEvent @event, JournalEntry entry) =>
+        TypeOf(@event) is { } type ? [LoanRows.Happened(@event, entry.Seq, type)] : [];
 
     /// <summary>What the loan event book calls an event; null for steps of a process that say nothing about the loan.</summary>
     internal static string? TypeOf(ILoanEvent @event) => @event switch
@@ -148,16 +88,6 @@ public sealed class LoanBook : IBook
         LoanEvents.WriteOffUndone => "WRITE_OFF_UNDONE",
         _ => null,
     };
-
-    private static JsonObject DataOf(ILoanEvent @event)
-    {
-        var data = Rows.OfRuntimeType(@event);
-        data.Remove("meta");
-        data.Remove("loanKey");
-        // Of an imported loan: it names the borrower.
-        data.Remove("application");
-        return data;
-    }
 
     /// <summary>Whether a loan book has a loan with a status.</summary>
     public static bool Has(BookReader book, LoanKey key, LoanStatus status) =>

@@ -16,7 +16,7 @@ public sealed class PublicFundingBook : IBook
 {
     private readonly PublicProjects _public = new();
     private readonly HashSet<FundingKey> _counted = [];
-    private readonly Dictionary<ProjectKey, Dictionary<long, JsonObject>> _unsaid = [];
+    private readonly Dictionary<ProjectKey, Dictionary<long, BookRow>> _unsaid = [];
 
     public IEnumerable<BookRow> Project(JournalEntry entry)
     {
@@ -40,14 +40,13 @@ public sealed class PublicFundingBook : IBook
         if (touched.View.Status == FundingRowStatus.Confirmed && (row.Reverts is not { } reverted || _counted.Contains(reverted))) _counted.Add(key);
         if (!_counted.Contains(key)) return;
         if (!_unsaid.TryGetValue(project, out var rows)) _unsaid[project] = rows = [];
-        rows[touched.Seq] = Sanitized(project, touched);
+        rows[touched.Seq] = new BookRow(BookKeys.Funding(project, touched.Seq), Sanitized(project, touched));
     }
 
     private List<BookRow> Said(ProjectKey project)
     {
         if (!_public.Shows(project) || !_unsaid.Remove(project, out var rows)) return [];
-        return [.. rows.OrderBy(row => row.Key)
-            .Select(row => new BookRow(BookKeys.Funding(project, row.Key), row.Value))];
+        return [.. rows.OrderBy(row => row.Key).Select(row => row.Value)];
     }
 
     private static JsonObject Sanitized(ProjectKey project, FundingBook.TouchedRow touched)

@@ -63,12 +63,13 @@ public sealed class PublicLoanBook : IBook
             ["seq"] = ++_trail,
             ["type"] = type,
             ["week"] = Coarse.Week(at),
-            ["rowHash"] = Hash(row.Value!),
+            ["rowHash"] = Hash(row),
             ["prevHash"] = _previousHash,
             ["v"] = 1,
         };
-        _previousHash = Hash(line);
-        return new BookRow(BookKeys.Trail(_trail), line);
+        var link = new BookRow(BookKeys.Trail(_trail), line);
+        _previousHash = Hash(link);
+        return link;
     }
 
     private IEnumerable<(ProjectKey Project, PublicPortfolio Portfolio)> Shown() =>
@@ -81,5 +82,5 @@ public sealed class PublicLoanBook : IBook
         return portfolio;
     }
 
-    private static string Hash(JsonObject value) => Convert.ToHexStringLower(SHA256.HashData(CanonicalJson.Bytes(value)));
+    private static string Hash(BookRow row) => Convert.ToHexStringLower(SHA256.HashData(row.Bytes!));
 }

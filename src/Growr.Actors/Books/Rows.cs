@@ -11,10 +11,6 @@ internal static class Rows
     /// <summary>A record with camelCase names, dates as text and money as a decimal string; the row says the currency once.</summary>
     public static JsonObject Of<T>(T record) => JsonSerializer.SerializeToNode(record, Options)!.AsObject();
 
-    /// <summary>The same for a record known by an interface only.</summary>
-    public static JsonObject OfRuntimeType(object record) =>
-        JsonSerializer.SerializeToNode(record, record.GetType(), Options)!.AsObject();
-
     public static JsonNode? Value<T>(T value) => JsonSerializer.SerializeToNode(value, Options);
 
     /// <summary>What <see cref="Value"/> wrote; not for money, which stands without its currency.</summary>
@@ -48,7 +44,7 @@ internal static class Rows
     }
 
     // A book says what there is; the journal writes nulls too.
-    private static readonly JsonSerializerOptions Options = new(WireTypes.JsonOptions())
+    public static readonly JsonSerializerOptions Options = new(WireTypes.JsonOptions())
     {
         DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
         Converters = { new DecimalStringConverter() },

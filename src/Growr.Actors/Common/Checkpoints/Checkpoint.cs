@@ -18,8 +18,6 @@ public sealed class Checkpoint
 
     public JournalMark Mark => _head.Mark;
 
-    public IEnumerable<string> Names => _head.Parts.Keys;
-
     /// <summary>A value; null if it is missing, or was stored when its type had other fields.</summary>
     public object? Read(string name, Type type) =>
         _head.Parts.TryGetValue(name, out var part) && StoredForm.Of(type) is var form && part.Shape == form.Shape

@@ -5,7 +5,6 @@ using System.Globalization;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Text;
-using System.Text.Json.Nodes;
 
 namespace Growr.Actors.Common.Checkpoints;
 
@@ -45,7 +44,6 @@ internal sealed record StoredForm(
     {
         _ when type == typeof(string) => Text<string>(text => text, text => text),
         _ when type == typeof(Currency) => Text(currency => currency.Code, Currency.Parse),
-        _ when type == typeof(JsonObject) => Text(json => json.ToJsonString(), text => JsonNode.Parse(text)!),
         // The journal does not keep it either.
         _ when type == typeof(Phrase) => new("none", (_, _) => { }, _ => null),
         _ when type == typeof(byte[]) => new("bytes", (to, bytes) => to.WriteCounted((byte[])bytes!),
