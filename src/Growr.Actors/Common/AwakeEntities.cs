@@ -50,7 +50,21 @@ public sealed class AwakeEntities : IExtension
     }
 
     /// <summary>Keeps an event that is durable, until another one takes its place.</summary>
-    internal void Remember(Stored stored) => Place(stored.Entity, stored.Seq) = stored;
+    internal void Remember(Stored stored)
+    {
+        if (_windows.GetValueOrDefault(stored.Entity) is { IsAsStored: true })
+            Place(stored.Entity, stored.Seq) = stored;
+    }
+
+    /// <summary>
+    /// Sees an event on its way to the journal, which replaces half a character. The entity keeps the half, and a book
+    /// that was written from that would differ from one that is written again.
+    /// </summary>
+    internal void Compare(string entity, ReadOnlySpan<byte> json)
+    {
+        if (json.IndexOf(@"\uFFFD"u8) >= 0 && _windows.TryGetValue(EntityId.Parse(entity), out var window))
+            window.IsAsStored = false;
+    }
 
     /// <summary>An event that was stored a moment ago: its readers need neither parse nor apply it again.</summary>
     internal Stored? Recall(EntityId id, long seq) =>
@@ -73,6 +87,7 @@ public sealed class AwakeEntities : IExtension
         public IEntityState? Shown { get => _shown; set => _shown = value; }
 
         public bool WasRead { get; set; }
+        public bool IsAsStored { get; set; } = true;
     }
 
     internal sealed class Provider : ExtensionIdProvider<AwakeEntities>

@@ -90,13 +90,33 @@ public sealed class HomeFence(string member, Func<bool> mayTake)
     public void Enter(DbConnection connection, IEnumerable<int> slots)
     {
         var entered = slots.Distinct().Order().ToArray();
-        if (IsInDoubt)
-            throw new FencedException("The database was away, and has not been checked yet.");
+        RequireChecked();
         // Statements of their own, because the look must see what was stored while the lock was waited for.
         foreach (var slot in entered)
             connection.Run($"SELECT pg_advisory_xact_lock_shared({LockSpace}, {slot})");
         if (Lost(connection, entered) is [var lost, ..])
             throw new FencedException($"Another member of the cluster is the home of slot {lost} now.");
+    }
+
+    /// <summary>
+    /// <see cref="Enter"/> within a batch, for ordered slots in @p1 and <see cref="EpochsOf"/> them in @p2. It divides
+    /// by zero if one is lost.
+    /// </summary>
+    internal static readonly string EnterStatements = $"""
+        SELECT pg_advisory_xact_lock_shared({LockSpace}, slot) FROM unnest(@p1) slot;
+        SELECT 1 / (count(*) = cardinality(@p1))::int
+        FROM unnest(@p1, @p2) own (slot, epoch) JOIN growr_home USING (slot, epoch);
+        """;
+
+    internal long[] EpochsOf(int[] slots)
+    {
+        RequireChecked();
+        return Array.ConvertAll(slots, slot => _epochs.GetValueOrDefault(slot));
+    }
+
+    private void RequireChecked()
+    {
+        if (IsInDoubt) throw new FencedException("The database was away, and has not been checked yet.");
     }
 
     /// <summary>Those among some slots whose home is not this member.</summary>

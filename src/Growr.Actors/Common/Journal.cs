@@ -122,6 +122,15 @@ public sealed record JournalDatabase(string ConnectionString, string Provider)
             : 0;
     }
 
+    /// <summary>Entities that lack an event before their newest one. It reads the whole index.</summary>
+    public List<string> Incomplete()
+    {
+        using var connection = Open(IsFile ? ConnectionString : $"{ConnectionString};Command Timeout=0");
+        return !connection.Has("journal") ? [] : connection.Rows(
+            "SELECT persistence_id FROM journal GROUP BY 1 HAVING count(*) <> max(sequence_number) ORDER BY 1",
+            row => row.GetString(0));
+    }
+
     /// <summary>Those of some entities that have events. Much cheaper than starting each to ask it.</summary>
     internal List<EntityId> Existing(IReadOnlyList<EntityId> entities)
     {
@@ -137,9 +146,9 @@ public sealed record JournalDatabase(string ConnectionString, string Provider)
     /// </summary>
     internal bool NeedsTable()
     {
-        if (IsFile) return true;
         using var connection = Open(ConnectionString);
-        return !connection.Has("journal");
+        // In a file the table and its index are not made in one transaction.
+        return !connection.Has(IsFile ? "journal_uq" : "journal");
     }
 
     /// <summary>A connection for a moment.</summary>
@@ -148,8 +157,12 @@ public sealed record JournalDatabase(string ConnectionString, string Provider)
     public override string ToString() => Provider;
 
     /// <summary>A connection that is not open yet.</summary>
-    internal DbConnection NewConnection(string? text = null) =>
-        DataConnection.GetDataProvider(Provider, text ??= ConnectionString)!.CreateConnection(text);
+    internal DbConnection NewConnection(string? text = null) => IsFile
+        ? new SqliteConnection(text ?? ConnectionString)
+        : (_server ??= DataConnection.GetDataProvider(Provider, ConnectionString)!)
+            .CreateConnection(text ?? ConnectionString);
+
+    private static LinqToDB.DataProvider.IDataProvider? _server;
 
     private DbConnection Open(string text)
     {

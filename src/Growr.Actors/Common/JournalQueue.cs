@@ -87,9 +87,10 @@ internal sealed class JournalQueue : IDisposable
     {
         try
         {
-            _session ??= new JournalSession(_open(), _holder, _homes);
-            var numbers = _session.Do([.. jobs.SelectMany(job => job.Rows)], [.. jobs.Select(job => job.PersistenceId)]);
-            for (var i = 0; i < jobs.Count; i++) jobs[i].Done.SetResult(numbers[i]);
+            _session ??= JournalSession.On(_open(), _holder, _homes);
+            var numbers = _session.Do([.. jobs.SelectMany(job => job.Rows)],
+                [.. jobs.Select(job => job.PersistenceId).OfType<string>().Distinct()]);
+            foreach (var job in jobs) job.Done.SetResult(job.PersistenceId is { } id ? numbers[id] : 0);
             return null;
         }
         catch (Exception fault)     // whatever it is is told to whoever waits; who comes after must find the thread here

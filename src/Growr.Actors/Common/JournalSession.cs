@@ -1,103 +1,79 @@
-using System.Data;
 using System.Data.Common;
 using Akka.Persistence.Sql.Journal.Types;
+using Microsoft.Data.Sqlite;
 
 namespace Growr.Actors.Common;
 
 /// <summary>An open connection to the journal's database, with the statements that write events.</summary>
-internal sealed class JournalSession : IDisposable
+internal abstract class JournalSession(DbConnection connection) : IDisposable
 {
-    private readonly DbConnection _connection;
-    private readonly DbCommand _insert;
-    private readonly DbCommand _highest;
-    private readonly DbCommand? _asked;
-    private readonly string? _holder;
-    private readonly HomeFence? _homes;
+    protected const string Insert = """
+        INSERT INTO journal
+            (deleted, created, persistence_id, sequence_number, message, tags, manifest, identifier, writer_uuid)
+        """;
+
+    // Sooner than those who wait for the journal give it up.
+    protected const int TimeoutSeconds = 8;
+
+    protected DbConnection Connection => connection;
 
     /// <param name="connection">Open.</param>
     /// <param name="holder">See <see cref="JournalDatabase.Holder"/>.</param>
     /// <param name="homes">For a member of a cluster: whose events it may store.</param>
-    public JournalSession(DbConnection connection, string? holder = null, HomeFence? homes = null)
-    {
-        (_connection, _holder, _homes) = (connection, holder, homes);
-        if (holder is not null) _asked = Command(JournalDatabase.HolderQuery);
-        if (homes is not null) HomeFence.Guard(connection);
-        _insert = Command("""
-            INSERT INTO journal (created, deleted, persistence_id, sequence_number, message, tags, manifest, identifier, writer_uuid)
-            VALUES (@created, FALSE, @persistence_id, @sequence_number, @message, @tags, @manifest, @identifier, @writer_uuid)
-            """, ("created", DbType.Int64), ("persistence_id", DbType.String), ("sequence_number", DbType.Int64), ("message", DbType.Binary), ("tags", DbType.String),
-            ("manifest", DbType.String), ("identifier", DbType.Int32), ("writer_uuid", DbType.String));
-        _highest = Command("SELECT MAX(sequence_number) FROM journal WHERE persistence_id = @persistence_id", ("persistence_id", DbType.String));
-    }
+    public static JournalSession On(DbConnection connection, string? holder, HomeFence? homes) =>
+        connection is SqliteConnection ? new OnFile(connection) : new ServerSession(connection, holder, homes);
 
     /// <summary>Stores rows, all or none.</summary>
     /// <param name="rows">Events in their order.</param>
-    /// <param name="persistenceIds">Whose newest events are asked for, null where none is.</param>
+    /// <param name="persistenceIds">Whose newest events are asked for.</param>
     /// <returns>Their numbers, with these rows; 0 where there is none.</returns>
     /// <exception cref="FencedException">An organization among them lives on another member.</exception>
-    public long[] Do(IReadOnlyCollection<JournalRow> rows, IReadOnlyList<string?> persistenceIds)
+    public abstract Dictionary<string, long> Do(JournalRow[] rows, string[] persistenceIds);
+
+    public virtual void Dispose() => connection.Dispose();
+
+    private sealed class OnFile(DbConnection connection) : JournalSession(connection)
     {
-        _homes?.EnsureStored(rows.Select(row => EntityId.Parse(row.PersistenceId).Tenant));
-        // Whoever asks for the newest event is about to read them all: from here on nobody else adds any.
-        _homes?.Take(_connection, Slots(persistenceIds.OfType<string>()));
-        // Does nothing after the first time. The query is not prepared: PostgreSQL would keep the plan that it made for
-        // an empty journal, which reads all rows.
-        _insert.Prepare();
-        _asked?.Prepare();
-        using var transaction = _connection.BeginTransaction();
-        (_insert.Transaction, _highest.Transaction) = (transaction, transaction);
-        if (_asked is not null)
+        private bool _isReady;
+
+        private SqliteConnection File => (SqliteConnection)Connection;
+
+        public override Dictionary<string, long> Do(JournalRow[] rows, string[] persistenceIds)
         {
-            _asked.Transaction = transaction;
-            if (_asked.ExecuteScalar() as string != _holder)
-                throw new InvalidOperationException("Another growr process uses this database now.");
+            if (!_isReady) GetReady();
+            Connection.Run("BEGIN IMMEDIATE");
+            try
+            {
+                foreach (var row in rows)
+                    Connection.Run($"{Insert} VALUES (FALSE, @p1, @p2, @p3, @p4, @p5, @p6, @p7, @p8)", row.Timestamp,
+                        row.PersistenceId, row.SequenceNumber, row.Message, OrNull(row.Tags), OrNull(row.Manifest),
+                        OrNull(row.Identifier), OrNull(row.WriterUuid));
+                var numbers = persistenceIds.ToDictionary(id => id, id => Connection.Rows(
+                    "SELECT coalesce(max(sequence_number), 0) FROM journal WHERE persistence_id = @p1",
+                    row => row.GetInt64(0), id)[0]);
+                Connection.Run("COMMIT");
+                return numbers;
+            }
+            // After some faults SQLite has done it already.
+            catch when (SQLitePCL.raw.sqlite3_get_autocommit(File.Handle) == 0)
+            {
+                Connection.Run("ROLLBACK");
+                throw;
+            }
         }
-        _homes?.Enter(_connection, Slots(rows.Select(row => row.PersistenceId)));
-        foreach (var row in rows)
+
+        private void GetReady()
         {
-            Set(_insert, row.Timestamp, row.PersistenceId, row.SequenceNumber, row.Message, row.Tags, row.Manifest, row.Identifier, row.WriterUuid);
-            _insert.ExecuteNonQuery();
+            File.DefaultTimeout = TimeoutSeconds;
+            // No query uses these indexes of the plugin, and each would add pages to every commit.
+            Connection.Run("""
+                PRAGMA cache_size = -16000; PRAGMA wal_autocheckpoint = 4000;
+                DROP INDEX IF EXISTS journal_created_idx; DROP INDEX IF EXISTS journal_sequence_number_idx
+                """);
+            Connection.KeepStatements();
+            _isReady = true;
         }
-        var numbers = new long[persistenceIds.Count];
-        for (var i = 0; i < numbers.Length; i++)
-        {
-            if (persistenceIds[i] is not { } id) continue;
-            Set(_highest, id);
-            numbers[i] = _highest.ExecuteScalar() as long? ?? 0;
-        }
-        transaction.Commit();
-        return numbers;
+
+        private static object OrNull(object? value) => value ?? DBNull.Value;
     }
-
-    public void Dispose()
-    {
-        _insert.Dispose();
-        _highest.Dispose();
-        _asked?.Dispose();
-        _connection.Dispose();
-    }
-
-    private static IEnumerable<int> Slots(IEnumerable<string> persistenceIds) =>
-        persistenceIds.Select(id => EntityExtractor.ShardOf(EntityId.Parse(id).Tenant));
-
-    private static void Set(DbCommand command, params ReadOnlySpan<object?> values)
-    {
-        for (var i = 0; i < values.Length; i++) command.Parameters[i].Value = values[i] ?? DBNull.Value;
-    }
-
-    private DbCommand Command(string text, params ReadOnlySpan<(string Name, DbType Type)> parameters)
-    {
-        var command = _connection.CreateCommand();
-        (command.CommandText, command.CommandTimeout) = (text, TimeoutSeconds);
-        foreach (var (name, type) in parameters)
-        {
-            var parameter = command.CreateParameter();
-            (parameter.ParameterName, parameter.DbType) = (name, type);
-            command.Parameters.Add(parameter);
-        }
-        return command;
-    }
-
-    // Sooner than those who wait for the journal give it up.
-    private const int TimeoutSeconds = 8;
 }

@@ -18,6 +18,7 @@ public sealed class JournalWriter : SqlWriteJournal
 {
     private readonly ByteArrayJournalSerializer _rows;
     private readonly JournalQueue _queue;
+    private readonly AwakeEntities _awake = AwakeEntities.In(Context.System);
     private readonly JournalDatabase _database;
 
     public JournalWriter(Config config) : base(config)
@@ -58,7 +59,9 @@ public sealed class JournalWriter : SqlWriteJournal
     protected override async Task<IImmutableList<Exception>> WriteMessagesAsync(IEnumerable<AtomicWrite> messages, CancellationToken cancellationToken)
     {
         var written = _rows.Serialize(messages, TimeProvider.System.GetUtcNow().Ticks);
-        await _queue.WriteAsync([.. written.Where(one => one.IsSuccess).SelectMany(one => one.Success.Value)]);
+        var rows = written.Where(one => one.IsSuccess).SelectMany(one => one.Success.Value).ToList();
+        foreach (var row in rows) _awake.Compare(row.PersistenceId, row.Message);
+        await _queue.WriteAsync(rows);
         return [.. written.Select(one => one.Failure.Value)];
     }
 
