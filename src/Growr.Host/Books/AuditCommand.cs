@@ -1,8 +1,11 @@
 using System.CommandLine;
+using System.Data.Common;
 using System.Diagnostics;
 using System.Globalization;
+using Growr.Actors.Common;
 using Growr.Host.Cli;
 using Growr.Node.Running;
+using Microsoft.Data.Sqlite;
 
 namespace Growr.Host.Books;
 
@@ -19,20 +22,25 @@ internal static class AuditCommand
         var audit = new Command("audit", "Check every stored block, tree node and signature of this node's books.") { book, data, json };
         var owner = new OwnerOptions(audit, data);
         audit.SetAction((arguments, stop) => Task.FromResult(Run(
-            arguments.GetValue(book), owner.Read(arguments),
+            arguments.GetValue(book), owner.Read(arguments), owner.DatabaseOf(arguments),
             new Output(output, errors, arguments.GetValue(json)), stop)));
         return audit;
     }
 
-    private static int Run(string? nameOrKey, BookOwner owner, Output print, CancellationToken stop)
+    private static int Run(string? nameOrKey, BookOwner owner, string? database, Output print, CancellationToken stop)
     {
         var folder = owner.Folder;
         using var books = new StoredBooks(owner);
         var audits = books.Find(nameOrKey).Select(book => BookAudit.Run(books, book, Progress(book, print, stop))).ToList();
         var damaged = audits.Count(audit => !audit.IsIntact);
-        if (print.IsJson) print.Json(new { data = folder, intact = damaged == 0, books = audits.Select(Json) });
+        var incomplete = nameOrKey is null ? Incomplete(folder, database) : [];
+        var intact = damaged + incomplete.Count == 0;
+        if (print.IsJson) print.Json(new { data = folder, intact, books = audits.Select(Json), incomplete });
         else Print(audits, print);
-        if (damaged == 0) return 0;
+        if (incomplete is [var first, ..])
+            throw new UserError($"The journal lacks events of {first}. Keep a copy of the data, and restore the newest "
+                + "backup that has them. With --json all such records are listed.");
+        if (intact) return 0;
         if (audits.Exists(audit => audit.Cluster?.Finding() is not null))
             throw new UserError($"The database is older than the books in {folder}. Keep the folder, stop all members "
                 + "and restore the newest backup. If there is no newer one, run growr book accept-loss.");
@@ -40,6 +48,18 @@ internal static class AuditCommand
             $"{damaged} of {audits.Count} books in {folder} {(damaged == 1 ? "is" : "are")} not intact. Keep a copy of "
                 + "the folder. growr book rebuild KEY empties a damaged book of this node, and the next start writes "
                 + "it again from the journal. For a book in conflict, restore the newest copy of the folder.");
+    }
+
+    /// <summary>A start does not read old events, so it cannot miss one.</summary>
+    private static List<string> Incomplete(string folder, string? database)
+    {
+        var file = Path.Combine(folder, NodeFolder.JournalName);
+        if (database is null && !File.Exists(file)) return [];
+        var journal = File.Exists(file)
+            ? JournalDatabase.Sqlite($"{new SqliteConnectionStringBuilder { DataSource = file, Pooling = false }}")
+            : JournalDatabase.PostgreSql(database!);
+        try { return journal.Incomplete(); }
+        catch (DbException fault) { throw new UserError($"The events cannot be read: {fault.Message}"); }
     }
 
     private static Action<ulong> Progress(StoredBook book, Output print, CancellationToken stop)
