@@ -53,6 +53,7 @@ internal sealed class FaultRunner(ClusterUnderTest cluster, Workload load, OldBa
         FaultKind.DatabaseFreeze => scene.FreezeDatabaseAsync(),
         FaultKind.FullDisk => scene.FillDiskAsync(),
         FaultKind.DamagedFiles => scene.DamageFilesAsync(),
+        FaultKind.DamagedCheckpoint => scene.DamageCheckpointsAsync(),
         FaultKind.OldFolder => scene.ForgetWritesAsync(),
         FaultKind.Clock => scene.MoveClockAsync(),
         FaultKind.WrongClock => scene.BreakClockAsync(),

@@ -7,7 +7,7 @@ internal enum FaultKind
 {
     Kill, KillInPayout, Stop, Pause, Freeze, FreezeInWrite, Cut, OneWayCut, OneLinkCut, Unplug, Flap,
     DatabaseCut, DatabaseRestart, DatabaseCrash, DatabaseFreeze, FullDisk, DamagedFiles, OldFolder,
-    Clock, WrongClock, Replace, RollingRestart, OldBackup,
+    Clock, WrongClock, Replace, RollingRestart, OldBackup, DamagedCheckpoint,
 }
 
 /// <summary>Which faults a run has. The seed decides their order, whose home they hit, and their sizes.</summary>
@@ -68,5 +68,6 @@ internal sealed record Schedule(int Seed, int Members, int Count, TimeSpan Durat
 
     private static FaultKind[] Usual => Depth.Pick(Few, Few, Enum.GetValues<FaultKind>());
 
-    private static readonly FaultKind[] Few = [FaultKind.KillInPayout, FaultKind.Cut, FaultKind.FreezeInWrite];
+    private static readonly FaultKind[] Few =
+        [FaultKind.KillInPayout, FaultKind.Cut, FaultKind.FreezeInWrite, FaultKind.DamagedCheckpoint];
 }

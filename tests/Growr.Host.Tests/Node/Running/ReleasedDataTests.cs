@@ -102,6 +102,45 @@ public sealed class ReleasedDataTests
         }
     }
 
+    [Theory, Slow]
+    [InlineData("format-1/demo")]
+    [InlineData("format-2/demo")]
+    public async Task The_second_start_goes_on_from_the_checkpoints_of_the_first_to_the_same_books(string name)
+    {
+        using var folder = Unpacked(name);
+        Change("""
+            CREATE TABLE later AS SELECT * FROM journal WHERE ordering > (SELECT max(ordering) FROM journal
+                WHERE persistence_id LIKE '%/days/%' AND sequence_number = 100);
+            DELETE FROM journal WHERE ordering IN (SELECT ordering FROM later)
+            """);
+        var first = await StartAsync();
+        // Whoever began with the first event again would fail.
+        Change("""
+            INSERT INTO journal SELECT * FROM later;
+            UPDATE journal SET message = x'00' WHERE persistence_id LIKE '%/funding/%' AND sequence_number = 1
+            """);
+        var second = await StartAsync();
+
+        var signed = JsonElement.Parse(File.ReadAllText(Path.Combine(Golden, $"{name}-books.json"))).EnumerateArray();
+        Assert.NotEqual(first, second);
+        Assert.Equal(signed.Select(book => book.GetProperty("treeHash").GetString()).Order(), second);
+
+        async Task<string?[]> StartAsync()
+        {
+            await using var node = await OwnNode.StartAsync(Settings(folder, new(2026, 8, 21, 9, 0, 0, TimeSpan.Zero)));
+            var books = node.BooksOf(node.Organizations.Single().Id);
+            await books.WholeAsync();
+            return [.. books.Handles.Select(book => book.Core.Head.TreeHash.ToHex()).Order()];
+        }
+
+        void Change(string statements)
+        {
+            using var journal = new SqliteConnection($"Data Source={folder.Path}/journal.db;Pooling=False");
+            journal.Open();
+            journal.Run(statements);
+        }
+    }
+
     private static NodeSettings Settings(TestFolder folder, DateTimeOffset now) =>
         new() { DataFolder = folder.Path, Clock = new DemoClock(now) };
 
