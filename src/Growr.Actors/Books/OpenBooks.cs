@@ -61,6 +61,9 @@ internal sealed class OpenBooks
             Books.RemoveAll(book => !UnlessOutOfService(() => book.Writer.Add(entry)));
             if (entry.Offset > _listed) _tables?.Take(entry);
         }
+        // No book follows credit records, but the tables must hear of one that is erased.
+        foreach (var one in events.Where(one => one.Offset > _listed && one.Entity.Kind == EntityKinds.Records))
+            _tables?.Take(new(one.Entity, one.Seq, one.Event, State: one.Event, one.Offset));
         Unsaved += events.Sum(one => one.Event is BusinessDayEvents.DayClosed ? EventsPerCheckpoint : 1);
         Unlisted += events.Count;
         if (events is [.., var last]) Offset = last.Offset;
