@@ -32,7 +32,7 @@ public sealed class LayerTests
         ["Reports"] = "Accounting Loans Projects Registers",
         ["Statements"] = "Payments Tenancy",
         ["Tenancy"] = "Accounts Loans",
-        ["Texts"] = "Accounts Documents Loans Rails Registers",
+        ["Texts"] = "Accounts Documents Loans Rails",
     };
 
     private static IEnumerable<Assembly> Layers => [.. Composition.Features.Assemblies, typeof(Composition).Assembly];
