@@ -7,11 +7,11 @@ namespace Growr.Actors.Common;
 internal sealed class ServerSession(DbConnection connection, string? holder, HomeFence? homes)
     : JournalSession(connection)
 {
-    private DbCommand? _write, _read;
+    private DbCommand? _write, _read, _both;
 
     public override Dictionary<string, long> Do(JournalRow[] rows, string[] persistenceIds)
     {
-        if (_write is null && _read is null) GetReady();
+        if ((_write ?? _read ?? _both) is null) GetReady();
         TenantId[] writers = [.. TenantsOf(rows.Select(row => row.PersistenceId))];
         homes?.EnsureStored(writers);
         // Whoever asks for the newest event is about to read them all: from here on nobody else adds any.
@@ -23,7 +23,10 @@ internal sealed class ServerSession(DbConnection connection, string? holder, Hom
         {
             if (rows is []) return Run(ref _read, $"{HomeGuard}{Highest}", asked);
             using var transaction = Connection.BeginTransaction();
-            var numbers = Run(ref _write, $"{HomeGuard}{HolderGuard}{Append}{Highest}", [.. asked, .. ColumnsOf(rows)]);
+            object[] values = [.. asked, .. ColumnsOf(rows)];
+            var numbers = persistenceIds is []
+                ? Run(ref _write, $"{HomeGuard}{HolderGuard}{Append}", values)
+                : Run(ref _both, $"{HomeGuard}{HolderGuard}{Append}{Highest}", values);
             transaction.Commit();
             return numbers;
         }
@@ -39,6 +42,7 @@ internal sealed class ServerSession(DbConnection connection, string? holder, Hom
     {
         _write?.Dispose();
         _read?.Dispose();
+        _both?.Dispose();
         base.Dispose();
     }
 
