@@ -117,7 +117,7 @@ public sealed class ReleasedDataTests
         // Whoever began with the first event again would fail.
         Change("""
             INSERT INTO journal SELECT * FROM later;
-            UPDATE journal SET message = x'00' WHERE persistence_id LIKE '%/funding/%' AND sequence_number = 1
+            UPDATE journal SET message = x'00' WHERE persistence_id LIKE '%/projects/%' AND sequence_number = 1
             """);
         var second = await StartAsync();
 
