@@ -2,9 +2,7 @@ using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Funding;
 using Growr.Features.Loans;
-using Growr.Features.Tenancy;
 
 namespace Growr.Features.Payments;
 

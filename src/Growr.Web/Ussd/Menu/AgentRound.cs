@@ -5,7 +5,6 @@ using Growr.Features.Accounts;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
-using Growr.Features.Registers;
 using Growr.Features.Tenancy;
 using Growr.Features.Texts;
 using Growr.Web.Portals;

@@ -6,7 +6,6 @@ using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Registers;
 using Growr.Host.Tests.Support;
-using Growr.Node.Lists;
 
 namespace Growr.Host.Tests.Features.Registers;
 
