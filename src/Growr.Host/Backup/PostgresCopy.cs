@@ -87,6 +87,8 @@ internal static class PostgresCopy
             Do(connection, $"ANALYZE {table}");
         }
         Do(connection, File.ReadAllText(Path.Combine(folder, AfterName)));
+        // A release before 1.2.0 copies them, too, but without the order of their texts.
+        foreach (var table in CheckpointDatabase.TablesIn(connection)) Do(connection, $"DROP TABLE {Quoted(table)}");
         RestoredTables.Prepare(Composition.Features, connection, events);
         Directory.Delete(folder, recursive: true);
         whole.Commit();

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Growr.Actors.Common;
 using Growr.Host.Backup;
 using Growr.Host.Run;
 using Growr.Host.Tests.Support;
@@ -55,6 +56,18 @@ public sealed class PostgresCopyTests(PostgresServer server) : IDisposable
             await using var node = await OwnNode.StartAsync(settings);
             using var accounts = await TestStore.OpenAsync("", database, node.DatabaseHolder);
         }
+    }
+
+    [Fact]
+    public async Task Checkpoints_in_the_backup_of_an_older_release_are_not_restored()
+    {
+        var (database, folder) = (await server.NewDatabaseAsync(), Directory.CreateDirectory(In("tables")).FullName);
+        _place.Write("tables/1-tables.sql", "CREATE TABLE checkpoint_loans (id text); CREATE TABLE kept (id text);");
+        _place.Write("tables/2-indexes.sql", "CREATE INDEX ON checkpoint_loans (id);");
+        PostgresCopy.Load(database, folder, events: 0, CancellationToken.None);
+        using var connection = new NpgsqlConnection(database);
+        connection.Open();
+        Assert.Equal((true, false), (connection.Has("kept"), connection.Has("checkpoint_loans")));
     }
 
     public void Dispose() => _place.Dispose();
