@@ -179,10 +179,11 @@ internal sealed class Deletions
         // Asked first, because it waits until the organization has left this process's list.
         var deletion = Find(tenant);
         await _purge.ClearProcessAsync(tenant);
-        if (deletion is not { FinishedAt: null })
-            return;
-        await _purge.ClearSharedAsync(tenant, stop);
-        _rows.Finish(tenant, Now);
+        var isOpen = deletion is { FinishedAt: null };
+        if (isOpen || _purge.HasCheckpoints(tenant))
+            await _purge.ClearSharedAsync(tenant, stop);
+        if (isOpen)
+            _rows.Finish(tenant, Now);
     }
 
     private OrganizationDeletion? RowOf(TenantId tenant) => _rows.Read().FirstOrDefault(row => row.Id == tenant);

@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Actors.Common.Checkpoints;
 using Growr.Actors.Identity.Sessions;
 using Growr.Node.Documents;
 using Growr.Node.Running;
@@ -35,6 +36,11 @@ internal sealed class TenantPurge(GrowrNode node, NodeFolder folder, TenantTable
         // Last, so that nobody finds a row whose key is gone.
         folder.PersonKeys.DestroyAll(tenant);
     }
+
+    /// <summary>A release before 1.2.0 leaves them behind when it deletes.</summary>
+    public bool HasCheckpoints(TenantId tenant) => tables.Checkpoints.Use(connection =>
+        CheckpointDatabase.TablesIn(connection).Exists(table =>
+            connection.Rows($"SELECT 1 FROM {table} WHERE tenant = @p1 LIMIT 1", _ => true, tenant.Value) is not []));
 
     /// <summary>Ends event streams, and clears the keys of signed-in people from memory.</summary>
     private async Task EndSessionsAsync(TenantId tenant, CancellationToken stop)

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Security.Cryptography;
 using Growr.Actors.Common;
+using Growr.Actors.Common.Checkpoints;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Status;
 using Growr.Features.Accounts;
@@ -13,6 +14,7 @@ using Growr.Host.Tests.Features.Investing;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Support;
 using Growr.Node.Documents;
+using Growr.Node.Lists;
 using Growr.Node.Running;
 using Growr.Node.Tenancy;
 using Microsoft.EntityFrameworkCore;
@@ -116,6 +118,23 @@ public sealed class DeletionTests(LendingHouse shared, PostgresServer server) : 
             NodeBackup.Make(shared.DataFolder, null, path, Passphrase, TimeProvider.System, CancellationToken.None);
             return path;
         }
+    }
+
+    [Fact, Slow]
+    public async Task Checkpoints_that_an_older_release_left_when_it_deleted_are_removed_at_the_next_start()
+    {
+        using var folder = new TestFolder();
+        var (id, _) = await shared.OrganizationAsync("Left");
+        await shared.Operator.DeleteAsync(id, "Left");
+        var (backup, data) = (Path.Combine(folder.Path, "backup"), Path.Combine(folder.Path, "data"));
+        NodeBackup.Make(shared.DataFolder, null, backup, Passphrase, TimeProvider.System, CancellationToken.None);
+        NodeRestore.Run(backup, backup + KeysFile.Suffix, Passphrase, data, null, CancellationToken.None);
+        using var left = new CheckpointDatabase(JournalDatabase.Sqlite($"Data Source={data}/journal.db"));
+        ListTables.Of(left, new(id)).Open();
+
+        await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = data });
+        await UntilAsync(() => node.Tenancy.Deletions.IsPurgedHere(new TenantId(id)));
+        Assert.Null(ListSql.Read(left, new(id), ListTables.MarkIn).Mark);
     }
 
     /// <returns>Texts that only this organization has.</returns>
