@@ -1,7 +1,7 @@
-using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Lending;
+using Growr.Node.Lists;
 
 namespace Growr.Node.Tenancy;
 
@@ -11,34 +11,27 @@ namespace Growr.Node.Tenancy;
 /// </summary>
 internal sealed class OpenBusiness(TenantId tenant, JournalReader journal)
 {
-    private readonly JournalFold _fold = new(new Dictionary<string, JournalFold.Kind>
-    {
-        [EntityKinds.Loans] = JournalFold.Kind.Of<Loan, ILoanCommand, ILoanEvent>(),
-        [EntityKinds.Funding] = JournalFold.Kind.Of<FundingAccount, IFundingCommand, IFundingEvent>(),
-    });
-
-    private readonly Dictionary<EntityId, object> _states = [];
+    private readonly Dictionary<LoanKey, KeptLoan> _loans = [];
+    private readonly Dictionary<EntityId, FundingAccount> _accounts = [];
     private long _offset;
 
     /// <summary>Reads the events that were stored since the last call.</summary>
     /// <returns>ILLEGAL_STATE with what is open; null if nothing is.</returns>
     public Refusal? Find(DateOnly today)
     {
-        for (; journal.Read(tenant, _offset, EventsPerRead) is [.., var last] events; _offset = last.Offset)
-            foreach (var stored in events.Where(one => one.Entity.Kind is EntityKinds.Loans or EntityKinds.Funding))
-                _states[stored.Entity] = _fold.Next(stored.Entity, stored.Seq, stored.Event, stored.Offset)!.State;
-        var views = _states.Select(one => ViewOf(one.Key, one.Value)).ToList();
-        var (loans, accounts) = (views.OfType<LoanView>(), views.OfType<FundingView>());
-        var positions = loans.ToLookup(loan => loan.ProjectKey, LoanPosition.Of);
+        ReadOn();
+        var (loans, accounts) = (_loans.Values, _accounts
+            .Select(one => one.Value.Answer(new FundingQueries.GetFunding(one.Key))).OfType<FundingView>().ToList());
+        var positions = loans.ToLookup(loan => loan.ProjectKey, loan => loan.Position);
         var closed = accounts.Where(account => account.IsClosed).ToDictionary(
             account => account.ProjectKey,
             account => (account, Deposits: RiskDeposits.Left([.. positions[account.ProjectKey]], account.Currency)));
-        var running = loans.Count(IsOpen);
+        var running = loans.Count(loan => IsOpen(loan.Position));
         var owing = accounts.Count(account => OwesCapital(account, [.. positions[account.ProjectKey]], today));
-        var returning = loans.Count(loan => loan.CreditBalance.IsPositive
-            || (closed.TryGetValue(loan.ProjectKey, out var ended)
+        var returning = loans.Count(one => one.HasCredit
+            || (one.Position is var loan && closed.TryGetValue(one.ProjectKey, out var ended)
                 ? IsOwedAfterClosing(loan, ended.account, ended.Deposits[loan.Key])
-                : loan.Status == LoanStatus.Repaid && (loan.CashBackDue + loan.RiskDeposit).IsPositive));
+                : loan.Status == LoanStatus.Repaid && (loan.CashBackDue + loan.Deposit).IsPositive));
         (int Count, string Words)[] found =
         [
             (running, $"open loans: {running}"),
@@ -53,15 +46,22 @@ internal sealed class OpenBusiness(TenantId tenant, JournalReader journal)
                 + $"settle them.");
     }
 
-    private static object ViewOf(EntityId id, object state) =>
-        state is Loan loan
-            ? loan.Answer(new LoanQueries.GetLoan(id))
-            : ((FundingAccount)state).Answer(new FundingQueries.GetFunding(id));
+    private void ReadOn()
+    {
+        (var changed, _offset) = LoanReplay.ChangedAfter(journal, tenant, _offset, other =>
+        {
+            if (other is { Entity: var id, Event: IFundingEvent happened })
+                _accounts[id] = (_accounts.GetValueOrDefault(id) ?? FundingAccount.Empty(id)).Apply(happened);
+        });
+        foreach (var state in LoanReplay.At(journal, changed, _offset))
+            if (state.Answer(new LoanQueries.GetLoan(state.Id)) is LoanView loan)
+                _loans[loan.Key] = new(loan.ProjectKey, LoanPosition.Of(loan), loan.CreditBalance.IsPositive);
+    }
 
-    private static bool IsOpen(LoanView loan) =>
+    private static bool IsOpen(LoanPosition loan) =>
         loan.Status is not (LoanStatus.Repaid or LoanStatus.Cancelled or LoanStatus.WrittenOff);
 
-    private static bool IsOwedAfterClosing(LoanView loan, FundingView account, Money depositLeft) =>
+    private static bool IsOwedAfterClosing(LoanPosition loan, FundingView account, Money depositLeft) =>
         depositLeft.IsPositive || (loan.CashBackDue.IsPositive && loan.CashBackDue <= account.Available
             + account.Income);
 
@@ -74,5 +74,5 @@ internal sealed class OpenBusiness(TenantId tenant, JournalReader journal)
                 || (line.IntentId is not null && line.YieldNow.IsPositive))
                 && (!account.IsClosed || (line.PrincipalNow + line.YieldNow).IsPositive));
 
-    private const int EventsPerRead = 1_000;
+    private sealed record KeptLoan(ProjectKey ProjectKey, LoanPosition Position, bool HasCredit);
 }
