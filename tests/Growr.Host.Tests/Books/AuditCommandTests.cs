@@ -1,6 +1,8 @@
 using System.Text.Json;
+using Growr.Actors.Common;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
+using Microsoft.Data.Sqlite;
 
 namespace Growr.Host.Tests.Books;
 
@@ -31,6 +33,20 @@ public sealed class AuditCommandTests(ToldFolder told)
         Assert.Empty(shown.Errors);
         Assert.Contains(shown.Output, line => line.Contains("payments, full", StringComparison.Ordinal) && line.Contains("intact", StringComparison.Ordinal));
         Assert.DoesNotContain(shown.Output, line => line.Contains("loans", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_record_that_lacks_an_event_is_named()
+    {
+        using var folder = told.Copy();
+        using var journal = new SqliteConnection($"Data Source={folder.Path}/journal.db;Pooling=False");
+        journal.Open();
+        var days = journal.Rows(
+            "DELETE FROM journal WHERE persistence_id LIKE '%/days/%' AND sequence_number = 2 RETURNING persistence_id",
+            row => row.GetString(0));
+        var audit = await InProcess.RunAsync("book", "audit", "--data", folder.Path);
+        Assert.Equal(UserError.Failure, audit.ExitCode);
+        Assert.Contains($"lacks events of {days.Single()}", Assert.Single(audit.Errors), StringComparison.Ordinal);
     }
 
     [Theory]

@@ -81,7 +81,7 @@ public sealed class ReleasedDataTests
             Settings(folder, DateTimeOffset.Parse(now, CultureInfo.InvariantCulture))
         );
         var books = node.BooksOf(entity.Tenant);
-        await books.ShowAsync(entity, version);
+        await books.RequireShownAsync(entity, version);
         foreach (
             var book in JsonDocument
                 .Parse(File.ReadAllText(Path.Combine(Golden, $"{name}-books.json")))
@@ -113,6 +113,8 @@ public sealed class ReleasedDataTests
                 WHERE persistence_id LIKE '%/days/%' AND sequence_number = 100);
             DELETE FROM journal WHERE ordering IN (SELECT ordering FROM later)
             """);
+        // Claims of old proofs would be stored behind the events that are held back.
+        folder.Write(ProofForms.MarkName, "");
         var first = await StartAsync();
         // Whoever began with the first event again would fail.
         Change("""
