@@ -74,13 +74,15 @@ internal sealed class PublicFigures
         Say("recovered", amounts => amounts.Recovered);
         // The mean would give the sum away where the sum is left out.
         if (figures["disbursed"] is not null)
-            figures["averageSize"] = Rows.Value(Coarse.Amount(new Money(loans.Sum(known => known.Loan.Amounts.Disbursed) / paidOut.Count, CurrencyOf(paidOut))));
+            figures["averageSize"] = Rows.Value(Coarse.Amount(
+                new Money(loans.Sum(known => known.Loan.Amounts.Disbursed) / paidOut.Count, CurrencyOf(paidOut))));
         if (figures["outstandingPrincipal"] is not null) SayAtRisk(figures, paidOut);
 
         void Say(string name, Func<LoanAmounts, long> part)
         {
             if (KAnonymity.MaySay(paidOut.Select(known => (known.Loan.UserDid, part(known.Loan.Amounts)))))
-                figures[name] = Rows.Value(new Money(paidOut.Sum(known => part(known.Loan.Amounts)), CurrencyOf(paidOut)));
+                figures[name] =
+                    Rows.Value(new Money(paidOut.Sum(known => part(known.Loan.Amounts)), CurrencyOf(paidOut)));
         }
     }
 
@@ -101,7 +103,8 @@ internal sealed class PublicFigures
         }
 
         long Balance(Counted known) => known.Loan.Amounts.Outstanding;
-        bool MaySay(IEnumerable<Counted> group) => KAnonymity.MaySay(group.Select(known => (known.Loan.UserDid, Balance(known))));
+        bool MaySay(IEnumerable<Counted> group) =>
+            KAnonymity.MaySay(group.Select(known => (known.Loan.UserDid, Balance(known))));
     }
 
     /// <summary>How many of the instalments due so far were paid on time, and how much of what was due is paid.</summary>
@@ -118,7 +121,8 @@ internal sealed class PublicFigures
     private static bool IsAtRisk(Counted known, int days) => known.Loan.DaysPastDue > days
         || (known.Loan.IsRescheduledNotCured && (days <= DaysAtRisk[0] || known.Loan.KeepsDefault));
 
-    private static int Persons(IEnumerable<Counted> loans) => loans.Select(known => known.Loan.UserDid).Distinct().Count();
+    private static int Persons(IEnumerable<Counted> loans) =>
+        loans.Select(known => known.Loan.UserDid).Distinct().Count();
 
     private static Currency CurrencyOf(List<Counted> loans) => loans[0].Loan.Currency;
 

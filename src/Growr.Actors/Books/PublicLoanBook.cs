@@ -39,7 +39,8 @@ public sealed class PublicLoanBook : IBook
     {
         var rows = new List<BookRow>();
         foreach (var (project, portfolio) in Shown())
-            foreach (var (loanRef, row) in portfolio.Release(project, closed.Meta.At)) Add("LOAN", new BookRow(BookKeys.Loan(project, loanRef), row));
+            foreach (var (loanRef, row) in portfolio.Release(project, closed.Meta.At))
+                Add("LOAN", new BookRow(BookKeys.Loan(project, loanRef), row));
         foreach (var row in _monthEnd.Close(closed, _public, month => Figures(month, closed))) Add("AGGREGATE", row);
         return rows;
 
@@ -74,7 +75,8 @@ public sealed class PublicLoanBook : IBook
 
     private IEnumerable<(ProjectKey Project, PublicPortfolio Portfolio)> Shown() =>
         _portfolios.OrderBy(entry => entry.Key, StringComparer.Ordinal)
-            .Select(entry => (Project: new ProjectKey(entry.Key), entry.Value)).Where(entry => _public.Shows(entry.Project));
+            .Select(entry => (Project: new ProjectKey(entry.Key), entry.Value))
+            .Where(entry => _public.Shows(entry.Project));
 
     private PublicPortfolio Portfolio(ProjectKey key)
     {

@@ -22,7 +22,8 @@ public sealed class JournalReader
         var watch = Props.Create(() => new JournalWatch(this));
         // A command that only reads the journal has no entities, and so no such dispatcher.
         Watch = system.ActorOf(
-            system.Dispatchers.HasDispatcher(InPlaceDispatcher.Id) ? watch.WithDispatcher(InPlaceDispatcher.Id) : watch);
+            system.Dispatchers.HasDispatcher(InPlaceDispatcher.Id)
+                ? watch.WithDispatcher(InPlaceDispatcher.Id) : watch);
     }
 
     /// <summary>Takes <see cref="JournalWatch.Follow"/>.</summary>
@@ -39,7 +40,8 @@ public sealed class JournalReader
             return [];
         using var connection = _database.OpenForReading();
         return connection.Rows(
-            $"SELECT {Columns} FROM journal WHERE {Organization} = @p1 AND ordering > @p2 ORDER BY ordering LIMIT {max}",
+            $"SELECT {Columns} FROM journal WHERE {Organization} = @p1 AND ordering > @p2 "
+            + $"ORDER BY ordering LIMIT {max}",
             EventOf, tenant.Value, after);
     }
 

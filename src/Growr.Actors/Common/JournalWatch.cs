@@ -4,8 +4,9 @@ using Akka.Event;
 namespace Growr.Actors.Common;
 
 /// <summary>
-/// Tells whoever follows an organization's events that there are more: soon after an entity of this node says that it stored some, and after a slow look at the
-/// journal, one for all, for what nobody said. While nothing happens, that look is all there is to do.
+/// Tells whoever follows an organization's events that there are more: soon after an entity of this node says that it
+/// stored some, and after a slow look at the journal, one for all, for what nobody said. While nothing happens, that
+/// look is all there is to do.
 /// </summary>
 internal sealed class JournalWatch : ReceiveActor, IWithTimers
 {

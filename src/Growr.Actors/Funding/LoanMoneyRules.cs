@@ -12,7 +12,8 @@ internal static class LoanMoneyRules
     public static Decision<IFundingEvent> Decide(FundingAccount account, IFundingCommand command, EventMeta meta) => command switch
     {
         ReserveForLoan reserve => Reserve(account, reserve, meta),
-        ReleaseReservation release when account.Loans.Released.ContainsKey(release.LoanKey) => AlreadyDone<IFundingEvent>(),
+        ReleaseReservation release when account.Loans.Released.ContainsKey(release.LoanKey) =>
+            AlreadyDone<IFundingEvent>(),
         ReleaseReservation release => Accept<IFundingEvent>(new ReservationReleased(meta, account.Key, release.LoanKey,
             account.Loans.Held.GetValueOrDefault(release.LoanKey, Money.Zero(account.Capital!.Currency)))),
         ConfirmDisbursement confirm => Confirm(account, confirm, meta),

@@ -36,7 +36,8 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
     public Decision<IIssuerEvent> Decide(IIssuerCommand command, EventMeta meta) => command switch
     {
         IssuerCommands.ReserveCredential reserve => Reserve(reserve, meta),
-        IssuerCommands.SetCredentialState set when Credentials.Find(set.CredentialId) is { } known => Set(set, known, meta),
+        IssuerCommands.SetCredentialState set when Credentials.Find(set.CredentialId) is { } known =>
+            Set(set, known, meta),
         IssuerCommands.SetCredentialState =>
             Refuse(Codes.NotFound, "Your organization has not issued a credential with this ID."),
         IssuerCommands.EndFormer end => Former(end).Where(one => one.State is CredentialState.Valid or CredentialState.Suspended && meta.At < one.ExpiresAt).ToArray() is { Length: > 0 } former
@@ -62,12 +63,14 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
         IssuerEvents.CredentialIssued issued => this with
         {
             About = issued.SubjectTag is { } subject ? About.SetItem(subject, About.GetValueOrDefault(subject, []).Add(issued.CredentialId)) : About,
-            Credentials = Credentials.Add(issued.SubjectTag, new IssuedCredential(issued.CredentialId, issued.Category, issued.HolderThumbprint,
+            Credentials = Credentials.Add(issued.SubjectTag, new IssuedCredential(
+                issued.CredentialId, issued.Category, issued.HolderThumbprint,
                 issued.StatusIndex, issued.Replaces is { } old ? Credentials[old].IssuedAt : issued.Meta.At, issued.ExpiresAt, CredentialState.Valid) { Replaces = issued.Replaces }),
         },
         IssuerEvents.CredentialStateSet set => this with
         {
-            Credentials = Credentials.With(Credentials[set.CredentialId] with { State = set.State, Reason = set.Reason }),
+            Credentials =
+                Credentials.With(Credentials[set.CredentialId] with { State = set.State, Reason = set.Reason }),
             Marked = set.State == CredentialState.Valid ? Marked.Remove(set.StatusIndex) : Marked.SetItem(set.StatusIndex, ValueOf(set.State)),
             Changes = Changes + 1,
         },
@@ -89,7 +92,8 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
     public IWire Answer(IEntityQuery query) => query switch
     {
         IssuerQueries.ListIssued list => PageOf(list),
-        IssuerQueries.GetIssuedAt find => new IssuedPage(Credentials.At(find.StatusIndex) is { } found ? [find.IsNewest ? Credentials.UnderEachKey(found)[^1] : found] : [], false),
+        IssuerQueries.GetIssuedAt find => new IssuedPage(Credentials.At(find.StatusIndex) is { } found
+            ? [find.IsNewest ? Credentials.UnderEachKey(found)[^1] : found] : [], false),
         IssuerQueries.GetOffers => new CategoryOffers([.. CredentialCategory.All.Select(category => OfferOf(category.Name))]),
         IssuerQueries.GetWishes => new CredentialWishes([.. Wishes]),
         IssuerQueries.GetKeys => new IssuerKeys(KeysRetiredAt),
@@ -164,7 +168,9 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
     }
 
     private IEnumerable<IssuedCredential> Former(IssuerCommands.EndFormer end) =>
-        About.GetValueOrDefault(end.SubjectTag, []) is var about && (end.CredentialId is { } newest ? about.IndexOf(newest) : about.Length) is > 0 and var at ? about.Take(at).Select(id => Credentials[id]) : [];
+        About.GetValueOrDefault(end.SubjectTag, []) is var about
+            && (end.CredentialId is { } newest ? about.IndexOf(newest) : about.Length) is > 0 and var at
+                ? about.Take(at).Select(id => Credentials[id]) : [];
 
     private Decision<IIssuerEvent> Set(IssuerCommands.SetOffer set, EventMeta meta) =>
         CredentialCategory.Named(set.Offer.Category) is null
