@@ -45,6 +45,7 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     private bool _isWoken;
     private bool _isSoon;
     private bool _isMending;
+    private bool _isUnstored;
 
     public BooksActor(
         TenantId tenant, IReadOnlyList<BookHandle> books, Func<JournalFold> fold, IActorRef feeds,
@@ -175,11 +176,20 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         (_failedTries, _isMending) = (0, _isMending && drained.HasMore);
         _hasReadAll |= !drained.HasMore;
         AnswerWaiting();
-        _readers.EndRead(_open!.Fold, drained.HasMore);
+        if (!_open!.IsOutdated) AnswerReaders(_open, drained);
         if (drained.HasMore || _readers.AreWaiting) Drain();
         // The journal shows an event a moment after it is stored. Callers should not wait for the slow look.
         else if (_isWoken || _waiting.Count > 0) DrainSoon();
         else RestLater();
+    }
+
+    private void AnswerReaders(OpenBooks open, Drained drained)
+    {
+        if (open.Fault is { } fault && !_isUnstored)
+            _log.Error(fault, "The checkpoints of {Tenant} could not be written and will be tried again: {Cause}",
+                _tenant, fault.Message);
+        _isUnstored = open.Fault is not null;
+        _readers.EndRead(_isUnstored && _memory.Tables is not null ? null : open.Fold, drained.HasMore);
     }
 
     /// <summary>

@@ -15,6 +15,8 @@ public interface IJournalTables
     /// <summary>Sees the next event.</summary>
     void Take(JournalEntry entry);
 
-    /// <summary>Writes all that was taken, and the mark, in one transaction.</summary>
-    void Store(JournalMark mark);
+    /// <summary>Writes all that was taken, and the mark, in one transaction. It can be tried again.</summary>
+    /// <param name="mark">Null if they have seen no new event.</param>
+    /// <returns>False if they are not as this writer left them, and must be opened again.</returns>
+    bool TryStore(JournalMark? mark);
 }

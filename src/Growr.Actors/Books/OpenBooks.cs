@@ -1,3 +1,4 @@
+using System.Data.Common;
 using Growr.Actors.Common;
 using Growr.Actors.Common.Checkpoints;
 using Growr.Actors.Feeds;
@@ -17,7 +18,10 @@ internal sealed class OpenBooks
     private readonly Checkpoint? _checkpoint;
     private readonly IJournalTables? _tables;
     private readonly int? _generation;
-    private long _listed;
+    private bool _areTablesLost;
+
+    // Null if the tables could not be opened.
+    private long? _listed;
 
     /// <param name="owner">Names the checkpoint.</param>
     /// <param name="handles">The books.</param>
@@ -29,9 +33,9 @@ internal sealed class OpenBooks
         IJournalTables? tables = null)
     {
         (Fold, _store, _tables) = (fold, store, tables);
-        if (tables?.Open() is { } mark)
-            if (mark.Fits(store!.Database.Journal)) _listed = mark.Offset;
-            else tables.Clear();
+        // Where the journal is in the same database, books cannot go on without it either.
+        if (store is { Database.IsFile: true }) UnlessFailing(() => _listed = OpenTables());
+        else _listed = OpenTables();
         _generation = store?.Database.Generation;
         foreach (var handle in handles) UnlessOutOfService(() => Books.Add(Open(handle, null)));
         _checkpoint = store?.Find(owner) is { } found && TryResume(found) ? found : store?.Begin(owner);
@@ -51,8 +55,11 @@ internal sealed class OpenBooks
     /// <summary>Events since the tables were written.</summary>
     public int Unlisted { get; private set; }
 
-    /// <summary>Whether the file with the checkpoint and the tables was replaced by an empty one.</summary>
-    public bool IsOutdated => _generation != _store?.Database.Generation;
+    /// <summary>Whether the tables were changed under it, or their file was replaced by an empty one.</summary>
+    public bool IsOutdated => _areTablesLost || _generation != _store?.Database.Generation;
+
+    /// <summary>Why the tables or the checkpoint were not written the last time. The books go on.</summary>
+    public DbException? Fault { get; private set; }
 
     public void Take(IReadOnlyList<StoredEvent> events)
     {
@@ -72,25 +79,48 @@ internal sealed class OpenBooks
     /// <summary>Writes the tables.</summary>
     public void List()
     {
-        if (Offset > _listed) _tables?.Store(Mark());
-        (_listed, Unlisted) = (Math.Max(_listed, Offset), 0);
+        Unlisted = 0;
+        UnlessFailing(() =>
+        {
+            if (_listed is null) OpenTables();
+            if (_listed is { } listed && _tables?.TryStore(Offset > listed ? Mark() : null) != false)
+                _listed = Math.Max(listed, Offset);
+            else _areTablesLost = true;
+        });
     }
 
-    /// <summary>Stores a checkpoint, unless a book has rows that its core lacks.</summary>
+    /// <summary>Stores a checkpoint, unless a book has rows that its core lacks, or the tables are behind.</summary>
     public void Save()
     {
         if (Books.Exists(book => book.Writer.HasPendingBlocks)) return;
+        Unsaved = 0;
         List();
+        if (Fault is not null || IsOutdated) return;
         var values = new Dictionary<string, object>();
         Fold.Save(values);
         foreach (var (handle, writer) in Books)
             (values[$"{handle.Key}"], values[LengthName(handle)]) = (writer.Book, writer.Expected.LengthBlocks);
-        _checkpoint?.Store(Mark(), values);
-        Unsaved = 0;
+        UnlessFailing(() => _checkpoint?.Store(Mark(), values));
     }
 
     /// <inheritdoc cref="Checkpoint.GiveUp"/>
     public void GiveUp(CheckpointException fault) => _checkpoint?.GiveUp(fault);
+
+    /// <returns>How far they are written.</returns>
+    private long OpenTables()
+    {
+        var mark = _tables?.Open() ?? JournalMark.Start;
+        if (_tables is null || mark.Fits(_store!.Database.Journal)) return mark.Offset;
+        _tables.Clear();
+        return 0;
+    }
+
+    private void UnlessFailing(Action write)
+    {
+        Fault = null;
+        try { write(); }
+        catch (DbException fault) { Fault = fault; }
+    }
 
     private bool TryResume(Checkpoint checkpoint)
     {

@@ -18,10 +18,13 @@ internal sealed class StateReaders
 
     public void BeginRead() => _reads++;
 
-    public void EndRead(JournalFold fold, bool hasMore)
+    /// <param name="fold">Null if the tables could not be written.</param>
+    /// <param name="hasMore">Whether the journal may have more.</param>
+    public void EndRead(JournalFold? fold, bool hasMore)
     {
         if (!hasMore)
-            Answer(new BooksReplies.States(fold), (_, readsBefore) => readsBefore < _reads);
+            Answer(fold is null ? new BooksReplies.Failing() : new BooksReplies.States(fold),
+                (_, readsBefore) => readsBefore < _reads);
         else
             Answer(new BooksReplies.States(null), (waitsForBacklog, _) => !waitsForBacklog);
     }

@@ -22,7 +22,7 @@ internal sealed class ListedRecords(Call call, JournalFold? fold, IEnumerable<En
     /// <param name="call">For whom.</param>
     /// <param name="wanted">What will be asked for, as far as that is known.</param>
     public static async Task<ListedRecords> OfAsync(Call call, params IEnumerable<EntityId> wanted) =>
-        new(call, await call.Books.StatesAsync(waitsForBacklog: false), wanted);
+        new(call, await call.Books.StatesAsync(), wanted);
 
     public async Task<LoanView?> LoanAsync(LoanKey key) =>
         fold is null ? await call.FindAnyLoanAsync(key)

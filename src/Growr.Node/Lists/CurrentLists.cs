@@ -1,9 +1,7 @@
 using System.Data.Common;
 using System.Runtime.CompilerServices;
 using Akka.Actor;
-using Growr.Actors.Books;
 using Growr.Actors.Common;
-using Growr.Actors.Common.Checkpoints;
 using Growr.Actors.Lending;
 using Growr.Node.Running;
 using Growr.Node.Storage;
@@ -11,23 +9,22 @@ using Growr.Node.Storage;
 namespace Growr.Node.Lists;
 
 /// <summary>Lists that show every event that was stored before they were opened.</summary>
-public sealed class CurrentLists(CheckpointDatabase database, TenantId tenant, JournalFold fold)
-    : ListReader(database, tenant)
+public sealed class CurrentLists(GrowrNode node, TenantId tenant) : ListReader(node.Checkpoints, tenant)
 {
     // Those who come at the same time in the morning would all do the same work.
-    private static readonly ConditionalWeakTable<JournalFold, SemaphoreSlim> Turns = [];
+    private static readonly ConditionalWeakTable<TenantBooks, SemaphoreSlim> Turns = [];
 
     /// <summary>Also brings late loans to the figures of today. There is work only once for each date.</summary>
     /// <exception cref="AskTimeoutException">They cannot be written at the moment; ask again.</exception>
     public async Task<CurrentLists> AgedAsync()
     {
-        var turn = Turns.GetValue(fold, _ => new(1));
+        var turn = Turns.GetValue(node.BooksOf(Tenant), _ => new(1));
         await turn.WaitAsync();
         try
         {
             while (Outdated() is [_, ..] rows)
-                Age(rows,
-                    fold.StatesOf(rows.ConvertAll(row => LendingGateway.IdOf(Tenant, row.Key))).Values.Cast<Loan>());
+                Age(rows, offset =>
+                    LoanReplay.At(node.Journal, rows.Select(row => LendingGateway.IdOf(Tenant, row.Key)), offset));
             return this;
         }
         catch (DbException fault)
@@ -43,7 +40,11 @@ public sealed class CurrentLists(CheckpointDatabase database, TenantId tenant, J
 
 public static class NodeLists
 {
-    /// <inheritdoc cref="ListReader.OpenAsync"/>
-    public static Task<CurrentLists> ListsAsync(this GrowrNode node, TenantId tenant) =>
-        ListReader.OpenAsync(node.Checkpoints, node.BooksOf(tenant), tenant);
+    /// <summary>Waits until the tables show everything that was stored before.</summary>
+    /// <exception cref="AskTimeoutException">They cannot yet, or are written elsewhere now; ask again.</exception>
+    public static async Task<CurrentLists> ListsAsync(this GrowrNode node, TenantId tenant)
+    {
+        await node.BooksOf(tenant).ListedAsync();
+        return new(node, tenant);
+    }
 }

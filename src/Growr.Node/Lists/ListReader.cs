@@ -3,7 +3,6 @@ using Akka.Actor;
 using Growr.Actors.Common;
 using Growr.Actors.Common.Checkpoints;
 using Growr.Actors.Lending;
-using Growr.Node.Running;
 using Growr.Node.Storage;
 
 namespace Growr.Node.Lists;
@@ -11,18 +10,9 @@ namespace Growr.Node.Lists;
 /// <summary>Reads the lists and sums of one organization. It holds no connection.</summary>
 public class ListReader(CheckpointDatabase database, TenantId tenant)
 {
-    public TenantId Tenant => tenant;
+    private readonly int _generation = database.Generation;
 
-    /// <summary>Waits until the tables show everything that was stored before.</summary>
-    /// <exception cref="AskTimeoutException">They cannot yet, or are written elsewhere now; ask again.</exception>
-    public static async Task<CurrentLists> OpenAsync(CheckpointDatabase database, TenantBooks books, TenantId tenant)
-    {
-        var lists =
-            new CurrentLists(database, tenant, await books.StatesAsync(waitsForBacklog: true) ?? throw Behind());
-        // Tables that somebody has emptied must not pass for an organization without loans.
-        lists.Today();
-        return lists;
-    }
+    public TenantId Tenant => tenant;
 
     /// <summary>The business date, as far as the tables are written.</summary>
     /// <exception cref="AskTimeoutException">They were thrown away; ask again.</exception>
@@ -32,7 +22,9 @@ public class ListReader(CheckpointDatabase database, TenantId tenant)
     {
         try
         {
-            return ListSql.Read(database, tenant, read);
+            var found = ListSql.Read(database, tenant, read);
+            // A file that was replaced is filled again bit by bit.
+            return database.Generation == _generation ? found : throw Behind();
         }
         catch (DbException fault)
         {
@@ -76,18 +68,21 @@ public class ListReader(CheckpointDatabase database, TenantId tenant)
         ? Rows(Tables.Loans, new RowQuery { Order = "ages_on", Limit = PartMax }.Where("ages_on", "<=", today))
         : [];
 
-    /// <summary>Writes the figures of today, except where a row is newer than the state.</summary>
-    /// <exception cref="AskTimeoutException">The states are behind the tables; ask again.</exception>
-    public void Age(IReadOnlyList<LoanEntry> outdated, IEnumerable<Loan> states)
+    /// <summary>Writes the figures of today, except where a row is newer than its state.</summary>
+    /// <param name="outdated">The rows.</param>
+    /// <param name="statesAt">Their loans at an offset. A row must not show an event after the tables' mark.</param>
+    /// <exception cref="AskTimeoutException">The tables were thrown away; ask again.</exception>
+    public void Age(IReadOnlyList<LoanEntry> outdated, Func<long, IEnumerable<Loan>> statesAt)
     {
-        var today = Today();
-        var aged = states.Select(loan => LoanEntry.Of(loan, today)).OfType<LoanEntry>().ToDictionary(loan => loan.Id);
+        var (mark, today) = Read(ListTables.MarkIn);
+        var aged = statesAt(mark?.Offset ?? throw Behind())
+            .Select(loan => LoanEntry.Of(loan, today)).OfType<LoanEntry>().ToDictionary(loan => loan.Id);
         if (!outdated.All(row => aged.GetValueOrDefault(row.Id)?.Version >= row.Version))
             throw Behind();
         ListSql.Change(database, tenant, sql => Tables.Loans.Write(sql,
             from old in Tables.Loans.Find(sql, aged.Keys).Values
             where old.Version <= aged[old.Id].Version && old.AgesOn <= today
-            select ListTables.Replacing(old, aged[old.Id])));
+            select old.Version == aged[old.Id].Version ? ListTables.Replacing(old, aged[old.Id]) : throw Behind()));
     }
 
     private static AskTimeoutException Behind() => new("The books cannot be brought up to date at the moment.");

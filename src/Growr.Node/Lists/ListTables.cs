@@ -23,6 +23,7 @@ public sealed class ListTables(CheckpointDatabase database, TenantId tenant) : I
     private readonly List<ActorId> _erased = [];
     private JournalMark _mark = JournalMark.Start;
     private DateOnly? _today;
+    private bool _hasFailed;
 
     public static IJournalTables Of(CheckpointDatabase database, TenantId tenant) => new ListTables(database, tenant);
 
@@ -65,30 +66,15 @@ public sealed class ListTables(CheckpointDatabase database, TenantId tenant) : I
             MakeRows();
     }
 
-    /// <exception cref="CheckpointException">Another process has written or emptied the tables.</exception>
-    public void Store(JournalMark mark)
+    public bool TryStore(JournalMark? mark)
     {
-        MakeRows();
-        var loans = _taken.Values.OfType<LoanEntry>().ToList();
-        var payments = _taken.Values.OfType<PaymentEntry>().ToList();
-        ListSql.Change(database, tenant, sql =>
-        {
-            if (MarkIn(sql).Mark != _mark)
-                throw new CheckpointException("Another process has changed the tables of the lists.");
-            var known = Tables.LoansOf(sql, loans.Select(one => one.Key).Concat(payments.Select(one => one.LoanKey)));
-            var paid = Tables.Payments.Find(sql, payments.Select(payment => payment.Id));
-            Tables.Loans.Write(sql, loans.Select(loan => Replacing(known.GetValueOrDefault(loan.Key), loan)));
-            Tables.Payments.Write(sql, payments.Select(payment => (
-                paid.GetValueOrDefault(payment.Id),
-                payment with { Owner = known.GetValueOrDefault(payment.LoanKey)?.Owner ?? RowOwner.Nobody })));
-            Tables.Declined.Write(sql,
-                _taken.Values.OfType<DeclinedEntry>().Select(one => ((DeclinedEntry?)null, one)));
-            if (_erased.Count > 0)
-                RowOwners.Unlink(sql, _erased);
-            Mark(sql, mark, _today);
-        });
-        _mark = mark;
-        Drop();
+        // Somebody may have dropped a table.
+        if (_hasFailed)
+            Tables.Make(database);
+        _hasFailed = true;
+        var isOwn = mark is null ? ListSql.Read(database, tenant, IsOwn) : Store(mark);
+        _hasFailed = false;
+        return isOwn;
     }
 
     internal static (LoanEntry?, LoanEntry) Replacing(LoanEntry? old, LoanEntry loan) =>
@@ -98,6 +84,43 @@ public sealed class ListTables(CheckpointDatabase database, TenantId tenant) : I
     internal static (JournalMark? Mark, DateOnly? Today) MarkIn(ListSql sql) => sql.Rows(
         $"SELECT journal_offset, hash, today FROM {Tables.Marks} WHERE tenant = @p1 AND form = {Tables.Form}",
         row => (new JournalMark(row.Number(), row.Text()), row.Day())).SingleOrDefault();
+
+    // False if another process writes them now, or a crash of the database has lost the last commits.
+    private bool IsOwn(ListSql sql) => MarkIn(sql).Mark == _mark;
+
+    private bool Store(JournalMark mark)
+    {
+        MakeRows();
+        var isStored = false;
+        ListSql.Change(database, tenant, sql =>
+        {
+            if (!IsOwn(sql))
+                return;
+            WriteRows(sql);
+            Mark(sql, mark, _today);
+            isStored = true;
+        });
+        if (!isStored)
+            return false;
+        _mark = mark;
+        Drop();
+        return true;
+    }
+
+    private void WriteRows(ListSql sql)
+    {
+        var loans = _taken.Values.OfType<LoanEntry>().ToList();
+        var payments = _taken.Values.OfType<PaymentEntry>().ToList();
+        var known = Tables.LoansOf(sql, loans.Select(one => one.Key).Concat(payments.Select(one => one.LoanKey)));
+        var paid = Tables.Payments.Find(sql, payments.Select(payment => payment.Id));
+        Tables.Loans.Write(sql, loans.Select(loan => Replacing(known.GetValueOrDefault(loan.Key), loan)));
+        Tables.Payments.Write(sql, payments.Select(payment => (
+            paid.GetValueOrDefault(payment.Id),
+            payment with { Owner = known.GetValueOrDefault(payment.LoanKey)?.Owner ?? RowOwner.Nobody })));
+        Tables.Declined.Write(sql, _taken.Values.OfType<DeclinedEntry>().Select(one => ((DeclinedEntry?)null, one)));
+        if (_erased.Count > 0)
+            RowOwners.Unlink(sql, _erased);
+    }
 
     private void Drop()
     {

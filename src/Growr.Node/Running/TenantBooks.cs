@@ -135,10 +135,9 @@ public sealed class TenantBooks
     internal Task ListedAsync() => AwaitAsync(new BooksQueries.GetStates(WaitsForBacklog: true));
 
     /// <summary>The states of the organization's entities, with everything that was stored before.</summary>
-    /// <param name="waitsForBacklog">False to get null at once while a long journal is read from its start.</param>
-    /// <returns>Null also while the books fail, or are written elsewhere.</returns>
-    internal async Task<JournalFold?> StatesAsync(bool waitsForBacklog) =>
-        (await AskAsync(new BooksQueries.GetStates(waitsForBacklog), Deadline) as BooksReplies.States)?.Fold;
+    /// <returns>Null while the books are far behind the journal, fail, or are written elsewhere.</returns>
+    internal async Task<JournalFold?> StatesAsync() =>
+        (await AskAsync(new BooksQueries.GetStates(WaitsForBacklog: false), Deadline) as BooksReplies.States)?.Fold;
 
     private async Task AwaitAsync(object query, IActorRef? of = null)
     {

@@ -32,8 +32,8 @@ public sealed class ListTablesTests : IDisposable
     {
         var (former, home) = (ListTables.Of(_file.Database, Tenant), ListTables.Of(_file.Database, Tenant));
         Assert.Equal(former.Open(), home.Open());
-        home.Store(new(7, "later"));
-        Assert.Throws<CheckpointException>(() => former.Store(new(5, "earlier")));
+        Assert.True(home.TryStore(new(7, "later")));
+        Assert.False(former.TryStore(new(5, "earlier")));
         Assert.Equal(new(7, "later"), former.Open());
     }
 
@@ -62,7 +62,7 @@ public sealed class ListTablesTests : IDisposable
         var record = WalletGateway.IdOf(Tenant, loan.Owner.Id!.Value);
         var erased = new CreditRecordEvents.RecordErased(EventMeta.OfStep(record, 0, default));
         world.Writer.Take(new(record, 2, erased, erased, 9_999));
-        world.Writer.Store(new(9_999, "hash"));
+        world.Writer.TryStore(new(9_999, "hash"));
         Assert.Equal([loan.UserDid], world.Lists.Read(RowOwners.Unlinked).Values.Distinct());
     }
 

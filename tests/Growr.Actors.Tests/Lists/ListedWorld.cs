@@ -61,13 +61,13 @@ internal sealed class ListedWorld(CheckpointDatabase database, int seed)
         {
             Writer.Take(_journal[at++]);
             if (at == _journal.Count || _random.Next(25) == 0)
-                Writer.Store(new(at, "hash"));
+                Assert.True(Writer.TryStore(new(at, "hash")));
             else if (_random.Next(60) == 0)
                 at = (int)Writer.Open().Offset;
         }
         ListSql.Change(database, Lists.Tenant, Reassign);
         while (Lists.Outdated() is [_, ..] rows)
-            Lists.Age(rows, States<Loan>().IntersectBy(rows.Select(row => row.Key), loan => loan.Key));
+            Lists.Age(rows, _ => States<Loan>().IntersectBy(rows.Select(row => row.Key), loan => loan.Key));
     }
 
     private void Reassign(ListSql sql)

@@ -143,7 +143,7 @@ public sealed class RecoverTests : IAsyncDisposable
 
     private async Task MirroredAsync(GrowrNode lender)
     {
-        await lender.BooksOf(_tenant).StatesAsync(waitsForBacklog: true);
+        await lender.BooksOf(_tenant).ListedAsync();
         foreach (var book in lender.BooksOf(_tenant).Handles)
             await UntilAsync(async () =>
             {
