@@ -39,7 +39,12 @@ internal sealed class HttpProblem(int status, string code, string message) : Exc
 
     public async Task WriteAsync(HttpContext http)
     {
-        if (http.Response.HasStarted) return;
+        if (http.Response.HasStarted)
+        {
+            // Only a broken connection shows the client that a file is not whole.
+            if (http.Response.Headers.ContentDisposition.Count > 0) http.Abort();
+            return;
+        }
         http.Response.StatusCode = status;
         http.Response.ContentType = "application/problem+json";
         var said = RequestLanguage.Of(http).Say(_phrase ?? Message);

@@ -6,6 +6,7 @@ using Growr.Node.Running;
 using Growr.Web.Http;
 using Growr.Web.OpenId;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
 
 namespace Growr.Host.Tests.Web.Http;
 
@@ -55,6 +56,28 @@ public sealed class HttpFrontTests
         await HttpProblem.Of(new Refusal(code, "No.")).WriteAsync(http);
         var told = JsonElement.Parse(body.ToArray()).GetProperty("retryable").GetBoolean();
         Assert.Equal((status, isRetryable), (http.Response.StatusCode, told));
+    }
+
+    [Theory]
+    [InlineData("attachment; filename=payments.csv", true)]
+    [InlineData(null, false)]
+    public async Task A_fault_in_the_middle_of_a_file_breaks_the_connection(string? disposition, bool isBroken)
+    {
+        var (http, begun) = (new DefaultHttpContext(), new BegunAnswer());
+        http.Features.Set<IHttpResponseFeature>(begun);
+        http.Features.Set<IHttpRequestLifetimeFeature>(begun);
+        http.Response.Headers.ContentDisposition = disposition;
+        await HttpProblem.Of(new Refusal(Codes.Timeout, "No.")).WriteAsync(http);
+        Assert.Equal(isBroken, begun.RequestAborted.IsCancellationRequested);
+    }
+
+    private sealed class BegunAnswer : HttpResponseFeature, IHttpRequestLifetimeFeature
+    {
+        public override bool HasStarted => true;
+
+        public CancellationToken RequestAborted { get; set; }
+
+        public void Abort() => RequestAborted = new(canceled: true);
     }
 
     private sealed class Silent : IEntityRouter
