@@ -7,7 +7,7 @@ namespace Growr.Features.Payments;
 
 /// <summary>
 /// Keeps one code for a cash repayment valid for each loan, and counts those that nobody confirmed. The loan's lock has
-/// a row from a code until its confirmation. Usually there is none, and then there is nothing to look for.
+/// a row from a code until its confirmation.
 /// </summary>
 internal sealed class CashCodes(AccountsStore store, PendingCodes pending)
 {
@@ -22,8 +22,7 @@ internal sealed class CashCodes(AccountsStore store, PendingCodes pending)
             var earlier = await store.ReadAsync(new(Find, door), row => row.TextOrNull(0));
             var sent = await (earlier is [] ? make() : call.CountAsync(door, LockPolicy.CashCode, make));
             sent.Reply.OrThrow();
-            if (earlier is [var waiting])
-                await VoidOthersAsync(call, loan, key, waiting);
+            await VoidOthersAsync(call, loan, key, earlier.SingleOrDefault());
             await store.WriteAsync(Row(InsertOrName, call, door, tries: 1, key));
             return sent;
         });
@@ -39,7 +38,7 @@ internal sealed class CashCodes(AccountsStore store, PendingCodes pending)
         call.WithAudit.AddRange([new(Delete, door, confirmed.Value), new(Reset, door)]);
     }
 
-    // The newest may not be in the book yet, and releases before 1.2.0 do not name theirs in the row.
+    // The newest may not be in the book yet, and the row lacks one after a crash, or from a release before 1.2.0.
     private async Task VoidOthersAsync(Call call, LoanKey loan, PaymentKey key, string? waiting)
     {
         var others = call.PaymentsOf(loan)

@@ -17,6 +17,14 @@ public sealed class CashCodesTests(LendingHouse house)
     }
 
     [Fact]
+    public async Task A_code_whose_row_was_never_stored_is_voided()
+    {
+        var (loan, first) = await WaitingAsync("+254739250004", house.NewCommand());
+        await ChangeLockAsync("DELETE FROM locks", loan);
+        await AssertVoidedByNextAsync(loan, first);
+    }
+
+    [Fact]
     public async Task A_code_that_only_a_repeat_gave_out_is_voided()
     {
         var command = house.NewCommand();
