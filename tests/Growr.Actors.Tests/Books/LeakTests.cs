@@ -34,7 +34,8 @@ public sealed partial class LeakTests
         Assert.Equal("Goats. Call Wanjiku on [removed] or [removed], [removed].", (string?)row["description"]);
         Assert.Equal("""{"and":[{"==":[{"var":"member.status"},"*"]},{">=":[{"var":"member.years"},"*"]}]}""",
             row["eligibilityCriteria"]!["rule"]!.ToJsonString(Plain));
-        Assert.Equal("""[{"id":"member","categories":["membership"]}]""", row["eligibilityCriteria"]!["credentials"]!.ToJsonString());
+        Assert.Equal("""[{"categories":["membership"],"id":"member"}]""",
+            row["eligibilityCriteria"]!["credentials"]!.ToJsonString());
         Assert.Null(row["funding"]![0]!["fundingAddress"]);
         Assert.Equal("bc1qgoats", (string?)row["funding"]![1]!["fundingAddress"]);
         Assert.Equal("Ask [removed].", (string?)row["funding"]![0]!["terms"]);

@@ -60,7 +60,8 @@ public sealed class BackupTests : IDisposable
         using var folder = _told.Copy();
         await BackupAsync(folder.Path, In("coop.tar.gz"));
         await RestoreAsync("coop.tar.gz", "restored");
-        Assert.Equal(Names(folder.Path).Except(["quarantine"]), Names(In("restored")).Except(["restored.events"]));
+        Assert.Equal(Names(folder.Path).Except(["quarantine", "checkpoints.db"]),
+            Names(In("restored")).Except(["restored.events"]));
 
         static IEnumerable<string?> Names(string at) =>
             Directory.EnumerateFileSystemEntries(at).Select(Path.GetFileName).Order(StringComparer.Ordinal);

@@ -29,7 +29,8 @@ public sealed class ClusterBackupTests(PostgresServer server)
         (await BackUpAsync(lost, "--key-file", restored.KeyFile)).Fails("another key");
         await CopyAsync(lost, restored);
         Assert.Equal(
-            TableContents.Of(lost.Database, SharedTables.PairTable, CustodyRows.TableName),
+            TableContents.Of(lost.Database, SharedTables.PairTable, CustodyRows.TableName)
+                .Where(table => !table.StartsWith("checkpoint_", StringComparison.Ordinal)),
             TableContents.Of(restored.Database));
 
         await restored.StartAsync("kisumu");

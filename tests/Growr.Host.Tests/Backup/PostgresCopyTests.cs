@@ -97,7 +97,8 @@ public sealed class PostgresCopyTests(PostgresServer server) : IDisposable
     private static async Task<string[]> DumpedAsync(string database)
     {
         var at = new NpgsqlConnectionStringBuilder(database);
-        string[] arguments = ["-h", at.Host!, "-p", $"{at.Port}", "-U", at.Username!, "--inserts", at.Database!];
+        string[] arguments =
+            ["-h", at.Host!, "-p", $"{at.Port}", "-U", at.Username!, "--inserts", "-T", "checkpoint_*", at.Database!];
         var program = new ProcessStartInfo(Path.Combine(PostgresServer.Programs, "pg_dump"), arguments);
         program.RedirectStandardOutput = true;
         using var dump = Process.Start(program)!;

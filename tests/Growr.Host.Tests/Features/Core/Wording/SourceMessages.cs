@@ -91,7 +91,7 @@ internal static partial class SourceMessages
 
     [GeneratedRegex(
         @"^(Unreachable|Invalid(Operation|Data)|Argument\w*|IO|Crypto\w+|AskTimeout|NotSupported|PeerLost)Ex"
-        + "|^UserError$")]
+        + "|^(Checkpoint|DbUpdate)Exception$|^UserError$")]
     private static partial Regex Fault();
 
     [GeneratedRegex(@"[lL]og\.\w+$|LogLine\.")]
@@ -121,8 +121,8 @@ internal static partial class SourceMessages
         "KnownDocuments", "ApiMetrics", "AddressSecret",
         // For wallets' programmers, in ASCII as RFC 6749 demands.
         "IssuanceDesk", "KeyProof",
-        // Metrics and the log of the network.
-        "NetworkMetrics", "Neighbourhood", "WitnessingUpkeep", "RestoreCheck",
+        // Metrics, and the log of the network.
+        "CheckpointStore", "NetworkMetrics", "Neighbourhood", "WitnessingUpkeep", "RestoreCheck",
         // Between members of a cluster.
         "Common/Reject", "EntityActors", "HomeFence", "WireTypes",
     ];

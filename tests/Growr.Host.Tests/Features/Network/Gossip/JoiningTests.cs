@@ -97,7 +97,8 @@ public sealed class JoiningTests : IAsyncDisposable
         await UntilAsync(async () => await _node.FindAsync(inward.Did) is not null);
         await UntilAsync(async () => (await _node.FindAsync(joined.Did))!.Row.NeighbourSince is not null);
 
-        Assert.Equal("localhost is not a public address.", await _node.WhyNotVisitedAsync(inward.Did));
+        // Its two addresses are tried in a random order.
+        Assert.Matches("^(localhost|127.0.0.1) is not a public address", await _node.WhyNotVisitedAsync(inward.Did));
         Assert.Empty(inward.Calls);
         Assert.NotEqual(0, _node.Refusals("address"));
     }
