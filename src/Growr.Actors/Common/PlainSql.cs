@@ -60,7 +60,7 @@ public static class PlainSql
         for (var i = 0; i < values.Length; i++)
         {
             var parameter = command.CreateParameter();
-            (parameter.ParameterName, parameter.Value) = ($"p{i + 1}", values[i]);
+            (parameter.ParameterName, parameter.Value) = ($"@p{i + 1}", values[i]);
             command.Parameters.Add(parameter);
         }
         return command;

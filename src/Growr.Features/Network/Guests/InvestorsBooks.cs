@@ -22,7 +22,7 @@ internal sealed class InvestorsBooks(GrowrNode node, AccountsStore store)
         [lender.Id.Value], async () =>
         {
             var rows = await store.DoAsync(db => CurrentAsync(db, lender, project));
-            // All of the organization at once, so that its journal is read again only once after a start.
+            // All of the organization at once, so that they share one reading of its journal.
             var books = (await Task.WhenAll(rows.Select(row => OpenAsync(row.Name)))).OfType<BookHandle>().ToList();
             await node.BooksOf(lender.Id).WriteAlsoAsync(books);
             return books.Find(book => book.Kind.Name == InvestorsBook.NameOf(project))
