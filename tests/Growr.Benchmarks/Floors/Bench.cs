@@ -111,6 +111,7 @@ internal sealed record Bench(Site Site, string Ours)
             var office = await Office.OpenAsync([node], lender, Stop, patience: TimeSpan.FromHours(1));
             if (!lender.IsNeighbour) Site.Note($"{what}: complete list after {node.Age.TotalSeconds:0.0} s");
             if (lender.Loans > 0) await office.SearchAsync();
+            await office.Admin.RenewAsync();
             await office.TodayAsync();
             office.KeepToken();
         }

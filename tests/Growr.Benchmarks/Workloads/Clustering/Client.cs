@@ -10,7 +10,11 @@ namespace Growr.Benchmarks.Workloads.Clustering;
 internal sealed class Client(IReadOnlyList<NodeProcess> nodes, CancellationToken stop, string? refreshToken = null)
 {
     private static readonly HttpClient Http =
-        new(new SocketsHttpHandler { UseCookies = false, AllowAutoRedirect = false });
+        new(new SocketsHttpHandler { UseCookies = false, AllowAutoRedirect = false })
+        {
+            // The first search of a large organization takes minutes.
+            Timeout = TimeSpan.FromMinutes(15),
+        };
 
     private string? _access;
     private string? _refresh = refreshToken;
