@@ -15,9 +15,16 @@ public sealed class BookReader(ICoreReader core, BlockEncryption? encryption = n
     /// <summary>The rows whose keys start with a prefix, in key order, as of now; only those after a key when one is given.</summary>
     public IEnumerable<(string Key, JsonObject Value)> Rows(string prefix = "", ulong? limit = null, string? after = null)
     {
-        var (tree, range) = (BeeTree.Newest(_blocks), Below(prefix, limit));
-        foreach (var entry in tree.Range(after is null ? range : range with { Gte = null, Gt = Encoding.UTF8.GetBytes(after) }))
-            if (JsonNode.Parse(entry.Value.Span) is JsonObject value) yield return (Encoding.UTF8.GetString(entry.Key.Span), value);
+        var range = Below(prefix, limit);
+        if (after is not null) range = range with { Gte = null, Gt = Encoding.UTF8.GetBytes(after) };
+        foreach (var row in RowsOf(BeeTree.Newest(_blocks), range)) yield return row;
+    }
+
+    /// <summary>For many reads by one caller: the book stays as it is now, and its upper nodes are read once.</summary>
+    public RowsBelow AsOfNow()
+    {
+        var tree = BeeTree.Newest(_blocks);
+        return prefix => RowsOf(tree, Below(prefix));
     }
 
     /// <summary>How many blocks the book has now; it only grows.</summary>
@@ -56,4 +63,14 @@ public sealed class BookReader(ICoreReader core, BlockEncryption? encryption = n
         // UTF-8 never holds the byte 255, so everything with the prefix stands before prefix + 255.
         return new BeeRange { Gte = from, Lt = (byte[])[.. from, byte.MaxValue], LimitEntries = limit };
     }
+
+    private static IEnumerable<(string Key, JsonObject Value)> RowsOf(BeeTree tree, BeeRange range)
+    {
+        foreach (var entry in tree.Range(range))
+            if (JsonNode.Parse(entry.Value.Span) is JsonObject value)
+                yield return (Encoding.UTF8.GetString(entry.Key.Span), value);
+    }
 }
+
+/// <summary>The rows whose keys start with a prefix, in key order.</summary>
+public delegate IEnumerable<(string Key, JsonObject Value)> RowsBelow(string prefix);

@@ -10,11 +10,9 @@ namespace Growr.Features.Accounting;
 /// <param name="dayOf">The day of an instant where the organization is.</param>
 internal sealed class BookedPostings(TenantBooks books, Func<DateTimeOffset, DateOnly> dayOf)
 {
-    private readonly RowsBelow _loans = AsOfNow(books.Read("loans"));
-    private readonly RowsBelow _payments = AsOfNow(books.Read("payments"));
-    private readonly RowsBelow _funding = AsOfNow(books.Read("funding"));
-
-    private delegate IEnumerable<(string Key, JsonObject Value)> RowsBelow(string prefix);
+    private readonly RowsBelow _loans = books.Read("loans").AsOfNow();
+    private readonly RowsBelow _payments = books.Read("payments").AsOfNow();
+    private readonly RowsBelow _funding = books.Read("funding").AsOfNow();
 
     /// <summary>One loan after the other, and then the capital.</summary>
     public IEnumerable<Posting> Read() => _loans(BookKeys.AllLoans)
@@ -40,11 +38,5 @@ internal sealed class BookedPostings(TenantBooks books, Func<DateTimeOffset, Dat
 
         DateOnly? LastOf(Func<JsonObject, bool> isMeant) =>
             events.Value.LastOrDefault(isMeant) is { } found ? dayOf(found["at"]!.GetValue<DateTimeOffset>()) : null;
-    }
-
-    private static RowsBelow AsOfNow(BookReader book)
-    {
-        var length = book.LengthBlocks;
-        return prefix => length == 0 ? [] : book.Changes(prefix, 0, length).Select(row => (row.Key, row.Value!));
     }
 }
