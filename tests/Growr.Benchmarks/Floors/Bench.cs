@@ -1,3 +1,4 @@
+using System.Net;
 using Growr.Actors.Common;
 using Growr.Actors.Common.Checkpoints;
 using Growr.Actors.Projects;
@@ -112,13 +113,24 @@ internal sealed record Bench(Site Site, string Ours)
             if (!lender.IsNeighbour) Site.Note($"{what}: complete list after {node.Age.TotalSeconds:0.0} s");
             if (lender.Loans > 0) await office.SearchAsync();
             await office.Admin.RenewAsync();
-            await office.TodayAsync();
+            await WakeAsync(office);
             office.KeepToken();
         }
         await Costs.QuietAsync(() => node.Processor, Stop, secondsMax: 300);
         Site.Note($"searched and idle after {node.Age.TotalSeconds:0.0} s, with {node.Processor.TotalSeconds:0} s of "
             + $"processor and at most {node.PeakMegabytes:0} MB");
         await node.StopAsync(Stop);
+    }
+
+    /// <summary>A long entity without a checkpoint reads all its events, which can outlast a request.</summary>
+    private static async Task WakeAsync(Office office, int tries = 10)
+    {
+        try { await office.TodayAsync(); }
+        catch (HttpRequestException late) when (late.StatusCode == HttpStatusCode.ServiceUnavailable && tries > 1)
+        {
+            Site.Note("Today was refused while long entities read their events");
+            await WakeAsync(office, tries - 1);
+        }
     }
 
     // No row changes a person's key, and RocksDB never changes its tables: these are linked where the disk allows it.
