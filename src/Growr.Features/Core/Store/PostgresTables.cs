@@ -61,8 +61,9 @@ internal sealed class PostgresTables(string database, string? holder) : IPlainTa
     private const string Pool = "Minimum Pool Size=0;Maximum Pool Size=8;No Reset On Close=true;Enlist=false;"
         + "Max Auto Prepare=64;Auto Prepare Min Usages=1";
 
-    // A plan that was made for a small table is kept while the table grows.
-    private const string ByIndex = "SET enable_seqscan = off";
+    // A plan that was made for a small table is kept while the table grows. A scan that is still needed then
+    // counts as so costly that the server would compile it at each run.
+    private const string ByIndex = "SET enable_seqscan = off; SET jit = off";
 
     // Only an error keeps the rest of a batch from being stored.
     private const string RequireHolder =

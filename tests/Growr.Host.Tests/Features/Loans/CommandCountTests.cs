@@ -98,6 +98,7 @@ public sealed class CommandCountTests(PostgresServer server)
             database.Run($"SELECT pg_stat_statements_reset(0, {Here})");
             var answer = await request();
             var run = database.Rows(Statements, row => (Calls: row.GetInt64(0), Text: row.GetString(1)));
+            Assert.Empty(database.Rows(Compiled, row => row.GetString(0)));
             var now = new Counts(
                 Commits().Except(earlier).Count(), run.Sum(one => one.Calls), entities.Messages - messages);
             var least = Least.GetValueOrDefault(name, now);
@@ -115,6 +116,10 @@ public sealed class CommandCountTests(PostgresServer server)
             row => row.GetString(0));
 
         private const string Here = "(SELECT oid FROM pg_database WHERE datname = current_database())";
+
+        // PostgreSQL compiles a plan that it takes for a costly one at each run, which takes about 10 ms.
+        private const string Compiled =
+            $"SELECT query FROM pg_stat_statements WHERE dbid = {Here} AND jit_functions > 0";
 
         private const string Tables =
             "SELECT quote_ident(tablename) FROM pg_tables WHERE schemaname = 'public' AND tablename !~ '^checkpoint_'";
