@@ -63,7 +63,8 @@ public sealed class CheckpointDatabase(JournalDatabase journal) : IDisposable
         if (Use(connection => connection.Has(table))) return;
         InTransaction($"pg_advisory_xact_lock({ClosedLockSpace}, hashtext(@p1))", Prefix, connection =>
         {
-            if (!connection.Has(table)) Array.ForEach(statements, statement => connection.Run(statement));
+            // PostgreSQL would answer Has from what this connection knew before it had the turn.
+            if (!TablesIn(connection).Contains(table)) Array.ForEach(statements, one => connection.Run(one));
             return true;
         });
     }
