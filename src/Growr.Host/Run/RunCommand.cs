@@ -121,7 +121,7 @@ public static class RunCommand
 
     private static async Task<int> RunAsync(NodeSettings settings, MetricsSettings? metricsAt, Output print, CancellationToken stop)
     {
-        var preloading = Preload.RunAsync(isPostgreSql: settings.Database is not null);
+        var preloading = Preload.RunAsync(settings);
         // Bad files are refused before anything is written.
         if (settings.MemberTls is { } files) _ = new MemberTls(files, settings.Clock, TextWriter.Null);
         if (settings.Member is { } member)

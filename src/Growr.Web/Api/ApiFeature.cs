@@ -12,8 +12,7 @@ namespace Growr.Web.Api;
 internal sealed class ApiFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<GrowrSchema>()
-        .Made(RunnerOf)
+        .Made(services => RunnerOf(GrowrSchema.Of(services.Get<NodeFeatures>()), services))
         // Streams end first when the node stops: an open one would hold the end up.
         .Made(services => new EventStreams(
             services.Get<GraphQLRunner>(), services.Get<CallerReader>(), services.Get<LiveNews>().Sessions,
@@ -21,11 +20,11 @@ internal sealed class ApiFeature : IFeature
         .Endpoint<GraphQLEndpoint>()
         .Endpoint<GraphiQLPage>();
 
-    private static GraphQLRunner RunnerOf(IServiceProvider services) => new(
-        services.Get<GrowrSchema>(), services.Get<HttpSettings>(), services.Get<ApiMetrics>(),
-        services.Get<TextWriter>())
+    private static GraphQLRunner RunnerOf(GrowrSchema schema, IServiceProvider services) => new(
+        schema, services.Get<HttpSettings>(), services.Get<ApiMetrics>(), services.Get<TextWriter>())
     {
+        Services = services,
         Quotas = services.Get<NodeTenancy>().Quotas,
-        Essential = services.Get<GrowrSchema>().Essential,
+        Essential = schema.Essential,
     };
 }

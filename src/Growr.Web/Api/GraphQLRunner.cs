@@ -35,6 +35,9 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
         ? [.. DocumentValidator.CoreRules, Cost.Rule()]
         : [.. DocumentValidator.CoreRules, Cost.Rule(), NoIntrospectionValidationRule.Instance];
 
+    /// <summary>Of the node that answers.</summary>
+    public IServiceProvider? Services { get; init; }
+
     /// <summary>Gives the documents of organizations their turns.</summary>
     public Quotas? Quotas { get; init; }
 
@@ -137,6 +140,7 @@ internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMet
                 OperationName = asked.OperationName,
                 Variables = asked.Variables,
                 UserContext = request,
+                RequestServices = Services,
                 CancellationToken = deadline.Token,
                 ValidationRules = valid is null ? _rules : Cost.IsFixed(valid) ? [] : _rulesOfEachRun,
             });

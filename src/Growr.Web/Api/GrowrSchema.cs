@@ -1,4 +1,5 @@
 using System.Collections.Frozen;
+using System.Runtime.CompilerServices;
 using GraphQL.Resolvers;
 using GraphQL.Types;
 using Growr.Node.Hosting;
@@ -13,7 +14,9 @@ namespace Growr.Web.Api;
 /// </summary>
 internal sealed class GrowrSchema : Schema
 {
-    public GrowrSchema(Gate gate, NodeFeatures features)
+    private static readonly ConditionalWeakTable<NodeFeatures, Lazy<GrowrSchema>> Made = [];
+
+    public GrowrSchema(NodeFeatures features)
     {
         var query = Root("Query",
             "Everything that you can read. What you may not see is answered as if it did not exist.");
@@ -21,13 +24,13 @@ internal sealed class GrowrSchema : Schema
             + "request can be repeated safely.");
         var live = Root("Subscription", "Changes that the node sends as they happen, by graphql-sse.");
         var types = new RecordTypes();
-        var fields = new UseCaseFields(gate, types);
+        var fields = new UseCaseFields(types);
         var useCases = UseCaseInfo.In(features).ToList();
         foreach (var info in useCases)
             (info.IsCommand ? mutation : info.IsSubscription ? live : query).AddField(fields.Of(info));
         Essential = useCases.Where(info => info.IsEssential).Select(info => info.Name).ToFrozenSet();
-        new LinkedFields(gate, types).AddAll();
-        FederationFields.Add(this, query, types, gate);
+        new LinkedFields(types).AddAll();
+        FederationFields.Add(this, query, types);
         (Query, Mutation, Subscription) = (query, mutation, live);
         // Of the specification since October 2021; tools ask for all three.
         Features.RepeatableDirectives = Features.DeprecationOfInputValues = true;
@@ -37,6 +40,14 @@ internal sealed class GrowrSchema : Schema
         var counted = AnswerLength.Counted(TypeNameMetaFieldType.Resolver!.ResolveAsync);
         TypeNameMetaFieldType.Resolver = new FuncFieldResolver<object>(context => counted(context));
     }
+
+    /// <summary>The one that all nodes with these features share, ready for requests.</summary>
+    public static GrowrSchema Of(NodeFeatures features) => Made.GetValue(features, _ => new(() =>
+    {
+        var schema = new GrowrSchema(features);
+        schema.Initialize();
+        return schema;
+    })).Value;
 
     /// <summary>The fields that no quota stops.</summary>
     public IReadOnlySet<string> Essential { get; }

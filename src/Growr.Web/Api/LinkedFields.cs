@@ -16,7 +16,7 @@ namespace Growr.Web.Api;
 /// Fields that lead from one record to another. Each needs the right of the other record's query. What the records of
 /// one level lead to is asked for together, and each once.
 /// </summary>
-internal sealed class LinkedFields(Gate gate, RecordTypes types)
+internal sealed class LinkedFields(RecordTypes types)
 {
     private const string Borrower = "The borrower, for admins of the organization and the agent who visits the "
         + "borrower. Null for everybody else, and once the borrower's record is erased.";
@@ -43,26 +43,26 @@ internal sealed class LinkedFields(Gate gate, RecordTypes types)
             Description = "Whether the lender is a sandbox, which moves no real money.",
             ResolvedType = RecordTypes.Required(new BooleanGraphType()),
             Resolver = new FuncFieldResolver<object?>(context =>
-                gate.Node.IsSandbox(((ApiRequest)context.UserContext).Caller.Tenant)),
+                context.Gate.Node.IsSandbox(context.Request.Caller.Tenant)),
         });
         Open<PayoutTo>(to => to.Target);
         Open<PaymentFacts>(facts => facts.Target);
         types.Object<LoanView>().Fields.Find("reference")!.Resolver = new FuncFieldResolver<string?>(async context =>
             context.Source is LoanView { Reference: { } number } loan
-                ? await gate.Get<BorrowerTexts>().ShownAsync(loan, number)
+                ? await context.Gate.Get<BorrowerTexts>().ShownAsync(loan, number)
                 : null);
         types.Object<LoanProposal>().Fields.Find("reason")!.Resolver = new FuncFieldResolver<string?>(async context =>
-            await gate.Get<BorrowerTexts>().OpenedAsync(
-                ((ApiRequest)context.UserContext).Caller.Tenant,
+            await context.Gate.Get<BorrowerTexts>().OpenedAsync(
+                context.Request.Caller.Tenant,
                 ((LoanProposal)context.Source!).Reason) ?? "");
     }
 
     /// <summary>Where money is sent is encrypted in the record, and decrypted only for those who ask for it.</summary>
     private void Open<T>(Func<T, string?> target) =>
         types.Object<T>().Fields.Find("target")!.Resolver = new FuncFieldResolver<string?>(async context =>
-            target((T)context.Source!) is { } box && ((ApiRequest)context.UserContext).Caller.KnowsPeople
-                ? await gate.Get<PayoutTargets>().OpenedAsync(
-                    ((ApiRequest)context.UserContext).Caller.Tenant, box)
+            target((T)context.Source!) is { } box && context.Request.Caller.KnowsPeople
+                ? await context.Gate.Get<PayoutTargets>().OpenedAsync(
+                    context.Request.Caller.Tenant, box)
                 : null);
 
     private void One<TFrom, TTo>(
@@ -80,7 +80,7 @@ internal sealed class LinkedFields(Gate gate, RecordTypes types)
             ResolvedType = types.Object<TTo>(),
             Resolver = new FuncFieldResolver<object?>(context =>
             {
-                var request = (ApiRequest)context.UserContext;
+                var (gate, request) = (context.Gate, context.Request);
                 return request.Load($"{name} of {typeof(TFrom).Name}", key((TFrom)context.Source!),
                     keys => find(gate.Admit(request.Caller, right), keys));
             }),

@@ -9,7 +9,7 @@ using Growr.Web.Api.Types;
 namespace Growr.Web.Api;
 
 /// <summary>Makes a field of the API from a use case. Nothing is decided here: all goes to the gate.</summary>
-internal sealed class UseCaseFields(Gate gate, RecordTypes types)
+internal sealed class UseCaseFields(RecordTypes types)
 {
     /// <summary>The argument of every command: the client's own ID for it, by which a repeat is known.</summary>
     public const string CommandId = "commandId";
@@ -36,17 +36,17 @@ internal sealed class UseCaseFields(Gate gate, RecordTypes types)
         }
         field.Resolver = new FuncFieldResolver<object?>(context => RecordValues.Shown(context.Source));
         field.StreamResolver = new SourceStreamResolver<object?>(async context =>
-            new LiveSource((IAsyncEnumerable<object?>)(await RunAsync(info, context))!, RequestOf(context).Turn));
+            new LiveSource((IAsyncEnumerable<object?>)(await RunAsync(info, context))!, context.Request.Turn));
         return field;
     }
 
-    private Task<object?> RunAsync(UseCaseInfo info, IResolveFieldContext context)
+    private static Task<object?> RunAsync(UseCaseInfo info, IResolveFieldContext context)
     {
         var given = new JsonObject();
         foreach (var (name, argument) in context.Arguments?.Where(one => one.Key != CommandId) ?? [])
             given[name] = RecordInput.Node(argument.Value, context.FieldDefinition.Arguments!.Find(name)!.ResolvedType);
         var commandId = info.IsCommand ? context.GetArgument<string>(CommandId) : null;
-        return gate.RunAsync(RequestOf(context).Caller, info, given, commandId, context.CancellationToken);
+        return context.Gate.RunAsync(context.Request.Caller, info, given, commandId, context.CancellationToken);
     }
 
     private IEnumerable<QueryArgument> ArgumentsOf(UseCaseInfo info)
@@ -63,8 +63,6 @@ internal sealed class UseCaseFields(Gate gate, RecordTypes types)
 
     private static MethodInfo MethodOf(UseCaseInfo info) => info.Type.GetMethod(
         info.IsSubscription ? "FollowAsync" : "RunAsync", BindingFlags.Instance | BindingFlags.NonPublic)!;
-
-    private static ApiRequest RequestOf(IResolveFieldContext context) => (ApiRequest)context.UserContext;
 
     private const string OfCommand = "An ID that you choose for this change. Send it again with the same request if "
         + "the answer was lost: the change happens once, and you get its first outcome. Remembered for 30 days.";

@@ -104,7 +104,7 @@ internal sealed class ApiServer : IAsyncDisposable
     private async Task JoinAsync(MemberHttp? member, MemberTls? tls)
     {
         if (Gate.Node.Homes is not null)
-            await WarmUp.RunAsync(Gate.Node.Actors, Gate.Get<GrowrSchema>(), Gate.Get<AccountsStore>());
+            await WarmUp.RunAsync(Gate.Node.Actors, Gate.Get<AccountsStore>());
         if (member is not null)
             _listener = await ClusterListener.OpenAsync(
                 member.At, tls, app => app.Serve(Routes, Gate.Get<HttpFront>().ForMembers));

@@ -1,7 +1,6 @@
 using Akka.Actor;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
-using Growr.Web.Api;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Web.Http;
@@ -12,11 +11,10 @@ namespace Growr.Web.Http;
 /// </summary>
 internal static class WarmUp
 {
-    public static Task RunAsync(ActorSystem system, GrowrSchema schema, AccountsStore accounts) =>
+    public static Task RunAsync(ActorSystem system, AccountsStore accounts) =>
         Task.WhenAll(
             JournalWriter.StartAsync(system),
             Task.Run(WireSerializer.In(system).Types.Prepare),
-            Task.Run(schema.Initialize),
             Task.Run(() => accounts.DoAsync(RehearseAsync))
         );
 

@@ -22,9 +22,9 @@ internal static class FederationFields
 {
     public const int EntitiesMax = Paging.SizeMax;
 
-    public static void Add(ISchema schema, ObjectGraphType query, RecordTypes types, Gate gate)
+    public static void Add(ISchema schema, ObjectGraphType query, RecordTypes types)
     {
-        var owned = Owned(types, gate);
+        var owned = Owned(types);
         Link(schema);
         var union = new UnionGraphType
         {
@@ -40,7 +40,7 @@ internal static class FederationFields
                 if (named.Count > EntitiesMax)
                     throw RefusedError.Invalid(OwnedTypes.Argument,
                         $"At most {EntitiesMax} records can be asked for at once.");
-                return named.ConvertAll(one => owned.Load((ApiRequest)context.UserContext, one));
+                return named.ConvertAll(one => owned.Load(context.Gate, context.Request, one));
             });
         var representations = new QueryArgument(RecordTypes.ListOf(new AnyScalarGraphType()))
         {
@@ -59,7 +59,7 @@ internal static class FederationFields
             Resolver = new FuncFieldResolver<object?>(_ => text.Value)
         });
         Add("_service", "This service as a subgraph, for a gateway. Refused if this node does not show its schema.",
-            service, Access.Anyone, _ => gate.Get<HttpSettings>().IsSchemaTold ? text
+            service, Access.Anyone, context => context.Gate.Get<HttpSettings>().IsSchemaTold ? text
             : throw new RefusedError(Codes.Forbidden, "This node does not show its schema."))
             .Metadata[Cost.Key] = Cost.WayIn;
 
@@ -73,7 +73,7 @@ internal static class FederationFields
                 Metadata = { [UseCaseFields.AccessKey] = access },
                 Resolver = new FuncFieldResolver<object>(context =>
                 {
-                    Gate.ScopeOf(((ApiRequest)context.UserContext).Caller, access);
+                    Gate.ScopeOf(context.Request.Caller, access);
                     return read(context);
                 }),
             });
@@ -82,18 +82,18 @@ internal static class FederationFields
     /// <summary>The schema as a gateway takes it, in an order that does not depend on the order of the code.</summary>
     public static string TextOf(ISchema schema) => schema.Print(new FederationPrintOptions { IncludeDescriptions = true, IncludeFederationTypes = true, StringComparison = StringComparison.Ordinal });
 
-    private static OwnedTypes Owned(RecordTypes types, Gate gate)
+    private static OwnedTypes Owned(RecordTypes types)
     {
         // Other services have these, too. One type for all of them needs every field that Relay's PageInfo has.
         types.Object<Money>().Shareable();
         types.Object<PageInfo>().Shareable();
-        var owned = new OwnedTypes(types, gate);
+        var owned = new OwnedTypes(types);
         owned.Add("key", key => new GetProject(new(key)));
         owned.Add("key", key => new GetLoan(new(key)));
         owned.Add("key", key => new GetPayment(new(key)));
         owned.Add("projectKey", key => new GetFunding(new(key)));
         owned.Add("id", id => new GetOrganization(new(id)));
-        owned.Add("key", (caller, key) => Task.FromResult(
+        owned.Add("key", (gate, caller, key) => Task.FromResult(
             FollowedBook.Of(gate.Admit(caller, Access.To(Act.ReadProjects))).Select(one => one.Book)
                 .FirstOrDefault(book => book.Key == key)));
         return owned;

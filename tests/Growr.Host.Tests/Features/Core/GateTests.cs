@@ -35,7 +35,7 @@ public sealed class GateTests(ApiNode node)
     [Fact]
     public async Task Every_field_of_the_schema_but_the_ways_in_is_shut_to_who_is_not_signed_in()
     {
-        var schema = new GrowrSchema(null!, Composition.Features);
+        var schema = new GrowrSchema(Composition.Features);
         schema.Initialize();
         foreach (var (kind, root) in (ValueTuple<string, IObjectGraphType>[])[("query", schema.Query), ("mutation", schema.Mutation!), ("subscription", schema.Subscription!)])
             foreach (var field in root.Fields.Where(field => !WaysIn.Contains(field.Name)))
@@ -45,7 +45,7 @@ public sealed class GateTests(ApiNode node)
     [Fact]
     public async Task Every_role_is_refused_over_HTTP_what_the_table_does_not_give_it_and_every_field_is_open_to_somebody()
     {
-        var schema = new GrowrSchema(null!, Composition.Features);
+        var schema = new GrowrSchema(Composition.Features);
         schema.Initialize();
         var people = new Dictionary<Role, ApiClient>
         {

@@ -93,7 +93,7 @@ public sealed class QuotaTests(LendingHouse house) : IClassFixture<LendingHouse>
     [Fact]
     public void No_quota_stops_signing_in_repaying_erasing_or_blocking()
     {
-        using var schema = new GrowrSchema(null!, Composition.Features);
+        using var schema = new GrowrSchema(Composition.Features);
         Assert.Empty(((string[])["me", "refreshToken", "addRepayment", "eraseUser", "blockUser"])
             .Except(schema.Essential));
         Assert.DoesNotContain("applyForLoan", schema.Essential);

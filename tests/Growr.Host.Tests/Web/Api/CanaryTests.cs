@@ -190,7 +190,7 @@ public sealed class CanaryTests
     /// <summary>Everything a caller can read: each query of the schema and each page, with each id.</summary>
     private static async Task<string> AnswersAsync(LendingHouse house, ApiClient client, string[] ids)
     {
-        var (schema, answers) = (new GrowrSchema(null!, Composition.Features), new StringBuilder());
+        var (schema, answers) = (new GrowrSchema(Composition.Features), new StringBuilder());
         schema.Initialize();
         foreach (FieldType field in schema.Query.Fields)
             foreach (var id in SchemaCall.TakesIds(field) ? ids : ids[..1])

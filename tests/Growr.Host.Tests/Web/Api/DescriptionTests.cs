@@ -16,7 +16,7 @@ public sealed class DescriptionTests
     /// <summary>Types, fields, values and arguments of the schema, each with its description.</summary>
     internal static IEnumerable<(string Name, string? Description)> All()
     {
-        var schema = new GrowrSchema(null!, Composition.Features);
+        var schema = new GrowrSchema(Composition.Features);
         schema.Initialize();
         return schema.AllTypes.Where(type => !IsOfTheLibrary(type)).SelectMany(Parts);
     }

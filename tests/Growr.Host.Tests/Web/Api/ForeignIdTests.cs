@@ -33,7 +33,7 @@ public sealed class ForeignIdTests
         await using var inbox = await WebhookInbox.OpenAsync();
         await using var house = new LendingHouse { Changed = usual => usual with { AsksLoopback = true } };
         await house.InitializeAsync();
-        var (schema, checks) = (new GrowrSchema(null!, Composition.Features), 0);
+        var (schema, checks) = (new GrowrSchema(Composition.Features), 0);
         schema.Initialize();
         var (ids, borrower, spare) = await IdsAsync(house, inbox.Url);
         var (strangers, before) = (await StrangersAsync(house), await StateAsync(house, ids));

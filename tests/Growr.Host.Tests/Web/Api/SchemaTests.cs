@@ -12,7 +12,7 @@ public sealed class SchemaTests
     [Fact]
     public void The_schema_is_what_schema_graphql_says()
     {
-        var text = new GrowrSchema(null!, Composition.Features).Text().ReplaceLineEndings("\n");
+        var text = new GrowrSchema(Composition.Features).Text().ReplaceLineEndings("\n");
         if (Environment.GetEnvironmentVariable("GROWR_APPROVE") == "1") File.WriteAllText(Approved, text);
         Assert.Equal(File.ReadAllText(Approved), text);
     }
@@ -20,7 +20,7 @@ public sealed class SchemaTests
     [Fact]
     public void A_list_that_may_grow_comes_page_by_page()
     {
-        var schema = new GrowrSchema(null!, Composition.Features);
+        var schema = new GrowrSchema(Composition.Features);
         schema.Initialize();
         var whole = schema.Query.Fields.Where(field => field.ResolvedType is NonNullGraphType { ResolvedType: ListGraphType } or ListGraphType).Select(field => field.Name).Order(StringComparer.Ordinal);
         // Each has a limit of its own: what was asked for, a few processes, 120 instalments a plan, 500 issuers, 64 credentials, what waits for one person, a user's organization, one person's sessions, 50 layouts, nine kinds,
@@ -34,7 +34,7 @@ public sealed class SchemaTests
     [Fact]
     public void What_is_called_an_id_has_the_type_ID()
     {
-        var schema = new GrowrSchema(null!, Composition.Features);
+        var schema = new GrowrSchema(Composition.Features);
         schema.Initialize();
         var named = from type in schema.AllTypes.OfType<IComplexGraphType>()
                     from field in type.Fields
