@@ -13,6 +13,8 @@ internal sealed record Download(string Name, string MediaType, byte[] Content)
 {
     private ExportTable? Table { get; init; }
 
+    public bool IsMadeWhileSent => Table is not null;
+
     public static Download Of(string name, DocumentView document) =>
         new(name, document.MediaType, Convert.FromBase64String(document.Content));
 

@@ -42,7 +42,10 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoi
             return;
         }
         var visit = new Visit(gate, browsers, http, caller, _tokens) { Demo = Demo };
-        var html = await RenderAsync(visit, route, http);
+        using var turn = new HeldTurn();
+        var html = await RenderAsync(visit, route, http, turn);
+        if (visit.File is not { IsMadeWhileSent: true })
+            turn.Dispose();
         http.Response.Headers.ContentSecurityPolicy = Policy;
         if (visit.GoesTo is { } next)
             (http.Response.StatusCode, http.Response.Headers.Location) = (StatusCodes.Status303SeeOther, next);
@@ -56,13 +59,12 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoi
         }
     }
 
-    private async Task<string> RenderAsync(Visit visit, PortalRoute route, HttpContext http)
+    private async Task<string> RenderAsync(Visit visit, PortalRoute route, HttpContext http, HeldTurn turn)
     {
         var values = route.Values.ToDictionary(name => name, name => (object?)http.Value(name));
         try
         {
-            using var turn = await gate.Node.Tenancy.Quotas.AdmitAsync(visit.Caller, route.IsEssential,
-                visit.Stop);
+            turn.Taken = await gate.Node.Tenancy.Quotas.AdmitAsync(visit.Caller, route.IsEssential, visit.Stop);
             await visit.BeginAsync(HttpMethods.IsPost(http.Request.Method), route.TakesFile && Places.IsOffice(visit));
             if (visit.Caller.IsLimited && !route.IsOpen && route.Page != typeof(SecondFactor)
                 && route.Page != typeof(SignOut))
@@ -86,6 +88,18 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoi
 
     private const string Policy = "default-src 'none'; style-src 'self'; script-src 'self'; img-src 'self'; "
         + "connect-src 'self'; worker-src 'self'; form-action 'self'; base-uri 'self'; frame-ancestors 'none'";
+
+    /// <summary>A request's turn in its organization's quota. It ends once, however often it is disposed.</summary>
+    private sealed class HeldTurn : IDisposable
+    {
+        public IDisposable? Taken { private get; set; }
+
+        public void Dispose()
+        {
+            Taken?.Dispose();
+            Taken = null;
+        }
+    }
 
     private sealed class Services(Visit visit) : IServiceProvider
     {

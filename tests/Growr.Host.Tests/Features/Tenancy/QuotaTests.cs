@@ -1,3 +1,4 @@
+using System.IO.Pipelines;
 using System.Net;
 using System.Text.Json;
 using Growr.Actors.Common;
@@ -7,6 +8,8 @@ using Growr.Host.Tests.Web.Api;
 using Growr.Node.Running;
 using Growr.Node.Tenancy;
 using Growr.Web.Api;
+using Growr.Web.Portals;
+using Microsoft.AspNetCore.Http;
 using static Growr.Host.Tests.Features.Tenancy.TenancyCalls;
 
 namespace Growr.Host.Tests.Features.Tenancy;
@@ -76,6 +79,27 @@ public sealed class QuotaTests(LendingHouse house) : IClassFixture<LendingHouse>
         Assert.Equal(HttpStatusCode.OK, export.StatusCode);
         await house.Stranger.DataAsync(Read);
         AssertRetryable(Codes.RateLimited, await waiting);
+    }
+
+    [Fact, Slow]
+    public async Task A_list_that_is_made_while_it_is_sent_keeps_its_turn()
+    {
+        var (id, admin) = await house.OrganizationAsync("Sheet");
+        var body = new Pipe(new PipeOptions(pauseWriterThreshold: 1, resumeWriterThreshold: 1));
+        var http = new DefaultHttpContext
+        {
+            Request = { Method = "GET", Path = "/office/loans", QueryString = new("?as=csv") },
+            Response = { Body = body.Writer.AsStream() },
+        };
+        http.Request.Headers.Cookie = $"__Host-growr={admin.Token}";
+        var answer = house.Gate.Get<PortalFront>().Routes.Single(one => one.Pattern == "/office/loans").Answer(http);
+        await Task.WhenAny(answer, body.Reader.ReadAsync().AsTask());
+        var running = Running();
+        await body.Reader.CompleteAsync();
+        await answer;
+        Assert.Equal((1, 0), (running, Running()));
+
+        int Running() => house.Node.Tenancy.Quotas.Requests.CountOf(new(id)).Running;
     }
 
     [Fact]
