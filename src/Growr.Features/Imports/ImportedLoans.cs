@@ -50,13 +50,13 @@ internal sealed class ImportedLoans(IReadOnlyCollection<ImportedLoan> loans)
     );
 
     /// <summary>Those that have the key or the borrower of a row. The lists must be linked.</summary>
-    public static async Task<ImportedLoans> OfAsync(ListReader lists, People accounts, IEnumerable<ReadRow> rows)
+    public static async Task<ImportedLoans> OfAsync(IndexedPeople index, People accounts, IEnumerable<ReadRow> rows)
     {
         var listed = rows.Select(row => row.Loan).OfType<ImportedLoan>().ToList();
-        var loans = lists.Rows(Tables.Loans, new RowQuery().Among("owner", listed.Select(one => $"{one.Borrower!.Id}")))
-            .UnionBy(lists.LoansOf(listed.Select(one => one.Key)).Values, loan => loan.Key)
+        var loans = index.RowsOf(Tables.Loans, new(), listed.Select(one => one.Borrower!.Id))
+            .UnionBy(index.Lists.LoansOf(listed.Select(one => one.Key)).Values, loan => loan.Key)
             .Where(loan => loan.IsImported).OrderBy(loan => loan.Id, StringComparer.Ordinal).ToList();
-        var people = await accounts.BorrowersAsync(lists.Tenant, loans.Select(loan => loan.UserDid));
+        var people = await accounts.BorrowersAsync(index.Lists.Tenant, loans.Select(loan => loan.UserDid));
         return new ImportedLoans(
             loans.ConvertAll(loan => new ImportedLoan(
                 loan.Key,

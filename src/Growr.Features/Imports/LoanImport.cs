@@ -53,9 +53,8 @@ internal sealed class LoanImport(
             file.Stop.ThrowIfCancellationRequested();
             rows.Add(Read(run, row));
         }
-        var lists = await node.ListsAsync(tenant);
-        await index.LinkedAsync(tenant);
-        (await ImportedLoans.OfAsync(lists, people, rows)).Compare(rows);
+        await node.ListsAsync(tenant);
+        (await ImportedLoans.OfAsync(await index.LinkedAsync(tenant), people, rows)).Compare(rows);
         if (form.IsDryRun || form.IsAllOrNothing)
             await EachBorrowerAsync(rows, (borrower, loans) => CanTakeAsync(tenant, borrower, loans), file.Stop);
         var isDone =

@@ -36,9 +36,13 @@ internal sealed record ListLoans(
             call.NeedsPeople();
         if (BorrowerId is { } named)
             await CheckBorrowerAsync(call, named);
-        var (page, sums) = await FindAsync(call, await (await call.Node.ListsAsync(call.Tenant)).AgedAsync());
-        var records = await ListedRecords.OfAsync(call, page.Edges.Select(edge => call.IdOf(edge.Node.Key)));
-        var shown = await this.ShownAsync(page, loan => records.LoanAsync(loan.Key));
+        var lists = await (await call.Node.ListsAsync(call.Tenant)).AgedAsync();
+        var (page, sums) = await FindAsync(call, lists);
+        var stored = lists.ViewsOf(page.Edges.Select(edge => edge.Node));
+        var others = page.Edges.Select(edge => edge.Node.Key).Except(stored.Keys).ToList();
+        var records = others is [] ? null : await ListedRecords.OfAsync(call, others.Select(key => call.IdOf(key)));
+        var shown = await this.ShownAsync(page, async loan =>
+            stored.TryGetValue(loan.Key, out var view) ? call.Seen(view) : await records!.LoanAsync(loan.Key));
         return new(shown, sums.Sum(sum => sum.Count), LoanTotals.Of(sums));
     }
 
@@ -52,7 +56,8 @@ internal sealed record ListLoans(
             Status = Status,
             DueUntil = DueUntil,
             LateByMoreThan = LateByMoreThan,
-            Agent = call.Scope == Scope.AssignedBorrowers ? call.User : AgentId,
+            Agent = OwnerKey.Of(call.Node, call.Tenant)
+                .AliasOf(call.Scope == Scope.AssignedBorrowers ? call.User : AgentId),
         };
         var query = filter.Query(Order) with { IsDown = Descending };
         var listed = new Listed<LoanEntry>(this, $"{Order}", Tables.Loans, query);
@@ -62,7 +67,8 @@ internal sealed record ListLoans(
             ? await call.Get<PeopleIndex>().LinkedAsync(call.Tenant)
             : null;
         var sums = filter.SumsIn(lists).ToList();
-        return (listed.Read(lists, sums.Sum(sum => sum.Count), people), sums);
+        var count = sums.Sum(sum => sum.Count);
+        return (listed.IsByName ? listed.ByBorrower(people!, count) : listed.Read(lists, count, null), sums);
     }
 
     /// <summary>The loans of one borrower, or those that fit what was typed; null if neither is asked for.</summary>
@@ -81,7 +87,7 @@ internal sealed record ListLoans(
             return null;
         var people = await call.Get<PeopleIndex>().LinkedAsync(call.Tenant);
         var loans = BorrowerId is { } id
-            ? lists.Rows(Tables.Loans, query.Among("owner", [id.Value]))
+            ? people.RowsOf(Tables.Loans, query, [id])
             : people.Candidates(Tables.Loans, query, clues).UnionBy(
                 lists.Rows(Tables.Loans, query.Among("sought_key", [$"{numbered}".ToUpperInvariant()])), one => one.Id);
         return [.. people.WithOwners([.. loans]).Where(Fits)];

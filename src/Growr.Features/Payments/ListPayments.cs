@@ -60,7 +60,8 @@ internal sealed record ListPayments(
             return (listed.Of(found), found.ConvertAll(one => PaymentSum.Of(one.Row)));
         }
         var sums = filter.SumsIn(lists).ToList();
-        return (listed.Read(lists, sums.Sum(sum => sum.Count), people), sums);
+        var count = sums.Sum(sum => sum.Count);
+        return (listed.IsByName ? listed.ByBorrower(people!, count) : listed.Read(lists, count, null), sums);
     }
 
     private PaymentFilter FilterFor(Call call) => new()
@@ -73,6 +74,6 @@ internal sealed record ListPayments(
         Project = ProjectKey,
         NeedsChecker = NeedsChecker,
         CollectedBy = CollectedBy,
-        Agent = call.Scope == Scope.AssignedBorrowers ? call.User : null,
+        Agent = call.Scope == Scope.AssignedBorrowers ? OwnerKey.Of(call.Node, call.Tenant).AliasOf(call.User) : null,
     };
 }

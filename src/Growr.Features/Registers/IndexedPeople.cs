@@ -1,7 +1,7 @@
 namespace Growr.Features.Registers;
 
 /// <summary>Finds people, and the rows that belong to them, in the index of one organization.</summary>
-internal sealed class IndexedPeople(ListReader lists, PeopleKeys keys)
+internal sealed class IndexedPeople(ListReader lists, PeopleKeys keys, OwnerKey owners)
 {
     public ListReader Lists => lists;
 
@@ -10,6 +10,12 @@ internal sealed class IndexedPeople(ListReader lists, PeopleKeys keys)
     public Dictionary<ActorId, PersonEntry> Find(IEnumerable<ActorId?> ids) =>
         Open(lists.Read(sql => PersonRow.Table.Find(sql, ids.OfType<ActorId>().Select(id => id.Value))).Values)
             .ToDictionary(person => person.Id);
+
+    public OwnerKey Owners => owners;
+
+    /// <summary>The rows of a query that belong to some people.</summary>
+    public List<T> RowsOf<T>(ListTable<T> table, RowQuery query, IEnumerable<ActorId> people) where T : OwnedRow =>
+        lists.Read(sql => owners.RowsOf(sql, table, [.. people], query));
 
     public List<PersonEntry> WithContact(string contact) =>
         With(Term.OfContact(contact)).FindAll(person => person.Contact == contact);
@@ -56,7 +62,7 @@ internal sealed class IndexedPeople(ListReader lists, PeopleKeys keys)
     private List<PersonEntry> With(Term whole) => Open(RowsOf(keys.HandlesIn(EntriesOf(whole, int.MaxValue))))
         .FindAll(person => Term.AllOf(person).Contains(whole));
 
-    private List<PersonEntry> Open(IEnumerable<PersonRow> rows) => [.. keys.Open(rows)];
+    public List<PersonEntry> Open(IEnumerable<PersonRow> rows) => [.. keys.Open(rows)];
 
     private List<PersonRow> RowsOf(IEnumerable<long> handles) =>
         lists.Rows(PersonRow.Table, new RowQuery().Among("handle", handles.Select(handle => $"{handle}")));

@@ -16,12 +16,18 @@ internal sealed class Listed<T>(IPaging paging, string order, ListTable<T> table
 {
     private readonly string _name = $"{order}{(query.IsDown ? "-" : "+")}";
 
-    private bool IsByName => query.Order == "name_rank";
+    public bool IsByName => query.Order == RowQuery.ByName;
+
+    public ListTable<T> Table => table;
+
+    public RowQuery Query => query;
+
+    public int Size => paging.Size();
 
     /// <summary>Reads the page from the table.</summary>
     /// <param name="lists">Of the organization.</param>
     /// <param name="count">Length of the whole list.</param>
-    /// <param name="people">Needed for the order of names.</param>
+    /// <param name="people">Needed for people in the order of their names.</param>
     /// <exception cref="RefusedError">VALIDATION: not a page of this list.</exception>
     public Page<T> Read(ListReader lists, int count, IndexedPeople? people)
     {
@@ -32,8 +38,8 @@ internal sealed class Listed<T>(IPaging paging, string order, ListTable<T> table
             Limit = size + 1,
             Count = count,
         });
-        var named = IsByName ? people!.Find(rows.Select(row => row.Person)) : [];
-        return PageOf(rows.Select(row => Placed(row, row.Person is { } one ? named.GetValueOrDefault(one) : null)));
+        var named = IsByName ? people!.Open(rows.Cast<PersonRow>()) : null;
+        return PageOf(rows.Select((row, at) => Placed(row, named?[at])));
     }
 
     /// <summary>Takes the page from all that a search has found.</summary>
@@ -59,7 +65,7 @@ internal sealed class Listed<T>(IPaging paging, string order, ListTable<T> table
         return paging.PageOf(edges.Take(paging.First), edges.Count > paging.First);
     }
 
-    private (string Place, string Id)? After() =>
+    public (string Place, string Id)? After() =>
         paging.After is not { } text ? null
         : text.Length <= CursorLengthMax && Base64Url.IsValid(text)
             && Encoding.UTF8.GetString(Base64Url.DecodeFromChars(text)).Split('\0') is [var name, var place, var id]

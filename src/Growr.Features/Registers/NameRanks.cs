@@ -1,12 +1,12 @@
 namespace Growr.Features.Registers;
 
 /// <summary>
-/// Numbers that sort as names do, so that tables can be in the order of names that they do not contain. Equal names
+/// Numbers that sort as names do, so that a table can be in the order of names that it does not contain. Equal names
 /// have one rank. A new name gets one between its neighbours; where none is left, those around it move apart.
 /// </summary>
 internal sealed class NameRanks(ListReader lists, PeopleKeys keys)
 {
-    private static readonly long Middle = RowOwner.Nobody.Rank;
+    private const long Middle = 1L << 61;
 
     /// <summary>The ranks of folded names, and the people who must get other ranks first.</summary>
     public (Dictionary<string, long> Ranks, Dictionary<string, long> Moved) Plan(IEnumerable<string> names)

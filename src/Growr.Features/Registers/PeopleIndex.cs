@@ -25,7 +25,7 @@ internal sealed class PeopleIndex(GrowrNode node, People people, PeopleChanges c
         await changes.TouchAsync(person);
         await InTurnAsync(tenant, async tables =>
         {
-            ListSql.Change(node.Checkpoints, tenant, sql => RowOwners.Forget(sql, person));
+            ListSql.Change(node.Checkpoints, tenant, sql => tables.People.Owners.Forget(sql, [person]));
             if (tables.Round is null)
                 tables.Clear();
             else
@@ -64,7 +64,8 @@ internal sealed class PeopleIndex(GrowrNode node, People people, PeopleChanges c
         return WithNewestKey();
 
         PeopleTables WithNewestKey() => new PeopleTables(
-            node.Checkpoints, tenant, ring.With(tenant, ring.NewestOf(tenant), key => new PeopleKeys(key))).Open();
+            node.Checkpoints, tenant, ring.With(tenant, ring.NewestOf(tenant), key => new PeopleKeys(key)),
+            OwnerKey.Of(node, tenant)).Open();
     }
 
     private async Task FollowAsync(TenantId tenant, PeopleTables tables)
@@ -89,8 +90,7 @@ internal sealed class PeopleIndex(GrowrNode node, People people, PeopleChanges c
         await FollowAsync(tenant, tables);
         while (tables.People.Lists.Read(RowOwners.Unlinked) is { Count: > 0 } rows)
         {
-            var owners = await names.OwnersAsync(tenant, rows.Values.ToHashSet());
-            tables.Link(rows.ToDictionary(row => row.Key, row => owners.GetValueOrDefault(row.Value)));
+            tables.Link(rows, await names.OwnersAsync(tenant, rows.Select(row => row.UserDid).ToHashSet()));
             if (rows.Count < RowOwners.UnlinkedMax)
                 return;
         }

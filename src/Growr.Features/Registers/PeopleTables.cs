@@ -6,7 +6,7 @@ namespace Growr.Features.Registers;
 /// Writes the index of one organization's people. Each transaction compares and replaces a token, so it fails with a
 /// <see cref="CheckpointException"/> if another process has written since. What was cut short can be written again.
 /// </summary>
-internal sealed class PeopleTables(CheckpointDatabase database, TenantId tenant, PeopleKeys keys)
+internal sealed class PeopleTables(CheckpointDatabase database, TenantId tenant, PeopleKeys keys, OwnerKey owners)
 {
     public const string Terms = "checkpoint_people_terms";
     private const string Marks = "checkpoint_people_marks";
@@ -16,7 +16,7 @@ internal sealed class PeopleTables(CheckpointDatabase database, TenantId tenant,
     private readonly ListReader _lists = new(database, tenant);
     private string? _token;
 
-    public IndexedPeople People => new(_lists, keys);
+    public IndexedPeople People => new(_lists, keys, owners);
 
     /// <summary>The round of changes that they include; null if they have another form or key, or are gone.</summary>
     public long? Round { get; private set; }
@@ -57,7 +57,6 @@ internal sealed class PeopleTables(CheckpointDatabase database, TenantId tenant,
             {
                 var rows = PersonRow.Table.Find(sql, moved.Keys).Values;
                 PersonRow.Table.Change(sql, rows, row => row with { Rank = moved[row.Id] });
-                RowOwners.Unlink(sql, moved.Keys.Select(id => new ActorId(id)));
             });
         foreach (var some in people.Chunk(RowsMax))
             Change(sql => Replace(sql, some, ranks));
@@ -76,13 +75,16 @@ internal sealed class PeopleTables(CheckpointDatabase database, TenantId tenant,
         Change(_ => { });
     }
 
-    /// <summary>Gives rows of loans and declined applications, by their IDs, their borrowers.</summary>
-    public void Link(IReadOnlyDictionary<string, ActorId?> owners) => Change(sql =>
+    /// <summary>Gives rows their borrowers, by their DIDs.</summary>
+    public void Link(List<LinkedRow> rows, IReadOnlyDictionary<string, ActorId?> borrowers) => Change(sql =>
     {
-        var people = PersonRow.Table.Find(sql, owners.Values.OfType<ActorId>().Select(id => id.Value));
+        var people = PersonRow.Table.Find(sql, borrowers.Values.OfType<ActorId>().Select(id => id.Value));
         // Somebody who is newer than the index is linked again on coming into it.
-        RowOwners.Link(sql, owners.ToDictionary(one => one.Key, one =>
-            people.GetValueOrDefault(one.Value?.Value ?? "")?.AsOwner ?? RowOwner.Nobody with { Id = one.Value }));
+        RowOwners.Link(sql, rows.ToDictionary(row => row.Id, row =>
+            borrowers.GetValueOrDefault(row.UserDid) is { } id
+            && people.GetValueOrDefault(id.Value) is var person and not { IsGone: true }
+                ? new(owners.Seal(id, row.ProjectKey), owners.AliasOf(person?.Agent))
+                : RowOwner.Nobody));
     });
 
     private void Replace(ListSql sql, PersonEntry[] people, Dictionary<string, long> ranks)
@@ -94,7 +96,7 @@ internal sealed class PeopleTables(CheckpointDatabase database, TenantId tenant,
             before.ExceptBy(people.Select(Texts), Texts).SelectMany(keys.EntriesOf).Select(entry => (object[])[entry]));
         PersonRow.Table.Write(sql, people.Except(before).Select(person =>
             (rows.GetValueOrDefault(person.Id.Value), keys.Seal(person, ranks[person.Sought]))));
-        RowOwners.Unlink(sql, people.Select(person => person.Id));
+        owners.Unlink(sql, [.. people.Select(person => person.Id)]);
 
         static object Texts(PersonEntry person) => (person.Id, person.Name, person.Contact, person.Number);
     }

@@ -22,10 +22,7 @@ internal sealed record PersonRow(
             new("agent", "name_rank", "id") { Without = "''" },
         ]);
 
-    public ActorId? Person => new ActorId(Id);
-
-    public RowOwner AsOwner =>
-        Status is UserStatus.Erased or UserStatus.Left ? RowOwner.Nobody : new(new(Id), Agent, Rank);
+    public bool IsGone => Status is UserStatus.Erased or UserStatus.Left;
 
     public IEnumerable<Share> Shares() =>
         new Share(new(SumKind.All, (int)Status, $"{Type}", "", 0)).AlsoFor(Agent?.Value);

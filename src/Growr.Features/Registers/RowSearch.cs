@@ -9,9 +9,9 @@ internal static class RowSearch
     {
         if (clues.Count == 0)
             return people.Lists.Rows(table, query);
-        var currencies = people.Lists.Sums(table, new(SumKind.All)).Select(sum => sum.Currency).Distinct().ToList();
+        var currencies = people.Lists.Read(table.Sums.Projects).Select(one => one.Currency).Distinct().ToList();
         var (owners, rows) = people.Candidates(clues, Direct);
-        return [.. rows.UnionBy(Among("owner", [.. owners.Select(one => one.Id)], int.MaxValue), row => row.Id)];
+        return [.. rows.UnionBy(people.RowsOf(table, query, owners.Select(one => new ActorId(one.Id))), row => row.Id)];
 
         List<T> Direct(Clue clue, int limit)
         {
@@ -32,7 +32,8 @@ internal static class RowSearch
     public static IEnumerable<(T Row, PersonEntry? Borrower)> WithOwners<T>(
         this IndexedPeople people, IReadOnlyCollection<T> rows) where T : OwnedRow
     {
-        var owners = people.Find(rows.Select(row => row.Owner.Id));
-        return rows.Select(row => (row, row.Owner.Id is { } id ? owners.GetValueOrDefault(id) : null));
+        var ids = rows.Select(people.Owners.Open).ToList();
+        var owners = people.Find(ids);
+        return rows.Zip(ids, (row, owner) => (row, owner is { } id ? owners.GetValueOrDefault(id) : null));
     }
 }

@@ -21,8 +21,8 @@ internal sealed class ReportedLoans(Currency own, ListReader lists, LoanFilter f
         var lists = await (await call.Node.ListsAsync(call.Tenant)).AgedAsync();
         if (call.Scope == Scope.OwnOrganization)
             return new(own, lists, new() { Project = project });
-        await call.Get<PeopleIndex>().LinkedAsync(call.Tenant);
-        return new(own, lists, new() { Project = project, Agent = call.User });
+        var people = await call.Get<PeopleIndex>().LinkedAsync(call.Tenant);
+        return new(own, lists, new() { Project = project, Agent = people.Owners.AliasOf(call.User) });
     }
 
     /// <summary>The own currency comes first, also without loans.</summary>

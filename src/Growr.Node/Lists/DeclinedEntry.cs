@@ -5,7 +5,7 @@ namespace Growr.Node.Lists;
 
 /// <summary>An application that came to nothing, and when.</summary>
 public sealed record DeclinedEntry(LoanKey Key, ProjectKey ProjectKey, string UserDid, Money Amount, DateTimeOffset At)
-    : LinkedRow(UserDid)
+    : LinkedRow(ProjectKey, UserDid)
 {
     public override string Id => BookKeys.Declined(ProjectKey, Key);
 

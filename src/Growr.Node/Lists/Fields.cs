@@ -24,5 +24,5 @@ public sealed class Fields(IDataRecord row)
 
     public ActorId? Person() => TextOrNull() is { } id ? new ActorId(id) : null;
 
-    public RowOwner Owner() => new(Person(), Person(), Number());
+    public RowOwner Owner() => new(TextOrNull(), Person());
 }

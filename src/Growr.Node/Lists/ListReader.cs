@@ -60,6 +60,13 @@ public class ListReader(CheckpointDatabase database, TenantId tenant)
 
     public Dictionary<LoanKey, LoanEntry> LoansOf(IEnumerable<LoanKey> keys) => Read(sql => Tables.LoansOf(sql, keys));
 
+    /// <summary>The loans of some rows as they show themselves today, as far as that is stored.</summary>
+    public Dictionary<LoanKey, LoanView> ViewsOf(IEnumerable<LoanEntry> rows)
+    {
+        var today = Today();
+        return Read(sql => StoredViews.Read(sql, rows.Select(row => row.Id), today));
+    }
+
     /// <summary>The sums of a project's loans.</summary>
     public List<LoanSum> Standings(ProjectKey project) => [.. new LoanFilter { Project = project }.SumsIn(this)];
 
@@ -76,13 +83,46 @@ public class ListReader(CheckpointDatabase database, TenantId tenant)
     {
         var (mark, today) = Read(ListTables.MarkIn);
         var aged = statesAt(mark?.Offset ?? throw Behind())
-            .Select(loan => LoanEntry.Of(loan, today)).OfType<LoanEntry>().ToDictionary(loan => loan.Id);
-        if (!outdated.All(row => aged.GetValueOrDefault(row.Id)?.Version >= row.Version))
+            .Where(loan => loan.Status is not null).Select(loan => StoredViews.WithRow(loan, today))
+            .ToDictionary(loan => loan.Row.Id);
+        if (!outdated.All(row => aged.GetValueOrDefault(row.Id).Row?.Version >= row.Version))
             throw Behind();
-        ListSql.Change(database, tenant, sql => Tables.Loans.Write(sql,
-            from old in Tables.Loans.Find(sql, aged.Keys).Values
-            where old.Version <= aged[old.Id].Version && old.AgesOn <= today
-            select old.Version == aged[old.Id].Version ? ListTables.Replacing(old, aged[old.Id]) : throw Behind()));
+        ListSql.Change(database, tenant, sql =>
+        {
+            var rows = Tables.Loans.Find(sql, aged.Keys).Values
+                .Where(old => old.Version <= aged[old.Id].Row.Version && old.AgesOn <= today).ToList();
+            if (rows.Exists(old => old.Version != aged[old.Id].Row.Version))
+                throw Behind();
+            Tables.Loans.Write(sql, rows.Select(old => ListTables.Replacing(old, aged[old.Id].Row)));
+            StoredViews.Write(sql, rows.Select(old => aged[old.Id].View));
+        });
+    }
+
+    /// <summary>Adds up a project's loans, and compares the result with the stored sums of its capital.</summary>
+    /// <exception cref="AskTimeoutException">They differ, so the tables are made again; ask again.</exception>
+    public void CheckCapital(ProjectKey project)
+    {
+        if (Read(sql => sql.AtOneMoment(() => ListTables.MarkIn(sql).Mark is null || AddsUp(sql, project))))
+            return;
+        ListSql.Change(database, tenant, sql => sql.Run($"DELETE FROM {Tables.Marks} WHERE tenant = @p1"));
+        throw Behind();
+    }
+
+    private static bool AddsUp(ListSql sql, ProjectKey project)
+    {
+        var rest = ((SumKind[])[SumKind.Capital, SumKind.Deposits])
+            .SelectMany(kind => Tables.Loans.Sums.Read(sql, new(kind, Part: project.Value) { IsByPart = true }))
+            .ToDictionary(sum => sum.Key, sum => sum.Amounts);
+        var query = new LoanFilter { Project = project }.Query(LoanOrder.Key) with { Limit = PartMax };
+        for (; Tables.Loans.Rows(sql, query) is [.., var last] rows; query = query with { After = ("", last.Id) })
+            foreach (var (key, amounts) in rows.SelectMany(row => row.CapitalShares()))
+            {
+                if (!rest.TryGetValue(key, out var sum))
+                    return false;
+                for (var at = 0; at < amounts.Length; at++)
+                    sum[at] -= amounts[at];
+            }
+        return rest.Values.All(sum => Array.TrueForAll(sum, amount => amount == 0));
     }
 
     private static AskTimeoutException Behind() => new("The books cannot be brought up to date at the moment.");

@@ -1,3 +1,4 @@
+using System.Data;
 using System.Data.Common;
 using Growr.Actors.Common;
 using Growr.Actors.Common.Checkpoints;
@@ -22,6 +23,15 @@ public sealed class ListSql(DbConnection connection, TenantId tenant)
                 connection.Run($"SELECT pg_advisory_xact_lock({LockSpace}, hashtext(@p1))", tenant.Value);
             change(new(connection, tenant));
         });
+
+    /// <summary>Several reads that see the same commits, and stop no writer.</summary>
+    public T AtOneMoment<T>(Func<T> read)
+    {
+        using var transaction = connection is SqliteConnection file
+            ? file.BeginTransaction(deferred: true)
+            : connection.BeginTransaction(IsolationLevel.RepeatableRead);
+        return read();
+    }
 
     /// <summary>The type of texts that sort byte by byte.</summary>
     public static string TextIn(CheckpointDatabase database) => database.IsFile ? "TEXT" : "TEXT COLLATE \"C\"";

@@ -13,19 +13,18 @@ namespace Growr.Node.Lists;
 /// Writes the loans, payments and declined applications of one organization into <see cref="Tables"/>, from which
 /// lists and sums are read. Its books call it. All of it can be thrown away, and is then made again from the journal.
 /// </summary>
-public sealed class ListTables(CheckpointDatabase database, TenantId tenant) : IJournalTables
+public sealed class ListTables(CheckpointDatabase database, TenantId tenant, OwnerKey owners) : IJournalTables
 {
     private const int StatesMax = 1_000;
 
     // Most entities change several times in a row, so a state becomes a row only later.
     private readonly Dictionary<EntityId, object> _states = [];
     private readonly Dictionary<EntityId, OwnedRow?> _taken = [];
+    private readonly Dictionary<EntityId, StoredView> _views = [];
     private readonly List<ActorId> _erased = [];
     private JournalMark _mark = JournalMark.Start;
     private DateOnly? _today;
     private bool _hasFailed;
-
-    public static IJournalTables Of(CheckpointDatabase database, TenantId tenant) => new ListTables(database, tenant);
 
     public JournalMark Open()
     {
@@ -43,6 +42,7 @@ public sealed class ListTables(CheckpointDatabase database, TenantId tenant) : I
         ListSql.Change(database, tenant, sql =>
         {
             Tables.Loans.Clear(sql);
+            StoredViews.Clear(sql);
             Tables.Payments.Clear(sql);
             Tables.Declined.Clear(sql);
             Mark(sql, JournalMark.Start, null);
@@ -118,21 +118,25 @@ public sealed class ListTables(CheckpointDatabase database, TenantId tenant) : I
             paid.GetValueOrDefault(payment.Id),
             payment with { Owner = known.GetValueOrDefault(payment.LoanKey)?.Owner ?? RowOwner.Nobody })));
         Tables.Declined.Write(sql, _taken.Values.OfType<DeclinedEntry>().Select(one => ((DeclinedEntry?)null, one)));
-        if (_erased.Count > 0)
-            RowOwners.Unlink(sql, _erased);
+        StoredViews.Write(sql, _views.Values);
+        owners.Forget(sql, _erased);
     }
 
     private void Drop()
     {
         _states.Clear();
         _taken.Clear();
+        _views.Clear();
         _erased.Clear();
     }
 
     private void MakeRows()
     {
         foreach (var (id, state) in _states)
-            _taken[id] = state is Loan loan ? LoanEntry.Of(loan, _today) : PaymentEntry.Of((Payment)state);
+            if (state is Loan loan)
+                (_taken[id], _views[id]) = StoredViews.WithRow(loan, _today);
+            else
+                _taken[id] = PaymentEntry.Of((Payment)state);
         _states.Clear();
     }
 
@@ -146,5 +150,6 @@ public sealed class ListTables(CheckpointDatabase database, TenantId tenant) : I
 internal sealed class ListsFeature : IFeature
 {
     public void AddTo(NodeBuilder node) =>
-        node.Part<Func<TenantId, IJournalTables>>(on => tenant => ListTables.Of(on.Checkpoints, tenant));
+        node.Part<Func<TenantId, IJournalTables>>(on =>
+            tenant => new ListTables(on.Checkpoints, tenant, OwnerKey.Of(on, tenant)));
 }

@@ -9,7 +9,7 @@ namespace Growr.Node.Lists;
 public sealed record LoanEntry(
     LoanKey Key, ProjectKey ProjectKey, string UserDid, LoanStatus Status, Money ContractAmount, Money Repaid,
     Money Outstanding, Money OutstandingPrincipal, Money Recovered, int DaysPastDue, DateOnly AppliedOn,
-    bool IsPaidOut, bool IsRescheduledNotCured, DateOnly? NextDueOn) : LinkedRow(UserDid)
+    bool IsPaidOut, bool IsRescheduledNotCured, DateOnly? NextDueOn) : LinkedRow(ProjectKey, UserDid)
 {
     public override string Id => BookKeys.Loan(ProjectKey, Key.Value);
 
@@ -43,7 +43,13 @@ public sealed record LoanEntry(
 
     /// <summary>A loan as it shows itself on a day; null while it is only an application.</summary>
     public static LoanEntry? Of(Loan state, DateOnly? today) =>
-        state.Answer(new LoanQueries.GetLoan(state.Id) { On = today }) is not LoanView loan ? null : new(
+        ViewOf(state, today) is { } loan ? Of(state, loan, today) : null;
+
+    internal static LoanView? ViewOf(Loan state, DateOnly? today) =>
+        state.Answer(new LoanQueries.GetLoan(state.Id) { On = today }) as LoanView;
+
+    internal static LoanEntry Of(Loan state, LoanView loan, DateOnly? today) =>
+        new(
             loan.Key, loan.ProjectKey, loan.UserDid, loan.Status, loan.ContractAmount, loan.RepaidAmount,
             loan.OutstandingAmount, loan.OutstandingPrincipal, loan.RecoveredAfterWriteOff, loan.DaysPastDue,
             loan.AppliedOn, loan.Disbursement is not null, loan.IsRescheduledNotCured, NextDueOf(loan))
@@ -70,25 +76,28 @@ public sealed record LoanEntry(
         if (DaysPastDue > 0)
             shares.Add(By(SumKind.ByDaysLate, DaysPastDue));
         return (Owner.Agent is { } agent ? shares.SelectMany(share => share.AlsoFor(agent.Value)) : shares)
-            .Append(OfCapital());
+            .Concat(CapitalShares());
 
         Share By(SumKind kind, int slot) => all with { Key = all.Key with { Kind = kind, Slot = slot } };
     }
 
-    private Share OfCapital()
+    internal IEnumerable<Share> CapitalShares()
     {
         var running = Status is LoanStatus.Disbursed or LoanStatus.Defaulted ? OutstandingPrincipal.MinorUnits : 0;
-        return new(
-            new(SumKind.Capital, 0, ProjectKey.Value, ContractAmount.Currency.Code, 0),
-            Position.Lent.MinorUnits, Position.Lost.MinorUnits, Position.CashBack.MinorUnits,
+        var key = new SumKey(SumKind.Capital, 0, ProjectKey.Value, ContractAmount.Currency.Code, 0);
+        yield return new(
+            key, Position.Lent.MinorUnits, Position.Lost.MinorUnits, Position.CashBack.MinorUnits,
             Position.SharesDeposit ? Position.Deposit.MinorUnits : 0, running, IsMarkedLate ? running : 0);
+        if (!Position.Deposit.IsZero || !Position.DepositReturned.IsZero)
+            yield return new(
+                key with { Kind = SumKind.Deposits }, Position.Deposit.MinorUnits, Position.DepositReturned.MinorUnits);
     }
 
     private static DateOnly? NextDueOf(LoanView loan) => loan.Status is LoanStatus.Disbursed or LoanStatus.Defaulted
         ? loan.Schedule.Where(line => line.SettledOn is null && !line.Total().IsZero).Min(line => (DateOnly?)line.Due)
         : null;
 
-    private static DateOnly? OldestDebtOf(LoanAccount? account) => account?.Instalments
+    internal static DateOnly? OldestDebtOf(LoanAccount? account) => account?.Instalments
         .Where(one => !one.IsSettled).Select(one => (DateOnly?)one.PayBy).Append(account.OverdrawnDueOn).Min();
 
     private static LoanWaits WaitsOf(LoanView loan) =>

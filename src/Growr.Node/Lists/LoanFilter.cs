@@ -20,7 +20,7 @@ public sealed record LoanFilter
     /// <summary>Only loans that the end of this day can change.</summary>
     public DateOnly? WakesBy { get; init; }
 
-    /// <summary>Only those of an agent's borrowers. The rows must be linked.</summary>
+    /// <summary>Only those of an agent's borrowers, by the agent's alias. The rows must be linked.</summary>
     public ActorId? Agent { get; init; }
 
     public RowQuery Query(LoanOrder? order = null)
@@ -50,7 +50,7 @@ public sealed record LoanFilter
     private string? ColumnOf(LoanOrder? order) => order switch
     {
         null => null,
-        LoanOrder.Borrower => "name_rank",
+        LoanOrder.Borrower => RowQuery.ByName,
         LoanOrder.AppliedOn => "applied_on",
         LoanOrder.Amount => "amount",
         LoanOrder.Outstanding => "outstanding",

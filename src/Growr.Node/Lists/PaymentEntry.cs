@@ -8,7 +8,7 @@ namespace Growr.Node.Lists;
 public sealed record PaymentEntry(
     PaymentKey Key, LoanKey LoanKey, ProjectKey ProjectKey, PaymentDirection Direction, PaymentRail Rail,
     PaymentStatus Status, Money Amount, DateOnly On, ActorId By, ActorId? ConfirmedBy, ConfirmationMethod? Method,
-    string? Proof) : OwnedRow
+    string? Proof) : OwnedRow(ProjectKey)
 {
     public override string Id => BookKeys.Payment(LoanKey, Key);
 

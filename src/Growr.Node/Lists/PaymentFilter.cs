@@ -22,7 +22,7 @@ public sealed record PaymentFilter
 
     public ActorId? CollectedBy { get; init; }
 
-    /// <summary>Only those of an agent's borrowers. The rows must be linked.</summary>
+    /// <summary>Only those of an agent's borrowers, by the agent's alias. The rows must be linked.</summary>
     public ActorId? Agent { get; init; }
 
     public RowQuery Query(PaymentOrder? order = null) => new RowQuery { Order = ColumnOf(order) }
@@ -50,7 +50,7 @@ public sealed record PaymentFilter
         null => null,
         PaymentOrder.On => "value_on",
         PaymentOrder.Amount => "amount",
-        PaymentOrder.Borrower => "name_rank",
+        PaymentOrder.Borrower => RowQuery.ByName,
         _ => "id",
     };
 }

@@ -40,6 +40,13 @@ public sealed class ProjectCapital
         return capital;
     }
 
+    /// <inheritdoc cref="ListReader.CheckCapital"/>
+    public ProjectCapital Checked()
+    {
+        _lists.CheckCapital(_project);
+        return this;
+    }
+
     public LoanSums SumsIn(Currency currency, DateOnly on) =>
         new(on, Sum(0, currency), Sum(1, currency), Sum(2, currency), Money.Min(Sum(1, currency), Sum(3, currency)));
 
@@ -96,7 +103,7 @@ public sealed class ProjectCapital
     }
 
     private void Add(LoanEntry loan, int sign) =>
-        Add(RowSum.Of(loan.Shares().First(share => share.Key.Kind == SumKind.Capital)), sign);
+        Add(RowSum.Of(loan.CapitalShares().First(share => share.Key.Kind == SumKind.Capital)), sign);
 
     private void Add(RowSum sum, int sign)
     {

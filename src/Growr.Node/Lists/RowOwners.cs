@@ -7,42 +7,47 @@ public static class RowOwners
 {
     public const int UnlinkedMax = 2_000;
 
-    /// <summary>Some of the DIDs whose owners must be looked up, by the IDs of their rows.</summary>
-    public static Dictionary<string, string> Unlinked(ListSql sql)
+    /// <summary>Some of the rows whose owners must be looked up.</summary>
+    public static List<LinkedRow> Unlinked(ListSql sql)
     {
         var query = new RowQuery { Limit = UnlinkedMax }.Where("is_linked", "=", false);
-        return Tables.Loans.Rows(sql, query).Concat<LinkedRow>(Tables.Declined.Rows(sql, query))
-            .ToDictionary(row => row.Id, row => row.UserDid);
+        return [.. Tables.Loans.Rows(sql, query), .. Tables.Declined.Rows(sql, query)];
     }
+
+    /// <summary>The rows of a query that belong to some people: a look-up for each person and project.</summary>
+    public static List<T> RowsOf<T>(
+        this OwnerKey key, ListSql sql, ListTable<T> table, IReadOnlyCollection<ActorId> people, RowQuery? query = null)
+        where T : OwnedRow => people.Count == 0 ? [] :
+    [
+        .. table.Sums.Projects(sql).Select(project => project.Key).Distinct()
+            .SelectMany(project => people.Distinct().Select(person => key.Seal(person, project))).Chunk(UnlinkedMax)
+            .SelectMany(some => table.Rows(sql, (query ?? new()).Among("owner", some))),
+    ];
 
     /// <summary>Gives rows, by their IDs, their owners.</summary>
-    public static void Link(ListSql sql, IReadOnlyDictionary<string, RowOwner> owners)
-    {
-        var loans = Tables.Loans.Find(sql, owners.Keys).Values;
-        var moved = loans.Where(loan => loan.Owner != owners[loan.Id])
-            .ToDictionary(loan => loan.Key.Value, loan => owners[loan.Id]);
-        Tables.Payments.Change(
-            sql, Tables.Payments.Rows(sql, new RowQuery().Among("loan", moved.Keys)),
-            row => row with { Owner = moved[row.LoanKey.Value] });
-        Tables.Loans.Change(sql, loans, row => row with { Owner = owners[row.Id], IsLinked = true });
-        Tables.Declined.Change(
-            sql, Tables.Declined.Find(sql, owners.Keys).Values,
-            row => row with { Owner = owners[row.Id], IsLinked = true });
-    }
+    public static void Link(ListSql sql, IReadOnlyDictionary<string, RowOwner> owners) => Set(
+        sql, [.. Tables.Loans.Find(sql, owners.Keys).Values], [.. Tables.Declined.Find(sql, owners.Keys).Values],
+        row => owners[row.Id], isLinked: true);
 
-    /// <summary>From now on no row leads to this person.</summary>
-    public static void Forget(ListSql sql, ActorId person)
-    {
-        var query = new RowQuery().Where("owner", "=", person.Value);
-        Link(sql, Tables.Loans.Rows(sql, query).Concat<LinkedRow>(Tables.Declined.Rows(sql, query))
-            .ToDictionary(row => row.Id, _ => RowOwner.Nobody));
-    }
+    /// <summary>No row leads to these people any more. Those of a newer credit record are linked again.</summary>
+    public static void Forget(this OwnerKey key, ListSql sql, IReadOnlyCollection<ActorId> people) => Set(
+        sql, key.RowsOf(sql, Tables.Loans, people), key.RowsOf(sql, Tables.Declined, people),
+        _ => RowOwner.Nobody, isLinked: false);
 
     /// <summary>These people have changed, so the owners of their rows are looked up again.</summary>
-    public static void Unlink(ListSql sql, IEnumerable<ActorId> people)
+    public static void Unlink(this OwnerKey key, ListSql sql, IReadOnlyCollection<ActorId> people) => Set(
+        sql, key.RowsOf(sql, Tables.Loans, people), key.RowsOf(sql, Tables.Declined, people),
+        row => row.Owner, isLinked: false);
+
+    private static void Set(
+        ListSql sql, List<LoanEntry> loans, List<DeclinedEntry> declined, Func<OwnedRow, RowOwner> owner, bool isLinked)
     {
-        var query = new RowQuery().Among("owner", people.Select(id => id.Value));
-        Tables.Loans.Change(sql, Tables.Loans.Rows(sql, query), row => row with { IsLinked = false });
-        Tables.Declined.Change(sql, Tables.Declined.Rows(sql, query), row => row with { IsLinked = false });
+        var moved = loans.Where(loan => loan.Owner != owner(loan)).ToDictionary(loan => loan.Key.Value, owner.Invoke);
+        if (moved.Count > 0)
+            Tables.Payments.Change(
+                sql, Tables.Payments.Rows(sql, new RowQuery().Among("loan", moved.Keys)),
+                row => row with { Owner = moved[row.LoanKey.Value] });
+        Tables.Loans.Change(sql, loans, row => row with { Owner = owner(row), IsLinked = isLinked });
+        Tables.Declined.Change(sql, declined, row => row with { Owner = owner(row), IsLinked = isLinked });
     }
 }

@@ -6,6 +6,9 @@ namespace Growr.Node.Lists;
 /// <summary>Which rows of a <see cref="ListTable{T}"/> are wanted, and in which order.</summary>
 public sealed record RowQuery
 {
+    /// <summary>Only people have this column: in their rows it would show whose they are.</summary>
+    public const string ByName = "name_rank";
+
     private ImmutableList<(string Column, string Sign, object Value)> Conditions { get; init; } = [];
 
     /// <summary>The column to sort by, before the ID; null for any order.</summary>

@@ -31,6 +31,9 @@ public enum SumKind
 
     /// <summary>Lent, lost, cash-back, shared deposits, running principal, and its part marked as late.</summary>
     Capital,
+
+    /// <summary>Deposits, and what went back of them. They serve only to check the rows.</summary>
+    Deposits,
 }
 
 /// <summary>Names one sum.</summary>

@@ -1,3 +1,4 @@
+using Growr.Actors.Common;
 using Growr.Actors.Common.Checkpoints;
 
 namespace Growr.Node.Lists;
@@ -30,6 +31,11 @@ public sealed class SumTable(string name)
                 [.. Enumerable.Range(0, AmountsMax).Select(_ => ((Int128)row.Number() << 32) + row.Number())]),
             query.Scope ?? "", (long)query.Kind, query.From ?? 0, query.Until ?? int.MaxValue, query.Part ?? "");
     }
+
+    /// <summary>The projects that have rows, with their currencies.</summary>
+    public List<(ProjectKey Key, Currency Currency)> Projects(ListSql sql) => sql.Rows(
+        $"SELECT DISTINCT part, currency FROM {name} WHERE tenant = @p1 AND scope = '' AND kind = {SumKind.All:D}",
+        row => (new ProjectKey(row.Text()), Currency.Parse(row.Text())));
 
     internal void Make(CheckpointDatabase database, string marks)
     {

@@ -17,7 +17,7 @@ public static class Tables
     internal const string Marks = "checkpoint_lists";
 
     private static readonly ListIndex[] OfSubjects =
-        [new("sought_key"), new("owner") { Without = "''" }, new("is_linked") { Without = "1" }, new("amount", "id")];
+        [new("sought_key"), new("owner", "id"), new("is_linked") { Without = "1" }, new("amount", "id")];
 
     public static ListTable<LoanEntry> Loans { get; } = new(
         "checkpoint_loans",
@@ -43,7 +43,7 @@ public static class Tables
         ],
         ReadLoan,
         [
-            .. OfSubjects, new("name_rank", "id"), new("applied_on", "id"), new("outstanding", "id"),
+            .. OfSubjects, new("applied_on", "id"), new("outstanding", "id"),
             new("due_on", "id"), new("days_late", "id"), new("project", "applied_on", "id"),
             new("status", "applied_on", "id"), new("agent", "applied_on", "id") { Without = "''" },
             new("waits") { Without = "0" }, new("ages_on", "id") { Without = "'~'" },
@@ -75,8 +75,8 @@ public static class Tables
             Owner = row.Owner(),
         },
         [
-            new("sought_key"), new("sought_proof") { Without = "''" }, new("loan"), new("owner") { Without = "''" },
-            new("value_on", "id"), new("amount", "id"), new("name_rank", "id"), new("collector", "value_on"),
+            new("sought_key"), new("sought_proof") { Without = "''" }, new("loan"), new("owner", "id"),
+            new("value_on", "id"), new("amount", "id"), new("collector", "value_on"),
             new("agent", "value_on", "id") { Without = "''" }, new("unconfirmed", "id") { Without = "''" },
             new("canonical_key") { Without = "''" },
         ]);
@@ -101,6 +101,7 @@ public static class Tables
         database.Make(Marks, $"""
             CREATE TABLE {Marks} (tenant TEXT PRIMARY KEY, form BIGINT, journal_offset BIGINT, hash TEXT, today TEXT)
             """);
+        StoredViews.Make(database);
         Loans.Make(database, Marks);
         Payments.Make(database, Marks);
         Declined.Make(database, Marks);
@@ -115,8 +116,8 @@ public static class Tables
 
     private static Column<T>[] Owned<T>() where T : OwnedRow =>
     [
-        new("owner", row => row.Owner.Id?.Value), new("agent", row => row.Owner.Agent?.Value),
-        new("name_rank", row => row.Owner.Rank), new("sought_key", row => KeyIn(row.Id).ToUpperInvariant()),
+        new("owner", row => row.Owner.Sealed), new("agent", row => row.Owner.Agent?.Value),
+        new("sought_key", row => KeyIn(row.Id).ToUpperInvariant()),
     ];
 
     private static LoanEntry ReadLoan(string id, Fields row)

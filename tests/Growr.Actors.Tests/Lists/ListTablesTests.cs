@@ -30,7 +30,7 @@ public sealed class ListTablesTests : IDisposable
     [Fact]
     public void A_former_home_cannot_write_over_a_later_mark()
     {
-        var (former, home) = (ListTables.Of(_file.Database, Tenant), ListTables.Of(_file.Database, Tenant));
+        var (former, home) = (new ListedWorld(_file.Database, 1).Writer, new ListedWorld(_file.Database, 1).Writer);
         Assert.Equal(former.Open(), home.Open());
         Assert.True(home.TryStore(new(7, "later")));
         Assert.False(former.TryStore(new(5, "earlier")));
@@ -41,6 +41,7 @@ public sealed class ListTablesTests : IDisposable
     [InlineData("UPDATE checkpoint_lists SET form = 0")]
     [InlineData("DROP TABLE checkpoint_loans_sums")]
     [InlineData("DROP TABLE checkpoint_payments")]
+    [InlineData("DROP TABLE checkpoint_loan_views")]
     [InlineData("DROP TABLE checkpoint_lists")]
     public void Tables_of_another_form_or_with_one_missing_are_made_again(string damage)
     {
@@ -54,16 +55,30 @@ public sealed class ListTablesTests : IDisposable
     }
 
     [Fact]
-    public void The_loans_of_an_erased_record_have_their_owner_looked_up_again()
+    public void The_loans_of_an_erased_record_lose_their_owner_at_once()
     {
         var world = new ListedWorld(_file.Database, 1);
         world.Play(2, () => { });
         var loan = world.Lists.Loans(new()).First();
-        var record = WalletGateway.IdOf(Tenant, loan.Owner.Id!.Value);
+        var record = WalletGateway.IdOf(Tenant, ListedWorld.Key.Open(loan)!.Value);
         var erased = new CreditRecordEvents.RecordErased(EventMeta.OfStep(record, 0, default));
         world.Writer.Take(new(record, 2, erased, erased, 9_999));
         world.Writer.TryStore(new(9_999, "hash"));
-        Assert.Equal([loan.UserDid], world.Lists.Read(RowOwners.Unlinked).Values.Distinct());
+        Assert.Equal(
+            [(loan.UserDid, RowOwner.Nobody)],
+            world.Lists.Read(RowOwners.Unlinked).Select(row => (row.UserDid, row.Owner)).Distinct());
+        Assert.DoesNotContain(world.Lists.Payments(new()), row => row.Owner == loan.Owner);
+    }
+
+    [Fact]
+    public void A_damaged_view_is_not_shown()
+    {
+        var world = new ListedWorld(_file.Database, 1);
+        world.Play(2, () => { });
+        Assert.NotEmpty(world.Lists.ViewsOf(world.Lists.Loans(new())));
+        _file.Database.Change(Tenant, connection =>
+            connection.Run("UPDATE checkpoint_loan_views SET bytes = substr(bytes, 1, length(bytes) - 1)"));
+        Assert.Empty(world.Lists.ViewsOf(world.Lists.Loans(new())));
     }
 
     [Fact]
@@ -87,12 +102,12 @@ public sealed class ListTablesTests : IDisposable
     {
         RowQuery[] loans =
         [
-            .. Enum.GetValues<LoanOrder>().Select(order => new LoanFilter().Query(order)),
+            .. PlainScan.LoanOrders.Select(order => new LoanFilter().Query(order)),
             new LoanFilter { LateByMoreThan = 0 }.Query(LoanOrder.DaysPastDue),
             new LoanFilter { DueUntil = new(2026, 1, 1) }.Query(LoanOrder.NextDueOn),
             new LoanFilter { WakesBy = new(2026, 1, 1) }.Query(LoanOrder.Key),
         ];
-        var payments = Enum.GetValues<PaymentOrder>().Select(order => new PaymentFilter().Query(order));
+        var payments = PlainScan.PaymentOrders.Select(order => new PaymentFilter().Query(order));
         Assert.All(
             from isDown in (bool[])[false, true]
             from plan in loans.Select(query => PlanOf(Tables.Loans, query with { After = ("", ""), IsDown = isDown }))

@@ -15,6 +15,8 @@ internal sealed class ListedWorld(CheckpointDatabase database, int seed)
 {
     public static readonly ActorId[] Agents = [new("amy"), new("Bob")];
 
+    public static readonly OwnerKey Key = new(new byte[32]);
+
     private readonly Random _random = new(seed);
     private readonly List<JournalEntry> _journal = [];
     private readonly Dictionary<EntityId, (int Seq, object State)> _states = [];
@@ -22,7 +24,7 @@ internal sealed class ListedWorld(CheckpointDatabase database, int seed)
 
     public ListReader Lists { get; } = new(database, new($"t{seed}"));
 
-    public IJournalTables Writer { get; } = ListTables.Of(database, new($"t{seed}"));
+    public ListTables Writer { get; } = new(database, new($"t{seed}"), Key);
 
     public DateOnly Today { get; private set; } = ProjectExamples.Today;
 
@@ -72,21 +74,22 @@ internal sealed class ListedWorld(CheckpointDatabase database, int seed)
 
     private void Reassign(ListSql sql)
     {
-        foreach (var subject in States<Loan>().Select(loan => loan.Application!.SubjectDid))
+        foreach (var (subject, project) in States<Loan>().Select(loan => loan.Application!)
+            .Select(asked => (asked.SubjectDid, asked.ProjectKey)))
             if (!_owners.ContainsKey(subject) || _random.Next(4) == 0)
             {
-                _owners[subject] = new(new(subject), Agents[_random.Next(2)], _random.Next(3));
-                RowOwners.Unlink(sql, [new(subject)]);
+                _owners[subject] = new(Key.Seal(new(subject), project), Agents[_random.Next(2)]);
+                Key.Unlink(sql, [new(subject)]);
             }
-        RowOwners.Link(sql, RowOwners.Unlinked(sql).ToDictionary(row => row.Key, row => _owners[row.Value]));
+        RowOwners.Link(sql, RowOwners.Unlinked(sql).ToDictionary(row => row.Id, row => _owners[row.UserDid]));
     }
 
-    /// <summary>Often just to the first day on which some loan is late.</summary>
+    /// <summary>Often just to the first day on which some loan is due or late.</summary>
     private void PassDays()
     {
         var due = States<Loan>().SelectMany(loan => loan.Account?.Instalments ?? [])
             .Where(one => one.PayBy >= Today).Min(one => (DateOnly?)one.PayBy);
-        Today = _random.Next(2) == 0 ? (due ?? Today).AddDays(1) : Today.AddDays(_random.Next(120));
+        Today = _random.Next(3) > 0 ? (due ?? Today).AddDays(_random.Next(2)) : Today.AddDays(_random.Next(120));
         var id = BusinessDay.IdOf(Lists.Tenant);
         var closed = new BusinessDayEvents.DayClosed(EventMeta.OfStep(id, 0, default), Today.AddDays(-1));
         _journal.Add(new(id, 1, closed, new BusinessDay(id, Today), _journal.Count + 1));

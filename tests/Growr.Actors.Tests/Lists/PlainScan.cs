@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
@@ -8,6 +9,13 @@ namespace Growr.Actors.Tests.Lists;
 /// <summary>Asks the tables at random, and compares their answers with a scan of what the entities show.</summary>
 internal sealed class PlainScan(ListedWorld world, Random random)
 {
+    public static readonly LoanOrder[] LoanOrders = [.. Enum.GetValues<LoanOrder>().Except([LoanOrder.Borrower])];
+
+    public static readonly PaymentOrder[] PaymentOrders =
+        [.. Enum.GetValues<PaymentOrder>().Except([PaymentOrder.Borrower])];
+
+    private static readonly JsonSerializerOptions Json = WireTypes.JsonOptions();
+
     private readonly List<LoanView> _loans =
     [
         .. world.States<Loan>().Select(loan => loan.Answer(new LoanQueries.GetLoan(loan.Id) { On = world.Today }))
@@ -24,6 +32,8 @@ internal sealed class PlainScan(ListedWorld world, Random random)
         Assert.Equal(
             world.States<Loan>().Count(loan => loan.Declined is not null),
             world.Lists.Sums(Tables.Declined, new(SumKind.All)).Sum(sum => sum.Count));
+        CheckViews();
+        _loans.DistinctBy(loan => loan.ProjectKey).ToList().ForEach(loan => world.Lists.CheckCapital(loan.ProjectKey));
         for (var i = 0; i < 6; i++)
         {
             CheckLoans();
@@ -32,9 +42,19 @@ internal sealed class PlainScan(ListedWorld world, Random random)
         CheckReports(Maybe(ListedWorld.Agents), world.Today.AddDays(random.Next(-60, 60)));
     }
 
+    private void CheckViews()
+    {
+        var stored = world.Lists.ViewsOf(world.Lists.Loans(new()));
+        foreach (var loan in _loans)
+            if (stored.TryGetValue(loan.Key, out var view))
+                Assert.Equal(JsonSerializer.Serialize(loan, Json), JsonSerializer.Serialize(view, Json));
+            else
+                Assert.True(loan.StartDate is not null && !(loan.NextDue?.On < world.Today));
+    }
+
     private void CheckLoans()
     {
-        var order = Any(Enum.GetValues<LoanOrder>());
+        var order = Any(LoanOrders);
         var filter = new LoanFilter
         {
             Status = Maybe([.. _loans.Select(loan => loan.Status)]),
@@ -48,7 +68,6 @@ internal sealed class PlainScan(ListedWorld world, Random random)
                 && (filter.DueUntil is null || loan.NextDue?.On <= filter.DueUntil))
             .OrderBy(loan => order switch
             {
-                LoanOrder.Borrower => world.OwnerOf(loan.UserDid).Rank,
                 LoanOrder.AppliedOn => loan.AppliedOn.DayNumber,
                 LoanOrder.Amount => loan.ContractAmount.MinorUnits,
                 LoanOrder.Outstanding => loan.OutstandingAmount.MinorUnits,
@@ -68,7 +87,7 @@ internal sealed class PlainScan(ListedWorld world, Random random)
     {
         var all = world.States<Payment>().Select(PaymentEntry.Of).OfType<PaymentEntry>().Select(one =>
             one with { Owner = world.OwnerOf(_loans.Find(loan => loan.Key == one.LoanKey)?.UserDid) }).ToList();
-        var order = Any(Enum.GetValues<PaymentOrder>());
+        var order = Any(PaymentOrders);
         var filter = new PaymentFilter
         {
             Status = Maybe([.. all.Select(one => one.Status)]),
@@ -87,7 +106,6 @@ internal sealed class PlainScan(ListedWorld world, Random random)
             {
                 PaymentOrder.On => one.On.DayNumber,
                 PaymentOrder.Amount => one.Amount.MinorUnits,
-                PaymentOrder.Borrower => one.Owner.Rank,
                 _ => 0,
             }).ThenBy(one => one.Id, StringComparer.Ordinal).ToList();
         Assert.Equal(expected, Paged(Tables.Payments, filter.Query(order)));

@@ -1,3 +1,4 @@
+using System.Data;
 using Growr.Actors.Common;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
@@ -39,6 +40,11 @@ public sealed class PeopleIndexTests(LendingHouse shared, PostgresServer server)
         var (tenant, loan) = (new TenantId(house.Organization), await house.AppliedAsync(borrower, person));
         var id = LendingHouse.TextOf(await borrower.DataAsync("{ me { id } }"), "me", "id");
         Assert.Equal((1, 1), await FoundAsync(house.Agent));
+        var ofPerson = house.Node.Checkpoints.Use(connection => connection.Rows(
+            "SELECT id, agent, name_rank, handle FROM checkpoint_people WHERE id = @p1", TextsOf, id)).Single();
+        var ofLoan = house.Node.Checkpoints.Use(connection =>
+            connection.Rows("SELECT * FROM checkpoint_loans", TextsOf)).Single();
+        Assert.Empty(ofLoan.Intersect(ofPerson));
 
         // As an older release does it, which knows nothing of the index.
         await house.Gate.Get<AccountsStore>().ChangeAsync(db => db.Database.ExecuteSqlAsync(
@@ -57,6 +63,9 @@ public sealed class PeopleIndexTests(LendingHouse shared, PostgresServer server)
         Assert.Equal(RowOwner.Nobody, Assert.Single(index.Lists.Loans(new())).Owner);
         Assert.Equal((0, 1), await FoundAsync(house.Admin));
     }
+
+    private static List<string> TextsOf(IDataRecord row) =>
+        [.. Enumerable.Range(0, row.FieldCount).Select(at => $"{row.GetValue(at)}")];
 
     private static async Task<(int Found, int Listed)> FoundAsync(ApiClient client)
     {

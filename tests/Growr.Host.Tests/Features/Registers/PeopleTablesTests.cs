@@ -6,6 +6,7 @@ using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Registers;
 using Growr.Host.Tests.Support;
+using Growr.Node.Lists;
 
 namespace Growr.Host.Tests.Features.Registers;
 
@@ -13,6 +14,8 @@ public sealed class PeopleTablesTests(PostgresServer server) : IDisposable
 {
     private static readonly string[] Parts =
         ["Ana", "Anabel", "Ñúñez", "O'Neil", "Jean-Luc", "Мария", "王", "Wolfeschlegelstein", "Wolfeschlegelsteiner"];
+
+    private static readonly OwnerKey Owners = new(new byte[32]);
 
     private readonly TestCheckpoints _file = new();
 
@@ -49,6 +52,35 @@ public sealed class PeopleTablesTests(PostgresServer server) : IDisposable
         Assert.Equal("u3", Assert.Single(rest.Edges).Node.Id);
     }
 
+    [Theory]
+    [InlineData(1, false), InlineData(3, true), InlineData(7, false), InlineData(100, true)]
+    public void Rows_are_listed_by_their_borrowers_though_they_do_not_show_them(int size, bool isDown)
+    {
+        var (tables, random) = (Empty(_file.Database), new Random(size));
+        var people = Enumerable.Range(0, 30).Select(i => Person(i, Parts[random.Next(Parts.Length)], "")).ToList();
+        var owners = Enumerable.Range(0, 60).ToDictionary(
+            i => new DeclinedEntry(new($"l{i}"), new($"p{i % 3}"), $"did{i}", new(1, Currency.Parse("KES")), default),
+            _ => people.ElementAtOrDefault(random.Next(36)));
+        ListSql.Change(_file.Database, new("t0"), sql =>
+            Tables.Declined.Write(sql, owners.Keys.Select(row => ((DeclinedEntry?)null, row))));
+        tables.Put(people);
+        tables.Link([.. owners.Keys], owners.ToDictionary(one => one.Key.UserDid, one => one.Value?.Id));
+
+        var (listed, query) = (new List<DeclinedEntry>(), new RowQuery { Order = RowQuery.ByName, IsDown = isDown });
+        for (var list = new ListMembers { First = size }; list is not null;)
+        {
+            var page = new Listed<DeclinedEntry>(list, "Name", Tables.Declined, query).ByBorrower(tables.People, 60);
+            listed.AddRange(page.Edges.Select(edge => edge.Node));
+            list = page.PageInfo.HasNextPage ? list with { After = page.PageInfo.EndCursor } : null;
+        }
+        var sorted = owners.OrderBy(one => one.Value?.Sought ?? Place.Last, StringComparer.Ordinal)
+            .ThenBy(one => one.Key.Id, StringComparer.Ordinal).Select(one => one.Key.Id);
+        Assert.Equal(isDown ? sorted.Reverse() : sorted, listed.Select(row => row.Id));
+        Assert.All(
+            listed.Where(row => row.Owner.Sealed is not null).GroupBy(row => row.Owner),
+            alike => Assert.Single(alike.DistinctBy(row => row.ProjectKey)));
+    }
+
     [Fact]
     public void A_search_opens_only_the_people_of_its_rarest_word()
     {
@@ -81,7 +113,7 @@ public sealed class PeopleTablesTests(PostgresServer server) : IDisposable
         Empty(_file.Database).Reach(3);
         Assert.Throws<CheckpointException>(() => first.Reach(2));
         Assert.Equal(3, first.Open().Round);
-        Assert.Null(new PeopleTables(_file.Database, new("t0"), new([2])).Open().Round);
+        Assert.Null(new PeopleTables(_file.Database, new("t0"), new([2]), Owners).Open().Round);
     }
 
     private static void Play(CheckpointDatabase database, int seed)
@@ -105,7 +137,7 @@ public sealed class PeopleTablesTests(PostgresServer server) : IDisposable
                 if (Piece(person.Sought).Trim() is { Length: > 0 } part)
                     Assert.Contains(
                         tables.People.Candidates<PersonRow>([Clue.OfName(part)], (_, _) => []).People,
-                        row => row.Person == person.Id);
+                        row => row.Id == person.Id.Value);
             }
         }
 
@@ -150,7 +182,7 @@ public sealed class PeopleTablesTests(PostgresServer server) : IDisposable
     private static PeopleTables Empty(CheckpointDatabase database, int tenant = 0)
     {
         PeopleTables.Make(database);
-        var tables = new PeopleTables(database, new($"t{tenant}"), new([1])).Open();
+        var tables = new PeopleTables(database, new($"t{tenant}"), new([1]), Owners).Open();
         tables.Clear();
         return tables;
     }

@@ -130,7 +130,7 @@ public sealed class DeletionTests(LendingHouse shared, PostgresServer server) : 
         NodeBackup.Make(shared.DataFolder, null, backup, Passphrase, TimeProvider.System, CancellationToken.None);
         NodeRestore.Run(backup, backup + KeysFile.Suffix, Passphrase, data, null, CancellationToken.None);
         using var left = new CheckpointDatabase(JournalDatabase.Sqlite($"Data Source={data}/journal.db"));
-        ListTables.Of(left, new(id)).Open();
+        new ListTables(left, new(id), new([])).Open();
 
         await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = data });
         await UntilAsync(() => node.Tenancy.Deletions.IsPurgedHere(new TenantId(id)));

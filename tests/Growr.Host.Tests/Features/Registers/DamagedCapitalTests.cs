@@ -1,0 +1,35 @@
+using Growr.Actors.Common;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Node.Lists;
+
+namespace Growr.Host.Tests.Features.Registers;
+
+[Slow]
+public sealed class DamagedCapitalTests
+{
+    [Fact]
+    public async Task No_refund_is_decided_on_rows_and_sums_that_differ()
+    {
+        await using var house = new LendingHouse();
+        var (borrower, person) = await house.BorrowerAsync("+254744000052");
+        await house.PaidOutAsync(borrower, await house.AppliedAsync(borrower, person));
+        var tenant = new TenantId(house.Organization);
+        var project = (await house.Node.ListsAsync(tenant)).Loans(new()).Single().ProjectKey;
+        string[] damages =
+        [
+            $"UPDATE checkpoint_loans_sums SET low1 = 100 WHERE kind = {SumKind.Capital:D}",
+            "DELETE FROM checkpoint_loans_sums", "UPDATE checkpoint_loans SET deposit_returned = 100",
+        ];
+        foreach (var damage in damages)
+        {
+            await house.Node.ListsAsync(tenant);
+            house.Node.Checkpoints.Change(tenant, connection => connection.Run(damage));
+            var refund = $$"""
+                mutation { refund(commandId: "{{house.NewCommand()}}", projectKey: "{{project}}", funding: {
+                  sourceId: "own", valueDate: "2026-01-12", amount: { amount: "1", currency: "KES" } }) { status } }
+                """;
+            Assert.Equal(Codes.Timeout, await house.Admin.CodeAsync(refund));
+            await house.Admin.DataAsync(refund);
+        }
+    }
+}
