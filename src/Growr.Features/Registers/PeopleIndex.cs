@@ -1,5 +1,6 @@
 using System.Data.Common;
 using Growr.Actors.Common.Checkpoints;
+using Growr.Features.Accounts;
 using Growr.Node.Storage;
 
 namespace Growr.Features.Registers;
@@ -8,7 +9,8 @@ namespace Growr.Features.Registers;
 /// Keeps the index by which people are searched and sorted. Whoever needs it first brings it up to date, so no command
 /// pays for it, and changes by older releases are found as well.
 /// </summary>
-internal sealed class PeopleIndex(GrowrNode node, People people, PeopleChanges changes, NameSearch names)
+internal sealed class PeopleIndex(
+    GrowrNode node, People people, PeopleChanges changes, NameSearch names, Subjects subjects)
 {
     private readonly KeyedLock _turns = new();
     private volatile int _madeGeneration = -1;
@@ -81,8 +83,27 @@ internal sealed class PeopleIndex(GrowrNode node, People people, PeopleChanges c
         if (tables.Round == round)
             return;
         foreach (var some in (await changes.AfterAsync(tenant, tables.Round!.Value)).Chunk(PeopleMax))
+        {
             tables.Put([.. (await people.FindAsync(tenant, some)).Values]);
+            foreach (var few in some.Chunk(RowOwners.UnlinkedMax))
+                await LinkAgainAsync(tenant, tables, few);
+        }
         tables.Reach(round);
+    }
+
+    /// <summary>Writes only rows that change: a common write shows that rows have one owner.</summary>
+    private async Task LinkAgainAsync(TenantId tenant, PeopleTables tables, ActorId[] changed)
+    {
+        var index = tables.People;
+        List<LinkedRow> rows =
+            [.. index.RowsOf(Tables.Loans, new(), changed), .. index.RowsOf(Tables.Declined, new(), changed)];
+        if (rows is [])
+            return;
+        var borrowers = await subjects.FindAsync(tenant, rows.Select(row => row.UserDid).ToHashSet());
+        // A start that allows the first release has cleared what was noted.
+        foreach (var row in rows.Where(row => !borrowers.ContainsKey(row.UserDid)))
+            borrowers[row.UserDid] = index.Owners.Open(row);
+        tables.Link(rows, borrowers);
     }
 
     private async Task LinkAsync(TenantId tenant, PeopleTables tables)

@@ -64,9 +64,7 @@ internal sealed class PeopleTables(CheckpointDatabase database, TenantId tenant,
         var entries = people.SelectMany(keys.EntriesOf).ToList();
         entries.Sort((one, other) => one.AsSpan().SequenceCompareTo(other));
         foreach (var some in entries.Chunk(TermsMax))
-            Change(sql => sql.RunEach(
-                $"INSERT INTO {Terms} VALUES (@p1, @p2) ON CONFLICT DO NOTHING",
-                some.Select(entry => (object[])[entry])));
+            Change(sql => Insert(sql, some));
     }
 
     public void Reach(long round)
@@ -96,9 +94,22 @@ internal sealed class PeopleTables(CheckpointDatabase database, TenantId tenant,
             before.ExceptBy(people.Select(Texts), Texts).SelectMany(keys.EntriesOf).Select(entry => (object[])[entry]));
         PersonRow.Table.Write(sql, people.Except(before).Select(person =>
             (rows.GetValueOrDefault(person.Id.Value), keys.Seal(person, ranks[person.Sought]))));
-        owners.Unlink(sql, [.. people.Select(person => person.Id)]);
 
         static object Texts(PersonEntry person) => (person.Id, person.Name, person.Contact, person.Number);
+    }
+
+    // One statement for all. They have the same length, so SQLite cuts them out of one value.
+    private static void Insert(ListSql sql, byte[][] entries)
+    {
+        if (!sql.IsFile)
+        {
+            sql.Run($"INSERT INTO {Terms} SELECT @p1, unnest(@p2) ON CONFLICT DO NOTHING", [entries]);
+            return;
+        }
+        sql.Run($"""
+            WITH RECURSIVE starts(at) AS (SELECT 1 UNION ALL SELECT at + @p3 FROM starts LIMIT @p4)
+            INSERT OR IGNORE INTO {Terms} SELECT @p1, substr(@p2, at, @p3) FROM starts
+            """, entries.SelectMany(entry => entry).ToArray(), entries[0].Length, entries.Length);
     }
 
     private void Change(Action<ListSql> change) => ListSql.Change(database, tenant, sql =>

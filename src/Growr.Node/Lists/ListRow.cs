@@ -37,6 +37,6 @@ public abstract record OwnedRow(ProjectKey ProjectKey) : IListRow
 /// <param name="UserDid">The borrower's name in the project.</param>
 public abstract record LinkedRow(ProjectKey ProjectKey, string UserDid) : OwnedRow(ProjectKey)
 {
-    /// <summary>False while the owner must be looked up: the row is new, or the person has changed.</summary>
+    /// <summary>False while the owner must be looked up: the row is new, or was forgotten.</summary>
     public bool IsLinked { get; init; }
 }

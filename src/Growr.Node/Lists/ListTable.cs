@@ -71,7 +71,7 @@ public sealed class ListTable<T>(string name, Column<T>[] columns, Func<string, 
             select (change.Old, change.New, Set: set)).ToList();
         foreach (var alike in writes.GroupBy(one => one.Old is null ? insert : Update(one.Set)))
             sql.RunEach(alike.Key, alike.Select(one => (object[])[one.New.Id, .. one.Set.Select(c => c.Of(one.New))]));
-        Sums.Change(sql, writes.SelectMany(one => one.Old?.Shares() ?? []), writes.SelectMany(one => one.New.Shares()));
+        Sums.Change(sql, writes.Select(one => (one.Old?.Shares() ?? [], one.New.Shares())));
     }
 
     /// <summary>Changes rows that this transaction has read.</summary>

@@ -75,8 +75,9 @@ public sealed record LoanEntry(
             shares.Add(By(SumKind.ByDay, due.DayNumber));
         if (DaysPastDue > 0)
             shares.Add(By(SumKind.ByDaysLate, DaysPastDue));
-        return (Owner.Agent is { } agent ? shares.SelectMany(share => share.AlsoFor(agent.Value)) : shares)
-            .Concat(CapitalShares());
+        return CapitalShares().Concat(shares).Concat(Owner.Agent is { } agent
+            ? shares.Select(share => share with { Key = share.Key with { Scope = agent.Value } })
+            : []);
 
         Share By(SumKind kind, int slot) => all with { Key = all.Key with { Kind = kind, Slot = slot } };
     }

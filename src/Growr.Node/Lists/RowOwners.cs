@@ -34,11 +34,6 @@ public static class RowOwners
         sql, key.RowsOf(sql, Tables.Loans, people), key.RowsOf(sql, Tables.Declined, people),
         _ => RowOwner.Nobody, isLinked: false);
 
-    /// <summary>These people have changed, so the owners of their rows are looked up again.</summary>
-    public static void Unlink(this OwnerKey key, ListSql sql, IReadOnlyCollection<ActorId> people) => Set(
-        sql, key.RowsOf(sql, Tables.Loans, people), key.RowsOf(sql, Tables.Declined, people),
-        row => row.Owner, isLinked: false);
-
     private static void Set(
         ListSql sql, List<LoanEntry> loans, List<DeclinedEntry> declined, Func<OwnedRow, RowOwner> owner, bool isLinked)
     {

@@ -49,11 +49,17 @@ public sealed class SumTable(string name)
 
     internal void Clear(ListSql sql) => sql.Run($"DELETE FROM {name} WHERE tenant = @p1");
 
-    internal void Change(ListSql sql, IEnumerable<Share> gone, IEnumerable<Share> come)
+    internal void Change(ListSql sql, IEnumerable<(IEnumerable<Share> Old, IEnumerable<Share> New)> rows)
     {
         var changes = new Dictionary<SumKey, long[]>();
-        Add(changes, gone, -1);
-        Add(changes, come, 1);
+        foreach (var (gone, come) in rows.Select(row => (row.Old.ToList(), row.New.ToList())))
+        {
+            // A row that gets its agent keeps all the shares that it had.
+            var kept = Enumerable.Zip(gone, come).TakeWhile(both =>
+                both.First.Key == both.Second.Key && both.First.Amounts.SequenceEqual(both.Second.Amounts)).Count();
+            Add(changes, gone.Skip(kept), -1);
+            Add(changes, come.Skip(kept), 1);
+        }
         sql.RunEach(
             $"""
             INSERT INTO {name} VALUES ({ListSql.Parameters(6 + Figures.Length)})

@@ -77,11 +77,9 @@ internal sealed class ListedWorld(CheckpointDatabase database, int seed)
         foreach (var (subject, project) in States<Loan>().Select(loan => loan.Application!)
             .Select(asked => (asked.SubjectDid, asked.ProjectKey)))
             if (!_owners.ContainsKey(subject) || _random.Next(4) == 0)
-            {
                 _owners[subject] = new(Key.Seal(new(subject), project), Agents[_random.Next(2)]);
-                Key.Unlink(sql, [new(subject)]);
-            }
-        RowOwners.Link(sql, RowOwners.Unlinked(sql).ToDictionary(row => row.Id, row => _owners[row.UserDid]));
+        RowOwners.Link(sql, Tables.Loans.Rows(sql, new()).Concat<LinkedRow>(Tables.Declined.Rows(sql, new()))
+            .ToDictionary(row => row.Id, row => _owners[row.UserDid]));
     }
 
     /// <summary>Often just to the first day on which some loan is due or late.</summary>

@@ -45,6 +45,8 @@ public sealed class PeopleIndexTests(LendingHouse shared, PostgresServer server)
         var ofLoan = house.Node.Checkpoints.Use(connection =>
             connection.Rows("SELECT * FROM checkpoint_loans", TextsOf)).Single();
         Assert.Empty(ofLoan.Intersect(ofPerson));
+        await house.Gate.Get<PeopleChanges>().TouchAsync(new(id));
+        Assert.Empty((await house.Gate.Get<PeopleIndex>().OfAsync(tenant)).Lists.Read(RowOwners.Unlinked));
 
         // As an older release does it, which knows nothing of the index.
         await house.Gate.Get<AccountsStore>().ChangeAsync(db => db.Database.ExecuteSqlAsync(
