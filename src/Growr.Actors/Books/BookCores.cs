@@ -46,7 +46,7 @@ public static class BookCores
         {
             var open = new FeedCommands.OpenOwn(
                 NameOf(tenant, kind, edition), kind.IsPublic || sharesFull, IsEncrypted: !kind.IsPublic);
-            switch (await feeds.Ask<object>(open, Deadline))
+            switch (await OpenOneAsync(feeds, open))
             {
                 case FeedReplies.Opened opened: handles.Add(new BookHandle(kind, opened.CoreKey, opened.Core, opened.Encryption, open.IsShared)); break;
                 case FeedReplies.OpenRefused { IsOutOfService: true } refused: outOfService.Add(new BookOutOfService(kind, refused.CoreKey, refused.Message)); break;
@@ -57,6 +57,17 @@ public static class BookCores
         handles.ForEach(book => CoresOutOfService.Remove(book.Key));
         outOfService.ForEach(book => CoresOutOfService.Add(book.Key));
         return new OpenedBooks(handles, outOfService);
+    }
+
+    /// <summary>
+    /// Opens one book. A member of a cluster may have to copy all of it first: each step of that has a deadline, and
+    /// the whole has none.
+    /// </summary>
+    /// <returns>The catalog's answer.</returns>
+    public static async Task<object> OpenOneAsync(IActorRef feeds, FeedCommands.OpenOwn open)
+    {
+        await await feeds.Ask<Task>(new FeedCatalogActor.Prepare(open.Name), Deadline);
+        return await feeds.Ask<object>(open, Deadline);
     }
 
     /// <summary>

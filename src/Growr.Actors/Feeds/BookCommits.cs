@@ -53,6 +53,9 @@ public sealed class BookCommits(JournalDatabase database, HomeFence homes) : IDi
             using var transaction = connection.BeginTransaction();
             if (slot is { } home)
                 homes.Enter(connection, [home]);
+            // No home waits for this one, and a whole book must not begin again because its disk stood still.
+            else
+                connection.Run("SET LOCAL idle_in_transaction_session_timeout = '1min'");
             var (length, hash) = (after.LengthBlocks, after.TreeHash);
             foreach (var commit in commits)
             {
@@ -65,22 +68,30 @@ public sealed class BookCommits(JournalDatabase database, HomeFence homes) : IDi
         });
 
     /// <summary>
-    /// The changes of a core from a number on, a limited number of them. The first one, which is known, is without
-    /// its blocks and data.
+    /// The changes of a core from a number on, as many as make a few megabytes. The first one, which is known, is
+    /// without its data, and those within the length that the caller has are without their blocks.
     /// </summary>
     /// <exception cref="IOException">The database is away.</exception>
-    internal List<AgreedCommit> From(CoreKey core, long number) =>
+    internal List<AgreedCommit> From(CoreKey core, long number, ulong heldBlocks) =>
         Using(connection =>
             connection.Rows(
                 $"""
-                SELECT number, length, tree_hash, signature, CASE WHEN number > @p2 THEN blocks ELSE '{EmptyArray}' END,
+                SELECT number, length, tree_hash, signature, CASE WHEN is_needed THEN blocks ELSE '{EmptyArray}' END,
                     CASE WHEN number > @p2 THEN names ELSE '{EmptyArray}' END,
                     CASE WHEN number > @p2 THEN data ELSE '{EmptyArray}' END, conflict
-                FROM book_commit WHERE core = @p1 AND number >= @p2 ORDER BY number LIMIT {RowsMax}
+                FROM (
+                    SELECT *, SUM(pg_column_size(blocks)) FILTER (WHERE is_needed)
+                        OVER (ORDER BY number ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS bytes_before
+                    FROM (
+                        SELECT *, number > @p2 AND length > @p3 AS is_needed
+                        FROM book_commit WHERE core = @p1 AND number >= @p2 ORDER BY number LIMIT {RowsMax}) AS next
+                    ) AS counted
+                WHERE COALESCE(bytes_before, 0) < {StoredBytesMax} ORDER BY number
                 """,
                 Read,
                 core.Span.ToArray(),
-                number
+                number,
+                (long)heldBlocks
             )
         );
 
@@ -227,11 +238,19 @@ public sealed class BookCommits(JournalDatabase database, HomeFence homes) : IDi
     {
         var connection = _database.OpenForWriting();
         HomeFence.Guard(connection);
+        connection.Run(CompressQuickly);
         return connection;
     }
 
     private const int RowsMax = 64;
+    private const int StoredBytesMax = 2 << 20;
     private const string EmptyArray = "{}";
+
+    // Most blocks are encrypted, and the default method takes long to find out that they do not shrink.
+    private const string CompressQuickly = """
+        SELECT set_config(name, 'lz4', false) FROM pg_settings
+        WHERE name = 'default_toast_compression' AND 'lz4' = ANY (enumvals)
+        """;
 
     // Feeds wait for it, and whoever waits for them gives up after 30 s. The same few statements come again and again.
     private const string Limits = "Pooling=false;Timeout=5;Command Timeout=8;Max Auto Prepare=200";

@@ -82,19 +82,22 @@ internal sealed class FeedActor : ReceiveActor
         }
     }
 
+    /// <summary>A book that is far behind takes turns with other feeds, which share its threads.</summary>
     private void CatchUp()
     {
-        Follow();
-        Sender.Tell(new FeedReplies.CaughtUp(Key, _core.Head));
+        if (FollowSome()) Self.Forward(new FeedCommands.CatchUp(Key));
+        else Sender.Tell(new FeedReplies.CaughtUp(Key, _core.Head));
     }
 
-    /// <summary>Makes the changes here that other members of the cluster have made.</summary>
-    private void Follow()
+    /// <summary>Makes the next changes here that other members of the cluster have made.</summary>
+    /// <returns>Whether there may be more.</returns>
+    private bool FollowSome()
     {
-        if (_core is not FencedCore { Conflict: null } book) return;
+        if (_core is not FencedCore { Conflict: null } book) return false;
         var before = book.Head;
-        book.CatchUp();
+        var hasMore = book.CatchUpSome();
         TellOfOthers(before);
+        return hasMore;
     }
 
     /// <summary>Tells what other members have changed, or found out, since a head.</summary>
@@ -168,7 +171,7 @@ internal sealed class FeedActor : ReceiveActor
         if (!_keys.TryGetWriter(Key, out var writer) || FeedContinuity.IsPast(_core, seen) || AnotherHead() is not null) return;
         if (TreeSignature.Verify(writer.Manifest, Key, seen) is not null) return;
         // Peers may have it from another member, sooner than we. Only the database knows.
-        try { Follow(); }
+        try { while (FollowSome()) { } }
         catch (IOException)
         {
             Context.System.Scheduler.ScheduleTellOnce(AgainAfter, Self, new FeedCommands.HeadSeen(Key, seen), Sender);

@@ -1,3 +1,4 @@
+using System.Runtime.ExceptionServices;
 using Akka.Actor;
 using Akka.Event;
 using Growr.Hypercore.Crypto;
@@ -18,6 +19,7 @@ public sealed class FeedCatalogActor : ReceiveActor
     private readonly FeedQuarantine _quarantine;
     private readonly FeedPatrol _patrol;
     private readonly Dictionary<CoreKey, (IActorRef Actor, GuardedCore Core)> _feeds = [];
+    private readonly Dictionary<CoreKey, Task> _copying = [];
     private readonly HashSet<CoreKey> _hiddenUntilRebuilt = [];
     private readonly List<(FeedCommands.DeleteOwn Command, IActorRef Asker)> _deleting = [];
     private readonly ILoggingAdapter _log = Context.GetLogger();
@@ -25,9 +27,11 @@ public sealed class FeedCatalogActor : ReceiveActor
     public FeedCatalogActor(ICoreStorage storage, KeyStore keys, SharedCores shared, FeedQuarantine quarantine, FeedPatrol patrol)
     {
         (_storage, _keys, _shared, _quarantine, _patrol) = (storage, keys, shared, quarantine, patrol);
+        Receive<Prepare>(prepare => Sender.Tell(Copy(_keys.Writer(prepare.Name).CoreKey)));
         Receive<FeedCommands.OpenOwn>(open =>
-            Open(_keys.Writer(open.Name).CoreKey, open.IsShared, isOwn: true, open.IsEncrypted ? _keys.Encryption(open.Name) : null));
-        Receive<FeedCommands.OpenReplica>(open => Open(open.CoreKey, open.IsShared, isOwn: false));
+            Open(open, _keys.Writer(open.Name).CoreKey, open.IsShared, isOwn: true,
+                open.IsEncrypted ? _keys.Encryption(open.Name) : null));
+        Receive<FeedCommands.OpenReplica>(open => Open(open, open.CoreKey, open.IsShared, isOwn: false));
         Receive<FeedCommands.DeleteOwn>(Delete);
         Receive<FeedCommands.Withdraw>(withdraw => _shared.Withdraw(withdraw.CoreKey));
         Receive<FeedCommands.ForCore>(PassOn);
@@ -39,6 +43,12 @@ public sealed class FeedCatalogActor : ReceiveActor
         });
         Receive<Terminated>(ended => Forget(ended.ActorRef));
     }
+
+    /// <summary>
+    /// Has a member copy a book from or to its database, which can take minutes. Answered at once with a task. When
+    /// that has ended, opening the book is quick, and tells how the copy went.
+    /// </summary>
+    internal sealed record Prepare(string Name);
 
     /// <summary>A feed found its core damaged and put it into quarantine.</summary>
     internal sealed record Condemned(CoreKey CoreKey, string Found);
@@ -60,8 +70,27 @@ public sealed class FeedCatalogActor : ReceiveActor
     protected override SupervisorStrategy SupervisorStrategy() =>
         new OneForOneStrategy(cause => cause is IOException ? Directive.Restart : Directive.Stop);
 
-    private void Open(CoreKey key, bool isShared, bool isOwn, BlockEncryption? encryption = null)
+    private Task Copy(CoreKey key)
     {
+        if (_storage is not MemberCoreStorage || _feeds.ContainsKey(key) || IsInQuarantine(key))
+            return Task.CompletedTask;
+        if (!_copying.TryGetValue(key, out var copy))
+            _copying[key] = copy = Task.Factory.StartNew(
+                () => _storage.Open(key), default, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        return Task.WhenAny(copy);
+    }
+
+    /// <summary>Has a message about a core that is being copied come again afterwards.</summary>
+    private bool WaitsForCopy(CoreKey key, object message)
+    {
+        if (_copying.GetValueOrDefault(key) is not { IsCompleted: false } copy) return false;
+        _ = Task.WhenAny(copy).PipeTo(Self, Sender, success: _ => message);
+        return true;
+    }
+
+    private void Open(object command, CoreKey key, bool isShared, bool isOwn, BlockEncryption? encryption = null)
+    {
+        if (WaitsForCopy(key, command)) return;
         if (IsInQuarantine(key)) Refuse(_quarantine.Explain(key), isOutOfService: true);
         else
         {
@@ -90,6 +119,8 @@ public sealed class FeedCatalogActor : ReceiveActor
     {
         if (!_feeds.TryGetValue(key, out var feed))
         {
+            if (_copying.Remove(key, out var copy) && copy.Exception?.InnerException is { } fault)
+                ExceptionDispatchInfo.Throw(fault);
             var core = _storage.Open(key);
             CoreCheck.Verify(core);
             var guard = new CoreGuard(key, _quarantine, Self);
@@ -104,6 +135,8 @@ public sealed class FeedCatalogActor : ReceiveActor
     private void Delete(FeedCommands.DeleteOwn delete)
     {
         var key = _keys.Writer(delete.Name).CoreKey;
+        if (WaitsForCopy(key, delete)) return;
+        _copying.Remove(key);
         if (_feeds.TryGetValue(key, out var feed))
         {
             // Its last commit must be over first.

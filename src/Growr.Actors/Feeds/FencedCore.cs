@@ -100,15 +100,23 @@ internal sealed class FencedCore(ICoreStore local, MemberCoreStorage member) : I
     /// <exception cref="CorruptCoreException">What is stored here is damaged.</exception>
     public void CatchUp()
     {
+        while (CatchUpSome()) { }
+    }
+
+    /// <summary>One step of <see cref="CatchUp"/>.</summary>
+    /// <returns>Whether there may be more.</returns>
+    public bool CatchUpSome()
+    {
         if (member.BookOf(Key) is not { } book)
-            return;
+            return false;
         lock (_turn)
             try
             {
-                while (Conflict is null && TakeOver(book)) { }
+                var hasMore = Conflict is null && TakeOver(book);
                 // Found before there was a cluster, it is known on this disk alone.
                 if (Conflict is not null)
                     WarnOthers(member.Commits.Newest(Key));
+                return hasMore && Conflict is null;
             }
             catch (ArgumentException cause)
             {
@@ -128,7 +136,7 @@ internal sealed class FencedCore(ICoreStore local, MemberCoreStorage member) : I
     private bool TakeOver(OwnBook book)
     {
         var (number, length) = Last;
-        var agreed = member.Commits.From(Key, number);
+        var agreed = member.Commits.From(Key, number, Head.LengthBlocks);
         var isOld = number > 0 && !(agreed is [var last, ..] && last.Number == number && last.LengthBlocks == length);
         if (isOld || agreed.Any(IsAnother))
         {

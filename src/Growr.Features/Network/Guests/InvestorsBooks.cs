@@ -34,7 +34,7 @@ internal sealed class InvestorsBooks(GrowrNode node, AccountsStore store)
     /// <returns>Null if it is out of service.</returns>
     public async Task<BookHandle?> OpenAsync(string name)
     {
-        switch (await node.Feeds.Ask<object>(new FeedCommands.OpenOwn(name, IsShared: false), GrowrNode.Deadline))
+        switch (await BookCores.OpenOneAsync(node.Feeds, new FeedCommands.OpenOwn(name, IsShared: false)))
         {
             case FeedReplies.Opened opened:
                 var book = new BookHandle(InvestorsBook.KindOf(name)!, opened.CoreKey, opened.Core, null, false);

@@ -1,5 +1,6 @@
 using System.Net;
 using Akka.Actor;
+using Growr.Actors.Books;
 using Growr.Actors.Feeds;
 using Growr.Host.Books;
 using Growr.Host.Tests.Support;
@@ -118,6 +119,41 @@ public sealed class BookFollowerTests(PostgresServer server) : IAsyncLifetime
         var refused = Assert.IsType<FeedReplies.AppendRefused>(await _home.AppendInFeedsAsync(core, "three"));
         Assert.Equal(AppendRefusal.AnotherHeadExists, refused.Reason);
         Assert.Equal(["one", "two"], core.Texts());
+    }
+
+    [Fact]
+    public async Task While_a_book_is_fetched_those_of_other_organizations_are_opened()
+    {
+        _home.Append(_home.Open(BookMember.Book), "one");
+        using var disk = new ManualResetEventSlim();
+        var isHeld = false;
+        _follower.Disk.BeforeCommit = _ =>
+        {
+            isHeld = true;
+            disk.Wait(Patience * 2);
+        };
+        var slow = BookCores.OpenAsync(_follower.Feeds, new("kisumu"), [AllBooks.Kinds[^1]]);
+        await UntilAsync(() => isHeld);
+        var again = _follower.OpenInFeedsAsync(BookMember.Book);
+        try { Assert.NotEmpty((await BookCores.OpenAsync(_follower.Feeds, new("busia"), AllBooks.Kinds)).Handles); }
+        finally { disk.Set(); }
+        Assert.Equal(["one"], (await slow).Handles[0].Core.Texts());
+        Assert.Equal(["one"], (await again).Texts());
+    }
+
+    [Fact]
+    public async Task A_book_that_is_far_behind_is_fetched_a_few_megabytes_at_a_time()
+    {
+        var (written, found) = (_home.Open(BookMember.Book), await _follower.OpenInFeedsAsync(BookMember.Book));
+        await _follower.Follower.GracefulStop(Patience);
+        var random = new Random(1);
+        for (var i = 0; i < 12; i++)
+            _home.Append(written, random.GetHexString(1 << 20));
+        var megabytes = new List<int>();
+        _follower.Disk.BeforeCommit = commit => megabytes.Add(commit.Blocks.Count);
+        await _follower.Feeds.Ask<FeedReplies.CaughtUp>(new FeedCommands.CatchUp(found.Key), Patience);
+        Assert.True(found.Head.IsSameAs(written.Head));
+        Assert.InRange(megabytes.Max(), 1, 4);
     }
 
     private static async Task UntilAsync(Func<bool> isSo)

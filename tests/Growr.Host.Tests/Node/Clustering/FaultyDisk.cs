@@ -12,6 +12,9 @@ internal sealed class FaultyDisk(ICoreStorage disk) : ICoreStorage
     /// <summary>Every commit does.</summary>
     public bool IsFull { get; set; }
 
+    /// <summary>Sees each commit before it is made, and may hold it up.</summary>
+    public Action<CoreCommit> BeforeCommit { get; set; } = _ => { };
+
     public IReadOnlyList<CoreKey> Keys => disk.Keys;
 
     public ICoreStore Open(CoreKey key) => new Core(this, disk.Open(key));
@@ -39,6 +42,7 @@ internal sealed class FaultyDisk(ICoreStorage disk) : ICoreStorage
 
         public CommitOutcome Commit(CoreCommit commit)
         {
+            owner.BeforeCommit(commit);
             if (!owner.RefusesNext && !owner.IsFull)
                 return core.Commit(commit);
             owner.RefusesNext = false;
