@@ -70,6 +70,33 @@ public sealed class ListTablesTests : IDisposable
         Assert.DoesNotContain(world.Lists.Payments(new()), row => row.Owner == loan.Owner);
     }
 
+    [Theory]
+    [InlineData(0, 1)]
+    [InlineData(5, 0)]
+    public void A_view_ends_on_the_day_when_an_instalment_or_a_part_of_the_deposit_is_due(int deposit, int instalment)
+    {
+        var world = new ListedWorld(_file.Database, 1);
+        world.Play(2, () => { });
+        var loan = world.States<Loan>().First(one => one.Status is not null);
+        var terms = loan.Contract!.Terms with { RiskDepositRate = RateE4.FromPercent(deposit) };
+        var account = LoanAccount.Open(new(terms, loan.Contract.Amount, 3), world.Today);
+        var first = account.Instalments[0];
+        var paid = first with { PaidPrincipal = first.Principal, PaidInterest = first.Interest, PaidFee = first.Fee };
+        loan = loan with { Account = account with { Instalments = account.Instalments.SetItem(0, paid) } };
+        var any = new LoanEvents.NoticeTaken(EventMeta.OfStep(loan.Id, 0, default), loan.Key, 0);
+        world.Writer.Take(new(loan.Id, 99, any, loan, 9_999));
+        world.Writer.TryStore(new(9_999, "hash"));
+
+        var due = account.Instalments[instalment].DueOn;
+        Assert.Equal((true, false), (IsShownOn(due.AddDays(-1)), IsShownOn(due)));
+
+        bool IsShownOn(DateOnly day)
+        {
+            _file.Database.Change(Tenant, sql => sql.Run("UPDATE checkpoint_lists SET today = @p1", Place.Of(day)));
+            return world.Lists.ViewsOf(world.Lists.Loans(new())).ContainsKey(loan.Key);
+        }
+    }
+
     [Fact]
     public void A_damaged_view_is_not_shown()
     {
