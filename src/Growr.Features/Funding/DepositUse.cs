@@ -9,7 +9,7 @@ internal static class DepositUse
     /// <summary>Gives the account the deposits that cover its losses now. Call it before money leaves.</summary>
     public static async Task<LoanSums> UseDepositsAsync(this Call call, FundingView account)
     {
-        var loans = await call.Get<FundedLoans>().CheckedSumsAsync(call.Tenant, account);
+        var loans = await call.Get<FundedLoans>().SumsAsync(call.Tenant, account);
         var id = new CommandId($"deposits:{account.Version}:{loans.DepositsUsed.MinorUnits}:{loans.On.DayNumber}");
         if (loans.DepositsUsed != (account.DepositsUsed ?? Money.Zero(account.Currency)))
             (await call.Node.Funding.Send(new FundingCommands.UseDeposits(

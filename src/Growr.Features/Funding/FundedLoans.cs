@@ -22,11 +22,6 @@ internal sealed class FundedLoans(GrowrNode node)
         (await ProjectCapital.OfAsync(node, tenant, account.ProjectKey))
             .SumsIn(account.Currency, await node.TodayAsync(tenant));
 
-    /// <summary>The same for a command that moves money. It reads all rows of the project.</summary>
-    public async Task<LoanSums> CheckedSumsAsync(TenantId tenant, FundingView account) =>
-        (await ProjectCapital.OfAsync(node, tenant, account.ProjectKey)).Checked()
-            .SumsIn(account.Currency, await node.TodayAsync(tenant));
-
     /// <summary>A loan with the deposit that the losses of its project have left.</summary>
     public async Task<LoanView> WithDepositLeftAsync(LoanView loan)
     {

@@ -98,31 +98,12 @@ public class ListReader(CheckpointDatabase database, TenantId tenant)
         });
     }
 
-    /// <summary>Adds up a project's loans, and compares the result with the stored sums of its capital.</summary>
-    /// <exception cref="AskTimeoutException">They differ, so the tables are made again; ask again.</exception>
-    public void CheckCapital(ProjectKey project)
+    /// <summary>Has damaged tables made again.</summary>
+    /// <returns>What tells the caller to ask again.</returns>
+    internal AskTimeoutException Discard()
     {
-        if (Read(sql => sql.AtOneMoment(() => ListTables.MarkIn(sql).Mark is null || AddsUp(sql, project))))
-            return;
         ListSql.Change(database, tenant, sql => sql.Run($"DELETE FROM {Tables.Marks} WHERE tenant = @p1"));
-        throw Behind();
-    }
-
-    private static bool AddsUp(ListSql sql, ProjectKey project)
-    {
-        var rest = ((SumKind[])[SumKind.Capital, SumKind.Deposits])
-            .SelectMany(kind => Tables.Loans.Sums.Read(sql, new(kind, Part: project.Value) { IsByPart = true }))
-            .ToDictionary(sum => sum.Key, sum => sum.Amounts);
-        var query = new LoanFilter { Project = project }.Query(LoanOrder.Key) with { Limit = PartMax };
-        for (; Tables.Loans.Rows(sql, query) is [.., var last] rows; query = query with { After = ("", last.Id) })
-            foreach (var (key, amounts) in rows.SelectMany(row => row.CapitalShares()))
-            {
-                if (!rest.TryGetValue(key, out var sum))
-                    return false;
-                for (var at = 0; at < amounts.Length; at++)
-                    sum[at] -= amounts[at];
-            }
-        return rest.Values.All(sum => Array.TrueForAll(sum, amount => amount == 0));
+        return Behind();
     }
 
     private static AskTimeoutException Behind() => new("The books cannot be brought up to date at the moment.");

@@ -38,6 +38,9 @@ public sealed record LoanEntry(
     /// <summary>The first day whose end can change the loan.</summary>
     public DateOnly? WakesOn { get; init; }
 
+    /// <summary>Its number of <see cref="CapitalCheck"/>, as it was stored.</summary>
+    internal long Check { get; init; }
+
     /// <summary>Its <see cref="LoanFlows"/>.</summary>
     internal string Flows { get; init; } = "";
 
@@ -48,8 +51,9 @@ public sealed record LoanEntry(
     internal static LoanView? ViewOf(Loan state, DateOnly? today) =>
         state.Answer(new LoanQueries.GetLoan(state.Id) { On = today }) as LoanView;
 
-    internal static LoanEntry Of(Loan state, LoanView loan, DateOnly? today) =>
-        new(
+    internal static LoanEntry Of(Loan state, LoanView loan, DateOnly? today)
+    {
+        var entry = new LoanEntry(
             loan.Key, loan.ProjectKey, loan.UserDid, loan.Status, loan.ContractAmount, loan.RepaidAmount,
             loan.OutstandingAmount, loan.OutstandingPrincipal, loan.RecoveredAfterWriteOff, loan.DaysPastDue,
             loan.AppliedOn, loan.Disbursement is not null, loan.IsRescheduledNotCured, NextDueOf(loan))
@@ -66,6 +70,8 @@ public sealed record LoanEntry(
             WakesOn = LoanDays.NextChangeOn(state),
             Flows = LoanFlows.Of(loan),
         };
+        return entry with { Check = CapitalCheck.Of(entry) };
+    }
 
     public override IEnumerable<Share> Shares()
     {
@@ -89,9 +95,8 @@ public sealed record LoanEntry(
         yield return new(
             key, Position.Lent.MinorUnits, Position.Lost.MinorUnits, Position.CashBack.MinorUnits,
             Position.SharesDeposit ? Position.Deposit.MinorUnits : 0, running, IsMarkedLate ? running : 0);
-        if (!Position.Deposit.IsZero || !Position.DepositReturned.IsZero)
-            yield return new(
-                key with { Kind = SumKind.Deposits }, Position.Deposit.MinorUnits, Position.DepositReturned.MinorUnits);
+        yield return new(
+            key with { Kind = SumKind.Check }, Position.Deposit.MinorUnits, Position.DepositReturned.MinorUnits, Check);
     }
 
     private static DateOnly? NextDueOf(LoanView loan) => loan.Status is LoanStatus.Disbursed or LoanStatus.Defaulted

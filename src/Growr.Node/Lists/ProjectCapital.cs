@@ -40,13 +40,6 @@ public sealed class ProjectCapital
         return capital;
     }
 
-    /// <inheritdoc cref="ListReader.CheckCapital"/>
-    public ProjectCapital Checked()
-    {
-        _lists.CheckCapital(_project);
-        return this;
-    }
-
     public LoanSums SumsIn(Currency currency, DateOnly on) =>
         new(on, Sum(0, currency), Sum(1, currency), Sum(2, currency), Money.Min(Sum(1, currency), Sum(3, currency)));
 
@@ -54,7 +47,7 @@ public sealed class ProjectCapital
     public (Money All, Money Late) PrincipalIn(Currency currency) => (Sum(4, currency), Sum(5, currency));
 
     public LoanPosition? PositionOf(LoanKey key) =>
-        (_newer.GetValueOrDefault(key) ?? _lists.LoansOf([key]).GetValueOrDefault(key))?.Position;
+        (_newer.GetValueOrDefault(key) ?? _lists.LoansOf([key]).Values.Select(Sound).SingleOrDefault())?.Position;
 
     /// <summary>The loans that have a part in deposits or losses. It reads all rows of the project.</summary>
     public List<LoanPosition> WithDepositOrLoss() =>
@@ -72,22 +65,28 @@ public sealed class ProjectCapital
         .OrderBy(loan => loan.Ref, StringComparer.Ordinal).Take(count);
 
     private IEnumerable<LoanEntry> Merged(IEnumerable<LoanEntry> rows) =>
-        (_hasRows ? rows : []).Where(row => !_newer.ContainsKey(row.Key)).Concat(_newer.Values);
+        (_hasRows ? rows : []).Select(Sound).Where(row => !_newer.ContainsKey(row.Key)).Concat(_newer.Values);
+
+    private LoanEntry Sound(LoanEntry row) => row.Check == CapitalCheck.Of(row) ? row : throw _lists.Discard();
 
     /// <returns>The offset of the last event that they include.</returns>
     private long ReadSums()
     {
-        while (_lists.Read(ListTables.MarkIn).Mark is { Offset: > 0 } mark)
-        {
-            var sums = _lists.Sums(Tables.Loans, new(SumKind.Capital, Part: _project.Value));
-            if (_lists.Read(ListTables.MarkIn).Mark != mark)
-                continue;
-            sums.ForEach(sum => Add(sum, 1));
-            _hasRows = true;
-            return mark.Offset;
-        }
-        return 0;
+        var first = new LoanFilter { Project = _project }.Query(LoanOrder.AppliedOn) with { Limit = 1 };
+        var (mark, sums, some) = _lists.Read(sql => sql.AtOneMoment(() => (
+            ListTables.MarkIn(sql).Mark,
+            SumsOf(sql, SumKind.Capital).Concat(SumsOf(sql, SumKind.Check)).ToList(),
+            Tables.Loans.Rows(sql, first))));
+        if (mark is not { Offset: > 0 })
+            return 0;
+        if (sums is not [] || some is not [])
+            Add(CapitalCheck.Holds(sums) ? sums[0] : throw _lists.Discard(), 1);
+        _hasRows = true;
+        return mark.Offset;
     }
+
+    private List<RowSum> SumsOf(ListSql sql, SumKind kind) =>
+        Tables.Loans.Sums.Read(sql, new(kind, Part: _project.Value));
 
     private void CatchUp(JournalReader journal, long written)
     {

@@ -32,8 +32,8 @@ public enum SumKind
     /// <summary>Lent, lost, cash-back, shared deposits, running principal, and its part marked as late.</summary>
     Capital,
 
-    /// <summary>Deposits, and what went back of them. They serve only to check the rows.</summary>
-    Deposits,
+    /// <summary>Deposits, what went back of them, and the numbers of <see cref="CapitalCheck"/>.</summary>
+    Check,
 }
 
 /// <summary>Names one sum.</summary>

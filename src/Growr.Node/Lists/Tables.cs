@@ -39,7 +39,8 @@ public static class Tables
             new("cash_back_due", row => row.Position.CashBackDue.MinorUnits),
             new("deposit", row => row.Position.Deposit.MinorUnits),
             new("deposit_returned", row => row.Position.DepositReturned.MinorUnits),
-            new("shares_deposit", row => row.Position.SharesDeposit), .. Owned<LoanEntry>(),
+            new("shares_deposit", row => row.Position.SharesDeposit), new("check_number", row => row.Check),
+            .. Owned<LoanEntry>(),
         ],
         ReadLoan,
         [
@@ -140,6 +141,7 @@ public static class Tables
             Ref = row.Text(),
             IsMarkedLate = row.Flag(),
             Position = new(key, status, Units(), principal, Units(), Units(), Units(), Units(), row.Flag()),
+            Check = row.Number(),
             Owner = row.Owner(),
         };
 

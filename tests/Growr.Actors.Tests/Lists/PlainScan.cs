@@ -33,7 +33,9 @@ internal sealed class PlainScan(ListedWorld world, Random random)
             world.States<Loan>().Count(loan => loan.Declined is not null),
             world.Lists.Sums(Tables.Declined, new(SumKind.All)).Sum(sum => sum.Count));
         CheckViews();
-        _loans.DistinctBy(loan => loan.ProjectKey).ToList().ForEach(loan => world.Lists.CheckCapital(loan.ProjectKey));
+        Assert.All(_loans.Select(loan => loan.ProjectKey.Value).Distinct(), project => Assert.True(CapitalCheck.Holds([
+            .. world.Lists.Sums(Tables.Loans, new(SumKind.Capital, Part: project)),
+            .. world.Lists.Sums(Tables.Loans, new(SumKind.Check, Part: project))])));
         for (var i = 0; i < 6; i++)
         {
             CheckLoans();

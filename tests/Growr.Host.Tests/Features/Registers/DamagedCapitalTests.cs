@@ -1,3 +1,4 @@
+using Akka.Actor;
 using Growr.Actors.Common;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Node.Lists;
@@ -8,17 +9,18 @@ namespace Growr.Host.Tests.Features.Registers;
 public sealed class DamagedCapitalTests
 {
     [Fact]
-    public async Task No_refund_is_decided_on_rows_and_sums_that_differ()
+    public async Task No_money_moves_on_damaged_sums_or_rows()
     {
         await using var house = new LendingHouse();
         var (borrower, person) = await house.BorrowerAsync("+254744000052");
         await house.PaidOutAsync(borrower, await house.AppliedAsync(borrower, person));
         var tenant = new TenantId(house.Organization);
-        var project = (await house.Node.ListsAsync(tenant)).Loans(new()).Single().ProjectKey;
+        var loan = (await house.Node.ListsAsync(tenant)).Loans(new()).Single();
+        var project = loan.ProjectKey;
         string[] damages =
         [
             $"UPDATE checkpoint_loans_sums SET low1 = 100 WHERE kind = {SumKind.Capital:D}",
-            "DELETE FROM checkpoint_loans_sums", "UPDATE checkpoint_loans SET deposit_returned = 100",
+            "DELETE FROM checkpoint_loans_sums",
         ];
         foreach (var damage in damages)
         {
@@ -31,5 +33,9 @@ public sealed class DamagedCapitalTests
             Assert.Equal(Codes.Timeout, await house.Admin.CodeAsync(refund));
             await house.Admin.DataAsync(refund);
         }
+        var capital = await ProjectCapital.OfAsync(house.Node, tenant, project);
+        house.Node.Checkpoints.Change(tenant, sql => sql.Run("UPDATE checkpoint_loans SET deposit_returned = 100"));
+        Assert.Throws<AskTimeoutException>(() => capital.PositionOf(loan.Key));
+        Assert.Equal(loan.Position, (await ProjectCapital.OfAsync(house.Node, tenant, project)).PositionOf(loan.Key));
     }
 }
