@@ -44,6 +44,7 @@ internal sealed record StoredForm(
     {
         _ when type == typeof(string) => Text<string>(text => text, text => text),
         _ when type == typeof(Currency) => Text(currency => currency.Code, Currency.Parse),
+        _ when type == typeof(Money) => Amount(Of(typeof(Currency))),
         // The journal does not keep it either.
         _ when type == typeof(Phrase) => new("none", (_, _) => { }, _ => null),
         _ when type == typeof(byte[]) => new("bytes", (to, bytes) => to.WriteCounted((byte[])bytes!),
@@ -76,6 +77,13 @@ internal sealed record StoredForm(
     private static StoredForm Number(string shape, Func<long, object> read) => new(shape,
         (to, value) => to.Write7BitEncodedInt64(Convert.ToInt64(value, CultureInfo.InvariantCulture)),
         from => read(from.Read7BitEncodedInt64()));
+
+    // Most fields are amounts, so these are spared the reflection.
+    private static StoredForm Amount(StoredForm currency) => new(nameof(Money), (to, value) =>
+    {
+        to.Write7BitEncodedInt64(((Money)value!).MinorUnits);
+        currency.Write(to, ((Money)value).Currency);
+    }, from => new Money(from.Read7BitEncodedInt64(), (Currency)currency.Read(from)!));
 
     private static StoredForm Fields(Type type)
     {
