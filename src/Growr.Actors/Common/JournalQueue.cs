@@ -74,10 +74,11 @@ internal sealed class JournalQueue : IDisposable
     {
         var taken = new List<Job>();
         lock (_waiting)
-        {
             while (_waiting.Count == 0 && !_isEnding) Monitor.Wait(_waiting);
+        // While all cores are busy, the answer would wait anyway, and more events can share the commit.
+        if (ThreadPool.PendingWorkItemCount > 0) Thread.Sleep(1);
+        lock (_waiting)
             while (taken.Count < BatchMax && _waiting.TryDequeue(out var job)) taken.Add(job);
-        }
         return taken;
     }
 
