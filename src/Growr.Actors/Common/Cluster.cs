@@ -117,7 +117,7 @@ public static class ClusterHosting
         akka.cluster {
           # With 2, the survivor of two would never open an organization again.
           min-nr-of-members = 1
-          downing-provider-class = "Akka.Cluster.SBR.SplitBrainResolverProvider, Akka.Cluster"
+          downing-provider-class = "{{TypeName(typeof(PromptDowning))}}"
           split-brain-resolver {
             active-strategy = keep-majority
             keep-majority.role = {{MemberRoles.Tenants}}
@@ -125,8 +125,6 @@ public static class ClusterHosting
             # "on" means 6 seconds here: a link that comes and goes would end every member.
             down-all-when-unstable = 30s
           }
-          # 0 and off both mean the time of stable-after.
-          down-removal-margin = 1ms
           failure-detector {
             implementation-class = "{{TypeName(typeof(ProvenDetector))}}"
             heartbeat-interval = 500ms

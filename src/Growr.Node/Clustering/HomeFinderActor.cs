@@ -9,7 +9,7 @@ namespace Growr.Node.Clustering;
 /// a home, so days end and open steps go on without any client. It runs on members that take requests, and they know
 /// each other by it. While nothing moves it does nothing.
 /// </summary>
-internal sealed class HomeFinderActor : ReceiveActor, IWithTimers
+internal sealed class HomeFinderActor : ReceiveActor
 {
     public const string Name = "homes";
 
@@ -19,6 +19,7 @@ internal sealed class HomeFinderActor : ReceiveActor, IWithTimers
     private readonly HashSet<int> _missing = [];
     private readonly HomeMap _map;
     private int _quickTriesLeft;
+    private bool _asksAgain;
 
     /// <param name="map">Kept up to date.</param>
     /// <param name="region">Reaches the homes.</param>
@@ -34,7 +35,11 @@ internal sealed class HomeFinderActor : ReceiveActor, IWithTimers
             foreach (var member in map.Ready.Where(member => member.Value.Equals(ended.ActorRef)))
                 map.Ready.TryRemove(member);
             foreach (var home in _homes.Where(home => home.Value.Equals(ended.ActorRef)))
+            {
+                // What was asked so far has gone to the home that has ended.
+                _missing.Remove(home.Key);
                 Miss(home.Key);
+            }
         });
         Receive<ActorIdentity>(found =>
         {
@@ -42,13 +47,15 @@ internal sealed class HomeFinderActor : ReceiveActor, IWithTimers
                 map.Ready[finder.Path.Address] = Context.Watch(finder);
         });
         Receive<ClusterEvent.MemberUp>(_ => AskAll());
-        Receive<Again>(_ => AskAll());
+        Receive<Again>(_ =>
+        {
+            _asksAgain = false;
+            AskAll();
+        });
     }
 
     /// <summary>The home of a slot is needed, and is not known or not where it was.</summary>
     public sealed record Want(int Slot) : INoSerializationVerificationNeeded;
-
-    public ITimerScheduler Timers { get; set; } = null!;
 
     protected override void PreStart()
     {
@@ -103,16 +110,19 @@ internal sealed class HomeFinderActor : ReceiveActor, IWithTimers
     // What is on its way to a member that dies is lost without a word.
     private void AskAgainSoon()
     {
-        if (Timers.IsTimerActive(nameof(Again)))
+        if (_asksAgain)
             return;
+        _asksAgain = true;
         _quickTriesLeft = Math.Max(0, _quickTriesLeft - 1);
-        Timers.StartSingleTimer(nameof(Again), new Again(), _quickTriesLeft > 0 ? BetweenQuickTries : BetweenTries);
+        // Finer than the actors' timers.
+        _ = Task.Delay(_quickTriesLeft > 0 ? BetweenQuickTries : BetweenTries)
+            .PipeTo(Self, success: () => new Again());
     }
 
     private sealed record Again : INoSerializationVerificationNeeded;
 
     // For about a second, in which a member that was killed is replaced.
-    private const int QuickTriesMax = 20;
-    private static readonly TimeSpan BetweenQuickTries = TimeSpan.FromMilliseconds(20);
+    private const int QuickTriesMax = 40;
+    private static readonly TimeSpan BetweenQuickTries = TimeSpan.FromMilliseconds(25);
     private static readonly TimeSpan BetweenTries = TimeSpan.FromMilliseconds(200);
 }

@@ -96,6 +96,7 @@ public sealed class ClusterMemberTests(PostgresServer server)
         await busia.SeesAsync(1);
         Assert.True(busia.Member.ReachesMajority);
         Assert.False(busia.Member.Ended.IsCompleted);
+        Assert.Equal(TimeSpan.Zero, busia.Cluster.DowningProvider.DownRemovalMargin);
     }
 
     [Fact]
