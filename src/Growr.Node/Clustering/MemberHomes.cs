@@ -126,6 +126,8 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
         _door.SetResult(door);
         Run(stop => EachSecondAsync(LookAfterAsync, stop));
         Run(stop => EachSecondAsync(OpenWaitingAsync, stop));
+        var rehearsal = new HomeRehearsal(_node);
+        Run(stop => EachSecondAsync(() => Task.FromResult(rehearsal.TryRun()), stop));
     }
 
     public async ValueTask<Uri?> FindAsync(TenantId tenant)

@@ -5,6 +5,7 @@ using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Host.Demo;
 using Growr.Host.Tests.Support;
+using Growr.Node.Clustering;
 using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Node.Clustering;
@@ -60,6 +61,22 @@ public sealed class MemberNodeTests(PostgresServer server) : IAsyncDisposable
         await StartAsync("busia", isReady: false);
         foreach (var tenant in await AddOrganizationsAsync(12))
             Assert.Null(await ready.Homes!.FindAsync(tenant));
+    }
+
+    [Fact]
+    public async Task A_member_without_organizations_rehearses_a_take_over_once_and_takes_nothing()
+    {
+        var home = await StartAsync("kisumu");
+        var tenant = (await AddOrganizationsAsync(1))[0];
+        await HomeAsync(home, tenant);
+        await CreateProjectAsync(home, tenant);
+        await home.BooksOf(tenant).ListedAsync();
+        var standby = await StartAsync("busia", isReady: false);
+        var rehearsal = new HomeRehearsal(standby);
+        Assert.True(rehearsal.TryRun());
+        Assert.False(rehearsal.TryRun());
+        Assert.False(new HomeRehearsal(home).TryRun());
+        Assert.False(standby.Homes!.Fence.Holds(EntityExtractor.ShardOf(tenant)));
     }
 
     [Fact]
