@@ -51,7 +51,7 @@ internal sealed class JournalQueue : IDisposable
             if (_isEnding) return Task.FromException<long>(new ObjectDisposedException(nameof(JournalQueue)));
             if (_waiting.Count >= WaitingMax) return Task.FromException<long>(new InvalidOperationException($"{WaitingMax} writes wait for the journal."));
             _waiting.Enqueue(job);
-            Monitor.Pulse(_waiting);
+            if (_waiting.Count is 1 or BatchMax) Monitor.Pulse(_waiting);
         }
         return job.Done.Task;
     }
@@ -74,11 +74,12 @@ internal sealed class JournalQueue : IDisposable
     {
         var taken = new List<Job>();
         lock (_waiting)
+        {
             while (_waiting.Count == 0 && !_isEnding) Monitor.Wait(_waiting);
-        // While all cores are busy, the answer would wait anyway, and more events can share the commit.
-        if (ThreadPool.PendingWorkItemCount > 0) Thread.Sleep(1);
-        lock (_waiting)
+            // While all cores are busy, the answer would wait anyway, and more events can share the commit.
+            if (ThreadPool.PendingWorkItemCount > 0 && _waiting.Count < BatchMax) Monitor.Wait(_waiting, GatherTime);
             while (taken.Count < BatchMax && _waiting.TryDequeue(out var job)) taken.Add(job);
+        }
         return taken;
     }
 
@@ -104,6 +105,7 @@ internal sealed class JournalQueue : IDisposable
 
     private const int WaitingMax = 5_000;
     private const int BatchMax = 100;
+    private static readonly TimeSpan GatherTime = TimeSpan.FromMilliseconds(1);
     private static readonly TimeSpan EndTime = TimeSpan.FromSeconds(10);
 
     /// <param name="Rows">To write.</param>
