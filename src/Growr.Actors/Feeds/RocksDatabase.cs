@@ -271,8 +271,10 @@ internal sealed class RocksDatabase : IDisposable
     }
 
     // With the first key of each page in the index, a list of one core's rows reads no page of another, which may be damaged.
+    // With the filter, a key that a table lacks costs no read: a block is looked for under two keys, in each level.
     private static DbOptions Options(Recovery recovery, bool merges) => new DbOptions()
-        .SetBlockBasedTableFactory(new BlockBasedTableOptions().SetIndexType(BinarySearchWithFirstKey))
+        .SetBlockBasedTableFactory(new BlockBasedTableOptions().SetIndexType(BinarySearchWithFirstKey)
+            .SetFilterPolicy(BloomFilterPolicy.Create(bits_per_key: 10, use_block_based_builder: false)))
         .SetDisableAutoCompactions(merges ? 0 : 1)
         .SetCreateIfMissing()
         .SetWalRecoveryMode(recovery)
