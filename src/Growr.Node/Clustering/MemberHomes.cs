@@ -253,9 +253,8 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
             {
                 _system.Log.Warning("{0} is not open yet, and is tried again: {1}", tenant, late.Message);
             }
-        // An idle process never collects what opening has left. A large heap would pause the member for too long.
-        if (opened >= OpenedBeforeCollecting && GC.GetTotalMemory(forceFullCollection: false) < CollectedBytesMax)
-            GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+        if (opened >= OpenedBeforeCollecting)
+            SpareMemory.GiveBack();
     }
 
     /// <summary>A member that must end hands its slots over first: its open requests may take long to fail.</summary>
@@ -306,7 +305,6 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
     }
 
     private const int OpenedBeforeCollecting = 100;
-    private const long CollectedBytesMax = 256 << 20;
     private const int ThreadsMin = 16;
     private static readonly TimeSpan AnswerTime = TimeSpan.FromSeconds(5);
 }
