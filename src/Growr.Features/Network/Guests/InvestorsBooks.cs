@@ -1,5 +1,4 @@
 using System.Data.Common;
-using Akka.Actor;
 using Growr.Actors.Books;
 using Growr.Actors.Feeds;
 using Growr.Actors.Tenancy;
