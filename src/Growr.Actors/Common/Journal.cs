@@ -92,6 +92,9 @@ public sealed record JournalDatabase(string ConnectionString, string Provider)
     /// <summary>By what a PostgreSQL knows this process: nothing is stored once it knows another one. Null where nobody else comes.</summary>
     public string? Holder { get; init; }
 
+    /// <summary>Knows its connections; null where nobody waits for their end.</summary>
+    public OpenConnections? InUse { get; init; }
+
     public bool IsFile => Provider == ProviderName.SQLiteMS;
 
     /// <summary>A connection for the one who writes, which stays open for as long as the node runs.</summary>
@@ -169,6 +172,7 @@ public sealed record JournalDatabase(string ConnectionString, string Provider)
         var connection = NewConnection(text);
         try
         {
+            InUse?.Add(connection);
             connection.Open();
             return connection;
         }

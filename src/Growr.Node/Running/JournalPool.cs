@@ -16,6 +16,7 @@ internal static class JournalPool
         }
         else
         {
+            journal.InUse?.End();
             using var connection = new SqliteConnection(journal.ConnectionString);
             SqliteConnection.ClearPool(connection);
         }

@@ -69,7 +69,7 @@ public sealed class NodeFolder : IDisposable
             Pause = new PublicationPause(
                 long.Parse(System.IO.File.ReadAllText(File(RestoredName)), CultureInfo.InvariantCulture));
         Journal = database is null
-            ? JournalDatabase.Sqlite(SqlJournal.Open(File(JournalName)))
+            ? JournalDatabase.Sqlite(SqlJournal.Open(File(JournalName))) with { InUse = new() }
             : JournalDatabase.PostgreSql(database);
         Checkpoints = new CheckpointDatabase(Journal);
         try
