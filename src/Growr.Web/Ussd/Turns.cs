@@ -53,10 +53,19 @@ internal sealed class Turns
     // A path that does not go on from the last one is never played again: it would repeat what it has done.
     private (Turn, string) OfPath(string path) =>
         _seen.Contains(HashOf(path)) ? (Turn.Repeat, "")
-        : _length == 0 ? (Turn.Answer, path)
+        // An empty first answer leaves a star in front of the next one.
+        : _length == 0 ? (Turn.Answer, WithoutPaging(path.TrimStart('*')))
         : path.Length > _length && path[_length] == '*' && HashOf(path[.._length]) == _seen[^1]
-            ? (Turn.Answer, path[(_length + 1)..])
+            ? (Turn.Answer, WithoutPaging(path[(_length + 1)..]))
         : (Turn.Start, "");
+
+    // A network that divides a screen turns its pages with 98, and passes that on with the next answer.
+    private static string WithoutPaging(ReadOnlySpan<char> input)
+    {
+        while (input is ['9', '8', '*', .. var rest])
+            input = rest;
+        return input.ToString();
+    }
 
     private static long HashOf(string path) =>
         BinaryPrimitives.ReadInt64LittleEndian(HMACSHA256.HashData(Key, Encoding.UTF8.GetBytes(path)));

@@ -53,6 +53,19 @@ public sealed class DialogueTests(PhoneHouse house) : IClassFixture<PhoneHouse>
         Assert.StartsWith("END This session has ended.", await phone.TypeAsync("1"));
     }
 
+    [Theory]
+    [InlineData(Pin, $"{Pin}*98*4")]
+    [InlineData($"98*{Pin}", $"98*{Pin}*98*98*4")]
+    [InlineData($"*{Pin}", $"*{Pin}*4")]
+    public async Task Pages_that_the_network_turns_and_an_empty_first_answer_are_skipped(string first, string second)
+    {
+        var member = await house.Lender.BorrowerAsync();
+        var (plain, phone) = (await house.DialAsync(member, "4"), house.Phone(member));
+        foreach (var path in (string[])["", "", first, second])
+            await phone.SendAsync(path);
+        Assert.Equal(plain.Screen, phone.Screen);
+    }
+
     [Fact]
     public async Task Hubtel_and_Hollatags_lead_through_the_same_menu()
     {
