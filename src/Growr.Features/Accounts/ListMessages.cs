@@ -20,18 +20,26 @@ internal sealed record ListMessages(ActorId UserId) : ListQuery<Page<SentMessage
             || !call.MayRead(person))
             throw RefusedError.NotFound("No such borrower.");
         var rows = await call.Get<AccountsStore>().DoAsync(db =>
-            db.SentMessages.AsNoTracking().Where(row => row.UserId == UserId.Value).ToListAsync());
+            db.SentMessages.AsNoTracking().Where(row => row.UserId == UserId.Value)
+                .LeftJoin(db.DeliveryReports, row => row.ReportId, report => report.Id,
+                    (row, report) => new { Sent = row, Report = report })
+                .ToListAsync());
         return this.PageOf(
             rows, "message/",
-            row => $"{long.MaxValue - row.At.UtcTicks:D20}/"
-                + call.Get<AccountKeys>().Lookup("sent message", row.Id)[..16],
-            row => new SentMessage(row.Kind, row.At, row.IsTaken, row.Parts ?? 1));
+            row => $"{long.MaxValue - row.Sent.At.UtcTicks:D20}/"
+                + call.Get<AccountKeys>().Lookup("sent message", row.Sent.Id)[..16],
+            row => new SentMessage(row.Sent.Kind, row.Sent.At, row.Sent.IsTaken, row.Sent.Parts ?? 1,
+                row.Report is null ? null : row.Report.Problem is null,
+                row.Sent.IsTaken ? row.Report?.Problem : row.Sent.Problem));
     }
 }
 
 /// <summary>A text message to a borrower.</summary>
 /// <param name="Kind">What it was for.</param>
 /// <param name="At">When it was tried last.</param>
-/// <param name="IsTaken">Whether the gateway has taken it. Whether it reached the phone is not known.</param>
+/// <param name="IsTaken">Whether the gateway has taken it.</param>
 /// <param name="Parts">In how many parts it is sent, each of which is paid for.</param>
-internal sealed record SentMessage(MessageKind Kind, DateTimeOffset At, bool IsTaken, int Parts);
+/// <param name="IsDelivered">Whether it has reached the phone; null without a delivery report.</param>
+/// <param name="Problem">Why it was not taken or not delivered, where that is known.</param>
+public sealed record SentMessage(
+    MessageKind Kind, DateTimeOffset At, bool IsTaken, int Parts, bool? IsDelivered, MessageProblem? Problem);

@@ -42,10 +42,11 @@ internal sealed class PhoneCodes(AccountsStore store, UserAccounts users, Attemp
         var code = CodeOf(user, until);
         try { await outbox.SendNowAsync(phone, Letter.SignIn(user.Locale, outbox.NameOf(new TenantId(user.TenantId)), code), $"{user.Id}-{codes.Hash(SubjectOf(user), code)[..16]}", TakenWithin); }
         // It may have been sent all the same: the code is good, and the try counts.
-        catch (UndeliveredException slow) when (slow.IsLate) { }
-        catch (UndeliveredException)
+        catch (UndeliveredException slow) when (slow.MayBeTaken) { }
+        catch (UndeliveredException fault)
         {
             await doors.GiveBackAsync(door, LockPolicy.SignInMessage);
+            if (fault.Problem == MessageProblem.Blocked) return TextMessages.Blocked;
             return new Refusal(Codes.RailUnavailable,
                 "The text message with your code could not be sent. Send the same request again.") { Retryable = true };
         }

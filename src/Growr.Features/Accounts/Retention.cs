@@ -31,6 +31,7 @@ internal sealed class Retention(
         await store.ChangeAsync(db => Logins.ForgetAsync(db, db.Sessions.Where(session => session.ExpiresAt <= now)));
         var told = now - SentRow.Kept;
         await store.ChangeAsync(db => db.SentMessages.Where(message => message.At <= told).ExecuteDeleteAsync());
+        await store.ChangeAsync(db => db.DeliveryReports.Where(report => report.At <= told).ExecuteDeleteAsync());
         var ended = now - InvitationKept;
         foreach (var id in await store.DoAsync(db => db.Users.Where(user => user.Status == UserStatus.Invited
             && user.Membership == null && user.InvitationExpiresAt <= ended).Select(user => user.Id).ToListAsync()))

@@ -22,8 +22,8 @@ internal static class BorrowerCodes
         if (!call.Get<TextMessages>().SendsSms || await call.Get<LoanLookup>().BorrowerOfAsync(call.Caller.Tenant, loan) is not { } borrower) return;
         var organization = Sender.Of(call.Organization);
         if (await call.Get<TextMessages>().TellAsync(borrower, LetterOf(borrower.Locale, organization, code), code.Key)
-            is Answer<bool>.Refused)
-            throw new RefusedError(new Refusal(Codes.RailUnavailable,
+            is Answer<bool>.Refused { Refusal: var why })
+            throw new RefusedError(!why.Retryable ? why : new Refusal(Codes.RailUnavailable,
                 "The code could not be sent by text message. The borrower finds it under `myCodes`; send the same "
                     + "request again to try once more.")
             { Retryable = true });

@@ -95,7 +95,8 @@ internal sealed class BorrowerNews(
             return null;
         var from = outbox.NameOf(tenant);
         return (to, PhoneTexts.Of(to.Locale).Message(
-            id, from, [("inst", amount), ("due", due), ("bal", loan.OutstandingAmount)],
+            id, from,
+            [("inst", amount), ("due", due), ("bal", loan.OutstandingAmount), .. delivery.Sms?.ReplyWords ?? []],
             delivery.Sms?.ReplySecret is null ? null : "add.stop",
             from.DialCode is null ? null : "add.pay"));
     }

@@ -11,6 +11,7 @@ namespace Growr.Features.Texts;
 /// <summary>
 /// The text messages about loans. In each round of an organization its new events and, once a day, its reminders become
 /// messages that wait, and those that are due are sent. After a crash one may come twice, with the same key.
+/// Where the gateway has no such key, one may be lost instead: a second receipt would look like a second payment.
 /// </summary>
 internal sealed class TextRounds(
     GrowrNode node, TextMessages messages, AccountKeys keys, UserAccounts users,
@@ -157,7 +158,8 @@ internal sealed class TextRounds(
                 : now + await TryAsync(to, row);
         await Store.ChangeAsync(db => again is { } due
             ? db.Texts.Where(one => one.Id == row.Id).ExecuteUpdateAsync(set =>
-                set.SetProperty(one => one.DueAt, due).SetProperty(one => one.Tries, row.Tries))
+                set.SetProperty(one => one.DueAt, due).SetProperty(one => one.Tries, row.Tries)
+                    .SetProperty(one => one.EndsAt, row.EndsAt))
             : db.Texts.Where(one => one.Id == row.Id).ExecuteDeleteAsync());
     }
 
@@ -166,17 +168,21 @@ internal sealed class TextRounds(
     {
         // First: with a disk that takes no change the message would go out again and again.
         var claimed = _node.Now + Outbox.NowWithin + Outbox.ClaimedFor;
-        await Store.ChangeAsync(db => db.Texts.Where(one => one.Id == row.Id)
-            .ExecuteUpdateAsync(set => set.SetProperty(one => one.DueAt, claimed)));
+        // Without a key it counts as over, unless this try finds that it was not taken.
+        var ends = messages.SendsRepeats ? _node.Now : row.EndsAt;
+        await Store.ChangeAsync(db => db.Texts.Where(one => one.Id == row.Id).ExecuteUpdateAsync(set =>
+            set.SetProperty(one => one.DueAt, claimed).SetProperty(one => one.EndsAt, ends)));
         try
         {
             await messages.SendAsync(
-                to, new Letter("", keys.OpenAlike(row.Id, "text", row.Text)), row.Id, row.Kind);
+                to, new Letter("", keys.OpenAlike(row.Id, "text", row.Text)) { IsNews = true }, row.Id, row.Kind);
             return null;
         }
         catch (UndeliveredException fault)
         {
-            var wait = fault.IsFinal ? null : RetryPlan.After(++row.Tries, fault.NotBefore);
+            var wait = fault.IsFinal || (fault.MayBeTaken && messages.SendsRepeats)
+                ? null
+                : RetryPlan.After(++row.Tries, fault.NotBefore);
             await log.WriteLineAsync($"growr: the message to user {row.UserId} was not delivered, {fault.Message}; "
                 + (wait is { } again ? $"trying again in {again.TotalMinutes:0} min" : "given up"));
             return wait;

@@ -97,6 +97,7 @@ public static class CommandLine
             RestoreCommand.Build(output, errors),
             ClusterCommand.Build(output, errors),
             UssdCommand.Build(output),
+            SmsCommand.Build(output),
         };
 
     private static readonly TimeSpan DrainTimeMax = TimeSpan.FromSeconds(30);

@@ -67,7 +67,7 @@ internal static class OptionVariables
         BootstrapOption.Variable,
         EncryptionKeyOption.Variable,
         DeliveryOptions.SmtpPasswordVariable,
-        DeliveryOptions.SmsTokenVariable,
+        SmsOptions.TokenVariable,
     ];
 
     private const string Prefix = "GROWR_";

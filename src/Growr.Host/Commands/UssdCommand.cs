@@ -63,7 +63,7 @@ public static class UssdCommand
         return url;
     }
 
-    private static string ReadPhone(string text) =>
+    internal static string ReadPhone(string text) =>
         Contact.Phone(text)?.Value
         ?? throw new UserError(
             $"\"{Printable.Text(text)}\" is not a phone number with a country code. Write one such as +254712123456.",

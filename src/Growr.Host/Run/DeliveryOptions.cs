@@ -3,7 +3,6 @@ using System.Net.Mail;
 using Growr.Features.Accounts.Delivery;
 using Growr.Host.Cli;
 using Growr.Node.Running;
-using Growr.Web.Http;
 
 namespace Growr.Host.Run;
 
@@ -11,7 +10,6 @@ namespace Growr.Host.Run;
 internal sealed class DeliveryOptions
 {
     public const string SmtpPasswordVariable = "GROWR_SMTP_PASSWORD";
-    public const string SmsTokenVariable = "GROWR_SMS_TOKEN";
 
     private readonly Option<string?> _smtp = new("--smtp")
     {
@@ -32,21 +30,14 @@ internal sealed class DeliveryOptions
         HelpName = "when-reachable|required|off",
     };
 
-    private readonly Option<string?> _sms = new("--sms")
-    {
-        Description = "With --http: the gateway for text messages, which takes JSON by POST; https, or http on "
-            + $"loopback. Its token is read from {SmsTokenVariable}.",
-        HelpName = "URL",
-    };
-
     private readonly Option<bool> _onlyCodes = new("--sms-only-codes")
     {
         Description = "With --sms: borrowers get codes, but no receipts, decisions or reminders.",
     };
-    private readonly Option<string?> _replies = new("--sms-replies")
+    private readonly Option<string?> _keyword = new("--sms-keyword")
     {
-        Description = "With --sms: the gateway passes replies such as STOP to /sms/SECRET.",
-        HelpName = "SECRET",
+        Description = "With --sms-replies: the word that replies begin with on a shared short code.",
+        HelpName = "WORD",
     };
 
     public void AddTo(Command command)
@@ -54,15 +45,15 @@ internal sealed class DeliveryOptions
         command.Options.Add(_smtp);
         command.Options.Add(_from);
         command.Options.Add(_revocation);
-        command.Options.Add(_sms);
+        SmsOptions.AddTo(command);
         command.Options.Add(_onlyCodes);
-        command.Options.Add(_replies);
+        command.Options.Add(_keyword);
     }
 
     /// <exception cref="UserError">What was given is no address, or would send secrets in plain.</exception>
     public DeliverySettings Read(ParseResult arguments)
     {
-        var (smtp, from, sms) = (arguments.GetValue(_smtp), arguments.GetValue(_from), arguments.GetValue(_sms));
+        var (smtp, from, sms) = (arguments.GetValue(_smtp), arguments.GetValue(_from), SmsOptions.Read(arguments));
         if ((smtp is null) != (from is null))
             throw new UserError("--smtp and --smtp-from need each other. Give both, such as --smtp "
                 + "smtps://mail.example.org:465 --smtp-from node@example.org.", UserError.Usage);
@@ -70,17 +61,16 @@ internal sealed class DeliveryOptions
         if (smtp is null && revocation is not null)
             throw new UserError("--smtp-revocation works only with --smtp. Add the mail server, such as --smtp "
                 + "smtps://mail.example.org:465.", UserError.Usage);
-        var (onlyCodes, replies) = (arguments.GetValue(_onlyCodes), arguments.GetValue(_replies));
-        if (sms is null && (onlyCodes || replies is not null))
-            throw new UserError("--sms-only-codes and --sms-replies work only with --sms. Add the gateway, such as "
-                + "--sms https://sms.example.org/send.", UserError.Usage);
+        var (onlyCodes, keyword) = (arguments.GetValue(_onlyCodes), arguments.GetValue(_keyword));
+        if (sms is null && onlyCodes)
+            throw SmsOptions.NoGateway;
+        if (keyword is not null && (sms?.ReplySecret is null || keyword.Length is 0 or > KeywordLengthMax
+            || !keyword.All(char.IsAsciiLetterOrDigit)))
+            throw new UserError($"--sms-keyword needs --sms-replies, and one word of at most {KeywordLengthMax} "
+                + "letters and digits.", UserError.Usage);
         return new DeliverySettings(
             smtp is null ? null : Smtp(smtp, from!) with { Revocation = Revocation(revocation) },
-            sms is null ? null : Sms(sms) with
-            {
-                SendsNews = !onlyCodes,
-                ReplySecret = replies is null ? null : AddressSecret.Checked(replies, _replies.Name),
-            });
+            sms is null ? null : sms with { SendsNews = !onlyCodes, Keyword = keyword?.ToUpperInvariant() });
     }
 
     internal static SmtpSettings Smtp(string text, string from)
@@ -107,9 +97,6 @@ internal sealed class DeliveryOptions
         _ => throw new UserError($"--smtp-revocation \"{text}\" is not known. Write when-reachable, required or off.", UserError.Usage),
     };
 
-    internal static SmsSettings Sms(string text) =>
-        Uri.TryCreate(text, UriKind.Absolute, out var url) && url.UserInfo.Length == 0 && (url.Scheme == "https" || url.Scheme == "http" && url.IsLoopback)
-            ? new SmsSettings(url, SecretVariable.Read(SmsTokenVariable))
-            : throw new UserError("--sms does not name a gateway that messages can be sent to safely. Write an https "
-                + "address, such as https://sms.example.org/send, or http on loopback.", UserError.Usage);
+    // The texts that mention it have room for so many.
+    private const int KeywordLengthMax = 15;
 }

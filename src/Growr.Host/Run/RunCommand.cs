@@ -89,6 +89,9 @@ public static class RunCommand
             var print = new Output(output, errors, arguments.GetValue(json));
             var (at, offered) = http.Read(arguments);
             var member = cluster.Read(arguments, database.Read(arguments), at);
+            var posts = delivery.Read(arguments);
+            foreach (var warning in SmsOptions.Warnings(posts.Sms, arguments.GetValue(publicUrl)!))
+                LogLine.Warning(warning).WriteTo(errors);
             return await RunAsync(
                 network.Apply(arguments, new NodeSettings
                 {
@@ -107,7 +110,7 @@ public static class RunCommand
                 }
                 .With(offered)
                 .With(new SocialSettings(arguments.GetValue(social) is { } file ? SocialProvider.Read(file) : []))
-                .With(delivery.Read(arguments) with { DialCode = ussd.DialCodeIn(arguments) })
+                .With(posts with { DialCode = ussd.DialCodeIn(arguments) })
                 .With(ussd.Read(arguments, at is not null))),
                 metrics.Read(arguments),
                 print, stop);

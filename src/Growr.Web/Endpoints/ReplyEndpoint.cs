@@ -2,23 +2,24 @@ using System.Text.Json;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
+using Growr.Features.Accounts.Delivery.Gateways;
 using Growr.Features.Texts;
 using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Web.Endpoints;
 
-/// <summary>Takes the text messages that people send back: STOP, START and INFO. Others are not read or kept.</summary>
+/// <summary>
+/// Takes what the gateway for text messages posts: delivery reports, opt-outs, and the replies STOP, START and INFO.
+/// Other replies are not read or kept.
+/// </summary>
 internal sealed class ReplyEndpoint(
-    Gate gate, DeliverySettings delivery, UserAccounts users, TextRounds messages, Outbox outbox) : IEndpoint
+    Gate gate, DeliverySettings delivery, UserAccounts users, TextRounds messages, TextMessages sent, Outbox outbox)
+    : IEndpoint
 {
-    public const string Path = "/sms";
+    public const string Path = SmsSettings.CallbackPath;
 
-    private static readonly string[] Stops =
-    [
-        "STOP", "STOPALL", "UNSUBSCRIBE", "CANCEL", "END", "QUIT", "ARRET", "ACHA", "SITISHA", "BAJA", "ALTO", "PARAR",
-    ];
-
+    private static readonly string[] Stops = [.. TwilioSms.Stops, "ARRET", "ACHA", "SITISHA", "BAJA", "ALTO", "PARAR"];
     private static readonly string[] Starts = ["START", "UNSTOP", "ANZA", "ALTA"];
 
     public IEnumerable<HttpRoute> Routes =>
@@ -36,31 +37,53 @@ internal sealed class ReplyEndpoint(
 
     private async Task HandleAsync(HttpContext http)
     {
-        var (from, text) = await ReadAsync(http.Request);
-        var word = Reference.Canonical(text.Split([' ', '\n'], 2, StringSplitOptions.RemoveEmptyEntries)
-            .FirstOrDefault() ?? "");
-        if ((Stops.Contains(word) || Starts.Contains(word) || word == "INFO")
-            && await users.KnownAsync($"+{from.Trim().TrimStart('+')}") is { } phone
-            && await users.FindAsync(phone) is { Type: UserType.Borrower } user)
-            await AnswerAsync(user, word);
-        await http.Response.WriteAsync("ok\n");
+        var field = await ReadAsync(http.Request);
+        await (SmsCallback.Read(field) switch
+        {
+            SmsCallback.Reply reply => AnswerAsync(reply),
+            SmsCallback.Consent consent => FollowAsync(consent),
+            SmsCallback.Report report => sent.ReportAsync(report.Id, report.Problem),
+            SmsCallback.Progress => Task.CompletedTask,
+            _ => throw NotUnderstood,
+        });
+        var (type, answer) = TwilioSms.IsCaller(field) ? ("text/xml", TwilioSms.EmptyTwiml) : ("text/plain", "ok\n");
+        http.Response.ContentType = type;
+        await http.Response.WriteAsync(answer);
     }
 
-    private async Task AnswerAsync(User user, string word)
+    private async Task FollowAsync(SmsCallback.Consent consent)
     {
+        if (await BorrowerAsync(consent.From) is { } user)
+            await SetRemindersAsync(user, consent.IsGiven);
+    }
+
+    private async Task AnswerAsync(SmsCallback.Reply reply)
+    {
+        var word = reply.Text.Split([' ', '\n'], 3, StringSplitOptions.RemoveEmptyEntries).Take(2)
+            .Select(Reference.Canonical).FirstOrDefault(one => one != delivery.Sms!.Keyword, "");
+        if (!(Stops.Contains(word) || Starts.Contains(word) || word == "INFO")
+            || await BorrowerAsync(reply.From) is not { } user)
+            return;
         var texts = PhoneTexts.Of(user.Locale);
         var id = word == "INFO" ? "sms.info" : Starts.Contains(word) ? "sms.started" : "sms.stopped";
         if (word != "INFO")
-            await gate.DoAsync(new Caller(UserLifecycle.RoleOf(user.Type), user.Id, user.Tenant, Session: "sms"),
-                Ids.NewRandom(), new SetReminders(Starts.Contains(word)));
+            await SetRemindersAsync(user, Starts.Contains(word));
         var help = word == "INFO" ? gate.Node.FindOrganization(user.Tenant)?.HelpContact : null;
         // Once a day: each answer is paid for, and a machine may answer it again.
         await messages.AddAsync(user, $"{id}:{gate.Node.Now:yyyyMMdd}", MessageKind.News,
-            $"{texts.Message(id, outbox.NameOf(user.Tenant), [])} {help}".TrimEnd());
+            $"{texts.Message(id, outbox.NameOf(user.Tenant), delivery.Sms!.ReplyWords)} {help}".TrimEnd());
     }
 
+    private async Task<User?> BorrowerAsync(string number) =>
+        await users.KnownAsync($"+{number.Trim().TrimStart('+')}") is { } phone
+        && await users.FindAsync(phone) is { Type: UserType.Borrower } user ? user : null;
+
+    private Task<User> SetRemindersAsync(User user, bool areWanted) =>
+        gate.DoAsync(new Caller(UserLifecycle.RoleOf(user.Type), user.Id, user.Tenant, Session: "sms"),
+            Ids.NewRandom(), new SetReminders(areWanted));
+
     /// <summary>A form, as Africa's Talking and Twilio send it, or the same in JSON.</summary>
-    private static async Task<(string From, string Text)> ReadAsync(HttpRequest request)
+    private static async Task<Func<string, string?>> ReadAsync(HttpRequest request)
     {
         try
         {
@@ -68,12 +91,7 @@ internal sealed class ReplyEndpoint(
                 ? (await request.ReadFormAsync()).Select(one => (one.Key, Value: $"{one.Value}")).ToList()
                 : (await JsonSerializer.DeserializeAsync<Dictionary<string, JsonElement>>(request.Body))?
                     .Select(one => (one.Key, Value: $"{one.Value}")).ToList() ?? [];
-            return Field("from") is { } from && (Field("text") ?? Field("body")) is { } text
-                ? (from, text)
-                : throw NotUnderstood;
-
-            string? Field(string name) =>
-                fields.Find(one => one.Key.Equals(name, StringComparison.OrdinalIgnoreCase)).Value;
+            return name => fields.Find(one => one.Key.Equals(name, StringComparison.OrdinalIgnoreCase)).Value;
         }
         catch (Exception wrong) when (wrong is JsonException or InvalidDataException)
         {

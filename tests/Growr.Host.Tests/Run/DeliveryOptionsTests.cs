@@ -30,12 +30,12 @@ public sealed class DeliveryOptionsTests
     [InlineData("ftp://127.0.0.1/send")]
     [InlineData("https://user:secret@sms.example.org/")]
     [InlineData("send")]
-    public void Text_messages_go_nowhere_in_plain(string text) => Assert.Contains("--sms does not name a gateway", Assert.Throws<UserError>(() => DeliveryOptions.Sms(text)).Message, StringComparison.Ordinal);
+    public void Text_messages_go_nowhere_in_plain(string text) => Assert.Contains("--sms does not name a gateway", Assert.Throws<UserError>(() => SmsOptionsTests.Read($"--sms {text}")).Message, StringComparison.Ordinal);
 
     [Theory]
     [InlineData("http://127.0.0.1:8081/send")]
     [InlineData("https://sms.example.org/send")]
-    public void A_gateway_is_read(string text) => Assert.Equal(new Uri(text), DeliveryOptions.Sms(text).Url);
+    public void A_gateway_is_read(string text) => Assert.Equal(new Uri(text), SmsOptionsTests.Read($"--sms {text}").Url);
 
     [Fact]
     public async Task A_mail_server_needs_an_address_mails_are_from()

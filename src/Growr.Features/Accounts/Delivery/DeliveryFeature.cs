@@ -22,7 +22,10 @@ internal sealed class DeliveryFeature : IFeature
         {
             sent.HasIndex(row => row.UserId);
             sent.Property(row => row.Kind).HasConversion<string>();
-        });
+            sent.Property(row => row.Problem).HasConversion<string>();
+        })
+        .Table<DeliveryReportRow>("delivery_reports", TableOwner.Nobody,
+            report => report.Property(row => row.Problem).HasConversion<string>());
 
     private static TableOwner OfLetters => new()
     {
@@ -39,13 +42,13 @@ internal sealed class DeliveryFeature : IFeature
         Func<TenantId, Sender> nameOf = tenant => node.FindOrganization(tenant) is { } known
             ? Sender.Of(known) with { DialCode = settings.DialCode }
             : "This node";
-        return [AccountsFeature.CodesOf(node, AccountsFeature.Invitation), Posts(settings), nameOf];
+        return [AccountsFeature.CodesOf(node, AccountsFeature.Invitation), Posts(node, settings), nameOf];
     }
 
-    private static IEnumerable<IPost> Posts(DeliverySettings settings)
+    private static IEnumerable<IPost> Posts(GrowrNode node, DeliverySettings settings)
     {
         if (settings.Smtp is { } smtp) yield return new SmtpPost(smtp, SmtpPatience.Usual);
-        if (settings.Sms is { } sms) yield return new SmsPost(sms);
+        if (settings.Sms is { } sms) yield return sms.Open(node.Settings.PublicUrl);
     }
 }
 
@@ -55,5 +58,6 @@ internal static class DeliveryTables
     {
         public DbSet<DispatchRow> Dispatches => db.Set<DispatchRow>();
         public DbSet<SentRow> SentMessages => db.Set<SentRow>();
+        public DbSet<DeliveryReportRow> DeliveryReports => db.Set<DeliveryReportRow>();
     }
 }

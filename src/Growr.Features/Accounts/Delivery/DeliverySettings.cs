@@ -1,3 +1,5 @@
+using Growr.Features.Accounts.Delivery.Gateways;
+
 namespace Growr.Features.Accounts.Delivery;
 
 /// <summary>How this node reaches people; what is null it does not use.</summary>
@@ -27,7 +29,7 @@ public sealed record SmtpSettings(string Host, int Port, bool IsTls, string? Use
 }
 
 /// <summary>A gateway of text messages.</summary>
-/// <param name="Url">Takes messages by POST.</param>
+/// <param name="Url">Takes messages by POST; for a named gateway, where its API begins.</param>
 /// <param name="Token">Shown to it; null when it asks for none.</param>
 public sealed record SmsSettings(Uri Url, string? Token)
 {
@@ -36,6 +38,33 @@ public sealed record SmsSettings(Uri Url, string? Token)
 
     /// <summary>The end of the address to which the gateway passes replies; null where it passes none.</summary>
     public string? ReplySecret { get; init; }
+
+    /// <summary>What replies begin with on a shared short code.</summary>
+    internal string? Keyword { get; init; }
+
+    /// <summary>Null for a gateway that takes the node's own JSON.</summary>
+    internal ISmsGateway? Gateway { get; init; }
+    internal string? Account { get; init; }
+    internal string? From { get; init; }
+
+    /// <summary>The sender of codes, where it is not <see cref="From"/>.</summary>
+    internal string? CodesFrom { get; init; }
+
+    /// <summary>What to reply, as values for the texts that mention it.</summary>
+    internal (string, object?)[] ReplyWords =>
+        [("stop", $"{Keyword} STOP".TrimStart()), ("start", $"{Keyword} START".TrimStart())];
+
+    internal IPost Open(string? publicUrl) =>
+        Gateway is null ? new SmsPost(this) : new GatewayPost(Gateway, this, ReportsTo(publicUrl));
+
+    /// <summary>Null for a node with a local name: Twilio would refuse every message for that address.</summary>
+    internal string? ReportsTo(string? publicUrl) =>
+        ReplySecret is not null && Uri.TryCreate(publicUrl, UriKind.Absolute, out var url)
+        && url is { Scheme: "https", IsLoopback: false } && url.Host.Split('.') is [_, .., not "local"]
+            ? $"{publicUrl.TrimEnd('/')}{CallbackPath}/{ReplySecret}"
+            : null;
+
+    internal const string CallbackPath = "/sms";
 
     public override string ToString() => $"SMS gateway {Url.Host}";
 }

@@ -10,8 +10,9 @@ internal interface IPost : IDisposable
     /// <param name="letter">What is said.</param>
     /// <param name="id">The same for the same letter, when it is sent again.</param>
     /// <param name="stop">Ends the try.</param>
+    /// <returns>The ID by which delivery reports will name it; null where there are none.</returns>
     /// <exception cref="UndeliveredException">It was not taken.</exception>
-    Task SendAsync(Contact to, Letter letter, string id, CancellationToken stop);
+    Task<string?> SendAsync(Contact to, Letter letter, string id, CancellationToken stop);
 }
 
 /// <summary>Why a letter was not taken, in words that name neither the person nor what was said.</summary>
@@ -20,9 +21,12 @@ internal sealed class UndeliveredException(string why, bool isFinal, Exception? 
     /// <summary>Whether a further try would end alike.</summary>
     public bool IsFinal => isFinal;
 
+    public MessageProblem Problem { get; init; } =
+        isFinal ? MessageProblem.Rejected : MessageProblem.GatewayUnavailable;
+
     /// <summary>How long the other side wants to be left alone; null when it did not say.</summary>
     public TimeSpan? NotBefore { get; init; }
 
-    /// <summary>Whether nobody answered in time: it may have been taken all the same.</summary>
-    public bool IsLate => InnerException is OperationCanceledException;
+    /// <summary>Whether no clear answer came in time: it may have been taken all the same.</summary>
+    public bool MayBeTaken => Problem == MessageProblem.Unconfirmed;
 }

@@ -17,6 +17,9 @@ internal sealed record Letter(string Subject, string Text)
     /// </summary>
     public static readonly Catalog Catalog = new(typeof(Letter).Assembly, "letters/");
 
+    /// <summary>Whether it is about a loan. Codes and warnings about the account can have another sender.</summary>
+    public bool IsNews { get; init; }
+
     /// <summary>An invitation, as it is said by mail or in one text message.</summary>
     public static Letter Invitation(Channel channel, string locale, Sender organization, string person, string code) => channel switch
     {

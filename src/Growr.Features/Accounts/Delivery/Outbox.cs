@@ -35,6 +35,8 @@ internal sealed class Outbox : Worker
         _posts = posts.ToDictionary(post => post.Channel);
     }
 
+    public SmsMetrics Metrics { get; } = new();
+
     /// <summary>What an organization is called in letters.</summary>
     public Sender NameOf(TenantId tenant) => _nameOf(tenant);
 
@@ -98,24 +100,42 @@ internal sealed class Outbox : Worker
     /// <param name="letter">What.</param>
     /// <param name="id">The same for the same letter.</param>
     /// <param name="within">How long that may take; <see cref="NowWithin"/> unless told.</param>
-    /// <returns>False when this node has no way there.</returns>
+    /// <returns>Whether this node has a way there, and the gateway's ID of the message.</returns>
     /// <exception cref="UndeliveredException">It was not taken.</exception>
-    public async Task<bool> SendNowAsync(Contact to, Letter letter, string id, TimeSpan? within = null)
+    public async Task<(bool IsSent, string? GatewayId)> SendNowAsync(
+        Contact to, Letter letter, string id, TimeSpan? within = null)
     {
-        if (ChannelTo(to) is not { } channel) return false;
+        if (ChannelTo(to) is not { } channel) return (false, null);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(Stopping);
         stop.CancelAfter(within ?? NowWithin);
-        try { await _posts[channel].SendAsync(to, letter, id, stop.Token); }
-        catch (OperationCanceledException late) when (!Stopping.IsCancellationRequested) { throw new UndeliveredException("not taken in time", isFinal: false, late); }
-        return true;
+        try
+        {
+            var gatewayId = await _posts[channel].SendAsync(to, letter, id, stop.Token);
+            Count(channel, null);
+            return (true, gatewayId);
+        }
+        catch (OperationCanceledException late) when (!Stopping.IsCancellationRequested)
+        {
+            Count(channel, MessageProblem.Unconfirmed);
+            throw new UndeliveredException("not taken in time", false, late) { Problem = MessageProblem.Unconfirmed };
+        }
+        catch (UndeliveredException fault)
+        {
+            Count(channel, fault.Problem);
+            // Only the operator can fix these. News is logged where it is tried again.
+            if (!letter.IsNews && fault.Problem is MessageProblem.NoCredit or MessageProblem.WrongSettings)
+                await _log.WriteLineAsync($"growr: a code was not delivered, {fault.Message}");
+            throw;
+        }
     }
 
     /// <summary>Notes a try for the office. The message has gone or not, whatever becomes of its note.</summary>
-    public async Task NoteAsync(string user, string id, MessageKind kind, bool isTaken, int parts = 1)
+    public async Task NoteAsync(
+        string user, string id, MessageKind kind, MessageProblem? problem, string? gatewayId = null, int parts = 1)
     {
         try
         {
-            await _store.WriteAsync(SentRow.Noting(user, id, kind, _clock.GetUtcNow(), isTaken, parts));
+            await _store.WriteAsync(SentRow.Noting(user, id, kind, _clock.GetUtcNow(), problem, gatewayId, parts));
         }
         catch (Exception fault) when (fault is StorageException or DbException or DbUpdateException)
         {
@@ -152,6 +172,7 @@ internal sealed class Outbox : Worker
     public override void Dispose()
     {
         base.Dispose();
+        Metrics.Dispose();
         foreach (var post in _posts.Values) post.Dispose();
     }
 
@@ -260,13 +281,13 @@ internal sealed class Outbox : Worker
 
     private async Task SendAsync(DispatchRow row, CancellationToken stop)
     {
-        var (fault, isTried) = ((UndeliveredException?)null, false);
+        var (fault, isTried, gatewayId) = ((UndeliveredException?)null, false, (string?)null);
         try
         {
             if (await LetterAsync(row) is { } ready)
             {
                 isTried = true;
-                await _posts[row.Channel].SendAsync(ready.To, ready.Letter, ready.Id, stop);
+                gatewayId = await _posts[row.Channel].SendAsync(ready.To, ready.Letter, ready.Id, stop);
             }
         }
         catch (UndeliveredException undelivered) { fault = undelivered; }
@@ -275,7 +296,9 @@ internal sealed class Outbox : Worker
             // One letter that cannot be made or sent must not keep all others here.
             fault = new UndeliveredException(unforeseen.GetType().Name, false, unforeseen);
         }
-        var wait = fault is null || fault.IsFinal ? null : RetryPlan.After(row.Tries + 1, fault.NotBefore);
+        if (isTried) Count(row.Channel, fault?.Problem);
+        var isLast = fault is { MayBeTaken: true } && row.Tries + 1 >= RetryPlan.UnconfirmedTriesMax;
+        var wait = fault is null || fault.IsFinal || isLast ? null : RetryPlan.After(row.Tries + 1, fault.NotBefore);
         if (fault is not null)
             await _log.WriteLineAsync($"growr: the message to user {row.UserId} was not delivered, {fault.Message}; "
                 + $"{(wait is { } again ? $"trying again in {again.TotalMinutes:0} min" : "given up")}");
@@ -292,7 +315,12 @@ internal sealed class Outbox : Worker
             return true;
         });
         var kind = row.Notice is null ? MessageKind.CodeToComeIn : MessageKind.News;
-        if (isTried) await NoteAsync(row.UserId, row.Command, kind, fault is null);
+        if (isTried) await NoteAsync(row.UserId, row.Command, kind, fault?.Problem, gatewayId);
+    }
+
+    private void Count(Channel channel, MessageProblem? problem)
+    {
+        if (channel == Channel.Sms) Metrics.Count(problem);
     }
 
     /// <summary>What is to be sent to whom; null when that code is worth nothing any more, or there is no way there.</summary>

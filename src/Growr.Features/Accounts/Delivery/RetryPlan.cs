@@ -8,6 +8,9 @@ internal static class RetryPlan
 {
     public const int TriesMax = 35;
 
+    /// <summary>From this try on, an unclear answer is the last: each one may be a message that is paid for.</summary>
+    public const int UnconfirmedTriesMax = 3;
+
     /// <param name="tries">Tries made so far, all in vain.</param>
     /// <param name="notBefore">How long the other side wants to be left alone; null when it did not say.</param>
     /// <returns>How long to wait; null when it is given up.</returns>

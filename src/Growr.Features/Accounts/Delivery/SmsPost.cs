@@ -11,7 +11,7 @@ internal sealed class SmsPost(SmsSettings settings) : IPost
 
     public Channel Channel => Channel.Sms;
 
-    public async Task SendAsync(Contact to, Letter letter, string id, CancellationToken stop)
+    public async Task<string?> SendAsync(Contact to, Letter letter, string id, CancellationToken stop)
     {
         using var request = new HttpRequestMessage(HttpMethod.Post, settings.Url) { Content = JsonContent.Create(new { to = to.Reached, text = letter.Text }) };
         request.Headers.Add("Idempotency-Key", id);
@@ -20,7 +20,13 @@ internal sealed class SmsPost(SmsSettings settings) : IPost
         {
             using var answer = await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, stop);
             var status = (int)answer.StatusCode;
-            if (!answer.IsSuccessStatusCode) throw new UndeliveredException($"the SMS gateway answered {status}", isFinal: status is >= 400 and < 500 && !Temporary.Contains(status)) { NotBefore = RetryAfter(answer) };
+            if (answer.IsSuccessStatusCode) return null;
+            var problem = ProblemOf(status);
+            throw new UndeliveredException($"the SMS gateway answered {status}", problem == MessageProblem.Rejected)
+            {
+                Problem = problem,
+                NotBefore = RetryAfter(answer),
+            };
         }
         catch (Exception fault) when (fault is HttpRequestException || fault is OperationCanceledException && !stop.IsCancellationRequested)
         {
@@ -31,7 +37,7 @@ internal sealed class SmsPost(SmsSettings settings) : IPost
 
     public void Dispose() => _http.Dispose();
 
-    private static TimeSpan? RetryAfter(HttpResponseMessage answer) => answer.Headers.RetryAfter switch
+    internal static TimeSpan? RetryAfter(HttpResponseMessage answer) => answer.Headers.RetryAfter switch
     {
         { Delta: { } wait } => wait,
         // By the gateway's clock where it tells it: ours may differ.
@@ -39,9 +45,12 @@ internal sealed class SmsPost(SmsSettings settings) : IPost
         _ => null,
     };
 
-    /// <summary>
-    /// What may be taken later, although it counts as the client's fault: the node's token or account has to be put right (401, 402, 403, 407), the address has (404, 405, 410), the first
-    /// request under the same Idempotency-Key is still under way (409), or it was too slow, early or much (408, 425, 429).
-    /// </summary>
-    private static readonly int[] Temporary = [401, 402, 403, 404, 405, 407, 408, 409, 410, 425, 429];
+    private static MessageProblem ProblemOf(int status) => status switch
+    {
+        402 => MessageProblem.NoCredit,
+        401 or 403 or 404 or 405 or 407 or 410 => MessageProblem.WrongSettings,
+        // 409: the first request with the same Idempotency-Key is still under way.
+        < 400 or 408 or 409 or 425 or 429 or >= 500 => MessageProblem.GatewayUnavailable,
+        _ => MessageProblem.Rejected,
+    };
 }

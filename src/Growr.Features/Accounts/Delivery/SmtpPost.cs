@@ -19,7 +19,7 @@ internal sealed class SmtpPost(SmtpSettings settings, SmtpPatience patience) : I
 {
     public Channel Channel => Channel.Email;
 
-    public async Task SendAsync(Contact to, Letter letter, string id, CancellationToken stop)
+    public async Task<string?> SendAsync(Contact to, Letter letter, string id, CancellationToken stop)
     {
         using var message = MessageOf(to, letter, id);
         using var server = new CheckedSmtpClient(settings.Revocation) { Timeout = (int)patience.Answer.TotalMilliseconds };
@@ -41,6 +41,7 @@ internal sealed class SmtpPost(SmtpSettings settings, SmtpPatience patience) : I
             throw new UndeliveredException(WhyOf(fault), isFinal: false, fault);
         }
         await LeaveAsync(server, stop);
+        return null;
     }
 
     public void Dispose() { }

@@ -1,10 +1,18 @@
+using Growr.Features.Core.Store;
 using Growr.Features.Texts;
+using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Accounts.Delivery;
 
 /// <summary>Text messages that are sent at once, and noted for the office.</summary>
-internal sealed class TextMessages(Outbox outbox)
+internal sealed class TextMessages(Outbox outbox, AccountsStore store, DeliverySettings delivery, TimeProvider clock)
 {
+    public static Refusal Blocked => new(Codes.RailUnavailable,
+        "This phone has blocked our text messages. Its owner must allow them again, for example by replying START.");
+
+    /// <summary>Whether the gateway has no idempotency key, so that a repeat would reach the phone again.</summary>
+    public bool SendsRepeats => delivery.Sms?.Gateway is not null;
+
     /// <summary>Whether this node has a way to phones.</summary>
     public bool SendsSms => outbox.Has(Channel.Sms);
 
@@ -15,6 +23,10 @@ internal sealed class TextMessages(Outbox outbox)
         try
         {
             return await SendAsync(user, letter, id, MessageKind.CodeToConfirm);
+        }
+        catch (UndeliveredException fault) when (fault.Problem == MessageProblem.Blocked)
+        {
+            return Blocked;
         }
         catch (UndeliveredException)
         {
@@ -29,18 +41,49 @@ internal sealed class TextMessages(Outbox outbox)
     /// <exception cref="UndeliveredException">It was not taken.</exception>
     public async Task<bool> SendAsync(User user, Letter letter, string id, MessageKind kind)
     {
+        if (user.Phone is not { } phone)
+            return false;
         var parts = Gsm.PartsOf(letter.Text);
+        if (SendsRepeats)
+        {
+            if (await IsSentAsync($"{user.Id}/{id}"))
+                return true;
+            // The office sees this if the node ends before the answer.
+            await outbox.NoteAsync(user.Id.Value, id, kind, MessageProblem.Unconfirmed, parts: parts);
+        }
         try
         {
-            if (user.Phone is not { } phone || !await outbox.SendNowAsync(Contact.Stored(phone), letter, id))
-                return false;
+            var (isSent, gatewayId) = await outbox.SendNowAsync(Contact.Stored(phone), letter, id);
+            if (isSent)
+                await outbox.NoteAsync(user.Id.Value, id, kind, null, gatewayId, parts);
+            return isSent;
         }
-        catch (UndeliveredException)
+        catch (UndeliveredException fault)
         {
-            await outbox.NoteAsync(user.Id.Value, id, kind, isTaken: false, parts);
+            await outbox.NoteAsync(user.Id.Value, id, kind, fault.Problem, parts: parts);
             throw;
         }
-        await outbox.NoteAsync(user.Id.Value, id, kind, isTaken: true, parts);
-        return true;
     }
+
+    /// <summary>Stores a delivery report. They come repeated and in any order; a delivery outweighs a failure.
+    /// </summary>
+    public async Task ReportAsync(string gatewayId, MessageProblem? problem)
+    {
+        var id = DeliveryReportRow.IdOf(gatewayId);
+        var isFirst = await store.DoAsync(async db =>
+        {
+            var earlier = await db.DeliveryReports.FindAsync(id);
+            if (earlier is null)
+                db.DeliveryReports.Add(new() { Id = id, Problem = problem, At = clock.GetUtcNow() });
+            else if (problem is null)
+                earlier.Problem = null;
+            return earlier is null;
+        });
+        if (isFirst && problem is not null)
+            outbox.Metrics.Count(problem);
+    }
+
+    private Task<bool> IsSentAsync(string id) => store.DoAsync(db => db.SentMessages.AnyAsync(row =>
+        row.Id == id && row.IsTaken
+        && !db.Set<DeliveryReportRow>().Any(report => report.Id == row.ReportId && report.Problem != null)));
 }

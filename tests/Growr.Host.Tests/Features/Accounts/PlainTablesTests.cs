@@ -80,7 +80,8 @@ public sealed class PlainTablesTests(PostgresServer server)
         await using var world = await PostedWorld.OpenAsync(isServer ? await server.NewDatabaseAsync() : null);
         var (borrower, admin) = (await world.InviteAsync("one"), await world.InviteAsync("two", "a@coop.example"));
         foreach (var (to, isTaken) in new[] { (borrower, false), (borrower, true), (borrower, false), (admin, true) })
-            await world.Outbox.NoteAsync(to.User.Id.Value, "news", MessageKind.News, isTaken, parts: 2);
+            await world.Outbox.NoteAsync(
+                to.User.Id.Value, "news", MessageKind.News, isTaken ? null : MessageProblem.NoCredit, parts: 2);
         var row = await world.Store.DoAsync(db => db.SentMessages.SingleAsync(one => one.Kind == MessageKind.News));
         Assert.Equal((borrower.User.Id.Value, "coop", true, 2), (row.UserId, row.TenantId, row.IsTaken, row.Parts));
     }

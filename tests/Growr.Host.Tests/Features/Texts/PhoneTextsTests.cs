@@ -66,7 +66,7 @@ public sealed class PhoneTextsTests
     {
         var sender = new Sender("Société «Mãe» ሰላም\n{1} " + new string('x', 100), IsSandbox: true) { DialCode = "*1#" };
         (string, object?)[] values = [("inst", Longest["inst"]), ("due", Longest["due"]), ("bal", Longest["bal"])];
-        var text = English.Message("sms.late", sender, values, "add.stop", "add.pay");
+        var text = English.Message("sms.late", sender, [.. values, ("stop", "STOP")], "add.stop", "add.pay");
         Assert.StartsWith("TEST: Societe", text);
         Assert.EndsWith("Reply STOP to end reminders.", text);
         Assert.Equal(1, Gsm.PartsOf(text));

@@ -188,6 +188,7 @@ public sealed class DialogueTests(PhoneHouse house) : IClassFixture<PhoneHouse>
     [InlineData("--http 127.0.0.1:0 --ussd-code *1#", "work only with --ussd")]
     [InlineData("--http 127.0.0.1:0 --ussd hubtel:0123456789abcdef --ussd-code 384", "is not a code that people dial")]
     [InlineData("--http 127.0.0.1:0 --sms-replies 0123456789abcdef", "work only with --sms")]
+    [InlineData("--http 127.0.0.1:0 --sms-keyword LAKESIDE", "needs --sms-replies")]
     public async Task Options_that_cannot_work_are_named_without_their_secret(string options, string said)
     {
         using var folder = new TestFolder();

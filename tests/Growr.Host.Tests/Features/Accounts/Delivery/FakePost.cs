@@ -27,7 +27,7 @@ internal sealed class FakePost : IPost
     public TaskCompletionSource Taken { get; } = new();
     public Func<Exception>? Fault { get; set; }
 
-    public async Task SendAsync(Contact to, Letter letter, string id, CancellationToken stop)
+    public async Task<string?> SendAsync(Contact to, Letter letter, string id, CancellationToken stop)
     {
         Tries++;
         Begun.TrySetResult();
@@ -38,6 +38,7 @@ internal sealed class FakePost : IPost
         To.Add(to);
         Taken.TrySetResult();
         if (IsSlow) await Task.Delay(Timeout.Infinite, stop);
+        return null;
     }
 
     public void Dispose() { }

@@ -42,6 +42,17 @@ public sealed class OutboxTests
     }
 
     [Fact]
+    public async Task An_invitation_that_may_have_been_sent_is_tried_three_times()
+    {
+        await using var world = await PostedWorld.OpenAsync();
+        world.Post.Fault = () => new UndeliveredException("cut", false) { Problem = MessageProblem.Unconfirmed };
+        await world.InviteAsync("i1");
+        while (await world.Outbox.DeliverDueAsync(Channel.Sms, default) is { } next)
+            world.Clock.Now = next;
+        Assert.Equal(3, world.Post.Tries);
+    }
+
+    [Fact]
     public async Task Only_the_last_code_is_sent_and_none_that_is_worth_nothing_any_more()
     {
         await using var world = await PostedWorld.OpenAsync();
@@ -202,9 +213,9 @@ public sealed class OutboxTests
     {
         await using var world = await PostedWorld.OpenAsync();
         var letter = Letter.Agreement("en", "Ahero", "KES 20000", "Goats", "123456");
-        Assert.True(await world.Outbox.SendNowAsync(Contact.Phone("+254700000009")!, letter, "key-1"));
+        Assert.True((await world.Outbox.SendNowAsync(Contact.Phone("+254700000009")!, letter, "key-1")).IsSent);
         Assert.Same(letter, Assert.Single(world.Post.Sent));
-        Assert.False(await world.Outbox.SendNowAsync(Contact.Email("a@node.example")!, letter, "key-1"));
+        Assert.False((await world.Outbox.SendNowAsync(Contact.Email("a@node.example")!, letter, "key-1")).IsSent);
         world.Post.Fault = () => new UndeliveredException("gone", isFinal: false);
         await Assert.ThrowsAsync<UndeliveredException>(() => world.Outbox.SendNowAsync(Contact.Phone("+254700000009")!, letter, "key-1"));
         Assert.Null(await world.Outbox.DeliverDueAsync(Channel.Sms, CancellationToken.None));

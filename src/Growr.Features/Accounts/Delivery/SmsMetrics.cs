@@ -1,0 +1,37 @@
+using System.Diagnostics.Metrics;
+using System.Text.Json;
+
+namespace Growr.Features.Accounts.Delivery;
+
+/// <summary>Counts what becomes of text messages.</summary>
+internal sealed class SmsMetrics : IDisposable
+{
+    private readonly Counter<long> _sent, _failed;
+
+    public SmsMetrics()
+    {
+        _sent = Meter.CreateCounter<long>("growr.sms.sent", description: "Text messages that the gateway has taken.");
+        _failed = Meter.CreateCounter<long>(
+            "growr.sms.failed", description: "Failed tries and failed deliveries of text messages, by reason.");
+        // An alarm sees the first increase only if there was a value before.
+        _sent.Add(0);
+        foreach (var problem in Enum.GetValues<MessageProblem>())
+            _failed.Add(0, Reason(problem));
+    }
+
+    public Meter Meter { get; } = new("Growr.Sms");
+
+    /// <param name="problem">Null for a message that the gateway has taken.</param>
+    public void Count(MessageProblem? problem)
+    {
+        if (problem is { } known)
+            _failed.Add(1, Reason(known));
+        else
+            _sent.Add(1);
+    }
+
+    public void Dispose() => Meter.Dispose();
+
+    private static KeyValuePair<string, object?> Reason(MessageProblem problem) =>
+        new("reason", JsonNamingPolicy.SnakeCaseLower.ConvertName($"{problem}"));
+}
