@@ -2,6 +2,7 @@
 //   node momo-sim.mjs [PORT]    0 or none: a free port. First line: mobile money http://127.0.0.1:PORT
 // M-Pesa: shortCode 600999, consumerKey sim-key, consumerSecret sim-secret, passkey sim-passkey,
 //   initiatorName sim-initiator, securityCredential sim-credential, pullNumber 254700000999.
+//   The B2C short code 600998 has its own app and operator: b2c-key, b2c-secret, b2c-initiator, b2c-credential.
 // MoMo: environment sandbox (EUR) or mtnsim (KES); collectionKey collection-key, collectionUser collection-user,
 //   collectionSecret collection-secret, and likewise disbursement-key, -user, -secret. It calls back by POST for
 //   collections and by PUT for disbursements.
@@ -10,6 +11,9 @@
 //   prompt?: ok|decline|silent|ignored, down?, mute?, delayMs?} changes what it names. hang pays and calls back, but
 //   never answers the order's first request. error is M-Pesa's result 17 and MoMo's INTERNAL_PROCESSING_ERROR.
 //   register?: again|once|cut: once refuses further addresses, as production does; cut takes them and gives no answer.
+//   payout: lost accepts an order and forgets it; dropped also calls M-Pesa's QueueTimeOutURL.
+//   refuse?: {END_OF_PATH: a name in REFUSALS, or a code of MoMo}; result?, status?: M-Pesa's code for payouts, and for
+//   status queries (0 for none); credential?: the one that sim-initiator has now.
 // POST /sim/revive pays MoMo's failed transfers after all, without a callback.
 // POST /sim/reverse {id}; POST /sim/expire ends all tokens; GET /sim/state
 import { createHash, randomUUID } from 'node:crypto';
@@ -20,6 +24,18 @@ const SHORT_CODE = '600999', PAGE_ROWS = 3, HANG = Symbol('no answer'), CUT = Sy
 const FORBIDDEN = /m-?pesa|safaricom|exe|cmd|sql|query/i, PHONE = /^254\d{9}$/, WHOLE = /^[1-9]\d*$/, ANY = /./;
 const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/;
 const mode = { payout: 'ok', prompt: 'ok', register: 'again', down: false, mute: false, delayMs: 0 };
+Object.assign(mode, { refuse: {}, result: 0, status: 0, credential: 'sim-credential' });
+const B2C_CODE = '600998', requests = {};
+const REFUSALS = {
+  product: [401, '401.003.01', 'Error Occurred - Invalid Access Token - Invalid API call as no apiproduct match found'],
+  spike: [500, '500.003.02', 'Error Occurred: Spike Arrest Violation'],
+  quota: [500, '500.003.03', 'Error Occurred: Quota Violation'],
+  internal: [500, '500.001.1001', 'Internal Server Error'],
+  busy: [500, '500.001.1001',
+    'Unable to lock subscriber, a transaction is already in process for the current subscriber'],
+  passkey: [500, '500.001.1001', 'Wrong credentials'],
+  forbidden: [403, '403.002.1001', 'You are not authorized to initiate this transaction'],
+};
 const tokens = new Map(), prompts = new Map(), orders = new Map(), payments = [], callbacks = [];
 let confirmationUrl = null, validationUrl = null, isPullRegistered = false, serial = 0;
 
@@ -59,7 +75,8 @@ function issueToken(product) {
 // M-Pesa
 const fault = (status, errorCode, errorMessage) => [status, { requestId: randomUUID(), errorCode, errorMessage }];
 const accepted = more => [200, { ResponseCode: '0', ResponseDescription: 'Accepted', ...more }];
-const isOperator = (name, body) => name === 'sim-initiator' && body.SecurityCredential === 'sim-credential';
+const isOperator = (name, body) => `${name} ${body.SecurityCredential}`
+  === (body.PartyA === B2C_CODE ? 'b2c-initiator b2c-credential' : `sim-initiator ${mode.credential}`);
 const hasPassword = body => body.Password === base64(`${SHORT_CODE}sim-passkey${body.Timestamp}`);
 const result = (code, id, values) => ({ Result: {
   ResultType: 0, ResultCode: code, ResultDesc: code === 0 ? 'Processed.' : 'Not processed.',
@@ -109,10 +126,12 @@ function payOut(body) {
     orders.get(orderId).requests++;
     return fault(500, '500.002.1001', 'Duplicate OriginatorConversationID.');
   }
+  if (how === 'dropped') later(() => call(body.QueueTimeOutURL, result(1)));
+  if (how === 'dropped' || how === 'lost') return accepted();
   const order = { orderId, isPayout: true, phone: String(body.PartyB), amount: +body.Amount, requests: 1 };
   orders.set(orderId, order);
   later(async () => {
-    const code = !isOperator(body.InitiatorName, body) ? 2001 : how === 'fail' ? 1 : how === 'error' ? 17 : 0;
+    const code = !isOperator(body.InitiatorName, body) ? 2001 : how === 'fail' ? 1 : how === 'error' ? 17 : mode.result;
     order.hasFailed = code !== 0;
     if (order.hasFailed) return call(body.ResultURL, result(code));
     if (how === 'timeout-then-ok') await call(body.QueueTimeOutURL, result(1));
@@ -128,6 +147,7 @@ function payOut(body) {
 
 function statusOf(body) {
   if (!isOperator(body.Initiator, body)) return result(2001);
+  if (mode.status) return result(mode.status);
   const id = body.TransactionID, found = id ? movedBy(id) : orders.get(body.OriginalConversationID);
   if (!found) return result(id ? 2032 : 2033);
   const ReceiptNo = found.id ?? found.proof;
@@ -166,6 +186,7 @@ function register(body) {
 
 const byCallback = work => body => (later(() => call(body.ResultURL, work(body))), accepted());
 const OURS = new RegExp(`^${SHORT_CODE}$`), TIME = /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d$/;
+const PAYING = new RegExp(`^(${SHORT_CODE}|${B2C_CODE})$`);
 const OPERATED = { SecurityCredential: ANY, Remarks: /^.{2,100}$/, ResultURL: CALLBACK, QueueTimeOutURL: CALLBACK };
 const darajaRoutes = {
   '/mpesa/c2b/v2/registerurl': [
@@ -177,10 +198,11 @@ const darajaRoutes = {
     TransactionDesc: /^.{1,13}$/ }, push],
   '/mpesa/stkpushquery/v1/query': [{ BusinessShortCode: OURS, Timestamp: /^\d{14}$/ }, askPush],
   '/mpesa/b2c/v3/paymentrequest': [{
-    ...OPERATED, OriginatorConversationID: ANY, CommandID: /^BusinessPayment$/, Amount: WHOLE, PartyA: OURS,
+    ...OPERATED, OriginatorConversationID: ANY, CommandID: /^BusinessPayment$/, Amount: WHOLE, PartyA: PAYING,
     PartyB: PHONE }, payOut],
   '/mpesa/transactionstatus/v1/query': [
-    { ...OPERATED, CommandID: /^TransactionStatusQuery$/, PartyA: OURS, IdentifierType: /^4$/ }, byCallback(statusOf)],
+    { ...OPERATED, CommandID: /^TransactionStatusQuery$/, PartyA: PAYING, IdentifierType: /^4$/ },
+    byCallback(statusOf)],
   '/mpesa/reversal/v1/request': [{
     ...OPERATED, CommandID: /^TransactionReversal$/, TransactionID: ANY, Amount: ANY, ReceiverParty: OURS,
     RecieverIdentifierType: /^11$/ }, byCallback(reversalOf)],
@@ -195,11 +217,13 @@ const darajaRoutes = {
 
 function daraja({ url, method, headers }, body) {
   if (method === 'GET' && url === '/oauth/v1/generate?grant_type=client_credentials') {
-    if (headers.authorization !== `Basic ${base64('sim-key:sim-secret')}`) return [400];
-    return [200, { access_token: issueToken('daraja'), expires_in: '3599' }];
+    const app = ['sim', 'b2c'].find(name => headers.authorization === `Basic ${base64(`${name}-key:${name}-secret`)}`);
+    return app ? [200, { access_token: issueToken(app), expires_in: '3599' }] : [400];
   }
   if (method !== 'POST' || !darajaRoutes[url]) return fault(404, '404.001.01', 'Resource not found');
-  if (tokens.get(headers.authorization) !== 'daraja') return fault(404, '404.001.03', 'Invalid Access Token');
+  const app = tokens.get(headers.authorization), code = body.PartyA ?? body.ShortCode ?? body.ReceiverParty;
+  if (app !== 'sim' && app !== 'b2c') return fault(404, '404.001.03', 'Invalid Access Token');
+  if (code && (app === 'b2c') !== (code === B2C_CODE)) return fault(...REFUSALS.product);
   const [fields, serve] = darajaRoutes[url];
   const wrong = Object.keys(fields).find(name => !fields[name].test(String(body[name] ?? '')));
   return wrong ? fault(400, '400.002.02', `Bad Request - Invalid ${wrong}`) : serve(body);
@@ -235,6 +259,7 @@ function takeOrder(kind, headers, body, currency) {
   }
   const isPayout = kind === 'transfer', isPrompt = kind === 'requesttopay';
   const how = isPayout ? mode.payout : isPrompt ? mode.prompt : 'ok', view = { ...body, status: 'PENDING' };
+  if (how === 'lost') return [202];
   const order = { orderId, kind, isPayout, phone: party?.partyId, amount: +body.amount, requests: 1, view };
   orders.set(orderId, order);
   if (how !== 'ignored') later(async () => {
@@ -254,10 +279,12 @@ function momo({ url, method, headers }, body, product) {
   }
   const [, kind, id] = url.match(product === 'collection' ? /^\/\w+\/v1_0\/(requesttopay)(?:\/(.+))?$/
     : /^\/\w+\/v1_0\/(transfer|refund)(?:\/(.+))?$/) ?? [];
-  if (!kind || method !== (id ? 'GET' : 'POST')) return [404, { statusCode: 404 }];
+  const isBalance = method === 'GET' && url === `/${product}/v1_0/account/balance`;
+  if (!isBalance && (!kind || method !== (id ? 'GET' : 'POST'))) return [404, { statusCode: 404 }];
   if (tokens.get(headers.authorization) !== product) return [401];
   const currency = { sandbox: 'EUR', mtnsim: 'KES' }[headers['x-target-environment']];
   if (!currency) return [500, { code: 'NOT_ALLOWED_TARGET_ENVIRONMENT' }];
+  if (isBalance) return [200, { availableBalance: '1000000', currency }];
   if (!id) return takeOrder(kind, headers, body, currency);
   return orders.get(id)?.kind === kind ? [200, orders.get(id).view] : [404, { code: 'RESOURCE_NOT_FOUND' }];
 }
@@ -295,7 +322,7 @@ const controls = {
     payouts: [...orders.values()].filter(order => order.isPayout && order.proof)
       .map(({ orderId, phone, amount, proof, requests }) => ({ orderId, phone, amount, proof, requests })),
     payments: payments.map(({ id, ref, amount, reversed = false }) => ({ id, ref, amount, reversed })),
-    confirmationUrl, validationUrl, callbacks,
+    confirmationUrl, validationUrl, callbacks, requests,
   }],
 };
 
@@ -304,6 +331,9 @@ async function serve(request) {
   const control = controls[`${request.method} ${request.url}`], product = request.url.split('/')[1];
   if (control) return control(body);
   if (mode.down) return [503];
+  if (request.method === 'POST') requests[request.url] = (requests[request.url] ?? 0) + 1;
+  const [, no] = Object.entries(mode.refuse).find(([end]) => request.url.endsWith(end)) ?? [];
+  if (no) return REFUSALS[no] ? fault(...REFUSALS[no]) : [500, { message: 'Refused.', code: no }];
   return ['collection', 'disbursement'].includes(product) ? momo(request, body, product) : daraja(request, body);
 }
 

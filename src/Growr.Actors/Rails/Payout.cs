@@ -11,7 +11,7 @@ namespace Growr.Actors.Rails;
 /// <summary>
 /// One payment that the node sends through a provider. That it is being sent is stored before the request leaves, and
 /// it is sent again only when the provider says that it has no such order. What is unknown stays unknown until the
-/// provider says more, or an admin does after a day.
+/// provider says more, or an admin does: after a day, or once the provider has lost an order that it had accepted.
 /// </summary>
 public sealed record Payout(EntityId Id) : IAggregate<Payout, IPayoutCommand, IPayoutEvent>
 {
@@ -22,6 +22,8 @@ public sealed record Payout(EntityId Id) : IAggregate<Payout, IPayoutCommand, IP
 
     /// <summary>A request that was sent is not known to every part of a provider at once.</summary>
     public static readonly TimeSpan KnownAfter = TimeSpan.FromSeconds(30);
+
+    private static readonly TimeSpan LostAfter = TimeSpan.FromMinutes(15);
 
     public PayoutOrder? Order { get; init; }
     public EventMeta? OrderedBy { get; init; }
@@ -131,6 +133,8 @@ public sealed record Payout(EntityId Id) : IAggregate<Payout, IPayoutCommand, IP
                 Then(new PayoutAccepted(meta)),
             { Outcome: RailOutcome.NotFound } when Status == Sending && meta.At >= Sent!.At + KnownAfter =>
                 Then(new PayoutPrepared(meta, WasSent: true)),
+            { Outcome: RailOutcome.NotFound } when Status == Accepted && Doubt is null
+                && meta.At >= Sent?.At + LostAfter => Then(new PayoutDoubted(meta, PayoutDoubt.ProviderSilent, null)),
             _ => Nothing,
         };
     }

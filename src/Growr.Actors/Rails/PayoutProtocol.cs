@@ -31,7 +31,7 @@ public enum PayoutStatus
 [JsonConverter(typeof(CodeEnumConverter<PayoutDoubt>))]
 public enum PayoutDoubt
 {
-    /// <summary>For a day the provider has not said what became of it.</summary>
+    /// <summary>For a day the provider has not said what became of it, or it has lost the order.</summary>
     ProviderSilent,
 
     /// <summary>It had been ended as failed, and then the provider said that it was paid.</summary>

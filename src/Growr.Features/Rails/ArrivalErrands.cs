@@ -24,14 +24,17 @@ internal sealed class ArrivalErrands(GrowrNode node, AccountsStore store, RailRe
             case ArrivalStatus.Seen:
                 await MatchAsync(errand, arrival);
                 break;
-            case ArrivalStatus.Unchecked when errand.Now >= arrival.Since + CheckedWithin
-                || errand.RailOf(arrival.Facts.Provider)?.Provider.Takes(OrderKind.Check) != true:
-                await SayAsync(errand, OrderKind.Check, RailOutcome.NotFound);
+            case ArrivalStatus.Unchecked or ArrivalStatus.Returning when IsStopped(errand, arrival):
+                errand.PutOff(Errand.PauseMax);
                 break;
-            case ArrivalStatus.Unchecked when errand.TakeTurn(arrival.Since):
+            case ArrivalStatus.Unchecked when errand.Now >= errand.Resumed(arrival.Since) + CheckedWithin
+                || errand.RailOf(arrival.Facts.Provider)?.Provider.Takes(OrderKind.Check) != true:
+                await GiveUpAsync(errand);
+                break;
+            case ArrivalStatus.Unchecked when errand.TakeTurn(errand.Resumed(arrival.Since)):
                 await CheckAsync(errand, arrival, stop);
                 break;
-            case ArrivalStatus.Returning when errand.TakeTurn(arrival.Since):
+            case ArrivalStatus.Returning when errand.TakeTurn(errand.Resumed(arrival.Since)):
                 await ReturnAsync(errand, arrival, stop);
                 break;
             case ArrivalStatus.Booked when arrival.PaymentKey is { } key
@@ -69,22 +72,28 @@ internal sealed class ArrivalErrands(GrowrNode node, AccountsStore store, RailRe
     private async Task WatchAsync(Errand errand, ArrivalView arrival, CancellationToken stop)
     {
         var rail = errand.Rails.Find(one => one.Kind.Name == arrival.Facts.Provider);
-        var again = rail?.Provider.Takes(OrderKind.Check) == true ? arrival.AskAgainAt : null;
+        var again = rail?.Provider.Takes(OrderKind.Check) == true && arrival.AskAgainAt is { } at
+            ? errand.Resumed(at)
+            : (DateTimeOffset?)null;
+        if (IsStopped(errand, arrival))
+        {
+            errand.DueAt = again <= errand.Now ? errand.Now + Errand.PauseMax : again;
+            return;
+        }
         if (errand.Now >= again + AskedAgainFor && errand.TriedAt >= again)
-            await SayAsync(errand, OrderKind.Check, RailOutcome.NotFound);
+            await GiveUpAsync(errand);
         else if (again is { } since ? errand.TakeTurn(since) : errand.IsHurried)
             await CheckAsync(errand, arrival, stop);
         // A return that an admin has given up may go through after all.
         if (errand.IsHurried && arrival.Returns > 0 && rail is { IsWorking: true })
-            await reports.HearAsync(errand.Id, OrderKind.Return,
+            await reports.HearAsync(rail, errand.Id, OrderKind.Return,
                 await rail.Provider.AskAsync(OrderOf(rail, OrderKind.Return, arrival), stop));
     }
 
     private async Task CheckAsync(Errand errand, ArrivalView arrival, CancellationToken stop)
     {
         if (errand.RailOf(arrival.Facts.Provider) is { } rail && rail.Provider.Takes(OrderKind.Check))
-            await reports.HearAsync(
-                errand.Id, OrderKind.Check,
+            await reports.HearAsync(rail, errand.Id, OrderKind.Check,
                 await rail.Provider.AskAsync(OrderOf(rail, OrderKind.Check, arrival), stop));
     }
 
@@ -97,16 +106,31 @@ internal sealed class ArrivalErrands(GrowrNode node, AccountsStore store, RailRe
         var news = await new RestoreHolds(store).AreOnAsync(rail)
             ? null
             : await rail.Provider.SendAsync(order, stop);
-        if (news is null || (news.Outcome == RailOutcome.Waiting && errand.Row.TriedAt >= arrival.Since))
-            news = await rail.Provider.AskAsync(order, stop);
-        await reports.HearAsync(errand.Id, OrderKind.Return, news);
+        if (news is null
+            || (news.Outcome is RailOutcome.Waiting or RailOutcome.Refused && errand.Row.TriedAt >= arrival.Since))
+        {
+            var asked = await rail.Provider.AskAsync(order, stop);
+            // A refused repeat says nothing about the first request.
+            news = (news?.Outcome, asked.Outcome) switch
+            {
+                (RailOutcome.Refused, RailOutcome.NotFound) => news!,
+                (RailOutcome.Refused, RailOutcome.Waiting or RailOutcome.Unknown) =>
+                    news! with { Outcome = RailOutcome.Unknown },
+                _ => asked,
+            };
+        }
+        await reports.HearAsync(rail, errand.Id, OrderKind.Return, news);
     }
 
-    private async Task SayAsync(Errand errand, OrderKind kind, RailOutcome outcome)
+    private async Task GiveUpAsync(Errand errand)
     {
-        await reports.HearAsync(errand.Id, kind, new(outcome));
+        await reports.SendAsync((command, by) =>
+            new ArrivalCommands.HearOfCheck(errand.Id, command, by, RailOutcome.NotFound, null));
         errand.DueAt = errand.Now + RailRounds.AfterFault;
     }
+
+    private static bool IsStopped(Errand errand, ArrivalView arrival) =>
+        errand.RailOf(arrival.Facts.Provider) is { } rail && errand.Notes.Stops(rail, OrderKind.Check);
 
     private static RailOrder OrderOf(Rail rail, OrderKind kind, ArrivalView arrival) =>
         rail.OrderOf(kind, arrival.Key, arrival.Facts.Amount, arrival.Returns) with

@@ -7,7 +7,8 @@ namespace Growr.Features.Rails;
 
 /// <summary>
 /// Connects your organization's account with a provider of mobile money, or replaces its settings. Give all settings
-/// each time, also the secrets. The node tries them, and tells the provider where to report payments.
+/// each time, also the secrets. The node tries them, and tells the provider where to report payments. Some
+/// answers take a moment: read `refusals` in `rails` afterwards.
 /// </summary>
 /// <param name="Provider">Name of the provider, as `rails` lists it.</param>
 /// <param name="Url">Address of the provider's API, with https.</param>
@@ -25,7 +26,7 @@ internal sealed record ConnectRail(
 {
     protected override async Task<RailView> RunAsync(Call call)
     {
-        var (kind, money, own) = (RailAccess.KindOf(Provider), call.Get<MobileMoney>(), call.Organization);
+        var (kind, own) = (RailAccess.KindOf(Provider), call.Organization);
         if (own.IsSandbox)
             throw new RefusedError(Codes.IllegalState, "A sandbox moves no money, so it cannot connect a provider.");
         if (!Uri.TryCreate($"{Url.Trim().TrimEnd('/')}/", UriKind.Absolute, out var url) || url.Query.Length > 0
@@ -40,14 +41,16 @@ internal sealed record ConnectRail(
             throw new RefusedError(Codes.IllegalState,
                 "Providers cannot reach this node yet. Ask its operator to start it with --public-url.");
         call.Node.Release.Require(PayoutsOnly ? Releases.Third : Releases.Second);
+        foreach (var setting in kind.Settings.Where(one => setup.Settings.ContainsKey(one.Name)))
+            call.Node.Release.Require(setting.Since);
         // A try whose answer was lost has made the address, and nobody has seen it yet.
         var made = (await call.RailsAsync()).Find(rail => rail.Kind == kind && rail.Setup.FormerAddressId is not null)
             ?.Row.AddressId ?? call.NewId("rail");
         if (await call.Get<RailAccounts>()
             .ConnectAsync(own.Id, kind, setup, call.NewId("rail"), RenewAddress) is { } fault)
             throw new RefusedError(Codes.RailUnavailable, fault);
-        money.Wake(own.Id);
-        return RailView.Of(kind, (await call.RailsAsync()).Find(rail => rail.Kind == kind), made);
+        var connected = await call.RailAsync(kind.Name, _ => true);
+        return RailView.Of(kind, connected, await call.TryAsync(connected), made);
     }
 
     private Dictionary<string, string> Checked(ProviderKind kind)

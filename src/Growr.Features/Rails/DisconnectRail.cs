@@ -14,6 +14,7 @@ internal sealed record DisconnectRail(string Provider) : Command<RailView>
     {
         var kind = RailAccess.KindOf(Provider);
         await call.Get<RailAccounts>().DisconnectAsync(call.OwnTenant, kind.Name);
+        await call.Get<RailRefusals>().ResumeAsync(call.OwnTenant, kind.Name);
         return RailView.Of(kind, null);
     }
 }

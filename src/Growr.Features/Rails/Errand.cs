@@ -3,10 +3,14 @@ namespace Growr.Features.Rails;
 /// <summary>One look at an arrival, a prompt or a payout, and what is noted for the next.</summary>
 /// <param name="row">As it was read.</param>
 /// <param name="rails">Of its organization.</param>
+/// <param name="notes">What they refuse.</param>
 /// <param name="now">When the look began.</param>
 /// <param name="isHurried">Whether a callback or an admin wants the provider asked now.</param>
-internal sealed class Errand(RailItemRow row, List<Rail> rails, DateTimeOffset now, bool isHurried)
+internal sealed class Errand(RailItemRow row, List<Rail> rails, RefusalNotes notes, DateTimeOffset now, bool isHurried)
 {
+    public static readonly TimeSpan PauseMax = TimeSpan.FromHours(1);
+
+    public RefusalNotes Notes => notes;
     public RailItemRow Row => row;
     public EntityId Id { get; } = row.Entity();
     public List<Rail> Rails => rails;
@@ -25,6 +29,12 @@ internal sealed class Errand(RailItemRow row, List<Rail> rails, DateTimeOffset n
     /// <summary>Null while the provider is not spoken to.</summary>
     public Rail? RailOf(string provider) => rails.Find(rail => rail.IsWorking && rail.Kind.Name == provider);
 
+    /// <summary>When a wait began, without the time until a refusal was fixed.</summary>
+    public DateTimeOffset Resumed(DateTimeOffset since) => since > notes.ResumedAt ? since : notes.ResumedAt;
+
+    /// <summary>Gives the turn back.</summary>
+    public void PutOff(TimeSpan time) => (TriedAt, DueAt) = (row.TriedAt, now + time);
+
     /// <summary>
     /// Whether the provider is spoken to now. Pauses grow with the time that was waited: from 30 seconds to an hour.
     /// </summary>
@@ -38,6 +48,6 @@ internal sealed class Errand(RailItemRow row, List<Rail> rails, DateTimeOffset n
         return true;
 
         DateTimeOffset After(DateTimeOffset tried) =>
-            tried.AddSeconds(Math.Clamp((tried - since).TotalSeconds / 2, 30, TimeSpan.SecondsPerHour));
+            tried.AddSeconds(Math.Clamp((tried - since).TotalSeconds / 2, 30, PauseMax.TotalSeconds));
     }
 }

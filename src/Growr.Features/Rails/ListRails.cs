@@ -10,7 +10,7 @@ internal sealed record ListRails : Query<IReadOnlyList<RailView>>
 {
     protected override async Task<IReadOnlyList<RailView>> RunAsync(Call call)
     {
-        var rails = await call.RailsAsync();
-        return [.. MoneyProviders.All.Select(kind => RailView.Of(kind, rails.Find(rail => rail.Kind == kind)))];
+        var (rails, notes) = (await call.RailsAsync(), await call.RefusalsAsync());
+        return [.. MoneyProviders.All.Select(kind => RailView.Of(kind, rails.Find(rail => rail.Kind == kind), notes))];
     }
 }

@@ -47,8 +47,12 @@ internal sealed class LoanFinder(GrowrNode node, PeopleIndex index, LoanLookup l
         if (numbered is null && named is [])
         {
             // Somebody who has typed another's number does not mean their own loan, also if that is nobody's here.
-            if (phone is not null || Paying() is not { } own)
+            if (phone is not null)
                 return (null, ArrivalDoubt.UnknownPayer);
+            // A mask fits strangers too, so it only suggests a loan.
+            if (Paying() is not { } own)
+                return (Masked() is [var likely] ? (await LoanOfAsync(tenant, likely.Id)).Loan : null,
+                    ArrivalDoubt.UnknownPayer);
             return Doubted(await LoanOfAsync(tenant, own.Id), !MeansOwnLoan(payer.Reference, own.Name));
         }
         var meant = numbered is null ? named[0].Id : (await lookup.BorrowerOfAsync(tenant, numbered))?.Id;
@@ -62,6 +66,10 @@ internal sealed class LoanFinder(GrowrNode node, PeopleIndex index, LoanLookup l
         PersonEntry? Paying() => (payer.Phone?.Length == 2 * SHA256.HashSizeInBytes
             ? people.WithPhoneHash(payer.Phone)
             : people.WithContact($"+{payer.Phone?.TrimStart('+')}")).Find(IsBorrower);
+
+        List<PersonEntry> Masked() => MaskOf(payer.Phone) is var (_, last)
+            ? people.WithLastDigits(last).FindAll(one => IsBorrower(one) && IsOf(payer.Phone, one.Digits))
+            : [];
 
         static bool IsBorrower(PersonEntry person) => person.Type == UserType.Borrower;
 
@@ -84,12 +92,20 @@ internal sealed class LoanFinder(GrowrNode node, PeopleIndex index, LoanLookup l
     private static IEnumerable<string> WordsOf(string text) =>
         text.Split(' ', '-', '.', ',').Select(Reference.Canonical).Where(word => word.Length > 0);
 
-    // M-Pesa gives the digits, their SHA-256, or a few of them, which tell nobody apart.
+    // M-Pesa gives the digits, their SHA-256, or the first and the last few.
     public static bool IsOf(string? reported, string? digits) => !string.IsNullOrEmpty(digits)
         && (reported?.Length == 2 * SHA256.HashSizeInBytes
             ? reported.Equals(Convert.ToHexString(SHA256.HashData(Encoding.ASCII.GetBytes(digits))),
                 StringComparison.OrdinalIgnoreCase)
+            : MaskOf(reported) is var (first, last)
+                ? digits.StartsWith(first, StringComparison.Ordinal) && digits.EndsWith(last, StringComparison.Ordinal)
             : reported?.TrimStart('+') == digits);
+
+    private static (string First, string Last)? MaskOf(string? reported) =>
+        reported?.Split('*', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+            is [var first, { Length: >= Term.DigitsMin } last]
+            ? (first, last)
+            : null;
 
     private static readonly string[] LoanWords =
         ["LOAN", "REPAYMENT", "MKOPO", "MAREJESHO", "PRET", "REMBOURSEMENT", "PRESTAMO"];

@@ -9,7 +9,8 @@ namespace Growr.Features.Rails;
 
 /// <summary>Sends a payout when it allows that, and asks about it until it is settled.</summary>
 internal sealed class PayoutErrands(
-    GrowrNode node, PayoutTargets targets, PayoutObstacles obstacles, AccountsStore store, RailReports reports)
+    GrowrNode node, PayoutTargets targets, PayoutObstacles obstacles, AccountsStore store, RailReports reports,
+    RailRefusals refusals)
 {
     private static readonly TimeSpan AskedFor = TimeSpan.FromDays(30);
     private static readonly TimeSpan FailedAskedFor = TimeSpan.FromDays(2);
@@ -20,20 +21,28 @@ internal sealed class PayoutErrands(
         if (await node.Entities.Query<PayoutView>(new GetPayout(id)) is not { } payout)
             return;
         errand.IsKnown = true;
-        errand.IsListed = IsListed(payout);
+        errand.IsListed = IsOpen(payout) || payout.Doubt is not null || errand.Notes.Of(payout) is not null;
+        if (errand.Notes.Of(payout) is null && errand.Notes.Of(payout.Key) is not null)
+            await refusals.ForgetAsync(id.Tenant, payout.Order.Provider, payout.Key);
         var (isOpen, waited) = (IsOpen(payout), errand.Now - payout.OrderedAt);
         if (isOpen && payout.Doubt is null && waited >= Payout.LeftToPeopleAfter)
             await reports.SendAsync((command, by) => new PayoutCommands.GiveUpPayout(id, command, by));
         var isAsked = payout.IsAsked
             ? waited < AskedFor
             : waited < FailedAskedFor && MayBePaid(payout, RailOf(errand, payout));
-        if (!(isAsked ? errand.TakeTurn(payout.OrderedAt) : errand.IsHurried) || RailOf(errand, payout) is not { } rail)
+        if (!(isAsked ? errand.TakeTurn(errand.Resumed(payout.OrderedAt)) : errand.IsHurried)
+            || RailOf(errand, payout) is not { } rail || errand.Notes.Stops(rail, OrderKind.Payout))
             return;
         var order = rail.OrderOf(payout);
         if (payout.Status != PayoutStatus.Ready || waited >= Payout.SentWithin
             || await new RestoreHolds(store).AreOnAsync(rail))
         {
-            await reports.HearAsync(id, OrderKind.Payout, await rail.Provider.AskAsync(order, stop));
+            await reports.HearAsync(rail, id, OrderKind.Payout, await rail.Provider.AskAsync(order, stop));
+            return;
+        }
+        if (!rail.Pace.TryTake(errand.Now))
+        {
+            errand.PutOff(PayoutPace.Gap);
             return;
         }
         var payment = (await node.Payments.Find(id.Tenant, payout.Key))!;
@@ -43,11 +52,12 @@ internal sealed class PayoutErrands(
             && await PhoneOfAsync(id.Tenant, payment) is { } phone
             && await reports.SendAsync((command, by) => new PayoutCommands.BeginSend(id, command, by))
                 is Replies.Done granted)
-            await reports.HearAsync(id, OrderKind.Payout,
+            await reports.HearAsync(rail, id, OrderKind.Payout,
                 await rail.Provider.SendAsync(order with { Phone = phone }, stop), granted.CommandId);
     }
 
-    public static bool IsListed(PayoutView payout) => IsOpen(payout) || payout.Doubt is not null;
+    public static bool IsOpen(PayoutView payout) =>
+        payout.Status is PayoutStatus.Ready or PayoutStatus.Sending or PayoutStatus.Accepted;
 
     /// <summary>Where a payment goes; null if that is no phone number, or its borrower was erased.</summary>
     public async Task<string?> PhoneOfAsync(TenantId tenant, PaymentView payment) =>
@@ -60,13 +70,16 @@ internal sealed class PayoutErrands(
     {
         foreach (var earlier in await new PayoutAttempts(node).BeforeAsync(errand.Id.Tenant, payment))
         {
+            // Whoever pays again has seen the failure.
+            await refusals.ForgetAsync(errand.Id.Tenant, earlier.Order.Provider, earlier.Key);
             var isPaid = earlier.Doubt == PayoutDoubt.PaidAfterAll;
             if (RailOf(errand, earlier) is { } rail && MayBePaid(earlier, rail))
             {
                 var news = await rail.Provider.AskAsync(rail.OrderOf(earlier), stop);
-                await reports.HearAsync(Payout.IdOf(rail.Tenant, earlier.Key), OrderKind.Payout, news);
-                // One that an admin has ended needs no answer: the provider had been silent about it before.
-                if (news.Outcome is RailOutcome.Unknown or RailOutcome.Waiting && !earlier.IsAsked)
+                await reports.HearAsync(rail, Payout.IdOf(rail.Tenant, earlier.Key), OrderKind.Payout, news);
+                // One that an admin has ended needs no answer after a day: the provider may stay silent for ever.
+                if (news.Outcome is RailOutcome.Unknown or RailOutcome.Waiting
+                    && (!earlier.IsAsked || errand.Now < earlier.OrderedAt + Payout.LeftToPeopleAfter))
                     return false;
                 isPaid = news.Outcome == RailOutcome.Done;
             }
@@ -86,7 +99,4 @@ internal sealed class PayoutErrands(
 
     private static Rail? RailOf(Errand errand, PayoutView payout) =>
         errand.RailOf(payout.Order.Provider) is { } rail && rail.Account == payout.Order.Account ? rail : null;
-
-    private static bool IsOpen(PayoutView payout) =>
-        payout.Status is PayoutStatus.Ready or PayoutStatus.Sending or PayoutStatus.Accepted;
 }

@@ -1,11 +1,13 @@
+using System.Collections.Concurrent;
 using Growr.Actors.Rails;
+using Growr.Features.Accounts;
 using Growr.Features.Loans;
 using Growr.Features.Rails.Providers;
 
 namespace Growr.Features.Rails;
 
 /// <summary>Sends a prompt to a borrower's phone, once, and asks what became of it.</summary>
-internal sealed class PromptErrands(GrowrNode node, LoanLookup lookup, RailReports reports)
+internal sealed class PromptErrands(GrowrNode node, LoanLookup lookup, RailReports reports, RefusedPrompts refused)
 {
     /// <summary>A phone shows no prompt while its USSD dialogue is still open.</summary>
     private static readonly TimeSpan SentAfter = TimeSpan.FromSeconds(4);
@@ -14,6 +16,10 @@ internal sealed class PromptErrands(GrowrNode node, LoanLookup lookup, RailRepor
     private static readonly TimeSpan SentWithin = TimeSpan.FromMinutes(5);
 
     private static readonly TimeSpan FollowedFor = TimeSpan.FromDays(7);
+    private static readonly TimeSpan BusyFor = TimeSpan.FromMinutes(1);
+
+    // When a busy phone is tried once more. A restart drops that try, so it is never made twice.
+    private readonly ConcurrentDictionary<EntityId, DateTimeOffset> _busy = [];
 
     public async Task RunAsync(Errand errand, CancellationToken stop)
     {
@@ -23,26 +29,41 @@ internal sealed class PromptErrands(GrowrNode node, LoanLookup lookup, RailRepor
         (errand.IsKnown, errand.IsListed) = (true, expected.Prompt == PromptStatus.PaidWithoutReceipt);
         var (isDue, isOpen) =
             (expected.Prompt == PromptStatus.Due, expected.Prompt is PromptStatus.Due or PromptStatus.Sent);
+        if (isOpen && errand.Now < _busy.GetValueOrDefault(id))
+        {
+            errand.DueAt = _busy[id];
+            return;
+        }
+        var isSecondTry = _busy.TryRemove(id, out _) && isOpen && errand.Now < expected.At + SentWithin + BusyFor;
         if (isOpen && errand.Now >= expected.At + (isDue ? SentWithin : FollowedFor) && !errand.IsHurried)
             await reports.SendAsync((command, by) => new ExpectedCommands.EndPrompt(id, command, by));
-        else if ((isOpen ? errand.TakeTurn(expected.At + SentAfter) : errand.IsHurried)
+        else if ((isOpen ? errand.TakeTurn(expected.At + SentAfter) || isSecondTry : errand.IsHurried)
             && errand.RailOf(expected.Facts.Provider) is { } rail)
         {
             var order = rail.OrderOf(OrderKind.Prompt, id.Key, expected.Facts.Amount)
                 with
             { Reference = id.Key, Ticket = expected.Ticket };
-            if (!isDue)
-                await reports.HearAsync(id, OrderKind.Prompt, await rail.Provider.AskAsync(order, stop));
-            else if (await PhoneAsync(id.Tenant, expected.Facts.LoanKey) is { } phone
-                && await reports.SendAsync((command, by) => new ExpectedCommands.BeginPrompt(id, command, by))
-                    is Replies.Done)
-                await reports.HearAsync(
-                    id, OrderKind.Prompt, await rail.Provider.SendAsync(order with { Phone = phone }, stop));
+            if (!isDue && !isSecondTry)
+                await reports.HearAsync(rail, id, OrderKind.Prompt, await rail.Provider.AskAsync(order, stop));
+            else if (await BorrowerAsync(id.Tenant, expected.Facts.LoanKey) is { Phone: { } phone } borrower
+                && Contact.Stored(phone).Reached is { } reached && (isSecondTry || await BeginAsync(id)))
+            {
+                var news = await rail.Provider.SendAsync(order with { Phone = reached }, stop);
+                if (news.IsPhoneBusy && !isSecondTry)
+                {
+                    errand.DueAt = _busy[id] = node.Now + BusyFor;
+                    return;
+                }
+                await reports.HearAsync(rail, id, OrderKind.Prompt, news);
+                if (news.Outcome is RailOutcome.NotSent or RailOutcome.Refused)
+                    await refused.TellAsync(borrower, expected, rail.Provider.Paybill);
+            }
         }
     }
 
-    private async Task<string?> PhoneAsync(TenantId tenant, LoanKey loan) =>
-        await lookup.BorrowerOfAsync(tenant, (await node.Lending.Find(tenant, loan, null))!) is { Phone: { } phone }
-            ? Contact.Stored(phone).Reached
-            : null;
+    private async Task<bool> BeginAsync(EntityId id) =>
+        await reports.SendAsync((command, by) => new ExpectedCommands.BeginPrompt(id, command, by)) is Replies.Done;
+
+    private async Task<User?> BorrowerAsync(TenantId tenant, LoanKey loan) =>
+        await lookup.BorrowerOfAsync(tenant, (await node.Lending.Find(tenant, loan, null))!);
 }

@@ -42,6 +42,7 @@ internal sealed class Rail(RailRow row, ProviderKind kind, RailSetup setup, IMon
     public RailSetup Setup => setup;
     public IMoneyProvider Provider => provider;
     public TenantId Tenant => new(row.TenantId);
+    public PayoutPace Pace { get; } = new();
 
     /// <summary>Where others reach this node; null if it does not know.</summary>
     public required string? NodeUrl { private get; init; }

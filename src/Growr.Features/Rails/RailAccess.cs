@@ -9,6 +9,17 @@ internal static class RailAccess
 {
     public static Task<List<Rail>> RailsAsync(this Call call) => call.Get<RailAccounts>().OfAsync(call.OwnTenant);
 
+    public static Task<RefusalNotes> RefusalsAsync(this Call call) => call.Get<RailRefusals>().OfAsync(call.OwnTenant);
+
+    /// <summary>Drops what a provider has refused, and tries it again.</summary>
+    public static async Task<RefusalNotes> TryAsync(this Call call, Rail rail)
+    {
+        await call.Get<RailRefusals>().ResumeAsync(rail.Tenant, rail.Kind.Name);
+        await call.Get<RailRefusals>().TryAsync(rail);
+        call.Get<MobileMoney>().Wake(rail.Tenant);
+        return await call.RefusalsAsync();
+    }
+
     /// <summary>The named provider if it can do something, or else the first that can.</summary>
     /// <exception cref="RefusedError">RAIL_UNAVAILABLE.</exception>
     public static async Task<Rail> RailAsync(this Call call, string? provider, Func<IMoneyProvider, bool> can) =>
@@ -21,6 +32,8 @@ internal static class RailAccess
     public static async Task<Rail> PayingRailAsync(this Call call, string? provider, OrderKind kind)
     {
         var rail = await call.RailAsync(provider, one => one.Takes(kind));
+        if ((await call.RefusalsAsync()).Stops(rail, kind))
+            throw new RefusedError(Codes.RailUnavailable, RefusalCause.Password.Advice());
         return await call.Get<RestoreHolds>().AreOnAsync(rail)
             ? throw new RefusedError(Codes.RailUnavailable, "The node was restored from a backup, and may have sent "
                 + "this money before. Compare the provider's statement first: under Mobile money in the office, or "
@@ -60,8 +73,12 @@ internal static class RailAccess
     public static async Task<SentMoney?> FindPayoutAsync(this Call call, PaymentKey key) =>
         await call.Node.Entities.Query<PayoutView>(new GetPayout(Payout.IdOf(call.OwnTenant, key))) is { } view
         && await call.Node.Payments.Find(call.Tenant, key) is { } payment
+        && (await call.RefusalsAsync()).Of(view) is var note
             ? new(key, payment.Facts.LoanKey, view.Order.Provider, view.Order.Amount, view.OrderedAt, view.Status,
-                view.Doubt, view.Proof, view.Why)
+                view.Doubt, view.Proof, view.Why ?? note?.Code)
+            {
+                Advice = view.Doubt is null || note?.Cause == RefusalCause.Lost ? note?.Cause.Advice() : null,
+            }
             : null;
 
     /// <exception cref="RefusedError">ILLEGAL_STATE: the provider has paid a payout of this loan that was ended.

@@ -7,7 +7,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Features.Rails;
 
 /// <summary>Tells entities what a provider has said, the same whether by a callback or as an answer.</summary>
-internal sealed class RailReports(GrowrNode node, AccountsStore store, AccountKeys accountKeys)
+internal sealed class RailReports(GrowrNode node, AccountsStore store, AccountKeys accountKeys, RailRefusals refusals)
 {
     /// <summary>An old date would take back late charges, so a report with one is checked.</summary>
     private static readonly TimeSpan LateAfter = TimeSpan.FromDays(2);
@@ -39,8 +39,10 @@ internal sealed class RailReports(GrowrNode node, AccountsStore store, AccountKe
             (row.Payer, row.DueAt) = (accountKeys.SealAlike($"{id}", "payer", payer), Now.AddDays(1));
             return true;
         });
+        if (paid.HasOtherPayee)
+            await refusals.NoteAsync(rail, RefusalNote.Report, RefusalCause.OtherPayee);
         var trust = isProven ? ReportTrust.Proven
-            : rail.IsAddressExposed ? ReportTrust.ToCheck
+            : rail.IsAddressExposed || paid.HasOtherPayee ? ReportTrust.ToCheck
             : TrustOf(rail, paid.Amount, at);
         var facts = new ArrivalFacts(
             rail.Kind.Name, paid.Proof, paid.Amount, at, PaybillCode.Read(paid.Reference), Ticket: null);
@@ -67,16 +69,18 @@ internal sealed class RailReports(GrowrNode node, AccountsStore store, AccountKe
         ? null
         : JsonSerializer.Deserialize<Payer>(accountKeys.OpenAlike($"{row.Entity()}", "payer", row.Payer));
 
+    /// <param name="rail">Who has said it.</param>
     /// <param name="id">The entity that has given the order.</param>
     /// <param name="kind">Of the order.</param>
     /// <param name="news">What was said of it.</param>
     /// <param name="send">Of a payout: the request that this answers.</param>
-    /// <param name="caller">Of a callback; null for the answer to a request.</param>
+    /// <param name="isCallback">False for the answer to a request.</param>
     public async Task<CommandReply> HearAsync(
-        EntityId id, OrderKind kind, RailNews news, CommandId? send = null, Rail? caller = null)
+        Rail rail, EntityId id, OrderKind kind, RailNews news, CommandId? send = null, bool isCallback = false)
     {
+        news = await refusals.HearAsync(rail, id, kind, news);
         if (kind == OrderKind.Prompt)
-            return await HearOfPromptAsync(id, news, caller);
+            return await HearOfPromptAsync(id, news, isCallback ? rail : null);
         var receipt = kind == OrderKind.Payout && news.Proof is { } proof
             ? new PayoutReceipt(proof, news.Amount, await TodayAsync(id.Tenant), await DayAsync(id.Tenant, news.At))
             : null;

@@ -3,6 +3,7 @@ using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
+using Growr.Features.Rails.Providers;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Rails;
@@ -13,7 +14,7 @@ namespace Growr.Features.Rails;
 /// </summary>
 internal sealed class RailRounds(
     GrowrNode node, AccountsStore store, RailAccounts accounts, RailReports reports, ArrivalErrands arrivals,
-    PayoutErrands payouts, PromptErrands prompts, TextWriter log)
+    PayoutErrands payouts, PromptErrands prompts, RailRefusals refusals, TextWriter log)
 {
     public const string Follower = "rails";
     public static readonly TimeSpan AfterFault = TimeSpan.FromSeconds(10);
@@ -44,8 +45,9 @@ internal sealed class RailRounds(
             .Where(row => row.TenantId == line && row.DueAt <= now)
             .OrderBy(row => row.Kind == EntityKinds.Arrivals && row.DueAt != AtOnce).ThenBy(row => row.DueAt)
             .Take(AtOnceMax).ToListAsync(stop));
+        var notes = due is [] ? null : await refusals.OfAsync(tenant);
         await Task.WhenAll(due.Select(row =>
-            LookAsync(new Errand(row, rails, now, _hurried.TryRemove(row.Entity(), out _)), stop)));
+            LookAsync(new Errand(row, rails, notes!, now, _hurried.TryRemove(row.Entity(), out _)), stop)));
         foreach (var rail in rails.Where(rail => rail.IsWorking))
             await FetchAsync(rail, stop);
         return hasMore || due.Count > 0 ? TimeSpan.Zero
@@ -121,7 +123,11 @@ internal sealed class RailRounds(
         _listed[name] = (now, until);
         var from = new[] { rail.Row.ConnectedAt, now - ListedFor, until == default ? until : until - Overlap }.Max();
         if (await rail.Provider.ListAsync(from, now, stop) is not { } payments)
+        {
+            await refusals.NoteAsync(rail, RefusalNote.Pull, RefusalCause.NoList);
             return;
+        }
+        await refusals.ClearAsync(rail, RefusalNote.Pull);
         foreach (var paid in payments)
         {
             var id = Arrival.IdOf(rail.Tenant, rail.Kind.Name, paid.Proof);

@@ -25,10 +25,15 @@ internal sealed record RailView(
     /// <summary>True if the node only pays out through it, and takes no repayments.</summary>
     public bool IsPayoutsOnly { get; init; }
 
+    /// <summary>What the provider refuses at present, oldest first. See `retryRail`.</summary>
+    public ImmutableArray<RailRefusal> Refusals { get; init; } = [];
+
     /// <param name="kind">The provider.</param>
     /// <param name="rail">Null if it is not connected.</param>
+    /// <param name="notes">Of its organization.</param>
     /// <param name="madeAddress">The ID of an address that the caller's command would have made.</param>
-    public static RailView Of(ProviderKind kind, Rail? rail, string? madeAddress = null) => new(
+    public static RailView Of(
+        ProviderKind kind, Rail? rail, RefusalNotes? notes = null, string? madeAddress = null) => new(
         kind.Name, kind.Title,
         [
             .. kind.Settings.Select(one => new RailSettingView(one.Name, one.IsSecret, one.IsRequired,
@@ -42,10 +47,21 @@ internal sealed record RailView(
         rail?.Provider.Paybill is not null, rail?.IsAddressExposed == true)
     {
         IsPayoutsOnly = rail?.Setup.IsPayoutsOnly == true,
+        Refusals =
+        [
+            .. (notes?.OfAccount(kind.Name) ?? []).DistinctBy(note => (note.Cause, note.Code))
+                .Select(note => new RailRefusal(note.Code is "" ? null : note.Code, note.Cause.Advice(), note.Since)),
+        ],
     };
 
     public override string ToString() => Provider;
 }
+
+/// <summary>Something that a provider refuses, and that an admin can fix.</summary>
+/// <param name="Code">The provider's code; null if it gave none.</param>
+/// <param name="Advice">What is wrong and what to do, in English.</param>
+/// <param name="Since">When it was first heard.</param>
+internal sealed record RailRefusal(string? Code, string Advice, DateTimeOffset Since);
 
 /// <summary>One thing that a provider needs to connect.</summary>
 /// <param name="Name">Name of the setting, such as consumerKey.</param>
@@ -119,7 +135,12 @@ public sealed record ArrivedMoney(
 /// <param name="Status">Where it stands.</param>
 /// <param name="Doubt">Why it needs an admin; null if it needs none.</param>
 /// <param name="Proof">The provider's ID of the transfer; null until it is known.</param>
-/// <param name="Why">The provider's code for a failure; null if it gave none.</param>
+/// <param name="Why">The provider's code for a failure, or its last one while the payout is open;
+/// null if it gave none.</param>
 public sealed record SentMoney(
     PaymentKey Key, LoanKey LoanKey, string Provider, Money Amount, DateTimeOffset OrderedAt, PayoutStatus Status,
-    PayoutDoubt? Doubt, string? Proof, string? Why);
+    PayoutDoubt? Doubt, string? Proof, string? Why)
+{
+    /// <summary>What `why` means and what to do, in English; null without one, and once a failure was seen.</summary>
+    public string? Advice { get; init; }
+}

@@ -16,6 +16,7 @@ internal sealed class RailsFeature : IFeature
         .Service<RailAccounts>().Service<RailReports>().Service<RestoreHolds>().Service<RailRounds>()
         .Service<ArrivalErrands>().Service<PromptErrands>().Service<PayoutErrands>()
         .Service<LoanFinder>().Service<ErasedPayers>()
+        .Service<RailRefusals>().Service<RailMetrics>().Service<RefusedPrompts>()
         .Worker<MobileMoney>()
         .Table<RailRow>("rails", TableOwner.Organization, rail =>
         {

@@ -30,7 +30,7 @@ internal sealed record SendPayout(PaymentKey Key, string? Provider = null) : Com
         var rail = await call.PayingRailAsync(Provider, OrderKind.Payout);
         if (payment.Facts.Rail == PaymentRail.MobileMoney && payment.Facts.Direction != PaymentDirection.Repayment)
         {
-            if (rail.Provider.FaultOf(payment.Facts.Amount) is { } fault)
+            if (rail.Provider.FaultOf(payment.Facts.Amount, OrderKind.Payout) is { } fault)
                 throw new RefusedError(Codes.RailUnavailable, fault);
             if (await call.Get<PayoutErrands>().PhoneOfAsync(call.Tenant, payment) is null)
                 throw new RefusedError(Codes.IllegalState, "This payment does not go to a phone number.");

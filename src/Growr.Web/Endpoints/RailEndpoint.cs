@@ -7,8 +7,8 @@ using Microsoft.AspNetCore.Http;
 namespace Growr.Web.Endpoints;
 
 /// <summary>Takes the callbacks of providers. A callback is granted only when what it says is stored.</summary>
-internal sealed class RailEndpoint(GrowrNode node, RailAccounts rails, RailReports reports, MobileMoney money)
-    : IEndpoint
+internal sealed class RailEndpoint(
+    GrowrNode node, RailAccounts rails, RailReports reports, RailRefusals refusals, MobileMoney money) : IEndpoint
 {
     public IEnumerable<HttpRoute> Routes =>
     [
@@ -54,9 +54,16 @@ internal sealed class RailEndpoint(GrowrNode node, RailAccounts rails, RailRepor
         var (kind, key) = Rail.OrderIn(subject);
         var id = RailReports.IdOf(rail.Tenant, kind, key);
         var news = rail.Provider.ReadNews(kind, ending, body) ?? throw NotUnderstood;
-        if (news.Outcome != RailOutcome.Unknown)
-            Stored(await reports.HearAsync(id, kind, news, caller: rail));
-        else if (news.CallsForQuestion)
+        if (key == RailRefusals.Trial)
+        {
+            await refusals.HearOfTrialAsync(rail, kind, news);
+            return;
+        }
+        if (news.Outcome == RailOutcome.Unknown)
+            await refusals.HearAsync(rail, id, kind, news);
+        else
+            Stored(await reports.HearAsync(rail, id, kind, news, isCallback: true));
+        if (news.CallsForQuestion)
             await money.HurryAsync(id);
     }
 

@@ -27,7 +27,7 @@ public sealed class LayerTests
         ["Operating"] = "Accounts Network",
         ["Payments"] = "Accounts Funding Loans Rails Registers",
         ["Projects"] = "Funding Loans Registers",
-        ["Rails"] = "Accounts Loans Payments Registers Statements",
+        ["Rails"] = "Accounts Loans Payments Registers Statements Texts",
         ["Registers"] = "Accounts Loans",
         ["Reports"] = "Accounting Loans Projects Registers",
         ["Statements"] = "Payments Tenancy",

@@ -49,7 +49,7 @@ internal sealed class FollowerRow
     public required string TenantId { get; init; }
     public required string Name { get; init; }
 
-    /// <summary>An offset of the journal; for reminders the number of a day; for held payouts an instant.</summary>
+    /// <summary>An offset of the journal; for reminders the number of a day; for providers an instant.</summary>
     public long Offset { get; set; }
 
     public static async Task<long> ReadAsync(AccountsDb db, TenantId tenant, string name) =>

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using Growr.Actors.Rails;
+using static Growr.Features.Rails.Providers.DarajaAnswers;
 
 namespace Growr.Features.Rails.Providers;
 
@@ -18,15 +19,24 @@ internal sealed class Daraja : IMoneyProvider
         new("initiatorName", IsRequired: false),
         new("securityCredential", IsSecret: true, IsRequired: false),
         new("pullNumber", IsRequired: false),
+        new("payoutConsumerKey", IsSecret: true, IsRequired: false, Releases.Third),
+        new("payoutConsumerSecret", IsSecret: true, IsRequired: false, Releases.Third),
+        new("payoutInitiatorName", IsRequired: false, Since: Releases.Third),
+        new("payoutSecurityCredential", IsSecret: true, IsRequired: false, Releases.Third),
     ], account => new Daraja(account));
 
     private readonly ProviderAccount _account;
     private readonly ProviderApi _api;
+    private readonly ProviderApi _payoutApi;
 
     private Daraja(ProviderAccount account)
     {
         _account = account;
-        _api = new ProviderApi(account, TokenRequest, IsTokenRefused);
+        _api = new(account, () => TokenRequest("consumerKey", "consumerSecret"), IsTokenRefused);
+        // One app has one token: a new one may end the previous one.
+        _payoutApi = Setting("payoutConsumerKey") is { } key && key != Setting("consumerKey")
+            ? new(account, () => TokenRequest("payoutConsumerKey", "payoutConsumerSecret"), IsTokenRefused)
+            : _api;
     }
 
     public string? Paybill => _account.IsPayoutsOnly ? null : ShortCode;
@@ -40,24 +50,58 @@ internal sealed class Daraja : IMoneyProvider
     private string? PullNumber => Paybill is null ? null : Setting("pullNumber");
     private string? Initiator => Setting("initiatorName");
     private string? Credential => Setting("securityCredential");
+    private string? PayoutInitiator => Setting("payoutInitiatorName") ?? Initiator;
+    private string? PayoutCredential => Setting("payoutSecurityCredential") ?? Credential;
 
-    public bool Takes(OrderKind kind) => kind == OrderKind.Prompt
-        ? Paybill is not null && Setting("passkey") is not null
-        : Initiator is not null && Credential is not null;
+    public bool Takes(OrderKind kind) => kind switch
+    {
+        OrderKind.Prompt => Paybill is not null && Setting("passkey") is not null,
+        OrderKind.Payout => PayoutInitiator is not null && PayoutCredential is not null,
+        _ => Initiator is not null && Credential is not null,
+    };
 
-    public string? FaultOf(Money amount) =>
+    public string? OperatorOf(OrderKind kind) => kind switch
+    {
+        OrderKind.Prompt => null,
+        OrderKind.Payout => $"{PayoutShortCode} {PayoutInitiator}",
+        _ => $"{ShortCode} {Initiator}",
+    };
+
+    public string? FaultOf(Money amount, OrderKind kind) =>
         amount.Currency != DarajaJson.Shillings ? "M-Pesa moves only Kenyan shillings."
         : amount.MinorUnits % 100 != 0 ? "M-Pesa moves only whole shillings."
         : amount.MinorUnits is <= 0 or > CentsMax ? "M-Pesa moves from 1 to 250,000 shillings at a time."
+        : kind == OrderKind.Payout && amount.MinorUnits < PayoutCentsMin ? "M-Pesa pays out no less than 10 shillings."
         : null;
 
     public async Task<string?> ConnectAsync(Uri confirmation, CancellationToken stop)
     {
         if (ForbiddenWords.FirstOrDefault(word => Has(confirmation.AbsoluteUri, word)) is { } forbidden)
             return $"M-Pesa does not call addresses that contain \"{forbidden}\". Change the node's public URL.";
+        if (!_account.Web.MayAsk(confirmation) || HasLocalName(confirmation))
+            return "M-Pesa cannot reach this node. Its public URL needs https and a name on the internet.";
+        if ((Setting("payoutConsumerKey") is null) != (Setting("payoutConsumerSecret") is null)
+            || (Setting("payoutInitiatorName") is null) != (Setting("payoutSecurityCredential") is null))
+            return "For payouts, enter a key together with its secret, and an operator together with its credential.";
         if (!await _api.SignInAsync(stop))
             return "M-Pesa did not issue a token. Check the URL, the consumer key and the consumer secret.";
+        if (!await _payoutApi.SignInAsync(stop))
+            return "M-Pesa did not issue a token for payouts. Check their consumer key and consumer secret.";
+        if (Takes(OrderKind.Prompt) && await AskPromptAsync(NoTicket, stop) is { Cause: RefusalCause.Passkey })
+            return RefusalCause.Passkey.Advice();
         return await RegisterPullAsync(confirmation, stop);
+    }
+
+    public async Task<RailNews> TryAsync(RailOrder order, CancellationToken stop)
+    {
+        if (order.Kind != OrderKind.Payout) return await AskAsync(order with { Reference = NoReceipt }, stop);
+        // The gateway looks at the app's rights first. Without a payee and an amount nothing can be paid.
+        var empty = Unanswered(await PostAsync(PayoutPath, new { }, stop, _payoutApi));
+        // Each wrong password counts towards a lock, so an operator that checks have tried is not tried again.
+        return empty.Cause is RefusalCause.Keys or RefusalCause.NotAllowed
+            || (Paybill is not null && OperatorOf(OrderKind.Payout) == OperatorOf(OrderKind.Check))
+                ? empty
+                : await AskAsync(order, stop);
     }
 
     public async Task<RegistrationFault?> RegisterAsync(Uri validation, Uri confirmation, CancellationToken stop)
@@ -103,10 +147,12 @@ internal sealed class Daraja : IMoneyProvider
             var ticket = ProviderJson.CodeOf(answer.Body.TextOf("CheckoutRequestID"));
             return new RailNews(RailOutcome.Waiting) { Ticket = ticket };
         }
+        if (order.Kind == OrderKind.Prompt && Has(MessageOf(answer), "unable to lock subscriber"))
+            return new RailNews(RailOutcome.NotSent) { IsPhoneBusy = true };
         // The code of a duplicate is also that of other faults, so the words decide.
         return order.Kind == OrderKind.Payout && Has(MessageOf(answer), "duplicate")
             ? new RailNews(RailOutcome.Waiting)
-            : answer.NotAccepted(CodeOf(answer));
+            : NotAccepted(answer);
     }
 
     public async Task<RailNews> AskAsync(RailOrder order, CancellationToken stop)
@@ -116,8 +162,8 @@ internal sealed class Daraja : IMoneyProvider
         var isPayout = order.Kind == OrderKind.Payout;
         var answer = await PostAsync("mpesa/transactionstatus/v1/query", new
         {
-            Initiator,
-            SecurityCredential = Credential,
+            Initiator = isPayout ? PayoutInitiator : Initiator,
+            SecurityCredential = isPayout ? PayoutCredential : Credential,
             CommandID = "TransactionStatusQuery",
             TransactionID = isPayout ? "" : order.Reference,
             OriginalConversationID = isPayout ? order.Id.ToString() : "",
@@ -126,7 +172,7 @@ internal sealed class Daraja : IMoneyProvider
             ResultURL = CallbackOf(order, StatusEnding),
             QueueTimeOutURL = CallbackOf(order, TimeoutEnding),
             Remarks = "Status",
-        }, stop);
+        }, stop, isPayout ? _payoutApi : _api);
         return IsAccepted(answer) ? new RailNews(RailOutcome.Waiting) : Unanswered(answer);
     }
 
@@ -164,12 +210,16 @@ internal sealed class Daraja : IMoneyProvider
         (OrderKind.Prompt, _) => null,
         (OrderKind.Payout or OrderKind.Return, ResultEnding) => DarajaJson.Result(kind, body.Field("Result")),
         (_, StatusEnding) => DarajaJson.Status(kind, body.Field("Result"), ShortCode),
+        (OrderKind.Payout, DroppedEnding) when body.ValueKind == JsonValueKind.Object =>
+            new RailNews(RailOutcome.Unknown) { Why = "QUEUE_TIMEOUT", Cause = RefusalCause.Lost },
         (_, TimeoutEnding) when body.ValueKind == JsonValueKind.Object => new RailNews(RailOutcome.Unknown),
         _ => null,
     };
 
     public RailPayment? ReadPayment(JsonElement body) =>
-        body.TextOf("BusinessShortCode") == ShortCode ? DarajaJson.Payment(body) : null;
+        body.TextOf("BusinessShortCode") is { } payee && DarajaJson.Payment(body) is { } paid
+            ? paid with { HasOtherPayee = payee != ShortCode }
+            : null;
 
     public string Answer(bool isTaken) => isTaken
         ? """{"ResultCode":"0","ResultDesc":"Accepted"}"""
@@ -196,7 +246,7 @@ internal sealed class Daraja : IMoneyProvider
         OrderKind.Check => "ONLY_ASKED",
         _ when !Takes(order.Kind) => "NOT_SET_UP",
         OrderKind.Return => order.Amount.Currency == DarajaJson.Shillings ? null : "INVALID_AMOUNT",
-        _ when FaultOf(order.Amount) is not null => "INVALID_AMOUNT",
+        _ when FaultOf(order.Amount, order.Kind) is not null => "INVALID_AMOUNT",
         _ => order.Phone is null ? "NO_PHONE" : null,
     };
 
@@ -220,19 +270,19 @@ internal sealed class Daraja : IMoneyProvider
     }
 
     private Task<ProviderAnswer> PayAsync(RailOrder order, CancellationToken stop) =>
-        PostAsync("mpesa/b2c/v3/paymentrequest", new
+        PostAsync(PayoutPath, new
         {
             OriginatorConversationID = order.Id.ToString(),
-            InitiatorName = Initiator,
-            SecurityCredential = Credential,
+            InitiatorName = PayoutInitiator,
+            SecurityCredential = PayoutCredential,
             CommandID = "BusinessPayment",
             Amount = ProviderJson.Write(order.Amount),
             Remarks = "Payout",
             PartyA = PayoutShortCode,
             PartyB = order.Phone?.TrimStart('+'),
             ResultURL = CallbackOf(order, ResultEnding),
-            QueueTimeOutURL = CallbackOf(order, TimeoutEnding),
-        }, stop);
+            QueueTimeOutURL = CallbackOf(order, DroppedEnding),
+        }, stop, _payoutApi);
 
     private Task<ProviderAnswer> ReverseAsync(RailOrder order, CancellationToken stop) =>
         PostAsync("mpesa/reversal/v1/request", new
@@ -272,46 +322,33 @@ internal sealed class Daraja : IMoneyProvider
         return (Convert.ToBase64String(Encoding.UTF8.GetBytes(ShortCode + Setting("passkey") + timestamp)), timestamp);
     }
 
-    private Task<ProviderAnswer> PostAsync(string path, object body, CancellationToken stop) => _api.SendAsync(
-        () => new HttpRequestMessage(HttpMethod.Post, new Uri(_account.Url, path)) { Content = ProviderApi.Json(body) },
-        stop);
+    private Task<ProviderAnswer> PostAsync(string path, object body, CancellationToken stop, ProviderApi? api = null) =>
+        (api ?? _api).SendAsync(
+            () => new(HttpMethod.Post, new Uri(_account.Url, path)) { Content = ProviderApi.Json(body) }, stop);
 
-    private HttpRequestMessage TokenRequest() =>
+    private HttpRequestMessage TokenRequest(string key, string secret) =>
         new(HttpMethod.Get, new Uri(_account.Url, "oauth/v1/generate?grant_type=client_credentials"))
         {
-            Headers =
-            {
-                Authorization = ProviderApi.Basic(
-                    _account.Settings["consumerKey"], _account.Settings["consumerSecret"]),
-            },
+            Headers = { Authorization = ProviderApi.Basic(_account.Settings[key], _account.Settings[secret]) },
         };
 
     private string? Setting(string name) => _account.Settings.GetValueOrDefault(name);
 
-    // Depending on the endpoint, an expired token is a 401, a 404 or a 400.
-    private static bool IsTokenRefused(ProviderAnswer answer) =>
-        answer.Status == 401 || CodeOf(answer) is "404.001.03" or "400.003.01";
-
-    private static bool IsAccepted(ProviderAnswer answer) =>
-        answer.IsSuccess && DarajaJson.IsZero(answer.Body.TextOf("ResponseCode"));
-
-    private static RailNews Unanswered(ProviderAnswer answer) =>
-        new(RailOutcome.Unknown) { Why = answer.Why(CodeOf(answer)) };
-
-    private static string? CodeOf(ProviderAnswer answer) =>
-        answer.Body.TextOf("errorCode") ?? answer.Body.TextOf("ResponseCode");
-
-    private static string? MessageOf(ProviderAnswer answer) => answer.Body.TextOf("errorMessage")
-        ?? answer.Body.TextOf("ResponseDescription") ?? answer.Body.TextOf("ResponseMessage");
-
-    private static bool Has(string? text, string words) =>
-        text is not null && text.Contains(words, StringComparison.OrdinalIgnoreCase);
+    private static bool HasLocalName(Uri address) => address is { HostNameType: UriHostNameType.Dns, IsLoopback: false }
+        && address.Host.TrimEnd('.').Split('.')
+            is [_] or [.., "local" or "localhost" or "lan" or "home" or "internal" or "arpa" or "onion"];
 
     private static string CallbackOf(RailOrder order, string ending) => order.Callback.AbsoluteUri + ending;
 
     internal const string ResultEnding = "result";
     internal const string TimeoutEnding = "timeout";
     internal const string StatusEnding = "status";
+
+    // The timeout of a payout itself, as opposed to that of a question about it.
+    private const string DroppedEnding = "dropped";
+    private const string PayoutPath = "mpesa/b2c/v3/paymentrequest";
+    private const string NoTicket = "ws_CO_010120200000000000", NoReceipt = "AAA0000000";
+    private const long PayoutCentsMin = 10 * 100;
     private const long CentsMax = 250_000 * 100;
     private const int PagesMax = 1000;
     private static readonly string[] ForbiddenWords = ["mpesa", "m-pesa", "safaricom", "exe", "cmd", "sql", "query"];

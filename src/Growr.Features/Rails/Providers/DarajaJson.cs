@@ -33,7 +33,7 @@ internal static class DarajaJson
         // Type 1 announces another message, and a duplicate is not the end of the first request.
         if (result.TextOf("ResultType") == "1" || code == Duplicate) return new RailNews(RailOutcome.Waiting);
         if (kind == OrderKind.Return && code == AlreadyReversed) return new RailNews(RailOutcome.Done);
-        if (Refusals.Contains(code)) return new RailNews(RailOutcome.Failed) { Why = code };
+        if (RefusalOf(code) is { } cause) return new RailNews(RailOutcome.Failed) { Why = code, Cause = cause };
         // A return is repeated by itself, and asking would repeat it at once.
         if (!IsZero(code))
             return new RailNews(RailOutcome.Unknown) { Why = code, CallsForQuestion = kind == OrderKind.Payout };
@@ -50,8 +50,16 @@ internal static class DarajaJson
     public static RailNews? Status(OrderKind kind, JsonElement result, string shortCode)
     {
         if (ProviderJson.CodeOf(result.TextOf("ResultCode")) is not { } code) return null;
+        if (code is "2032" or "2033") return new RailNews(RailOutcome.NotFound) { Why = code };
         if (!IsZero(code))
-            return new RailNews(code is "2032" or "2033" ? RailOutcome.NotFound : RailOutcome.Unknown) { Why = code };
+            return new RailNews(RailOutcome.Unknown)
+            {
+                Why = code,
+                // The advice for other causes is to pay again, which only the result of the payout allows.
+                Cause = RefusalOf(code) is (RefusalCause.Password or RefusalCause.Role) and var cause
+                    ? cause
+                    : RefusalCause.Other,
+            };
         var items = result.Field("ResultParameters").Field("ResultParameter");
         // The receipt of a payout is "Completed" too, and must not pass for money that came in.
         if (kind == OrderKind.Check && ValueOf(items, "CreditPartyName") is { } payee
@@ -81,9 +89,14 @@ internal static class DarajaJson
     public static RailPayment? Payment(JsonElement body) =>
         PaymentOf(body, "TransID", "TransAmount", "TransTime", "BillRefNumber", "MSISDN");
 
-    /// <summary>A row of the Pull Transactions API.</summary>
+    /// <summary>A row of the Pull Transactions API, which may leave the country code out.</summary>
     public static RailPayment? Pulled(JsonElement row) =>
-        PaymentOf(row, "transactionId", "amount", "trxDate", "billreference", "msisdn");
+        PaymentOf(row, "transactionId", "amount", "trxDate", "billreference", "msisdn") switch
+        {
+            { Payer.Length: 9 or 10 } paid when paid.Payer.All(char.IsAsciiDigit) =>
+                paid with { Payer = $"254{paid.Payer[^9..]}" },
+            var paid => paid,
+        };
 
     /// <summary>Success is written as 0, "0" or "00000000".</summary>
     public static bool IsZero(string? code) => code is { Length: > 0 } && code.All(digit => digit == '0');
@@ -91,6 +104,19 @@ internal static class DarajaJson
     /// <summary>A time as clocks in Kenya show it.</summary>
     public static string Write(DateTimeOffset at, string format) =>
         at.ToOffset(EastAfrica).ToString(format, CultureInfo.InvariantCulture);
+
+    // Results that are documented as declined. Others, such as 17 (internal failure), do not say where the money is.
+    private static RefusalCause? RefusalOf(string code) => code switch
+    {
+        "1" => RefusalCause.Funds,
+        "2" or "3" or "4" or "8" => RefusalCause.Limit,
+        "11" or "2006" or "2028" => RefusalCause.Inactive,
+        "21" => RefusalCause.Role,
+        "2001" or "8006" => RefusalCause.Password,
+        "2040" or "SFC_IC0003" => RefusalCause.Recipient,
+        "R000002" => RefusalCause.Other,
+        _ => null,
+    };
 
     private static RailPayment? PaymentOf(
         JsonElement body, string id, string sum, string time, string reference, string payer) =>
@@ -117,10 +143,6 @@ internal static class DarajaJson
 
     /// <summary>The error of an STK query while the prompt is open. Other faults have the same code.</summary>
     public const string StillProcessing = "500.001.1001";
-
-    // Results that are documented as declined. Others, such as 17 (internal failure), do not say where the money is.
-    private static readonly string[] Refusals =
-        ["1", "2", "3", "4", "8", "11", "21", "2001", "2006", "2028", "2040", "8006", "SFC_IC0003", "R000002"];
 
     private const string Duplicate = "15";
     private const string AlreadyReversed = "R000001";

@@ -24,7 +24,10 @@ internal interface IMoneyProvider
     bool Takes(OrderKind kind);
 
     /// <summary>Why it cannot move this amount, in a sentence for people; null if it can.</summary>
-    string? FaultOf(Money amount);
+    string? FaultOf(Money amount, OrderKind kind = OrderKind.Prompt);
+
+    /// <summary>The same for orders that one wrong password stops together; null where none is used.</summary>
+    string? OperatorOf(OrderKind kind);
 
     /// <summary>Tries the credentials. It may be repeated.</summary>
     /// <param name="confirmation">Where payments will be reported.</param>
@@ -39,6 +42,11 @@ internal interface IMoneyProvider
     /// <param name="stop">Ends the waiting.</param>
     /// <returns>Null if it worked, or there is no paybill.</returns>
     Task<RegistrationFault?> RegisterAsync(Uri validation, Uri confirmation, CancellationToken stop);
+
+    /// <summary>Tries what an order needs, and moves no money. A refusal may also come by callback.</summary>
+    /// <param name="order">A check or a payout that does not exist.</param>
+    /// <param name="stop">Ends the waiting.</param>
+    Task<RailNews> TryAsync(RailOrder order, CancellationToken stop);
 
     /// <summary>Gives an order. The same order is always the same request to the provider.</summary>
     Task<RailNews> SendAsync(RailOrder order, CancellationToken stop);
@@ -56,7 +64,7 @@ internal interface IMoneyProvider
     /// <returns>Null for what is not the provider's form; UNKNOWN where the provider has to be asked.</returns>
     RailNews? ReadNews(OrderKind kind, string ending, JsonElement body);
 
-    /// <summary>Reads a validation or a confirmation. Null for another form, or another business number.</summary>
+    /// <summary>Reads a validation or a confirmation. Null for another form.</summary>
     RailPayment? ReadPayment(JsonElement body);
 
     /// <summary>The JSON that answers a callback; false refuses a payment that is being validated.</summary>
@@ -123,6 +131,12 @@ internal sealed record RailNews(RailOutcome Outcome)
     /// <summary>The provider's code for a no, at most 60 characters. Never its free text, which names people.</summary>
     public string? Why { get; init; }
 
+    /// <summary>What <see cref="Why"/> means; null if it calls for nobody, such as a declined prompt.</summary>
+    public RefusalCause? Cause { get; init; }
+
+    /// <summary>Of a prompt that was not sent because the phone is in another dialogue.</summary>
+    public bool IsPhoneBusy { get; init; }
+
     /// <summary>Of a callback that says nothing itself. Never of an answer to a question: it would be asked for ever.
     /// </summary>
     public bool CallsForQuestion { get; init; }
@@ -136,6 +150,9 @@ internal sealed record RailNews(RailOutcome Outcome)
 /// <param name="Payer">The payer's number as the provider gives it: digits, masked, or their SHA-256 in hex.</param>
 internal sealed record RailPayment(string Proof, Money Amount, DateTimeOffset? At, string Reference, string Payer)
 {
+    /// <summary>Whether it went to another business number, such as a till.</summary>
+    public bool HasOtherPayee { get; init; }
+
     public override string ToString() => $"payment {Proof}";
 }
 
@@ -151,7 +168,9 @@ internal sealed record ProviderKind(
 /// <param name="Name">Its name, such as consumerKey.</param>
 /// <param name="IsSecret">Whether it is never shown again.</param>
 /// <param name="IsRequired">False if only some orders need it.</param>
-internal sealed record ProviderSetting(string Name, bool IsSecret = false, bool IsRequired = true);
+/// <param name="Since">The first release that knows it.</param>
+internal sealed record ProviderSetting(
+    string Name, bool IsSecret = false, bool IsRequired = true, string Since = Releases.Second);
 
 /// <summary>What an adapter works with.</summary>
 /// <param name="Url">The provider's API, with a slash at the end.</param>

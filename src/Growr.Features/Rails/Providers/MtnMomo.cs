@@ -16,6 +16,7 @@ internal sealed class MtnMomo : IMoneyProvider
         new("disbursementKey", IsSecret: true, IsRequired: false),
         new("disbursementUser", IsRequired: false),
         new("disbursementSecret", IsSecret: true, IsRequired: false),
+        new("callbacks", IsRequired: false, Since: Releases.Third),
     ], account => new MtnMomo(account));
 
     private readonly ProviderAccount _account;
@@ -46,7 +47,9 @@ internal sealed class MtnMomo : IMoneyProvider
         ? kind != OrderKind.Prompt || !_account.IsPayoutsOnly
         : DisbursementSettings.All(_account.Settings.ContainsKey);
 
-    public string? FaultOf(Money amount) =>
+    public string? OperatorOf(OrderKind kind) => null;
+
+    public string? FaultOf(Money amount, OrderKind kind) =>
         amount.Currency.Code != CurrencyCode ? $"This MTN MoMo account moves only {CurrencyCode}."
         : amount.IsPositive ? null
         : "The amount must be above zero.";
@@ -59,9 +62,14 @@ internal sealed class MtnMomo : IMoneyProvider
         var isPaying = Takes(OrderKind.Payout);
         if (!isPaying && DisbursementSettings.Any(_account.Settings.ContainsKey))
             return "Enter the key, the user and the secret for disbursements, or none of them.";
-        if (!await _collection.SignInAsync(stop)) return NoToken(Collection);
-        return isPaying && !await _disbursement.SignInAsync(stop) ? NoToken(Disbursement) : null;
+        if (_account.Settings.GetValueOrDefault("callbacks")?.ToUpperInvariant() is not (null or "OFF"))
+            return "For callbacks, enter off or nothing.";
+        return await FaultOfProductAsync(OrderKind.Prompt, stop)
+            ?? (isPaying ? await FaultOfProductAsync(OrderKind.Payout, stop) : null);
     }
+
+    public Task<RailNews> TryAsync(RailOrder order, CancellationToken stop) =>
+        AskAsync(order with { Ticket = order.Id.ToString() }, stop);
 
     public Task<RegistrationFault?> RegisterAsync(Uri validation, Uri confirmation, CancellationToken stop) =>
         Task.FromResult<RegistrationFault?>(null);
@@ -73,14 +81,15 @@ internal sealed class MtnMomo : IMoneyProvider
         {
             var request = Request(HttpMethod.Post, ProductOf(order.Kind), PathOf(order.Kind));
             request.Headers.Add("X-Reference-Id", order.Id.ToString());
-            request.Headers.Add("X-Callback-Url", order.Callback.AbsoluteUri + ResultEnding);
+            if (!_account.Settings.ContainsKey("callbacks"))
+                request.Headers.Add("X-Callback-Url", order.Callback.AbsoluteUri + ResultEnding);
             request.Content = ProviderApi.Json(BodyOf(order));
             return request;
         }, stop);
         // 409: it has this order from an earlier request.
         var news = answer.Status is 202 or 409
             ? new RailNews(RailOutcome.Waiting)
-            : answer.NotAccepted(answer.Body.TextOf("code"));
+            : NotAccepted(answer);
         return news.Outcome == RailOutcome.Waiting ? news with { Ticket = TicketOf(order) } : news;
     }
 
@@ -93,11 +102,12 @@ internal sealed class MtnMomo : IMoneyProvider
         var path = $"{PathOf(order.Kind)}/{id}";
         var answer = await ApiOf(order.Kind).SendAsync(
             () => Request(HttpMethod.Get, ProductOf(order.Kind), path), stop);
-        if (answer.IsSuccess) return StatusOf(answer.Body) with { Ticket = TicketOf(order) };
+        if (answer.IsSuccess) return StatusOf(order.Kind, answer.Body) with { Ticket = TicketOf(order) };
         // The gateway has a 404 of its own, for a wrong path. That one is not about the order.
         var code = answer.Body.TextOf("code");
-        var isMissing = answer.Status == 404 && code == "RESOURCE_NOT_FOUND";
-        return new RailNews(isMissing ? RailOutcome.NotFound : RailOutcome.Unknown) { Why = answer.Why(code) };
+        return answer.Status == 404 && code == "RESOURCE_NOT_FOUND"
+            ? new RailNews(RailOutcome.NotFound) { Why = code, Cause = RefusalCause.Lost }
+            : NotAccepted(answer) with { Outcome = RailOutcome.Unknown };
     }
 
     public Task<IReadOnlyList<RailPayment>?> ListAsync(
@@ -112,11 +122,22 @@ internal sealed class MtnMomo : IMoneyProvider
 
     public string Answer(bool isTaken) => "{}";
 
+    // An account that does not show its balance may still take orders, so only a clear mistake counts.
+    private async Task<string?> FaultOfProductAsync(OrderKind kind, CancellationToken stop)
+    {
+        if (!await ApiOf(kind).SignInAsync(stop)) return NoToken(ProductOf(kind));
+        var answer = await ApiOf(kind).SendAsync(
+            () => Request(HttpMethod.Get, ProductOf(kind), "v1_0/account/balance"), stop);
+        if (answer.IsSuccess && answer.Body.TextOf("currency") is { } currency && currency != WireCurrency)
+            return RefusalCause.Currency.Advice();
+        return NotAccepted(answer).Cause == RefusalCause.Environment ? RefusalCause.Environment.Advice() : null;
+    }
+
     private string? WhyNot(RailOrder order) => order.Kind switch
     {
         OrderKind.Check => "ONLY_ASKED",
         _ when !Takes(order.Kind) => "NOT_SET_UP",
-        _ when FaultOf(order.Amount) is not null => "INVALID_AMOUNT",
+        _ when FaultOf(order.Amount, order.Kind) is not null => "INVALID_AMOUNT",
         OrderKind.Return => order.Ticket is null ? "NO_TICKET" : null,
         _ => order.Phone is null ? "NO_PHONE" : null,
     };
@@ -140,7 +161,7 @@ internal sealed class MtnMomo : IMoneyProvider
         return body;
     }
 
-    private RailNews StatusOf(JsonElement body)
+    private RailNews StatusOf(OrderKind kind, JsonElement body)
     {
         var status = body.TextOf("status")?.ToUpperInvariant();
         var reason = ProviderJson.CodeOf(body.TextOf("reason") ?? body.Field("reason").TextOf("code"));
@@ -148,7 +169,12 @@ internal sealed class MtnMomo : IMoneyProvider
         {
             "SUCCESSFUL" => Moved(body),
             "PENDING" or "CREATED" or "ONGOING" => new RailNews(RailOutcome.Waiting),
-            "FAILED" or "REJECTED" or "TIMEOUT" => new RailNews(RailOutcome.Failed) { Why = reason ?? status },
+            "FAILED" or "REJECTED" or "TIMEOUT" => new RailNews(RailOutcome.Failed)
+            {
+                Why = reason ?? status,
+                // The reasons of a prompt are about its payer.
+                Cause = ProductOf(kind) == Disbursement ? FailureOf(reason) : null,
+            },
             _ => new RailNews(RailOutcome.Unknown),
         };
     }
@@ -182,6 +208,27 @@ internal sealed class MtnMomo : IMoneyProvider
     }
 
     private ProviderApi ApiOf(OrderKind kind) => ProductOf(kind) == Collection ? _collection : _disbursement;
+
+    private static RailNews NotAccepted(ProviderAnswer answer) =>
+        answer.NotAccepted(answer.Body.TextOf("code"), RefusalOf(answer.Body.TextOf("code")));
+
+    // These come with HTTP 500, although the order was not taken.
+    private static RefusalCause? RefusalOf(string? code) => code switch
+    {
+        "NOT_ALLOWED" => RefusalCause.NotAllowed,
+        "NOT_ALLOWED_TARGET_ENVIRONMENT" => RefusalCause.Environment,
+        "INVALID_CALLBACK_URL_HOST" => RefusalCause.CallbackHost,
+        "INVALID_CURRENCY" => RefusalCause.Currency,
+        _ => null,
+    };
+
+    private static RefusalCause? FailureOf(string? reason) => reason switch
+    {
+        "NOT_ENOUGH_FUNDS" => RefusalCause.Funds,
+        "PAYEE_NOT_FOUND" or "PAYEE_NOT_ALLOWED_TO_RECEIVE" => RefusalCause.Recipient,
+        "PAYER_LIMIT_REACHED" => RefusalCause.Limit,
+        _ => RefusalOf(reason),
+    };
 
     private static string? TicketOf(RailOrder order) => order.Kind == OrderKind.Prompt ? order.Id.ToString() : null;
 

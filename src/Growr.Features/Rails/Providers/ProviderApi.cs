@@ -108,12 +108,20 @@ internal sealed record ProviderAnswer(int Status, JsonElement Body)
     public bool IsSuccess => Status is >= 200 and < 300;
 
     /// <summary>What it means for an order that the answer does not accept.</summary>
-    public RailNews NotAccepted(string? code)
+    /// <param name="code">The provider's.</param>
+    /// <param name="cause">Of a code that is known as a refusal, whichever status it comes with.</param>
+    public RailNews NotAccepted(string? code, RefusalCause? cause = null)
     {
-        var outcome = IsUnauthorized || Status == 429 ? RailOutcome.NotSent
-            : Status is >= 400 and < 500 and not 408 ? RailOutcome.Refused
-            : RailOutcome.Unknown;
-        return new RailNews(outcome) { Why = Why(code) };
+        cause = IsUnauthorized ? RefusalCause.Keys
+            : Status == 429 ? RefusalCause.TooMany
+            : cause ?? (Status is >= 400 and < 500 and not 408 ? RefusalCause.Other : null);
+        var outcome = cause switch
+        {
+            null => RailOutcome.Unknown,
+            RefusalCause.Keys or RefusalCause.TooMany => RailOutcome.NotSent,
+            _ => RailOutcome.Refused,
+        };
+        return new RailNews(outcome) { Why = Why(code), Cause = cause };
     }
 
     /// <summary>The provider's code, or else one for the kind of answer.</summary>

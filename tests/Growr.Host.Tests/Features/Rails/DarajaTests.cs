@@ -113,6 +113,8 @@ public sealed class DarajaTests : IAsyncLifetime
     [InlineData(400, """{"errorCode":"400.002.02"}""", RailOutcome.Refused)]
     [InlineData(404, """{"errorCode":"404.001.03"}""", RailOutcome.NotSent)]
     [InlineData(401, "", RailOutcome.NotSent)]
+    [InlineData(500, """{"errorCode":"500.003.02"}""", RailOutcome.NotSent)]
+    [InlineData(500, """{"errorCode":"500.003.03"}""", RailOutcome.NotSent)]
     [InlineData(429, "", RailOutcome.NotSent)]
     public async Task No_answer_to_a_payout_is_a_failure(int status, string body, RailOutcome outcome) =>
         Assert.Equal(outcome, (await Answering(status, body).SendAsync(_bench.Order(OrderKind.Payout), Never)).Outcome);
@@ -166,7 +168,7 @@ public sealed class DarajaTests : IAsyncLifetime
     [Theory]
     [InlineData("600999", "10.5", true)]
     [InlineData("\"600999\"", "\"10.500\"", true)]
-    [InlineData("600998", "10.5", false)]
+    [InlineData("null", "10.5", false)]
     [InlineData("600999", "10.505", false)]
     [InlineData("600999", "-10.5", false)]
     [InlineData("600999", "\"\\ud800\"", false)]
@@ -185,6 +187,48 @@ public sealed class DarajaTests : IAsyncLifetime
     [InlineData("250000", true)]
     public void Only_whole_shillings_up_to_the_limit_are_moved(string amount, bool isMoved) =>
         Assert.Equal(isMoved, Answering().FaultOf(Kes(amount)) is null);
+
+    [Fact]
+    public void Payouts_begin_at_ten_shillings_and_repayments_at_one()
+    {
+        Assert.NotNull(Answering().FaultOf(Kes("9"), OrderKind.Payout));
+        Assert.Null(Answering().FaultOf(Kes("10"), OrderKind.Payout));
+        Assert.Null(Answering().FaultOf(Kes("1")));
+    }
+
+    // These addresses are only text in a request to the bench.
+    [Theory]
+    [InlineData("https://umbrel.local:4974/", false)]
+    [InlineData("https://growr/", false)]
+    [InlineData("http://coop.example/", false)]
+    [InlineData("https://coop.example/", true)]
+    public async Task Only_a_public_https_address_is_registered(string address, bool isTaken) =>
+        Assert.Equal(isTaken, await Answering(200, Registered).ConnectAsync(new(address), Never) is null);
+
+    [Theory, Requires(Need.Node)]
+    [InlineData("passkey", "passkey")]
+    [InlineData("payoutConsumerKey", "together")]
+    [InlineData("payoutConsumerKey payoutConsumerSecret", "token for payouts")]
+    public async Task A_wrong_setting_does_not_connect(string names, string why)
+    {
+        var settings = new Dictionary<string, string>(MomoSim.MpesaSettings);
+        foreach (var name in names.Split(' '))
+            settings[name] = "wrong";
+        var mpesa = await _bench.SimulatedAsync(Daraja.Kind, settings);
+        Assert.Contains(why, await mpesa.ConnectAsync(_bench.Url, Never), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_pulled_number_gets_its_country_code() => Assert.Equal("254711000011", DarajaJson.Pulled(
+        ProviderJson.Parse("""{"transactionId":"ULP001LOST","msisdn":711000011,"amount":"168.00"}"""))!.Payer);
+
+    [Fact]
+    public void A_refused_question_never_advises_to_pay_again() => Assert.Equal(RefusalCause.Other,
+        DarajaJson.Status(OrderKind.Payout, ProviderJson.Parse("""{"ResultCode":1}"""), "600999")!.Cause);
+
+    [Fact]
+    public void A_borrowers_wrong_PIN_is_not_the_operators_password() =>
+        Assert.Null(DarajaJson.Prompt(ProviderJson.Parse("""{"ResultCode":2001}"""))!.Cause);
 
     private static DateTimeOffset Morning => DateTimeOffset.Parse("2026-01-15T05:30:00Z", CultureInfo.InvariantCulture);
 

@@ -69,6 +69,10 @@ internal sealed class MomoSim : IAsyncDisposable
 
     public Task<JsonElement> StateAsync() => SendAsync("state", null);
 
+    /// <summary>How many requests were posted to paths with this ending.</summary>
+    public async Task<int> CountAsync(string ending) => (await StateAsync()).GetProperty("requests").EnumerateObject()
+        .Where(path => path.Name.EndsWith(ending, StringComparison.Ordinal)).Sum(path => path.Value.GetInt32());
+
     public async ValueTask DisposeAsync()
     {
         _http.Dispose();

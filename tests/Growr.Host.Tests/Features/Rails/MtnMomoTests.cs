@@ -40,6 +40,8 @@ public sealed class MtnMomoTests : IAsyncLifetime
     [InlineData("collectionSecret", "wrong")]
     [InlineData("disbursementKey", "wrong")]
     [InlineData("environment", "two\nlines")]
+    [InlineData("environment", "mtnmars")]
+    [InlineData("callbacks", "maybe")]
     [InlineData("currency", "shillings")]
     public async Task A_wrong_setting_does_not_connect(string name, string value)
     {
@@ -63,6 +65,40 @@ public sealed class MtnMomoTests : IAsyncLifetime
         var news = await momo.AskAsync(_bench.Order(OrderKind.Payout), Never);
         Assert.Equal(outcome, news.Outcome);
         Assert.Equal(why, news.Why);
+    }
+
+    [Theory]
+    [InlineData(200, """{"currency":"UGX"}""", false)]
+    [InlineData(200, """{"currency":"EUR"}""", true)]
+    [InlineData(500, """{"code":"NOT_ALLOWED"}""", true)]
+    public async Task A_balance_that_is_shown_must_have_the_currency(int status, string body, bool connects)
+    {
+        var momo = _bench.Answering(MtnMomo.Kind, MomoSim.MomoSettings, status, body);
+        Assert.Equal(connects, await momo.ConnectAsync(_bench.Url, Never) is null);
+    }
+
+    [Theory]
+    [InlineData("NOT_ALLOWED", RailOutcome.Refused)]
+    [InlineData("NOT_ALLOWED_TARGET_ENVIRONMENT", RailOutcome.Refused)]
+    [InlineData("INVALID_CALLBACK_URL_HOST", RailOutcome.Refused)]
+    [InlineData("INVALID_CURRENCY", RailOutcome.Refused)]
+    [InlineData("INTERNAL_PROCESSING_ERROR", RailOutcome.Unknown)]
+    public async Task Four_codes_refuse_an_order_and_none_answers_a_question(string code, RailOutcome outcome)
+    {
+        var momo = _bench.Answering(MtnMomo.Kind, MomoSim.MomoSettings, 500, $$"""{"code":"{{code}}"}""");
+        Assert.Equal(outcome, (await momo.SendAsync(_bench.Order(OrderKind.Payout), Never)).Outcome);
+        Assert.Equal(RailOutcome.Unknown, (await momo.AskAsync(_bench.Order(OrderKind.Payout), Never)).Outcome);
+    }
+
+    [Fact, Requires(Need.Node)]
+    public async Task Without_callbacks_the_host_of_the_node_does_not_matter()
+    {
+        // The simulator refuses https.
+        var order = _bench.Order(OrderKind.Payout) with { Callback = new($"https://{_bench.Url.Authority}/") };
+        Assert.Equal(RefusalCause.CallbackHost, (await (await ConnectedAsync()).SendAsync(order, Never)).Cause);
+        var momo = await _bench.SimulatedAsync(
+            MtnMomo.Kind, new Dictionary<string, string>(MomoSim.MomoSettings) { ["callbacks"] = "off" });
+        Assert.Equal(RailOutcome.Waiting, (await momo.SendAsync(order, Never)).Outcome);
     }
 
     private async Task<IMoneyProvider> ConnectedAsync()

@@ -126,7 +126,8 @@ public sealed class PayoutTests
         await house.Lender.ConnectAsync(Daraja.Kind, other.Url, MomoSim.MpesaSettings);
         var until = house.Portal.Clock.GetUtcNow().AddHours(3);
         await house.PayoutAsync(payment.Key, _ => house.Portal.Clock.GetUtcNow() > until, seconds: 600);
-        Assert.Equal(0, (await other.StateAsync()).GetProperty("callbacks").GetArrayLength());
+        // One of each has tried the connection.
+        Assert.Equal((1, 1), (await other.CountAsync("paymentrequest"), await other.CountAsync("status/v1/query")));
         await house.Sim.ModeAsync(new { down = false });
         await house.Lender.ConnectAsync(Daraja.Kind, house.Sim.Url, MomoSim.MpesaSettings);
         Assert.Equal(PayoutStatus.Paid, (await house.PayoutAsync(payment.Key, IsOver, seconds: 300)).Status);

@@ -4,6 +4,7 @@ using Growr.Features.Accounts;
 using Growr.Features.Rails;
 using Growr.Host.Tests.Features.Rails;
 using Growr.Host.Tests.Support;
+using Growr.Web.Portals;
 using static Growr.Host.Tests.Support.Lender;
 
 namespace Growr.Host.Tests.Web.Portals;
@@ -70,6 +71,23 @@ public sealed class MobileMoneyPageTests(Chromium chromium)
         await admin.SeesAsync("All money that has arrived has found its loan.");
         Assert.Equal(loan, (await house.ArrivalAsync(proof, ArrivalStatus.Booked)).LoanKey);
 
+        foreach (var result in (int[])[2040, 1])
+        {
+            await house.Sim.ModeAsync(new { result });
+            await house.PayOutAsync(await lender.SignedAsync());
+        }
+        await house.Gate.Get<MobileMoney>().RestAsync(lender.Tenant.Value, lender.Tenant);
+        await admin.GoAsync("office");
+        Assert.Contains("M-Pesa: Akaunti inayolipa haina pesa", await admin.TextAsync());
+        Assert.Contains("Namba hii haiwezi kupokea", await admin.TextAsync());
+        await admin.GoAsync(Mobile);
+        foreach (var failed in (await lender.AskAsync(new ListPayouts())).Items().Where(one => one.Why is not null))
+            await admin.SendAsync($"seen:{failed.Key}");
+        await admin.GoAsync("office/money/providers");
+        await admin.SendAsync("retry:MPESA");
+        await admin.GoAsync("office");
+        Assert.DoesNotMatch("Akaunti inayolipa|Namba hii haiwezi", await admin.TextAsync());
+
         await using var borrower = await Visitor.ComeAsync(chromium, house.Portal, "sw", inspector, hasScripts: true);
         await borrower.SendAsync("phone", $"phone={member.Phone}", $"pin={Pin}");
         await borrower.SendAsync(
@@ -79,7 +97,7 @@ public sealed class MobileMoneyPageTests(Chromium chromium)
         await house.ArrivalAsync(
             await house.PayAsync(new { @ref = await borrower.ReadAsync(".card b"), amount = 300, msisdn = "2547" }),
             ArrivalStatus.Booked);
-        Assert.Equal("", house.Portal.Log.ToString());
+        Assert.Equal($"growr: MPESA refuses for {lender.Tenant}: Payout, Funds 1", $"{house.Portal.Log}".Trim());
         inspector.Report("rails");
     }
 }

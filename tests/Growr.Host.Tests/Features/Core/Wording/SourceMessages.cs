@@ -122,7 +122,8 @@ internal static partial class SourceMessages
         // For wallets' programmers, in ASCII as RFC 6749 demands.
         "IssuanceDesk", "KeyProof",
         // Metrics, and the log of the network.
-        "CheckpointStore", "NetworkMetrics", "Neighbourhood", "WitnessingUpkeep", "RestoreCheck",
+        "CheckpointStore", "NetworkMetrics", "Neighbourhood", "WitnessingUpkeep", "RestoreCheck", "RailMetrics",
+        "WebhookMetrics",
         // Between members of a cluster.
         "Common/Reject", "EntityActors", "HomeFence", "WireTypes",
     ];

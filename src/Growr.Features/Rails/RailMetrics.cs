@@ -1,0 +1,46 @@
+using System.Diagnostics.Metrics;
+using Growr.Actors.Rails;
+using Growr.Features.Core.Store;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Features.Rails;
+
+/// <summary>What mobile money needs people for, in the organizations that live here.</summary>
+internal sealed class RailMetrics : IDisposable
+{
+    private readonly GrowrNode _node;
+    private readonly AccountsStore _store;
+    private readonly RailRefusals _refusals;
+    private volatile int _refused, _doubted, _failed;
+
+    public RailMetrics(GrowrNode node, AccountsStore store, RailRefusals refusals)
+    {
+        (_node, _store, _refusals) = (node, store, refusals);
+        Meter.CreateObservableGauge("growr.rails.refusals", () => _refused, null, "Refusals of providers that stand.");
+        Meter.CreateObservableGauge("growr.rails.payouts.doubted", () => _doubted, null, "Payouts with a doubt.");
+        Meter.CreateObservableGauge("growr.rails.payouts.failed", () => _failed, null, "Failed payouts not yet seen.");
+    }
+
+    public Meter Meter { get; } = new("Growr.Rails");
+
+    public async Task MeasureAsync(IEnumerable<TenantId> tenants)
+    {
+        var (refused, doubted, failed) = (0, 0, 0);
+        foreach (var tenant in tenants)
+        {
+            var notes = await _refusals.OfAsync(tenant);
+            refused += notes.All.Count(note => note.IsOfAccount);
+            foreach (var row in await _store.DoAsync(db => db.RailItems.AsNoTracking()
+                .Where(row => row.TenantId == tenant.Value && row.IsListed && row.Kind == EntityKinds.Payouts)
+                .ToListAsync()))
+            {
+                var payout = await _node.Entities.Query<PayoutView>(new GetPayout(row.Entity()));
+                doubted += payout?.Doubt is null ? 0 : 1;
+                failed += payout is { Status: PayoutStatus.Failed } && notes.Of(payout) is not null ? 1 : 0;
+            }
+        }
+        (_refused, _doubted, _failed) = (refused, doubted, failed);
+    }
+
+    public void Dispose() => Meter.Dispose();
+}

@@ -1,0 +1,144 @@
+using Growr.Actors.Rails;
+using Growr.Features.Core.Store;
+using Growr.Features.Core.Work;
+using Growr.Features.Rails.Providers;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Features.Rails;
+
+/// <summary>
+/// Keeps what providers refuse, until the same kind of request works or an admin has seen to it. As with
+/// <see cref="RestoreHolds"/>, each note is a row among the followers, which older releases pass over.
+/// </summary>
+internal sealed class RailRefusals(GrowrNode node, AccountsStore store, TextWriter log)
+{
+    /// <summary>The key of the orders with which a new connection is tried.</summary>
+    public const string Trial = "trial";
+
+    public Task<RefusalNotes> OfAsync(TenantId tenant) => store.DoAsync(async db =>
+    {
+        var rows = await RowsAsync(db, tenant, Prefix);
+        return new RefusalNotes(
+            [.. rows.Where(row => row.Name != Resumed).OrderBy(row => row.Offset).Select(NoteOf)],
+            DateTimeOffset.FromUnixTimeMilliseconds(rows.Find(row => row.Name == Resumed)?.Offset ?? 0));
+    });
+
+    /// <summary>Tries a connection that is stored, and so can take callbacks.</summary>
+    public async Task TryAsync(Rail rail)
+    {
+        OrderKind[] kinds = rail.Setup.IsPayoutsOnly ? [OrderKind.Payout] : [OrderKind.Check, OrderKind.Payout];
+        foreach (var kind in kinds.Where(rail.Provider.Takes))
+            await HearOfTrialAsync(
+                rail, kind, await rail.Provider.TryAsync(rail.OrderOf(kind, Trial, default), node.Stopping));
+    }
+
+    // The order is made up, so a code without a known meaning is to be expected.
+    public Task HearOfTrialAsync(Rail rail, OrderKind kind, RailNews news) =>
+        news.Cause is null or RefusalCause.Other ? Task.CompletedTask : HearOfAccountAsync(rail, kind, news);
+
+    /// <summary>Call it before the entity hears the news, so that no payout fails unseen.</summary>
+    /// <returns>The news as far as it is believed.</returns>
+    public async Task<RailNews> HearAsync(Rail rail, EntityId id, OrderKind kind, RailNews news)
+    {
+        if (kind != OrderKind.Payout || news.Why is null)
+        {
+            await HearOfAccountAsync(rail, kind, news);
+            return news;
+        }
+        var payout = await node.Entities.Query<PayoutView>(new GetPayout(id));
+        var isOpen = payout is not null && PayoutErrands.IsOpen(payout);
+        // Failed payouts are asked about again, and their old reason is no news.
+        if (isOpen || news.Outcome != RailOutcome.Failed)
+            await HearOfAccountAsync(rail, kind, news);
+        return isOpen ? await HearOfOpenAsync(rail, payout!, news) : news;
+    }
+
+    public async Task NoteAsync(Rail rail, string subject, RefusalCause cause, string? code = null)
+    {
+        if (await PutAsync(rail.Tenant, $"{NameOf(rail.Kind.Name, subject)}{cause}|", code))
+            await log.WriteLineAsync($"growr: {rail.Kind.Name} refuses for {rail.Tenant}: {subject}, {cause} {code}");
+    }
+
+    /// <summary>Such a request has worked. It may be older than a refused password, which therefore stays.</summary>
+    public Task ClearAsync(Rail rail, string subject) => store.DoAsync(db => RemoveAsync(
+        db, rail.Tenant, NameOf(rail.Kind.Name, subject), note => note.Cause != RefusalCause.Password));
+
+    /// <summary>Drops the note of a payout, and has the next round take it off the list.</summary>
+    public Task ForgetAsync(TenantId tenant, string provider, PaymentKey payout) => store.DoAsync(async db =>
+    {
+        if (await RemoveAsync(db, tenant, NameOf(provider, RefusalNote.SubjectOf(payout)), _ => true)
+            && await db.RailItems.FindAsync(tenant.Value, EntityKinds.Payouts, payout.Value) is { } row)
+            (row.DueAt, row.Version) = (node.Now, row.Version + 1);
+        return true;
+    });
+
+    /// <summary>Drops the notes of an account, and makes due what has waited because of them.</summary>
+    public Task ResumeAsync(TenantId tenant, string provider) => store.DoAsync(async db =>
+    {
+        if (!await RemoveAsync(db, tenant, $"{Prefix}{provider}|", note => note.IsOfAccount))
+            return false;
+        var (now, soon) = (node.Now, node.Now + Errand.PauseMax);
+        db.AtStoring(() => db.RailItems.Where(row => row.TenantId == tenant.Value && row.DueAt <= soon)
+            .ExecuteUpdateAsync(set =>
+                set.SetProperty(row => row.DueAt, now).SetProperty(row => row.Version, row => row.Version + 1)));
+        return await FollowerRow.MoveAsync(
+            db, tenant, Resumed, await FollowerRow.ReadAsync(db, tenant, Resumed), now.ToUnixTimeMilliseconds());
+    });
+
+    private async Task HearOfAccountAsync(Rail rail, OrderKind kind, RailNews news)
+    {
+        if (news.Cause == RefusalCause.TooMany)
+            rail.Pace.SlowDown(node.Now);
+        if (news.Cause is { } cause && cause.IsOfAccount())
+            await NoteAsync(rail, $"{kind}", cause, news.Why);
+        else if (news.Outcome == RailOutcome.Done)
+            await ClearAsync(rail, $"{kind}");
+    }
+
+    private async Task<RailNews> HearOfOpenAsync(Rail rail, PayoutView payout, RailNews news)
+    {
+        var isNo = news.Outcome is RailOutcome.Failed or RailOutcome.Refused;
+        if ((news.Outcome == RailOutcome.NotFound && payout.Status != PayoutStatus.Accepted)
+            || (!isNo && (await OfAsync(rail.Tenant)).Of(payout) is { Cause: RefusalCause.Lost }))
+            return news;
+        var cause = news.Cause is { } known and not RefusalCause.Other ? known
+            : isNo ? RefusalCause.Other
+            : RefusalCause.Unclear;
+        await PutAsync(rail.Tenant, NameOf(rail.Kind.Name, RefusalNote.SubjectOf(payout.Key)), $"{cause}|{news.Why}");
+        // M-Pesa may not find an order that is still in its queue, so that counts only after the queue's timeout.
+        return news.Outcome == RailOutcome.NotFound && cause != RefusalCause.Lost
+            ? news with { Outcome = RailOutcome.Unknown }
+            : news;
+    }
+
+    // Leaves one row whose name has this beginning. The same refusal again keeps its time, and gives false.
+    private Task<bool> PutAsync(TenantId tenant, string beginning, string? rest) => store.DoAsync(async db =>
+    {
+        db.Followers.RemoveRange((await RowsAsync(db, tenant, beginning)).Where(row => row.Name != beginning + rest));
+        return await FollowerRow.MoveAsync(db, tenant, beginning + rest, 0, node.Now.ToUnixTimeMilliseconds());
+    });
+
+    private static async Task<bool> RemoveAsync(
+        AccountsDb db, TenantId tenant, string beginning, Func<RefusalNote, bool> goes)
+    {
+        var rows = (await RowsAsync(db, tenant, beginning)).FindAll(row => goes(NoteOf(row)));
+        db.Followers.RemoveRange(rows);
+        return rows.Count > 0;
+    }
+
+    private static async Task<List<FollowerRow>> RowsAsync(AccountsDb db, TenantId tenant, string beginning) =>
+        (await db.Followers.Where(row => row.TenantId == tenant.Value).ToListAsync())
+            .FindAll(row => row.Name.StartsWith(beginning, StringComparison.Ordinal));
+
+    private static string NameOf(string provider, string subject) => $"{Prefix}{provider}|{subject}|";
+
+    // A newer release may know more causes.
+    private static RefusalNote NoteOf(FollowerRow row)
+    {
+        var parts = row.Name[Prefix.Length..].Split('|');
+        return new(parts[0], parts[1], Enum.TryParse(parts[2], out RefusalCause cause) ? cause : RefusalCause.Other,
+            parts[3], DateTimeOffset.FromUnixTimeMilliseconds(row.Offset));
+    }
+
+    private const string Prefix = "refused:", Resumed = Prefix + "resumed";
+}
