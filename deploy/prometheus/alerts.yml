@@ -77,6 +77,33 @@ groups:
           summary: "A certificate in use expires within 14 days."
           runbook: docs/operations/certificate-expires.md
 
+      - alert: GrowrProviderRefuses
+        expr: growr_rails_refusals > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A provider of mobile money refuses requests."
+          runbook: docs/operations/provider-refuses.md
+
+      - alert: GrowrPayoutNeedsAdmin
+        expr: growr_rails_payouts_doubted + growr_rails_payouts_failed > 0
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "A payout is in doubt, or has failed unseen."
+          runbook: docs/operations/payout-needs-admin.md
+
+      - alert: GrowrWebhookStopped
+        expr: growr_webhooks_stopped > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A webhook has stopped sending."
+          runbook: docs/operations/webhook-stopped.md
+
       - alert: GrowrNoMajority
         expr: growr_cluster_majority == 0
         for: 1m

@@ -8,7 +8,7 @@ namespace Growr.Features.Integrations;
 internal sealed class IntegrationsFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<ApiKeys>()
+        .Service<ApiKeys>().Service<WebhookMetrics>()
         .Worker<Webhooks>()
         .Table<ApiKeyRow>("api_keys", TableOwner.Organization, key => key.HasIndex(row => row.TenantId))
         .Table<WebhookRow>("webhooks", TableOwner.Organization, webhook =>

@@ -14,13 +14,15 @@ internal sealed class Webhooks : Worker
     private readonly GrowrNode _node;
     private readonly AccountsStore _store;
     private readonly WebhookCourier _courier;
+    private readonly WebhookMetrics _metrics;
 
     // With connections of its own, so that slow receivers do not hold up issuers and wallets.
     private readonly OutsideWeb _web;
 
-    public Webhooks(GrowrNode node, AccountsStore store, AccountKeys keys) : base(node, "Webhook")
+    public Webhooks(GrowrNode node, AccountsStore store, AccountKeys keys, WebhookMetrics metrics)
+        : base(node, "Webhook")
     {
-        (_node, _store) = (node, store);
+        (_node, _store, _metrics) = (node, store, metrics);
         // Each webhook limits itself. A limit for a server would let one hold up others at the same provider.
         _web = new OutsideWeb(node.Settings.AsksLoopback, atOnceMax: int.MaxValue);
         Post = new WebhookPost(_web, keys, node.Settings.Clock);
@@ -102,11 +104,12 @@ internal sealed class Webhooks : Worker
         return webhook;
     }
 
-    public override async Task<WorkerActor.Wake[]> FindAsync() =>
-    [
-        .. (await _store.DoAsync(db =>
-                db.Webhooks.Where(row => !row.IsStopped).Select(row => new { row.Id, row.TenantId }).ToListAsync()))
-            .Where(row => _courier.IsHere(new(row.TenantId)))
-            .Select(row => new WorkerActor.Wake(row.Id, new TenantId(row.TenantId))),
-    ];
+    public override async Task<WorkerActor.Wake[]> FindAsync()
+    {
+        var here = (await _store.DoAsync(db =>
+                db.Webhooks.Select(row => new { row.Id, row.TenantId, row.IsStopped }).ToListAsync()))
+            .FindAll(row => _courier.IsHere(new(row.TenantId)));
+        _metrics.Stopped = here.Count(row => row.IsStopped);
+        return [.. here.Where(row => !row.IsStopped).Select(row => new WorkerActor.Wake(row.Id, new(row.TenantId)))];
+    }
 }

@@ -92,6 +92,8 @@ public sealed class WebhookTests : IAsyncLifetime
         Assert.Equal("loan.approved", (await _inbox.NextAsync()).Type);
         await WaitingAsync(id, waiting => waiting is [{ LastStatus: 410 }]);
         Assert.True((await AskAsync(new ListWebhooks())).Single().IsStopped);
+        await _house.Gate.Get<Webhooks>().FindAsync();
+        Assert.Equal(1, Gauges.Read(_house.Gate.Get<WebhookMetrics>().Meter, "growr.webhooks.stopped"));
         await CancelAsync(loan);
         _inbox.AnswerWith(_ => 204);
         await DoAsync("retryWebhook", id, "{ id }");
