@@ -104,6 +104,17 @@ groups:
           summary: "A webhook has stopped sending."
           runbook: docs/operations/webhook-stopped.md
 
+      - alert: GrowrTextsFail
+        expr: >-
+          sum by (job) (increase(growr_sms_failed_total{reason!~"blocked|invalid_number|phone_unreachable"}[1h]))
+          > 0.25 * sum by (job) (increase(growr_sms_sent_total[1h]))
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Many text messages are not sent."
+          runbook: docs/operations/texts-fail.md
+
       - alert: GrowrNoMajority
         expr: growr_cluster_majority == 0
         for: 1m
