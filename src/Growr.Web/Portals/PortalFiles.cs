@@ -42,9 +42,16 @@ internal static class PortalFiles
 
     private static Asset Read(string name, string mediaType)
     {
-        using var file = typeof(PortalFiles).Assembly.GetManifestResourceStream($"portals/{name}")!;
-        var content = new byte[file.Length];
-        file.ReadExactly(content);
+        // The sheets of Assets/Styles follow the common one, so that a page still takes one request for its style.
+        var assembly = typeof(PortalFiles).Assembly;
+        using var whole = new MemoryStream();
+        foreach (var part in assembly.GetManifestResourceNames().Order(StringComparer.Ordinal)
+            .Where(part => part.StartsWith($"portals/{name}", StringComparison.Ordinal)))
+        {
+            using var file = assembly.GetManifestResourceStream(part)!;
+            file.CopyTo(whole);
+        }
+        var content = whole.ToArray();
         var version = Convert.ToHexStringLower(SHA256.HashData(content))[..8];
         return new(mediaType, content, Compressed.Pack(content), version);
     }
