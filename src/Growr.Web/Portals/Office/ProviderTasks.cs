@@ -1,0 +1,34 @@
+using Growr.Actors.Rails;
+using Growr.Features.Rails;
+
+namespace Growr.Web.Portals.Office;
+
+/// <summary>What Today asks an admin to do about providers.</summary>
+internal static class ProviderTasks
+{
+    public static async Task<List<(string Path, string Text)>> FindAsync(Visit visit)
+    {
+        var (T, tasks) = (visit.Words, new List<(string Path, string Text)>());
+        var rails = await visit.AskAsync(new ListRails());
+        foreach (var rail in rails)
+            foreach (var advice in rail.Refusals.Select(one => one.Advice).Distinct())
+                tasks.Add(("office/money/providers", $"{rail.Title}: {T.Language.Say(advice)}"));
+        var payouts = await Lists.AllAsync<SentMoney>(async after =>
+            await visit.AskAsync(new ListPayouts { First = 100, After = after }));
+        foreach (var advice in payouts.Where(one => one.Status == PayoutStatus.Failed).Select(one => one.Advice)
+            .OfType<string>().Except(rails.SelectMany(rail => rail.Refusals).Select(one => one.Advice)))
+            tasks.Add(("office/money/mobile", $"{T.Name("PayoutFailed")}: {T.Language.Say(advice)}"));
+        foreach (var rail in rails.Where(one => one.NeedsNewAddress))
+            tasks.Add(("office/money/providers",
+                T["An admin has left: make a new secret address for {0}", rail.Title]));
+        var count = (await visit.AskAsync(new ListUnmatchedRepayments { First = 1 })).TotalCount
+            + (await visit.AskAsync(new ListPromptsWithoutReceipt { First = 1 })).TotalCount
+            + payouts.Count(one => one.Doubt is not null || one.Status == PayoutStatus.Failed);
+        if (count > 0)
+            tasks.Add(("office/money/mobile",
+                T.Count(count, "{0} payment by mobile money needs you", "{0} payments by mobile money need you")));
+        if ((await visit.AskAsync(new ListRestoreHolds())).Count > 0)
+            tasks.Add(("office/money/held", T["Payouts are held until you compare a statement"]));
+        return tasks;
+    }
+}
