@@ -88,6 +88,9 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
             Form = new(http.Request.HasFormContentType ? await ReadFormAsync() : FormCollection.Empty, Words);
             _command = tokens.CommandIn(Form[FormTokens.Field], _browser, caller.User);
         }
+        // A script that keeps a page fresh must not take the news from the page that the person is about to see.
+        else if (http.Request.Headers["Sec-Fetch-Mode"] != "cors" && (Said = Notes.Read(DoneMark, Path)) is not null)
+            Notes.Drop(DoneMark);
         Me = caller.IsSignedIn ? await AskAsync(new GetMe()) : null;
         if (Me?.OrganizationId is { } id && !caller.IsLimited)
             Organization = await AskAsync(new GetOrganization(id));
@@ -196,8 +199,18 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     public void GoElsewhere(string url) => GoesTo = url;
 
     /// <summary>Goes to a page that reports success; by default this one.</summary>
-    public void Done(string? path = null) =>
-        GoTo(path is null ? With(DoneMark, "1") : $"{path}?{DoneMark}=1");
+    /// <param name="path">It may have a query.</param>
+    /// <param name="said">What has happened. That page shows it once, instead of "Done."</param>
+    public void Done(string? path = null, string? said = null)
+    {
+        Notes.Leave(DoneMark, path ?? Path, said is { Length: <= PageNotes.LengthMax } ? said : Words["Done."]);
+        GoTo(path ?? With(DoneMark, null));
+    }
+
+    /// <summary>What the form before this page has done; null if there was none.</summary>
+    public string? Said { get; private set; }
+
+    public PageNotes Notes => new(http, gate.Get<AccountKeys>(), gate.Node.Settings.Clock, $"{_browser} {caller.User}");
 
     public bool IsDone => Form is null && Asked(DoneMark) is not null;
 

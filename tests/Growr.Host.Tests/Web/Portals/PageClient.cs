@@ -34,6 +34,14 @@ internal sealed partial class PageClient(Uri node)
     public async Task<Shown> PostAsync(string place, string name, params string[] fields) =>
         await PostAsync(place, await FillAsync(place, name, fields));
 
+    /// <summary>Sends a form that must be taken, and loads the page that it leads to.</summary>
+    public async Task<Shown> DoAsync(string place, string name, params string[] fields)
+    {
+        var sent = await PostAsync(place, name, fields);
+        Assert.True(sent.Status == 303, $"{sent.Status} {sent.Text}");
+        return await GetAsync(sent.Location!);
+    }
+
     public async Task<Shown> UploadAsync(string place, string name, string file, params string[] fields)
     {
         var parts = new MultipartFormDataContent { { new StringContent(file), "file", "file.csv" } };
