@@ -46,6 +46,8 @@ internal sealed class Lender(Gate gate, TenantId tenant)
         var node = gate.Node;
         var organization = DemoCommand.Cooperative(new(Ids.NewOrdered()), 0);
         await node.AddOrganizationAsync(organization);
+        // The server does this before each request, and these calls go past it.
+        if (node.Homes is { } homes) await homes.FindAsync(organization.Id);
         (await node.Dates.OpenAsync(organization, new("open"), ActorId.System)).OrThrow();
         var lender = new Lender(gate, organization.Id) { CodeOf = codeOf };
         lender.Agent = await lender.RegisterAsync(await lender.InviteAsync("Juma Omondi", UserType.OriginatorAgent));

@@ -47,7 +47,9 @@ public sealed class FollowTests
         {
             using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(60));
             var next = _lines.Reader.ReadAsync(timeout.Token).AsTask();
-            if (await Task.WhenAny(next, run) == run && !next.IsCompleted) Assert.Fail($"follow ended with {await run} before its last line.");
+            // A line that was written before the end is still read; one that is missing fails the read.
+            if (await Task.WhenAny(next, run) == run)
+                _lines.Writer.TryComplete(new IOException($"follow ended with {await run} before its last line."));
             return await next;
         }
     }
