@@ -19,6 +19,9 @@ internal sealed partial class Template(string english)
     /// <summary>Whether a hole shows what somebody has typed. Holes must be numbered in their order.</summary>
     public bool IsQuoted(int hole) => _words[hole].EndsWith('"');
 
+    /// <summary>Whether a hole shows how to type something.</summary>
+    public bool IsExample(int hole) => _words[hole].EndsWith(" like ", StringComparison.Ordinal);
+
     /// <summary>What fills the holes in a text, in their order; null if the text is not of this template.</summary>
     public string[]? Match(string text)
     {
