@@ -6,7 +6,7 @@ namespace Growr.Actors.Statements;
 /// <summary>
 /// Currencies as statements write them: by their codes, and as people call them, such as Ksh and FCFA.
 /// </summary>
-internal static partial class CurrencyNames
+public static partial class CurrencyNames
 {
     /// <summary>The currency that a text names; false when there is none, or several that it can be.</summary>
     /// <param name="name">A code, a sign or an abbreviation.</param>

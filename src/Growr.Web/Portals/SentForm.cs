@@ -1,4 +1,6 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
+using Growr.Actors.Statements;
 using Growr.Features.Core.Wording;
 using Microsoft.AspNetCore.Http;
 
@@ -7,7 +9,7 @@ namespace Growr.Web.Portals;
 /// <summary>
 /// What a person has filled in. A value that cannot be read throws <see cref="RefusedError"/>, which names its field.
 /// </summary>
-internal sealed class SentForm(IFormCollection form, Words words)
+internal sealed partial class SentForm(IFormCollection form, Words words)
 {
     /// <summary>The field that names which form of a page it is.</summary>
     public const string NameField = "form";
@@ -25,6 +27,15 @@ internal sealed class SentForm(IFormCollection form, Words words)
     /// <summary>As it was typed; empty if it is not there.</summary>
     public string this[string field] => form[field].FirstOrDefault()?.Replace("\0", "", StringComparison.Ordinal) ?? "";
 
+    /// <summary>The names of all that was sent. Browsers do not send a box without a tick.</summary>
+    public IEnumerable<string> Fields => form.Keys.Concat(form.Files.Select(file => file.Name));
+
+    public bool Has(string field) => Fields.Contains(field);
+
+    /// <summary>Those values of a <see cref="Parts.Ticks"/> that have a tick.</summary>
+    public IEnumerable<T> Ticked<T>(string field, IEnumerable<T> values) =>
+        values.Where(value => this[$"{field}-{value}"] == "yes");
+
     public string? Optional(string field) => this[field].Trim() is { Length: > 0 } text ? text : null;
 
     public string Text(string field) =>
@@ -32,8 +43,10 @@ internal sealed class SentForm(IFormCollection form, Words words)
 
     public string Id(string field) => Input.Id(Text(field), field);
 
+    /// <summary>As the import reads it, also with a name of the currency: Ksh 1,500.</summary>
     public Money Amount(string field, Currency currency) =>
         TypedAmount.TryRead(Text(field), currency, out var amount, out var problem)
+        || TypedAmount.TryRead(WithoutName(Text(field), currency), currency, out amount, out _)
             ? amount
             : throw RefusedError.Invalid(field, problem);
 
@@ -73,4 +86,12 @@ internal sealed class SentForm(IFormCollection form, Words words)
         Optional(field) is null ? null : Choice<T>(field);
 
     private string Digits(string field) => TypedText.WithPlainDigits(Text(field));
+
+    /// <summary>Takes away what people call this currency, such as Ksh. The name of another one stays.</summary>
+    private static string WithoutName(string amount, Currency currency) => CurrencyName().Replace(amount, name =>
+        CurrencyNames.TryParse(name.Value, currency, out var named) && named == currency ? "" : name.Value);
+
+    // A point belongs to the name only behind a letter: $.50 is not 50.
+    [GeneratedRegex(@"^[\p{L}\p{Sc}]{1,9}((?<=\p{L})[./])?|(F )?[\p{L}\p{Sc}]{1,9}\.?$")]
+    private static partial Regex CurrencyName();
 }

@@ -43,8 +43,12 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     public OrganizationView? Organization { get; private set; }
 
     /// <summary>The organization's business date.</summary>
-    public DateOnly Today =>
-        Organization?.BusinessDate ?? DateOnly.FromDateTime(gate.Node.Settings.Clock.GetUtcNow().UtcDateTime);
+    public DateOnly Today => Organization?.BusinessDate ?? DateOnly.FromDateTime(Now.UtcDateTime);
+
+    /// <summary>By the clock, which a sandbox's business date does not follow.</summary>
+    public DateTimeOffset Now => gate.Node.Settings.Clock.GetUtcNow();
+
+    public TimeZoneInfo Zone => TimeZoneInfo.FindSystemTimeZoneById(Organization?.TimeZone ?? "UTC");
 
     /// <summary>What all addresses of pages are relative to; it ends with a slash.</summary>
     public string Root => browsers.Root;
@@ -63,6 +67,9 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     public SentForm? Form { get; private set; }
 
     public RefusedError? Refused { get; private set; }
+
+    /// <summary>What the page says of <see cref="Refused"/>.</summary>
+    public IReadOnlyList<FormFault> Faults { get; private set; } = [];
 
     public string? GoesTo { get; private set; }
 
@@ -99,6 +106,16 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     /// <exception cref="RefusedError">The form was not made for this browser and person.</exception>
     public string RequireOwnForm() => _command ?? throw new RefusedError(
         Codes.Forbidden, Words["This form is out of date, and nothing was done. Send it again."]);
+
+    /// <summary>The first moment of a day where the organization is.</summary>
+    public DateTimeOffset StartOf(DateOnly day) =>
+        new DateTimeOffset(day, default, Zone.GetUtcOffset(day.ToDateTime(default))).ToUniversalTime();
+
+    /// <summary>The last second of that day.</summary>
+    public DateTimeOffset EndOf(DateOnly day) => StartOf(day.AddDays(1)).AddSeconds(-1);
+
+    /// <summary>Whether the node still waits for its first operator.</summary>
+    public async Task<bool> NeedsSetupAsync() => Demo is null && !await gate.Get<Operators>().AnyAsync();
 
     public bool May(Act act) => Rights.Of(caller.Role, act) != Scope.None;
 
@@ -156,8 +173,12 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
             _ => make());
 
     /// <inheritdoc cref="Gate.HandleFileAsync"/>
+    public Task<T> HandleFileAsync<T>(FileUse use, Func<Call, Task<T>> work, Func<T, bool>? isDone = null) =>
+        gate.HandleFileAsync(Caller, use, work, isDone);
+
+    /// <summary>The same for the file that came with the form.</summary>
     public Task<T> ReadFileAsync<T>(FileUse use, Func<Call, SentFile, Task<T>> work, Func<T, bool>? isDone = null) =>
-        gate.HandleFileAsync(Caller, use, async call =>
+        HandleFileAsync(use, async call =>
         {
             await using var file = Form!.OpenFile();
             return await gate.Get<FileTurns>().WorkAsync(caller.Tenant, file, sent => work(call, sent), Stop);
@@ -191,8 +212,11 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
             ? Form[FormTokens.Field]
             : tokens.New(_browser, caller.User);
 
-    public void Refuse(Exception fault) =>
+    public void Refuse(Exception fault)
+    {
         (Refused, Status) = (fault as RefusedError ?? new(RefusalOf(fault)!), StatusCodes.Status422UnprocessableEntity);
+        Faults = FormFault.Of(Refused, Form, Words);
+    }
 
     public void GoTo(string path) => GoesTo = Root + path;
 
