@@ -6,6 +6,7 @@ using Growr.Node.Clustering;
 using Growr.Node.Hosting;
 using Growr.Web.Api;
 using Growr.Web.Http.Forwarding;
+using Growr.Web.Portals;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Hosting.Server;
@@ -62,6 +63,7 @@ internal sealed class ApiServer : IAsyncDisposable
                 services.Get<AddressLimit>(), services.Get<ApiMetrics>(), log, homes)
             {
                 TakesClients = node.Settings.Has(MemberRoles.Gateway),
+                ShowAsync = services.Get<PortalFront>().ShowAsync,
             })
             .AddSingleton<IHostedService>(new StartStep(
                 () => server!.JoinAsync(member, membersTls), () => server!.LeaveAsync()));

@@ -16,6 +16,9 @@ internal sealed class HttpFront(AddressLimit addresses, ApiMetrics metrics, Text
     /// <summary>False for a member without the role gateway.</summary>
     public bool TakesClients { get; init; } = true;
 
+    /// <summary>Writes a problem for a browser that loads a page.</summary>
+    public Func<HttpContext, HttpProblem, Task> ShowAsync { get; init; } = (http, problem) => problem.WriteAsync(http);
+
     /// <summary>Answers a client, or has it answered by the home of the organization it asks for.</summary>
     public Task ForClients(HttpContext http, RequestDelegate answer) => RequestSpan.OfClient(http, () =>
         AnswerAsync(http, LogLine.CurrentTraceId ?? Ids.NewRandom(), async route =>
@@ -109,6 +112,13 @@ internal sealed class HttpFront(AddressLimit addresses, ApiMetrics metrics, Text
     private Task TellAsync(HttpContext http, HttpProblem problem)
     {
         metrics.Failed(problem.Code);
-        return problem.WriteAsync(http);
+        return IsPerson(http.Request) && !http.Response.HasStarted
+            ? ShowAsync(http, problem)
+            : problem.WriteAsync(http);
     }
+
+    // Some HTTP libraries ask for text/html by default. Only browsers that load a page ask for XHTML, too.
+    private static bool IsPerson(HttpRequest request) =>
+        request.Headers.Accept.ToString().Contains("application/xhtml+xml", StringComparison.Ordinal)
+        && request.Headers.Authorization.Count == 0 && !request.Path.StartsWithSegments(GraphQLEndpoint.Path);
 }

@@ -30,6 +30,22 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoi
             IgnoresBearer = true,
         }));
 
+    /// <summary>Shows a browser what a program gets as JSON. It reads nothing, because the store may be the problem.
+    /// </summary>
+    public async Task ShowAsync(HttpContext http, HttpProblem problem)
+    {
+        var visit = new Visit(gate, browsers, http, Caller.Public, _tokens);
+        // The addresses of programs are no pages, whatever else is wrong with the request.
+        var isNoPage = problem.Status is >= StatusCodes.Status401Unauthorized and <= StatusCodes.Status406NotAcceptable;
+        visit.Refuse(new RefusedError(
+            problem.Code, isNoPage ? visit.Words["There is no such page."] : problem.Message));
+        visit.Status = isNoPage ? StatusCodes.Status404NotFound : problem.Status;
+        http.Response.Headers.ContentSecurityPolicy = Policy;
+        http.Response.Headers.Remove("Content-Disposition");
+        await WriteAsync(http, visit, await RenderAsync(visit, typeof(Trouble),
+            new() { [nameof(Trouble.TraceId)] = problem.Code == Codes.Internal ? http.TraceIdentifier : null }));
+    }
+
     private static bool IsForPages(string method) =>
         HttpMethods.IsGet(method) || HttpMethods.IsHead(method) || HttpMethods.IsPost(method);
 
@@ -52,11 +68,14 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoi
         else if (visit.File is { } file)
             await file.WriteAsync(http);
         else
-        {
-            var page = await RenderAsync(visit, typeof(Shell), new() { [nameof(Shell.Body)] = html });
-            http.Response.StatusCode = visit.Status;
-            await Compressed.WriteAsync(http, "text/html; charset=utf-8", Encoding.UTF8.GetBytes(page));
-        }
+            await WriteAsync(http, visit, html);
+    }
+
+    private static async Task WriteAsync(HttpContext http, Visit visit, string body)
+    {
+        var page = await RenderAsync(visit, typeof(Shell), new() { [nameof(Shell.Body)] = body });
+        http.Response.StatusCode = visit.Status;
+        await Compressed.WriteAsync(http, "text/html; charset=utf-8", Encoding.UTF8.GetBytes(page));
     }
 
     private async Task<string> RenderAsync(Visit visit, PortalRoute route, HttpContext http, HeldTurn turn)
