@@ -143,8 +143,11 @@ internal sealed class SessionEndpoint(CallerReader callers, Logins logins, strin
             return;
         }
         http.Response.StatusCode = StatusCodes.Status303SeeOther;
-        http.Response.Headers.Location =
-            $"{Root}sign-in{(wanted.Length == 0 ? "" : $"?{Back}={Uri.EscapeDataString($"/{wanted}")}")}";
+        var ended = HttpMethods.IsPost(http.Request.Method) ? "&ended=form"
+            : string.IsNullOrEmpty(refresh) ? "" : "&ended=page";
+        http.Response.Headers.Location = wanted is "" or "sign-out"
+            ? $"{Root}sign-in"
+            : $"{Root}sign-in?{Back}={Uri.EscapeDataString($"/{wanted}")}{ended}";
     }
 
     private static async Task<string?> RefreshInAsync(HttpRequest request)

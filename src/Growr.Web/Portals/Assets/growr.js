@@ -3,6 +3,9 @@
   'use strict'
   var role = document.body.getAttribute('data-role')
 
+  // A browser cannot go back to the answer of a form. In its history, a refusal becomes the page that has the form.
+  if (document.getElementById('problem')) history.replaceState(null, '', location.href)
+
   // j and k move through a list, / goes to its search.
   document.addEventListener('keydown', function (event) {
     if (event.ctrlKey || event.metaKey || event.altKey || /^(INPUT|SELECT|TEXTAREA)$/.test(event.target.tagName)) return
