@@ -102,8 +102,11 @@ internal sealed class BorrowerNews(
     }
 
     /// <summary>What a loan that was approved costs, as its agreement says.</summary>
-    public static (string, object?)[] TermsOf(LoanView loan) => TermsOf(LoanQuote.Of(
-        loan.ProjectKey, LoanAgreement.ContractOf(loan), LoanAgreement.TableDayOf(loan)));
+    public static (string, object?)[] TermsOf(LoanView loan) => TermsOf(QuoteOf(loan));
+
+    /// <inheritdoc cref="TermsOf(LoanView)"/>
+    public static LoanQuote QuoteOf(LoanView loan) =>
+        LoanQuote.Of(loan.ProjectKey, LoanAgreement.ContractOf(loan), LoanAgreement.TableDayOf(loan));
 
     /// <summary>What a new plan asks for, beside what the present one does. Its instalment is the largest.</summary>
     public static (string, object?)[] TermsOf(LoanView loan, PlanOffer offer) =>
@@ -117,7 +120,7 @@ internal sealed class BorrowerNews(
     public static (string, object?)[] TermsOf(LoanQuote quote) =>
     [
         ("amt", quote.Payout), ("n", quote.Schedule.Length), ("inst", quote.Instalment), ("total", quote.Total),
-        ("apr", quote.YearlyRateWithoutCashBack), ("due", quote.Schedule[0].Due),
+        ("apr", quote.YearlyRateWithoutCashBack), ("due", quote.Schedule.First(row => row.Total.IsPositive).Due),
     ];
 
     // News of money is known by its receipt, so that it has the same ID when it is booked again after a restore. Other

@@ -19,6 +19,7 @@ internal sealed class Dialogue(Switchboard board, Gate gate, TextWriter log, Dia
 {
     private readonly ActorId _user = first.User;
     private readonly TenantId _tenant = first.EntityId.Tenant;
+    private readonly int _lengthMax = first.LengthMax;
     private readonly string _id = Ids.NewRandom();
     private readonly Lock _turn = new();
     private Step? _step, _notUnderstood;
@@ -113,8 +114,10 @@ internal sealed class Dialogue(Switchboard board, Gate gate, TextWriter log, Dia
 
     private Caller Caller => _caller with { IsSuspended = gate.Node.IsSuspended(_tenant) };
 
+    // A screen that speaks of a code has a second text, for nodes that send none.
     private string Say(string id, params (string, object?)[] values) =>
-        Texts.Say(id, [("org", PhoneTexts.NameOf(Sender.Of(Organization))), .. values]);
+        Texts.Say(!SendsCodes && Texts.Templates.ContainsKey($"{id}.nosms") ? $"{id}.nosms" : id,
+            [("org", PhoneTexts.NameOf(Sender.Of(Organization))), .. values]);
 
     private async Task<Step> StepAsync(string stamp, string? input)
     {
@@ -152,17 +155,13 @@ internal sealed class Dialogue(Switchboard board, Gate gate, TextWriter log, Dia
         // Networks divide answers at these signs, so what has them is not what was meant.
         if (!input.AsSpan().ContainsAny('*', '#') && step.Next!(input) is var next && next != Step.NotUnderstood)
         {
-            _wrong = _notUnderstood is null ? 0 : _wrong;
-            _notUnderstood = null;
+            (_notUnderstood, _wrong) = (null, 0);
             return next;
         }
         var again = _notUnderstood ??= step;
-        return ++_wrong >= WrongMax ? End("badinput.end") : Ask("badinput", [], key => key switch
-        {
-            "1" => again,
-            "0" => _caller.IsSignedIn ? this.MainMenu() : End("bye"),
-            _ => Step.NotUnderstood,
-        });
+        var told = $"{Say("badinput")}\n{again.Text}";
+        return ++_wrong >= WrongMax ? End("badinput.end")
+            : told.Length <= _lengthMax ? again with { Text = told } : again;
     }
 
     /// <summary>The answer to a change that took too long follows by text message. It asks for nothing.</summary>

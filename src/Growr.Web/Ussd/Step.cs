@@ -13,6 +13,14 @@ internal sealed record Step(string Text, Func<string, Task<Step>>? Next)
 
     public static implicit operator Task<Step>(Step step) => Task.FromResult(step);
 
+    /// <summary>Shows a choice only where it applies. The others keep their numbers, which people know by heart.
+    /// </summary>
+    public Step Offering(int choice, bool applies) => applies ? this : this with
+    {
+        Text = string.Join('\n', Text.Split('\n')
+            .Where((line, at) => at == 0 || !line.StartsWith($"{choice} ", StringComparison.Ordinal))),
+    };
+
     /// <summary>Text that is too long for the gateway goes on on a further screen. Any answer counts on each.</summary>
     public Step Within(int lengthMax, string more)
     {

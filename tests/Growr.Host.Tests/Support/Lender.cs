@@ -71,7 +71,7 @@ internal sealed class Lender(Gate gate, TenantId tenant)
         .SelectMany(posting => posting.Lines).Where(line => line.Account == account)
         .Aggregate(Kes("0"), (sum, line) => sum + line.Amount);
 
-    public async Task<ProjectKey> ProjectAsync(string name)
+    public async Task<ProjectKey> ProjectAsync(string name, Func<LoanTerms, LoanTerms>? terms = null)
     {
         var today = (await gate.Node.Dates.OfAsync(tenant))!.Value;
         var key = (await DoAsync(new CreateProject(new()
@@ -87,12 +87,12 @@ internal sealed class Lender(Gate gate, TenantId tenant)
             LoanMaxAmount = Kes("50000"),
             OpenLoansPerBorrowerMax = 2,
             ApprovalMode = ApprovalMode.Auto,
-            LoanTerms = new()
+            LoanTerms = (terms ?? (usual => usual))(new()
             {
                 Type = LoanType.Declining,
                 InterestRate = RateE4.FromPercent(18),
                 CashBackRate = RateE4.FromPercent(1),
-            },
+            }),
         }))).Key;
         await DoAsync(new AddProjectFunding(key, new()
         {
@@ -188,7 +188,7 @@ internal sealed class Lender(Gate gate, TenantId tenant)
         return payout.Facts.LoanKey;
     }
 
-    private async Task<Member> RegisterAsync((Member Member, string Code) invited)
+    public async Task<Member> RegisterAsync((Member Member, string Code) invited)
     {
         await DoAsync(new RegisterInvited(invited.Member.Phone, invited.Code, Pin), Caller.Public);
         return invited.Member;

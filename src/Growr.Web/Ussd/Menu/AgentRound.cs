@@ -44,7 +44,8 @@ internal static class AgentRound
     private static async Task<Step> CollectAsync(this Dialogue d, string who, LoanView loan)
     {
         var (key, all) = (loan.Key, (await d.AskAsync(new GetPayoff(loan.Key)))?.Amount ?? loan.OutstandingAmount);
-        return Ask("a.amt", [("who", who), ("inst", loan.NextPayment()), ("bal", all)]);
+        return Ask(loan.AmountDue is { IsPositive: true } || loan.NextDue is null ? "a.amt.due" : "a.amt",
+            [("who", who), ("inst", loan.NextPayment()), ("due", loan.NextDue?.On), ("bal", loan.OutstandingAmount)]);
 
         // How far cash may be rounded up is the use case's to say.
         Step Ask(string id, (string, object?)[] values) => d.Amount(id, values, Questions.OneOf(all), all,
@@ -113,9 +114,12 @@ internal static class AgentRound
         var due = new ListLoans(DueUntil: today, OrderBy: LoanOrder.Borrower) { First = Paging.SizeMax };
         var loans = await Lists.AllAsync<LoanView>(async after => await d.AskAsync(due with { After = after }));
         var people = await d.BorrowersAsync(loans.Select(loan => loan.UserDid));
-        return loans.ConvertAll(loan => new Line(
-            $"{PhoneTexts.ShortName(people.GetValueOrDefault(loan.UserDid)?.Name ?? "-")} "
-            + d.Texts.Of(loan.NextPayment())));
+        return loans.ConvertAll(loan =>
+        {
+            var (key, who) = (loan.Key, PhoneTexts.ShortName(people.GetValueOrDefault(loan.UserDid)?.Name ?? "-"));
+            return new Line($"{who} {d.Texts.Of(loan.NextPayment())}",
+                async () => await d.CollectAsync(who, await d.LoanAsync(key)));
+        });
     }
 
     private static Step Invite(this Dialogue d, string id) => d.Ask(id, [], phone =>

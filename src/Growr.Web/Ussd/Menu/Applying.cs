@@ -1,3 +1,4 @@
+using Growr.Actors.Identity.Schemas;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Features.Accounts;
@@ -17,8 +18,13 @@ internal static class Applying
     {
         d.Forget();
         var offers = (await d.AskAsync(new ListOffersForMe { First = Paging.SizeMax })).Items();
-        if (offers.MinBy(one => one.Missing.Length) is { Missing: [var missing, ..] })
-            return d.No("apply.none", ("miss", d.Texts.Credential(missing.Type)));
+        if (offers.MinBy(one => one.Missing.Length) is { Missing: [_, ..] missing })
+        {
+            var types = missing.Select(one => one.Type).Distinct().ToList();
+            var needsCard = missing.Any(one => one.IsIssuedHere && one.Type == CredentialCategory.VctOf("kyc"));
+            return d.No(needsCard ? "apply.none.id" : "apply.none",
+                ("miss", string.Join(", ", types.Select(d.Texts.Credential))), types);
+        }
         var lines = offers.Where(one => one.Missing.IsEmpty).OrderBy(one => one.Project.Offer.Name)
             .Select(one => d.LineOf(one.Project.Key, one.Project.Offer.Name)).ToList();
         return await d.ListAsync("apply", "list5", () => Task.FromResult(lines), d.MainAsync);
@@ -39,13 +45,16 @@ internal static class Applying
     {
         d.Leave((project, amount), static (again, chosen) => again.DurationAsync(chosen.project, chosen.amount));
         var offer = await d.OfferAsync(project);
-        var (min, max) = (offer.LoanMinDuration, offer.LoanMaxDuration);
+        var (min, max, rhythm) = (offer.LoanMinDuration, offer.LoanMaxDuration, d.Texts.Rhythm(offer.LoanTerms));
         return min == max ? await d.TermsAsync(new(project, amount, min))
-            : d.Ask("apply.dur", [("from", min), ("n", max)], typed => Questions.NumberIn(typed) switch
+            : Ask(offer.LoanTerms.PeriodEvery == 1 ? "apply.dur" : "apply.dur.every");
+
+        Step Ask(string id) => d.Ask(id, [("from", min), ("n", max), .. rhythm], typed =>
+            Questions.NumberIn(typed) switch
             {
                 0 => d.AmountAsync(project),
                 { } count when count >= min && count <= max => d.TermsAsync(new(project, amount, count)),
-                _ => Step.NotUnderstood,
+                _ => Ask("apply.dur.bad"),
             });
     }
 
@@ -55,7 +64,8 @@ internal static class Applying
         var quote = await d.AskAsync(wish);
         // The limits may have changed since: what is shown is what is applied for.
         var shown = new QuoteLoan(wish.ProjectKey, quote.Amount, quote.Duration);
-        return d.Ask("apply.terms", BorrowerNews.TermsOf(quote), choice => choice switch
+        var terms = (await d.OfferAsync(wish.ProjectKey)).LoanTerms;
+        return d.Ask("apply.terms", d.TermsOf(quote, terms), choice => choice switch
         {
             "1" => d.WhereToAsync(shown),
             "2" => d.AmountAsync(wish.ProjectKey),
@@ -77,15 +87,17 @@ internal static class Applying
 
     private static async Task<Step> ConsentAsync(this Dialogue d, QuoteLoan wish, PaymentRail rail)
     {
-        var kinds = Presenting.CriteriaOf((await d.OfferAsync(wish.ProjectKey)).EligibilityCriteria).Credentials
-            .Select(one => d.Texts.Credential(one.Types[0])).Distinct();
+        var types = Presenting.CriteriaOf((await d.OfferAsync(wish.ProjectKey)).EligibilityCriteria).Credentials
+            .Select(one => one.Types[0]).ToList();
+        var kinds = types.Select(d.Texts.Credential).Distinct();
         return d.Ask("apply.consent", [("kinds", string.Join(", ", kinds))], choice =>
-            choice == "1" ? d.Pin("apply.pin", [], pin => d.ApplyAsync(wish, rail, pin), d.GiveUpAsync)
+            choice == "1" ? d.Pin("apply.pin", [], pin => d.ApplyAsync(wish, rail, types, pin), d.GiveUpAsync)
             : choice == "0" ? d.GiveUpAsync()
             : Step.NotUnderstood);
     }
 
-    private static async Task<Step> ApplyAsync(this Dialogue d, QuoteLoan wish, PaymentRail rail, string pin)
+    private static async Task<Step> ApplyAsync(
+        this Dialogue d, QuoteLoan wish, PaymentRail rail, List<string> types, string pin)
     {
         var me = await d.AskAsync(new ProvePin(pin));
         d.Forget();
@@ -108,13 +120,13 @@ internal static class Applying
         }
         catch (RefusedError refused) when (!refused.Refusal.Retryable)
         {
-            return d.No("apply.no", ("reason", d.Texts.Reason(refused.Refusal.Code)));
+            return d.No("apply.no", ("reason", d.Texts.Reason(refused.Refusal.Code)), types);
         }
     }
 
-    private static Step No(this Dialogue d, string id, (string, object?) why) =>
+    private static Step No(this Dialogue d, string id, (string, object?) why, List<string> types) =>
         d.Ask(id, [why], choice =>
-            choice == "1" ? d.GetCredentialAsync() : choice == "0" ? d.MainAsync() : Step.NotUnderstood);
+            choice == "1" ? d.GetCredentialAsync(types) : choice == "0" ? d.MainAsync() : Step.NotUnderstood);
 
     private static async Task<ProjectOffer> OfferAsync(this Dialogue d, ProjectKey project) =>
         (await d.AskAsync(new GetProject(project)))?.Offer ?? throw RefusedError.NotFound("No such project.");

@@ -44,7 +44,7 @@ internal static class Entrance
             "6" => d.Help(),
             "0" => d.End("bye"),
             _ => Step.NotUnderstood,
-        });
+        }).Offering(5, d.Organization.ProfileForm is { Fields.IsEmpty: false });
 
     public static Task<Step> MainAsync(this Dialogue d) => d.MainMenu();
 
@@ -89,7 +89,7 @@ internal static class Entrance
         if (code.Step == UserStep.Register)
             d.Leave(code, static (again, proven) => again.NewPin(proven));
         return d.NewPin(code);
-    }, back, wrong: "reg.otp.bad");
+    }, back);
 
     private static Step RepeatPin(this Dialogue d, ProvenCode? code, string hash) => d.Ask("reg.pin2", [], async pin =>
         !await d.AskAsync(new IsSamePin(d.User, pin, hash)) ? d.NewPin(code, "reg.pin.other")
@@ -103,11 +103,11 @@ internal static class Entrance
         var chosen = await d.DoAsync(new ChoosePin(hash, code));
         d.Enter(chosen);
         d.Forget();
-        if (chosen.User.Did is not { } did)
+        if (chosen.User.Did is null)
             return d.GoOn("pin.saved");
         if (d.Organization.ProfileForm is { } form)
             await d.UpdateMeAsync(new() { ConsentVersion = form.ConsentVersion });
-        return d.GoOn("reg.done", ("name", d.Name), ("did", did[^4..]));
+        return d.GoOn("reg.done", ("name", d.Name));
     }
 
     private static async Task<Step> WelcomeAsync(this Dialogue d)

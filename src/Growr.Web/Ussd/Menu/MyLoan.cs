@@ -42,13 +42,20 @@ internal static class MyLoan
     public static Money NextPayment(this LoanView loan) =>
         loan.AmountDue is { IsPositive: true } due ? due : loan.NextDue?.Amount ?? loan.OutstandingAmount;
 
+    public static (string, object?)[] TermsOf(this Dialogue d, LoanQuote quote, LoanTerms terms) =>
+        [.. BorrowerNews.TermsOf(quote), ("pays", d.Texts.Payments(quote, terms))];
+
     public static async Task<Step> SignAsync(this Dialogue d, LoanView loan)
     {
         var (key, payout) = (loan.Key, loan.PayoutAmount);
         var hash = (await d.AskAsync(new GetLoanAgreement(key)))!.Hash;
-        return d.Ask("sign", [.. BorrowerNews.TermsOf(loan), ("hash", hash[..8])], choice => choice switch
+        var (fee, rate) = (loan.Terms.Penalty.LateFee, loan.Terms.Penalty.InterestRate);
+        var asking = fee is { IsPositive: true }
+            ? rate.IsZero ? "sign.pin.fee" : "sign.pin.both"
+            : rate.IsZero ? "sign.pin" : "sign.pin.rate";
+        return d.Ask("sign", d.TermsOf(BorrowerNews.QuoteOf(loan), loan.Terms), choice => choice switch
         {
-            "1" => d.Pin("sign.pin", [], async pin =>
+            "1" => d.Pin(asking, [("fee", fee), ("apr", rate)], async pin =>
             {
                 await d.DoAsync(new SignLoan(key, hash, pin));
                 return d.End("sign.ok", ("amt", payout));
@@ -77,18 +84,22 @@ internal static class MyLoan
         if (loan is { Status: LoanStatus.Approved, Signature: null })
             return await d.SignAsync(loan);
         var (key, due) = (loan.Key, loan.NextPayment());
+        var hasService = loan.Services.Any(one => one.Status == ServiceStatus.Waiting);
+        var fees = loan.Schedule
+            .Aggregate(Money.Zero(due.Currency), (sum, line) => sum + line.Penalty - line.PaidPenalty);
         (string, object?)[] values =
         [
             ("project", await d.ProjectAsync(loan.ProjectKey)), ("bal", loan.OutstandingAmount), ("inst", due),
-            ("due", loan.NextDue?.On),
+            ("due", loan.NextDue?.On), ("fee", fees),
+            ("count", d.Texts.Payments(loan.Schedule.Count(line => line.DaysPastDue > 0 && line.Unpaid().IsPositive))),
             ("amt", loan.Status == LoanStatus.Draft ? loan.ContractAmount : loan.PayoutAmount),
         ];
         if (loan.Status is LoanStatus.Draft or LoanStatus.Approved)
             return d.Ask(loan.Status == LoanStatus.Draft ? "loan.asked" : "loan.signed", values, choice =>
                 choice == "2" ? d.Cancel(key) : choice == "4" ? ServiceAsync()
-                : choice == "0" ? d.MainAsync() : Step.NotUnderstood);
+                : choice == "0" ? d.MainAsync() : Step.NotUnderstood).Offering(4, hasService);
         if (loan.DaysPastDue > 0 && !wantsDetails)
-            return d.Ask("loan.late", values, choice => choice switch
+            return d.Ask(fees.IsPositive ? "loan.late.fees" : "loan.late", values, choice => choice switch
             {
                 "1" => d.PayAsync(key),
                 "2" => d.CallMeAsync(HelpKind.CannotPay),
@@ -106,7 +117,7 @@ internal static class MyLoan
             "4" => ServiceAsync(),
             "0" => d.MainAsync(),
             _ => Step.NotUnderstood,
-        });
+        }).Offering(4, hasService);
 
         async Task<Step> BackAsync() => await d.ShowAsync(await d.LoanAsync(key), wantsDetails: true);
 

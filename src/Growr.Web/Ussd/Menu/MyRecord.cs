@@ -19,9 +19,10 @@ internal static class MyRecord
         _ => Step.NotUnderstood,
     });
 
-    public static async Task<Step> GetCredentialAsync(this Dialogue d)
+    /// <summary>Offers the credentials of some types, or all.</summary>
+    public static async Task<Step> GetCredentialAsync(this Dialogue d, List<string>? types = null)
     {
-        var lines = (await d.AskAsync(new ListVCOffers()))
+        var lines = (await d.AskAsync(new ListVCOffers())).Where(offer => types?.Contains(offer.Type) != false)
             .Select(offer => d.LineOf(offer.Category, d.Texts.Credential(offer.Type), offer.Price)).ToList();
         return lines.Count == 0
             ? d.Ask("rec.get.none", [], choice => choice == "0" ? d.RecordAsync() : Step.NotUnderstood)

@@ -43,8 +43,8 @@ internal static partial class Questions
         Func<Task<Step>> back, bool takesMore = false) =>
         d.Ask(id, [("min", min), ("max", max), .. values], typed =>
             typed == "0" ? back()
-            : !TypedAmount.TryRead(typed, min.Currency, out var amount, out _) ? Step.NotUnderstood
-            : amount >= min && (takesMore || amount <= max) ? next(amount)
+            : TypedAmount.TryRead(typed, min.Currency, out var amount, out _)
+                && amount >= min && (takesMore || amount <= max) ? next(amount)
             : d.Amount("pay.amt.bad", [], min, max, next, back, takesMore));
 
     /// <summary>Asks for a PIN, again while it is wrong and tries are left; 0 goes back.</summary>
@@ -54,9 +54,8 @@ internal static partial class Questions
 
     /// <summary>The same for a code from a text message.</summary>
     public static Step Code(
-        this Dialogue d, string id, (string, object?)[] values, Func<string, Task<Step>> use, Func<Task<Step>> back,
-        string wrong = "pay.code.bad") =>
-        d.Secret(id, values, new(wrong, "digits.code", use, back));
+        this Dialogue d, string id, (string, object?)[] values, Func<string, Task<Step>> use, Func<Task<Step>> back) =>
+        d.Secret(id, values, new("pay.code.bad", "digits.code", use, back));
 
     public static Step Locked(this Dialogue d, Refusal refusal) =>
         d.End("start.locked", ("mins", CountIn(refusal)));

@@ -75,7 +75,11 @@ public sealed class PhoneTextsTests
     private static string AtLongest(PhoneTexts texts, string id) => texts.Say(id,
     [
         ("more", $"{texts.Say("more")}\n"),
-        ("reason", texts.Templates.Where(one => one.Key.StartsWith("reason.")).MaxBy(one => one.Value.Length).Value),
+        // These holes take another text, which begins with their name.
+        .. from hole in (string[])["reason", "unit", "count", "pays"]
+           where texts.Templates[id].Contains($"{{{hole}}}")
+           select (hole, (object?)texts.Templates.Keys.Where(one => one.StartsWith($"{hole}."))
+               .Select(one => AtLongest(texts, one)).MaxBy(one => one.Length)),
         .. Longest.Select(one => (one.Key, (object?)one.Value)),
     ]);
 }

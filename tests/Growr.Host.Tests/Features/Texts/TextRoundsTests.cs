@@ -41,8 +41,8 @@ public sealed class TextRoundsTests
             text => Assert.Matches(
                 @"^02-09 Ahero Growers: KES 2,0\S+ is due on 12.02.26. Reply STOP.* choose 2 to pay.$", text),
             text => Assert.Matches(@"^02-12 .* is due today", text),
-            text => Assert.Matches(@"^02-13 .* was due 12.02.26", text),
-            text => Assert.Matches(@"^02-19 .* was due 12.02.26", text));
+            text => Assert.Matches(@"^02-13 .* late since 12.02.26", text),
+            text => Assert.Matches(@"^02-19 .* late since 12.02.26", text));
     }
 
     [Fact]

@@ -45,9 +45,9 @@ public sealed class DialogueTests(PhoneHouse house) : IClassFixture<PhoneHouse>
         var member = await house.Lender.BorrowerAsync();
         var phone = await house.DialAsync(member, "4");
         var menu = phone.Screen;
-        Assert.StartsWith("CON Not understood.", await phone.TypeAsync("7"));
-        Assert.Equal(menu, await phone.TypeAsync("1"));
-        Assert.Equal("END Not understood. Please dial again.", await phone.TypeAsync("", "1*1"));
+        Assert.Equal($"CON Not understood.\n{menu[4..]}", await phone.TypeAsync("7"));
+        Assert.StartsWith("CON Your papers", await phone.TypeAsync("7", "1"));
+        Assert.Equal("END Not understood. Please dial again.", await phone.TypeAsync("7", "", "1*1"));
         phone = await house.DialAsync(member);
         house.Pass(TimeSpan.FromSeconds(180));
         Assert.StartsWith("END This session has ended.", await phone.TypeAsync("1"));
@@ -150,7 +150,8 @@ public sealed class DialogueTests(PhoneHouse house) : IClassFixture<PhoneHouse>
         await plain.Lender.LendAsync(member);
         var agent = await plain.DialAsync(plain.Lender.Agent, "1", member.Phone, "9000", "1");
         Assert.StartsWith("CON Amount must be", agent.Screen);
-        await agent.TypeAsync("300", "1");
+        Assert.Contains("dial again to see your code", (await plain.DialAsync(member, "2", "1", "2")).Screen);
+        Assert.StartsWith("CON Ask Halima N to dial now", await agent.TypeAsync("300", "1"));
         var shown = (await plain.DialAsync(member)).Screen;
         Assert.Contains("Say this code if you have paid KES 300.00.", shown);
         Assert.StartsWith("END Booked KES 300.00", await agent.TypeAsync(TextInbox.CodeIn(shown)));

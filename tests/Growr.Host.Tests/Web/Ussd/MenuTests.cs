@@ -37,7 +37,7 @@ public sealed class MenuTests(CashPhoneHouse house) : IClassFixture<CashPhoneHou
         Assert.Equal(UserStatus.Invited, (await Lender.AskAsync(new GetUser(member.Id)))!.Status);
         house.Pass(TimeSpan.FromMinutes(11));
         phone = house.Phone(member);
-        Assert.StartsWith("CON Done, Wilhelmina N. Your record no. ends", await phone.TypeAsync(code, Pin, Pin, "1"));
+        Assert.StartsWith("CON Done, Wilhelmina N. You are registered.", await phone.TypeAsync(code, Pin, Pin, "1"));
         Assert.StartsWith("CON Hello Wilhelmina N\n1 My loan", await phone.TypeAsync("1"));
     }
 
@@ -105,10 +105,11 @@ public sealed class MenuTests(CashPhoneHouse house) : IClassFixture<CashPhoneHou
         var member = await lender.BorrowerAsync();
         var phone = await own.DialAsync(member, "3", "1");
         Assert.StartsWith("CON Amount must be KES 1,000.00 to KES 50,000.00.", await phone.TypeAsync("999"));
-        Assert.Equal("CON How many payments (3 to 12)?", await phone.TypeAsync("9,000"));
+        Assert.Equal("CON How many months (3 to 12)?", await phone.TypeAsync("9,000"));
         phone = await own.DialAsync(member);
         Assert.StartsWith("CON You did not finish last time.", phone.Screen);
-        Assert.Matches(@"^CON You get KES 9,000.00, pay 4 x KES 2,33\d.\d\d, total KES 9,3.* Cost 19.\d% a year",
+        Assert.Matches(
+            @"^CON You get KES 9,000.00. 4 monthly payments of about KES 2,33.*, total KES 9,3.* Cost 19.\d% a year",
             await phone.TypeAsync("1", "4"));
         Assert.StartsWith("CON We will check: Membership", await phone.TypeAsync("1", "2"));
         Assert.StartsWith("CON Wrong PIN.", await phone.TypeAsync("1", "5938"));
@@ -136,9 +137,9 @@ public sealed class MenuTests(CashPhoneHouse house) : IClassFixture<CashPhoneHou
         Assert.Contains("Ahero Growers", await phone.TypeAsync("0", "4", "3"));
         Assert.StartsWith("CON Membership\nValid until", await phone.TypeAsync("0", "1", "1"));
         Assert.StartsWith("CON There is nothing here now.", await phone.TypeAsync("1", Pin));
-        Assert.StartsWith("CON No loan is open for you now. You miss: Membership.", await phone.TypeAsync("00", "3"));
+        Assert.StartsWith("CON For a loan we need proof of: Membership.", await phone.TypeAsync("00", "3"));
         await lender.DoAsync(
-            new SetVCOffer((await lender.AskAsync(new ListVCOffers()))[0].Category, IsOpen: true, Kes("50")));
+            new SetVCOffer("community-membership", IsOpen: true, Kes("50")));
         Assert.Contains(" costs KES 50.00.", await phone.TypeAsync("1", "1"));
         Assert.StartsWith("END We ask Ahero Growers", await phone.TypeAsync("2"));
         Assert.Contains((await lender.AskAsync(new ListVCRequests())).Items(), wish => wish.Borrower == member.Id);
@@ -191,7 +192,7 @@ public sealed class MenuTests(CashPhoneHouse house) : IClassFixture<CashPhoneHou
         var (loan, national) = (await Lender.LendAsync(member), $"0{member.Phone[4..]}");
         await house.Portal.PassAsync(days: 33);
         Assert.Contains("Pendo W KES 2,0", await DueAsync());
-        Assert.Contains("LATE: KES 2,0", (await house.DialAsync(member, "1")).Screen);
+        Assert.Contains(": 1 payment.\nDue now: KES 2,0", (await house.DialAsync(member, "1")).Screen);
 
         var phone = await house.DialAsync(agent, "1");
         Assert.StartsWith("CON No member of yours", await phone.TypeAsync("0799000001"));
