@@ -87,12 +87,12 @@ groups:
           runbook: docs/operations/provider-refuses.md
 
       - alert: GrowrPayoutNeedsAdmin
-        expr: growr_rails_payouts_doubted + growr_rails_payouts_failed > 0
+        expr: growr_rails_payouts_doubted + growr_rails_payouts_failed + growr_rails_payouts_waiting + growr_rails_paused > 0
         for: 1h
         labels:
           severity: warning
         annotations:
-          summary: "A payout is in doubt, or has failed unseen."
+          summary: "A payout waits, is in doubt or has failed unseen, or a restore holds payouts back."
           runbook: docs/operations/payout-needs-admin.md
 
       - alert: GrowrWebhookStopped

@@ -11,7 +11,7 @@ namespace Growr.Actors.Rails;
 /// <summary>
 /// One payment that the node sends through a provider. That it is being sent is stored before the request leaves, and
 /// it is sent again only when the provider says that it has no such order. What is unknown stays unknown until the
-/// provider says more, or an admin does: after a day, or once the provider has lost an order that it had accepted.
+/// provider says more, or an admin does after a day. An order that the provider has lost is shown to admins sooner.
 /// </summary>
 public sealed record Payout(EntityId Id) : IAggregate<Payout, IPayoutCommand, IPayoutEvent>
 {
@@ -150,6 +150,9 @@ public sealed record Payout(EntityId Id) : IAggregate<Payout, IPayoutCommand, IP
 
     private Decision<IPayoutEvent> Decide(DecidePayout decided, EventMeta meta) =>
         !IsOpen || (Doubt is null && !(Status == Ready && !WasSent)) ? NoDecision
+        // An order that the provider cannot find may still be in its queue.
+        : decided.Receipt is null && Doubt == PayoutDoubt.ProviderSilent && meta.At < OrderedBy!.At + LeftToPeopleAfter
+            ? Refuse(Codes.IllegalState, "The provider may still pay this. You can stop it one day after its order.")
         : decided.Receipt is not { } paid ? (Doubt is null ? Unsent(null, meta) : Then(new PayoutFailed(meta, null)))
         : ProofIds.FaultOf(paid.Proof) is { } wrong ? wrong
         : Settled(paid, meta);

@@ -11,7 +11,7 @@ internal sealed class RailMetrics : IDisposable
     private readonly GrowrNode _node;
     private readonly AccountsStore _store;
     private readonly RailRefusals _refusals;
-    private volatile int _refused, _doubted, _failed;
+    private volatile int _refused, _doubted, _failed, _waiting, _paused;
 
     public RailMetrics(GrowrNode node, AccountsStore store, RailRefusals refusals)
     {
@@ -19,15 +19,21 @@ internal sealed class RailMetrics : IDisposable
         Meter.CreateObservableGauge("growr.rails.refusals", () => _refused, null, "Refusals of providers that stand.");
         Meter.CreateObservableGauge("growr.rails.payouts.doubted", () => _doubted, null, "Payouts with a doubt.");
         Meter.CreateObservableGauge("growr.rails.payouts.failed", () => _failed, null, "Failed payouts not yet seen.");
+        Meter.CreateObservableGauge("growr.rails.payouts.waiting", () => _waiting, null, "Payouts open for an hour.");
+        Meter.CreateObservableGauge("growr.rails.paused", () => _paused, null, "Providers that a restore holds back.");
     }
 
     public Meter Meter { get; } = new("Growr.Rails");
 
     public async Task MeasureAsync(IEnumerable<TenantId> tenants)
     {
-        var (refused, doubted, failed) = (0, 0, 0);
+        var (refused, doubted, failed, waiting, paused) = (0, 0, 0, 0, 0);
         foreach (var tenant in tenants)
         {
+            foreach (var rail in await _store.DoAsync(db => db.Rails.AsNoTracking()
+                .Where(row => row.TenantId == tenant.Value && row.Setup != null).ToListAsync()))
+                if (rail.IsPaused || await new RestoreHolds(_store).SinceAsync(tenant, rail.Provider) is not null)
+                    paused++;
             var notes = await _refusals.OfAsync(tenant);
             refused += notes.All.Count(note => note.IsOfAccount);
             foreach (var row in await _store.DoAsync(db => db.RailItems.AsNoTracking()
@@ -35,11 +41,13 @@ internal sealed class RailMetrics : IDisposable
                 .ToListAsync()))
             {
                 var payout = await _node.Entities.Query<PayoutView>(new GetPayout(row.Entity()));
+                if (payout is not null && PayoutErrands.IsOpen(payout) && payout.OrderedAt.AddHours(1) <= _node.Now)
+                    waiting++;
                 doubted += payout?.Doubt is null ? 0 : 1;
                 failed += payout is { Status: PayoutStatus.Failed } && notes.Of(payout) is not null ? 1 : 0;
             }
         }
-        (_refused, _doubted, _failed) = (refused, doubted, failed);
+        (_refused, _doubted, _failed, _waiting, _paused) = (refused, doubted, failed, waiting, paused);
     }
 
     public void Dispose() => Meter.Dispose();

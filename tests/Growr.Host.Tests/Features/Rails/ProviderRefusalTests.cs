@@ -164,7 +164,7 @@ public sealed class ProviderRefusalTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_transfer_that_MoMo_has_lost_is_in_doubt_and_the_next_waits_for_word_of_it()
+    public async Task A_transfer_that_MoMo_has_lost_is_in_doubt_soon_but_can_be_stopped_only_after_a_day()
     {
         await UseMomoAsync();
         await Sim.ModeAsync(new { payout = "lost" });
@@ -172,15 +172,28 @@ public sealed class ProviderRefusalTests : IAsyncLifetime
         await PassAsync(TimeSpan.FromMinutes(5));
         await RefusesAsync(Codes.IllegalState, Lender.DoAsync(new SettlePayout(lost.Key)));
         await PassAsync(TimeSpan.FromMinutes(11));
+        Assert.Equal(PayoutDoubt.ProviderSilent, (await Lender.AskAsync(new FindPayout(lost.Key)))!.Doubt);
+        Assert.Equal(0, await GaugeAsync("payouts.waiting"));
+        await PassAsync(TimeSpan.FromHours(23));
+        await RefusesAsync(Codes.IllegalState, Lender.DoAsync(new SettlePayout(lost.Key)));
+        Assert.Equal(1, await GaugeAsync("payouts.waiting"));
+        await PassAsync(TimeSpan.FromHours(1));
         await Lender.DoAsync(new SettlePayout(lost.Key));
 
-        await Sim.ModeAsync(new { payout = "ok", down = true });
+        await Sim.ModeAsync(new { payout = "ok" });
         var next = await SendAsync(lost.LoanKey);
-        await PassAsync(TimeSpan.Zero);
-        Assert.Equal(PayoutStatus.Ready, (await Lender.AskAsync(new FindPayout(next)))!.Status);
-        await Sim.ModeAsync(new { down = false });
         await _house.PayoutAsync(next, one => one.Status == PayoutStatus.Paid, seconds: 10);
         await PaidOnceAsync(1);
+    }
+
+    [Fact]
+    public async Task A_provider_that_a_restore_has_paused_is_counted_until_it_is_connected_again()
+    {
+        await _house.Gate.Get<Growr.Features.Core.Store.AccountsStore>().DoAsync(async db =>
+            (await db.Set<RailRow>().FindAsync(Lender.Tenant.Value, Daraja.Kind.Name))!.IsPaused = true);
+        Assert.Equal(1, await GaugeAsync("paused"));
+        await _house.ConnectAsync();
+        Assert.Equal(0, await GaugeAsync("paused"));
     }
 
     [Fact]
