@@ -21,9 +21,14 @@ internal sealed class SmsMetrics : IDisposable
 
     public Meter Meter { get; } = new("Growr.Sms");
 
+    /// <summary>What has kept every message back since the gateway last took one.</summary>
+    public MessageProblem? Refusal { get; private set; }
+
     /// <param name="problem">Null for a message that the gateway has taken.</param>
     public void Count(MessageProblem? problem)
     {
+        if (problem is null or MessageProblem.NoCredit or MessageProblem.WrongSettings)
+            Refusal = problem;
         if (problem is { } known)
             _failed.Add(1, Reason(known));
         else

@@ -15,7 +15,8 @@ internal sealed class SmsPost(SmsSettings settings) : IPost
     {
         using var request = new HttpRequestMessage(HttpMethod.Post, settings.Url) { Content = JsonContent.Create(new { to = to.Reached, text = letter.Text }) };
         request.Headers.Add("Idempotency-Key", id);
-        if (settings.Token is { } token) request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token);
+        if (settings.Token is { Length: > 0 } token)
+            request.Headers.Authorization = new AuthenticationHeaderValue("Bearer", token);
         try
         {
             using var answer = await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, stop);

@@ -1,4 +1,6 @@
 using Growr.Actors.Rails;
+using Growr.Features.Accounts;
+using Growr.Features.Accounts.Delivery;
 using Growr.Features.Rails;
 
 namespace Growr.Web.Portals.Office;
@@ -13,6 +15,7 @@ internal static class ProviderTasks
         foreach (var rail in rails)
             foreach (var advice in rail.Refusals.Select(one => one.Advice).Distinct())
                 tasks.Add(("office/money/providers", $"{rail.Title}: {T.Language.Say(advice)}"));
+        // Only those that are on their way, in doubt or failed.
         var payouts = await Lists.AllAsync<SentMoney>(async after =>
             await visit.AskAsync(new ListPayouts { First = 100, After = after }));
         foreach (var advice in payouts.Where(one => one.Status == PayoutStatus.Failed).Select(one => one.Advice)
@@ -29,6 +32,10 @@ internal static class ProviderTasks
                 T.Count(count, "{0} payment by mobile money needs you", "{0} payments by mobile money need you")));
         if ((await visit.AskAsync(new ListRestoreHolds())).Count > 0)
             tasks.Add(("office/money/held", T["Payouts are held until you compare a statement"]));
+        if (await visit.AskAsync(new GetMessageProblem()) is { } problem)
+            tasks.Add(("office/people", problem == MessageProblem.NoCredit
+                ? T["The credit for text messages is used up. Tell the operator."]
+                : T["Text messages are not set up correctly. Tell the operator."]));
         return tasks;
     }
 }

@@ -53,6 +53,7 @@ public sealed class NamedGatewayTests(PostgresServer server) : IAsyncLifetime
         _sim.Instead = Recipient(405, "InsufficientBalance");
         await SendReceiptAsync();
         Assert.Equal((false, null, MessageProblem.NoCredit), await StatusAsync());
+        Assert.Equal(MessageProblem.NoCredit, await _lender.AskAsync(new GetMessageProblem()));
         _sim.Instead = Cut;
         await PassAsync(minutes: 1);
         _sim.Instead = null;
@@ -60,6 +61,8 @@ public sealed class NamedGatewayTests(PostgresServer server) : IAsyncLifetime
         Assert.Equal(["NEWS", "NEWS"], Receipts.Select(one => one.From));
         Assert.Equal((false, null, MessageProblem.Unconfirmed), await StatusAsync());
         Assert.Equal(["no_credit", "unconfirmed"], counted);
+        await _lender.InviteAsync("Grace Atieno");
+        await TestCluster.UntilAsync(async () => await _lender.AskAsync(new GetMessageProblem()) is null);
     }
 
     [Fact]
