@@ -45,7 +45,9 @@ internal sealed class DocumentSize
         }
         return size._parts > PartsMax ? TooLarge($"at most {PartsMax} operations, fragments, variables and directives")
             : size._hasLongAlias ? TooLarge($"aliases can have at most {AliasCharactersMax} characters")
-            : selections > SelectionsMax ? TooLarge($"at most {SelectionsMax} fields and fragments, each use counted") : null;
+            : selections > SelectionsMax ? TooLarge($"at most {SelectionsMax} fields and fragments, each use counted")
+            : new RepeatedFields(size._fragments).AreTooMany(document) ? TooLarge($"one field is repeated too often")
+            : null;
     }
 
     public static Refusal TooLarge(Phrase limit) => new(Codes.Validation, $"The document is too large: {limit}.");

@@ -48,6 +48,16 @@ public sealed class BombTests(ApiNode node)
         Assert.True(clock.Elapsed < TimeSpan.FromSeconds(60), $"{what} took {clock.Elapsed}");
     }
 
+    [Theory]
+    [InlineData(200, 0, false)]
+    [InlineData(600, 0, true)]
+    [InlineData(100, 20, true)]
+    public void Repeats_are_counted_before_they_are_compared_in_pairs(int repeats, int fragments, bool isRefused)
+    {
+        var text = $"{{ {Lines(fragments, _ => "... {")} {Lines(repeats, _ => "a")} {new string('}', fragments)} }}";
+        Assert.Equal(isRefused, Growr.Web.Api.DocumentSize.RefusalOf(GraphQLParser.Parser.Parse(text)) is not null);
+    }
+
     [Fact]
     public async Task A_few_commands_go_into_one_document()
     {
