@@ -20,6 +20,14 @@ services:
       GROWR_HTTP: 0.0.0.0:8080
       # Without TLS the node listens to this network alone, in which the machine itself is, too.
       GROWR_HTTP_PROXY: 10.73.49.0/24
+      # Phones, if .env names gateways.
+      GROWR_SMS: ${GROWR_SMS:-}
+      GROWR_SMS_TOKEN: ${GROWR_SMS_TOKEN:-}
+      GROWR_SMS_FROM: ${GROWR_SMS_FROM:-}
+      GROWR_SMS_REPLIES: ${GROWR_SMS_REPLIES:-}
+      GROWR_USSD: ${GROWR_USSD:-}
+      GROWR_USSD_CODE: ${GROWR_USSD_CODE:-}
+      GROWR_USSD_FROM: ${GROWR_USSD_FROM:-}
       # The network of nodes, if .env names one.
       GROWR_NETWORK: ${GROWR_NETWORK:-}
       GROWR_JOIN: ${GROWR_JOIN:-}

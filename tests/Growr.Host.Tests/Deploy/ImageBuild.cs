@@ -28,11 +28,12 @@ public sealed class ImageBuild : IDisposable
     public void Dispose() => _folder.Dispose();
 
     private Task<string> RunHereAsync(string script) =>
-        Bash.RunAsync(script, _folder.Path, ("root", Sources.Root), ("DOTNET_NOLOGO", "1"), ("CI", ""));
+        Bash.RunAsync(script, _folder.Path, ("root", Sources.Root), ("DOTNET_NOLOGO", "1"), ("CI", ""),
+            // The default of the image takes minutes more.
+            ("READY_TO_RUN", Depth.Pick("false", "false", "true")));
 
     private const string Steps = """
         git clone --quiet --depth 1 "file://$root" context
-        export READY_TO_RUN=false
         . "$root/tests/compiler.env"
         mkdir source
         cd context
