@@ -26,6 +26,9 @@ public sealed record MemberSettings
     /// <summary>What it does; see <see cref="MemberRoles"/>.</summary>
     public IReadOnlyList<string> Roles { get; init; } = MemberRoles.All;
 
+    /// <summary>Options that all members should have alike.</summary>
+    public IReadOnlyList<(string Option, string Value)> Common { get; init; } = [];
+
     /// <summary>Members to look for besides those that the database knows.</summary>
     public IReadOnlyList<DnsEndPoint> Seeds { get; init; } = [];
 

@@ -257,6 +257,11 @@ internal sealed class RocksDatabase : IDisposable
         {
             throw new CorruptCoreException($"The database in {folder} is damaged: {cause.Message}.", cause);
         }
+        catch (RocksDbException cause) when (cause.Message.EndsWith("Permission denied", StringComparison.Ordinal))
+        {
+            throw new IOException($"Cannot open {folder}: {cause.Message}. Correct the file's owner and mode, for "
+                + $"example with: chown -R {Environment.UserName} {folder}", cause);
+        }
         catch (RocksDbException cause) { throw new IOException($"Cannot open {folder}: {cause.Message}. {Mend}", cause); }
     }
 

@@ -39,14 +39,24 @@ internal sealed class DatabaseOption(string purpose = "Keep events and accounts 
         if (database.Password is not null && !mayHoldPassword)
             throw new UserError($"{option} must not contain a password, because other people on this machine can see "
                 + $"it. Put the whole connection string into {variable}.", UserError.Usage);
-        if (!IsHere(database.Host) && database.SslMode is not (SslMode.VerifyCA or SslMode.VerifyFull))
+        var hosts = database.Host.Split(',', StringSplitOptions.TrimEntries);
+        if (!hosts.All(IsHere) && database.SslMode is not (SslMode.VerifyCA or SslMode.VerifyFull))
             throw new UserError("The database is on another machine. Add \"SSL Mode=VerifyFull\", so that nobody on "
                 + "the way can read or change the data.", UserError.Usage);
+        if (hosts.Length > 1) database.TargetSessionAttributes ??= "primary";
+        else if (database.TargetSessionAttributes is not (null or "any"))
+            throw new UserError("Target Session Attributes needs two hosts, as in Host=a:5432,b:5432. Add the standby, "
+                + "or leave it out.", UserError.Usage);
+        // Npgsql tries Kerberos first, and prints an error where its library is missing, as in the image.
+        if (!database.ShouldSerialize("GSS Encryption Mode")
+            && Environment.GetEnvironmentVariable("PGGSSENCMODE") is null)
+            database.GssEncryptionMode = GssEncryptionMode.Disable;
         database.IncludeErrorDetail = false;    // it would repeat what people typed
         return database.ConnectionString;
     }
 
-    private static bool IsHere(string host) => host.StartsWith('/') || host == "localhost" || IPAddress.TryParse(host, out var address) && IPAddress.IsLoopback(address);
+    private static bool IsHere(string host) => host.StartsWith('/') || host.Split(':')[0] == "localhost"
+        || (IPEndPoint.TryParse(host, out var place) && IPAddress.IsLoopback(place.Address));
 
     private static UserError Wrong() =>
         new("This is not a connection string of PostgreSQL. Write one such as "

@@ -92,6 +92,11 @@ public static class RunCommand
             var posts = delivery.Read(arguments);
             foreach (var warning in SmsOptions.Warnings(posts.Sms, arguments.GetValue(publicUrl)!))
                 LogLine.Warning(warning).WriteTo(errors);
+            MachineCheck.WarnOfCertificate(offered, TimeProvider.System.GetUtcNow(), errors);
+            member = member is null ? null : member with
+            {
+                Common = [(publicUrl.Name, arguments.GetValue(publicUrl)!), ("--sms", $"{posts.Sms?.Url}")],
+            };
             return await RunAsync(
                 network.Apply(arguments, new NodeSettings
                 {
@@ -127,8 +132,12 @@ public static class RunCommand
         var preloading = Preload.RunAsync(settings);
         // Bad files are refused before anything is written.
         if (settings.MemberTls is { } files) _ = new MemberTls(files, settings.Clock, TextWriter.Null);
+        MachineCheck.RequireOwnFiles(settings.DataFolder);
         if (settings.Member is { } member)
+        {
             await new StartCheck(settings.Database!, TimeProvider.System, print.Progress).RequireAsync(member, stop);
+            await MachineCheck.RequireFreeAsync(member.Address, stop);
+        }
         using var traces = TraceExport.Start(settings.Member?.Name, Console.Error);
         await using var metrics = metricsAt is null ? null : await MetricsServer.StartAsync(metricsAt);     // before what is measured
         await using var node = await GrowrNode.StartAsync(settings, Composition.Features);

@@ -198,6 +198,8 @@ internal sealed class ClusterMember(MemberSettings settings, string database, Ti
             connection.Run("SET tcp_keepalives_idle = 10");
             connection.Run("SET tcp_keepalives_interval = 5");
             connection.Run("SET tcp_keepalives_count = 3");
+            foreach (var (option, value) in settings.Common)
+                MemberRows.Show(connection, option, value);
             return connection;
         }
         catch

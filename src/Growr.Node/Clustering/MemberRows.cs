@@ -141,6 +141,19 @@ internal static class MemberRows
     public static bool TryTakeName(DbConnection connection, string name) =>
         connection.Rows($"SELECT pg_try_advisory_lock({NameLock}, hashtext(@p1))", row => row.GetBoolean(0), name)[0];
 
+    /// <summary>Shows the hash of an option's value as a lock, which ends with the member's connection.</summary>
+    public static void Show(DbConnection connection, string option, string value) =>
+        connection.Run("SELECT pg_advisory_lock_shared(hashtext(@p1), hashtext(@p2))", option, value);
+
+    /// <summary>Whether a running member shows another value.</summary>
+    public static bool IsOtherShown(DbConnection connection, string option, string value) => connection.Rows(
+        """
+        SELECT FROM pg_locks
+        WHERE locktype = 'advisory' AND objsubid = 2 AND classid::bigint = hashtext(@p1)::bigint & 4294967295
+        AND objid::bigint <> hashtext(@p2)::bigint & 4294967295
+        AND database = (SELECT oid FROM pg_database WHERE datname = current_database())
+        """, _ => true, option, value) is not [];
+
     /// <summary>Whether this connection is the only one that joins now, until <see cref="EndJoining"/>.</summary>
     public static bool TryBeginJoining(DbConnection connection) =>
         connection.Rows($"SELECT pg_try_advisory_lock({JoiningLock}, 0)", row => row.GetBoolean(0))[0];

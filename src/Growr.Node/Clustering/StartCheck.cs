@@ -10,7 +10,7 @@ namespace Growr.Node.Clustering;
 /// <summary>Checks a member's clock, key, name, release and seeds before it writes anything.</summary>
 /// <param name="database">Connection string of the cluster's.</param>
 /// <param name="clock">Of this machine.</param>
-/// <param name="warn">Hears of seeds that the member can do without.</param>
+/// <param name="warn">Hears of seeds that the member can do without, and of options that differ.</param>
 internal sealed class StartCheck(string database, TimeProvider clock, Action<string> warn)
 {
     /// <summary>How long the seeds of a new cluster are waited for: they may be starting, too.</summary>
@@ -31,6 +31,11 @@ internal sealed class StartCheck(string database, TimeProvider clock, Action<str
             await RequireNameAsync(connection, member, stop);
             JoiningRules.RequireRelease(member, MembersOf(connection).Where(other => other.Name != member.Name));
             await RequireSeedsAsync(connection, member, stop);
+            // No refusal: an option is changed on one member after the other.
+            foreach (var (option, value) in member.Common)
+                if (MemberRows.IsOtherShown(connection, option, value))
+                    warn($"A running member has another {option}. Give all members the same, or payouts and text "
+                        + "messages depend on where an organization lives.");
         }
         catch (NpgsqlException fault)
         {

@@ -1,6 +1,7 @@
 using System.Data;
 using Growr.Actors.Common;
 using Growr.Node.Clustering;
+using Growr.Node.Storage;
 using Npgsql;
 
 namespace Growr.Node.Running;
@@ -88,13 +89,7 @@ internal sealed class DatabaseClaim : IDisposable
         }
     }
 
-    /// <summary>What a person is told, without the server's own words: these may repeat what it was given.</summary>
-    internal static UserError Unusable(NpgsqlException fault)
-    {
-        var why = fault is PostgresException refused ? $"PostgreSQL says {refused.SqlState}" : "it cannot be reached";
-        return new UserError($"The database cannot be used ({why}). Check that it runs, that it exists, and that this "
-            + "node may use it.");
-    }
+    internal static UserError Unusable(NpgsqlException fault) => new(DatabaseAdvice.Of(fault));
 
     /// <summary>Lets others in.</summary>
     public void Dispose() => _stopping.Cancel();

@@ -41,6 +41,16 @@ public sealed class StartCheckTests(PostgresServer server)
     }
 
     [Fact]
+    public async Task An_option_that_differs_from_a_running_members_is_reported()
+    {
+        var database = await server.NewDatabaseAsync();
+        await using var running = await TestMember.StartAsync(
+            database, _seed with { Common = [("--public-url", "https://a.example"), ("--sms", "https://b.example")] });
+        await CheckAsync(database, _own with { Common = [("--public-url", "https://a.example"), ("--sms", "")] });
+        Assert.StartsWith("A running member has another --sms.", Assert.Single(_warnings));
+    }
+
+    [Fact]
     public async Task A_seed_that_uses_another_database_is_not_joined()
     {
         await using var foreign = await TestMember.StartAsync(await server.NewDatabaseAsync(), _seed);
