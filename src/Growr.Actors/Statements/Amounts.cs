@@ -90,12 +90,19 @@ internal sealed class Amounts
         // Nobody types three decimals after a comma, and programs write a point there.
         if (!isPoint && !isDecimal && !_mayHaveLongDecimals)
             return grouped;
+        var small = decimals.TrimEnd('0').TrimEnd('.');
         var (group, point) = isPoint ? ("COMMA", "POINT") : ("POINT", "COMMA");
         throw new StatementException(
-            $"Line {line}: \"{cell}\" can mean {grouped} or {decimals.TrimEnd('0').TrimEnd('.')}. Send "
-                + $"decimalSeparator: {group} for {grouped}, {point} for {decimals.TrimEnd('0').TrimEnd('.')}.",
+            $"Line {line}: \"{cell}\" can mean {grouped} or {small}. Send "
+                + $"decimalSeparator: {group} for {grouped}, {point} for {small}.",
             "decimalSeparator"
-        );
+        )
+        {
+            Question = new(line, cell, [Answer(!isPoint, grouped), Answer(isPoint, small)]),
+        };
+
+        static FileAnswer Answer(bool byPoint, string number) =>
+            new("decimalSeparator", $"{(byPoint ? DecimalSeparator.Point : DecimalSeparator.Comma)}", number);
     }
 
     /// <summary>

@@ -103,9 +103,14 @@ internal sealed class Dates(DateOrder? told, DateOnly today)
                 $"Line {line}: \"{cell}\" can be {Long(date.DayFirst!.Value)} or "
                     + $"{Long(date.MonthFirst!.Value)}. Send dateOrder: DAY_FIRST or MONTH_FIRST.",
                 "dateOrder"
-            );
+            )
+            {
+                Question = new(line, cell, [.. Enum.GetValues<DateOrder>().Select(Answer)]),
+            };
         day = date.In(order) ?? default;
         return date.In(order) is not null;
+
+        FileAnswer Answer(DateOrder one) => new("dateOrder", $"{one}", date.In(one)!);
     }
 
     private void LearnOrder(WrittenDate date)

@@ -45,6 +45,9 @@ public sealed record ListForm(
     /// </summary>
     public Func<ListHeading[], Currency, ListHeading[]> Review { get; init; } = (headings, _) => headings;
 
+    /// <summary>The plain headings that a sender can choose for a column that is in doubt.</summary>
+    public Func<string, IEnumerable<ListHeading>> Readings { get; init; } = _ => [];
+
     internal HeadingIndex<int> Index { get; } =
         new(Columns.Select((column, place) => (place, column.Headings)), place => place, WordsMax);
 

@@ -14,6 +14,10 @@ public sealed record ListHeading(string Heading, string? Contains, string Meanin
     [JsonIgnore]
     public string? Question { get; init; }
 
+    /// <summary>The place of the heading that the question is about, and the column that it may be.</summary>
+    [JsonIgnore]
+    public (int Place, string Column)? Doubt { get; init; }
+
     /// <summary>The column that this one could be, too.</summary>
     [JsonIgnore]
     public string? Rival { get; init; }

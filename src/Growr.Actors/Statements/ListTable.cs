@@ -22,7 +22,11 @@ internal sealed class ListTable
             // Of two phones the first one counts.
             if (reviewed[place].Contains is { } name && !_places.TryAdd(name, place))
                 _reviewed[place] = ListHeading.Unused(headings[place]);
-        Headings = [.. _reviewed.Where(one => one.Heading.Length > 0)];
+        Headings =
+        [
+            .. _reviewed.Select((one, place) => one with { Heading = headings[place] })
+                .Where(one => one.Heading.Length > 0),
+        ];
         _amounts = new Amounts(hints.Currency, hints.DecimalSeparator, isCommaDecimal);
         _dates = new Dates(hints.DateOrder, Ever);
     }
@@ -39,7 +43,8 @@ internal sealed class ListTable
 
     public int PlaceOf(string column) => _places.GetValueOrDefault(column, -1);
 
-    public string HeadingOf(string column) => _headings[PlaceOf(column)];
+    /// <summary>As the file has it, or as its sender has answered.</summary>
+    public string HeadingOf(string column) => Has(column) ? _found[PlaceOf(column)].Heading : "";
 
     public int Count => _headings.Cells.Length;
 
@@ -57,7 +62,9 @@ internal sealed class ListTable
         {
             if (rest.Current.Cells.Any(IsNumber))
                 continue;
-            var found = Array.ConvertAll(rest.Current.Cells, cell =>
+            var cells = rest.Current.Cells
+                .Select((cell, place) => hints.Renamed.GetValueOrDefault(HintOf(sheet, rest.Current, place), cell));
+            var found = Array.ConvertAll(cells.ToArray(), cell =>
                 form.Index.TryFind(cell, out var place, out _) && form.Columns[place] is { Name: not null } column
                     ? new ListHeading(cell, column.Name, column.Meaning)
                     : ListHeading.Unused(cell));
@@ -76,10 +83,10 @@ internal sealed class ListTable
     public void RequireClear(IReadOnlyCollection<Row> rows, ListForm form)
     {
         foreach (var (place, heading) in _reviewed.Index())
-            if (heading.Question is { } question && rows.Any(row => heading.Rival is { } rival
+            if (heading.Question is { } question && rows.FirstOrDefault(row => heading.Rival is { } rival
                     ? row[place].Length > 0 && row[place] != row[PlaceOf(rival)]
-                    : row[place].Any(c => char.IsDigit(c) && char.GetNumericValue(c) > 0)))
-                throw new StatementException(question, "file");
+                    : row[place].Any(c => char.IsDigit(c) && char.GetNumericValue(c) > 0)) is { } first)
+                throw new StatementException(question, "file") { Question = QuestionAt(place, first, form) };
         foreach (var group in form.Needed.Where(group => !group.Any(Has)))
         {
             var aside = _reviewed[Array.FindIndex(_found, one => one.Contains is { } name && group.Contains(name))];
@@ -125,7 +132,7 @@ internal sealed class ListTable
         _amounts.TryRead(
             cell,
             line,
-            CurrencyNames.In(HeadingOf(column), _hints.Currency) ?? _hints.Currency,
+            CurrencyNames.In(_headings[PlaceOf(column)], _hints.Currency) ?? _hints.Currency,
             out amount,
             out var isCredit
         )
@@ -136,6 +143,25 @@ internal sealed class ListTable
     public bool IsDecoration(Row row) =>
         row.Cells.All(cell => cell.All(c => c is '*' or '-' or '=' or '_' or '.' or '~' or '#' or ' '))
         || row.Cells.SequenceEqual(_headings.Cells);
+
+    private FileQuestion? QuestionAt(int place, Row row, ListForm form)
+    {
+        if (_reviewed[place].Rival is { } rival)
+            return new(row.Line, row[place], [Only(PlaceOf(rival), place), Only(place, PlaceOf(rival))])
+            {
+                IsBetweenColumns = true,
+            };
+        if (_reviewed[place].Doubt is not var (at, column))
+            return null;
+        var answers = form.Readings(column).Append(ListHeading.Unused(""))
+            .Select(one => new FileAnswer(HintOf(Sheet, _headings, at), one.Heading, one.Meaning));
+        return new(row.Line, row[at], [.. answers]) { Heading = _headings[at] };
+
+        FileAnswer Only(int kept, int other) =>
+            new(HintOf(Sheet, _headings, other), "", $"{_headings[kept]}: {row[kept]}");
+    }
+
+    private static string HintOf(int sheet, Row headings, int place) => $"{sheet}.{headings.Line}.{place}";
 
     private static IEnumerable<Row> Rest(IEnumerator<Row> rows)
     {

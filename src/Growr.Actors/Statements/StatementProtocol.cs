@@ -229,6 +229,9 @@ public sealed record StatementHints(Currency Currency, DateOnly Today)
     /// <summary>What the sender says of its amounts.</summary>
     public DecimalSeparator? DecimalSeparator { get; init; }
 
+    /// <summary>Other headings for columns of a list, by the hints of answers; empty for a column left out.</summary>
+    public ImmutableDictionary<string, string> Renamed { get; init; } = [];
+
     /// <summary>The organization's, to whose day a time with another zone belongs; null to keep the day.</summary>
     public TimeZoneInfo? Zone { get; init; }
 
@@ -253,6 +256,9 @@ public sealed class StatementException(string message, string argument = Stateme
     public const string File = "statement";
 
     public string Argument => argument;
+
+    /// <summary>The same as a question with answers; null if only another file helps.</summary>
+    public FileQuestion? Question { get; init; }
 
     internal static StatementException TooMany(StatementHints hints) =>
         new(

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Growr.Actors.Statements;
 using Growr.Features.Accounts;
 using Growr.Features.Statements;
@@ -21,6 +22,9 @@ internal sealed record ImportForm
 
     public required DateOrder? DateOrder { get; init; }
     public required DecimalSeparator? DecimalSeparator { get; init; }
+
+    /// <inheritdoc cref="StatementHints.Renamed"/>
+    public ImmutableDictionary<string, string> Renamed { get; init; } = [];
 
     /// <summary>Of loans: their project.</summary>
     public required ProjectKey? ProjectKey { get; init; }
@@ -59,6 +63,7 @@ internal sealed record ImportForm
         {
             DateOrder = DateOrder,
             DecimalSeparator = DecimalSeparator,
+            Renamed = Renamed,
             Zone = TimeZoneInfo.FindSystemTimeZoneById(timeZone),
         };
 

@@ -33,6 +33,20 @@ internal sealed class LoanColumns
     public static ListHeading[] Review(ListHeading[] found, Currency currency) =>
         [.. Enumerable.Range(0, found.Length).Select(new LoanColumns(found, currency).Reviewed)];
 
+    /// <inheritdoc cref="ListForm.Readings"/>
+    public static IEnumerable<ListHeading> Readings(string column) => column switch
+    {
+        "capital" => [.. Readings("principal"), .. Readings("amount")],
+        "balance" => [.. Readings("principal"), .. Readings("total")],
+        "paid" => [new("Principal paid", column, PlainMeaningOf(column)), .. Readings("principal")],
+        "rate" =>
+        [
+            new(PlainHeadingOf(column), column, PlainMeaningOf(column)),
+            new("Interest rate per month", column, PlainMeaningOf(column, LoanWord.Month)),
+        ],
+        _ => [new(PlainHeadingOf(column), column, PlainMeaningOf(column))],
+    };
+
     /// <summary>"Principal" is what was lent beside a balance, and what is owed beside the amount.</summary>
     private bool HasPrincipal => Has("principal") || (Has("amount") && Has("capital"));
 
@@ -57,12 +71,12 @@ internal sealed class LoanColumns
                 };
         }
         if (read.IsUnclear && !(read.Column is "capital" or "balance" or "total" && Has("principal")))
-            return unused with { Question = Question(place, read.Column!) };
-        return unused with { Meaning = read.Reason ?? unused.Meaning, Question = QuestionBeside(read.Words) };
+            return Asking(unused, place, read.Column!);
+        return AskingBeside(unused with { Meaning = read.Reason ?? unused.Meaning }, read.Words);
     }
 
     /// <summary>Beside "Interest paid", a column "Interest" may be what was charged, or what is left.</summary>
-    private string? QuestionBeside(LoanWord words)
+    private ListHeading AskingBeside(ListHeading heading, LoanWord words)
     {
         var column = (words & LoanWord.Parts) switch
         {
@@ -76,9 +90,12 @@ internal sealed class LoanColumns
         return words.HasAny(LoanWord.Paid | LoanWord.Forgiven) && !words.HasAny(LoanWord.Date | LoanWord.Other)
             && _places.TryGetValue(column, out var place)
             && !_read[place].Words.HasAny(LoanWord.Owed | LoanWord.Due | LoanWord.Late)
-                ? Question(place, column)
-                : null;
+                ? Asking(heading, place, column)
+                : heading;
     }
+
+    private ListHeading Asking(ListHeading heading, int place, string column) =>
+        heading with { Question = Question(place, column), Doubt = (place, column) };
 
     private string Question(int place, string column) =>
         $"The heading {Quoted(place)} can mean more than one thing. Rename it to \"{PlainHeadingOf(column)}\" if that "
@@ -106,6 +123,11 @@ internal sealed class LoanColumns
     {
         "capital" => MeaningOf(Has("amount") ? "principal" : "amount", words),
         "balance" => MeaningOf(HasPrincipal ? "total" : "principal", words),
+        _ => PlainMeaningOf(column, words),
+    };
+
+    private static string PlainMeaningOf(string column, LoanWord words = LoanWord.None) => column switch
+    {
         "number" => "The number that the loan had before.",
         "member" => "The member number.",
         "phone" => "The member's phone number.",

@@ -164,6 +164,7 @@ internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on
     )
     {
         Review = LoanColumns.Review,
+        Readings = LoanColumns.Readings,
     };
 
     /// <returns>The loan, or why the row is not taken.</returns>
