@@ -10,8 +10,8 @@ internal sealed record ReadRow(LoanCommands.Import? Import, ImportedLoan? Loan)
 {
     public required LoanImportRow Shown { get; set; }
 
-    public void Refuse(ImportFault reason) =>
-        Shown = new LoanImportRow(Shown.Line, Shown.Sheet, LoanOutcomeOfImport.Refused) { Reason = reason };
+    public void Refuse(ImportFault reason, LoanKey? other = null) =>
+        Shown = new(Shown.Line, Shown.Sheet, LoanOutcomeOfImport.Refused) { Reason = reason, OtherLoanKey = other };
 }
 
 /// <summary>By what an imported loan is known again.</summary>
@@ -33,9 +33,9 @@ internal sealed record ImportedLoan(
         (Project, Amount, PaidOutOn) == (other.Project, other.Amount, other.PaidOutOn)
         && (Borrower is null || other.Borrower is null || Borrower.Id == other.Borrower.Id);
 
-    public override string ToString() =>
-        $"loan {Key} ({Amount}{(Borrower is null ? "" : $" to {Borrower.Name}")}, paid out on "
-        + $"{ValueDate.Text(PaidOutOn)}, project {Project})";
+    public override string ToString() => Borrower is null
+        ? $"a loan of {Amount} that was paid out on {ValueDate.Text(PaidOutOn)}"
+        : $"the loan of {Amount} to {Borrower.Name}, paid out on {ValueDate.Text(PaidOutOn)}";
 }
 
 /// <summary>
@@ -91,7 +91,8 @@ internal sealed class ImportedLoans(IReadOnlyCollection<ImportedLoan> loans)
                             ? $"This looks like {known}. If it is another loan, give it a number, for example \"B-1\"."
                             : $"{TypedText.Quoted(number)} is the number of {known}. If this is another loan, give it "
                                 + $"another number, for example \"B-{number}\"."
-                    )
+                    ),
+                    known.Key
                 );
             return;
         }
@@ -104,7 +105,8 @@ internal sealed class ImportedLoans(IReadOnlyCollection<ImportedLoan> loans)
                 Duplicate(
                     $"This is here already as {same}, imported with another number or without one. If it is another "
                         + "loan, send a list that has both, the first one as it was."
-                )
+                ),
+                same.Key
             );
         else if (others is [var other, ..])
             row.Shown = row.Shown with
@@ -112,6 +114,7 @@ internal sealed class ImportedLoans(IReadOnlyCollection<ImportedLoan> loans)
                 Warning = (
                     $"There is already {other}. Take this row out if it is the same loan. " + row.Shown.Warning
                 ).TrimEnd(),
+                OtherLoanKey = other.Key,
             };
 
         ImportFault Duplicate(string message) => new(Codes.Duplicate, "number", number ?? "", message);

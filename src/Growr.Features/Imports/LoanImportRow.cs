@@ -56,6 +56,10 @@ internal sealed record LoanImportRow(int Line, int Sheet, LoanOutcomeOfImport Ou
 
     public DateOnly? EndsOn { get; init; }
 
+    /// <summary>The loan that is here already, and that the warning or the reason is about.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public LoanKey? OtherLoanKey { get; init; }
+
     /// <summary>What looks odd, and is taken all the same.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Warning { get; init; }

@@ -227,7 +227,7 @@ public sealed class LoanImportTests(LendingHouse house)
         {
             var (row, key) = one;
             Assert.Equal("DUPLICATE", LendingHouse.TextOf(row, "reason", "code"));
-            Assert.Contains(key, Message(row), StringComparison.Ordinal);
+            Assert.Equal(key, LendingHouse.TextOf(row, "otherLoanKey"));
         });
         Assert.Equal((0, 2, 0, 0), Counts(await SendAsync(admin, first, to)));
 
