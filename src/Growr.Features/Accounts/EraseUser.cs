@@ -35,6 +35,7 @@ internal sealed record EraseUser(ActorId? UserId = null, string? Secret = null) 
             : await call.Get<Profiles>().EraseAsync(found.Id, call.Command);
         var at = await call.EndingSessionsAsync(erased);
         await call.Get<PeopleIndex>().ErasedAsync(found.Tenant, found.Id);
+        call.Get<KeptFiles>().Forget(found.Tenant);
         return ErasureReceipt.Of(found, at);
     }
 

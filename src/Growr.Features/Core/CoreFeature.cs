@@ -11,6 +11,7 @@ internal sealed class CoreFeature : IFeature
         .Service<Gate>()
         .Made(services => new SignInLimit(services.Get<RequestRates>().OfAddress))
         .Made(_ => new FileTurns(readWithin: TimeSpan.FromSeconds(60)))
+        .Service<KeptFiles>(on => [new Func<TenantId, bool>(on.Has)])
         .Service<ApiMetrics>()
         .Service<AccountKeys>(on => [on.Keys, on.PersonKeys.Ring])
         .Service<AuditLog>()
