@@ -89,6 +89,9 @@ internal sealed class IndexedPeople(ListReader lists, PeopleKeys keys, OwnerKey 
 /// <param name="AmountIn">The amount that it is in a currency.</param>
 internal sealed record Clue(Term[] Terms, string[] Keys, string Proof, Func<Currency, Money?> AmountIn)
 {
+    /// <summary>The beginning of a key, as receipts have it, in capitals; null if the word cannot be one.</summary>
+    public string? ShortKey { get; init; }
+
     /// <summary>For any part of a folded name.</summary>
     public static Clue OfName(string part) =>
         new([new(TermKind.NamePart, part), new(TermKind.InName, part)], [], "", _ => null);

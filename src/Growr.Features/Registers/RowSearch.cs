@@ -18,7 +18,10 @@ internal static class RowSearch
             string[] amounts = [.. currencies.Select(clue.AmountIn).OfType<Money>().Select(Place.Of)];
             return
             [
-                .. Among("sought_key", clue.Keys, limit), .. Among("sought_proof", [clue.Proof], limit),
+                .. Among("sought_key", clue.Keys, limit), .. clue.ShortKey is { } start && table.Has("sought_key")
+                    ? people.Lists.Rows(table, query.Beginning("sought_key", start) with { Limit = limit })
+                    : [],
+                .. Among("sought_proof", [clue.Proof], limit),
                 .. Among("amount", amounts, limit), .. Among("outstanding", amounts, limit),
             ];
         }

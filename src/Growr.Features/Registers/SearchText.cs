@@ -72,7 +72,14 @@ internal sealed class SearchText
                 .. ((string[])[Digits.TrimStart('0'), Digits]).Where(digits => digits.Length >= Term.DigitsMin).Take(1)
                     .Select(digits => new Term(TermKind.Digits, digits)),
             ],
-            Array.FindAll([Typed.ToUpperInvariant(), Reference], Ids.IsValid), Reference, In);
+            Array.FindAll([Typed.ToUpperInvariant(), Reference], Ids.IsValid), Reference, In)
+        {
+            ShortKey = ShortKey,
+        };
+
+        // Receipts and phones show a key up to its first dash.
+        private string? ShortKey { get; } =
+            Reference.Length == 8 && Reference.All(char.IsAsciiHexDigit) ? $"{Reference}-" : null;
 
         // Within a country numbers begin with a zero that they lack behind its code; 00 stands for the plus.
         public bool FitsPerson(PersonEntry person) =>
@@ -97,7 +104,8 @@ internal sealed class SearchText
             foreach (var reference in references)
                 if (
                     reference?.Length > 0
-                    && (reference == Reference || Typed.Equals(reference, StringComparison.OrdinalIgnoreCase))
+                    && (reference == Reference || Typed.Equals(reference, StringComparison.OrdinalIgnoreCase)
+                        || (ShortKey is { } start && reference.StartsWith(start, StringComparison.OrdinalIgnoreCase)))
                 )
                     return true;
             return false;

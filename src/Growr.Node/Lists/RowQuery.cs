@@ -39,6 +39,10 @@ public sealed record RowQuery
     public RowQuery Among(string column, IEnumerable<string> values) =>
         this with { Conditions = Conditions.Insert(0, (column, "IN", values.ToArray())) };
 
+    /// <summary>Looks rows up by the beginning of a column that has an index.</summary>
+    public RowQuery Beginning(string column, string prefix) =>
+        this with { Conditions = [(column, ">", prefix), (column, "<", prefix + Place.Last), .. Conditions] };
+
     /// <summary>Only rows whose IDs begin with a prefix.</summary>
     public RowQuery Below(string prefix) => Where("id", ">", prefix).Where("id", "<", prefix + Place.Last);
 
