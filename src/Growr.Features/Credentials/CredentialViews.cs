@@ -24,6 +24,12 @@ internal sealed record NewCredential
     /// <summary>ID of the borrower's account.</summary>
     public required ActorId BorrowerId { get; init; }
 
+    /// <summary>
+    /// The number of the ID (kyc) or of the asset's papers (ownership). The node does not store it, and adds its keyed
+    /// hash to the claims.
+    /// </summary>
+    public string? DocumentNumber { get; init; }
+
     /// <summary>How many months the credential is valid; by default as usual for its category.</summary>
     public int? ValidityMonths { get; init; }
 

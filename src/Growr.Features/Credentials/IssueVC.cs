@@ -29,7 +29,7 @@ internal sealed record IssueVC(NewCredential Credential) : Command<IssuedCredent
             By = call.User,
             CredentialId = call.NewId("credential"),
             Category = Credential.Category,
-            Claims = Credential.Claims,
+            Claims = call.ClaimsOf(Credential),
             Person = Credential.BorrowerId,
             Holder = WalletGateway.HolderOf(record),
             ValidityMonths = Credential.ValidityMonths,

@@ -43,7 +43,7 @@ internal sealed record OfferCredential(NewCredential Credential) : Command<Crede
         Person = Credential.BorrowerId,
         CredentialId = call.NewId("credential"),
         Category = Credential.Category,
-        Claims = Credential.Claims,
+        Claims = call.ClaimsOf(Credential),
         ValidityMonths = Credential.ValidityMonths,
         ExpiresAt = call.Now + OpenIdLimits.OfferLifetime,
     };

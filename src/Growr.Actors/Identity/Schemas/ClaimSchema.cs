@@ -14,6 +14,7 @@ internal sealed class ClaimSchema
 {
     private string _type = "";
     private bool _isDate;
+    private string? _format;
     private Regex? _pattern;
     private ImmutableArray<string>? _allowed;
     private long _minimum = long.MinValue;
@@ -37,6 +38,9 @@ internal sealed class ClaimSchema
 
     /// <summary>Whether the schema names a claim.</summary>
     public bool Knows(string name) => _properties.ContainsKey(name);
+
+    public string? FormatOf(string path) =>
+        path.Split('.').Aggregate(this, (schema, name) => schema._properties[name])._format;
 
     public IEnumerable<string> Names => _properties.Keys;
 
@@ -128,7 +132,7 @@ internal sealed class ClaimSchema
     {
         var name = reference.Split('/')[^1];
         foreach (var keyword in definitions.GetProperty(name).EnumerateObject()) Take(keyword.Name, keyword.Value, definitions);
-        _isDate = name == "date";
+        (_isDate, _format) = (name == "date", name);
     }
 
     // In .NET '$' also matches before a last line feed, which would let one through.

@@ -37,6 +37,9 @@ public sealed class CredentialCategory
 
     public bool Knows(string claim) => _schema.Knows(claim);
 
+    /// <summary>The definition that one of its fields follows, such as money, country or digest.</summary>
+    public string? FormatOf(string field) => _schema.FormatOf(field);
+
     /// <summary>Every claim it may have, by name.</summary>
     public ImmutableArray<string> Claims => [.. _schema.Names.Order(StringComparer.Ordinal)];
 
