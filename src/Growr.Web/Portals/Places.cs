@@ -30,6 +30,7 @@ internal static class Places
             ("invest/statements", T["Statements"], isInvestor),
             ("node", T["Health"], isOperator),
             ("node/organizations", T["Organizations"], isOperator),
+            ("node/people", T["People"], isOperator),
             ("node/network", T["Network"], isOperator),
             ("node/keys", T["Keys"], isOperator),
             ("node/jobs", T["Jobs"], isOperator),
