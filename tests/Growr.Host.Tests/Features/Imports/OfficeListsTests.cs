@@ -60,18 +60,16 @@ public sealed class OfficeListsTests(LendingHouse house)
     public async Task Pages_say_what_each_column_was_taken_for_and_take_loans()
     {
         var (admin, project) = (PageClient.Of(house.Admin), await ProjectAsync("Lists on a page"));
-        var people = await admin.UploadAsync("office/people/import", "import", Members, "dryRun=yes");
+        var people = await admin.UploadAsync("office/people/import", "import", Members);
         people.Says("Phone The member's phone number.");
         var page = $"office/projects/{project}/import";
         const string list = $"{Loan}Opening balance\nQ-2,24000,05/06/2025,12,12500,05/02/2026,14500";
-        Assert.Contains("name=\"dateOrder\"", (await admin.UploadAsync(page, "import", list, "on=2026-01-12")).Html,
-            StringComparison.Ordinal);
-        string[] fields = ["on=2026-01-12", "dateOrder=DayFirst"];
-        var dry = await admin.UploadAsync(page, "import", list, [.. fields, "dryRun=yes"]);
+        var asked = await admin.UploadAsync(page, "import", list, "on=2026-01-12");
+        var dry = await admin.PostAsync(page, asked.Form("answer", "answer=dateOrder=DayFirst"));
         dry.Says("Principal balance The principal that is still owed.");
         dry.Says("Opening balance Not used: it is of an earlier day than the balances.");
         (await admin.GetAsync($"office/projects/{project}")).Says("There are no loans to show yet.");
-        (await admin.UploadAsync(page, "import", list, fields)).Says("Done.");
+        Assert.Equal(303, (await admin.PostAsync(page, dry.Form("take"))).Status);
         (await admin.GetAsync($"office/projects/{project}")).Says("Peter Kamau");
     }
 

@@ -1,0 +1,49 @@
+using System.Collections.Immutable;
+using Growr.Actors.Statements;
+using Growr.Features.Imports;
+
+namespace Growr.Web.Portals.Office;
+
+/// <summary>
+/// What was chosen and answered about a list. Each step of the import hands it to the next in hidden fields, so the
+/// button below a preview imports what that preview has shown.
+/// </summary>
+/// <param name="Kept">The ID of the file in <see cref="KeptFiles"/>.</param>
+/// <param name="Project">Null for a list of members.</param>
+/// <param name="On">The day of the balances; null as above.</param>
+/// <param name="Answers">By the hint of each <see cref="FileAnswer"/>.</param>
+internal sealed record ImportChoices(
+    string Kept, ProjectKey? Project, DateOnly? On, ImmutableDictionary<string, string> Answers)
+{
+    public static ImportChoices Of(SentForm form, bool isOfLoans) => new(
+        form["kept"],
+        isOfLoans ? new ProjectKey(form.Id("projectKey")) : null,
+        isOfLoans ? form.Day("on") : null,
+        ImmutableDictionary<string, string>.Empty.SetItems(
+            from answer in $"{form["answers"]}|{form["answer"]}".Split('|')
+            let parts = answer.Split('=')
+            where parts.Length == 2
+            select KeyValuePair.Create(parts[0], parts[1])));
+
+    public IEnumerable<(string Name, string Value)> Fields =>
+    [
+        ("kept", Kept), ("projectKey", $"{Project}"), ("on", $"{On:O}"),
+        ("answers", string.Join('|', Answers.Select(one => $"{one.Key}={one.Value}"))),
+    ];
+
+    public ImportForm Preview => new()
+    {
+        IsDryRun = true,
+        IsAllOrNothing = false,
+        Invites = false,
+        Locale = Features.Accounts.NewMember.LocaleDefault,
+        DateOrder = Answered<DateOrder>("dateOrder"),
+        DecimalSeparator = Answered<DecimalSeparator>("decimalSeparator"),
+        Renamed = Answers,
+        ProjectKey = Project,
+        On = On,
+    };
+
+    private T? Answered<T>(string hint) where T : struct, Enum =>
+        Enum.GetValues<T>().Cast<T?>().FirstOrDefault(one => $"{one}" == Answers.GetValueOrDefault(hint));
+}
