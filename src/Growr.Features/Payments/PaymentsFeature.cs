@@ -1,3 +1,4 @@
+using Growr.Features.Core.Store;
 using Growr.Node.Hosting;
 
 namespace Growr.Features.Payments;
@@ -5,5 +6,7 @@ namespace Growr.Features.Payments;
 /// <summary>Payouts, repayments and cash.</summary>
 internal sealed class PaymentsFeature : IFeature
 {
-    public void AddTo(NodeBuilder node) => node.Service<CashCodes>().Service<PayoutObstacles>().Service<Reversals>();
+    public void AddTo(NodeBuilder node) => node
+        .Service<CashCodes>().Service<PayoutObstacles>().Service<Reversals>()
+        .Table<ReversalRow>("reversal_requests", TableOwner.Organization, table => table.HasIndex(row => row.TenantId));
 }

@@ -1,27 +1,67 @@
-using System.Collections.Concurrent;
+using Growr.Features.Accounts;
+using Growr.Features.Core.Store;
+using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Payments;
 
-/// <summary>Who wants a payment taken back, until another admin wants it, too. In memory: after a restart both say it again.</summary>
-internal sealed class Reversals
+/// <summary>Keeps an admin's request to take a payment back, for a day.</summary>
+internal sealed class Reversals(AccountsStore store, UserAccounts users, TimeProvider clock)
 {
-    private readonly ConcurrentDictionary<EntityId, (ActorId By, DateTimeOffset At)> _wanted = [];
-
-    /// <summary>The other person who wanted this within a day; null when there is none, and then this one is noted.</summary>
-    public ActorId? OtherThan(ActorId by, EntityId payment, DateTimeOffset now)
+    /// <summary>The requests that count: not too old, and by an admin who has not left and is not blocked.</summary>
+    public async Task<List<ReversalRow>> OpenAsync(TenantId tenant, LoanKey? loan)
     {
-        foreach (var (key, old) in _wanted)
-            if (now >= old.At + Kept) _wanted.TryRemove(key, out _);
-        if (_wanted.Count >= WishesMax && !_wanted.ContainsKey(payment)) return null;
-        var first = _wanted.GetOrAdd(payment, (by, now));
-        return first.By == by ? null : first.By;
+        var (old, key, open) = (clock.GetUtcNow() - Kept, loan?.Value, new List<ReversalRow>());
+        var rows = await store.DoAsync(db => db.Set<ReversalRow>().AsNoTracking()
+            .Where(row => row.TenantId == tenant.Value && row.At > old && (key == null || row.LoanKey == key))
+            .ToListAsync());
+        foreach (var ofOne in rows.GroupBy(row => row.AskedBy))
+            if (!await users.IsGoneAsync(new(ofOne.Key)))
+                open.AddRange(ofOne);
+        return open;
     }
 
-    /// <summary>The first person's wish no longer counts, and this one's takes its place.</summary>
-    public void Replace(ActorId by, EntityId payment, DateTimeOffset now) => _wanted[payment] = (by, now);
+    /// <summary>Another admin's request for the same payment. Without one it is null, and this one is kept.</summary>
+    public async Task<ReversalRow?> MatchAsync(ReversalRow asked)
+    {
+        var old = asked.At - Kept;
+        await store.ChangeAsync(db =>
+            db.Set<ReversalRow>().Where(row => row.TenantId == asked.TenantId && row.At <= old).ExecuteDeleteAsync());
+        var other = await KeepAsync(asked, replaced: asked.AskedBy);
+        return other is not null && await users.IsGoneAsync(new(other.AskedBy))
+            ? await KeepAsync(asked, replaced: other.AskedBy)
+            : other;
+    }
+
+    public Task ForgetAsync(PaymentKey payment) => store.ChangeAsync(db =>
+        db.Set<ReversalRow>().Where(row => row.Id == payment.Value).ExecuteDeleteAsync());
+
+    private Task<ReversalRow?> KeepAsync(ReversalRow asked, string replaced) => store.DoAsync(async db =>
+    {
+        if (await db.Set<ReversalRow>().FindAsync(asked.Id) is not { } first)
+            db.Set<ReversalRow>().Add(asked);
+        else if (first.AskedBy == replaced || first.AskedBy == asked.AskedBy)
+            db.Entry(first).CurrentValues.SetValues(asked);
+        else
+            return first;
+        return null;
+    });
 
     private static readonly TimeSpan Kept = TimeSpan.FromDays(1);
+}
 
-    // Taking money back is rare; who wants more than this at once must have them confirmed first.
-    private const int WishesMax = 10_000;
+/// <summary>An admin's request to take a payment back.</summary>
+internal sealed class ReversalRow
+{
+    /// <summary>The key of the payment.</summary>
+    public required string Id { get; init; }
+
+    public required string TenantId { get; init; }
+    public required string LoanKey { get; init; }
+    public required string AskedBy { get; init; }
+    public required DateTimeOffset At { get; init; }
+
+    /// <summary>As <see cref="Loans.BorrowerTexts"/> has sealed it.</summary>
+    public required string Reason { get; init; }
+
+    public required bool EnteredWrongly { get; init; }
 }

@@ -1,12 +1,12 @@
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
-using Growr.Features.Accounts;
 using Growr.Features.Loans;
 
 namespace Growr.Features.Payments;
 
 /// <summary>
 /// Reverses a confirmed payment. Two admins must ask for it within a day; the second request carries it out.
+/// CONFLICT if the two differ in `enteredWrongly`.
 /// </summary>
 /// <param name="Key">Key of the payment.</param>
 /// <param name="Reason">The reason in words, up to 500 characters.</param>
@@ -22,14 +22,13 @@ internal sealed record ReversePayment(PaymentKey Key, string Reason, bool Entere
         var reason = await call.ReasonAsync(loan.Key, Reason);
         // Only a payment that counts can be wanted back. Of one that was taken back already everybody hears just that.
         var counts = payment.Status == PaymentStatus.Confirmed;
-        var other = counts ? call.Get<Reversals>().OtherThan(call.User, id, call.Now) : null;
-        if (other is { } first && await call.Get<UserAccounts>().IsGoneAsync(first))
-        {
-            call.Get<Reversals>().Replace(call.User, id, call.Now);
-            other = null;
-        }
-        if (counts && other is null)
+        var first = counts ? await call.Get<Reversals>().MatchAsync(RowOf(call, loan.Key, reason)) : null;
+        if (counts && first is null)
             return new ReversalView(payment, WaitsForSecondPerson: true);
+        if (first is not null && first.EnteredWrongly != EnteredWrongly)
+            throw new RefusedError(Codes.Conflict, "You and the other admin disagree on whether the money arrived. "
+                + "Confirm their request as it is, or reject it first.", "enteredWrongly");
+        ActorId? other = first is null ? null : new(first.AskedBy);
         if (payment.Status != PaymentStatus.Reversed)
             (await call.Node.Payments.Send(
                 new PaymentCommands.ReversePayment(id, call.Command, call.User, other, reason))).OrThrow();
@@ -37,4 +36,15 @@ internal sealed record ReversePayment(PaymentKey Key, string Reason, bool Entere
             await call.ReleaseProofAsync($"{payment.Facts.Rail}", payment.Proof, $"{id}");
         return new ReversalView(await call.ShownAsync(Key), WaitsForSecondPerson: false);
     }
+
+    private ReversalRow RowOf(Call call, LoanKey loan, string reason) => new()
+    {
+        Id = Key.Value,
+        TenantId = call.Tenant.Value,
+        LoanKey = loan.Value,
+        AskedBy = call.User.Value,
+        At = call.Now,
+        Reason = reason,
+        EnteredWrongly = EnteredWrongly,
+    };
 }

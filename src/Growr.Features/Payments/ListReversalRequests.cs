@@ -1,0 +1,33 @@
+using Growr.Actors.Payments;
+using Growr.Actors.Tenancy;
+using Growr.Features.Loans;
+
+namespace Growr.Features.Payments;
+
+/// <summary>Payments that one admin wants to take back and that wait for a second one, oldest request first.</summary>
+/// <param name="LoanKey">Only payments of this loan.</param>
+[Named("reversalRequests"), Needs(Act.MoveLoans)]
+internal sealed record ListReversalRequests(LoanKey? LoanKey = null) : ListQuery<Page<ReversalRequest>>
+{
+    protected override async Task<Page<ReversalRequest>> RunAsync(Call call)
+    {
+        var waiting = new List<ReversalRequest>();
+        foreach (var row in await call.Get<Reversals>().OpenAsync(call.OwnTenant, LoanKey))
+            if (await call.Node.Payments.Find(call.Tenant, new(row.Id)) is { Status: PaymentStatus.Confirmed } payment)
+                waiting.Add(new(payment, new(row.AskedBy), row.At,
+                    await call.Get<BorrowerTexts>().OpenedAsync(call.Tenant, row.Reason), row.EnteredWrongly));
+        return this.PageOf(waiting, "reversal/", one => $"{one.At.UtcTicks:D20}/{one.Payment.Key}");
+    }
+}
+
+/// <summary>An admin's request to take a payment back. A second admin agrees with `reversePayment`.</summary>
+/// <param name="Payment">The payment, which still counts.</param>
+/// <param name="By">ID of the admin who asked.</param>
+/// <param name="At">When it was asked for. The request ends a day later.</param>
+/// <param name="Reason">The reason in words; null once the borrower's record has been erased.</param>
+/// <param name="EnteredWrongly">True if the money did arrive, so that its reference can be used again.</param>
+internal sealed record ReversalRequest(
+    PaymentView Payment, ActorId By, DateTimeOffset At, string? Reason, bool EnteredWrongly)
+{
+    public override string ToString() => $"reversal of {Payment.Key}";
+}
