@@ -1,0 +1,36 @@
+using Growr.Actors.Payments;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
+using Growr.Features.Loans;
+
+namespace Growr.Features.Payments;
+
+/// <summary>The receipt of a payment that counts or was taken back; null if there is none that you may see.</summary>
+/// <param name="Key">Key of the payment.</param>
+[Named("paymentReceipt"), Needs(Act.ReadLoans)]
+internal sealed record GetPaymentReceipt(PaymentKey Key) : Query<PaymentReceipt?>
+{
+    protected override async Task<PaymentReceipt?> RunAsync(Call call)
+    {
+        if (await call.FindPaymentAsync(Key) is not var (payment, loan)
+            || payment.Status is not (PaymentStatus.Confirmed or PaymentStatus.Reversed))
+            return null;
+        return new(
+            payment, payment.Proof ?? string.Concat(Key.Value.Take(8)),
+            (await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan))?.Name,
+            (await call.Node.Projects.Find(call.Tenant, loan.ProjectKey))!.Offer.Name,
+            await call.Get<UserAccounts>().FindAsync(payment.Facts.By) is { Name: not "" } staff ? staff.Name : null);
+    }
+}
+
+/// <summary>What the receipt of a payment shows.</summary>
+/// <param name="Payment">The payment as it is now.</param>
+/// <param name="Number">The reference of the transfer; for cash, the first 8 characters of the payment's key.</param>
+/// <param name="Borrower">Name of the borrower; null once their record has been erased.</param>
+/// <param name="Project">Name of the loan's project.</param>
+/// <param name="EnteredBy">Name of the person who entered it; null for a program, and after an erasure.</param>
+internal sealed record PaymentReceipt(
+    PaymentView Payment, string Number, string? Borrower, string Project, string? EnteredBy)
+{
+    public override string ToString() => $"receipt of {Payment.Key}";
+}
