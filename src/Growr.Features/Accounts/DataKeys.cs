@@ -1,4 +1,5 @@
 using Growr.Features.Core.Store;
+using Growr.Features.Timelines;
 using Growr.Node.Custody;
 using Microsoft.EntityFrameworkCore;
 
@@ -22,6 +23,9 @@ internal sealed class DataKeys(AccountsStore store, AccountKeys keys, PersonKeyF
     {
         var rows = await db.Users.Where(row => row.TenantId == tenant.Value && string.Compare(row.Id, after) > 0).OrderBy(row => row.Id).Take(BatchMax).ToListAsync();
         foreach (var row in rows) SealAnew(row);
+        var people = rows.ConvertAll(row => row.Id);
+        foreach (var note in await db.Notes.Where(one => people.Contains(one.UserId)).ToListAsync())
+            note.Seal(keys, note.Open(keys));
         return rows.LastOrDefault()?.Id;
     });
 

@@ -5,6 +5,7 @@ using Growr.Features.Accounts.Social;
 using Growr.Features.Core.Store;
 using Growr.Features.Help;
 using Growr.Features.Texts;
+using Growr.Features.Timelines;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Accounts;
@@ -117,6 +118,7 @@ internal sealed class UserAccounts(AccountsStore store, AccountKeys keys, Secret
         db.SentMessages.RemoveRange(await db.SentMessages.Where(one => one.UserId == row.Id).ToListAsync());
         db.Texts.RemoveRange(await db.Texts.Where(one => one.UserId == row.Id).ToListAsync());
         db.HelpRequests.RemoveRange(await db.HelpRequests.Where(one => one.UserId == row.Id).ToListAsync());
+        db.Notes.RemoveRange(await db.Notes.Where(one => one.UserId == row.Id).ToListAsync());
         db.Identities.RemoveRange(await db.Identities.Where(one => one.UserId == row.Id).ToListAsync());
     }
 

@@ -11,6 +11,7 @@ internal sealed class HelpFeature : IFeature
         .Table<HelpRow>("help_requests", TableOwner.Organization, help =>
         {
             help.HasIndex(row => new { row.TenantId, row.AnsweredAt });
+            help.HasIndex(row => row.UserId);
             help.Property(row => row.Kind).HasConversion<string>();
         });
 }

@@ -1,0 +1,135 @@
+using Growr.Actors.Lending;
+using Growr.Actors.Payments;
+using static Growr.Actors.Lending.LoanEvents;
+using static Growr.Features.Timelines.TimelineKind;
+
+namespace Growr.Features.Timelines;
+
+/// <summary>
+/// Turns the events of one loan and its payments into entries. The node finishes what people begin, so who did
+/// something is mostly found in an earlier event, or in one of the payment.
+/// </summary>
+internal sealed class LoanTimeline(IReadOnlyList<StoredEvent> events, Func<DateTimeOffset, DateOnly> dayOf)
+{
+    private readonly ILookup<PaymentKey, IPaymentEvent> _payments =
+        events.Select(one => one.Event).OfType<IPaymentEvent>().ToLookup(one => one.PaymentKey);
+
+    private ActorId? _applicant, _approver;
+
+    public static PaymentKey? PaymentOf(IDomainEvent happened) => happened switch
+    {
+        LoanDisbursed e => e.PaymentKey,
+        RepaymentRegistered e => e.PaymentKey,
+        RecoveryReceived e => e.PaymentKey,
+        MoneyReturned e => e.PaymentKey,
+        _ => null,
+    };
+
+    /// <summary>Oldest first. Late charges of days that follow each other are one entry.</summary>
+    public List<TimelineEntry> Entries()
+    {
+        var entries = new List<TimelineEntry>();
+        foreach (var stored in events)
+        {
+            if (stored.Event is not ILoanEvent happened)
+                continue;
+            var entry = EntryOf(happened, stored.Offset);
+            Remember(happened);
+            if (entry?.Kind == LateCharges && entries is [.., { Kind: LateCharges } last]
+                && last.On.AddDays(1) == entry.On)
+                entries[^1] = entry with { Amount = last.Amount + entry.Amount, FromOn = last.FromOn ?? last.On };
+            else if (entry is not null)
+                entries.Add(entry);
+        }
+        return entries;
+    }
+
+    private void Remember(ILoanEvent happened)
+    {
+        if (happened is ApplicationReceived)
+            _applicant = happened.Meta.By;
+        else if (happened is ApprovalBegun)
+            _approver = happened.Meta.By;
+    }
+
+    private TimelineEntry? EntryOf(ILoanEvent happened, long offset)
+    {
+        var meta = happened.Meta;
+        return happened switch
+        {
+            LoanImported e => Of(Imported, e.Opening.On, e.Opening.Total),
+            ImportTakenBack e => Of(ImportUndone, e.On, null, e.Reason, e.ProposedBy),
+            LoanApplied e => Of(Applied, e.On, e.Amount) with { First = _applicant },
+            LoanApproved e => Of(Approved, e.On) with { First = _approver },
+            LoanSigned or PlanSigned => Of(Signed),
+            AgreementRenewed e => Of(Renewed, e.PlannedOn),
+            LoanCancelled { Cause: CancelCause.Expired } => Of(Expired),
+            LoanCancelled e => Of(e.Cause == CancelCause.Declined ? Declined : Cancelled, reason: e.Reason),
+            LoanDisbursed e => Paid(Of(PaidOut, e.On), e.PaymentKey),
+            RepaymentRegistered e => Paid(Of(Repayment, e.On), e.PaymentKey),
+            RecoveryReceived e => Paid(Of(Recovery, e.On), e.PaymentKey),
+            MoneyReturned { Direction: PaymentDirection.Refund } e => Paid(Of(Refund, e.On), e.PaymentKey),
+            MoneyReturned { Direction: PaymentDirection.CashBack } e => Paid(Of(CashBack, e.On), e.PaymentKey),
+            MoneyReturned e => Paid(Of(DepositReturn, e.On), e.PaymentKey),
+            DisbursementReversed e => TakenBack(Of(Reversal, reason: e.Reason), e.PaymentKey),
+            RepaymentReversed e => TakenBack(Of(Reversal, reason: e.Reason), e.PaymentKey),
+            ReturnReversed e => TakenBack(Of(Reversal, reason: e.Reason), e.PaymentKey),
+            LoanRepaid e => Of(Repaid, e.On) with { First = null },
+            LoanAged { PenaltiesPosted.IsPositive: true } e => Of(LateCharges, e.On, e.PenaltiesPosted),
+            RestWaived e => Of(Waived, e.On, e.Amount),
+            ChargeWaived e => Of(Waived, e.On, e.Amount, e.Reason, e.ProposedBy),
+            LoanRecounted { Lowered.IsPositive: true } e => Of(Lowered, e.On, e.Lowered) with { First = null },
+            LoanDefaulted e => Of(Defaulted, e.On),
+            LoanCured e => Of(Cured, e.On) with { First = null },
+            DueDateMoved e => Of(DueMoved, e.On) with { UntilOn = e.NextOn },
+            DelinquencyPaused e =>
+                Of(Paused, reason: e.Reason) with { FromOn = e.FromOn, UntilOn = e.UntilOn.AddDays(-1) },
+            ServiceProvided e => Of(Delivered, first: e.Agent) with { Text = $"{e.Quantity} × {e.Service}" },
+            WriteOffProposed e => Of(Proposed, reason: e.Reason),
+            RescheduleProposed e => Of(Proposed, reason: e.Reason),
+            CorrectionProposed e => Of(Proposed, null, e.Correction.Amount, e.Reason),
+            ProposalRejected => Of(NotConfirmed),
+            PlanOffered => Of(Offered),
+            PlanOfferEnded => Of(OfferEnded),
+            LoanRescheduled e => Of(Rescheduled, e.On, null, e.Reason, e.ProposedBy) with { UntilOn = e.EndsOn },
+            LoanWrittenOff e => Of(WrittenOff, e.On, e.Principal, e.Reason, e.ProposedBy),
+            WriteOffUndone e => Of(Reinstated, e.On, null, e.Reason, e.ProposedBy),
+            _ => null,
+        };
+
+        TimelineEntry Of(
+            TimelineKind kind, DateOnly? on = null, Money? amount = null, string? reason = null,
+            ActorId? first = null) => new(kind, on ?? dayOf(meta.At), meta.At)
+            {
+                Key = $"{long.MaxValue - offset}",
+                LoanKey = happened.LoanKey,
+                Amount = amount,
+                SealedReason = reason,
+                First = first ?? meta.By,
+                Second = first is null ? null : meta.By,
+                IsForAdmins = kind is Proposed or NotConfirmed,
+            };
+    }
+
+    private TimelineEntry Paid(TimelineEntry entry, PaymentKey key)
+    {
+        var facts = Last<PaymentEvents.PaymentAdded>(key)?.Facts;
+        return entry with
+        {
+            PaymentKey = key,
+            Amount = facts?.Amount,
+            Rail = facts?.Rail,
+            First = facts?.By,
+            Second = Last<PaymentEvents.HandedToRail>(key)?.Meta.By
+                ?? Last<PaymentEvents.ConfirmationBegun>(key)?.ConfirmedBy,
+        };
+    }
+
+    private TimelineEntry TakenBack(TimelineEntry entry, PaymentKey key)
+    {
+        var begun = Last<PaymentEvents.ReversalBegun>(key);
+        return Paid(entry, key) with { First = begun?.ApprovedBy, Second = begun?.Meta.By };
+    }
+
+    private T? Last<T>(PaymentKey key) where T : class => _payments[key].OfType<T>().LastOrDefault();
+}
