@@ -9,7 +9,7 @@ namespace Growr.Features.Investing;
 
 /// <summary>What every field about investment intents needs: which of them the caller reaches, and what people wrote, sealed and opened.</summary>
 internal sealed class IntentDesk(
-    GrowrNode node, AccountKeys keys, UserAccounts users, GuestAccounts guests, FundedLoans funded)
+    GrowrNode node, AccountKeys keys, UserAccounts users, GuestAccounts guests, FundedLoans funded, Invitees invitees)
 {
     private const string Said = "message";
 
@@ -97,6 +97,7 @@ internal sealed class IntentDesk(
             intent.History, Node.IsSandbox(tenant))
         {
             Guest = guest,
+            InvitedAs = name is null && !isKnown ? await invitees.FindAsync(tenant, intent.Investor) : null,
         };
 
         string? Opened(string field, string? box) => box is null ? null : keys.OpenAlike(place, field, box);

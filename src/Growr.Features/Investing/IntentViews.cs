@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 using Growr.Features.Accounts.Delivery;
@@ -59,6 +60,10 @@ public sealed record IntentView(IntentId Id, TenantId OrganizationId, string Org
 {
     /// <summary>What is known of an investor on another node; null for one with an account here.</summary>
     public Guest? Guest { get; init; }
+
+    /// <summary>The name that your organization gave with its invitation, while `investor` is null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? InvitedAs { get; init; }
 }
 
 /// <summary>Where to send capital: a bank account, or an address on a network.</summary>

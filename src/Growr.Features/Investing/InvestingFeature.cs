@@ -7,6 +7,9 @@ namespace Growr.Features.Investing;
 internal sealed class InvestingFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<IntentDesk>().Service<GuestAccounts>().Exported<IntentsFile>()
+        .Service<IntentDesk>().Service<GuestAccounts>().Service<Invitees>().Exported<IntentsFile>()
+        .Table<InviteeRow>("invitees", TableOwner.Organization,
+            table => table.HasKey(row => new { row.UserId, row.TenantId }))
+        .Table<PublicContactRow>("public_contacts", TableOwner.Organization, table => table.HasKey(row => row.TenantId))
         .Table<GuestRow>("guests", TableOwner.Organization, table => table.HasKey(row => row.Id));
 }

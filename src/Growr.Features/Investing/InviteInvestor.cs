@@ -35,6 +35,8 @@ internal sealed record InviteInvestor(
         var (desk, (investor, invited)) = (call.Get<IntentDesk>(), await InvestorAsync(call));
         var id = desk.Between(investor, call.Tenant, ProjectKey);
         var note = Note is null ? null : desk.Sealed(id, Input.Words(Note));
+        if (Email is not null && Name is not null && !await call.Node.Intents.HasDone(id, call.Command))
+            await call.Get<Invitees>().KeepAsync(call.Tenant, investor, NewMember.Checked(Name));
         var intent = await desk.DoAsync(
             call, new IntentCommands.InviteInvestor(id, call.Command, call.User, ProjectKey, investor, note));
         await call.Get<Outbox>().TellAsync(Notice.InvitedToInvest, investor, call.Tenant, call.Command);

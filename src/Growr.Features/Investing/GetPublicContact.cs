@@ -1,0 +1,22 @@
+using Growr.Actors.Tenancy;
+using Growr.Features.Core.Store;
+using Growr.Features.Projects;
+
+namespace Growr.Features.Investing;
+
+/// <summary>
+/// Whom investors can ask for an invitation to a project. Null if its organization names nobody, or if there is no
+/// project that you may see.
+/// </summary>
+/// <param name="ProjectKey">Key of the project.</param>
+[Named("publicContact"), Needs(Act.ReadProjects, WithoutSession = true)]
+internal sealed record GetPublicContact(ProjectKey ProjectKey) : Query<string?>
+{
+    protected override async Task<string?> RunAsync(Call call)
+    {
+        if (await call.FindAnyProjectAsync(ProjectKey) is not { } project) return null;
+        var row = await call.Get<AccountsStore>()
+            .DoAsync(db => db.Set<PublicContactRow>().FindAsync(project.OrganizationId.Value).AsTask());
+        return row?.Open(call.Get<AccountKeys>());
+    }
+}

@@ -1,0 +1,40 @@
+using Growr.Features.Core.Store;
+
+namespace Growr.Features.Investing;
+
+/// <summary>
+/// The names that organizations have typed when they invited investors. The name of an account is not shown until its
+/// investor has answered, because anybody's address can be invited.
+/// </summary>
+internal sealed class Invitees(GrowrNode node, AccountsStore store, AccountKeys keys)
+{
+    public async Task KeepAsync(TenantId tenant, ActorId investor, string name)
+    {
+        // Earlier releases would not erase it with its person, and a label is no reason to lock them out.
+        if (!node.Release.Needs(Releases.Third)) return;
+        await store.DoAsync(async db =>
+        {
+            var row = await db.Set<InviteeRow>().FindAsync(investor.Value, tenant.Value)
+                ?? db.Add(new InviteeRow { UserId = investor.Value, TenantId = tenant.Value }).Entity;
+            return row.Name = keys.SealAlike($"{tenant}/{investor}", Field, name);
+        });
+    }
+
+    /// <summary>Null if none was typed, and once the investor has left or was erased.</summary>
+    public async Task<string?> FindAsync(TenantId tenant, ActorId investor) =>
+        await store.DoAsync(db => db.Set<InviteeRow>().FindAsync(investor.Value, tenant.Value).AsTask()) is { } row
+            ? keys.OpenAlike($"{tenant}/{investor}", Field, row.Name)
+            : null;
+
+    private const string Field = "invitee";
+}
+
+/// <summary>The name is encrypted.</summary>
+internal sealed class InviteeRow
+{
+    public required string UserId { get; init; }
+
+    public required string TenantId { get; init; }
+
+    public string Name { get; set; } = "";
+}
