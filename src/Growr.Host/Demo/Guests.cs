@@ -3,6 +3,7 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Node.Running;
+using Growr.Features.Investing;
 using Growr.Web.Portals;
 
 namespace Growr.Host.Demo;
@@ -50,6 +51,7 @@ internal sealed class Guests(Stage stage, Cast cast, Story story) : IDisposable
     {
         await story.CatchUpAsync();
         var investment = await Investment.MakeAsync(stage, story.Project, investor, _password);
+        await stage.DoAsync(stage.Admin, new SetPublicContact("Grace Atieno, invest@ahero.example"));
         var seeds = await SeedProject.OpenAsync(stage, like: story.Project);
         _routine = new Routine(stage, cast, new Visits(stage, story.Project), seeds, investment, borrower);
         _morning = new Morning(stage, _routine, seeds, borrower, newcomer);

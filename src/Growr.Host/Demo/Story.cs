@@ -54,9 +54,8 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
     public static async Task<ProjectKey> OpenProjectAsync(Stage stage, ProjectOffer offer)
     {
         var key = (await stage.DoAsync(stage.Admin, new CreateProject(offer))).Key;
-        await stage.DoAsync(stage.Admin, new AddProjectFunding(key, Source("own", Tranche.Junior, null)));
-        await stage.DoAsync(
-            stage.Admin, new AddProjectFunding(key, Source("investor", Tranche.Senior, FactorE4.Parse("3"))));
+        await stage.DoAsync(stage.Admin, new AddProjectFunding(key, OwnSource.For(offer)));
+        await stage.DoAsync(stage.Admin, new AddProjectFunding(key, ForInvestors));
         await stage.DoAsync(stage.Admin, new ActivateProject(key));
         return key;
     }
@@ -134,15 +133,15 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
         Impact = new ProjectImpact { Sdg = [1, 2], Sector = "Dairy", Region = "Kisumu" },
     };
 
-    private static FundingSource Source(string id, Tranche tranche, FactorE4? leverage) => new()
+    private static FundingSource ForInvestors => new()
     {
-        Id = id,
+        Id = "investor",
         Type = FundingType.Bank,
         NetworkName = FundingNetwork.Bank,
         TokenName = "KES",
-        Tranche = tranche,
-        InterestRate = tranche == Tranche.Senior ? RateE4.FromPercent(9) : RateE4.Zero,
-        LeverageFactor = leverage,
+        Tranche = Tranche.Senior,
+        InterestRate = RateE4.FromPercent(9),
+        LeverageFactor = FactorE4.Parse("3"),
         FundingMinAmount = Shillings.Of(10_000),
         FundingMaxAmount = Shillings.Of(2_000_000),
     };

@@ -75,13 +75,15 @@ public sealed partial record ListedProject(ProjectKey Key, string Status, string
             LoanMin = Amount(row["loanMinAmount"]),
             LoanMax = Amount(row["loanMaxAmount"]),
             IsInviteOnly = (bool?)row["isInviteOnly"] ?? false,
-            Sources = [.. (row["funding"]?.AsArray() ?? []).Select(Source)],
+            Sources = [.. (row["funding"]?.AsArray() ?? []).Select(Source)
+                .Select(one => OwnSource.Is(one.Id, one.Tranche, one.Min) ? one with { IsOpen = false } : one)],
         };
 
         ListedSource Source(JsonNode? source) => new(
             Ids.Checked((string?)source?["id"]), TrancheOf(Text(source!["tranche"])),
             Rate(source["interestRate"]) ?? RateE4.Zero, Amount(source["fundingMinAmount"]),
-            Amount(source["fundingMaxAmount"]), Text(source["status"]) == "ACTIVE");
+            Amount(source["fundingMaxAmount"]), Text(source["status"]) == "ACTIVE",
+            FactorE4.TryParse($"{source["leverageFactor"] as JsonValue}", out var factor) ? factor : null);
 
         Money? Amount(JsonNode? text) => text is null ? null : Money.Parse(Text(text), currency);
     }
@@ -109,4 +111,5 @@ public sealed partial record ListedProject(ProjectKey Key, string Status, string
 }
 
 /// <summary>A source of capital, with its yearly yield, its smallest payment and the most that it takes.</summary>
-public sealed record ListedSource(string Id, Tranche Tranche, RateE4 InterestRate, Money? Min, Money? Max, bool IsOpen);
+public sealed record ListedSource(
+    string Id, Tranche Tranche, RateE4 InterestRate, Money? Min, Money? Max, bool IsOpen, FactorE4? Leverage);
