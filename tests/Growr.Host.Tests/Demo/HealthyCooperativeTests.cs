@@ -73,6 +73,13 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
         Assert.All(figures, figure => Assert.Matches(@"^(KES\S* ?)?\d", figure.Groups[1].Value));
     }
 
+    [Theory]
+    [InlineData(null, "impact")]
+    [InlineData("Lakeside Fund", "invest")]
+    public async Task A_card_has_yield_cover_lateness_losses_and_record(string? name, string place) => Assert.All(
+        ["Yield 9 % a year", "required 25 %", "days late 0 to 10 %", "Written off 0 %", "Published record 14 months"],
+        (await (await AsAsync(name)).GetAsync(place)).Says);
+
     [Fact]
     public async Task The_borrower_has_an_instalment_to_pay_today() =>
         (await (await AsAsync("Halima")).GetAsync("my")).Says("Due today");

@@ -112,6 +112,15 @@ for (const button of document.querySelectorAll('[data-count]')) {
   button.addEventListener('click', count)
 }
 
+// One line stands for the books of a lender. It unfolds by itself when one of them is not proven.
+function sumUp (fold) {
+  const verdicts = [...fold.querySelectorAll('[data-follow]')]
+    .map(card => card.querySelector('[data-verdict]:not([hidden])')?.dataset.verdict ?? 'busy')
+  const state = verdicts.every(one => one === 'proven') ? 'proven' : 'open'
+  fold.querySelectorAll('[data-books]').forEach(one => { one.hidden = one.dataset.books !== state })
+  if (verdicts.some(one => one !== 'proven' && one !== 'busy')) fold.open = true
+}
+
 async function follow (card) {
   for (; ; await new Promise(resolve => setTimeout(resolve, 15000))) {
     if (document.hidden) continue
@@ -121,6 +130,7 @@ async function follow (card) {
       card.querySelector('[data-hash]').textContent = proof.treeHash
       return true
     })
+    sumUp(card.closest('details'))
   }
 }
 

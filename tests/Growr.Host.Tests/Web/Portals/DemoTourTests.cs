@@ -34,7 +34,7 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
         [
             "/", "/books/{Key}/rows", "/contracts/{Id}", "/impact.csv", "/impact.json",
             "/invest/statements/{Year}/{Kind}", "/join/{Code}", "/loans/{Key}/{Kind}", "/my/sign/{Key}", "/setup",
-            "/my/plan/{Key}", "/office/money/held", "/sign-in/with/{Provider}",
+            "/my/plan/{Key}", "/office/money/held", "/office/search", "/sign-in/with/{Provider}",
         ];
         // The pages of a network have tours of their own.
         Assert.DoesNotContain(
@@ -47,10 +47,23 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
     {
         await using var visitor = await AsAsync(demo.Node, "Lakeside");
         await visitor.GoAsync("invest/live");
+        await Assertions.Expect(visitor.Page.Locator("[data-hash]:visible")).ToHaveCountAsync(0);
+        await visitor.Page.GetByText("All books checked").ClickAsync();
         await Assertions.Expect(visitor.Page.Locator("[data-verdict=proven]:visible")).ToHaveCountAsync(4);
         Assert.Equal("proven", await CountAsync(visitor));
         var lent = await visitor.Page.Locator("[data-figure='KES disbursed'] td").AllInnerTextsAsync();
         Assert.Equal(["813,000.00", "813,000.00"], lent);
+    }
+
+    [Fact]
+    public async Task One_book_that_is_not_proven_unfolds_the_books()
+    {
+        await using var visitor = await AsAsync(demo.Node, "Lakeside");
+        var book = demo.Node.Api.Gate.Get<PublishedProjects>().Books("payments").First().Book.Key.ToId();
+        await visitor.Page.RouteAsync($"**/books/{book}/rows*", route => route.FulfillAsync(new() { Status = 503 }));
+        await visitor.GoAsync("invest/live");
+        await Assertions.Expect(visitor.Page.Locator("[data-verdict=proven]:visible")).ToHaveCountAsync(3);
+        await Assertions.Expect(visitor.Page.GetByText("All books checked")).ToBeHiddenAsync();
     }
 
     [Theory]
