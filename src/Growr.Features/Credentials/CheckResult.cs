@@ -11,6 +11,9 @@ namespace Growr.Features.Credentials;
 /// <param name="IsPassed">False if it failed, or could not be made.</param>
 internal sealed record CheckResult(int Check, string Words, bool IsPassed)
 {
+    /// <summary>For pages, which put a part of a rule into words if it has no sentence of its own.</summary>
+    internal (JsonNode? Part, EligibilityCriteria Criteria)? Unusual { get; private init; }
+
     public static IEnumerable<CheckResult> AllOf(VerificationResult result, EligibilityCriteria criteria) =>
         result.Checks.GroupBy(one => one.Check).SelectMany(same => same.Key == Checks.Rule
             ? OfRule(criteria, [.. same.Where(one => !one.IsOk).Select(one => one.Reason!)])
@@ -22,14 +25,19 @@ internal sealed record CheckResult(int Check, string Words, bool IsPassed)
         // A claim that was not shown, or an error, does not say which part it has spoilt.
         if (rule["and"] is not JsonArray parts
             || !reasons.TrueForAll(one => one.StartsWith(Part, StringComparison.Ordinal)))
-            return [new(Checks.Rule, UsualWords(rule, criteria) ?? "The project's rule is met.", reasons.Count == 0)];
-        return parts.Select((part, place) => new CheckResult(
-            Checks.Rule, UsualWords(part, criteria) ?? $"Part {place + 1} of the project's rule is met.",
+            return [OfPart(rule, criteria, "The project's rule is met.", reasons.Count == 0)];
+        return parts.Select((part, place) => OfPart(part, criteria, $"Part {place + 1} of the project's rule is met.",
             !reasons.Exists(one => $"{one}/".StartsWith($"{Part}{place}/", StringComparison.Ordinal))));
     }
 
-    private static string? UsualWords(JsonNode? part, EligibilityCriteria criteria) => UsualCheck.All.FirstOrDefault(
-        check => criteria.Credentials.Any(wanted => JsonNode.DeepEquals(part, check.RuleFor(wanted.Id))))?.Holds;
+    private static CheckResult OfPart(JsonNode? part, EligibilityCriteria criteria, string otherwise, bool isPassed)
+    {
+        foreach (var check in UsualCheck.All)
+            foreach (var wanted in criteria.Credentials)
+                if (check.ValueIn(part, wanted.Id) is { } value)
+                    return new(Checks.Rule, check.Holds(value), isPassed);
+        return new(Checks.Rule, otherwise, isPassed) { Unusual = (part, criteria) };
+    }
 
     private static string Holds(int check) => check switch
     {

@@ -27,10 +27,10 @@ internal sealed class SeedProject(Stage stage, Visits visits)
             Description = "For the next planting, for every member of the cooperative.",
             StartDate = stage.Today,
             ApprovalMode = ApprovalMode.Manual,
-            EligibilityCriteria = new CriteriaBoxes([Membership], []).Criteria(),
+            EligibilityCriteria = CriteriaForm.Asking(Membership),
             Impact = model.Offer.Impact! with { Sector = "Crops" },
         }))).Key;
-        var own = model.Funding.First(one => one.Source.Id == "own").Source;
+        var own = OwnSource.For(model.Offer);
         await stage.DoAsync(stage.Admin, new AddProjectFunding(key, own));
         await stage.DoAsync(stage.Admin, new ActivateProject(key));
         await stage.DoAsync(stage.Admin, new Fund(key, new IncomingFunding

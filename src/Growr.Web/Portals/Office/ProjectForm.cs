@@ -1,4 +1,5 @@
 using Growr.Actors.Projects;
+using Growr.Features.Core.Wording;
 
 namespace Growr.Web.Portals.Office;
 
@@ -17,7 +18,7 @@ internal static class ProjectForm
         LoanMinDuration = 3,
         LoanMaxDuration = 12,
         ApprovalMode = ApprovalMode.Manual,
-        EligibilityCriteria = new CriteriaBoxes(["kyc"], []).Criteria(),
+        EligibilityCriteria = CriteriaForm.Asking("kyc"),
         LoanTerms = new()
         {
             Type = LoanType.Declining,
@@ -36,8 +37,12 @@ internal static class ProjectForm
     public static ProjectOffer WithSize(this ProjectOffer offer, SentForm form) =>
         offer with { Amount = form.Amount("amount", offer.Amount.Currency), EndDate = form.Day("endDate") };
 
-    public static ProjectOffer WithTerms(this ProjectOffer offer, SentForm form) => offer with
+    public static ProjectOffer WithTerms(this ProjectOffer offer, SentForm form, Words words) => WithMainTerms(
+        offer with { LoanTerms = new FurtherTerms(words, offer.LoanTerms, offer.Amount.Currency).After(form) }, form);
+
+    private static ProjectOffer WithMainTerms(ProjectOffer offer, SentForm form) => offer with
     {
+        StartDate = form.Optional("startDate") is null ? offer.StartDate : form.Day("startDate"),
         LoanMinAmount = form.Amount("loanMinAmount", offer.Amount.Currency),
         LoanMaxAmount = form.Amount("loanMaxAmount", offer.Amount.Currency),
         LoanMinDuration = form.Number("loanMinDuration"),
@@ -53,12 +58,5 @@ internal static class ProjectForm
                 LateFee = form.Optional("lateFee") is null ? null : form.Amount("lateFee", offer.Amount.Currency),
             },
         },
-    };
-
-    public static ProjectImpact ImpactIn(SentForm form) => new()
-    {
-        Sector = form.Optional("sector"),
-        Region = form.Optional("region"),
-        Sdg = [.. form.Numbers("sdg")],
     };
 }

@@ -47,7 +47,7 @@ public sealed class CapitalEndTests(LendingHouse house)
         var (admin, investors) = (PageClient.Of(_sandbox.Admin), $"office/projects/{_project}/investors");
         (await admin.GetAsync(investors)).Says("Send it to: KE00 1234 at Lake Bank");
         string[] refund = ["kind=Principal", "amount=3000", "proof=EARLY 1", $"valueDate={today:O}"];
-        (await admin.PostAsync(investors, $"refund:{juniorIntent}", refund)).Says("Give at most 0.00 KES.");
+        (await admin.PostAsync(investors, $"refund:{juniorIntent}", refund)).Says("Give at most KES 0.00.");
         Assert.Equal(303, (await admin.PostAsync(investors, $"refund:{juniorIntent}",
             [.. refund, "reason=Paid by mistake"])).Status);
         var capital = $"office/projects/{_project}/capital";

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Growr.Host.Tests.Features.Loans;
-using Growr.Web.Portals.Office;
 using static Growr.Host.Tests.Features.Loans.LendingHouse;
 using static Growr.Host.Tests.Features.Tenancy.TenancyCalls;
+using static Growr.Host.Tests.Web.Portals.NewOffice;
 
 namespace Growr.Host.Tests.Web.Portals;
 
@@ -23,10 +23,8 @@ public sealed class CriteriaPageTests(LendingHouse house)
     [Fact]
     public async Task The_boxes_demand_an_adult_a_clear_list_and_good_standing_and_the_approver_sees_each()
     {
-        var made = await Admin.PostAsync("office/projects/new", "project", "name=Boxes", "amount=90000",
-            "endDate=2099-01-01", "loanMinAmount=5000", "loanMaxAmount=20000", "loanMinDuration=3", "loanMaxDuration=6",
-            "periodUnit=Month", "type=Declining", "interestRate=12", "disbursementFeeRate=0", "kyc=yes",
-            "community-membership=yes");
+        var made = await Admin.PostAsync(
+            Making, Whole(await Admin.GetAsync(Making), "project", [.. Goats, "kyc=yes"]));
         var place = made.Location!.Split('?')[0];
         await Admin.PostAsync(place, "activate");
         var project = place.Split('/')[^1];
@@ -52,22 +50,47 @@ public sealed class CriteriaPageTests(LendingHouse house)
     }
 
     [Fact]
-    public async Task A_running_project_that_checks_nothing_warns_until_its_exceptions_are_unticked()
+    public async Task A_running_project_that_checks_nothing_warns_until_a_check_is_ticked()
     {
         var project = await house.ProjectAsync("Unchecked", criteria: Released);
         var (granted, _) = await ApplyAsync("+254768400003", project, isFit: false);
         var (place, edit) = ($"office/projects/{project}", $"office/projects/{project}/edit/eligibility");
         foreach (var page in (string[])[place, $"office/loans/{TextOf(granted, "data", "applyForLoan", "key")}"])
             (await Admin.GetAsync(page)).Says(Warning);
-        Assert.Equal(3, CriteriaBoxes.Of(Released)!.LeftOut.Count);
 
-        var form = await Admin.FillAsync(edit, "kinds", "kyc=yes", "community-membership=yes", "anyAge=yes");
+        var form = Whole(await Admin.GetAsync(edit), "kinds", "goodStanding=yes");
         foreach (var _ in (int[])[1, 2])
             Assert.Equal(303, (await Admin.PostAsync(edit, form)).Status);
         Assert.DoesNotContain(Warning, (await Admin.GetAsync(place)).Text, StringComparison.Ordinal);
         var refused = $"{(await ApplyAsync("+254768400004", project, isFit: false)).Answer}";
         Assert.Contains("not in good standing", refused, StringComparison.Ordinal);
         Assert.DoesNotContain("18 years", refused, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Rules_of_the_API_are_shown_in_words_and_go_only_when_they_are_removed()
+    {
+        const string rule = "(the amount of the loan is less than 9000) or (“Membership: Standing” is not Probation).";
+        var project = await house.ProjectAsync("Written", criteria: CriteriaEditTests.Written);
+        var edit = $"office/projects/{project}/edit/eligibility";
+        Assert.Equal(303, (await SaveAsync()).Status);
+        Assert.Equal(CriteriaEditTests.Written,
+            (await house.Node.Projects.Find(new(house.Organization), new(project)))!.Offer.EligibilityCriteria);
+        (await SaveAsync("community-membership=")).Says("needs a credential that is not ticked");
+        (await SaveAsync("maxAge=20")).Says("Write 21 or more.");
+        Assert.Equal(303, (await SaveAsync("memberMonths=6")).Status);
+        var shown = await Admin.GetAsync(edit);
+        Assert.All([rule, "is Enhanced: 10 % interest a year.", "“Role” is one of Member.", "Given name"], shown.Says);
+        Lacks(shown, "{");
+
+        var (granted, _) = await ApplyAsync("+254768400005", project, isFit: true);
+        await SaveAsync($"remove-{shown.Html.Split("name=\"remove-")[1].Split('"')[0]}=yes");
+        Lacks(await Admin.GetAsync(edit), rule);
+        var approval = await Admin.GetAsync($"office/loans/{TextOf(granted, "data", "applyForLoan", "key")}");
+        Assert.All([rule, "at least 21 years old.", "a member for at least 6 months."], approval.Says);
+
+        async Task<PageClient.Shown> SaveAsync(params string[] fields) =>
+            await Admin.PostAsync(edit, Whole(await Admin.GetAsync(edit), "kinds", fields));
     }
 
     private async Task<(JsonElement Answer, string Result)> ApplyAsync(
