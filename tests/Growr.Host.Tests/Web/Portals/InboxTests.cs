@@ -1,0 +1,76 @@
+using Growr.Host.Tests.Features.Loans;
+using static Growr.Host.Tests.Features.Loans.LendingHouse;
+using static Growr.Host.Tests.Features.Tenancy.TenancyCalls;
+using static Growr.Host.Tests.Web.Portals.NewOffice;
+
+namespace Growr.Host.Tests.Web.Portals;
+
+/// <summary>What Today and the inbox ask an admin to do.</summary>
+public sealed class InboxTests(LendingHouse house)
+{
+    private const string Inbox = "office/inbox", Alone = "You are the only admin.", Steps = "Steps to your first loan";
+
+    [Fact]
+    public async Task The_checklist_follows_the_office_until_its_first_loan_is_paid_out()
+    {
+        var office = await OpenAsync(house, "Checklist");
+        await DoneAsync(0);
+        var agent = await house.MemberAsync("ORIGINATOR_AGENT", "+254768410001", by: office.Admin);
+        var borrower = await house.MemberAsync("BORROWER", "+254768410002", by: agent);
+        await DoneAsync(2);
+        Lacks(await PageClient.Of(agent).GetAsync("office"), Steps);
+        await office.AdmitAsync(borrower);
+        var project = await office.ProjectAsync();
+        await DoneAsync(3);
+        await office.DoAsync(project, "activate");
+        await DoneAsync(4);
+        await office.DoAsync($"{project}/capital", "fund", "amount=20000", "proof=OWN 1");
+        var (_, payout) = await office.OrderAsync(borrower, project);
+        await DoneAsync(5);
+
+        await HandOverAsync(agent, borrower, payout);
+        var today = await office.Pages.GetAsync("office");
+        Lacks(today, Steps);
+        today.Says(Alone);
+        Assert.Equal(403, (await PageClient.Of(agent).GetAsync(Inbox)).Status);
+
+        async Task DoneAsync(int steps) => (await office.Pages.GetAsync("office")).Says($"{steps} of 7 are done");
+    }
+
+    [Fact]
+    public async Task The_second_admin_sees_who_asked_for_what_and_why_with_the_amounts_before_and_after()
+    {
+        var office = await OpenAsync(house, "Inboxed");
+        (await office.Pages.GetAsync(Inbox)).Says(Alone);
+        var second = await house.MemberAsync("ORIGINATOR_ADMIN", "second@inboxed.example", "Brian", office.Admin);
+        var pages = PageClient.Of(second);
+        var borrower = await house.MemberAsync("BORROWER", "+254768410003", "Chebet", second);
+        var project = await office.ProjectAsync("interestRate=0", "open=yes", "capital=50000", "proof=OWN 1");
+        await office.AdmitAsync(borrower);
+        var (loan, payout) = await office.OrderAsync(borrower, project);
+        await SeesAsync("Waits for you 1", "Payout: Chebet", "Asked by Some Admin", "KES 0.00 → KES 20,000.00",
+            "Check who uses the admin account of Brian");
+        await HandOverAsync(second, borrower, payout);
+        await SeesAsync("Nothing waits for you.");
+
+        await office.Admin.DataAsync(Change("rescheduleLoan", $$"""
+            key: "{{loan}}", terms: { type: DECLINING, interestRate: "0" }, duration: 10, reason: "Drought"
+            """));
+        await office.DoAsync(
+            $"{project}/capital", "refund", "kind=Principal", "amount=4000", "proof=OUT 1", "reason=Roof");
+        await SeesAsync("Waits for you 2", "Drought", "→ KES 2,000.00", "Roof", "KES 30,000.00 → KES 26,000.00");
+        (await pages.GetAsync("office")).Says("A refund of KES 4,000.00 from Goats is proposed");
+        var own = await office.Pages.GetAsync(Inbox);
+        own.Says("Nothing waits for you.");
+        Lacks(own, Alone);
+        Lacks(await office.Pages.GetAsync("office"), "is proposed");
+        Lacks(await PageClient.Of(house.Stranger).GetAsync(Inbox), "Roof");
+
+        await pages.DoAsync($"{project}/capital", "confirm:");
+        (await pages.GetAsync(project)).Says("KES 26,000");
+        await second.DataAsync(Change("rejectLoanChange", $"key: \"{loan}\""));
+        await SeesAsync("Nothing waits for you.");
+
+        async Task SeesAsync(params string[] texts) => Assert.All(texts, (await pages.GetAsync(Inbox)).Says);
+    }
+}
