@@ -26,6 +26,8 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
 
     public bool IsInNetwork => gate.Get<Features.Network.OwnNetwork>().IsOn;
 
+    public bool SendsSms => gate.Get<Features.Accounts.Delivery.TextMessages>().SendsSms;
+
     public CancellationToken Stop => http.RequestAborted;
 
     /// <inheritdoc cref="PortalFront.Demo"/>
@@ -92,7 +94,7 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
             limit.MaxRequestBodySize = FileBytesMax;
         if (hasForm)
         {
-            Form = new(http.Request.HasFormContentType ? await ReadFormAsync() : FormCollection.Empty, Words);
+            Form = new(http.Request.HasFormContentType ? await ReadFormAsync(takesFile) : FormCollection.Empty, Words);
             _command = tokens.CommandIn(Form[FormTokens.Field], _browser, caller.User);
         }
         // A script that keeps a page fresh must not take the news from the page that the person is about to see.
@@ -136,7 +138,7 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
 
     /// <summary>This page with one value of its query changed; null takes it out.</summary>
     public string With(string name, string? value) => Path + QueryString.Create(http.Request.Query
-        .Where(one => one.Key != name && one.Key != DoneMark)
+        .Where(one => one.Key != name)
         .Select(one => KeyValuePair.Create(one.Key, one.Value[0])).Append(KeyValuePair.Create(name, value))
         .Where(one => one.Value is not null));
 
@@ -228,15 +230,13 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     public void Done(string? path = null, string? said = null)
     {
         Notes.Leave(DoneMark, path ?? Path, said is { Length: <= PageNotes.LengthMax } ? said : Words["Done."]);
-        GoTo(path ?? With(DoneMark, null));
+        GoTo(path ?? With("", null));
     }
 
     /// <summary>What the form before this page has done; null if there was none.</summary>
     public string? Said { get; private set; }
 
     public PageNotes Notes => new(http, gate.Get<AccountKeys>(), gate.Node.Settings.Clock, $"{_browser} {caller.User}");
-
-    public bool IsDone => Form is null && Asked(DoneMark) is not null;
 
     /// <summary>Makes a new session this browser's, and goes to where the person wanted to be.</summary>
     public void Enter(SignedInView session)
@@ -274,7 +274,7 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     // Phones are shared: the offline copy of one person's loan is not for the next.
     private void EmptyBrowser() => http.Response.Headers["Clear-Site-Data"] = "\"storage\"";
 
-    private async Task<IFormCollection> ReadFormAsync()
+    private async Task<IFormCollection> ReadFormAsync(bool takesFile)
     {
         try
         {
@@ -282,7 +282,8 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
         }
         catch (BadHttpRequestException wrong) when (wrong.StatusCode == StatusCodes.Status413PayloadTooLarge)
         {
-            throw new RefusedError(Codes.Validation, Words["This is too large. A file can have 20 MB."]);
+            throw new RefusedError(Codes.Validation,
+                takesFile ? Words["This is too large. A file can have 20 MB."] : Words["This is too large."]);
         }
         catch (Exception wrong) when (wrong is InvalidDataException or IOException && !Stop.IsCancellationRequested)
         {

@@ -59,6 +59,12 @@
   }
   if (fresh.length && window.fetch) setTimeout(refresh, 700)
 
+  var printer = document.querySelector('[data-print]')
+  if (printer && window.print) {
+    printer.hidden = false
+    printer.addEventListener('click', function () { window.print() })
+  }
+
   if (!window.caches || !navigator.serviceWorker) return
   // Older browsers ignore the header that empties them at signing in and out.
   if (role !== 'Borrower') return void caches.delete('growr')
