@@ -57,6 +57,7 @@ internal sealed partial class FormFault(string? name, string text)
         Codes.OtpInvalid or Codes.OtpExpired or Codes.CodeInvalid or Codes.CodeExpired or Codes.CodeUsed =>
             ["otp", "code", "secondFactor", "setupCode"],
         Codes.Duplicate => ["proof", "reference"],
+        "offer" => ["credential"],
         "statement" => ["file"],
         _ => [],
     };
