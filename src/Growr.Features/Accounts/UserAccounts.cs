@@ -119,6 +119,7 @@ internal sealed class UserAccounts(AccountsStore store, AccountKeys keys, Secret
         db.Texts.RemoveRange(await db.Texts.Where(one => one.UserId == row.Id).ToListAsync());
         db.HelpRequests.RemoveRange(await db.HelpRequests.Where(one => one.UserId == row.Id).ToListAsync());
         db.Notes.RemoveRange(await db.Notes.Where(one => one.UserId == row.Id).ToListAsync());
+        db.RemoveRange(await db.Set<Investing.InviteeRow>().Where(one => one.UserId == row.Id).ToListAsync());
         db.Identities.RemoveRange(await db.Identities.Where(one => one.UserId == row.Id).ToListAsync());
     }
 
