@@ -1,0 +1,22 @@
+using Growr.Actors.Lending;
+using Growr.Actors.Payments;
+
+namespace Growr.Web.Portals.Parts;
+
+/// <summary>Money that has moved for a loan, in either direction.</summary>
+internal sealed record PaymentLine(
+    PaymentKey Key, PaymentDirection Direction, Money Amount, DateOnly On, bool IsReversed)
+{
+    /// <summary>Newest first. An imported loan was not paid out here.</summary>
+    public static List<PaymentLine> Of(LoanView loan)
+    {
+        var lines = new List<PaymentLine>();
+        foreach (var back in loan.Returns)
+            lines.Add(new(back.PaymentKey, back.Direction, back.Amount, back.On, back.IsReversed));
+        foreach (var paid in loan.Payments)
+            lines.Add(new(paid.PaymentKey, PaymentDirection.Repayment, paid.Amount, paid.On, paid.IsReversed));
+        if (loan is { Opening: null, Disbursement: { } payout })
+            lines.Add(new(payout.PaymentKey, PaymentDirection.Disbursement, payout.Amount, payout.On, false));
+        return [.. lines.OrderByDescending(line => line.On)];
+    }
+}
