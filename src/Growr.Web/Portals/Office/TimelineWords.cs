@@ -1,0 +1,69 @@
+using System.Diagnostics;
+using Growr.Features.Core.Wording;
+using Growr.Features.Timelines;
+using static Growr.Features.Timelines.TimelineKind;
+
+namespace Growr.Web.Portals.Office;
+
+/// <summary>The entries of a timeline in words.</summary>
+internal static class TimelineWords
+{
+    public static string Of(Words T, TimelineEntry entry) => entry.Kind switch
+    {
+        Joined => T["Added as a member"],
+        Note => entry.IsForAdmins ? T["Note for admins"] : T["Note"],
+        CallWanted => T["Asked for a call: {0}", T.Name($"{entry.Topic}")],
+        Imported => T["Loan imported, with {0} owed", entry.Amount],
+        ImportUndone => T["Import taken back"],
+        Applied => T["Applied for {0}", entry.Amount],
+        Approved => T["Approved"],
+        TimelineKind.Declined => T["Application declined"],
+        Cancelled => T["Cancelled"],
+        Expired => T["Ended, because it had waited too long"],
+        Signed => T["Agreement signed"],
+        Renewed => T["The agreement got a new schedule to sign"],
+        PaidOut => T["{0} paid out", entry.Amount],
+        Delivered => T["Delivery confirmed"],
+        Repayment => T["{0} received", entry.Amount],
+        Recovery => T["{0} recovered after the write-off", entry.Amount],
+        Refund => T["Overpayment of {0} given back", entry.Amount],
+        CashBack => T["Cash-back of {0} paid", entry.Amount],
+        DepositReturn => T["Deposit of {0} given back", entry.Amount],
+        Reversal => T["Payment of {0} taken back", entry.Amount],
+        Repaid => T["Repaid"],
+        LateCharges when entry.FromOn is { } since => T["{0} charged for lateness since {1}", entry.Amount, since],
+        LateCharges => T["{0} charged for lateness", entry.Amount],
+        Waived => T["{0} waived", entry.Amount],
+        Lowered => T["The debt was lowered by {0}, because it was more than the agreement allows.", entry.Amount],
+        Defaulted => T["In default"],
+        Cured => T["No longer in default"],
+        DueMoved => T["Due date moved to {0}", entry.UntilOn],
+        Paused => T["Lateness paused from {0} to {1}", entry.FromOn, entry.UntilOn],
+        Proposed => entry.Amount is null ? T["Change proposed"] : T["Waiver of {0} proposed", entry.Amount],
+        NotConfirmed => T["Change rejected"],
+        Offered => T["New plan offered"],
+        OfferEnded => T["The offer of a new plan ended"],
+        Rescheduled => T["New plan until {0}", entry.UntilOn],
+        WrittenOff => T["{0} written off", entry.Amount],
+        Reinstated => T["Write-off undone"],
+        _ => throw new UnreachableException($"{entry.Kind}"),
+    };
+
+    /// <summary>When, how, and by whom.</summary>
+    public static string Details(Words T, TimelineEntry entry)
+    {
+        string?[] parts =
+        [
+            T.Of(entry.On), entry.Rail is { } rail ? T.Name(rail) : null, entry.By,
+            entry.ConfirmedBy is { } second ? T["confirmed by {0}", second] : null,
+        ];
+        return string.Join(" · ", parts.OfType<string>());
+    }
+
+    public static string? ToneOf(TimelineKind kind) => kind switch
+    {
+        Repayment or Recovery or Repaid or PaidOut or Cured => "good",
+        LateCharges or Defaulted or WrittenOff or Reversal => "late",
+        _ => null,
+    };
+}
