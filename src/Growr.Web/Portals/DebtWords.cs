@@ -1,0 +1,30 @@
+using Growr.Actors.Lending;
+using Growr.Features.Core.Wording;
+
+namespace Growr.Web.Portals;
+
+/// <summary>Sentences about a loan that the office and the borrower both read.</summary>
+internal static class DebtWords
+{
+    /// <summary>What the amount that is due is made of; null unless an instalment is late.</summary>
+    public static string? Lateness(Words T, LoanView loan, DateOnly today)
+    {
+        var due = loan.Schedule.Where(line => line.Due <= today && line.Unpaid().IsPositive).ToList();
+        if (loan.DaysPastDue == 0 || due is not [var oldest, ..])
+            return null;
+        var payments = T.Count(due.Count, "{0} payment", "{0} payments");
+        return due.Total(line => line.Penalty - line.PaidPenalty) is { IsPositive: true } fees
+            ? T["Late since {0}: {1} and {2} in fees.", oldest.Due, payments, fees]
+            : T["Late since {0}: {1}.", oldest.Due, payments];
+    }
+
+    /// <summary>What is left after a repayment.</summary>
+    public static string Left(Words T, LoanView loan) => loan switch
+    {
+        { CreditBalance.IsPositive: true } => T["Nothing is owed, and {0} was paid too much.", loan.CreditBalance],
+        { OutstandingAmount.IsZero: true } => T["Nothing is owed any more."],
+        { AmountDue.IsPositive: true } => T["{0} is still due now.", loan.AmountDue],
+        { NextDue: { } next } => T["The next payment is {0}, on {1}.", next.Amount, next.On],
+        _ => T["{0} is still owed.", loan.OutstandingAmount],
+    };
+}
