@@ -1,0 +1,81 @@
+using System.Globalization;
+using Growr.Actors.Projects;
+using Growr.Features.Credentials;
+using Growr.Features.Loans;
+using Growr.Features.Projects;
+
+namespace Growr.Web.Portals.Parts;
+
+/// <summary>
+/// The first two steps of an application. A form leads to an address with the wish, which shows its cost and has no
+/// field for the amount, so nobody applies for another loan than the one they see.
+/// </summary>
+public sealed class Quoting
+{
+    private readonly Visit _visit;
+
+    private Quoting(Visit visit, ProjectShown project) => (_visit, Project) = (visit, project);
+
+    internal ProjectShown Project { get; }
+
+    /// <summary>What the address has; null if that is no loan of this project.</summary>
+    internal LoanWish? Wish { get; private set; }
+
+    /// <summary>Null in the first step.</summary>
+    internal LoanQuote? Quote { get; private set; }
+
+    internal ProjectOffer Offer => Project.Offer;
+
+    internal static async Task<Quoting> OpenAsync(Visit visit, string key)
+    {
+        var made = new Quoting(
+            visit, await visit.AskAsync(new GetProject(new(key))) ?? throw RefusedError.NotFound("No such project."));
+        if (made.WishInAddress() is not { } wish)
+            return made;
+        var quote = visit.Asked("change") is null ? await made.QuoteAsync(wish) : null;
+        if (quote is null || (quote.Amount, quote.Duration) == (wish.Amount, wish.Duration))
+            (made.Wish, made.Quote) = (wish, quote);
+        return made;
+    }
+
+    /// <summary>Takes the form of the first step.</summary>
+    internal async Task SendAsync(SentForm form)
+    {
+        var wish = new LoanWish
+        {
+            Amount = form.Amount("amount", Offer.Amount.Currency),
+            Duration = form.Number("duration"),
+            FirstDueOn = form.Optional("firstDueOn") is null ? null : form.Day("firstDueOn"),
+        };
+        // A quote takes the nearest loan that is offered.
+        var quote = await QuoteAsync(wish);
+        if ((quote.Amount, quote.Duration) != (wish.Amount, wish.Duration))
+            throw RefusedError.Invalid(
+                quote.Amount != wish.Amount ? "amount" : "duration",
+                _visit.Words["Stay within the limits that the field names."]);
+        _visit.GoTo(AddressOf(wish));
+    }
+
+    /// <summary>The kinds of credentials that the project asks for; with IDs of its criteria, only those.</summary>
+    internal string Credentials(IReadOnlyList<string>? ids = null) => string.Join(", ",
+        from wanted in Presenting.CriteriaOf(Offer.EligibilityCriteria).Credentials
+        where ids?.Contains(wanted.Id) != false
+        select _visit.Words.Credential(wanted.Types[0]));
+
+    internal string AddressOf(LoanWish wish) =>
+        $"{_visit.Path}?amount={wish.Amount.ToDecimalString()}&duration={wish.Duration}"
+        + (wish.FirstDueOn is { } first ? $"&first={first:O}" : "");
+
+    private Task<LoanQuote> QuoteAsync(LoanWish wish) =>
+        _visit.AskAsync(new QuoteLoan(Project.Key, wish.Amount, wish.Duration, wish.FirstDueOn));
+
+    private LoanWish? WishInAddress()
+    {
+        var plain = CultureInfo.InvariantCulture;
+        var isDated = DateOnly.TryParseExact(_visit.Asked("first"), "O", plain, default, out var first);
+        return Money.TryParse(_visit.Asked("amount"), Offer.Amount.Currency, out var amount)
+            && int.TryParse(_visit.Asked("duration"), NumberStyles.None, plain, out var duration)
+                ? new() { Amount = amount, Duration = duration, FirstDueOn = isDated ? first : null }
+                : null;
+    }
+}
