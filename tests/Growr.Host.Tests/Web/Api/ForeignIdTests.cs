@@ -23,7 +23,7 @@ public sealed class ForeignIdTests
         "deleteWebhook", "publicFigures", "publicLoans", "sendAgain", "answerHelpRequest",
         "payout", "settlePayout", "dismissPayout", "assignArrival", "checkArrival", "dismissArrival", "returnArrival",
         "dismissPrompt", "confirmAdmin",
-        "reversalRequests", "timeline", "round",
+        "reversalRequests", "timeline", "round", "assignBorrowers", "borrowerDebts", "publicContact",
         // These need a network, and are asked in its tests.
         "networkProjects", "remoteIntent", "remoteContract", "remoteStatements", "remoteLoans", "remoteBook",
         "requestRemoteInvitation", "acceptRemoteInvitation", "signRemoteContract", "leaveRemoteIntent"];

@@ -12,8 +12,8 @@ public sealed class FormTests(LendingHouse house) : IClassFixture<LendingHouse>
         var borrower = PageClient.Of(await house.KeptBorrowerAsync("+254761000099", "Zawadi"));
         var (admin, agent) = (PageClient.Of(house.Admin), PageClient.Of(house.Agent));
         var offer = $"my/offers/{house.Project}";
-        var quote = await borrower.PostAsync(offer, "quote", "amount=20000", "duration=6");
-        var own = (await borrower.PostAsync(offer, quote.Form("apply", "consent=yes"))).Location!.Split('?')[0];
+        var quote = (await borrower.PostAsync(offer, "quote", "amount=20000", "duration=6")).Location!;
+        var own = (await borrower.PostAsync(quote, "apply", "consent=yes")).Location!.Split('?')[0];
         var key = own.Split('/')[^1];
         var loan = $"office/loans/{key}";
         await DoneAsync(admin.PostAsync(loan, "approve"));
@@ -52,9 +52,8 @@ public sealed class FormTests(LendingHouse house) : IClassFixture<LendingHouse>
     public async Task An_application_that_is_sent_twice_makes_one_loan()
     {
         var person = await house.KeptBorrowerAsync("+254761000002", "Akinyi Twice");
-        var (borrower, offer) = (PageClient.Of(person), $"my/offers/{house.Project}");
-        var form = (await borrower.PostAsync(offer, "quote", "amount=20000", "duration=6"))
-            .Form("apply", "consent=yes");
+        var (borrower, offer) = (PageClient.Of(person), $"my/offers/{house.Project}?amount=20000&duration=6");
+        var form = await borrower.FillAsync(offer, "apply", "consent=yes");
         var answers = await Task.WhenAll(borrower.PostAsync(offer, form), borrower.PostAsync(offer, form));
         var again = await borrower.PostAsync(offer, form);
         Assert.All(answers.Append(again),
@@ -136,7 +135,7 @@ public sealed class FormTests(LendingHouse house) : IClassFixture<LendingHouse>
         var key = (await house.Admin.DataAsync("""{ payments(search: "MOVED-1") { edges { node { key } } } }"""))
             .GetProperty("payments").GetProperty("edges")[0].GetProperty("node").GetProperty("key");
         string[] reversal = [$"key={key}", "reason=Wrong loan", "enteredWrongly=yes"];
-        (await one.PostAsync(wrong, "reverse", reversal)).Says("Another person must confirm it.");
+        (await one.DoAsync(wrong, "reverse", reversal)).Says("Another person must confirm it.");
         await other.PostAsync(wrong, "reverse", reversal);
         Assert.Equal(303, (await one.PostAsync(right, "transfer", transfer)).Status);
         (await one.GetAsync(wrong)).Says("Paid KES 0.00 of");
@@ -177,7 +176,7 @@ public sealed class FormTests(LendingHouse house) : IClassFixture<LendingHouse>
         var admin = PageClient.Of(house.Admin);
         var drawn = await admin.PostAsync(page, "withdraw", "amount=700", "reference=CHQ-1", "valueDate=2026-01-12");
         Assert.Equal(303, drawn.Status);
-        (await admin.PostAsync(page, "bringBack", "amount=701", "reference=BACK-1")).Says("Give at most 700.00 KES");
+        (await admin.PostAsync(page, "bringBack", "amount=701", "reference=BACK-1")).Says("Give at most KES 700.00");
         Assert.Equal(303, (await admin.PostAsync(page, "bringBack", "amount=700", "reference=BACK-1")).Status);
     }
 
@@ -186,9 +185,10 @@ public sealed class FormTests(LendingHouse house) : IClassFixture<LendingHouse>
     {
         const string page = "office/people/import", list = "Name,Phone\nZawadi Listed,0761000012\nNobody,12\n";
         var admin = PageClient.Of(house.Admin);
-        (await admin.UploadAsync(page, "import", list, "dryRun=yes")).Says("Line 3:");
+        var shown = await admin.UploadAsync(page, "import", list);
+        shown.Says("Line 3:");
         (await admin.GetAsync("office/people?search=Zawadi")).Says("Nobody fits.");
-        await admin.UploadAsync(page, "import", list);
+        await admin.PostAsync(page, shown.Form("take"));
         (await admin.GetAsync("office/people?search=Zawadi")).Says("Zawadi Listed");
         (await admin.UploadAsync(page, "import", new string('a', 21 * 1024 * 1024))).Says("A file can have 20 MB.");
     }

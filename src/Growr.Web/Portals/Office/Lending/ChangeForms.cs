@@ -1,0 +1,68 @@
+using Growr.Actors.Lending;
+using Growr.Features.Core.Wording;
+using Growr.Features.Loans;
+
+namespace Growr.Web.Portals.Office.Lending;
+
+/// <summary>Takes the forms of a loan's page that move no money.</summary>
+internal sealed class ChangeForms(Visit visit, LoanView loan, SentForm form)
+{
+    /// <summary>The loan with the plan that was tried out; null after other forms.</summary>
+    public LoanView? Tried { get; private set; }
+
+    /// <returns>Null for a form of another kind.</returns>
+    public Task? Take() => form.Kind switch
+    {
+        "approve" => DoAsync(new ApproveLoan(Key), T["The loan is approved. The borrower can sign it now."]),
+        "decline" => DoAsync(new DeclineLoan(Key, Reason), T["The application is declined."]),
+        "cancel" => DoAsync(new CancelLoan(Key, Reason), T["The loan is cancelled."]),
+        "plan" => PlanAsync(),
+        "writeOff" => ChangeAsync(new WriteOffLoan(Key, Reason)),
+        "undoWriteOff" => ChangeAsync(new UndoWriteOff(Key, Reason)),
+        "takeBackImport" => ChangeAsync(new TakeBackImport(Key, Reason)),
+        "waive" => ChangeAsync(new WaiveCharges(
+            Key, form.Choice<WaivedCharge>("charge"), form.Amount("amount", loan.ContractAmount.Currency), Reason)),
+        "pause" => ChangeAsync(new PauseDelinquency(Key, form.Day("fromOn"), form.Day("untilOn"), Reason)),
+        "accept" => ChangeAsync(new ConfirmLoanChange(Key, form.Number("proposal"))),
+        "reject" => DoAsync(new RejectLoanChange(Key), T["The loan stays as it is."]),
+        "deliver" => DoAsync(
+            new RequestServiceOtp(Key, form.Text("service"), form.Number("quantity")),
+            T["Now ask the borrower for the code."]),
+        "delivered" => DoAsync(
+            new ConfirmService(Key, new(form.Key), form.Text("otp")), T["The delivery is confirmed."]),
+        _ => null,
+    };
+
+    private Words T => visit.Words;
+
+    private LoanKey Key => loan.Key;
+
+    private string Reason => form.Text("reason");
+
+    private async Task DoAsync(Command<LoanView> command, string said)
+    {
+        await visit.DoAsync(command);
+        visit.Done(said: said);
+    }
+
+    private async Task ChangeAsync(Command<LoanView> change) => visit.Done(said: await visit.DoAsync(change) switch
+    {
+        { Proposal: not null } => T["It is proposed. Nothing changes until another admin confirms it."],
+        { PlanOffer: not null } => T["The new plan now waits for the borrower's signature."],
+        { Status: LoanStatus.Cancelled } => T["The loan is cancelled."],
+        var changed => T["The change is made. The borrower owes {0} in all.", changed.OutstandingAmount],
+    });
+
+    private async Task PlanAsync()
+    {
+        var (terms, duration) = (loan.PlanTerms ?? loan.Terms, form.Number("duration"));
+        DateOnly? firstOn = form.Optional("firstDueOn") is null ? null : form.Day("firstDueOn");
+        if (form.Optional("interestRate") is not null)
+            terms = terms with { InterestRate = form.Percent("interestRate") };
+        if (form["tryOut"] == "yes")
+            Tried = await visit.AskAsync(new PreviewReschedule(Key, duration, terms, firstOn))
+                ?? throw RefusedError.Invalid("duration", T["The loan cannot have this plan."]);
+        else
+            await ChangeAsync(new RescheduleLoan(Key, terms, duration, Reason, firstOn));
+    }
+}

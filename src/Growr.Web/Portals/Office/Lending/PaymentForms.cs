@@ -1,0 +1,116 @@
+using Growr.Actors.Payments;
+using Growr.Features.Core.Wording;
+using Growr.Features.Loans;
+using Growr.Features.Payments;
+using Growr.Features.Rails;
+
+namespace Growr.Web.Portals.Office.Lending;
+
+/// <summary>Takes the forms of a loan's page that are about payments, and says what came of each.</summary>
+internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
+{
+    /// <summary>Tells the next page which payment has just been booked.</summary>
+    public const string ReceiptNote = "receipt";
+
+    /// <summary>Null unless the amount of a repayment needs a tick.</summary>
+    public UnusualAmount? Unusual { get; private set; }
+
+    public static string TickOf(UnusualAmount unusual) =>
+        unusual.Doubt == AmountDoubt.AboveOwed ? "aboveOwed" : "unusual";
+
+    /// <returns>Null for a form of another kind.</returns>
+    public Task? Take() => form.Kind switch
+    {
+        "payout" => DoAsync(new AddDisbursement(Key)),
+        "cash" => RepayAsync(new RequestPaymentCode(Key, Amount, ValueDate), proof: null),
+        "transfer" => RepayAsync(
+            new AddRepayment(Key, Amount, form.Choice<PaymentRail>("rail"), form.Text("proof"), form.Day("valueDate")),
+            form.Text("proof")),
+        "refund" => DoAsync(new AddReturn(Key, PaymentDirection.Refund, Amount)),
+        "cashBack" => DoAsync(new AddReturn(Key, PaymentDirection.CashBack, Amount)),
+        "returnDeposit" => DoAsync(new AddReturn(Key, PaymentDirection.DepositReturn, Amount)),
+        "confirm" => ConfirmAsync(),
+        "fail" => DoAsync(new FailPayment(new(form.Key), form.Text("reason"))),
+        "withdraw" => DoAsync(new WithdrawPaymentCode(new(form.Key))),
+        "send" => DoAsync(new SendPayout(new(form.Key)), T["The money is being sent."]),
+        "paid" or "unpaid" or "seen" => SettleAsync(),
+        "reverse" => ReverseAsync(),
+        "keep" => DoAsync(new RejectReversal(new(form.Key)), T["The payment stays booked."]),
+        _ => null,
+    };
+
+    private Visit Visit => page.Visit;
+
+    private Words T => Visit.Words;
+
+    private LoanKey Key => row.Loan.Key;
+
+    private Money Amount => form.Amount("amount", row.Loan.ContractAmount.Currency);
+
+    private DateOnly? ValueDate => form.Optional("valueDate") is null ? null : form.Day("valueDate");
+
+    private async Task RepayAsync(Command<PaymentView> entry, string? proof)
+    {
+        Unusual = await Visit.AskAsync(new CheckRepayment(Key, Amount, proof, ValueDate));
+        // A tick counts only for the amount that was asked about.
+        if (Unusual is not null && (form[TickOf(Unusual)] != "yes" || form["asked"] != form["amount"]))
+            throw RefusedError.Invalid("amount", QuestionOf(Unusual));
+        await DoAsync(entry);
+    }
+
+    private string QuestionOf(UnusualAmount unusual) => unusual.Doubt switch
+    {
+        AmountDoubt.AboveOwed => T[
+            "{0} is more than the {1} that settle this loan. Correct the amount, or tick the box.",
+            Amount, unusual.Compared],
+        AmountDoubt.Repeated => T[
+            "{0} is already booked for this day. If this is another payment, tick the box.", Amount],
+        _ => T[
+            "{0} is much more than the {1} that we expect. Correct the amount, or tick the box.",
+            Amount, unusual.Compared],
+    };
+
+    private async Task ConfirmAsync() => await TellAsync(
+        await page.ConfirmAsync(new(form.Key), form.Optional("code"), form.Optional("proof"), ValueDate));
+
+    private async Task SettleAsync()
+    {
+        await page.SettlePayoutAsync(form);
+        Visit.Done(said: T["What became of the payout is noted."]);
+    }
+
+    private async Task ReverseAsync()
+    {
+        var reversal = await Visit.DoAsync(
+            new ReversePayment(new(form.Id("key")), form.Text("reason"), form["enteredWrongly"] == "yes"));
+        if (reversal.WaitsForSecondPerson)
+            Visit.Done(said: T["It is proposed. Nothing changes until another admin confirms it."]);
+        else
+            await TellAsync(reversal.Payment);
+    }
+
+    private async Task DoAsync<TAnswer>(Command<TAnswer> command, string said)
+    {
+        await Visit.DoAsync(command);
+        Visit.Done(said: said);
+    }
+
+    private async Task DoAsync(Command<PaymentView> command) => await TellAsync(await Visit.DoAsync(command));
+
+    private async Task TellAsync(PaymentView payment)
+    {
+        var (facts, loan) = (payment.Facts, await Visit.AskAsync(new GetLoan(Key)) ?? row.Loan);
+        if (payment.Status == PaymentStatus.Confirmed)
+            Visit.Notes.Leave(ReceiptNote, Visit.Path, payment.Key.Value);
+        Visit.Done(said: payment.Status switch
+        {
+            PaymentStatus.Pending when facts.NeedsChecker => T["{0} now waits for a second person.", facts.Amount],
+            PaymentStatus.Pending => T["Now ask the borrower for the code."],
+            PaymentStatus.Confirmed when facts.Direction == PaymentDirection.Repayment =>
+                $"{T["Booked {0} for {1}.", facts.Amount, row.Borrower]} {DebtWords.Left(T, loan)}",
+            PaymentStatus.Confirmed => T["{0} was paid to {1}.", facts.Amount, row.Borrower],
+            PaymentStatus.Reversed => T["The payment of {0} is taken back.", facts.Amount],
+            _ => T["The payment of {0} is stopped, and nothing is booked.", facts.Amount],
+        });
+    }
+}
