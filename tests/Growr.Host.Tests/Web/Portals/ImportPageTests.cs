@@ -17,7 +17,7 @@ public sealed class ImportPageTests(LendingHouse house)
     [InlineData("loans-principal-paid", null, "|–|15,000.00")]
     [InlineData("loans-two-balances", null, Right)]
     [InlineData("loans-monthly-rate", null, Right)]
-    [InlineData("loans-processing-fee", "Not used.", Right)]
+    [InlineData("loans-processing-fee", "Something else.", Right)]
     [InlineData("loans-processing-fee", "The fees that are still owed.", "|480.00|12,500.00")]
     [InlineData("loans-no-break-space", null, "|150.25|12,500.50")]
     public async Task The_preview_shows_what_a_list_means(string list, string? answer, string firstRow)
@@ -58,7 +58,7 @@ public sealed class ImportPageTests(LendingHouse house)
         var office = await OpenAsync(house, "Answers");
         var shown = await office.CheckAsync(
             $"{Head}Principal owed,Principal owed,Monthly interest,Processing fee{Row}14500,12.500,1.5,480");
-        foreach (var answer in (string[])["owed: 12.500", "percent a month", "Not used.", "12500"])
+        foreach (var answer in (string[])["owed: 12.500", "percent a month", "Something else.", "12500"])
             shown = await office.AnswerAsync(Loans, shown, answer);
         Assert.Equal(Right, RowsOf(shown)[1]);
         shown.Says("Processing fee Not used.");
@@ -106,19 +106,34 @@ public sealed class ImportPageTests(LendingHouse house)
         Assert.Equal(404, (await other.GetAsync($"office/projects/{office.Project}/import")).Status);
     }
 
-    [Fact]
-    public async Task Each_column_of_a_template_is_read_and_a_long_list_makes_no_long_page()
+    [Theory]
+    [InlineData("en")]
+    [InlineData("es")]
+    [InlineData("fr")]
+    [InlineData("sw")]
+    public async Task Each_column_of_a_template_is_read(string language)
     {
         var office = await UnchangedAsync();
-        var loans = await office.CheckAsync((await office.Admin.GetAsync($"{Loans}?as=template")).Html
-            + "M-001,24000,2025-06-15,12,12500,2026-01-15,0,0,18,L-1");
-        Assert.Equal(Right, RowsOf(loans)[1]);
-        var members = await office.Admin.UploadAsync(Members, "import",
-            (await office.Admin.GetAsync($"{Members}?as=template")).Html
-            + string.Concat(Enumerable.Range(100, 212).Select(row => $"Some One,0722124{row},N-{row},,\n")));
-        Assert.All(["Import these 212", "192 more rows"], members.Says);
-        Assert.Equal(21, RowsOf(members).Count);
+        var loans = await office.CheckAsync(
+            await TemplateAsync(Loans) + "M-001,24000,2025-06-15,12,12500,2026-01-15,30,4,18,L-1");
+        loans.Says("Import this one");
+        Assert.Equal(Right.Replace("–|12,500", "34.00|12,500"), RowsOf(loans)[1]);
+        var members = await office.Admin.UploadAsync(
+            Members, "import", await TemplateAsync(Members) + "Rose Auma,0722124000,N-1,2021-05-20,rose@a.example");
+        Assert.Equal("Rose Auma|N-1|20 May 2021|+254722124000", RowsOf(members)[1]);
         Assert.DoesNotContain("Not used", loans.Text + members.Text, StringComparison.Ordinal);
+
+        async Task<string> TemplateAsync(string place) =>
+            (await PageClient.Of(office.Api).GetAsync($"{place}?as=template&lang={language}")).Html;
+    }
+
+    [Fact]
+    public async Task A_long_list_makes_no_long_page()
+    {
+        var shown = await (await UnchangedAsync()).Admin.UploadAsync(Members, "import",
+            "Name,Phone" + string.Concat(Enumerable.Range(100, 212).Select(row => $"\nSome One,0722124{row}")));
+        Assert.All(["Import these 212", "192 more rows"], shown.Says);
+        Assert.Equal(21, RowsOf(shown).Count);
     }
 
     private Task<ImportedOffice> UnchangedAsync() => _unchanged ??= OpenAsync(house, "Previews");

@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using Growr.Host.Tests.Features.Investing;
 using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using static Growr.Host.Tests.Features.Loans.LendingHouse;
 
@@ -109,7 +110,8 @@ public sealed class IssuePageTests(LendingHouse house)
     [Fact, Slow]
     public async Task An_organization_with_a_public_address_gets_a_new_key()
     {
-        await using var named = new LendingHouse { Changed = usual => usual with { PublicUrl = "https://127.0.0.1" } };
+        var port = FreePort.Find();
+        await using var named = new LendingHouse { Changed = on => on with { PublicUrl = $"http://localhost:{port}" } };
         var before = KeyId();
         await PageClient.Of(named.Admin).DoAsync("office/credentials", "rotate");
         Assert.NotEqual(before, KeyId());
