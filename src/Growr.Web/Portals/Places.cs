@@ -17,6 +17,8 @@ internal static class Places
             ("my/offers", T["Apply"], loans == Scope.Self),
             ("my/help", T["Help"], loans == Scope.Self),
             ("office", T["Today"], IsOffice(visit)),
+            ("office/inbox", T["Inbox"], visit.May(Act.MoveLoans)),
+            ("office/round", T["Round"], IsOffice(visit)),
             ("office/loans", T["Loans"], IsOffice(visit)),
             ("office/people", T["People"], IsOffice(visit)),
             ("office/projects", T["Projects"], visit.May(Act.ManageProjects)),

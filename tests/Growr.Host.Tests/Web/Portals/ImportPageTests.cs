@@ -1,4 +1,5 @@
 using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Support;
 using static Growr.Host.Tests.Web.Portals.ImportedOffice;
 
 namespace Growr.Host.Tests.Web.Portals;
@@ -134,6 +135,18 @@ public sealed class ImportPageTests(LendingHouse house)
             "Name,Phone" + string.Concat(Enumerable.Range(100, 212).Select(row => $"\nSome One,0722124{row}")));
         Assert.All(["Import these 212", "192 more rows"], shown.Says);
         Assert.Equal(21, RowsOf(shown).Count);
+    }
+
+    [Fact, Slow]
+    public async Task With_a_gateway_the_import_can_send_each_member_a_code()
+    {
+        await using var inbox = await TextInbox.OpenAsync();
+        await using var texting = new LendingHouse { Inbox = inbox };
+        var admin = PageClient.Of(texting.Admin);
+        var shown = await admin.UploadAsync(Members, "import", List("members-swahili"));
+        shown.Says("Text a code to each member");
+        await admin.PostAsync(Members, shown.Form("take", "invite=yes"));
+        Assert.Matches(@"^\d{6}$", await inbox.CodeAsync("+254722123416"));
     }
 
     private Task<ImportedOffice> UnchangedAsync() => _unchanged ??= OpenAsync(house, "Previews");

@@ -25,6 +25,7 @@ public sealed class IssuePageTests(LendingHouse house)
         var (rose, page) = await BorrowerAsync("+254714910001");
         var wrong = await Admin.PostAsync($"{page}/issue", "issue", [.. Checked, "address.country=Kenja", "standing="]);
         Assert.All(["Write the name of a country, such as Kenya.", "This is needed."], wrong.Says);
+        Assert.DoesNotContain("Hash of", wrong.Text, StringComparison.Ordinal);
         Assert.Equal(["standing", "address.country"],
             Regex.Matches(wrong.Html, "name=\"([^\"]+)\"[^>]*aria-invalid").Select(one => one.Groups[1].Value));
         await Admin.PostAsync($"{page}/issue", "issue", [.. Checked, "standing="]);

@@ -1,12 +1,13 @@
 using Growr.Host.Tests.Features.Investing;
 using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using static Growr.Host.Tests.Web.Portals.ImportedOffice;
 
 namespace Growr.Host.Tests.Web.Portals;
 
 /// <summary>The table of people, a person's page, and the search.</summary>
-public sealed class PeoplePageTests(LendingHouse house)
+public sealed class PeoplePageTests(LendingHouse house, PostgresServer server)
 {
     private const string People = "office/people";
 
@@ -103,6 +104,7 @@ public sealed class PeoplePageTests(LendingHouse house)
             Assert.DoesNotContain("Peter", found.Text, StringComparison.Ordinal);
             (await PageClient.Of(agent).GetAsync($"office/search?q={text}")).Says("Nothing fits.");
         }
+        Assert.Matches($"receipts/{payment}", (await office.Admin.GetAsync("office/search?q=tk755xq")).Html);
         Assert.Matches("(?s)<header>.*action=\"sign-out\".*action=\"office/search\".*</header>",
             (await office.Admin.GetAsync("office")).Html);
     }
@@ -150,6 +152,15 @@ public sealed class PeoplePageTests(LendingHouse house)
         await helper.DoAsync($"{place}/correct", "withdraw");
         (await helper.PostAsync(page, "find", email)).Says("Nobody fits.");
         Assert.Equal(404, (await helper.GetAsync($"{page}/{await Deals.IdAsync(house.Agent)}")).Status);
+    }
+
+    [Fact, Slow, Requires(Need.PostgreSql)]
+    public async Task Assigning_and_searching_work_on_PostgreSql()
+    {
+        await using var other = new LendingHouse { Database = await server.NewDatabaseAsync() };
+        var tests = new PeoplePageTests(other, server);
+        await tests.Many_borrowers_go_to_an_agent_with_their_loans();
+        await tests.One_search_finds_a_name_a_phone_a_loan_and_a_receipt_but_only_of_own_borrowers();
     }
 
     private async Task<(ImportedOffice Office, ApiClient Agent, string AgentId)> LendingAsync(string name, string phone)
