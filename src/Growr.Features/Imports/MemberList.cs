@@ -39,7 +39,7 @@ internal sealed partial class MemberList(string? country)
                     + "date, registered, date registered, registration, membership date, admission, admitted, "
                     + "enrolment, "
                     + "enrollment, adhesion, membre depuis, inscription, ingreso, alta, socio desde, inscripcion, "
-                    + "adesao, tarehe ya kujiunga, alijiunga, beitritt, mitglied seit, =since, =date",
+                    + "adesao, tarehe ya kujiunga, alijiunga, beitritt, mitglied seit, mwanachama tangu, =since, =date",
                 "The day on which the member joined."
             ),
             new(
