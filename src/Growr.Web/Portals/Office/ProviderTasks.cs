@@ -14,13 +14,13 @@ internal static class ProviderTasks
         var rails = await visit.AskAsync(new ListRails());
         foreach (var rail in rails)
             foreach (var advice in rail.Refusals.Select(one => one.Advice).Distinct())
-                tasks.Add(("office/money/providers", $"{rail.Title}: {T.Language.Say(advice)}"));
+                tasks.Add(("office/money/providers", $"{rail.Title}: {T.Say(advice)}"));
         // Only those that are on their way, in doubt or failed.
         var payouts = await Lists.AllAsync<SentMoney>(async after =>
             await visit.AskAsync(new ListPayouts { First = 100, After = after }));
         foreach (var advice in payouts.Where(one => one.Status == PayoutStatus.Failed).Select(one => one.Advice)
             .OfType<string>().Except(rails.SelectMany(rail => rail.Refusals).Select(one => one.Advice)))
-            tasks.Add(("office/money/mobile", $"{T.Name("PayoutFailed")}: {T.Language.Say(advice)}"));
+            tasks.Add(("office/money/mobile", $"{T.Name("PayoutFailed")}: {T.Say(advice)}"));
         foreach (var rail in rails.Where(one => one.NeedsNewAddress))
             tasks.Add(("office/money/providers",
                 T["An admin has left: make a new secret address for {0}", rail.Title]));
