@@ -74,12 +74,12 @@ internal static class Rescheduling
     }
 
     /// <summary>Unpaid principal, without interest that would have become principal later. Who paid ahead may have paid that, too.</summary>
-    private static Money PrincipalOwed(LoanAccount account, DateOnly on) => account is { IsAsReleased: false, IsRecalculating: true }
+    public static Money PrincipalOwed(LoanAccount account, DateOnly on) => account is { IsAsReleased: false, IsRecalculating: true }
         ? account.Held.Balance + account.Sum(one => one.DueOn <= on ? one.UnpaidPrincipal : account.Zero)
         : Money.Max(account.Zero, account.OutstandingPrincipal - account.Sum(one => one.DueOn > on ? one.CapitalisedInterest : account.Zero));
 
     /// <summary>Interest due and unpaid, and what the running period earned until today; less than nothing when more was paid ahead.</summary>
-    private static Money InterestEarned(LoanAccount account, DateOnly on)
+    public static Money InterestEarned(LoanAccount account, DateOnly on)
     {
         var due = account.Sum(one => one.DueOn <= on ? one.UnpaidInterest : account.Zero);
         if (!account.IsAsReleased) return account.IsRecalculating ? due + account.Held.Interest(account.Terms) : FlatEarned(account, on);

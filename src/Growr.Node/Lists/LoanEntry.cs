@@ -53,6 +53,8 @@ public sealed record LoanEntry(
 
     internal static LoanEntry Of(Loan state, LoanView loan, DateOnly? today)
     {
+        var on = today > state.Account?.AsOf ? today.Value : state.Account?.AsOf ?? default;
+        var lateOn = OldestDebtOf(state.Account) is { } due ? (today > due ? today : due)?.AddDays(1) : null;
         var entry = new LoanEntry(
             loan.Key, loan.ProjectKey, loan.UserDid, loan.Status, loan.ContractAmount, loan.RepaidAmount,
             loan.OutstandingAmount, loan.OutstandingPrincipal, loan.RecoveredAfterWriteOff, loan.DaysPastDue,
@@ -66,12 +68,16 @@ public sealed record LoanEntry(
             Position = LoanPosition.Of(loan),
             Waits = WaitsOf(loan),
             Version = loan.Version,
-            AgesOn = OldestDebtOf(state.Account) is { } due ? (today > due ? today : due)?.AddDays(1) : null,
+            AgesOn = state.Account?.NextCapitalisedOn(on) is { } grows && grows < lateOn ? grows : lateOn,
             WakesOn = LoanDays.NextChangeOn(state),
-            Flows = LoanFlows.Of(loan),
+            Flows = LoanFlows.Of(loan, state.Account?.UnearnedPrincipal(on) ?? default),
         };
         return entry with { Check = CapitalCheck.Of(entry) };
     }
+
+    /// <summary>Without interest of days to come, which the plan already lists as principal.</summary>
+    public Money PrincipalOwed() =>
+        OutstandingPrincipal - new Money(LoanFlows.UnearnedIn(Flows), OutstandingPrincipal.Currency);
 
     public override IEnumerable<Share> Shares()
     {

@@ -9,11 +9,12 @@ namespace Growr.Node.Lists;
 /// </summary>
 internal static class LoanFlows
 {
-    public static string Of(LoanView loan)
+    public static string Of(LoanView loan, Money unearned)
     {
         using var bytes = new MemoryStream();
         using var writer = new BinaryWriter(bytes);
-        foreach (var (kind, slot, amount) in All(loan).Where(flow => !flow.Amount.IsZero))
+        var flows = All(loan).Prepend((Kind: SumKind.Unearned, Slot: 0, Amount: unearned));
+        foreach (var (kind, slot, amount) in flows.Where(flow => !flow.Amount.IsZero))
         {
             writer.Write((byte)kind);
             writer.Write7BitEncodedInt(slot);
@@ -30,6 +31,9 @@ internal static class LoanFlows
                 key with { Kind = (SumKind)reader.ReadByte(), Slot = reader.Read7BitEncodedInt() },
                 reader.Read7BitEncodedInt64());
     }
+
+    public static long UnearnedIn(string flows) =>
+        SharesOf(flows, default).FirstOrDefault() is { Key.Kind: SumKind.Unearned } first ? first.Amounts[0] : 0;
 
     public static int MonthOf(DateOnly day) => day.DayNumber + 1 - day.Day;
 

@@ -45,7 +45,7 @@ public sealed class LoanSum(RowSum sum)
                 (int)loan.Status, (int)loan.Waits, loan.IsPaidOut ? 1 : 0,
                 LateSteps.LastOrDefault(days => loan.DaysPastDue > days, -1) + 1, loan.IsRescheduledNotCured ? 1 : 0)),
         loan.ContractAmount.MinorUnits, loan.Repaid.MinorUnits, loan.Outstanding.MinorUnits,
-        loan.OutstandingPrincipal.MinorUnits, loan.Recovered.MinorUnits, loan.WrittenOffPrincipal?.MinorUnits ?? 0);
+        loan.PrincipalOwed().MinorUnits, loan.Recovered.MinorUnits, loan.WrittenOffPrincipal?.MinorUnits ?? 0);
 
     private int Trait(int at) => Traits.At(sum.Key.Traits, at);
 }

@@ -34,6 +34,9 @@ public enum SumKind
 
     /// <summary>Deposits, what went back of them, and the numbers of <see cref="CapitalCheck"/>.</summary>
     Check,
+
+    /// <summary>Interest of days to come that plans list as principal.</summary>
+    Unearned,
 }
 
 /// <summary>Names one sum.</summary>
