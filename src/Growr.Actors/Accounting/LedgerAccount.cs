@@ -16,11 +16,15 @@ public sealed record LedgerAccount(int Number, string Name)
     public static readonly LedgerAccount Rootstock = new(1032, "Rootstock");
     public static readonly LedgerAccount Liquid = new(1033, "Liquid");
     public static readonly LedgerAccount Loans = new(1100, "Loans to borrowers (principal)");
+    public static readonly LedgerAccount Accrued = new(1110, "Interest earned and not paid");
+    public static readonly LedgerAccount Suspended = new(1120, "Interest in suspense");
+    public static readonly LedgerAccount Allowance = new(1190, "Allowance for loan losses");
     public static readonly LedgerAccount Capital = new(2000, "Capital for projects");
     public static readonly LedgerAccount Unassigned = new(2010, "Capital not assigned yet");
     public static readonly LedgerAccount Unmatched = new(2020, "Mobile money not assigned yet");
     public static readonly LedgerAccount Credit = new(2100, "Credit of borrowers");
     public static readonly LedgerAccount Deposits = new(2110, "Risk deposits of borrowers");
+    public static readonly LedgerAccount Ahead = new(2120, "Interest paid ahead");
     public static readonly LedgerAccount Opening = new(3000, "Opening balances");
     public static readonly LedgerAccount Interest = new(4000, "Interest");
     public static readonly LedgerAccount Fees = new(4010, "Fees");
@@ -30,6 +34,7 @@ public sealed record LedgerAccount(int Number, string Name)
     public static readonly LedgerAccount Losses = new(5000, "Loans written off");
     public static readonly LedgerAccount CashBack = new(5010, "Cash-back to borrowers");
     public static readonly LedgerAccount Yield = new(5020, "Yield of capital");
+    public static readonly LedgerAccount Provisions = new(5030, "Provisions for loan losses");
 
     /// <summary>Where money of a rail is.</summary>
     public static LedgerAccount Of(PaymentRail rail) =>

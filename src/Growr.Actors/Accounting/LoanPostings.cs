@@ -1,129 +1,119 @@
 using Growr.Actors.Common;
+using Growr.Actors.Lending;
 using Growr.Actors.Payments;
+using static Growr.Actors.Lending.LoanEvents;
 
 namespace Growr.Actors.Accounting;
 
 /// <summary>
-/// The postings of one loan from its payout to its end. Interest, fees and penalties are income when they are paid. The
-/// account of loans has what the loan itself says is owed of principal.
+/// The postings of one loan. Each event books the money that it moved and all that it changed in the loan's
+/// <see cref="LoanBalances"/>, so the accounts agree with the loan on every day, and no posting is ever rewritten.
 /// </summary>
-public static class LoanPostings
+/// <param name="loan">Before its first day.</param>
+/// <param name="calendar">Of its organization.</param>
+/// <param name="wayOf">How a payment travelled, and its reference.</param>
+public sealed class LoanPostings(
+    PastLoan loan, BookingCalendar calendar, Func<PaymentKey, (PaymentRail Rail, string? Proof)> wayOf)
 {
-    /// <param name="loan">As it stands.</param>
-    /// <param name="payments">All of it.</param>
-    /// <param name="days">Of what happened between.</param>
-    public static IEnumerable<Posting> Of(LedgerLoan loan, IReadOnlyList<LedgerPayment> payments, LedgerDays days)
+    private PostingLine[] _balances = [];
+    private Valuation? _valued, _imported;
+    private Money _paidOut;
+
+    /// <summary>Takes the loan to the end of a day.</summary>
+    /// <returns>The postings since the last call.</returns>
+    public List<Posting> Until(DateOnly day)
     {
-        foreach (var payment in payments)
+        var postings = new List<Posting>();
+        loan.GoTo(day, step => postings.AddRange(step is { IsVoid: true } ? [] : Of(step?.Event)));
+        return postings;
+    }
+
+    /// <summary>How the valuation has changed since it was last booked; null for a loan that has none.</summary>
+    public Valuation? Revalue()
+    {
+        (var before, _valued) = (_valued, Valuation.Of(loan, calendar.TableOn(loan.On)));
+        return Valuation.Sum(_valued, before?.Negated());
+    }
+
+    private IEnumerable<Posting> Of(ILoanEvent? @event)
+    {
+        var state = loan.State;
+        (var before, _balances) = (_balances, LoanBalances.Of(state, loan.On));
+        var lines = LoanBalances.Change(before, _balances).ToList();
+        if (MoneyOf(@event) is var (payment, amount))
         {
-            if (payment.Status is not (PaymentStatus.Confirmed or PaymentStatus.Reversed))
-                continue;
-            var posting = Posting.Of(payment.On, TextOf(loan, payment), payment.Key.Value, LinesOf(loan, payment)) with
-            {
-                ProjectKey = loan.ProjectKey,
-                LoanKey = loan.Key,
-                Reference = payment.Proof,
-            };
-            if (payment.Status == PaymentStatus.Confirmed)
-                yield return posting;
-            else if (days.TakenBackOn(payment.Key) is { } on)
-            {
-                yield return posting;
-                yield return posting.Reversed(on, $"Taken back: {posting.Text}");
-            }
+            var (rail, proof) = wayOf(payment);
+            lines.Insert(amount.IsPositive ? 0 : Math.Min(1, lines.Count), new(LedgerAccount.Of(rail), amount));
+            yield return Posted(TextOf(@event, state), payment.Value, lines) with { Reference = proof };
         }
-        if (loan.PaidOutOn is not { } paidOutOn)
-            yield break;
-        if (loan.IsImported)
-            yield return OfLoan(
-                paidOutOn,
-                "Loan taken over from earlier books",
-                new PostingLine(LedgerAccount.Loans, loan.Principal),
-                new PostingLine(LedgerAccount.Opening, -loan.Principal)
-            );
-        var none = Money.Zero(loan.Principal.Currency);
-        var repaid = payments
-            .Where(one => one is { Status: PaymentStatus.Confirmed, Direction: PaymentDirection.Repayment })
-            .ToLookup(one => loan.Recoveries.Contains(one.Key), one => one.Split.Principal);
-        var (before, after) = (
-            repaid[false].Aggregate(none, (sum, one) => sum + one),
-            repaid[true].Aggregate(none, (sum, one) => sum + one)
-        );
-        // Interest that became principal, by the plan or a new one, is owed like what was lent; a rest that was waived
-        // is not owed any more.
-        var grown = loan.OutstandingPrincipal + before + after - loan.Principal;
-        if (!grown.IsZero)
-            yield return OfLoan(
-                days.ReplannedOn() ?? paidOutOn,
-                grown.IsPositive ? "Interest that became principal" : "Rest that was waived",
-                new PostingLine(LedgerAccount.Loans, grown),
-                new PostingLine(grown.IsPositive ? LedgerAccount.Interest : LedgerAccount.Losses, -grown)
-            );
-        if (loan.WrittenOffOn is { } writtenOffOn)
-            yield return OfLoan(
-                writtenOffOn,
-                "Loan written off",
-                new PostingLine(LedgerAccount.Losses, loan.OutstandingPrincipal + after),
-                new PostingLine(LedgerAccount.Loans, -(loan.OutstandingPrincipal + after))
-            );
+        else if (lines is not [])
+            yield return Posted(TextOf(@event, state), state.Key.Value, lines);
+        if (TakenOver(@event) is { } opening)
+        {
+            _valued = Valuation.Sum(_valued, opening);
+            yield return Posted(@event is LoanImported ? Brought : Back + Brought, state.Key.Value, opening.AsOpening());
+        }
 
-        Posting OfLoan(DateOnly on, string text, params PostingLine[] lines) =>
-            Posting.Of(on, text, loan.Key.Value, lines) with
+        Posting Posted(string text, string document, IEnumerable<PostingLine> some) =>
+            Posting.Of(loan.On, text, document, some) with
             {
-                ProjectKey = loan.ProjectKey,
-                LoanKey = loan.Key,
+                ProjectKey = state.Application!.ProjectKey,
+                LoanKey = state.Key,
             };
     }
 
-    private static IEnumerable<PostingLine> LinesOf(LedgerLoan loan, LedgerPayment payment)
+    private Valuation? TakenOver(ILoanEvent? @event) => @event switch
     {
-        var (amount, money, split) = (payment.Amount, LedgerAccount.Of(payment.Rail), payment.Split);
-        return payment.Direction switch
-        {
-            // What the borrower did not get of the principal is the fee for paying out.
-            PaymentDirection.Disbursement =>
-            [
-                new(LedgerAccount.Loans, loan.Principal),
-                new(money, -amount),
-                new(LedgerAccount.Fees, amount - loan.Principal),
-            ],
-            PaymentDirection.Repayment when loan.Recoveries.Contains(payment.Key) =>
-            [
-                new(money, amount),
-                new(LedgerAccount.Recoveries, -split.Allocated),
-                new(LedgerAccount.Deposits, -split.Deposited),
-                new(LedgerAccount.Credit, -split.Credited),
-            ],
-            PaymentDirection.Repayment =>
-            [
-                new(money, amount),
-                new(LedgerAccount.Loans, -split.Principal),
-                new(LedgerAccount.Interest, -split.Interest),
-                new(LedgerAccount.Fees, -split.Fee),
-                new(LedgerAccount.Penalties, -split.Penalty),
-                new(LedgerAccount.Deposits, -split.Deposited),
-                new(LedgerAccount.Credit, -split.Credited),
-            ],
-            PaymentDirection.CashBack => [new(LedgerAccount.CashBack, amount), new(money, -amount)],
-            PaymentDirection.DepositReturn => [new(LedgerAccount.Deposits, amount), new(money, -amount)],
-            PaymentDirection.Refund => [new(LedgerAccount.Credit, amount), new(money, -amount)],
-            _ => throw new ArgumentOutOfRangeException(
-                nameof(payment),
-                payment.Direction,
-                "A direction without a posting."
-            ),
-        };
-    }
+        LoanImported => _imported = Valuation.Of(loan, calendar.TableOn(loan.On)),
+        ImportTakenBack => _imported?.Negated(),
+        _ => null,
+    };
 
-    private static string TextOf(LedgerLoan loan, LedgerPayment payment) =>
-        payment.Direction switch
-        {
-            PaymentDirection.Disbursement => "Loan paid out",
-            PaymentDirection.Repayment => loan.Recoveries.Contains(payment.Key)
-                ? "Recovery of a loan that was written off"
-                : "Repayment",
-            PaymentDirection.CashBack => "Cash-back to the borrower",
-            PaymentDirection.DepositReturn => "Risk deposit returned",
-            _ => "Credit returned",
-        };
+    /// <summary>The payment of an event, and what came in by it.</summary>
+    private (PaymentKey, Money)? MoneyOf(ILoanEvent? @event) => @event switch
+    {
+        LoanDisbursed e => (e.PaymentKey, -(_paidOut = e.Amount)),
+        DisbursementReversed e => (e.PaymentKey, _paidOut),
+        RepaymentRegistered e => (e.PaymentKey, e.Amount),
+        RecoveryReceived e => (e.PaymentKey, e.Amount),
+        RepaymentReversed e => (e.PaymentKey, -e.Amount),
+        MoneyReturned e => (e.PaymentKey, -e.Amount),
+        ReturnReversed e => (e.PaymentKey, e.Amount),
+        _ => null,
+    };
+
+    private static string TextOf(ILoanEvent? @event, Loan after) => @event switch
+    {
+        null => "Interest that became principal",
+        LoanImported => Imported,
+        ImportTakenBack => Back + Imported,
+        LoanDisbursed => PaidOut,
+        DisbursementReversed => Back + PaidOut,
+        RepaymentRegistered e => TextOf(e.PaymentKey, after),
+        RecoveryReceived e => TextOf(e.PaymentKey, after),
+        RepaymentReversed e => Back + TextOf(e.PaymentKey, after),
+        MoneyReturned e => TextOf(e.Direction),
+        ReturnReversed e => Back + TextOf(e.Direction),
+        RestWaived => "Rest that was waived",
+        LoanWrittenOff => WrittenOff,
+        WriteOffUndone => Back + WrittenOff,
+        LoanRescheduled => "New plan",
+        _ => "Loan counted again",
+    };
+
+    private static string TextOf(PaymentKey payment, Loan loan) =>
+        loan.Account!.IsStopped && loan.Receipts[payment].Payment.IsRecovery
+            ? "Recovery of a loan that was written off"
+            : "Repayment";
+
+    private static string TextOf(PaymentDirection returned) => returned switch
+    {
+        PaymentDirection.CashBack => "Cash-back to the borrower",
+        PaymentDirection.DepositReturn => "Risk deposit returned",
+        _ => "Credit returned",
+    };
+
+    private const string Back = "Taken back: ", PaidOut = "Loan paid out", WrittenOff = "Loan written off";
+    private const string Imported = "Loan taken over from earlier books";
+    private const string Brought = "Interest and provision of a loan from earlier books";
 }

@@ -73,6 +73,9 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
     public int OverdrawnNoticesMade { get; init; }
     public long Version { get; init; }
 
+    /// <summary>For reports: its events come in another order than they were stored, so their sums differ.</summary>
+    internal bool IsReordered { get; init; }
+
     public LoanKey Key => new(Id.Key);
 
     /// <summary>On the day the account stands at.</summary>

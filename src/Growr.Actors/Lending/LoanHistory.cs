@@ -12,7 +12,8 @@ internal static class LoanHistory
 {
     public static Loan Apply(Loan loan, ILoanEvent @event) => TellOverdrawn(loan, TellMoved(loan, After(loan, @event)));
 
-    private static Loan After(Loan loan, ILoanEvent @event) => @event switch
+    /// <summary>The same without telling payments and funds what has moved.</summary>
+    public static Loan After(Loan loan, ILoanEvent @event) => @event switch
     {
         ApplicationReceived e => Begin(loan with { Application = e.Application, ReceivedAt = e.Meta.At }, LoanStep.AskingProject, e.Meta),
         LoanImported e => Import(loan, e),
@@ -155,7 +156,7 @@ internal static class LoanHistory
     private static Loan Disburse(Loan loan, LoanDisbursed e)
     {
         var account = LoanAccount.Open(SignedTable.Within(loan.Contract!, e.InterestLimit), e.On);
-        MustBe(account.Commitment == e.CommitmentAmount, e.PaymentKey);
+        MustBe(loan, account.Commitment == e.CommitmentAmount, e.PaymentKey);
         return (loan with
         {
             Status = LoanStatus.Disbursed, Account = account, Disbursement = new(e.PaymentKey, loan.Application!.PayoutTo, e.Amount, e.On, e.Meta.At),
@@ -166,7 +167,8 @@ internal static class LoanHistory
         bool isRecovery)
     {
         var account = loan.Account!.Add(new AccountFact.Repaid(on, payment, amount));
-        MustBe(account.Allocations[payment].IsSame(allocation) && account.Outstanding == outstandingAfter, payment);
+        MustBe(loan, account.Allocations[payment].IsSame(allocation) && account.Outstanding == outstandingAfter,
+            payment);
         var receipt = new LoanReceipt(new LoanPayment(payment, amount, on, IsReversed: false, isRecovery), allocation, outstandingAfter);
         return loan with { Account = account, Receipts = loan.Receipts.Add(payment, receipt) };
     }
@@ -174,7 +176,7 @@ internal static class LoanHistory
     private static Loan Reverse(Loan loan, RepaymentReversed e)
     {
         var account = loan.Account!.Reverse(e.PaymentKey);
-        MustBe(account.Outstanding == e.OutstandingAfter, e.PaymentKey);
+        MustBe(loan, account.Outstanding == e.OutstandingAfter, e.PaymentKey);
         var receipt = loan.Receipts[e.PaymentKey];
         return loan with
         {
@@ -186,7 +188,7 @@ internal static class LoanHistory
     private static Loan Waive(Loan loan, RestWaived e)
     {
         var account = e.IsCorrected ? loan.Account!.Corrected() : loan.Account!.Add(new AccountFact.RestWaived(e.On));
-        if (account.Outstanding != e.OutstandingAfter)
+        if (account.Outstanding != e.OutstandingAfter && !loan.IsReordered)
             throw new InvalidOperationException("This release computes another amount than was stored for the waived "
                 + "rest. Go back to the previous release and report this.");
         return loan with { Account = account };
@@ -195,7 +197,7 @@ internal static class LoanHistory
     private static Loan Return(Loan loan, MoneyReturned e)
     {
         var account = Returning.Returned(loan.Account!, e.Direction, e.PaymentKey, e.Amount, e.On);
-        MustBe(account.Outstanding == e.OutstandingAfter, e.PaymentKey);
+        MustBe(loan, account.Outstanding == e.OutstandingAfter, e.PaymentKey);
         return loan with
         {
             Account = account, Returns = loan.Returns.Add(e.PaymentKey, new LoanReturn(e.PaymentKey, e.Direction, e.Amount, e.On, IsReversed: false)),
@@ -205,7 +207,7 @@ internal static class LoanHistory
     private static Loan TakeBack(Loan loan, ReturnReversed e)
     {
         var account = loan.Account!.ReverseReturn(e.PaymentKey);
-        MustBe(account.Outstanding == e.OutstandingAfter, e.PaymentKey);
+        MustBe(loan, account.Outstanding == e.OutstandingAfter, e.PaymentKey);
         return loan with
         {
             Account = account, Returns = loan.Returns.SetItem(e.PaymentKey, loan.Returns[e.PaymentKey] with { IsReversed = true }),
@@ -221,14 +223,15 @@ internal static class LoanHistory
                 one => one.Key, one => one.Value with { Payment = one.Value.Payment with { IsRecovery = false } }),
         }).Tell(NoticeKind.Disbursed).Tell(NoticeKind.Defaulted);
 
-    private static Loan With(Loan loan, LoanAccount account, Money stored) => account.Outstanding == stored
+    private static Loan With(Loan loan, LoanAccount account, Money stored) =>
+        account.Outstanding == stored || loan.IsReordered
         ? loan with { Account = account }
         : throw new InvalidOperationException("This release computes another amount than was stored for a correction "
             + "of the loan. Go back to the previous release and report this.");
 
-    private static void MustBe(bool isSame, PaymentKey payment)
+    private static void MustBe(Loan loan, bool isSame, PaymentKey payment)
     {
-        if (!isSame)
+        if (!isSame && !loan.IsReordered)
             throw new InvalidOperationException("This release computes another result than was stored for "
                 + $"payment {payment}. Go back to the previous release and report this.");
     }

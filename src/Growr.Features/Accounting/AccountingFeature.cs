@@ -1,9 +1,21 @@
+using Growr.Features.Core.Store;
 using Growr.Node.Hosting;
 
 namespace Growr.Features.Accounting;
 
-/// <summary>Loans, payments and capital in double entry.</summary>
+/// <summary>Loans, payments and capital in double entry, and the months that are closed.</summary>
 internal sealed class AccountingFeature : IFeature
 {
-    public void AddTo(NodeBuilder node) => node.Service<Ledger>().Service<UnmatchedPostings>();
+    public void AddTo(NodeBuilder node) => node
+        .Service<Ledger>().Service<UnmatchedPostings>().Service<Months>().Exported<MonthsFile>()
+        .Table<MonthRow>("closed_months", TableOwner.Organization, months =>
+        {
+            months.HasKey(row => new { row.TenantId, row.Number });
+            months.Property(row => row.Id).IsConcurrencyToken();
+            months.Property(row => row.ClosedBy).IsConcurrencyToken();
+        })
+        .Table<ProvisionRow>("provision_tables", TableOwner.Organization, tables => tables.HasKey(row => row.TenantId))
+        // SQLite's accounts are copied a moment after its journal, and may have a month whose events are missing.
+        .AfterRestore("closed_months",
+            (tables, events) => tables.Run("""DELETE FROM closed_months WHERE "Offset" > @p1""", events));
 }

@@ -9,34 +9,6 @@ namespace Growr.Features.Accounting;
 /// <summary>Reads what the journal needs from rows of the books.</summary>
 internal static class LedgerRows
 {
-    public static LedgerLoan LoanOf(JsonObject row)
-    {
-        var (currency, payout) = (Currency.Parse(row.Text("currency")), row["disbursement"]?.AsObject());
-        var opening = row["opening"]?.AsObject();
-        var payments = row["payments"]?.AsArray().OfType<JsonObject>() ?? [];
-        return new LedgerLoan(
-            new LoanKey(row.Text("key")),
-            new ProjectKey(row.Text("projectKey")),
-            opening?.Amount("principal", currency)
-                ?? LedgerLoan.PrincipalOf(
-                    row.Amount("contractAmount", currency),
-                    row.Amount("disbursementFee", currency),
-                    row["terms"]!.AsObject().Code<FeeMode>("feeMode")
-                ),
-            row.Amount("outstandingPrincipal", currency),
-            payout is null ? null : (opening ?? payout).Day("on"),
-            row["writtenOffOn"] is null ? null : row.Day("writtenOffOn"),
-            [
-                .. payments
-                    .Where(one => one["isRecovery"]!.GetValue<bool>())
-                    .Select(one => new PaymentKey(one.Text("paymentKey"))),
-            ]
-        )
-        {
-            IsImported = opening is not null,
-        };
-    }
-
     public static LedgerPayment PaymentOf(JsonObject row)
     {
         var entry = PaymentEntry.Of(row);

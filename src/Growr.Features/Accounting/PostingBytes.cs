@@ -2,7 +2,7 @@ using Growr.Actors.Accounting;
 
 namespace Growr.Features.Accounting;
 
-/// <summary>A posting while it waits in a <see cref="Spool"/>.</summary>
+/// <summary>A posting in a <see cref="Spool"/>. Closed months store this form too, so it must stay readable.</summary>
 internal static class PostingBytes
 {
     public static byte[] Of(Posting posting)

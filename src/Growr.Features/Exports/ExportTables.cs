@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Growr.Actors.Accounting;
 using Growr.Actors.Books;
@@ -27,18 +28,20 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
     {
         var lists = await (await call.Node.ListsAsync(call.Tenant)).AgedAsync();
         var tables = new ExportTables(call.Node, call.Organization, new(call.Node, lists, call.Get<People>()));
+        var ledger = call.Get<Ledger>();
         return name switch
         {
-            "loans" => tables.Loans(from, until),
-            "payments" => tables.Payments(from, until),
-            "funding" => tables.Funding(from, until),
-            "journal" => tables.Journal(call.Get<Ledger>().ReadAsync(call.Organization, from, until, stop)),
-            _ => Balances(await call.Get<Ledger>().BalancesAsync(call.Organization, from, until, stop)),
+            "loans" => tables.Loans(await RowsAsync()),
+            "payments" => tables.Payments(await RowsAsync()),
+            "funding" => tables.Funding(await RowsAsync()),
+            "journal" => tables.Journal(ledger.ReadAsync(call.Organization, from, until, stop)),
+            _ => Balances((await ledger.OpenAsync(call.Organization)).Balances(from, until, null, stop)),
         };
+
+        async Task<PastRows> RowsAsync() => new(await ledger.LoansAsync(call.Tenant), from, until, stop);
     }
 
-    /// <summary>Loans by the day on which they were applied for, as they stand now.</summary>
-    private ExportTable Loans(DateOnly from, DateOnly until) =>
+    private ExportTable Loans(PastRows rows) =>
         new(
             "Loans",
             [
@@ -60,35 +63,34 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                 "Written off on",
                 "Currency",
             ],
-            from row in names.AlongAsync(
-                RowsOf("loans", BookKeys.AllLoans, "appliedOn", @from, until), row => new(row.Value.Text("key")))
-            let loan = names.LoanOf(new(row.Value.Text("key")))
+            from row in rows.IsEverything
+                ? AllLoansAsync()
+                : names.AlongAsync(rows.Loans().ToAsyncEnumerable(), one => one.Entry.Key)
+            let loan = row.Entry
             let borrower = names.BorrowerOf(loan.Key)
-            let payout = row.Value["disbursement"]?.AsObject()
             select (IReadOnlyList<object?>)
                 [
                     loan.Key.Value,
                     loan.AppliedOn,
-                    payout?.Day("on"),
-                    row.Value.Text("status"),
+                    row.PaidOutOn,
+                    JsonNamingPolicy.SnakeCaseUpper.ConvertName($"{loan.Status}"),
                     borrower?.Name,
                     borrower?.Contact,
                     names.NameOf(borrower?.AgentId),
                     ProjectOf(loan.ProjectKey),
                     loan.ContractAmount,
-                    payout?.Amount("amount", loan.ContractAmount.Currency),
+                    row.PaidOut,
                     loan.Repaid,
                     loan.Outstanding,
-                    loan.OutstandingPrincipal,
+                    loan.PrincipalOwed(),
                     loan.DaysPastDue,
                     loan.NextDueOn,
-                    row.Value["writtenOffOn"] is null ? null : row.Value.Day("writtenOffOn"),
+                    row.WrittenOffOn,
                     loan.ContractAmount.Currency.Code,
                 ]
         );
 
-    /// <summary>Payments by value date.</summary>
-    private ExportTable Payments(DateOnly from, DateOnly until) =>
+    private ExportTable Payments(PastRows rows) =>
         new(
             "Payments",
             [
@@ -115,19 +117,18 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                 "Confirmed by",
             ],
             from row in names.AlongAsync(
-                RowsOf("payments", BookKeys.AllPayments, "valueDate", @from, until)
-                    .Select(row => (row.Value, Entry: PaymentEntry.Of(row.Value))),
+                rows.Payments().ToAsyncEnumerable(),
                 row => row.Entry.LoanKey, row => [row.Entry.By, row.Entry.ConfirmedBy])
             let entry = row.Entry
             let borrower = names.BorrowerOf(entry.LoanKey)
-            let split = LedgerRows.SplitOf(row.Value, entry.Amount.Currency)
+            let split = row.Split
             select (IReadOnlyList<object?>)
                 [
                     entry.Key.Value,
                     entry.On,
                     TimeOf(row.Value),
                     row.Value.Text("direction"),
-                    row.Value.Text("status"),
+                    row.Status,
                     row.Value.Text("rail"),
                     entry.Amount,
                     split?.Principal,
@@ -147,8 +148,7 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                 ]
         );
 
-    /// <summary>Movements of capital by value date.</summary>
-    private ExportTable Funding(DateOnly from, DateOnly until) =>
+    private ExportTable Funding(PastRows rows) =>
         new(
             "Funding",
             [
@@ -167,13 +167,11 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                 "Reference",
                 "Takes back",
             ],
-            from row in Book("funding").Rows(BookKeys.AllFunding).Select(row => row.Value)
-            let day = row.Day("valueDate")
-            where day >= @from && day <= until
+            from row in rows.Funding(Book("funding"))
             select (IReadOnlyList<object?>)
                 [
                     row.Text("key"),
-                    day,
+                    row.Day("valueDate"),
                     TimeOf(row),
                     ProjectOf(new ProjectKey(row.Text("projectKey"))),
                     row.Text("paymentType"),
@@ -229,15 +227,15 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                 ]
         );
 
-    private static ExportTable Balances(List<LedgerBalance> balances) =>
+    private static ExportTable Balances(List<AccountBalance> balances) =>
         new(
             "Balances",
             ["Account", "Account name", "Opening balance", "Debit", "Credit", "Closing balance", "Currency"],
             from balance in balances
             select (IReadOnlyList<object?>)
                 [
-                    balance.Account.Number,
-                    balance.Account.Name,
+                    balance.Account,
+                    balance.Name,
                     balance.Opening,
                     balance.Debit,
                     balance.Credit,
@@ -248,10 +246,9 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
 
     private BookReader Book(string name) => node.BooksOf(organization.Id).Read(name);
 
-    private IAsyncEnumerable<(string Key, JsonObject Value)> RowsOf(
-        string book, string prefix, string dayField, DateOnly from, DateOnly until) =>
-        Book(book).Rows(prefix).Where(row => row.Value.Day(dayField) is var day && day >= from && day <= until)
-            .ToAsyncEnumerable();
+    private IAsyncEnumerable<ExportedLoan> AllLoansAsync() => names
+        .AlongAsync(Book("loans").Rows(BookKeys.AllLoans).ToAsyncEnumerable(), row => new(row.Value.Text("key")))
+        .Select(row => ExportedLoan.Of(names.LoanOf(new(row.Value.Text("key"))), row.Value));
 
     private string ProjectOf(ProjectKey key) => _projects.GetValueOrDefault(key, key.Value);
 

@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using SpreadCheetah;
 using SpreadCheetah.Styling;
 using SpreadCheetah.Worksheets;
@@ -12,11 +13,31 @@ internal static class XlsxExport
 {
     public const string MediaType = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
-    public static async Task WriteAsync(ExportTable table, Stream to, CancellationToken stop)
+    public static Task WriteAsync(ExportTable table, Stream to, CancellationToken stop) =>
+        WriteAsync(table, to, isReport: false, stop);
+
+    /// <summary>A short sheet with several tables below its head. The same rows give the same bytes.</summary>
+    public static async Task<byte[]> ReportAsync(ExportTable table, CancellationToken stop)
+    {
+        using var file = new MemoryStream();
+        await WriteAsync(table, file, isReport: true, stop);
+        await using (var zip = new ZipArchive(file, ZipArchiveMode.Update, leaveOpen: true))
+            foreach (var part in zip.Entries)
+                part.LastWriteTime = new(2000, 1, 1, 0, 0, 0, TimeSpan.Zero);
+        return file.ToArray();
+    }
+
+    /// <summary>A text in bold letters.</summary>
+    public sealed record Bold(string Text);
+
+    private static async Task WriteAsync(ExportTable table, Stream to, bool isReport, CancellationToken stop)
     {
         await using var book = await Spreadsheet.CreateNewAsync(
             to,
-            new SpreadCheetahOptions { PreserveStringWhitespace = true },
+            // The properties of a document contain the time.
+            isReport
+                ? new SpreadCheetahOptions { DocumentProperties = null }
+                : new SpreadCheetahOptions { PreserveStringWhitespace = true },
             stop
         );
         var (text, head, day, time) = (
@@ -28,7 +49,7 @@ internal static class XlsxExport
         var amounts = new Dictionary<int, StyleId>();
         var sheet = new WorksheetOptions { FrozenRows = 1 };
         for (var column = 1; column <= table.Head.Length; column++)
-            sheet.Column(column).Width = WidthOf(table.Head[column - 1]);
+            sheet.Column(column).Width = !isReport ? WidthOf(table.Head[column - 1]) : column == 1 ? 56 : 20;
         await book.StartWorksheetAsync(table.Name, sheet, stop);
         await book.AddHeaderRowAsync(table.Head.ToArray(), head, stop);
         await foreach (var row in table.Rows)
@@ -47,6 +68,8 @@ internal static class XlsxExport
                 ),
                 DateOnly on => new Cell(on.ToDateTime(TimeOnly.MinValue), day),
                 DateTime at => new Cell(at, time),
+                RateE4 rate => new Cell(rate.Value / 1_000_000m, StyleOf(NumberFormat.Custom("0.00%"))),
+                Bold bold => new Cell(bold.Text, head),
                 int number => new Cell(number),
                 _ => new Cell(Shortened((string)value), text),
             };

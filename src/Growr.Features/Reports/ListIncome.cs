@@ -1,6 +1,5 @@
 using Growr.Actors.Accounting;
 using Growr.Actors.Tenancy;
-using Growr.Features.Accounting;
 
 namespace Growr.Features.Reports;
 
@@ -15,10 +14,12 @@ internal sealed record ListIncome(DateOnly From, DateOnly Until) : ListQuery<Pag
     protected override async Task<Page<IncomeLine>> RunAsync(Call call)
     {
         call.Needs(Scope.OwnOrganization);
+        var currencies =
+            Until.Year < 2000 ? [] : (await call.Get<PeriodCounts>().ReportAsync(call, From, Until)).Currencies;
         return this.PageOf(
-            from sum in await call.Get<Ledger>().BalancesAsync(call.Organization, From, Until, call.Stop)
-            where sum.Account.Number >= LedgerAccount.Interest.Number && (sum.Debit.IsPositive || sum.Credit.IsPositive)
-            select new IncomeLine(sum.Account.Number, sum.Account.Name, sum.Credit - sum.Debit),
+            from sum in currencies.SelectMany(figures => figures.Accounts)
+            where sum.Account >= LedgerAccount.Interest.Number && (sum.Debit.IsPositive || sum.Credit.IsPositive)
+            select new IncomeLine(sum.Account, sum.Name, sum.Credit - sum.Debit),
             "account/", line => $"{line.Amount.Currency}/{line.Account}");
     }
 }

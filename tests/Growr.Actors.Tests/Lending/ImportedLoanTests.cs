@@ -1,6 +1,8 @@
 using CsCheck;
+using Growr.Actors.Accounting;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
+using Growr.Actors.Tests.Accounting;
 using static Growr.Actors.Lending.LoanCommands;
 using static Growr.Actors.Tests.Lending.LoanStories;
 
@@ -176,11 +178,24 @@ public sealed class ImportedLoanTests
             stories.Do(stories.Do(Loan.Empty(Id), Declining("2025-09-15", 11)), stories.Repay("p", "100.00", On));
         var back = stories.Correct(new(CorrectionKind.TakeBackImport), On);
         Assert.StartsWith("Payments are booked", stories.Refused(loan, back).Message, StringComparison.Ordinal);
-        Assert.Equal(Codes.IllegalState, stories.Refused(stories.Disbursed, back).Code);
+        Assert.Equal(Codes.IllegalState, stories.Refused(new LoanStories().Disbursed, back).Code);
         loan = stories.Do(loan, new ReverseRepayment(Id, stories.NextId, Admin, PaymentKey.From("p"), "wrong loan"));
         var view = LoanViews.Of(stories.Agree(loan, back, On));
         Assert.Equal((LoanStatus.Cancelled, Kesh("0"), null), (view.Status, view.OutstandingAmount, view.Disbursement));
-        Assert.Null(Actors.Accounting.LedgerLoan.Of(view).PaidOutOn);
+        Assert.All(
+            BookedLoan.AllOf(loan, stories.Events, _ => (PaymentRail.Bank, null)).SelectMany(one => one.Lines)
+                .GroupBy(line => line.Account),
+            lines => Assert.Equal(0, lines.Sum(line => line.Amount.MinorUnits)));
+    }
+
+    [Fact]
+    public void What_an_imported_loan_has_earned_or_lost_before_is_an_opening_balance()
+    {
+        var (loan, import) = (new BookedLoan(On), Declining("2025-09-15", 11));
+        Assert.True(loan.Try(import with { Opening = import.Opening with { Interest = Kesh("50.00") } }));
+        Assert.Equal((50m, -50m, 0, 0), (loan.Of(LedgerAccount.Accrued), loan.Of(LedgerAccount.Suspended),
+            loan.Of(LedgerAccount.Interest), loan.Of(LedgerAccount.Provisions)));
+        Assert.Equal(-0.75m * loan.Of(LedgerAccount.Loans), loan.Of(LedgerAccount.Opening), 1);
     }
 
     private static readonly Gen<Import> Imports = Gen.Select(

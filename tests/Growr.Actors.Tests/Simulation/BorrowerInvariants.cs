@@ -2,6 +2,7 @@ using Growr.Actors.Accounting;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
+using Growr.Actors.Tests.Accounting;
 using static Growr.Actors.Tests.Projects.ProjectExamples;
 
 namespace Growr.Actors.Tests.Simulation;
@@ -17,7 +18,7 @@ internal sealed class BorrowerInvariants(SimulatedNode node)
                 var events = entity.Events.Cast<ILoanEvent>().ToList();
                 NobodyPaysMoreThanTheCap(loan);
                 NoWriteOffRaisesTheDebt(loan, events);
-                EveryReportGivesTheSameFigure(loan);
+                EveryReportGivesTheSameFigure(loan, events);
             }
     }
 
@@ -48,16 +49,17 @@ internal sealed class BorrowerInvariants(SimulatedNode node)
     }
 
     /// <summary>The loan as it is shown, the figures of the portfolio, and the accounts of the journal.</summary>
-    private void EveryReportGivesTheSameFigure(Loan loan)
+    private void EveryReportGivesTheSameFigure(Loan loan, List<ILoanEvent> events)
     {
-        var (shown, day) = (LoanViews.Of(loan), new DateOnly(2026, 1, 12));
-        var postings = LoanPostings.Of(LedgerLoan.Of(shown), PaymentsOf(loan), new(_ => day, () => day)).ToList();
+        var (shown, postings) = (LoanViews.Of(loan), BookedLoan.AllOf(loan, events, _ => (PaymentRail.Bank, null)));
+        var waived = Money.Max(
+            Kes(0), loan.Contract!.Principal - Sum(loan.Account!.Instalments, one => one.Principal));
         var portfolio = new PortfolioQuality(shown.ContractAmount.Currency,
             [new(shown.Status, shown.OutstandingPrincipal, shown.DaysPastDue, shown.IsRescheduledNotCured)]);
         Assert.Equal(
             (portfolio.GrossLoanPortfolio, shown.WrittenOffPrincipal ?? Kes(0), shown.RecoveredAfterWriteOff),
             (On(LedgerAccount.Loans, postings),
-                On(LedgerAccount.Losses, postings.Where(one => one.Text == "Loan written off")),
+                On(LedgerAccount.Losses, postings) - waived,
                 -On(LedgerAccount.Recoveries, postings)));
 
         static Money On(LedgerAccount account, IEnumerable<Posting> some) =>

@@ -5,6 +5,7 @@ using Growr.Actors.Funding;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Projects;
+using Growr.Actors.Tests.Accounting;
 using Growr.Actors.Tests.Support;
 using static Growr.Actors.Tests.Funding.FundingExamples;
 using static Growr.Actors.Tests.Projects.ProjectExamples;
@@ -143,7 +144,9 @@ internal sealed class MoneyInvariants(SimulatedNode node, SimulatedPeople people
         foreach (var loan in Loans)
         {
             var own = Payments.Where(payment => payment.Facts!.LoanKey == loan.Key).Select(payment => LedgerPayment.Of((PaymentView)payment.Answer(new PaymentQueries.GetPayment(payment.Id)))).ToList();
-            var posted = LoanPostings.Of(LedgerLoan.Of(LoanViews.Of(loan)), own, new LedgerDays(_ => day, () => day)).SelectMany(posting => posting.Lines).ToList();
+            var events = node.Entities.Single(one => one.Key == loan.Id).Value.Events.Cast<ILoanEvent>();
+            var posted = BookedLoan.AllOf(loan, events, key => (own.Single(one => one.Key == key).Rail, null))
+                .SelectMany(posting => posting.Lines).ToList();
             lines.AddRange(posted);
             var account = loan.Account;
             Assert.Equal((account is null || loan.Status == LoanStatus.WrittenOff ? Kes(0) : account.OutstandingPrincipal, account is null ? Kes(0) : account.CreditReturned - account.Credited, account is null ? Kes(0) : account.DepositReturned - account.Deposited),

@@ -1,0 +1,43 @@
+using System.Collections.Immutable;
+
+namespace Growr.Actors.Accounting;
+
+/// <summary>
+/// Gives what was stored its day in the accounts. It goes by offsets of the journal, so no clock or time zone can move
+/// an entry into a month that was closed before it.
+/// </summary>
+/// <param name="Days">Each business date with the offset at which it began, in order; at least one.</param>
+/// <param name="Closings">In order.</param>
+/// <param name="Table">For the days that are open.</param>
+public sealed record BookingCalendar(
+    ImmutableArray<(long Offset, DateOnly On)> Days, ImmutableArray<ClosedPeriod> Closings, ProvisionTable Table)
+{
+    public DateOnly Today => Days[^1].On;
+
+    public DateOnly FirstOpenOn => Closings.IsEmpty ? DateOnly.MinValue : Closings[^1].Until.AddDays(1);
+
+    public static DateOnly EndOfMonth(DateOnly day) =>
+        new(day.Year, day.Month, DateTime.DaysInMonth(day.Year, day.Month));
+
+    /// <summary>The business date on which an event was stored. Only days that are over can be closed.</summary>
+    public DateOnly EnteredOn(long offset) =>
+        Days[Math.Max(0, ~Days.BinarySearch((offset, DateOnly.MaxValue)) - 1)].On;
+
+    /// <summary>The value date, unless that was closed when the event came: then the day of the entry.</summary>
+    public DateOnly BookedOn(DateOnly valueDate, long offset) =>
+        WasClosed(valueDate, offset) ? EnteredOn(offset) : valueDate;
+
+    public bool WasClosed(DateOnly day, long offset) => ClosingOf(day)?.Offset < offset;
+
+    public ProvisionTable TableOn(DateOnly day) => ClosingOf(day)?.Table ?? Table;
+
+    /// <returns>Null for a day that is open.</returns>
+    public ClosedPeriod? ClosingOf(DateOnly day) => Closings.FirstOrDefault(closing => day <= closing.Until);
+}
+
+/// <summary>The days up to the end of a month, since the closing before it.</summary>
+/// <param name="Until">The last day.</param>
+/// <param name="Offset">The last event that counts for them.</param>
+/// <param name="FundingBlocks">How long the book of capital was then.</param>
+/// <param name="Table">As it was then.</param>
+public sealed record ClosedPeriod(DateOnly Until, long Offset, long FundingBlocks, ProvisionTable Table);

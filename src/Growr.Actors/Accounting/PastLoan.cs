@@ -1,0 +1,64 @@
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+
+namespace Growr.Actors.Accounting;
+
+/// <summary>Takes a loan through its days as the accounts have them, forward only. For one thread.</summary>
+public sealed class PastLoan(EntityId id, IReadOnlyList<BookedEvent> events)
+{
+    private Loan _loan = Loan.Empty(id) with { IsReordered = true };
+    private int _next;
+    private int _daysLateBeforePlan;
+
+    public IReadOnlyList<BookedEvent> Events => events;
+
+    /// <summary>The day that it has reached.</summary>
+    public DateOnly On { get; private set; }
+
+    /// <summary>On that day. The status follows the money: what settled the loan may be booked later.</summary>
+    public Loan State => _loan.Account is not { } account ? _loan : _loan with
+    {
+        Status = account.IsStopped ? LoanStatus.WrittenOff
+            : account.IsRepaid ? LoanStatus.Repaid
+            : _loan.Status == LoanStatus.Defaulted ? LoanStatus.Defaulted : LoanStatus.Disbursed,
+    };
+
+    public bool IsRunning => _loan.Account is { IsStopped: false, IsRepaid: false };
+
+    /// <summary>Whether no later day changes what it is worth.</summary>
+    public bool HasEnded => _next == events.Count && !IsRunning;
+
+    /// <summary>By which it is classed. A new plan does not improve the class until it has been kept.</summary>
+    public int DaysLate => DaysLateOn(On);
+
+    /// <summary>Goes to the end of a day.</summary>
+    /// <param name="day">Not before <see cref="On"/>.</param>
+    /// <param name="stepped">Called after each event, and with null when interest has become principal.</param>
+    public PastLoan GoTo(DateOnly day, Action<BookedEvent?>? stepped = null)
+    {
+        while (true)
+        {
+            var next = _next < events.Count && events[_next].On <= day ? events[_next] : null;
+            if (_loan.Account?.NextCapitalisedOn(On) is { } due && due <= (next?.On ?? day))
+                (On, next) = (due, null);
+            else if (next is not null)
+                Take(next);
+            else
+                break;
+            stepped?.Invoke(next);
+        }
+        On = day;
+        return this;
+    }
+
+    private void Take(BookedEvent next)
+    {
+        if (next.Event is LoanEvents.LoanRescheduled plan)
+            _daysLateBeforePlan = DaysLateOn(plan.On);
+        (_loan, On, _next) = (LoanHistory.After(_loan, next.Event), next.On, _next + 1);
+    }
+
+    private int DaysLateOn(DateOnly day) => Math.Max(
+        Arrears.Of(_loan.Account!, day).DaysPastDue,
+        _loan.Account is { ScheduleVersion: > 1, IsPlanKept: false } ? _daysLateBeforePlan : 0);
+}

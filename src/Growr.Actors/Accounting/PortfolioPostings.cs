@@ -1,0 +1,43 @@
+using Growr.Actors.Common;
+
+namespace Growr.Actors.Accounting;
+
+/// <summary>
+/// The postings of many loans up to the end of a period, one loan after the other. Interest and provisions are booked
+/// in one sum for each project: on the day before the period, at the end of each of its months, and on its last day.
+/// So periods that follow each other add up, wherever they are cut.
+/// </summary>
+public sealed class PortfolioPostings(BookingCalendar calendar, DateOnly from, DateOnly until)
+{
+    private readonly Dictionary<(DateOnly On, ProjectKey Project), Valuation> _changes = [];
+    private readonly DateOnly _last = until < calendar.Today ? until : calendar.Today;
+
+    /// <summary>Takes a loan from its beginning to the last day, or to today.</summary>
+    public List<Posting> Of(PastLoan loan, Func<PaymentKey, (PaymentRail Rail, string? Proof)> wayOf)
+    {
+        var (books, postings) = (new LoanPostings(loan, calendar, wayOf), new List<Posting>());
+        foreach (var day in DaysFrom(loan.Events[0].On).TakeWhile(_ => !loan.HasEnded))
+        {
+            postings.AddRange(books.Until(day));
+            if (books.Revalue() is not { } change)
+                continue;
+            var key = (day, loan.State.Application!.ProjectKey);
+            _changes[key] = Valuation.Sum(_changes.GetValueOrDefault(key), change)!;
+        }
+        loan.GoTo(_last);
+        return postings;
+    }
+
+    /// <summary>To be read after the last loan.</summary>
+    public IEnumerable<Posting> Valuations() => _changes.SelectMany(change => change.Value
+        .Postings(change.Key.On, change.Key.Project.Value)
+        .Select(posting => posting with { ProjectKey = change.Key.Project }));
+
+    private IEnumerable<DateOnly> DaysFrom(DateOnly first)
+    {
+        var day = first < from ? from.AddDays(-1) : BookingCalendar.EndOfMonth(first);
+        for (; day < _last; day = BookingCalendar.EndOfMonth(day.AddDays(1)))
+            yield return day;
+        yield return _last;
+    }
+}

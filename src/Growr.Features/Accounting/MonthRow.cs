@@ -1,0 +1,40 @@
+namespace Growr.Features.Accounting;
+
+/// <summary>A month that is closed, or waits for the second admin. It contains nothing about a borrower.</summary>
+internal sealed class MonthRow
+{
+    public required string TenantId { get; init; }
+
+    /// <summary>Counts the organization's months from 0. As part of the key it lets one of two proposals win.</summary>
+    public required int Number { get; init; }
+
+    /// <summary>Of the proposal.</summary>
+    public required string Id { get; init; }
+
+    /// <summary>The day number of its first day.</summary>
+    public required int Month { get; init; }
+
+    public required long Offset { get; init; }
+    public required long FundingBlocks { get; init; }
+
+    /// <summary>The table of provisions, as JSON.</summary>
+    public required string Provisions { get; init; }
+
+    /// <summary>The figures that the admins have seen, as JSON.</summary>
+    public required string Report { get; init; }
+
+    /// <summary>Its <see cref="OtherPostings"/>, as JSON.</summary>
+    public required string Postings { get; init; }
+
+    public required string ProposedBy { get; init; }
+    public required DateTimeOffset ProposedAt { get; init; }
+    public string? ClosedBy { get; set; }
+    public DateTimeOffset? ClosedAt { get; set; }
+}
+
+/// <summary>The table of provisions of an organization that has set its own, as JSON.</summary>
+internal sealed class ProvisionRow
+{
+    public required string TenantId { get; init; }
+    public required string Provisions { get; set; }
+}

@@ -1,0 +1,64 @@
+using System.Collections.Immutable;
+using System.Text.Json;
+using Growr.Actors.Accounting;
+using Growr.Features.Core.Store;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Features.Accounting;
+
+/// <summary>
+/// Reads the months of an organization. One that waits for the second admin already counts as closed, so that both
+/// admins see the same figures; if it is rejected, it is open again.
+/// </summary>
+internal sealed class Months(AccountsStore store)
+{
+    /// <summary>Oldest first.</summary>
+    public static IQueryable<MonthRow> Of(AccountsDb db, TenantId tenant) =>
+        db.Set<MonthRow>().Where(row => row.TenantId == tenant.Value).OrderBy(row => row.Number);
+
+    public static Task<List<MonthClosing>> AllAsync(AccountsDb db, TenantId tenant) => Of(db, tenant)
+        .Select(row => MonthClosing.Of(row.Id, row.Month, row.ProposedBy, row.ProposedAt, row.ClosedBy, row.ClosedAt))
+        .ToListAsync();
+
+    public Task<List<MonthClosing>> AllAsync(TenantId tenant) => store.DoAsync(db => AllAsync(db, tenant));
+
+    public async Task<ImmutableArray<ClosedPeriod>> PeriodsAsync(TenantId tenant) =>
+    [
+        .. from row in await store.DoAsync(db => Of(db, tenant)
+               .Select(one => new { one.Month, one.Offset, one.FundingBlocks, one.Provisions }).ToListAsync())
+           select new ClosedPeriod(BookingCalendar.EndOfMonth(DateOnly.FromDayNumber(row.Month)), row.Offset,
+               row.FundingBlocks, Read<ProvisionTable>(row.Provisions)),
+    ];
+
+    public async Task<ProvisionTable> TableAsync(TenantId tenant) =>
+        await store.DoAsync(db => db.Set<ProvisionRow>().FindAsync(tenant.Value).AsTask()) is { } row
+            ? Read<ProvisionTable>(row.Provisions)
+            : ProvisionTable.Kenya;
+
+    /// <returns>Null for a month that was not closed by itself.</returns>
+    public Task<string?> ReportAsync(TenantId tenant, DateOnly month)
+    {
+        var first = month.DayNumber;
+        return store.DoAsync(db =>
+            Of(db, tenant).Where(row => row.Month == first).Select(row => row.Report).FirstOrDefaultAsync());
+    }
+
+    /// <summary>The stored postings of the first months.</summary>
+    public async Task<List<PlacedPosting>> PostingsAsync(TenantId tenant, int count) =>
+    [
+        .. from json in await store.DoAsync(db => Of(db, tenant).Take(count).Select(row => row.Postings).ToListAsync())
+           from stored in Read<List<StoredPosting>>(json)
+           select new PlacedPosting(PostingBytes.Read(stored.Bytes), stored.Place),
+    ];
+
+    public static string WritePostings(IEnumerable<PlacedPosting> postings) =>
+        Write(postings.Select(one => new StoredPosting(one.Place, PostingBytes.Of(one.Posting))));
+
+    public static string Write<T>(T value) => JsonSerializer.Serialize(value, Json);
+
+    public static T Read<T>(string json) => JsonSerializer.Deserialize<T>(json, Json)!;
+
+    private sealed record StoredPosting(string Place, byte[] Bytes);
+
+    private static readonly JsonSerializerOptions Json = WireTypes.JsonOptions();
+}

@@ -1,0 +1,97 @@
+using System.Text.Json.Nodes;
+using Growr.Actors.Accounting;
+using Growr.Actors.Books;
+using Growr.Actors.Lending;
+using Growr.Actors.Payments;
+using Growr.Actors.Rails;
+using Growr.Features.Registers;
+
+namespace Growr.Features.Accounting;
+
+/// <summary>
+/// The postings that belong to no loan: capital, cash at the bank, and mobile money that waits. Their sources keep no
+/// history, so a closed month stores them. What has changed since then is booked on the day of the change.
+/// </summary>
+/// <param name="loans">Of the same moment.</param>
+/// <param name="dayOf">The day of an instant where the organization is.</param>
+internal sealed class OtherPostings(PastLoans loans, Func<DateTimeOffset, DateOnly> dayOf)
+{
+    public required BookReader Funding
+    {
+        get;
+        init => (field, FundingBlocks) = (value, value.LengthBlocks);
+    }
+
+    public ulong FundingBlocks { get; private init; }
+
+    public required List<CashFloatView> Floats { get; init; }
+
+    public required OrderedDictionary<EntityId, (ArrivalView Arrival, DateOnly On)> Waiting { get; init; }
+
+    /// <summary>Those of closed months.</summary>
+    public required List<PlacedPosting> Closed { get; init; }
+
+    /// <summary>Money that waits was in its loan until the repayment was taken back.</summary>
+    public void Note(PastLoan loan)
+    {
+        foreach (var (on, @event) in loan.Events)
+            if (@event is LoanEvents.RepaymentReversed back
+                && Arrival.Behind(PaymentGateway.IdOf(loans.Tenant, back.PaymentKey)) is { } id
+                && Waiting.TryGetValue(id, out var money) && money.On < on)
+                Waiting[id] = (money.Arrival, on);
+    }
+
+    /// <summary>Those of open days, after all loans were noted.</summary>
+    public IEnumerable<PlacedPosting> Open()
+    {
+        var firstOpen = loans.Calendar.FirstOpenOn;
+        var isOpen = Present().ToLookup(one => one.Posting.On >= firstOpen);
+        return isOpen[true].Concat(
+            from one in isOpen[false].Concat(Closed.Select(Undone))
+            group one by (one.Posting.ProjectKey, one.Posting.Document) into same
+            let first = same.First()
+            let lines = Posting.Of(default, "", same.Key.Document, same.SelectMany(one => one.Posting.Lines)).Lines
+            where !lines.IsEmpty
+            let changed = ChangedOn(first)
+            let posting = Posting.Of(changed > firstOpen ? changed : firstOpen,
+                $"For a closed month: {first.Posting.Text}", same.Key.Document, lines)
+            select new PlacedPosting(
+                posting with { ProjectKey = same.Key.ProjectKey, Reference = first.Posting.Reference }, first.Place));
+
+        static PlacedPosting Undone(PlacedPosting one) =>
+            one with { Posting = one.Posting.Reversed(one.Posting.On, one.Posting.Text) };
+    }
+
+    private List<JsonObject> Capital => field ??= [.. Rows(BookKeys.AllFunding).Select(row => row.Value)];
+
+    private IEnumerable<PlacedPosting> Present() =>
+    [
+        .. Floats.SelectMany(one => one.Withdrawals ?? [])
+            .Select(slip => new PlacedPosting(OfficePostings.OfWithdrawal(slip), Drawn)),
+        .. Rows(BookKeys.AllDepositsUsed).Select(LedgerRows.DepositsUsedOf)
+            .Concat(Capital.GroupBy(row => row.Text("projectKey"), LedgerRows.CapitalOf)
+                .SelectMany(project => CapitalPostings.Of(new ProjectKey(project.Key), [.. project])))
+            .Concat(Floats.SelectMany(one => one.Deposits).Select(CapitalPostings.Of))
+            .Select(PlacedPosting.Of),
+        .. Waiting.Values.Select(one => new PlacedPosting(OfficePostings.Of(one.Arrival, one.On), Waits)),
+    ];
+
+    private DateOnly ChangedOn(PlacedPosting one)
+    {
+        var document = one.Posting.Document;
+        if (one.Posting.ProjectKey is not null)
+            return Capital.Where(row => row.Text("key") == document || row.TextOrNull("reverts") == document)
+                .Select(row => dayOf(row["at"]!.GetValue<DateTimeOffset>())).DefaultIfEmpty().Max();
+        var events = one.Place == Waits
+            ? loans.EventsOf(new(loans.Tenant, EntityKinds.Arrivals, document))
+            : loans.EventsOf(CashFloat.IdOf(loans.Tenant, CashFloat.Office))
+                .Where(stored => (stored.Event as CashFloatEvents.CashWithdrawn)?.Withdrawal.Key == document);
+        return loans.Calendar.EnteredOn(events.LastOrDefault()?.Offset ?? 0);
+    }
+
+    private IEnumerable<(string Key, JsonObject Value)> Rows(string prefix) =>
+        Funding.Changes(prefix, 0, FundingBlocks).Select(row => (row.Key, row.Value!));
+
+    // Places within a day. Cash is drawn before it is paid out.
+    private const string Drawn = "1", Waits = "3";
+}

@@ -1,0 +1,85 @@
+using System.Collections.Immutable;
+using Growr.Actors.Accounting;
+using Growr.Actors.Books;
+using Growr.Actors.Lending;
+using Growr.Actors.Payments;
+using Growr.Actors.Tenancy;
+using Growr.Features.Registers;
+
+namespace Growr.Features.Accounting;
+
+/// <summary>Reads an organization's loans from its events up to one offset, a few at a time.</summary>
+internal sealed class PastLoans(JournalReader journal, ListReader lists, long offset)
+{
+    public TenantId Tenant => lists.Tenant;
+
+    public long Offset => offset;
+
+    public required BookingCalendar Calendar { get; init; }
+
+    /// <summary>The book of payments, which shows at least these events.</summary>
+    public required RowsBelow Payments { get; init; }
+
+    public static async Task<PastLoans> OpenAsync(
+        GrowrNode node, TenantId tenant, ImmutableArray<ClosedPeriod> closings, ProvisionTable table)
+    {
+        var today = await node.TodayAsync(tenant);
+        // The organization's own last event: one that is being stored can have a lower offset than another's.
+        var written = (await node.ListsAsync(tenant)).Read(ListTables.MarkIn).Mark?.Offset ?? 0;
+        var offset = LoanReplay.ChangedAfter(node.Journal, tenant, written).Newest;
+        var days = node.Journal.ReadOf([BusinessDay.IdOf(tenant)], offset).SelectMany(DayBegunBy);
+        return new(node.Journal, await node.ListsAsync(tenant), offset)
+        {
+            Calendar = new([.. days.DefaultIfEmpty((0, today))], closings, table),
+            Payments = node.BooksOf(tenant).Read("payments").AsOfNow(),
+        };
+    }
+
+    /// <summary>By project and key, each before its first day.</summary>
+    public IEnumerable<PastLoan> All(CancellationToken stop)
+    {
+        foreach (var some in lists.Loans(new()).Select(row => row.Key).Chunk(LoansPerRead))
+        {
+            stop.ThrowIfCancellationRequested();
+            foreach (var loan in Of(some))
+                yield return loan;
+        }
+        // Tables that were thrown away meanwhile have ended the list early; then this refuses.
+        lists.Today();
+    }
+
+    /// <summary>Leaves out loans that began after the offset.</summary>
+    public IEnumerable<PastLoan> Of(IEnumerable<LoanKey> few)
+    {
+        var ids = few.Select(key => LendingGateway.IdOf(Tenant, key)).ToList();
+        var events = journal.ReadOf(ids, offset).ToLookup(one => one.Entity, one => (one.Offset, (ILoanEvent)one.Event));
+        return ids.Where(events.Contains).Select(id => new PastLoan(id, BookedEvent.Of(events[id], Calendar)));
+    }
+
+    public IReadOnlyList<StoredEvent> EventsOf(EntityId entity) => journal.ReadOf([entity], offset);
+
+    /// <summary>How each payment of a loan travelled, and its reference.</summary>
+    public Func<PaymentKey, (PaymentRail, string?)> WaysOf(LoanKey loan)
+    {
+        var ways = Payments(BookKeys.PaymentsOf(loan)).ToDictionary(
+            row => row.Value.Text("key"), row => (row.Value.Code<PaymentRail>("rail"), row.Value.TextOrNull("proof")));
+        return payment => ways.TryGetValue(payment.Value, out var way) ? way : (RailOf(payment), null);
+    }
+
+    /// <summary>A loan takes a payment a moment before the book has its row.</summary>
+    private PaymentRail RailOf(PaymentKey payment)
+    {
+        var id = PaymentGateway.IdOf(Tenant, payment);
+        return EventsOf(id).Aggregate(Payment.Empty(id), (state, one) => state.Apply((IPaymentEvent)one.Event))
+            .Facts!.Rail;
+    }
+
+    private static IEnumerable<(long, DateOnly)> DayBegunBy(StoredEvent stored) => stored.Event switch
+    {
+        BusinessDayEvents.DaysOpened opened => [(stored.Offset, opened.On)],
+        BusinessDayEvents.DayClosed closed => [(stored.Offset, closed.On.AddDays(1))],
+        _ => [],
+    };
+
+    public const int LoansPerRead = 100;
+}

@@ -1,0 +1,113 @@
+using System.Text.Json.Nodes;
+using Growr.Actors.Accounting;
+using Growr.Actors.Books;
+using Growr.Actors.Lending;
+using Growr.Features.Accounting;
+using Growr.Features.Registers;
+using static Growr.Actors.Lending.LoanEvents;
+
+namespace Growr.Features.Exports;
+
+/// <summary>
+/// The loans, payments and capital of a period as they stood on its last day. They have the days of the journal, so
+/// the rows of a closed month stay as they are.
+/// </summary>
+internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, CancellationToken stop)
+{
+    private readonly DateOnly _last = until < loans.Calendar.Today ? until : loans.Calendar.Today;
+
+    /// <summary>Whether the period has all days so far. Then the books have its rows without a replay.</summary>
+    public bool IsEverything => from == DateOnly.MinValue && until >= loans.Calendar.Today;
+
+    /// <summary>Those that were applied for, were running or have changed in the period.</summary>
+    public IEnumerable<ExportedLoan> Loans() => from > _last ? [] : loans.All(stop)
+        .Where(loan => loan.GoTo(_last).State is { Status: not null } state
+            && (loan.IsRunning || IsIn(state.Application!.On) || loan.Events.Any(one => IsIn(one.On))))
+        .Select(loan => loan.State)
+        .Select(loan => new ExportedLoan(
+            LoanEntry.Of(loan, _last)!, loan.Disbursement?.On, loan.Disbursement?.Amount, loan.WrittenOffOn));
+
+    /// <summary>Those that were booked in the period; for open days also those that never counted.</summary>
+    public IEnumerable<ExportedPayment> Payments()
+    {
+        var rows = loans.Payments(BookKeys.AllPayments).Select(row => ExportedPayment.Of(row.Value));
+        return IsEverything
+            ? rows
+            : rows.Where(row => row.Entry.On <= until).Chunk(PastLoans.LoansPerRead).SelectMany(AsTheyStood);
+    }
+
+    /// <summary>By value date; what was entered for a closed month, in the first month that was open.</summary>
+    public IEnumerable<JsonObject> Funding(BookReader book)
+    {
+        var closings = loans.Calendar.Closings
+            .Select(one => (one.Until, Keys: RowsAt(one).Select(row => row.Key).ToHashSet())).ToList();
+        return RowsAt(loans.Calendar.ClosingOf(until))
+            .Where(row => IsIn(closings.Aggregate(row.Value!.Day("valueDate"), (day, closed) =>
+                day <= closed.Until && !closed.Keys.Contains(row.Key) ? closed.Until.AddDays(1) : day)))
+            .Select(row => row.Value!);
+
+        IEnumerable<(string Key, JsonObject? Value)> RowsAt(ClosedPeriod? closing) =>
+            book.Changes(BookKeys.AllFunding, 0, (ulong?)closing?.FundingBlocks ?? book.LengthBlocks);
+    }
+
+    private IEnumerable<ExportedPayment> AsTheyStood(ExportedPayment[] rows)
+    {
+        stop.ThrowIfCancellationRequested();
+        var ofLoan = rows.ToLookup(row => row.Entry.LoanKey);
+        foreach (var loan in loans.Of(ofLoan.Select(some => some.Key)))
+        {
+            var booked = loan.Events.ToLookup(one => PaymentOf(one.Event), one => one.On);
+            foreach (var row in ofLoan[loan.State.Key])
+                if (booked[row.Entry.Key].ToList() is not [var day, .. var takenBack])
+                {
+                    if (IsIn(row.Entry.On) && row.Entry.On >= loans.Calendar.FirstOpenOn)
+                        yield return row;
+                }
+                else if (IsIn(day))
+                    yield return row with
+                    {
+                        Status = takenBack.Exists(IsIn) ? "REVERSED" : "CONFIRMED",
+                        Split = SplitOf(loan.GoTo(_last).State, row.Entry.Key),
+                    };
+        }
+    }
+
+    private static PaymentSplit? SplitOf(Loan loan, PaymentKey payment) =>
+        (loan.Account?.Allocations.GetValueOrDefault(payment) ?? loan.Receipts.GetValueOrDefault(payment)?.Allocation)
+            is { } allocation ? PaymentSplit.Of(allocation) : null;
+
+    private static PaymentKey? PaymentOf(ILoanEvent @event) => @event switch
+    {
+        LoanDisbursed e => e.PaymentKey,
+        DisbursementReversed e => e.PaymentKey,
+        RepaymentRegistered e => e.PaymentKey,
+        RecoveryReceived e => e.PaymentKey,
+        RepaymentReversed e => e.PaymentKey,
+        MoneyReturned e => e.PaymentKey,
+        ReturnReversed e => e.PaymentKey,
+        _ => null,
+    };
+
+    private bool IsIn(DateOnly day) => day >= from && day <= until;
+}
+
+internal sealed record ExportedLoan(LoanEntry Entry, DateOnly? PaidOutOn, Money? PaidOut, DateOnly? WrittenOffOn)
+{
+    /// <summary>As it stands today, with its row of the book.</summary>
+    public static ExportedLoan Of(LoanEntry entry, JsonObject row)
+    {
+        var payout = row["disbursement"]?.AsObject();
+        return new(entry, payout?.Day("on"), payout?.Amount("amount", entry.ContractAmount.Currency),
+            row["writtenOffOn"] is null ? null : row.Day("writtenOffOn"));
+    }
+}
+
+internal sealed record ExportedPayment(JsonObject Value, PaymentEntry Entry, string Status, PaymentSplit? Split)
+{
+    /// <summary>As it stands today.</summary>
+    public static ExportedPayment Of(JsonObject row)
+    {
+        var entry = PaymentEntry.Of(row);
+        return new(row, entry, row.Text("status"), LedgerRows.SplitOf(row, entry.Amount.Currency));
+    }
+}

@@ -1,0 +1,22 @@
+using Growr.Actors.Tenancy;
+
+namespace Growr.Features.Reports;
+
+/// <summary>
+/// The accounts of a period, and your organization's loans as they stood on its last day. A closed month is stored.
+/// Other periods are counted from all loans: after a TIMEOUT the count goes on, and the same request gets its result.
+/// </summary>
+/// <param name="From">The first day; not after the business date.</param>
+/// <param name="Until">The last day. One that is still to come counts as the business date.</param>
+[Named("periodReport"), Needs(Act.MoveLoans), Costly]
+internal sealed record GetPeriodReport(DateOnly From, DateOnly Until) : Query<PeriodReport>
+{
+    protected override async Task<PeriodReport> RunAsync(Call call)
+    {
+        if (!Calendar.IsBusinessDate(From) || From > await call.TodayAsync())
+            throw RefusedError.Invalid("from", "Choose a first day between the year 2000 and today.");
+        return Until < From
+            ? throw RefusedError.Invalid("until", "The last day cannot be before the first day.")
+            : await call.Get<PeriodCounts>().ReportAsync(call, From, Until);
+    }
+}

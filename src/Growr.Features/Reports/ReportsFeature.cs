@@ -1,0 +1,9 @@
+using Growr.Node.Hosting;
+
+namespace Growr.Features.Reports;
+
+/// <summary>Figures about loans, of today and of any day before.</summary>
+internal sealed class ReportsFeature : IFeature
+{
+    public void AddTo(NodeBuilder node) => node.Worker<PeriodCounts>();
+}

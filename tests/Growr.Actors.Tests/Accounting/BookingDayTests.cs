@@ -1,0 +1,119 @@
+using Growr.Actors.Accounting;
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using static Growr.Actors.Accounting.LedgerAccount;
+using static Growr.Actors.Tests.Accounting.AccrualTests;
+using static Growr.Actors.Tests.Lending.LoanStories;
+
+namespace Growr.Actors.Tests.Accounting;
+
+/// <summary>On which day the accounts show what was entered late, or corrected.</summary>
+public sealed class BookingDayTests
+{
+    [Fact]
+    public void A_reversal_books_all_its_differences_on_its_own_day()
+    {
+        var loan = ThreeMonths();
+        loan.On(Day(2, 15)).Pay("first", "4120");
+        loan.Loan = loan.Story.WriteOff(loan.On(Day(9, 15)).Loan, loan.Today);
+        var october = loan.On(Day(11, 10)).Journal(Day(10, 31));
+        Assert.True(loan.Try(loan.Reversal("first")));
+        Assert.Equal(october, loan.Journal(Day(10, 31)));
+        Assert.Equal((8000m, 0), (loan.Of(Losses, Day(10, 31)), loan.Of(Loans, Day(10, 31))));
+        Assert.Equal((4000m, 120m, 0),
+            (loan.Of(Losses, from: loan.Today), loan.Of(Interest, from: loan.Today), loan.Of(Loans)));
+    }
+
+    [Theory]
+    [InlineData(false, 2, 15)]
+    [InlineData(true, 3, 5)]
+    public void A_late_entry_counts_from_its_value_date_unless_that_is_closed(bool isClosed, int month, int day)
+    {
+        var loan = ThreeMonths().On(Day(3, 5));
+        loan.Pay("newer", "100");
+        if (isClosed)
+            loan.Close(Day(2, 28));
+        loan.Pay("late", "4120", Day(2, 15));
+        Assert.Equal(Day(month, day), loan.Postings(default, loan.Today).Single(one => one.Document == "late").On);
+        Assert.Equal(8000, loan.Of(Loans));
+    }
+
+    [Fact]
+    public void A_payment_that_is_taken_back_and_entered_again_never_counts_twice()
+    {
+        var loan = ThreeMonths();
+        loan.On(Day(2, 15)).Pay("wrong", "4120");
+        Assert.True(loan.On(Day(3, 5)).Try(loan.Reversal("wrong")));
+        loan.Pay("right", "4120", Day(2, 15));
+        Assert.Equal((8000m, 8000m), (loan.Of(Loans, Day(2, 28)), loan.Of(Loans)));
+    }
+
+    [Fact, Sized]
+    public void Any_loan_agrees_with_its_accounts_and_leaves_closed_months_alone()
+    {
+        var random = new Random((int)Depth.SeedOfThisTest);
+        for (var count = Depth.Pick(15, 60, 1500); count > 0; count--)
+        {
+            var loan = BookedLoan.Lent(AnyTerms(random), "12000", random.Next(4, 13), Day(1, random.Next(1, 32)));
+            var (closedUntil, closed, steps) = (Day(1, 1).AddDays(-1), "", 0);
+            while (loan.On(loan.Today.AddDays(random.Next(1, 70))).Today < new DateOnly(2028, 6, 1))
+            {
+                if (loan.Today.AddDays(-loan.Today.Day) is var end && end > closedUntil && random.Next(2) == 0)
+                {
+                    closed = loan.Journal(closedUntil = end);
+                    loan.Close(end);
+                    loan.Calendar = loan.Calendar with
+                    {
+                        Table = ProvisionTable.Kenya with { SuspendFromDays = random.Next(1, 99) },
+                    };
+                }
+                loan.Try(AnyStep(loan, random, ++steps));
+                Assert.Equal(closed, loan.Journal(closedUntil));
+                Agrees(loan);
+            }
+        }
+    }
+
+    private static void Agrees(BookedLoan loan)
+    {
+        var (account, past) = (loan.Loan.Account!.AdvanceTo(loan.Today), loan.Past().GoTo(loan.Today).State);
+        Assert.Equal(account.Instalments.ToArray(), past.Account!.AdvanceTo(loan.Today).Instalments.ToArray());
+        Assert.Equal(loan.Loan.Status, past.Status);
+        var lines = loan.Postings(default, loan.Today).SelectMany(one => one.Lines).ToList();
+        Assert.Equal(LoanViews.Of(loan.Loan).WrittenOffPrincipal ?? account.Zero, Sum(Losses));
+        Assert.Equal(account.IsStopped ? account.Zero : account.PrincipalOn(loan.Today), Sum(Loans));
+        var worth = Sum(Loans) + Sum(Accrued) + Sum(Ahead);
+        var charges = account.Sum(one => one.UnpaidFee + one.UnpaidPenalty);
+        if (account.IsRecalculating)
+            Assert.Equal(account.PayoffOn(loan.Today) - charges, worth);
+        else if (!account.IsStopped && loan.Today >= account.EndsOn)
+            Assert.Equal(account.Outstanding - charges, worth);
+
+        Money Sum(LedgerAccount of) =>
+            lines.Where(line => line.Account == of).Aggregate(account.Zero, (sum, line) => sum + line.Amount);
+    }
+
+    private static ILoanCommand AnyStep(BookedLoan loan, Random random, int step) => random.Next(12) switch
+    {
+        0 or 1 => loan.Reversal($"p{random.Next(step)}"),
+        2 => loan.Story.Plan(AnyTerms(random), 6),
+        3 or 4 => new LoanCommands.ProposeWriteOff(Id, loan.Story.NextId, Admin, loan.Today, "gone"),
+        5 => loan.Story.Correct(new(CorrectionKind.UndoWriteOff), loan.Today),
+        6 => loan.Story.Correct(
+            new(CorrectionKind.Waive) { Charge = (WaivedCharge)random.Next(2), Amount = Kesh("5") }, loan.Today),
+        7 => loan.Story.Correct(
+            new(CorrectionKind.Pause) { FromOn = loan.Today.AddDays(-50), UntilOn = loan.Today }, loan.Today),
+        var kind => loan.Story.Repay($"p{step}", $"{random.Next(1, kind == 8 ? 14_000 : 2500)}",
+            loan.Today.AddDays(-random.Next(2) * random.Next(90))) with { AllowCredit = true },
+    };
+
+    private static LoanTerms AnyTerms(Random random) => Terms with
+    {
+        Type = (LoanType)random.Next(3),
+        GracePeriod = random.Next(3),
+        GraceMode = (GraceMode)random.Next(4),
+        FeeMode = (FeeMode)random.Next(3),
+        PrepaymentMode = (PrepaymentMode)random.Next(3),
+        EarlySettlementRebate = (EarlySettlementRebate)random.Next(3),
+    };
+}
