@@ -1,88 +1,92 @@
 using Growr.Features.Core.Wording;
 using Growr.Features.Documents;
-using Growr.Features.Loans;
-using Growr.Features.Projects;
-using Growr.Features.Reports;
+using Growr.Features.Exports;
 using Growr.Web.Portals.Parts;
 
 namespace Growr.Web.Portals.Office;
 
-/// <summary>One table of the reports, as the page and the PDF both show it.</summary>
-internal sealed record Report(string Title, string[] Head, IReadOnlyList<TableRow> Rows, string[]? Total = null)
+/// <summary>Tables of figures. The page, the PDF and the workbook are all made from this.</summary>
+/// <param name="Title">With the period.</param>
+/// <param name="Of">The organization.</param>
+/// <param name="On">The day that the PDF bears.</param>
+/// <param name="Tables">In order.</param>
+public sealed record Report(string Title, string Of, DateOnly On, IReadOnlyList<ReportTable> Tables)
 {
-    /// <param name="visit">Whose.</param>
-    /// <param name="income">Its period; null to leave it out, because it takes every payment that was ever
-    /// made.</param>
-    public static async Task<List<Report>> AllAsync(Visit visit, ListIncome? income)
+    /// <summary>The file that the address asks for; null for the page.</summary>
+    internal async Task<Download?> FileAsync(Visit visit, string name)
     {
-        var (T, all) = (visit.Words, new List<Report>());
-        foreach (var figures in await visit.AskAsync(new GetLendingFigures()))
-            all.Add(Quality(T, figures));
-        foreach (var lines in (income is null ? [] : await visit.AllAsync(income)).GroupBy(one => one.Amount.Currency))
-            all.Add(new(
-                T["Income from {0} to {1}", income!.From, income.Until], [T["Kind"], $"{lines.Key}"],
-                [.. lines.Select(line => new TableRow(T[line.Name], T.Number(line.Amount)))],
-                [T.Number(lines.Total(line => line.Amount))]));
-        foreach (var months in (await visit.AllAsync(new ListVintages())).GroupBy(one => one.Disbursed.Currency))
-            all.Add(Vintages(T, months));
-        var costs = new List<TableRow>();
-        foreach (var offer in (await visit.AllAsync(new ListProjects(Actors.Projects.ProjectStatus.Activated)))
-            .Select(one => one.Offer))
+        var isSandbox = visit.Organization!.IsSandbox;
+        return visit.Asked("as") switch
         {
-            costs.Add(Cost(T, offer.Name,
-                await visit.AskAsync(new PreviewTerms(offer, offer.LoanMinAmount, offer.LoanMinDuration))));
-            costs.Add(Cost(T, offer.Name, await visit.AskAsync(new PreviewTerms(offer))));
-        }
-        all.Add(new(T["What the smallest and the largest loans cost"],
-            [T["Project"], T["Loan"], T["Payments"], T["Cost"], T["Effective rate"]], costs));
-        return all.FindAll(report => report.Rows.Count > 0);
+            "pdf" => new($"{name}.pdf", "application/pdf", Pdf(visit.Words, isSandbox)),
+            "xlsx" => new(isSandbox ? $"{ExportTable.SandboxMark}-{name}.xlsx" : $"{name}.xlsx", XlsxExport.MediaType,
+                await XlsxExport.ReportAsync(Sheet(visit.Words, name, isSandbox), visit.Stop)),
+            _ => null,
+        };
     }
 
-    public static Download Pdf(Visit visit, IEnumerable<Report> reports)
+    private byte[] Pdf(Words T, bool isSandbox)
     {
-        var pdf = new PdfDocument(new PdfLetters()) { IsSandbox = visit.Organization!.IsSandbox };
-        var title = visit.Words["Reports"];
-        pdf.Title($"{title}, {visit.Words.Of(visit.Today)}");
-        pdf.Paragraph(visit.Organization.LegalName);
-        foreach (var report in reports)
+        var pdf = new PdfDocument(new PdfLetters()) { IsSandbox = isSandbox };
+        pdf.Title(Title);
+        pdf.Paragraph(Of);
+        foreach (var table in Tables)
         {
-            var rows = report.Total is null
-                ? report.Rows
-                : [.. report.Rows, new TableRow(visit.Words["Total"], report.Total)];
-            pdf.Heading(report.Title);
-            pdf.Table(report.Head, [.. rows.Select(row => (string[])[row.Head, .. row.Cells])]);
+            pdf.Keep(Math.Min(30, 7 + table.Rows.Count * 3 / 2));
+            pdf.Heading(table.Title);
+            pdf.Figures(table.Head,
+                [.. table.WithTotal(T["Total"]).Select(row => ReportTable.Texts(T, row))], table.Total is not null);
+            if (table.Note is not null)
+                pdf.Paragraph(table.Note);
         }
-        return new("reports.pdf", "application/pdf",
-            pdf.Write(title, new DateTimeOffset(visit.Today, default, TimeSpan.Zero)));
+        return pdf.Write(Title, new DateTimeOffset(On, default, TimeSpan.Zero));
     }
 
-    private static Report Quality(Words T, LendingFigures figures) => new(
-        T["Portfolio today, {0}", figures.Currency], [T["Principal"], T["Share"], T["Amount"]],
-        [
-            new(T["Owed to us"], "", T.Number(figures.OutstandingPrincipal)),
-            new(T["Over 30 days late"], T.Of(figures.AtRisk30.Ratio), T.Number(figures.AtRisk30.Amount)),
-            new(T["Over 90 days late"], T.Of(figures.AtRisk90.Ratio), T.Number(figures.AtRisk90.Amount)),
-        ]);
-
-    private static Report Vintages(Words T, IGrouping<Currency, Vintage> months)
+    private ExportTable Sheet(Words T, string name, bool isSandbox)
     {
-        return new(
-            T["Loans by the month of their payout, {0}", months.Key],
-            [T["Month"], T["Loans"], T["Lent"], T["Over 30 days late"], T["Written off"], T["Still owed"]],
-            [.. months.Select(one => new TableRow(T.MonthOfYear(one.Month), Cells([one])))], Cells([.. months]));
-
-        string[] Cells(List<Vintage> some) =>
-        [
-            T.Of(some.Sum(one => one.Loans)), T.Number(some.Total(one => one.Disbursed)),
-            T.Number(some.Total(one => one.AtRisk30)), T.Number(some.Total(one => one.WrittenOff)),
-            T.Number(some.Total(one => one.OutstandingPrincipal)),
-        ];
+        List<object?[]> rows = [[Of]];
+        foreach (var table in Tables)
+        {
+            rows.Add([]);
+            rows.Add([new XlsxExport.Bold(table.Title)]);
+            rows.Add([.. table.Head.Select(text => new XlsxExport.Bold(text))]);
+            rows.AddRange(table.WithTotal(new XlsxExport.Bold(T["Total"])));
+            if (table.Note is not null)
+                rows.Add([table.Note]);
+        }
+        var mark = isSandbox ? $"{ExportTable.SandboxMark} " : "";
+        return new(mark + name, [mark + Title, .. Enumerable.Repeat("", rows.Max(row => row.Length) - 1)], rows);
     }
+}
 
-    private static TableRow Cost(Words T, string project, LoanQuote quote) => new(
-        project, T.Round(quote.Amount), T.Of(quote.Schedule.Length), T.Round(quote.Cost.TotalCost),
-        T.Of(quote.Cost.EffectiveYearlyRate))
+/// <summary>One table of a report. A row is a name, and then amounts, rates, whole numbers or texts.</summary>
+public sealed record ReportTable(string Title, string[] Head, IReadOnlyList<object?[]> Rows)
+{
+    /// <summary>For each column but the first.</summary>
+    public object?[]? Total { get; init; }
+
+    /// <summary>How to read it.</summary>
+    public string? Note { get; init; }
+
+    /// <summary>True if somebody typed the names of the rows.</summary>
+    public bool HasNames { get; init; }
+
+    /// <summary>With the sums of all columns of amounts and whole numbers.</summary>
+    internal ReportTable Summed() => this with
     {
-        IsName = true,
+        Total =
+        [
+            .. Enumerable.Range(1, Head.Length - 1).Select(object? (at) => Rows is [var first, ..] && first[at] is int
+                ? Rows.Sum(row => (int)row[at]!)
+                : Rows.Total(row => row[at] as Money?) ?? (object)""),
+        ],
     };
+
+    internal IEnumerable<object?[]> WithTotal(object name) => Total is null ? Rows : [.. Rows, [name, .. Total]];
+
+    internal IEnumerable<TableRow> Shown(Words T) =>
+        Rows.Select(row => new TableRow($"{row[0]}", Texts(T, row[1..])) { IsName = HasNames });
+
+    internal static string[] Texts(Words T, object?[] cells) =>
+        Array.ConvertAll(cells, cell => cell is Money amount ? T.Number(amount) : T.Of(cell));
 }

@@ -73,8 +73,8 @@ internal static partial class PortalTexts
         .. CultureInfo.InvariantCulture.DateTimeFormat.AbbreviatedMonthNames.Take(12),
         .. from member in typeof(LedgerAccount).GetFields(BindingFlags.Public | BindingFlags.Static)
            let account = (LedgerAccount)member.GetValue(null)!
-           where account.Number >= LedgerAccount.Interest.Number
            select account.Name,
+        .. Enum.GetNames<LoanClass>(),
     ];
 
     [GeneratedRegex("""\b(T|[Ww]ords)\[\s*"(?<text>[^"]+)"|"(?<text>\{0\} [^"]+)",\s*"(?<text>\{0\} [^"]+)"\)""")]

@@ -1,0 +1,101 @@
+using Growr.Actors.Accounting;
+using Growr.Features.Accounting;
+using Growr.Features.Core.Wording;
+using Growr.Features.Reports;
+
+namespace Growr.Web.Portals.Office;
+
+/// <summary>The statements of a period in one currency.</summary>
+internal sealed class PeriodTables(Words T, PeriodReport period, PeriodFigures figures)
+{
+    public PeriodFigures Figures => figures;
+
+    public Money Principal => Sum(figures.Classes, some => some.Principal);
+
+    public int Loans => figures.Classes.Sum(some => some.Loans);
+
+    public Money Result => Sum(Results, account => account.Credit - account.Debit);
+
+    public Money Cash => Sum(Between(0, LedgerAccount.Loans.Number), account => account.Closing);
+
+    private IEnumerable<AccountBalance> Results => Between(LedgerAccount.Interest.Number, int.MaxValue);
+
+    public IEnumerable<ReportTable> All() =>
+        ((ReportTable[])[Ageing(), Income(), CashFlow(), Assets(), Liabilities(), TrialBalance()])
+        .Where(table => table.Rows.Count > 0).Select(table => table.Summed());
+
+    private ReportTable Ageing() => new(
+        T["Loans by days late on {0}, {1}", period.Until, figures.Currency],
+        [T["Class"], T["Loans"], T["Unpaid interest"], T["Set aside"], T["Provision"], T["Principal"]],
+        [
+            .. figures.Classes.Select(object?[] (some, at) =>
+            [
+                $"{T.Name(some.Class)} ({DaysOf(at)})", some.Loans, some.Interest, period.Provisions.Classes[at].Rate,
+                some.Provision, some.Principal,
+            ]),
+        ])
+    {
+        Note = T["A loan with a new plan keeps its class until three payments in a row were on time."],
+    };
+
+    private string DaysOf(int at) => period.Provisions.Classes[at..] switch
+    {
+        [_, { FromDays: 1 }, ..] => T["not late"],
+        [var own, var next, ..] => T["{0} to {1} days", own.FromDays, next.FromDays - 1],
+        var last => T["{0} days or more", last[0].FromDays],
+    };
+
+    private ReportTable Income() => new(
+        T["Income statement, {0}", figures.Currency], [T["Kind"], T["Amount"]],
+        Lines(Results, account => account.Credit - account.Debit))
+    {
+        Note = T["Interest counts day by day. From {0} days late it counts only when it is paid.",
+            period.Provisions.SuspendFromDays],
+    };
+
+    private ReportTable CashFlow() => new(
+        T["Cash and bank, {0}", figures.Currency],
+        [T["Kind"], T["At the start"], T["Came in"], T["Went out"], T["At the end"]],
+        [.. Between(0, LedgerAccount.Loans.Number).Select(account => Movement(T[account.Name], account))]);
+
+    private ReportTable Assets()
+    {
+        var booked = Sum(Between(LedgerAccount.Loans.Number, LedgerAccount.Accrued.Number), account => account.Closing);
+        return new(T["Balance sheet: assets, {0}", figures.Currency], [T["Kind"], T.Of(period.Until)],
+            Lines(Between(0, LedgerAccount.Capital.Number), account => account.Closing))
+        {
+            Note = booked == Principal
+                ? T["The principal agrees with the list of loans."]
+                : T["The principal differs from the list of loans by {0}. Tell the operator.", booked - Principal],
+        };
+    }
+
+    private ReportTable Liabilities() => new(
+        T["Balance sheet: liabilities and equity, {0}", figures.Currency], [T["Kind"], T.Of(period.Until)],
+        figures.Accounts.IsEmpty ? [] :
+        [
+            .. Lines(Between(LedgerAccount.Capital.Number, LedgerAccount.Interest.Number), account => -account.Closing),
+            [T["Result of earlier periods"], -Sum(Results, account => account.Opening)],
+            [T["Result of this period"], Result],
+        ]);
+
+    private ReportTable TrialBalance() => new(
+        T["Trial balance, {0}", figures.Currency],
+        [T["Ledger account"], T["At the start"], T["Debits"], T["Credits"], T["At the end"]],
+        [.. figures.Accounts.Select(account => Movement($"{account.Account} {T[account.Name]}", account))])
+    {
+        Note = T["A balance below zero is a credit."],
+    };
+
+    private static object?[] Movement(string name, AccountBalance account) =>
+        [name, account.Opening, account.Debit, account.Credit, account.Closing];
+
+    private List<object?[]> Lines(IEnumerable<AccountBalance> accounts, Func<AccountBalance, Money> amount) =>
+        [.. accounts.Where(one => !amount(one).IsZero).Select(object?[] (one) => [T[one.Name], amount(one)])];
+
+    private IEnumerable<AccountBalance> Between(int first, int before) =>
+        figures.Accounts.Where(account => account.Account >= first && account.Account < before);
+
+    private Money Sum<TRow>(IEnumerable<TRow> rows, Func<TRow, Money?> amount) =>
+        rows.Total(amount) ?? Money.Zero(figures.Currency);
+}
