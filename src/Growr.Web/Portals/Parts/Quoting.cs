@@ -32,7 +32,9 @@ public sealed class Quoting
             visit, await visit.AskAsync(new GetProject(new(key))) ?? throw RefusedError.NotFound("No such project."));
         if (made.WishInAddress() is not { } wish)
             return made;
-        var quote = visit.Asked("change") is null ? await made.QuoteAsync(wish) : null;
+        // An old address may name a day that is over; its form then asks for another one.
+        var isOpen = visit.Asked("change") is not null || wish.FirstDueOn <= visit.Today;
+        var quote = isOpen ? null : await made.QuoteAsync(wish);
         if (quote is null || (quote.Amount, quote.Duration) == (wish.Amount, wish.Duration))
             (made.Wish, made.Quote) = (wish, quote);
         return made;
