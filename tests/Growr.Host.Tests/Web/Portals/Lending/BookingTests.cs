@@ -1,0 +1,128 @@
+using Growr.Features.Payments;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Features.Tenancy;
+using Growr.Host.Tests.Support;
+using static Growr.Host.Tests.Web.Portals.Lending.LoanDesk;
+
+namespace Growr.Host.Tests.Web.Portals.Lending;
+
+public sealed class BookingTests(LendingHouse house)
+{
+    [Theory]
+    [InlineData("3000", false, null)]
+    [InlineData("3000.01", false, AmountDoubt.FarAboveDue)]
+    [InlineData("9000", false, null)]
+    [InlineData("9000.01", true, AmountDoubt.AboveOwed)]
+    [InlineData("1000", true, AmountDoubt.Repeated)]
+    public void Up_to_three_instalments_and_the_payoff_are_usual(string amount, bool isRepeated, AmountDoubt? doubt) =>
+        Assert.Equal(
+            doubt, UnusualAmount.Of(Lender.Kes(amount), Lender.Kes("9000"), Lender.Kes("1000"), isRepeated)?.Doubt);
+
+    [Fact]
+    public async Task An_unusual_amount_is_booked_only_with_a_tick_for_that_amount()
+    {
+        var desk = await OpenAsync(house);
+        (await desk.Agent.PostAsync(desk.Loan, "cash", "amount=21000")).Says("is more than the KES 20,000.00");
+        var asked = await desk.Admin.PostAsync(desk.Loan, "transfer", Transfer("15000", "ODD-1"));
+        asked.Says("KES 15,000.00 is much more than the KES 3,511.00 that we expect.");
+        string[] changed = [.. Transfer("16000", "ODD-1"), "unusual=yes"];
+        var again = await desk.Admin.PostAsync(desk.Loan, asked.Form("transfer", changed));
+        again.Says("Paid KES 0.00 of");
+        Assert.Equal(303, (await desk.Admin.PostAsync(desk.Loan, again.Form("transfer", changed))).Status);
+        await desk.CollectAsync("500");
+        (await desk.Agent.PostAsync(desk.Loan, "cash", "amount=500")).Says("is already booked for this day.");
+    }
+
+    [Fact]
+    public async Task A_receipt_is_the_same_for_office_and_borrower_and_closed_to_others()
+    {
+        var desk = await OpenAsync(house);
+        await desk.Sandbox.MoveAsync(new(2026, 2, 12));
+        var booked = await desk.CollectAsync("1500");
+        booked.Reads("Booked KES 1,500.00 for Chebet Koech. KES 2,011.00 is still due now.", "Print the receipt");
+        var receipt = booked.LinkTo("receipts/");
+        Assert.Equal(receipt, (await desk.Borrower.GetAsync("my")).LinkTo("receipts/"));
+        foreach (var reader in (PageClient[])[desk.Agent, desk.Borrower])
+            (await reader.GetAsync(receipt)).Reads(
+                $"Receipt {receipt[9..17]} KES 1,500.00 Repayment 12 Feb 2026 Borrower Chebet Koech",
+                "Entered by Some One", "Principal KES 1,200.00 Interest KES 300.00");
+        var neighbour = await house.MemberAsync("BORROWER", NewPhone(), by: desk.Sandbox.Agent);
+        foreach (var other in new[] { neighbour, house.Admin, house.Investor })
+            Assert.Equal(404, (await PageClient.Of(other).GetAsync(receipt)).Status);
+
+        var waiting = (await desk.Agent.DoAsync(desk.Loan, "cash", "amount=70")).Form("withdraw:")["form"];
+        Assert.Equal(404, (await desk.Agent.GetAsync($"receipts/{waiting.Split(':')[1]}")).Status);
+        (await desk.Agent.DoAsync(desk.Loan, waiting)).Says("is stopped, and nothing is booked.");
+        (await desk.Borrower.GetAsync("my")).Omits("data-code");
+    }
+
+    [Fact]
+    public async Task The_second_admin_takes_a_payment_back_as_it_was_asked_for_or_not_at_all()
+    {
+        var desk = await OpenAsync(house);
+        var receipt = (await desk.Admin.DoAsync(desk.Loan, "transfer", Transfer("700", "BACK-1"))).LinkTo("receipts/");
+        string[] wish = [$"key={receipt[9..]}", "reason=Her sister paid", "enteredWrongly=yes"];
+        (await desk.Admin.DoAsync(desk.Loan, "reverse", wish)).Omits("data-name=\"reverse:");
+        (await desk.Agent.GetAsync(desk.Loan)).Omits("Her sister paid");
+        var foreign = await house.Admin.DataAsync(
+            $$"""{ reversalRequests(loanKey: "{{desk.Key}}") { edges { cursor } } }""");
+        Assert.Equal(0, foreign.GetProperty("reversalRequests").GetProperty("edges").GetArrayLength());
+        (await desk.Second.DoAsync(desk.Loan, "keep:")).Omits("Her sister paid");
+
+        await desk.Admin.DoAsync(desk.Loan, "reverse", wish);
+        (await desk.Second.PostAsync(desk.Loan, "reverse", wish[..2])).Says("disagree on whether the money arrived");
+        var card = await desk.Second.GetAsync(desk.Loan);
+        card.Reads("Some Admin asks to take this payment back: KES 700.00", "Her sister paid The money did arrive");
+        var twice = await Task.WhenAll(
+            Enumerable.Repeat(card.Form("reverse:"), 2).Select(form => desk.Second.PostAsync(desk.Loan, form)));
+        Assert.All(twice, one => Assert.True(one.Status == 303, one.Text));
+        var after = await desk.Admin.DoAsync(desk.Loan, "transfer", Transfer("70", "BACK-1"));
+        after.Reads("Paid KES 70.00 of", "KES 700.00 taken back", "Some Admin · confirmed by Baraka Her sister paid");
+        after.Omits("asks to take");
+        (await desk.Borrower.GetAsync(receipt)).Says("The receipt is not valid.");
+    }
+
+    [Fact]
+    public async Task The_request_of_a_blocked_admin_does_not_count()
+    {
+        var desk = await OpenAsync(house);
+        string[] wish = [$"key={(await desk.CollectAsync("700")).LinkTo("receipts/")[9..]}", "reason=Wrong"];
+        await desk.Second.DoAsync(desk.Loan, "reverse", wish);
+        await desk.Sandbox.DoAsync("blockUser", $"userId: \"{await desk.Checker.IdAsync()}\", reason: \"x\"", "{ id }");
+        (await desk.Admin.GetAsync(desk.Loan)).Omits("asks to take");
+        (await desk.Admin.DoAsync(desk.Loan, "reverse", wish)).Reads("Some Admin asks to take", "Paid KES 700.00 of");
+    }
+
+    [Fact, Slow]
+    public async Task A_request_to_take_back_outlasts_a_restart_but_not_a_day()
+    {
+        await using var own = new LendingHouse();
+        var lender = await Lender.FoundAsync(own.Gate);
+        var loan = await lender.LendAsync(await lender.BorrowerAsync());
+        var wish = new ReversePayment((await lender.LoanAsync(loan)).Disbursement!.PaymentKey, "Never sent");
+        await lender.DoAsync(wish);
+        await own.RestartApiAsync(() => Task.CompletedTask);
+        lender = new(own.Gate, lender.Tenant);
+        var kept = Assert.Single((await lender.AskAsync(new ListReversalRequests())).Edges).Node;
+        Assert.Equal("Never sent", kept.Reason);
+        own.Clock.Advance(TimeSpan.FromDays(1));
+        Assert.Empty((await lender.AskAsync(new ListReversalRequests())).Edges);
+        Assert.True((await lender.DoAsync(wish, lender.SecondAdmin)).WaitsForSecondPerson);
+    }
+
+    [Fact]
+    public async Task A_borrower_confirms_a_delivery_a_payment_and_the_cash_back_on_their_own_page()
+    {
+        var desk = await OpenAsync(house);
+        await desk.Agent.DoAsync(desk.Loan, "deliver", "service=Goat", "quantity=2");
+        (await desk.Borrower.DoAsync("my", "delivered:")).Says("The delivery is confirmed.");
+        await desk.Sandbox.MoveAsync(new(2026, 2, 12));
+        await desk.Agent.DoAsync(desk.Loan, "cash", "amount=20300");
+        (await desk.Borrower.DoAsync("my", "confirm:")).Reads(
+            "Your payment of KES 20,300.00 is booked. Nothing is owed any more.", "a cash-back of KES 200.00");
+        await desk.Admin.DoAsync(desk.Loan, "cashBack");
+        (await desk.Borrower.DoAsync("my", "confirm:")).Omits("You have earned");
+        (await desk.Admin.GetAsync(desk.Loan))
+            .Reads("Cash-back of KES 200.00 paid", "Some Admin · confirmed by Chebet Koech", "2 × Goat");
+    }
+}
