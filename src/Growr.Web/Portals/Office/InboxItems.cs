@@ -34,6 +34,7 @@ internal sealed class InboxItems(OfficePage page)
             if (await RowAsync(key) is { Loan.Proposal: { } proposal } row)
                 Add(T["A change to the loan of {0} is proposed", row.Borrower], $"office/loans/{key}", proposal.By,
                     () => ChangeAsync(row.Loan, proposal));
+        await FindReversalsAsync();
         await FindRefundsAsync();
     }
 
@@ -46,10 +47,9 @@ internal sealed class InboxItems(OfficePage page)
             // One that was handed to a provider has had its second person.
             if (facts.Rail == PaymentRail.MobileMoney && await Visit.AskAsync(new FindPayout(key)) is not null)
                 continue;
-            var what = $"{T.Of(facts.Amount)}, {T.Name(facts.Rail)}, {T.Of(facts.On)}";
             if (await RowAsync(facts.LoanKey) is { } row)
                 Add($"{T.Name(facts.Direction)}: {row.Borrower}", $"office/loans/{facts.LoanKey}", facts.By,
-                    () => Task.FromResult(new InboxDetails(what, null, Moved(row.Loan, facts))));
+                    () => Task.FromResult(new InboxDetails(Described(facts), null, Moved(row.Loan, facts))));
         }
     }
 
@@ -63,6 +63,21 @@ internal sealed class InboxItems(OfficePage page)
                 Details = () => Task.FromResult(
                     new InboxDetails($"{why} {T["A third admin or the operator of the node can confirm it."]}", null)),
             });
+    }
+
+    private async Task FindReversalsAsync()
+    {
+        foreach (var request in Some(await Visit.AskAsync(new ListReversalRequests { First = KindMax })))
+        {
+            var facts = request.Payment.Facts;
+            if (await RowAsync(facts.LoanKey) is not { } row) continue;
+            var change = facts.Direction == PaymentDirection.Repayment
+                ? Less(T["Paid so far"], Paid(row.Loan), facts.Amount)
+                : Less(T.Name(facts.Direction), facts.Amount, facts.Amount);
+            var again = request.EnteredWrongly ? $". {T["The money did arrive, and we will enter it again"]}." : "";
+            Add(T["A payment of {0} is to be taken back", row.Borrower], $"office/loans/{facts.LoanKey}", request.By,
+                () => Task.FromResult(new InboxDetails(Described(facts) + again, request.Reason, change)));
+        }
     }
 
     private async Task FindRefundsAsync()
@@ -96,8 +111,10 @@ internal sealed class InboxItems(OfficePage page)
             { Correction.Amount: { } waived } => [Less(T["Left to pay"], left, waived)],
             _ => [],
         };
-        return new("", await Visit.ReasonAsync(proposal.Reason), changes);
+        return new(ProposalWords.Of(T, proposal), await Visit.ReasonAsync(proposal.Reason), changes);
     }
+
+    private string Described(PaymentFacts facts) => $"{T.Of(facts.Amount)}, {T.Name(facts.Rail)}, {T.Of(facts.On)}";
 
     private AmountChange Moved(LoanView loan, PaymentFacts facts) => facts.Direction switch
     {

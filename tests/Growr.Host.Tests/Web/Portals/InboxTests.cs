@@ -1,4 +1,6 @@
+using System.Globalization;
 using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Features.Tenancy;
 using static Growr.Host.Tests.Features.Loans.LendingHouse;
 using static Growr.Host.Tests.Features.Tenancy.TenancyCalls;
 using static Growr.Host.Tests.Web.Portals.NewOffice;
@@ -71,6 +73,40 @@ public sealed class InboxTests(LendingHouse house)
         await second.DataAsync(Change("rejectLoanChange", $"key: \"{loan}\""));
         await SeesAsync("Nothing waits for you.");
 
+        var paid = await office.Admin.DataAsync(Change("addRepayment", $$"""
+            loanKey: "{{loan}}", amount: { amount: "1500", currency: "KES" }, rail: BANK, proof: "IN 1"
+            """, "key"));
+        var reversal = $"key: \"{TextOf(paid, "addRepayment", "key")}\", reason: \"Wrong loan\", enteredWrongly: true";
+        await office.Admin.DataAsync(Change("reversePayment", reversal));
+        await SeesAsync("Wrong loan", "we will enter it again", "KES 1,500.00 → KES 0.00");
+        (await pages.GetAsync("office")).Says("A payment of Chebet is to be taken back");
+        await second.DataAsync(Change("reversePayment", reversal));
+        await SeesAsync("Nothing waits for you.");
+
         async Task SeesAsync(params string[] texts) => Assert.All(texts, (await pages.GetAsync(Inbox)).Says);
+    }
+
+    [Fact]
+    public async Task Corrections_show_what_the_loan_has_after_them()
+    {
+        var sandbox = await Sandbox.OpenAsync(house, "Waiving", "+254768410004");
+        var second = await house.MemberAsync("ORIGINATOR_ADMIN", "second@waiving.example", by: sandbox.Admin);
+        var loan = await sandbox.LentAsync(await sandbox.BorrowerAsync("+254768410005"));
+        await sandbox.MoveAsync((await sandbox.TodayAsync()).AddDays(220));
+
+        var waiver = await AgreeAsync("waive", "charge=Penalty", "amount=40");
+        var after = await second.DataAsync($$"""{ loan(key: "{{loan}}") { left: outstandingAmount { amount } } }""");
+        var left = decimal.Parse(TextOf(after, "loan", "left", "amount"), CultureInfo.InvariantCulture);
+        Assert.All(["waive KES 40.00 of penalties", $"KES {left + 40:N2} → KES {left:N2}"], waiver.Says);
+        (await AgreeAsync("writeOff")).Says("Written off KES 0.00 → KES 20,000.00");
+        (await AgreeAsync("undoWriteOff")).Says("Written off KES 20,000.00 → KES 0.00");
+
+        async Task<PageClient.Shown> AgreeAsync(string form, params string[] fields)
+        {
+            await PageClient.Of(sandbox.Admin).DoAsync($"office/loans/{loan}", form, [.. fields, "reason=Flood"]);
+            var inbox = await PageClient.Of(second).GetAsync(Inbox);
+            await PageClient.Of(second).DoAsync($"office/loans/{loan}", "accept");
+            return inbox;
+        }
     }
 }
