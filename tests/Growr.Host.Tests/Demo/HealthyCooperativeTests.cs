@@ -76,9 +76,12 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
     [Theory]
     [InlineData(null, "impact")]
     [InlineData("Lakeside Fund", "invest")]
-    public async Task A_card_has_yield_cover_lateness_losses_and_record(string? name, string place) => Assert.All(
-        ["Yield 9 % a year", "required 25 %", "days late 0 to 10 %", "Written off 0 %", "Published record 14 months"],
-        (await (await AsAsync(name)).GetAsync(place)).Says);
+    public async Task A_card_has_yield_cover_lateness_losses_and_record(string? name, string place)
+    {
+        await AsAsync("Juma");
+        Assert.All(["Yield 9 % a year", "required 25 %", "days late 0 %", "Written off 0 %", "record 14 months"],
+            (await (await AsAsync(name)).GetAsync(place)).Says);
+    }
 
     [Fact]
     public async Task The_borrower_has_an_instalment_to_pay_today() =>

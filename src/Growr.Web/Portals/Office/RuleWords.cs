@@ -43,7 +43,7 @@ internal sealed class RuleWords(Words words, EligibilityCriteria criteria)
 
     private string Operation(string name, List<JsonNode?> given)
     {
-        var parts = given.ConvertAll(Inner);
+        var parts = given.ConvertAll(part => name is "and" or "or" && IsComparison(part) ? Of(part) : Inner(part));
         var (a, b, c, all) = (parts[0], parts.ElementAtOrDefault(1), parts[^1], string.Join(", ", parts));
         return name switch
         {
@@ -84,6 +84,9 @@ internal sealed class RuleWords(Words words, EligibilityCriteria criteria)
 
         string Paths() => string.Join(", ", given.Select(path => Path($"{path}")));
     }
+
+    private static bool IsComparison(JsonNode? part) =>
+        (part as JsonObject)?.First().Key is "==" or "!=" or "<" or "<=" or ">" or ">=";
 
     private string Inner(JsonNode? part) =>
         part is JsonObject inner && inner["var"] is null or JsonArray { Count: > 1 } ? $"({Of(part)})" : Of(part);

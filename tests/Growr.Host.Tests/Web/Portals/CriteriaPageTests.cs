@@ -70,7 +70,7 @@ public sealed class CriteriaPageTests(LendingHouse house)
     [Fact]
     public async Task Rules_of_the_API_are_shown_in_words_and_go_only_when_they_are_removed()
     {
-        const string rule = "(the amount of the loan is less than 9000) or (“Membership: Standing” is not Probation).";
+        const string rule = "The amount of the loan is less than 9000 or “Membership: Standing” is not Probation.";
         var project = await house.ProjectAsync("Written", criteria: CriteriaEditTests.Written);
         var edit = $"office/projects/{project}/edit/eligibility";
         Assert.Equal(303, (await SaveAsync()).Status);

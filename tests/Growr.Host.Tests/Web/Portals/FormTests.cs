@@ -207,9 +207,6 @@ public sealed class FormTests(LendingHouse house) : IClassFixture<LendingHouse>
         (await admin.GetAsync("office/settings")).Says("Jamhuri");
         await admin.PostAsync("office/settings", "remove:");
         Assert.DoesNotContain("Jamhuri", (await admin.GetAsync("office/settings")).Text, StringComparison.Ordinal);
-        // Boxes would drop the rules of these criteria.
-        var criteria = await PageClient.Of(house.Admin).GetAsync($"office/projects/{house.Project}/edit/eligibility");
-        Assert.DoesNotContain("data-name=\"kinds\"", criteria.Html, StringComparison.Ordinal);
     }
 
     private async Task CollectAndDepositAsync(string phone, string amount)

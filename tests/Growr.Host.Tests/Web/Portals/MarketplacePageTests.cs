@@ -24,6 +24,7 @@ public sealed class MarketplacePageTests(Chromium chromium, MarketplacePageTests
         await investor.Page.GotoAsync("sign-in?by=email");
         await investor.SendAsync("email", $"email={Market.Investor}", $"password={ApiClient.Password}");
         await SeesAsync("75 to 100 % late in one project", "Two versions of its books", "<img src=x>");
+        Assert.Equal("75 to 100\u00a0%", await investor.ReadAsync(".card:has-text('Fishing nets') dd.high"));
         await investor.FollowAsync("Fishing nets");
         await SeesAsync("7 loans, as of Jul 2025; newer sums are kept back", "13 loans, as of Dec 2025", "75 to 100 %");
         Assert.Equal("Invest", await investor.ReadAsync($"[href='invest/remote/ask/{market.Late.Did}/p']"));

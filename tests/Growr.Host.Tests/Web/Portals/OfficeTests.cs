@@ -70,11 +70,12 @@ public sealed class OfficeTests(LendingHouse house) : IClassFixture<LendingHouse
     public async Task A_project_like_another_takes_over_the_rules_that_its_form_does_not_show()
     {
         var admin = PageClient.Of(house.Admin);
-        var made = await admin.PostAsync($"office/projects/new?like={house.Project}", "project", "name=Second year",
-            "amount=90000", "endDate=2027-01-01", "loanMinAmount=5000", "loanMaxAmount=9000", "loanMinDuration=3",
-            "loanMaxDuration=6", "periodUnit=Month", "type=Declining", "interestRate=12,5", "disbursementFeeRate=0");
+        var page = $"office/projects/new?like={house.Project}";
+        var made = await admin.PostAsync(page, NewOffice.Whole(
+            await admin.GetAsync(page), "project", "name=Second year", "interestRate=12,5"));
         Assert.True(made.Status == 303, made.Text);
-        (await admin.GetAsync($"{made.Location!.Split('?')[0]}/edit/eligibility")).Says("mem.standing");
+        var copy = await house.Node.Projects.Find(new(house.Organization), new(NewOffice.KeyOf(made.Location!)));
+        Assert.Equal(Host.Demo.Cast.Criteria, copy!.Offer.EligibilityCriteria);
         Assert.Equal(404,
             (await PageClient.Of(house.Stranger).GetAsync($"office/projects/new?like={house.Project}")).Status);
     }
