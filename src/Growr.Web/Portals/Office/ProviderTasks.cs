@@ -1,6 +1,7 @@
 using Growr.Actors.Rails;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core.Wording;
 using Growr.Features.Rails;
 
 namespace Growr.Web.Portals.Office;
