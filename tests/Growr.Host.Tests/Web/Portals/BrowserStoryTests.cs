@@ -72,15 +72,6 @@ public sealed class BrowserStoryTests(Chromium chromium) : IAsyncLifetime
 
     private string CodeOf(byte[] key) => Totp.Code(key, Totp.StepAt(_node.Clock.GetUtcNow()));
 
-    private async Task<byte[]> ProtectAsync(Visitor visitor)
-    {
-        await visitor.SendAsync("begin");
-        var key = Totp.Secret((await visitor.ReadAsync("[data-key]")).Replace(" ", "", StringComparison.Ordinal));
-        await visitor.SendAsync("confirm", $"code={CodeOf(key)}");
-        await visitor.FollowAsync("Continue");
-        return key;
-    }
-
     private async Task SetUpAsync()
     {
         await TourAsync(_operator, "impact impact/how sign-in join forgot setup");
@@ -88,16 +79,15 @@ public sealed class BrowserStoryTests(Chromium chromium) : IAsyncLifetime
         await _operator.SendAsync("setup", ["setupCode=wrong", "name=Kofi", "email=kofi@node.example", .. secret]);
         await _operator.IsRefusedAsync();
         await _operator.SendAsync("setup", [$"setupCode={_node.Api.SetupCode}", .. secret]);
-        await ProtectAsync(_operator);
+        await _operator.ProtectAsync(_node.Clock);
         await _operator.SeesAsync("Nothing is wrong.");
         await TourAsync(_operator, "node/network node/keys node/jobs node/settings audit node/organizations");
-        await _operator.SendAsync("create", "name=Ahero Growers", "legalName=Ahero Growers", "country=ke",
-            "currency=shilling",
-            "timeZone=Africa/Nairobi", "adminName=Grace", "email=grace@ahero.example");
+        await _operator.SendAsync("create", "name=Ahero Growers", "legalName=Ahero Growers", "country=KE",
+            "currency=cows", "adminName=Grace", "email=grace@ahero.example");
         await _operator.IsRefusedAsync("currency");
         await _operator.SendAsync("create", "currency=kes");
         await JoinAsync(_admin, _operator, "grace@ahero.example", Password);
-        _adminsKey = await ProtectAsync(_admin);
+        _adminsKey = await _admin.ProtectAsync(_node.Clock);
         await _admin.SeesAsync("Make your first project");
         await TourAsync(_admin, "office/loans office/loans/declined office/projects office/money office/reports "
             + "office/settings office/credentials office/people/import");
@@ -214,7 +204,7 @@ public sealed class BrowserStoryTests(Chromium chromium) : IAsyncLifetime
         await _agent.SendAsync(form, $"{field}={(code[0] == '1' ? '2' : '1')}{code[1..]}");
         await _agent.IsRefusedAsync();
         await _agent.SendAsync(form, $"{field}={code}");
-        await _agent.SeesAsync("Done.");
+        Assert.NotEmpty(await _agent.ReadAsync(".done"));
     }
 
     // The tokens of all sessions run out as the days pass, and are renewed by redirects alone.
@@ -258,7 +248,7 @@ public sealed class BrowserStoryTests(Chromium chromium) : IAsyncLifetime
         await _admin.GoAsync("office/people");
         await _admin.SendAsync("invite", "type=OriginatorAdmin", "name=Baraka", "phone=baraka@ahero.example");
         await JoinAsync(_secondAdmin, _admin, "baraka@ahero.example", Password);
-        await ProtectAsync(_secondAdmin);
+        await _secondAdmin.ProtectAsync(_node.Clock);
         await _admin.GoAsync(_loan);
         await _admin.SendAsync("plan", "duration=4", "reason=Drought");
         await _secondAdmin.GoAsync(_loan);
@@ -274,7 +264,7 @@ public sealed class BrowserStoryTests(Chromium chromium) : IAsyncLifetime
     {
         await _admin.GoAsync($"{_project}/investors");
         await _admin.SendAsync("refund:", "kind=Principal", "amount=10000", "proof=BACK 1");
-        await _admin.SeesAsync("Done.");
+        await _admin.SeesAsync("{0} was entered as paid back.", Kes("10000"));
         await _investor.GoAsync("invest/portfolio");
         Assert.Equal(_investor.Words.Round(Kes("10000")), await _investor.ReadAsync(".figure:nth-child(2) b"));
         await _investor.FollowAsync("Check the receipt");

@@ -1,3 +1,4 @@
+using Growr.Actors.Tenancy;
 using Growr.Features.Core.Wording;
 using Microsoft.Playwright;
 
@@ -9,6 +10,8 @@ internal sealed class Visitor(IPage page, Words words, Inspector? inspector) : I
     public IPage Page => page;
 
     public Words Words => words;
+
+    public int FormsSent { get; private set; }
 
     /// <summary>Of the page that is open, without its first slash.</summary>
     public string Place => new Uri(page.Url).AbsolutePath[1..];
@@ -47,8 +50,21 @@ internal sealed class Visitor(IPage page, Words words, Inspector? inspector) : I
 
     /// <param name="name">Of the form; with a colon at its end, the first of its kind.</param>
     /// <param name="fields">As "name=value". A box is ticked by "yes", and unticked by nothing.</param>
-    public async Task SendAsync(string name, params string[] fields) =>
+    public async Task SendAsync(string name, params string[] fields)
+    {
         await LeaveByAsync((await FillAsync(name, fields)).Locator("button").Last, $"after {name.Split(':')[0]}");
+        FormsSent++;
+    }
+
+    /// <summary>Sets up an authenticator, and gives its key.</summary>
+    public async Task<byte[]> ProtectAsync(TimeProvider clock)
+    {
+        await SendAsync("begin");
+        var key = Totp.Secret((await ReadAsync("[data-key]")).Replace(" ", "", StringComparison.Ordinal));
+        await SendAsync("confirm", $"code={Totp.Code(key, Totp.StepAt(clock.GetUtcNow()))}");
+        await FollowAsync("Continue");
+        return key;
+    }
 
     /// <inheritdoc cref="SendAsync"/>
     public async Task<ILocator> FillAsync(string name, params string[] fields)
