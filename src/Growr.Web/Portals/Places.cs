@@ -23,6 +23,7 @@ internal static class Places
             ("office/people", T["People"], IsOffice(visit)),
             ("office/projects", T["Projects"], visit.May(Act.ManageProjects)),
             ("office/money", T["Money"], IsOffice(visit)),
+            ("office/month", T["Month end"], visit.May(Act.ManageOrganization)),
             ("office/reports", T["Reports"], visit.May(Act.ManageOrganization)),
             ("office/settings", T["Settings"], visit.May(Act.ManageOrganization)),
             ("invest", T["Discover"], isInvestor),
