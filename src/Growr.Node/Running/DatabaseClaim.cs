@@ -1,7 +1,6 @@
 using System.Data;
 using Growr.Actors.Common;
 using Growr.Node.Clustering;
-using Growr.Node.Storage;
 using Npgsql;
 
 namespace Growr.Node.Running;

@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 using Npgsql;
 using static Npgsql.PostgresErrorCodes;
 
-namespace Growr.Node.Storage;
+namespace Growr.Node.Running;
 
 /// <summary>
 /// Why PostgreSQL cannot be used, and what to do. The server's own words are left out: they may repeat a password.
