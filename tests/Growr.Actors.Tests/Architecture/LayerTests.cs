@@ -9,9 +9,9 @@ public sealed class LayerTests
     // Features need each other, so these are no tree. An arrow that goes must go from here, too.
     private static readonly Dictionary<string, string> FeatureArrows = new()
     {
-        ["Accounting"] = "Payments Rails Registers",
+        ["Accounting"] = "Accounts Payments Rails Registers",
         ["Accounts"] = "Credentials Funding Help Integrations Investing Loans OpenId Payments Rails Registers "
-            + "Tenancy Texts",
+            + "Tenancy Texts Timelines",
         ["Credentials"] = "Accounts Funding Loans OpenId Projects Texts",
         ["Exports"] = "Accounting Registers",
         ["Funding"] = "Accounts Documents Loans Payments Registers",
@@ -29,10 +29,11 @@ public sealed class LayerTests
         ["Projects"] = "Funding Loans Registers",
         ["Rails"] = "Accounts Loans Payments Registers Statements Texts",
         ["Registers"] = "Accounts Loans",
-        ["Reports"] = "Accounting Loans Projects Registers",
+        ["Reports"] = "Accounting Accounts Loans Projects Registers",
         ["Statements"] = "Payments Tenancy",
         ["Tenancy"] = "Accounts Loans",
         ["Texts"] = "Accounts Documents Loans Rails",
+        ["Timelines"] = "Accounts Help Loans Payments Registers",
     };
 
     private static IEnumerable<Assembly> Layers => [.. Composition.Features.Assemblies, typeof(Composition).Assembly];
@@ -67,8 +68,9 @@ public sealed class LayerTests
     {
         var listed = FeatureArrows.SelectMany(one => one.Value.Split(' ').Select(to => (From: one.Key, To: to)));
         var found = Arrows().Where(arrow => arrow.To != "Core").ToList();
-        Assert.Empty(found.ExceptBy(listed, arrow => (arrow.From, arrow.To)).Select(arrow => arrow.Example));
-        Assert.Empty(listed.Except(found.Select(arrow => (arrow.From, arrow.To))));
+        var wrong = found.ExceptBy(listed, arrow => (arrow.From, arrow.To)).Select(arrow => $"not listed: {arrow}")
+            .Concat(listed.Except(found.Select(arrow => (arrow.From, arrow.To))).Select(arrow => $"unused: {arrow}"));
+        Assert.False(wrong.Any(), string.Join('\n', wrong));
     }
 
     private static Assembly Named(string layer) => Layers.Single(one => one.GetName().Name == layer);

@@ -24,9 +24,10 @@ public sealed class SchemaTests
         schema.Initialize();
         var whole = schema.Query.Fields.Where(field => field.ResolvedType is NonNullGraphType { ResolvedType: ListGraphType } or ListGraphType).Select(field => field.Name).Order(StringComparer.Ordinal);
         // Each has a limit of its own: what was asked for, a few processes, 120 instalments a plan, 500 issuers, 64 credentials, what waits for one person, a user's organization, one person's sessions, 50 layouts, nine kinds,
-        // 120 months, an organization's currencies, ten webhooks, one rail for each provider.
-        Assert.Equal(["_entities", "clusterMembers", "collectionsByMonth", "getSchedule", "getTrustedIssuers",
-            "lendingFigures", "listVC", "myCodes", "myOrganizations", "paymentWays", "rails", "restoreHolds",
+        // 120 months, an organization's currencies, ten webhooks, one rail for each provider, twelve closings a year.
+        Assert.Equal(["_entities", "borrowerDebts", "clusterMembers", "collectionsByMonth", "getSchedule",
+            "getTrustedIssuers", "lendingFigures", "listVC", "monthClosings", "monthsToConfirm",
+            "myCodes", "myOrganizations", "paymentWays", "rails", "restoreHolds",
             "sessions", "statementLayouts", "vcOffers", "webhooks"], whole);
     }
 

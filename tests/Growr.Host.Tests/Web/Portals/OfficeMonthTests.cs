@@ -192,6 +192,8 @@ public sealed class OfficeMonthTests(Chromium chromium) : IAsyncLifetime
 
     private async Task MoveDateAsync(string day)
     {
+        // A sandbox finds the day of an event by its time, and this clock stands.
+        _node.Clock.Advance(TimeSpan.FromSeconds(1));
         await _admin.GoAsync("office/month");
         await _admin.SendAsync("move", $"to={day}");
     }
