@@ -50,10 +50,12 @@ internal sealed class Guests(Stage stage, Cast cast, Story story) : IDisposable
     private async Task PlayYearAsync(Caller investor, Caller borrower, Caller newcomer)
     {
         await story.CatchUpAsync();
+        var goats = new Visits(stage, story.Project);
+        await goats.DrawCashAsync(from: null);
         var investment = await Investment.MakeAsync(stage, story.Project, investor, _password);
         await stage.DoAsync(stage.Admin, new SetPublicContact("Grace Atieno, invest@ahero.example"));
         var seeds = await SeedProject.OpenAsync(stage, like: story.Project);
-        _routine = new Routine(stage, cast, new Visits(stage, story.Project), seeds, investment, borrower);
+        _routine = new Routine(stage, cast, goats, seeds, investment, borrower);
         _morning = new Morning(stage, _routine, seeds, borrower, newcomer);
         for (var meetings = 0; meetings < MeetingsOfFirstYear; meetings++)
             await _routine.MeetAsync();

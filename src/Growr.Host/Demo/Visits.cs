@@ -77,6 +77,17 @@ internal sealed class Visits(Stage stage, ProjectKey project)
         return true;
     }
 
+    /// <summary>The office enters the cash that it drew from the bank for the payouts of each day.</summary>
+    /// <param name="from">The first such day; null for all so far.</param>
+    public async Task DrawCashAsync(DateOnly? from)
+    {
+        var paid = await stage.AskAsync(
+            stage.Admin, new ListPayments(FromOn: from, Direction: PaymentDirection.Disbursement) { First = 100 });
+        foreach (var day in paid.Edges.GroupBy(one => one.Node.Facts.On, one => one.Node.Facts.Amount))
+            await stage.DoAsync(stage.Admin,
+                new WithdrawCash(day.Aggregate((sum, one) => sum + one), $"CHEQUE {day.Key:yyyy-MM-dd}", day.Key));
+    }
+
     /// <summary>The agent brings all their cash to the bank.</summary>
     public async Task BankCashAsync()
     {

@@ -84,6 +84,14 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
     }
 
     [Fact]
+    public async Task The_cash_that_is_paid_out_was_drawn_from_the_bank()
+    {
+        var month = await (await AsAsync("Grace")).GetAsync("office/month");
+        month.Says("Balance sheet");
+        Assert.DoesNotMatch(@"Cash-\d", month.Text);
+    }
+
+    [Fact]
     public async Task The_borrower_has_an_instalment_to_pay_today() =>
         (await (await AsAsync("Halima")).GetAsync("my")).Says("Due today");
 
