@@ -1,6 +1,8 @@
 using Growr.Actors.Funding;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
+using Growr.Features.Accounting;
+using Growr.Features.Accounts;
 using Growr.Features.Core.Wording;
 using Growr.Features.Funding;
 using Growr.Features.Loans;
@@ -36,6 +38,7 @@ internal sealed class InboxItems(OfficePage page)
                     () => ChangeAsync(row.Loan, proposal));
         await FindReversalsAsync();
         await FindRefundsAsync();
+        await FindMonthsAsync();
     }
 
     public async Task FindPaymentsAsync(IReadOnlyList<LendingFigures> figures)
@@ -90,6 +93,17 @@ internal sealed class InboxItems(OfficePage page)
                     T["This is more than was due. Confirm it only if the money has left."], refund.Reason,
                     refund.Row.Kind == FundingKind.Principal ? [Less(T["Free to lend"], free, amount)] : [])));
         }
+    }
+
+    private async Task FindMonthsAsync()
+    {
+        foreach (var one in await Visit.AskAsync(new ListMonthsToConfirm()))
+            Found.Add(new(T["{0} is to be closed", T.MonthOfYear(one.Month)], $"office/month?month={one.Month:yyyy-MM}",
+                one.ProposedBy, await Visit.AskAsync(new GetUser(one.ProposedBy)) is { } first && page.IsApart(first))
+            {
+                Details = () =>
+                    Task.FromResult(new InboxDetails(T["Once it is closed, its figures never change."], null)),
+            });
     }
 
     private async Task<InboxDetails> ChangeAsync(LoanView loan, LoanProposal proposal)

@@ -87,6 +87,20 @@ public sealed class InboxTests(LendingHouse house)
     }
 
     [Fact]
+    public async Task A_month_waits_for_an_admin_who_is_surely_another_person()
+    {
+        var sandbox = await Sandbox.OpenAsync(house, "Inboxmonth", "+254768410006");
+        var second = await house.MemberAsync("ORIGINATOR_ADMIN", "second@inboxmonth.example", by: sandbox.Admin);
+        var first = await sandbox.TodayAsync();
+        await sandbox.MoveAsync(first.AddMonths(1));
+        await PageClient.Of(sandbox.Admin).DoAsync($"office/month?month={first:yyyy-MM}", "propose:");
+        Assert.All(["Nothing waits for you.", "is to be closed"], (await PageClient.Of(second).GetAsync(Inbox)).Says);
+
+        await house.Operator.DataAsync(Change("confirmAdmin", $"userId: \"{await second.IdAsync()}\""));
+        (await PageClient.Of(second).GetAsync("office")).Says("is to be closed");
+    }
+
+    [Fact]
     public async Task Corrections_show_what_the_loan_has_after_them()
     {
         var sandbox = await Sandbox.OpenAsync(house, "Waiving", "+254768410004");
