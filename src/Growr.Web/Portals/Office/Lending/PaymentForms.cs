@@ -70,8 +70,9 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
             Amount, unusual.Compared],
     };
 
-    private async Task ConfirmAsync() => await TellAsync(
-        await page.ConfirmAsync(new(form.Key), form.Optional("code"), form.Optional("proof"), ValueDate));
+    private async Task ConfirmAsync() => await TellAsync(form.Has("proof")
+        ? await page.ConfirmAsync(new(form.Key), null, form.Text("proof"), ValueDate)
+        : await page.ConfirmAsync(new(form.Key), form.Text("code"), null, null));
 
     private async Task SettleAsync()
     {

@@ -31,6 +31,11 @@ public sealed class BookingTests(LendingHouse house)
         Assert.Equal(303, (await desk.Admin.PostAsync(desk.Loan, again.Form("transfer", changed))).Status);
         await desk.CollectAsync("500");
         (await desk.Agent.PostAsync(desk.Loan, "cash", "amount=500")).Says("is already booked for this day.");
+
+        string[] drawn = ["amount=2,000,000", "reference=ODD-2", "valueDate=2026-01-12", "unusual=yes"];
+        var doubted = await desk.Admin.PostAsync("office/money", "withdraw", drawn);
+        doubted.Says("is more than the KES 196,500.00 that we have for payouts.");
+        Assert.Equal(303, (await desk.Admin.PostAsync("office/money", doubted.Form("withdraw", drawn))).Status);
     }
 
     [Fact]
