@@ -40,7 +40,7 @@ internal sealed partial class FormFault(string? name, string text)
     {
         var path = (PlainWords.NameIn(reason) ?? refusal.Field)?.Split('.') ?? [];
         var (last, text) = (path.LastOrDefault(), PlainWords.Bare(reason));
-        string[] named = [.. path.Select((_, from) => string.Join('.', path[from..])), .. Kin(last ?? refusal.Code)];
+        var named = path.Select((_, from) => string.Join('.', path[from..])).Concat(Kin(last ?? refusal.Code, form));
         // Rules know no fields, but they begin with the value that they refuse.
         return named.FirstOrDefault(form.Has)
             ?? form.Fields.FirstOrDefault(one => form.Optional(one) is { } typed
@@ -50,14 +50,16 @@ internal sealed partial class FormFault(string? name, string text)
     }
 
     /// <summary>Fields that stand for several arguments, and codes that can be about one kind of field only.</summary>
-    private static string[] Kin(string name) => name switch
+    private static string[] Kin(string name, SentForm form) => name switch
     {
         "phone" or "email" => ["contact"],
         "pin" or "password" or Codes.PinWeak or Codes.PinInvalid => ["secret", "pin", "password"],
         Codes.OtpInvalid or Codes.OtpExpired or Codes.CodeInvalid or Codes.CodeExpired or Codes.CodeUsed =>
             ["otp", "code", "secondFactor", "setupCode"],
+        // Signing in does not tell which part was wrong.
+        Codes.Unauthenticated when !form.Has("email") => ["password", "secret"],
         Codes.Duplicate => ["proof", "reference"],
-        "offer" => ["credential"],
+        "offer" or Codes.VcInvalid => ["credential"],
         "statement" => ["file"],
         _ => [],
     };

@@ -29,7 +29,7 @@ internal static partial class PlainWords
     /// <summary>A message without the fields and codes in front of it.</summary>
     public static string Bare(string message) => Names().Replace(message, "");
 
-    [GeneratedRegex(@"^((?<name>[a-z][\w.\[\]{}]*|[A-Z_]{6,})(, \w+)?: )+")]
+    [GeneratedRegex(@"^((?<name>[a-z][\w.\[\]{}-]*|[A-Z_]{6,})(, \w+)?: )+")]
     private static partial Regex Names();
 
     [GeneratedRegex("^([A-Z_]{4,}|([A-Z][a-z]+){2,})$")]
@@ -71,10 +71,13 @@ internal static partial class PlainWords
             foreach (var english in _templates)
                 if (english.Match(text) is { } values)
                     return Catalog.Hole().Replace(_texts[english.English], hole =>
-                        int.Parse(hole.Groups[1].ValueSpan, CultureInfo.InvariantCulture) is var at
-                        && (english.IsQuoted(at) || english.IsExample(at) || values[at].StartsWith('"'))
-                            ? values[at]
-                            : Value(values[at], depth - 1));
+                        int.Parse(hole.Groups[1].ValueSpan, CultureInfo.InvariantCulture) switch
+                        {
+                            var at when english.IsQuoted(at) || values[at].StartsWith('"') => values[at],
+                            var at when english.IsExample(at) =>
+                                values[at].Replace(" or ", " / ", StringComparison.Ordinal),
+                            var at => Value(values[at], depth - 1),
+                        });
             return null;
         }
 

@@ -28,7 +28,7 @@ internal sealed class AuditNames(Visit visit)
     private bool IsOffice => Places.IsOffice(visit);
 
     public async Task<Named> ActorAsync(string id) =>
-        await FindAsync(typeof(ActorId), id) ?? new(T["Somebody whose name you cannot see"], null);
+        await FindAsync(typeof(ActorId), id) ?? new(T["Somebody from outside"], null);
 
     /// <returns>Null if it is about nothing else that has a name, or the reader may not see it.</returns>
     public async Task<Named?> TargetAsync(AuditEntry entry) => entry.Target is not { } id || id == entry.Actor ? null
