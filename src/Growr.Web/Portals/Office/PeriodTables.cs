@@ -18,6 +18,8 @@ internal sealed class PeriodTables(Words T, PeriodReport period, PeriodFigures f
 
     public Money Cash => Sum(Between(0, LedgerAccount.Loans.Number), account => account.Closing);
 
+    public bool LacksCash => Between(0, LedgerAccount.MobileMoney.Number).Any(account => account.Closing.IsNegative);
+
     private IEnumerable<AccountBalance> Results => Between(LedgerAccount.Interest.Number, int.MaxValue);
 
     public IEnumerable<ReportTable> All() =>

@@ -64,7 +64,8 @@ internal static class PortfolioTables
     private static async Task<ReportTable> CostsAsync(Visit visit)
     {
         var (T, rows) = (visit.Words, new List<object?[]>());
-        foreach (var offer in (await visit.AllAsync(new ListProjects(ProjectStatus.Activated))).Select(one => one.Offer))
+        var projects = await visit.AllAsync(new ListProjects(ProjectStatus.Activated));
+        foreach (var offer in projects.Select(one => one.Offer))
             foreach (var loan in (PreviewTerms[])[new(offer, offer.LoanMinAmount, offer.LoanMinDuration), new(offer)])
             {
                 var quote = await visit.AskAsync(loan);

@@ -24,6 +24,7 @@ public sealed partial class MonthPageTests(LendingHouse house)
         var colleague = await house.MemberAsync("ORIGINATOR_ADMIN", "second@closers.example", by: sandbox.Admin);
         var second = PageClient.Of(colleague);
         (await admin.GetAsync("office/month")).Says("It can be closed from 1 Feb 2026.");
+        (await admin.GetAsync(January)).Says("More cash was paid out than came in.");
         await SendAsync(admin, "move", "It is now 4 Feb 2026", "to=2026-02-04");
         await SendAsync(admin, "propose:", "Another admin must confirm it.");
         (await second.GetAsync(January)).Says("One person could use both your accounts.");
@@ -52,7 +53,7 @@ public sealed partial class MonthPageTests(LendingHouse house)
         var payoff = LendingHouse.TextOf(await sandbox.Admin.DataAsync(
             $$"""{ getPayoff(key: "{{loan}}") { amount { amount } } }"""), "getPayoff", "amount", "amount");
         await sandbox.DoAsync("addRepayment",
-            $$"""loanKey: "{{loan}}", amount: { amount: "{{payoff}}", currency: "KES" }, rail: BANK, proof: "ALL-1" """);
+            $$"""loanKey: "{{loan}}", amount: { amount: "{{payoff}}", currency: "KES" }, rail: BANK, proof: "AL1" """);
         await sandbox.DoAsync("eraseUser", $"userId: \"{await borrower.IdAsync()}\"", "{ userId }");
 
         Assert.Equal(files, await Task.WhenAll(places.Select(place => BytesAsync(sandbox.Admin, place))));
@@ -74,7 +75,7 @@ public sealed partial class MonthPageTests(LendingHouse house)
         var admin = PageClient.Of(sandbox.Admin);
         (await admin.GetAsync(place)).Says("Portfolio on 28 Feb 2026");
         var pdf = await AllShowTheSameAsync(sandbox.Admin, place);
-        Assert.All(["Reports from 1 Feb 2026 to 28 Feb 2026", "Owed to us  20,000.00", "5 % 1,000.00 20,000.00"],
+        Assert.All(["Reports from 1 Feb 2026 to 28 Feb 2026", "Owed to us 20,000.00", "5 % 1,000.00 20,000.00"],
             text => Assert.Contains(text, pdf));
         Assert.Matches($"{loan},.*,DISBURSED,.*,20000.00,16,", await CsvAsync(sandbox, $"loans.csv?{february}"));
         Assert.Matches(@"/F1 [^(]*\(Over 90 days late\)", (await admin.GetAsync($"{place}&as=pdf")).Html);
@@ -96,7 +97,8 @@ public sealed partial class MonthPageTests(LendingHouse house)
     /// <returns>The text of the PDF.</returns>
     private static async Task<string> AllShowTheSameAsync(ApiClient admin, string place)
     {
-        var cells = Cell().Matches((await PageClient.Of(admin).GetAsync(place)).Html).Select(one => one.Groups[1].Value);
+        var cells = Cell().Matches((await PageClient.Of(admin).GetAsync(place)).Html)
+            .Select(one => one.Groups[1].Value);
         var shown = AmountsIn(WebUtility.HtmlDecode(string.Join(' ', cells)));
         var pdf = DocumentSamples.TextOf(new("", await BytesAsync(admin, $"{place}&as=pdf")));
         Assert.DoesNotContain("[U+", pdf);
