@@ -36,7 +36,7 @@ public sealed record BookedEvent(DateOnly On, ILoanEvent Event)
                     && !booked.Exists(one => one.Event is RepaymentRegistered or RecoveryReceived):
                     return [booked[0] with { IsVoid = true }, new(booked[0].On, @event) { IsVoid = true }];
                 case RepaymentReversed or DisbursementReversed or ReturnReversed or ImportTakenBack or WriteOffUndone
-                    or DelinquencyPaused or LoanRecounted or LoanReopened:
+                    or DelinquencyPaused or LoanReopened:
                     earliest = Later(booked.Max(one => one.On), calendar.EnteredOn(offset));
                     if (@event is WriteOffUndone)
                         ForgetWriteOff(booked, earliest);
@@ -78,6 +78,7 @@ public sealed record BookedEvent(DateOnly On, ILoanEvent Event)
         MoneyReturned e => e.On,
         RestWaived e => e.On,
         ChargeWaived e => e.On,
+        LoanRecounted e => e.On,
         LoanRescheduled e => e.On,
         LoanWrittenOff e => e.On,
         DueDateMoved e => e.On,

@@ -51,7 +51,8 @@ public sealed class LoanPostings(
         if (TakenOver(@event) is { } opening)
         {
             _valued = Valuation.Sum(_valued, opening);
-            yield return Posted(@event is LoanImported ? Brought : Back + Brought, state.Key.Value, opening.AsOpening());
+            yield return Posted(
+                @event is LoanImported ? Brought : Back + Brought, state.Key.Value, opening.AsOpening());
         }
 
         Posting Posted(string text, string document, IEnumerable<PostingLine> some) =>

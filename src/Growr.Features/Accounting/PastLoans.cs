@@ -52,7 +52,8 @@ internal sealed class PastLoans(JournalReader journal, ListReader lists, long of
     public IEnumerable<PastLoan> Of(IEnumerable<LoanKey> few)
     {
         var ids = few.Select(key => LendingGateway.IdOf(Tenant, key)).ToList();
-        var events = journal.ReadOf(ids, offset).ToLookup(one => one.Entity, one => (one.Offset, (ILoanEvent)one.Event));
+        var events = journal.ReadOf(ids, offset)
+            .ToLookup(one => one.Entity, one => (one.Offset, (ILoanEvent)one.Event));
         return ids.Where(events.Contains).Select(id => new PastLoan(id, BookedEvent.Of(events[id], Calendar)));
     }
 

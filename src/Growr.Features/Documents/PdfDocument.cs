@@ -94,7 +94,8 @@ internal sealed class PdfDocument(PdfLetters? letters = null)
         {
             var (font, weight) = isBold ? ("F2", Bold) : ("F1", 1);
             var texts = cells.Select((cell, at) => Wrap(
-                Plain(cell), (at == 0 ? Right - Left - width * (cells.Count - 1) : width) - gap, size, weight)).ToList();
+                Plain(cell), (at == 0 ? Right - Left - width * (cells.Count - 1) : width) - gap, size, weight))
+                .ToList();
             var height = texts.Max(lines => lines.Count) * size * Leading + 5;
             if (_y - height < Bottom)
             {

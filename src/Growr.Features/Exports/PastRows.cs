@@ -27,7 +27,7 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, C
         .Select(loan => new ExportedLoan(
             LoanEntry.Of(loan, _last)!, loan.Disbursement?.On, loan.Disbursement?.Amount, loan.WrittenOffOn));
 
-    /// <summary>Those that were booked in the period; for open days also those that never counted.</summary>
+    /// <summary>Those booked or taken back in the period; for open days also those that never counted.</summary>
     public IEnumerable<ExportedPayment> Payments()
     {
         var rows = loans.Payments(BookKeys.AllPayments).Select(row => ExportedPayment.Of(row.Value));
@@ -63,7 +63,7 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, C
                     if (IsIn(row.Entry.On) && row.Entry.On >= loans.Calendar.FirstOpenOn)
                         yield return row;
                 }
-                else if (IsIn(day))
+                else if (IsIn(day) || takenBack.Exists(IsIn))
                     yield return row with
                     {
                         Status = takenBack.Exists(IsIn) ? "REVERSED" : "CONFIRMED",

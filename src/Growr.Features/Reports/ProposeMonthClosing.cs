@@ -28,7 +28,8 @@ internal sealed record ProposeMonthClosing(DateOnly Month) : Command<MonthClosin
         var count = await call.Get<PeriodCounts>().CountAsync(call, first, last, isToClose: true);
         return await call.Get<AccountsStore>().DoAsync(async db =>
         {
-            var isRepeat = (await call.Get<DoneCommands>().TakeAsync(db, call.Command, "month", $"{first:O}")).OrThrow();
+            var isRepeat =
+                (await call.Get<DoneCommands>().TakeAsync(db, call.Command, "month", $"{first:O}")).OrThrow();
             var months = await Months.AllAsync(db, call.Tenant);
             if (months.Find(one => one.Id == id) is { } same)
                 return same;

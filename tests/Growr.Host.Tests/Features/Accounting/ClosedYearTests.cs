@@ -104,7 +104,8 @@ public sealed class ClosedYearTests(PostgresServer server) : IAsyncDisposable
     /// <summary>The stored figures, those of half the month, and all exports, which are counted again.</summary>
     private async Task<string> FilesAsync(DateOnly month)
     {
-        var (call, last) = (_api.Gate.Admit(_lender.Admin, Access.To(Act.ReadLoans)), BookingCalendar.EndOfMonth(month));
+        var (call, last) =
+            (_api.Gate.Admit(_lender.Admin, Access.To(Act.ReadLoans)), BookingCalendar.EndOfMonth(month));
         using var files = new MemoryStream();
         foreach (var name in ExportTables.Names)
             await CsvExport.WriteAsync(await ExportTables.ReadAsync(call, name, month, last, default), files, default);

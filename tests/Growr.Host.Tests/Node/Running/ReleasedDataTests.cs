@@ -3,7 +3,9 @@ using System.Globalization;
 using System.IO.Compression;
 using System.Net;
 using System.Text.Json;
+using Growr.Actors.Accounting;
 using Growr.Actors.Common;
+using Growr.Features.Reports;
 using Growr.Features.Tenancy;
 using Growr.Host.Demo;
 using Growr.Host.Tests.Support;
@@ -32,6 +34,7 @@ public sealed class ReleasedDataTests
         );
         await using var api = await ApiServer.StartAsync(node, at, TextWriter.Null);
         Assert.Null(api.SetupCode);
+        await AccountsAgreeAsync(new(api.Gate, node.Organizations[0].Id));
         var borrower = await new ApiClient(api.Endpoint).SignedInAsync(
             "loginByPhone",
             $"""phone: "+254711000002", pin: "{ApiClient.Pin}" """
@@ -58,11 +61,13 @@ public sealed class ReleasedDataTests
         var loans = told.GetProperty("loans").EnumerateObject().ToList();
         Assert.Equal(loans.Select(one => one.Value.GetProperty("owed").GetString()), await OwedAsync());
 
+        await AccountsAgreeAsync(lender);
         var today = DateOnly.Parse(told.GetProperty("today").GetString()!, CultureInfo.InvariantCulture);
         await lender.DoAsync(new MoveBusinessDate(today.AddDays(1)));
 
         // The third had paid 1,000 of interest ahead, and its new plan costs only 120.
         Assert.Equal(["113330.00", "12000.00", "3120.00", "12660.00", "0.00", "6440.00"], await OwedAsync());
+        await AccountsAgreeAsync(lender);
 
         Task<string[]> OwedAsync() => Task.WhenAll(loans.Select(async one =>
             (await lender.LoanAsync(new(one.Value.GetProperty("key").GetString()!))).OutstandingAmount
@@ -156,6 +161,10 @@ public sealed class ReleasedDataTests
         Assert.True(row.Read());
         return (EntityId.Parse(row.GetString(0)), row.GetInt64(1));
     }
+
+    private static async Task AccountsAgreeAsync(Lender lender) => Assert.Equal(
+        (await lender.AskAsync(new GetLendingFigures()))[0].OutstandingPrincipal,
+        await lender.BalanceAsync(LedgerAccount.Loans));
 
     private static TestFolder Unpacked(string name)
     {
