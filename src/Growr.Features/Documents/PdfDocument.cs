@@ -83,7 +83,7 @@ internal sealed class PdfDocument(PdfLetters? letters = null)
     /// <summary>Names on the left and figures on the right. What is too long for its column goes on below.</summary>
     public void Figures(IReadOnlyList<string> head, IReadOnlyList<IReadOnlyList<string>> rows, bool hasTotal)
     {
-        const double size = 8.5, gap = 6;
+        const double size = 8.5, gap = 3;
         var width = Math.Min(90, (Right - Left - 113) / (head.Count - 1));
         Line(head, isBold: true);
         foreach (var (at, row) in rows.Index())
@@ -92,7 +92,8 @@ internal sealed class PdfDocument(PdfLetters? letters = null)
 
         void Line(IReadOnlyList<string> cells, bool isBold)
         {
-            var (font, weight) = isBold ? ("F2", Bold) : ("F1", 1);
+            // Bold digits are no wider than plain ones.
+            var (font, weight) = (isBold ? "F2" : "F1", cells == head ? Bold : 1);
             var texts = cells.Select((cell, at) => Wrap(
                 Plain(cell), (at == 0 ? Right - Left - width * (cells.Count - 1) : width) - gap, size, weight))
                 .ToList();
@@ -105,7 +106,7 @@ internal sealed class PdfDocument(PdfLetters? letters = null)
             foreach (var (at, lines) in texts.Index())
                 foreach (var (number, text) in lines.Index())
                     Draw(text, font, size,
-                        at == 0 ? Left : Right - (cells.Count - 1 - at) * width - WidthOf(text, size, 1),
+                        at == 0 ? Left : Right - (cells.Count - 1 - at) * width - WidthOf(text, size, weight),
                         _y - (number + 1) * size * Leading);
             _y -= height;
             _page.Append(CultureInfo.InvariantCulture, $"0.8 G 0.4 w {Left} {Text(_y)} m {Right} {Text(_y)} l S\n");
