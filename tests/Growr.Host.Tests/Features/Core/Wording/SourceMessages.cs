@@ -9,7 +9,8 @@ namespace Growr.Host.Tests.Features.Core.Wording;
 /// <param name="File">Where it is written.</param>
 /// <param name="Template">Its text, with {0}, {1} and so on for what is filled in.</param>
 /// <param name="IsMessage">Whether it is a sentence, or known to be a part of one.</param>
-internal sealed record SourceMessage(string File, string Template, bool IsMessage);
+/// <param name="Holes">The code of what is filled in.</param>
+internal sealed record SourceMessage(string File, string Template, bool IsMessage, string[] Holes);
 
 /// <summary>Finds what clients may be told: every sentence in the rooms that refuse, unless it is a fault.</summary>
 internal static partial class SourceMessages
@@ -26,7 +27,8 @@ internal static partial class SourceMessages
         let template = TemplateOf(parts)
         let isMessage = text.FirstAncestorOrSelf<MethodDeclarationSyntax>()?.Identifier.Text != nameof(ToString)
             && (Sentence().IsMatch(template) || IsPhrase(file, text, template))
-        select new SourceMessage(file, template, isMessage && !NoWords().IsMatch(template));
+        select new SourceMessage(file, template, isMessage && !NoWords().IsMatch(template),
+            [.. parts.OfType<ExpressionSyntax>().Select(hole => $"{hole}")]);
 
     private static bool IsText(SyntaxNode node) => node switch
     {
