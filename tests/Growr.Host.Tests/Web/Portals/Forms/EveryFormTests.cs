@@ -1,0 +1,23 @@
+namespace Growr.Host.Tests.Web.Portals.Forms;
+
+/// <summary>
+/// A new form on a page that people reach by links is tested without any change here. One that appears only in a rare
+/// state fails this test until a scene leads to it.
+/// </summary>
+[Requires(Need.Node)]
+public sealed class EveryFormTests(ITestOutputHelper output)
+{
+    [Fact]
+    public async Task Every_form_is_refused_in_every_language_in_words_that_people_know()
+    {
+        var walk = new FormWalk();
+        await OfficeScenes.PlayAsync(walk);
+        await OutsideScenes.MobileMoneyAsync(walk);
+        await OutsideScenes.NetworkAsync(walk);
+
+        output.WriteLine($"forms: {PageSources.Forms.Count()} in the sources, {walk.Refusals.Count} refusals read");
+        var faults = walk.Faults.Concat(walk.Unmet()).ToList();
+        Assert.True(faults is [], string.Join('\n', faults));
+        Assert.True(PageSources.Forms.Count() > 150, "The sources were not found.");
+    }
+}

@@ -1,0 +1,88 @@
+using System.Net.Http.Json;
+using Growr.Actors.Rails;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
+using Growr.Features.Core.Store;
+using Growr.Features.Core.Work;
+using Growr.Features.Rails;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Features.Network;
+using Growr.Host.Tests.Features.Network.Remote;
+using Growr.Host.Tests.Support;
+
+namespace Growr.Host.Tests.Web.Portals.Forms;
+
+/// <summary>The forms that need a provider, a gateway or another node.</summary>
+internal static class OutsideScenes
+{
+    public static async Task MobileMoneyAsync(FormWalk walk)
+    {
+        await using var house = await PhoneHouse.StartAsync();
+        var (lender, scene) = (house.Lender, await new Scene(walk, house.Portal, house.Lender).OpenAsync());
+        var member = await lender.BorrowerAsync();
+        var loan = await scene.LendAsync(member);
+        await house.Sim.ModeAsync(new { prompt = "silent" });
+        await scene.SendAsync(member.Caller, $"my/pay/{loan}", "mobile", "amount=650", "prompt=yes");
+        await house.UntilAsync(
+            async () => await lender.AskAsync(new ListPromptsWithoutReceipt()), one => one.Edges is [_], seconds: 5);
+
+        // The provider knows nothing of this payment.
+        using var http = new HttpClient();
+        using var _ = await http.PostAsJsonAsync(house.Rail.ConfirmationUrl, new Dictionary<string, string>
+        {
+            ["TransID"] = "QK12ODD",
+            ["TransAmount"] = "10001",
+            ["BusinessShortCode"] = "600999",
+        });
+        var money = await house.ArrivalAsync("QK12ODD", ArrivalStatus.Unmatched);
+        await scene.SeeAsync($"office/money/mobile?for={money.Key}&search=Halima");
+        await PayoutsAsync(house, scene);
+
+        // As a restore leaves it.
+        await house.Gate.Get<AccountsStore>().DoAsync(db => Task.FromResult(db.Followers.Add(
+            new FollowerRow { TenantId = lender.Tenant.Value, Name = RestoreHolds.NameOf("MPESA"), Offset = 1 })));
+        await scene.SeeAsync("office/money/held");
+
+        house.Inbox.IsAway = true;
+        await lender.DoAsync(new AddMember(new() { Type = UserType.Borrower, Name = "Pendo", Phone = "0722000113" }));
+        await scene.SeeAsync("node/jobs", await scene.OperatorAsync());
+    }
+
+    public static async Task NetworkAsync(FormWalk walk)
+    {
+        await using var house = new LendingHouse { Changed = usual => usual.In(TestNetwork.Usual) };
+        await using var fund = await new TestNode(house.Clock).StartAsync(TestNetwork.Trusting(house.Node));
+        var office = new Office(await new Account(() => house.Public, "second@kisumu.example", house.Clock)
+            .SecureAsync(house.SecondAdmin), house.Organization);
+        var deal = await office.OfferAsync(
+            await Office.InvestorAsync(await fund.OperatorAsync(), () => fund.Public, house.Clock));
+        var (investor, admin) = (PageClient.Of(await deal.Investor.ClientAsync()), PageClient.Of(house.Admin));
+        await walk.AtAsync(investor, $"invest/remote/ask/{deal.Lender}/{deal.Project}");
+        await deal.GoAsync(Move.Request, Move.Accept);
+        await walk.AtAsync(investor, $"invest/remote/{deal.Id}");
+        await deal.GoAsync(Move.Sign, Move.RepayRest);
+        await walk.FromAsync(investor, "invest");
+        await walk.AtAsync(admin, $"office/projects/{deal.Project}/investors");
+        await walk.AtAsync(admin, $"office/projects/{await office.ProjectAsync(isPublic: false)}/investors");
+        await walk.FromAsync(PageClient.Of(await fund.OperatorAsync()), "node");
+        var sandbox = await house.OrganizationAsync("Trial", isSandbox: true);
+        await walk.AtAsync(PageClient.Of(sandbox.Admin), "office/month");
+    }
+
+    private static async Task PayoutsAsync(PhoneHouse house, Scene scene)
+    {
+        var lender = house.Lender;
+        var silent = await lender.WaitingPayoutAsync(await lender.BorrowerAsync());
+        await house.Sim.ModeAsync(new { mute = true });
+        await scene.SendAsync(scene.Admin, $"office/loans/{silent.Facts.LoanKey}", "send");
+        await house.PayoutAsync(silent.Key, one => one.Status == PayoutStatus.Accepted);
+        await house.Portal.PassAsync(days: 2);
+        await house.PayoutAsync(silent.Key, one => one.Doubt is not null);
+        await scene.SeeAsync("office/money/mobile");
+        await house.Sim.ModeAsync(new { mute = false, result = 1 });
+        await house.PayOutAsync(await lender.SignedAsync());
+        await house.Gate.Get<MobileMoney>().RestAsync(lender.Tenant.Value, lender.Tenant);
+        foreach (var place in (string[])["office", "office/money/mobile", "office/money/providers"])
+            await scene.SeeAsync(place);
+    }
+}
