@@ -21,6 +21,8 @@ internal sealed partial class Inspector(string typed)
     private readonly HashSet<string> _known =
     [
         .. WordsIn(typed + " KES UTC Growr"), .. WordsTests.In("sw").Texts.Values.SelectMany(WordsIn),
+        .. PlainWords.Catalog.In("sw").Texts.Values.SelectMany(WordsIn),
+        .. AuditWords.Catalog.In("sw").Texts.Values.SelectMany(WordsIn),
         .. System.Text.Json.JsonSerializer.Deserialize<Dictionary<string, string>>(
             File.ReadAllText(
                 Path.Combine(Sources.Root, "src", "Growr.Features", "Core", "Wording", "sw.json")))!.Values.SelectMany(

@@ -12,6 +12,9 @@ internal sealed partial class PageClient(Uri node)
 
     public Dictionary<string, string> Cookies { get; init; } = [];
 
+    /// <summary>Without it, what is not a page is refused as for a program.</summary>
+    public string? Accept { get; set; }
+
     public static PageClient Of(ApiClient person) => new(person.Endpoint)
     {
         Cookies = person.TokenOrNull is null
@@ -57,6 +60,8 @@ internal sealed partial class PageClient(Uri node)
         lock (Cookies)
             request.Headers.Add("Cookie",
                 string.Join("; ", Cookies.Select(one => $"{one.Key}={one.Value}").Append("a=b")));
+        if (Accept is not null)
+            request.Headers.Add("Accept", Accept);
         (request.Content, request.Headers.ExpectContinue) = (body, body?.Headers.ContentLength > 1_000_000);
         using var answer = await Http.SendAsync(request);
         lock (Cookies)
