@@ -110,8 +110,8 @@ internal sealed class InboxItems(OfficePage page)
     {
         var (left, none) = (loan.OutstandingAmount, Money.Zero(loan.ContractAmount.Currency));
         var after = proposal.Terms is null || Visit.Caller.IsSuspended ? null
-            : await Visit.AskAsync(new PreviewReschedule(
-                loan.Key, proposal.Duration, proposal.Terms, proposal.DueDates?.FirstOn, proposal.DueDates?.DayOfMonth));
+            : await Visit.AskAsync(new PreviewReschedule(loan.Key, proposal.Duration, proposal.Terms,
+                proposal.DueDates?.FirstOn, proposal.DueDates?.DayOfMonth));
         AmountChange[] changes = proposal switch
         {
             { Terms: not null } =>
