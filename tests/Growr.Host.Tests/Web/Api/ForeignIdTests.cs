@@ -22,7 +22,7 @@ public sealed class ForeignIdTests
         "confirmReturn", "depositCash", "setTrustedIssuer", "createPairwiseDid", "requestInvitation",
         "deleteWebhook", "publicFigures", "publicLoans", "sendAgain", "answerHelpRequest",
         "payout", "settlePayout", "dismissPayout", "assignArrival", "checkArrival", "dismissArrival", "returnArrival",
-        "dismissPrompt", "confirmAdmin",
+        "dismissPrompt", "confirmAdmin", "confirmMonthClosing", "rejectMonthClosing",
         "reversalRequests", "timeline", "round", "assignBorrowers", "borrowerDebts", "publicContact",
         // These need a network, and are asked in its tests.
         "networkProjects", "remoteIntent", "remoteContract", "remoteStatements", "remoteLoans", "remoteBook",
