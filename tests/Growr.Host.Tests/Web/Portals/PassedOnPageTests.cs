@@ -8,6 +8,10 @@ namespace Growr.Host.Tests.Web.Portals;
 public sealed class PassedOnPageTests(PassedOnApiNode node)
 {
     [Fact]
+    public async Task What_a_form_has_done_is_said_through_another_member() =>
+        (await PageClient.Of(node.Admin).DoAsync("me", "save", "locale=en")).Says("The settings are saved.");
+
+    [Fact]
     public async Task A_form_with_a_file_reaches_the_home_of_its_organization()
     {
         var list = $"Name,Phone,Note\nZawadi,0764000001,{new string('a', 900)}\n{new string('\n', 400_000)}";

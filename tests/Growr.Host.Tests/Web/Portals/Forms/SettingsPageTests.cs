@@ -6,6 +6,7 @@ using Growr.Host.Tests.Web.Api;
 namespace Growr.Host.Tests.Web.Portals.Forms;
 
 /// <summary>The forms for what is done seldom: by admins, by the operator, and by a borrower to their record.</summary>
+[Slow]
 public sealed class SettingsPageTests(LendingHouse house) : IClassFixture<LendingHouse>
 {
     [Fact]
@@ -29,7 +30,7 @@ public sealed class SettingsPageTests(LendingHouse house) : IClassFixture<Lendin
         (await admin.GetAsync("audit?action=revokeApiKey")).Says("Some Admin revokes an API key: API key Accounting");
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task A_webhook_is_made_tried_given_a_new_secret_and_deleted()
     {
         const string page = "office/settings/webhooks";
