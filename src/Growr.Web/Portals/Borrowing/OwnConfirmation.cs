@@ -21,8 +21,7 @@ internal static class OwnConfirmation
         var facts = (await visit.DoAsync<PaymentView>(direction switch
         {
             PaymentDirection.Disbursement => new ConfirmDisbursement(key, code),
-            PaymentDirection.Repayment => new ConfirmRepayment(key, code),
-            _ => new ConfirmReturn(key, code),
+            _ => new ConfirmRepayment(key, code),
         })).Facts;
         var after = (await visit.AskAsync(new GetLoan(facts.LoanKey)))!;
         visit.Done($"my/loans/{after.Key}", direction == PaymentDirection.Repayment

@@ -114,7 +114,7 @@ public sealed class ApplicationTests(LendingHouse house)
             (await house.Node.Projects.Find(new(house.Organization), new(project)))!.OpenLoans == 0);
         await CommandAsync("closeProject", "reason: \"Over\", acceptLoss: true");
         await admin.DoAsync(loan, "returnDeposit");
-        (await borrower.DoAsync("my", "confirm:")).Says("You have confirmed that you got KES 300.00.");
+        (await borrower.GetAsync("my")).Says("Say this code only when you have KES 300.00 in your hand.");
 
         Task CommandAsync(string name, string values) => house.Admin.DataAsync(
             $$"""mutation { {{name}}(commandId: "{{house.NewCommand()}}", key: "{{project}}", {{values}}) { key } }""");

@@ -126,8 +126,12 @@ public sealed class BookingTests(LendingHouse house)
         (await desk.Borrower.DoAsync("my", "confirm:")).Reads(
             "Your payment of KES 20,300.00 is booked. Nothing is owed any more.", "a cash-back of KES 200.00");
         await desk.Admin.DoAsync(desk.Loan, "cashBack");
-        (await desk.Borrower.DoAsync("my", "confirm:")).Omits("You have earned");
+        var told = await desk.Borrower.GetAsync("my");
+        // Confirmed by her, it would still count as the agent's cash.
+        told.Omits("Or confirm it here");
+        await desk.Agent.DoAsync(desk.Loan, "confirm:", $"code={told.Code}");
+        (await desk.Borrower.GetAsync("my")).Omits("You have earned");
         (await desk.Admin.GetAsync(desk.Loan))
-            .Reads("Cash-back of KES 200.00 paid", "Some Admin · confirmed by Chebet Koech", "2 × Goat");
+            .Reads("Cash-back of KES 200.00 paid", "confirmed by Chebet Koech", "2 × Goat");
     }
 }
