@@ -56,7 +56,7 @@ internal sealed class Turns
         // An empty first answer leaves a star in front of the next one.
         : _length == 0 ? (Turn.Answer, WithoutPaging(path.TrimStart('*')))
         : path.Length > _length && path[_length] == '*' && HashOf(path[.._length]) == _seen[^1]
-            ? (Turn.Answer, WithoutPaging(path[(_length + 1)..]))
+            ? (Turn.Answer, WithoutPaging(path.AsSpan(_length + 1)))
         : (Turn.Start, "");
 
     // A network that divides a screen turns its pages with 98, and passes that on with the next answer.

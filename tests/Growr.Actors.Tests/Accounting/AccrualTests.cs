@@ -24,7 +24,10 @@ public sealed class AccrualTests
     {
         var terms = Declining with
         {
-            DayCount = DayCount.Actual365, PeriodUnit = PeriodUnit.Day, PeriodEvery = 15, GracePeriod = 1,
+            DayCount = DayCount.Actual365,
+            PeriodUnit = PeriodUnit.Day,
+            PeriodEvery = 15,
+            GracePeriod = 1,
         };
         var loan = BookedLoan.Lent(terms, "500", 3, new(2024, 4, 5)).On(new(2024, 4, 25));
         Assert.Equal((-2.47m, -0.66m),
@@ -59,7 +62,9 @@ public sealed class AccrualTests
     {
         var terms = Declining with
         {
-            InterestRate = RateE4.FromPercent(24), GracePeriod = 6, GraceMode = GraceMode.Capitalise,
+            InterestRate = RateE4.FromPercent(24),
+            GracePeriod = 6,
+            GraceMode = GraceMode.Capitalise,
         };
         var loan = BookedLoan.Lent(terms, "100000", 12, Day(1, 15));
         Assert.Equal((0, 100_000m), (loan.Of(Interest, Day(1, 31)), loan.Of(Loans, Day(1, 31))));

@@ -104,7 +104,8 @@ public sealed class BookingDayTests
         7 => loan.Story.Correct(
             new(CorrectionKind.Pause) { FromOn = loan.Today.AddDays(-50), UntilOn = loan.Today }, loan.Today),
         var kind => loan.Story.Repay($"p{step}", $"{random.Next(1, kind == 8 ? 14_000 : 2500)}",
-            loan.Today.AddDays(-random.Next(2) * random.Next(90))) with { AllowCredit = true },
+            loan.Today.AddDays(-random.Next(2) * random.Next(90))) with
+        { AllowCredit = true },
     };
 
     private static LoanTerms AnyTerms(Random random) => Terms with

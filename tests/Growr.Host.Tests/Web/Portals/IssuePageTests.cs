@@ -2,7 +2,6 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using Growr.Host.Tests.Features.Investing;
 using Growr.Host.Tests.Features.Loans;
-using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using static Growr.Host.Tests.Features.Loans.LendingHouse;
 
