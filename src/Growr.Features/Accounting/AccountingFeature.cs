@@ -11,7 +11,7 @@ internal sealed class AccountingFeature : IFeature
         .Table<MonthRow>("closed_months", TableOwner.Organization, months =>
         {
             months.HasKey(row => new { row.TenantId, row.Number });
-            months.Property(row => row.Id).IsConcurrencyToken();
+            months.Property(row => row.Id).IsRequired().IsConcurrencyToken();
             months.Property(row => row.ClosedBy).IsConcurrencyToken();
         })
         .Table<ProvisionRow>("provision_tables", TableOwner.Organization, tables => tables.HasKey(row => row.TenantId))
