@@ -14,7 +14,7 @@ public sealed class GateTests(ApiNode node)
 {
     /// <summary>The only fields that need no session.</summary>
     private static readonly string[] WaysIn =
-        ["bookProof", "publicFigures", "publicLoans", "registerInvited",
+        ["bookProof", "publicContact", "publicFigures", "publicLoans", "registerInvited",
         "networkCoverage", "networkOrganizations", "networkProjects", "reputation",
         "_service", "beginSocialLogin", "findPublic", "getOTP", "getStatusList", "loginByEmail", "loginByPhone",
             "loginBySocial", "project", "refreshToken", "registerBorrower", "registerInvestor", "registerOperator",

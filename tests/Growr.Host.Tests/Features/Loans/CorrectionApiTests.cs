@@ -16,8 +16,8 @@ public sealed class CorrectionApiTests(LendingHouse house)
     [Fact]
     public async Task A_late_loan_has_the_same_figures_everywhere_through_its_write_off_and_back()
     {
-        var sandbox = await Sandbox.OpenAsync(house, "Corrections", "+254768100001");
-        var (admin, borrower) = (sandbox.Admin, await sandbox.BorrowerAsync("+254768100002"));
+        var sandbox = await Sandbox.OpenAsync(house, "Corrections", "+254768773001");
+        var (admin, borrower) = (sandbox.Admin, await sandbox.BorrowerAsync("+254768773002"));
         var second = await house.MemberAsync("ORIGINATOR_ADMIN", "second@corrections.example", by: admin);
         var key = await sandbox.LentAsync(borrower);
 

@@ -19,6 +19,7 @@ internal static partial class SourceMessages
         from path in Rooms.SelectMany(room =>
                 Directory.EnumerateFiles(Path.Combine(sources, room), "*.cs", SearchOption.AllDirectories).Order())
             .Append(Path.Combine(sources, "Growr.Node/Running/RefusedError.cs"))
+            .Append(Path.Combine(sources, "Growr.Actors/Accounting/ProvisionTable.cs"))
         let file = Path.GetRelativePath(sources, path).Replace('\\', '/')
         where !NotForClients.Any(part => file.Contains(part, StringComparison.Ordinal))
         from text in CSharpSyntaxTree.ParseText(File.ReadAllText(path)).GetRoot()
@@ -117,7 +118,7 @@ internal static partial class SourceMessages
     [
         // Letters, papers and text messages have languages of their own.
         "Delivery/Letter", "Delivery/S", "Delivery/Outbox", "Delivery/Checked", "Delivery/Delivery",
-        "Features/Documents/", "Features/Texts/", "Core/Wording/", "/obj/",
+        "Features/Documents/", "Features/Texts/", "Core/Wording/", "OtherPostings", "/obj/",
         // Descriptions of the schema, and help of the command line.
         "ArgumentWords", "FederationFields", "GrowrSchema", "JsonScalar", "LinkedFields", "TextScalar", "UseCaseFields",
         "KnownDocuments", "ApiMetrics", "AddressSecret",
