@@ -77,6 +77,44 @@ groups:
           summary: "A certificate in use expires within 14 days."
           runbook: docs/operations/certificate-expires.md
 
+      - alert: GrowrProviderRefuses
+        expr: growr_rails_refusals > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A provider of mobile money refuses requests."
+          runbook: docs/operations/provider-refuses.md
+
+      - alert: GrowrPayoutNeedsAdmin
+        expr: growr_rails_payouts_doubted + growr_rails_payouts_failed + growr_rails_payouts_waiting + growr_rails_paused > 0
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "A payout waits, is in doubt or has failed unseen, or a restore holds payouts back."
+          runbook: docs/operations/payout-needs-admin.md
+
+      - alert: GrowrWebhookStopped
+        expr: growr_webhooks_stopped > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A webhook has stopped sending."
+          runbook: docs/operations/webhook-stopped.md
+
+      - alert: GrowrTextsFail
+        expr: >-
+          sum by (job) (increase(growr_sms_failed_total{reason!~"blocked|invalid_number|phone_unreachable"}[1h]))
+          > 0.25 * sum by (job) (increase(growr_sms_sent_total[1h]))
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Many text messages are not sent."
+          runbook: docs/operations/texts-fail.md
+
       - alert: GrowrNoMajority
         expr: growr_cluster_majority == 0
         for: 1m

@@ -26,6 +26,8 @@ internal sealed class IndexedPeople(ListReader lists, PeopleKeys keys, OwnerKey 
     /// <summary>By the SHA-256 of a phone's digits, in hex.</summary>
     public List<PersonEntry> WithPhoneHash(string hash) => With(new(TermKind.PhoneHash, hash.ToUpperInvariant()));
 
+    public List<PersonEntry> WithLastDigits(string digits) => With(new(TermKind.Digits, digits));
+
     public IEnumerable<(PersonRow Row, PersonEntry Person)> Search(SearchText search)
     {
         var clues = search.Clues.Select(one => one with { Terms = [.. one.Terms, new(TermKind.Number, one.Proof)] });
@@ -87,6 +89,9 @@ internal sealed class IndexedPeople(ListReader lists, PeopleKeys keys, OwnerKey 
 /// <param name="AmountIn">The amount that it is in a currency.</param>
 internal sealed record Clue(Term[] Terms, string[] Keys, string Proof, Func<Currency, Money?> AmountIn)
 {
+    /// <summary>The beginning of a key, as receipts have it, in capitals; null if the word cannot be one.</summary>
+    public string? ShortKey { get; init; }
+
     /// <summary>For any part of a folded name.</summary>
     public static Clue OfName(string part) =>
         new([new(TermKind.NamePart, part), new(TermKind.InName, part)], [], "", _ => null);

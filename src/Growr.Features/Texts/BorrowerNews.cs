@@ -95,14 +95,18 @@ internal sealed class BorrowerNews(
             return null;
         var from = outbox.NameOf(tenant);
         return (to, PhoneTexts.Of(to.Locale).Message(
-            id, from, [("inst", amount), ("due", due), ("bal", loan.OutstandingAmount)],
+            id, from,
+            [("inst", amount), ("due", due), ("bal", loan.OutstandingAmount), .. delivery.Sms?.ReplyWords ?? []],
             delivery.Sms?.ReplySecret is null ? null : "add.stop",
             from.DialCode is null ? null : "add.pay"));
     }
 
     /// <summary>What a loan that was approved costs, as its agreement says.</summary>
-    public static (string, object?)[] TermsOf(LoanView loan) => TermsOf(LoanQuote.Of(
-        loan.ProjectKey, LoanAgreement.ContractOf(loan), LoanAgreement.TableDayOf(loan)));
+    public static (string, object?)[] TermsOf(LoanView loan) => TermsOf(QuoteOf(loan));
+
+    /// <inheritdoc cref="TermsOf(LoanView)"/>
+    public static LoanQuote QuoteOf(LoanView loan) =>
+        LoanQuote.Of(loan.ProjectKey, LoanAgreement.ContractOf(loan), LoanAgreement.TableDayOf(loan));
 
     /// <summary>What a new plan asks for, beside what the present one does. Its instalment is the largest.</summary>
     public static (string, object?)[] TermsOf(LoanView loan, PlanOffer offer) =>
@@ -116,7 +120,7 @@ internal sealed class BorrowerNews(
     public static (string, object?)[] TermsOf(LoanQuote quote) =>
     [
         ("amt", quote.Payout), ("n", quote.Schedule.Length), ("inst", quote.Instalment), ("total", quote.Total),
-        ("apr", quote.YearlyRateWithoutCashBack), ("due", quote.Schedule[0].Due),
+        ("apr", quote.YearlyRateWithoutCashBack), ("due", quote.Schedule.First(row => row.Total.IsPositive).Due),
     ];
 
     // News of money is known by its receipt, so that it has the same ID when it is booked again after a restore. Other

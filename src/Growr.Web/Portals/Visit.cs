@@ -26,6 +26,8 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
 
     public bool IsInNetwork => gate.Get<Features.Network.OwnNetwork>().IsOn;
 
+    public bool SendsSms => gate.Get<Features.Accounts.Delivery.TextMessages>().SendsSms;
+
     public CancellationToken Stop => http.RequestAborted;
 
     /// <inheritdoc cref="PortalFront.Demo"/>
@@ -43,8 +45,12 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     public OrganizationView? Organization { get; private set; }
 
     /// <summary>The organization's business date.</summary>
-    public DateOnly Today =>
-        Organization?.BusinessDate ?? DateOnly.FromDateTime(gate.Node.Settings.Clock.GetUtcNow().UtcDateTime);
+    public DateOnly Today => Organization?.BusinessDate ?? DateOnly.FromDateTime(Now.UtcDateTime);
+
+    /// <summary>By the clock, which a sandbox's business date does not follow.</summary>
+    public DateTimeOffset Now => gate.Node.Settings.Clock.GetUtcNow();
+
+    public TimeZoneInfo Zone => TimeZoneInfo.FindSystemTimeZoneById(Organization?.TimeZone ?? "UTC");
 
     /// <summary>What all addresses of pages are relative to; it ends with a slash.</summary>
     public string Root => browsers.Root;
@@ -63,6 +69,9 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     public SentForm? Form { get; private set; }
 
     public RefusedError? Refused { get; private set; }
+
+    /// <summary>What the page says of <see cref="Refused"/>.</summary>
+    public IReadOnlyList<FormFault> Faults { get; private set; } = [];
 
     public string? GoesTo { get; private set; }
 
@@ -85,9 +94,12 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
             limit.MaxRequestBodySize = FileBytesMax;
         if (hasForm)
         {
-            Form = new(http.Request.HasFormContentType ? await ReadFormAsync() : FormCollection.Empty, Words);
+            Form = new(http.Request.HasFormContentType ? await ReadFormAsync(takesFile) : FormCollection.Empty, Words);
             _command = tokens.CommandIn(Form[FormTokens.Field], _browser, caller.User);
         }
+        // A script that keeps a page fresh must not take the news from the page that the person is about to see.
+        else if (http.Request.Headers["Sec-Fetch-Mode"] != "cors" && (Said = Notes.Read(DoneMark, Path)) is not null)
+            Notes.Drop(DoneMark);
         Me = caller.IsSignedIn ? await AskAsync(new GetMe()) : null;
         if (Me?.OrganizationId is { } id && !caller.IsLimited)
             Organization = await AskAsync(new GetOrganization(id));
@@ -96,6 +108,16 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     /// <exception cref="RefusedError">The form was not made for this browser and person.</exception>
     public string RequireOwnForm() => _command ?? throw new RefusedError(
         Codes.Forbidden, Words["This form is out of date, and nothing was done. Send it again."]);
+
+    /// <summary>The first moment of a day where the organization is.</summary>
+    public DateTimeOffset StartOf(DateOnly day) =>
+        new DateTimeOffset(day, default, Zone.GetUtcOffset(day.ToDateTime(default))).ToUniversalTime();
+
+    /// <summary>The last second of that day.</summary>
+    public DateTimeOffset EndOf(DateOnly day) => StartOf(day.AddDays(1)).AddSeconds(-1);
+
+    /// <summary>Whether the node still waits for its first operator.</summary>
+    public async Task<bool> NeedsSetupAsync() => Demo is null && !await gate.Get<Operators>().AnyAsync();
 
     public bool May(Act act) => Rights.Of(caller.Role, act) != Scope.None;
 
@@ -116,7 +138,7 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
 
     /// <summary>This page with one value of its query changed; null takes it out.</summary>
     public string With(string name, string? value) => Path + QueryString.Create(http.Request.Query
-        .Where(one => one.Key != name && one.Key != DoneMark)
+        .Where(one => one.Key != name)
         .Select(one => KeyValuePair.Create(one.Key, one.Value[0])).Append(KeyValuePair.Create(name, value))
         .Where(one => one.Value is not null));
 
@@ -153,8 +175,12 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
             _ => make());
 
     /// <inheritdoc cref="Gate.HandleFileAsync"/>
+    public Task<T> HandleFileAsync<T>(FileUse use, Func<Call, Task<T>> work, Func<T, bool>? isDone = null) =>
+        gate.HandleFileAsync(Caller, use, work, isDone);
+
+    /// <summary>The same for the file that came with the form.</summary>
     public Task<T> ReadFileAsync<T>(FileUse use, Func<Call, SentFile, Task<T>> work, Func<T, bool>? isDone = null) =>
-        gate.HandleFileAsync(Caller, use, async call =>
+        HandleFileAsync(use, async call =>
         {
             await using var file = Form!.OpenFile();
             return await gate.Get<FileTurns>().WorkAsync(caller.Tenant, file, sent => work(call, sent), Stop);
@@ -188,18 +214,29 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
             ? Form[FormTokens.Field]
             : tokens.New(_browser, caller.User);
 
-    public void Refuse(Exception fault) =>
+    public void Refuse(Exception fault)
+    {
         (Refused, Status) = (fault as RefusedError ?? new(RefusalOf(fault)!), StatusCodes.Status422UnprocessableEntity);
+        Faults = FormFault.Of(Refused, Form, Words);
+    }
 
     public void GoTo(string path) => GoesTo = Root + path;
 
     public void GoElsewhere(string url) => GoesTo = url;
 
     /// <summary>Goes to a page that reports success; by default this one.</summary>
-    public void Done(string? path = null) =>
-        GoTo(path is null ? With(DoneMark, "1") : $"{path}?{DoneMark}=1");
+    /// <param name="path">It may have a query.</param>
+    /// <param name="said">What has happened. That page shows it once, instead of "Done."</param>
+    public void Done(string? path = null, string? said = null)
+    {
+        Notes.Leave(DoneMark, path ?? Path, said is { Length: <= PageNotes.LengthMax } ? said : Words["Done."]);
+        GoTo(path ?? With("", null));
+    }
 
-    public bool IsDone => Form is null && Asked(DoneMark) is not null;
+    /// <summary>What the form before this page has done; null if there was none.</summary>
+    public string? Said { get; private set; }
+
+    public PageNotes Notes => new(http, gate.Get<AccountKeys>(), gate.Node.Settings.Clock, $"{_browser} {caller.User}");
 
     /// <summary>Makes a new session this browser's, and goes to where the person wanted to be.</summary>
     public void Enter(SignedInView session)
@@ -237,7 +274,7 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     // Phones are shared: the offline copy of one person's loan is not for the next.
     private void EmptyBrowser() => http.Response.Headers["Clear-Site-Data"] = "\"storage\"";
 
-    private async Task<IFormCollection> ReadFormAsync()
+    private async Task<IFormCollection> ReadFormAsync(bool takesFile)
     {
         try
         {
@@ -245,7 +282,8 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
         }
         catch (BadHttpRequestException wrong) when (wrong.StatusCode == StatusCodes.Status413PayloadTooLarge)
         {
-            throw new RefusedError(Codes.Validation, Words["This is too large. A file can have 20 MB."]);
+            throw new RefusedError(Codes.Validation,
+                takesFile ? Words["This is too large. A file can have 20 MB."] : Words["This is too large."]);
         }
         catch (Exception wrong) when (wrong is InvalidDataException or IOException && !Stop.IsCancellationRequested)
         {

@@ -73,6 +73,24 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
         Assert.All(figures, figure => Assert.Matches(@"^(KES\S* ?)?\d", figure.Groups[1].Value));
     }
 
+    [Theory]
+    [InlineData(null, "impact")]
+    [InlineData("Lakeside Fund", "invest")]
+    public async Task A_card_has_yield_cover_lateness_losses_and_record(string? name, string place)
+    {
+        await AsAsync("Juma");
+        Assert.All(["Yield 9 % a year", "required 25 %", "days late 0 %", "Written off 0 %", "record 14 months"],
+            (await (await AsAsync(name)).GetAsync(place)).Says);
+    }
+
+    [Fact]
+    public async Task The_cash_that_is_paid_out_was_drawn_from_the_bank()
+    {
+        var month = await (await AsAsync("Grace")).GetAsync("office/month");
+        month.Says("Balance sheet");
+        Assert.DoesNotMatch(@"Cash-\d", month.Text);
+    }
+
     [Fact]
     public async Task The_borrower_has_an_instalment_to_pay_today() =>
         (await (await AsAsync("Halima")).GetAsync("my")).Says("Due today");

@@ -3,6 +3,9 @@
   'use strict'
   var role = document.body.getAttribute('data-role')
 
+  // A browser cannot go back to the answer of a form. In its history, a refusal becomes the page that has the form.
+  if (document.getElementById('problem')) history.replaceState(null, '', location.href)
+
   // j and k move through a list, / goes to its search.
   document.addEventListener('keydown', function (event) {
     if (event.ctrlKey || event.metaKey || event.altKey || /^(INPUT|SELECT|TEXTAREA)$/.test(event.target.tagName)) return
@@ -55,6 +58,12 @@
       })
   }
   if (fresh.length && window.fetch) setTimeout(refresh, 700)
+
+  var printer = document.querySelector('[data-print]')
+  if (printer && window.print) {
+    printer.hidden = false
+    printer.addEventListener('click', function () { window.print() })
+  }
 
   if (!window.caches || !navigator.serviceWorker) return
   // Older browsers ignore the header that empties them at signing in and out.

@@ -12,6 +12,9 @@ internal sealed partial class PageClient(Uri node)
 
     public Dictionary<string, string> Cookies { get; init; } = [];
 
+    /// <summary>Without it, what is not a page is refused as for a program.</summary>
+    public string? Accept { get; set; }
+
     public static PageClient Of(ApiClient person) => new(person.Endpoint)
     {
         Cookies = person.TokenOrNull is null
@@ -34,6 +37,14 @@ internal sealed partial class PageClient(Uri node)
     public async Task<Shown> PostAsync(string place, string name, params string[] fields) =>
         await PostAsync(place, await FillAsync(place, name, fields));
 
+    /// <summary>Sends a form that must be taken, and loads the page that it leads to.</summary>
+    public async Task<Shown> DoAsync(string place, string name, params string[] fields)
+    {
+        var sent = await PostAsync(place, name, fields);
+        Assert.True(sent.Status == 303, $"{sent.Status} {sent.Text}");
+        return await GetAsync(sent.Location!);
+    }
+
     public async Task<Shown> UploadAsync(string place, string name, string file, params string[] fields)
     {
         var parts = new MultipartFormDataContent { { new StringContent(file), "file", "file.csv" } };
@@ -49,6 +60,8 @@ internal sealed partial class PageClient(Uri node)
         lock (Cookies)
             request.Headers.Add("Cookie",
                 string.Join("; ", Cookies.Select(one => $"{one.Key}={one.Value}").Append("a=b")));
+        if (Accept is not null)
+            request.Headers.Add("Accept", Accept);
         (request.Content, request.Headers.ExpectContinue) = (body, body?.Headers.ContentLength > 1_000_000);
         using var answer = await Http.SendAsync(request);
         lock (Cookies)

@@ -9,7 +9,8 @@ namespace Growr.Host.Tests.Features.Core.Wording;
 /// <param name="File">Where it is written.</param>
 /// <param name="Template">Its text, with {0}, {1} and so on for what is filled in.</param>
 /// <param name="IsMessage">Whether it is a sentence, or known to be a part of one.</param>
-internal sealed record SourceMessage(string File, string Template, bool IsMessage);
+/// <param name="Holes">The code of what is filled in.</param>
+internal sealed record SourceMessage(string File, string Template, bool IsMessage, string[] Holes);
 
 /// <summary>Finds what clients may be told: every sentence in the rooms that refuse, unless it is a fault.</summary>
 internal static partial class SourceMessages
@@ -18,6 +19,7 @@ internal static partial class SourceMessages
         from path in Rooms.SelectMany(room =>
                 Directory.EnumerateFiles(Path.Combine(sources, room), "*.cs", SearchOption.AllDirectories).Order())
             .Append(Path.Combine(sources, "Growr.Node/Running/RefusedError.cs"))
+            .Append(Path.Combine(sources, "Growr.Actors/Accounting/ProvisionTable.cs"))
         let file = Path.GetRelativePath(sources, path).Replace('\\', '/')
         where !NotForClients.Any(part => file.Contains(part, StringComparison.Ordinal))
         from text in CSharpSyntaxTree.ParseText(File.ReadAllText(path)).GetRoot()
@@ -26,7 +28,8 @@ internal static partial class SourceMessages
         let template = TemplateOf(parts)
         let isMessage = text.FirstAncestorOrSelf<MethodDeclarationSyntax>()?.Identifier.Text != nameof(ToString)
             && (Sentence().IsMatch(template) || IsPhrase(file, text, template))
-        select new SourceMessage(file, template, isMessage && !NoWords().IsMatch(template));
+        select new SourceMessage(file, template, isMessage && !NoWords().IsMatch(template),
+            [.. parts.OfType<ExpressionSyntax>().Select(hole => $"{hole}")]);
 
     private static bool IsText(SyntaxNode node) => node switch
     {
@@ -115,14 +118,15 @@ internal static partial class SourceMessages
     [
         // Letters, papers and text messages have languages of their own.
         "Delivery/Letter", "Delivery/S", "Delivery/Outbox", "Delivery/Checked", "Delivery/Delivery",
-        "Features/Documents/", "Features/Texts/", "Core/Wording/", "/obj/",
+        "Features/Documents/", "Features/Texts/", "Core/Wording/", "OtherPostings", "/obj/",
         // Descriptions of the schema, and help of the command line.
         "ArgumentWords", "FederationFields", "GrowrSchema", "JsonScalar", "LinkedFields", "TextScalar", "UseCaseFields",
         "KnownDocuments", "ApiMetrics", "AddressSecret",
         // For wallets' programmers, in ASCII as RFC 6749 demands.
         "IssuanceDesk", "KeyProof",
         // Metrics, and the log of the network.
-        "CheckpointStore", "NetworkMetrics", "Neighbourhood", "WitnessingUpkeep", "RestoreCheck",
+        "CheckpointStore", "NetworkMetrics", "Neighbourhood", "WitnessingUpkeep", "RestoreCheck", "RailMetrics",
+        "WebhookMetrics",
         // Between members of a cluster.
         "Common/Reject", "EntityActors", "HomeFence", "WireTypes",
     ];
