@@ -98,7 +98,7 @@ public sealed class PayoutTests
         Assert.Equal(1, Next(Order, sending.After(Heard(RailOutcome.Refused, Any))));
         Assert.Equal(2, Next(Order, failed));
         Assert.Equal(2, Next(Order, sending.After(Heard(RailOutcome.Done))));
-        Assert.Equal(2, Next(Order, silent.After(withdraw)));
+        Assert.Equal(2, Next(Order, silent.After(withdraw, Decisions.Now + Payout.LeftToPeopleAfter)));
         Assert.Equal(1, Next(Order with { Account = "another" }, failed));
         // Without a number, nothing is stored that the previous release cannot read.
         Assert.False(Ready.After(withdraw).IsUnsent);
