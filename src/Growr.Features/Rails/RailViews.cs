@@ -45,14 +45,14 @@ internal sealed record RailView(
             ? rail.AddressOf(Rail.Payments, Rail.Confirmation).AbsoluteUri
             : null,
         rail?.Provider.Paybill is not null, rail?.IsAddressExposed == true)
-    {
-        IsPayoutsOnly = rail?.Setup.IsPayoutsOnly == true,
-        Refusals =
+        {
+            IsPayoutsOnly = rail?.Setup.IsPayoutsOnly == true,
+            Refusals =
         [
             .. (notes?.OfAccount(kind.Name) ?? []).DistinctBy(note => (note.Cause, note.Code))
                 .Select(note => new RailRefusal(note.Code is "" ? null : note.Code, note.Cause.Advice(), note.Since)),
         ],
-    };
+        };
 
     public override string ToString() => Provider;
 }

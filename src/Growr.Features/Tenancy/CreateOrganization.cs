@@ -35,8 +35,11 @@ internal sealed record CreateOrganization(NewOrganization Organization, NewAdmin
         else
         {
             try { await call.Node.AddOrganizationAsync(wanted); }
-            catch (UserError) { throw new RefusedError(Codes.Duplicate,
-                    $"This node already has an organization {wanted.Name}. Choose another name.", "organization.name"); }
+            catch (UserError)
+            {
+                throw new RefusedError(Codes.Duplicate,
+                    $"This node already has an organization {wanted.Name}. Choose another name.", "organization.name");
+            }
         }
         if (await call.Node.Dates.OfAsync(wanted.Id) is null)
             (await call.Node.Dates.OpenAsync(wanted, call.Command, call.User)).OrThrow();
