@@ -20,4 +20,10 @@ public enum Need
 
     /// <summary>curl, OpenSSL, and the programs that read the files of deploy/.</summary>
     Tools,
+
+    /// <summary>litecoind, a chain node with the code of Bitcoin Core 0.21.</summary>
+    Chain,
+
+    /// <summary>Minutes, or the peers of <c>tests/setup deep</c>. Only the deep run has such a test.</summary>
+    Deep,
 }
