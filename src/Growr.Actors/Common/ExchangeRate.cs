@@ -1,0 +1,75 @@
+using System.Globalization;
+using System.Numerics;
+
+namespace Growr.Actors.Common;
+
+/// <summary>The price of one whole token in a currency.</summary>
+/// <param name="Token">BTC, RBTC, or the name of a dollar token.</param>
+/// <param name="Currency">The currency of the price.</param>
+/// <param name="Value">The price, a positive decimal number such as "11000000.5".</param>
+/// <param name="Sources">Who named it, separated by commas; "admins" if two admins set it, and "fixed" if token and
+/// currency are the same money.</param>
+/// <param name="At">When it was read or set.</param>
+[Since(Releases.Third)]
+public sealed record ExchangeRate(string Token, Currency Currency, string Value, string Sources, DateTimeOffset At)
+{
+    public const string ByAdmins = "admins", Dollar = "USD";
+    private const string ByNature = "fixed";
+    private const int ValueDigits = 18;
+
+    /// <summary>What a token counts as: BTC for bitcoin on any rail, and USD for every other token.</summary>
+    public static string BaseOf(string token) =>
+        token is TokenAmount.Bitcoin or TokenAmount.RootstockBitcoin ? TokenAmount.Bitcoin
+        : token is "SAT" or "MSAT" ? throw new ArgumentException("Satoshis are units of the token BTC.", nameof(token))
+        : Dollar;
+
+    /// <summary>The rate that needs no source, such as that of BTC in SAT; null for other pairs.</summary>
+    public static ExchangeRate? Fixed(string token, Currency currency, DateTimeOffset now) =>
+        (BaseOf(token), currency.Code) switch
+        {
+            (TokenAmount.Bitcoin, "BTC" or "RBTC") or (Dollar, Dollar or "DOC") => Of(token, currency, 1, ByNature, now),
+            (TokenAmount.Bitcoin, "SAT") => Of(token, currency, 100_000_000, ByNature, now),
+            (TokenAmount.Bitcoin, "MSAT") => Of(token, currency, 100_000_000_000, ByNature, now),
+            _ => null,
+        };
+
+    /// <summary>A rate with its price rounded down to 18 decimals; null if that leaves nothing.</summary>
+    public static ExchangeRate? Of(string token, Currency currency, Rational price, string sources, DateTimeOffset at) =>
+        (price * TenTo(ValueDigits)).Round(RoundingMode.Down) is { Sign: > 0 } scaled
+            ? new(token, currency, TokenAmount.Of(token, scaled, ValueDigits).ToDecimalString(), sources, at)
+            : null;
+
+    /// <summary>Reads digits with at most one point, exactly.</summary>
+    public static Rational PriceOf(string value) => new Rational(BigInteger.Parse(
+        value.Replace(".", "", StringComparison.Ordinal), NumberStyles.None, CultureInfo.InvariantCulture))
+        / TenTo(TypedNumber.Decimals(value));
+
+    public bool IsFixed() => Sources == ByNature;
+
+    /// <summary>Whether it is the price of this token, too. All dollar tokens have one price.</summary>
+    public bool Covers(string token) => BaseOf(token) == BaseOf(Token);
+
+    /// <summary>What tokens are worth, which can be zero; null if that is more than money can hold.</summary>
+    /// <exception cref="ArgumentException">The rate does not cover the token.</exception>
+    public Money? WorthRoundingDown(TokenAmount amount)
+    {
+        if (!Covers(amount.Token))
+            throw new ArgumentException($"A rate of {Token} does not price {amount.Token}.", nameof(amount));
+        var minor = (new Rational(amount.Count()) * MinorUnitsPerUnit(amount.Digits)).Round(RoundingMode.Down);
+        return minor <= long.MaxValue ? new Money((long)minor, Currency) : null;
+    }
+
+    /// <summary>The fewest tokens that are worth the amount: what a payer is asked for.</summary>
+    public TokenAmount TokensRoundingUp(Money amount, int digits) => Tokens(amount, digits, RoundingMode.Up);
+
+    /// <summary>The most tokens that are not worth more than the amount.</summary>
+    public TokenAmount TokensRoundingDown(Money amount, int digits) => Tokens(amount, digits, RoundingMode.Down);
+
+    private TokenAmount Tokens(Money amount, int digits, RoundingMode mode) => amount.Currency == Currency
+        ? TokenAmount.Of(Token, (amount.Exact() / MinorUnitsPerUnit(digits)).Round(mode), digits)
+        : throw new ArgumentException($"A rate in {Currency} does not convert {amount.Currency}.", nameof(amount));
+
+    private Rational MinorUnitsPerUnit(int digits) => PriceOf(Value) * Currency.MinorUnitsPerUnit / TenTo(digits);
+
+    private static Rational TenTo(int power) => new(BigInteger.Pow(10, power));
+}
