@@ -1,0 +1,82 @@
+using Growr.Features.Rails.Providers;
+
+namespace Growr.Features.Rails.Watching;
+
+/// <summary>
+/// A network on which the node finds payments by itself. One service for the whole node, which its feature adds with
+/// <see cref="WatchingParts.WatchedRail"/>. It only translates. Unless it <see cref="IsOffered"/>, only its names
+/// are read.
+/// </summary>
+internal interface IWatchedRail
+{
+    /// <summary>In upper case, as the API and stored events have it.</summary>
+    string Name { get; }
+
+    /// <summary>As people know it.</summary>
+    string Title { get; }
+
+    PaymentRail Rail { get; }
+
+    /// <summary>Whether the operator's options allow it.</summary>
+    bool IsOffered { get; }
+
+    /// <summary>
+    /// True where places are invoices, and each wallet is asked. False on a chain, which is read once for all wallets
+    /// of an organization.
+    /// </summary>
+    bool HasInvoices { get; }
+
+    /// <summary>What an organization enters to connect a wallet.</summary>
+    IReadOnlyList<ProviderSetting> Settings { get; }
+
+    /// <summary>The first is the default.</summary>
+    IReadOnlyList<RailToken> Tokens { get; }
+
+    /// <summary>The one form of a typed address, as sightings have it; null if it is not one of this network.</summary>
+    string? AddressOf(string typed);
+
+    /// <summary>The link that opens a wallet; null where links are not safe.</summary>
+    /// <param name="place">An address or an invoice.</param>
+    /// <param name="units">In the token's smallest unit.</param>
+    string? UriOf(string place, string units);
+
+    /// <summary>From how many confirmations money counts; at least 1.</summary>
+    int ConfirmationsFor(string token, string units);
+
+    /// <summary>Checks settings, and tries them. It may be repeated.</summary>
+    /// <exception cref="RefusedError">VALIDATION or RAIL_UNAVAILABLE, in a sentence without secrets.</exception>
+    Task<WalletCheck> CheckAsync(IReadOnlyDictionary<string, string> settings, CancellationToken stop);
+
+    /// <summary>Makes an adapter without any IO. It is kept until the settings change, and never disposed.</summary>
+    IWatched Open(Wallet wallet);
+}
+
+/// <summary>Something that a rail moves.</summary>
+/// <param name="Name">Such as BTC or USDT0.</param>
+/// <param name="Digits">Decimal digits of its smallest unit.</param>
+/// <param name="IsDollar">True if one counts as a US dollar, false if as a bitcoin.</param>
+internal sealed record RailToken(string Name, int Digits, bool IsDollar = false)
+{
+    /// <summary>Less than this is not asked of a payer. Whatever comes counts.</summary>
+    public long UnitsMin { get; init; } = 1;
+}
+
+/// <summary>What good settings stand for. Only keyed hashes of it are stored.</summary>
+/// <param name="Account">The same for settings that reach the same money, such as with other limits.</param>
+/// <param name="Keys">For each branch of addresses a text that is the same however its key was written, such as its
+/// first address. Branches with one text share their numbers. Empty for invoices.</param>
+internal sealed record WalletCheck(string Account, IReadOnlyDictionary<Branch, string> Keys)
+{
+    public override string ToString() => "check of a wallet";
+}
+
+/// <summary>A row of numbered addresses in a wallet. Its number is stored.</summary>
+internal enum Branch
+{
+    Capital,
+    Loans,
+
+    /// <summary>Change is watched, but never given to a payer, and never an arrival.</summary>
+    CapitalChange,
+    LoansChange,
+}
