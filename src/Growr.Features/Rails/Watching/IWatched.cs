@@ -76,6 +76,15 @@ internal sealed record Sighting(
 
     /// <summary>True if it was paid from one of the watched places. Only an admin can make it count.</summary>
     public bool IsOwn { get; init; }
+
+    /// <summary>True if the rail is not sure that it is a payment. Only an admin can make it count.</summary>
+    public bool IsUnsure { get; init; }
+
+    /// <summary>Of money that left: the coins of the wallet that it spends.</summary>
+    public IReadOnlyList<string> Inputs { get; init; } = [];
+
+    /// <summary>Of money that left: the fee of its whole transaction.</summary>
+    public long FeeSat { get; init; }
 }
 
 /// <summary>Why a rail cannot be read, in a sentence for admins that has no secret.</summary>

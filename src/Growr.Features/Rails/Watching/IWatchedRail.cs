@@ -35,6 +35,9 @@ internal interface IWatchedRail
     /// <summary>The one form of a typed address, as sightings have it; null if it is not one of this network.</summary>
     string? AddressOf(string typed);
 
+    /// <summary>An address as people are shown it, such as with a checksum.</summary>
+    string Shown(string address) => address;
+
     /// <summary>The link that opens a wallet; null where links are not safe.</summary>
     /// <param name="place">An address or an invoice.</param>
     /// <param name="units">In the token's smallest unit.</param>
@@ -47,7 +50,7 @@ internal interface IWatchedRail
     /// <exception cref="RefusedError">VALIDATION or RAIL_UNAVAILABLE, in a sentence without secrets.</exception>
     Task<WalletCheck> CheckAsync(IReadOnlyDictionary<string, string> settings, CancellationToken stop);
 
-    /// <summary>Makes an adapter without any IO. It is kept until the settings change, and never disposed.</summary>
+    /// <summary>An adapter, without any IO. It is kept until the settings change, then disposed if it can be.</summary>
     IWatched Open(Wallet wallet);
 }
 
