@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Sockets;
+using System.Net.WebSockets;
 using System.Text;
 using Growr.Actors.Identity.Elsewhere;
 
@@ -83,6 +84,16 @@ internal sealed class OutsideWeb(bool isLoopbackAllowed, int atOnceMax = Outside
     public bool MayAsk(Uri place) => PlaceOf(place) is not null && (place.IsLoopback
         ? isLoopbackAllowed
         : !IPAddress.TryParse(place.IdnHost, out var address) || PublicAddress.Is(address));
+
+    /// <summary>As <see cref="MayAsk"/>, for a WebSocket.</summary>
+    public bool MayOpen(Uri place) => place is { IsAbsoluteUri: true, Scheme: "ws" or "wss" }
+        && MayAsk(new UriBuilder(place) { Scheme = place.Scheme == "wss" ? "https" : "http" }.Uri);
+
+    /// <summary>Connects a WebSocket, with the checks of a request. The caller limits time and size.</summary>
+    /// <exception cref="WebSocketException">The place may not be asked, or was not reached.</exception>
+    public Task OpenAsync(ClientWebSocket socket, Uri place, CancellationToken stop) => MayOpen(place)
+        ? socket.ConnectAsync(place, _http, stop)
+        : Task.FromException(new WebSocketException("Not a public address."));
 
     public void Dispose() => _http.Dispose();
 
