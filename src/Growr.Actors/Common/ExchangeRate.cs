@@ -27,14 +27,16 @@ public sealed record ExchangeRate(string Token, Currency Currency, string Value,
     public static ExchangeRate? Fixed(string token, Currency currency, DateTimeOffset now) =>
         (BaseOf(token), currency.Code) switch
         {
-            (TokenAmount.Bitcoin, "BTC" or "RBTC") or (Dollar, Dollar or "DOC") => Of(token, currency, 1, ByNature, now),
+            (TokenAmount.Bitcoin, "BTC" or "RBTC") or (Dollar, Dollar or "DOC") =>
+                Of(token, currency, 1, ByNature, now),
             (TokenAmount.Bitcoin, "SAT") => Of(token, currency, 100_000_000, ByNature, now),
             (TokenAmount.Bitcoin, "MSAT") => Of(token, currency, 100_000_000_000, ByNature, now),
             _ => null,
         };
 
     /// <summary>A rate with its price rounded down to 18 decimals; null if that leaves nothing.</summary>
-    public static ExchangeRate? Of(string token, Currency currency, Rational price, string sources, DateTimeOffset at) =>
+    public static ExchangeRate? Of(
+        string token, Currency currency, Rational price, string sources, DateTimeOffset at) =>
         (price * TenTo(ValueDigits)).Round(RoundingMode.Down) is { Sign: > 0 } scaled
             ? new(token, currency, TokenAmount.Of(token, scaled, ValueDigits).ToDecimalString(), sources, at)
             : null;
@@ -43,6 +45,14 @@ public sealed record ExchangeRate(string Token, Currency Currency, string Value,
     public static Rational PriceOf(string value) => new Rational(BigInteger.Parse(
         value.Replace(".", "", StringComparison.Ordinal), NumberStyles.None, CultureInfo.InvariantCulture))
         / TenTo(TypedNumber.Decimals(value));
+
+    /// <summary>A price that an admin has typed; null unless it has a single reading above zero.</summary>
+    public static ExchangeRate? Typed(string token, Currency currency, string text, DateTimeOffset now) =>
+        TypedNumber.Readings(TypedNumber.Plain(text), ValueDigits) is [[not '-', ..] price]
+            ? Of(token, currency, PriceOf(price), ByAdmins, now)
+            : null;
+
+    public Rational Price() => PriceOf(Value);
 
     public bool IsFixed() => Sources == ByNature;
 
@@ -69,7 +79,7 @@ public sealed record ExchangeRate(string Token, Currency Currency, string Value,
         ? TokenAmount.Of(Token, (amount.Exact() / MinorUnitsPerUnit(digits)).Round(mode), digits)
         : throw new ArgumentException($"A rate in {Currency} does not convert {amount.Currency}.", nameof(amount));
 
-    private Rational MinorUnitsPerUnit(int digits) => PriceOf(Value) * Currency.MinorUnitsPerUnit / TenTo(digits);
+    private Rational MinorUnitsPerUnit(int digits) => Price() * Currency.MinorUnitsPerUnit / TenTo(digits);
 
     private static Rational TenTo(int power) => new(BigInteger.Pow(10, power));
 }

@@ -1,9 +1,34 @@
+using Growr.Features.Core.Store;
+using Microsoft.EntityFrameworkCore;
+
 namespace Growr.Features.Rates;
 
-/// <summary>Gives the rate at which an organization values a token now.</summary>
-internal sealed class ExchangeRates(GrowrNode node)
+/// <summary>
+/// Gives the rate at which an organization values a token now: a fixed one, else that of its admins, else the median of
+/// the sources. Whoever uses a rate stores it, so that a replay never asks.
+/// </summary>
+internal sealed class ExchangeRates(AccountsStore store, PriceCache prices, RateSettings settings, TimeProvider clock)
 {
     /// <summary>The rate; null if there is none.</summary>
-    public Task<ExchangeRate?> FindAsync(TenantId tenant, string token, Currency currency) =>
-        Task.FromResult(ExchangeRate.Fixed(token, currency, node.Now));
+    public async Task<ExchangeRate?> FindAsync(TenantId tenant, string token, Currency currency) =>
+        ExchangeRate.Fixed(token, currency, clock.GetUtcNow())
+        ?? ((await RowAsync(tenant, token, currency))?.InForce(clock.GetUtcNow()) is { } set
+            ? set with { Token = token }
+            : RateRules.Median(await prices.RatesAsync(token, currency), clock.GetUtcNow()));
+
+    public async Task<RateStanding> StandingAsync(TenantId tenant, string token, Currency currency)
+    {
+        var recent = (await prices.RatesAsync(token, currency))
+            .FindAll(one => clock.GetUtcNow() - one.At < RateRules.AgeMax);
+        return new(token, currency, await FindAsync(tenant, token, currency), recent,
+            [.. settings.Sources.Select(one => one.Name).Except(recent.Select(one => one.Sources))],
+            (await RowAsync(tenant, token, currency))?.Proposal(clock.GetUtcNow()));
+    }
+
+    public Task<List<RateRow>> RowsAsync(TenantId tenant) => store.DoAsync(db => db.Set<RateRow>().AsNoTracking()
+        .Where(row => row.TenantId == tenant.Value).OrderBy(row => row.CurrencyCode).ThenBy(row => row.Token)
+        .ToListAsync());
+
+    public Task<RateRow?> RowAsync(TenantId tenant, string token, Currency currency) => store.DoAsync(db =>
+        db.FindAsync<RateRow>(tenant.Value, ExchangeRate.BaseOf(token), currency.Code).AsTask());
 }

@@ -78,6 +78,8 @@ public static class RunCommand
         database.AddTo(command);
         delivery.AddTo(command);
         ussd.AddTo(command);
+        var rates = new RateOptions();
+        rates.AddTo(command);
         swarm.AddTo(command);
         network.AddTo(command);
         cluster.AddTo(command);
@@ -114,6 +116,7 @@ public static class RunCommand
                     Http = at,
                 }
                 .With(offered)
+                .With(rates.Read(arguments))
                 .With(new SocialSettings(arguments.GetValue(social) is { } file ? SocialProvider.Read(file) : []))
                 .With(posts with { DialCode = ussd.DialCodeIn(arguments) })
                 .With(ussd.Read(arguments, at is not null))),

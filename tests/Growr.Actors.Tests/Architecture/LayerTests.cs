@@ -28,6 +28,7 @@ public sealed class LayerTests
         ["Payments"] = "Accounts Funding Loans Rails Registers",
         ["Projects"] = "Funding Loans Registers",
         ["Rails"] = "Accounts Loans Payments Registers Statements Texts",
+        ["Rates"] = "Accounts",
         ["Registers"] = "Accounts Loans",
         ["Reports"] = "Accounting Accounts Loans Projects Registers",
         ["Statements"] = "Payments Tenancy",

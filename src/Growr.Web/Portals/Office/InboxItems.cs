@@ -9,6 +9,7 @@ using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Projects;
 using Growr.Features.Rails;
+using Growr.Features.Rates;
 using Growr.Features.Reports;
 
 namespace Growr.Web.Portals.Office;
@@ -39,6 +40,7 @@ internal sealed class InboxItems(OfficePage page)
         await FindReversalsAsync();
         await FindRefundsAsync();
         await FindMonthsAsync();
+        await FindRatesAsync();
     }
 
     public async Task FindPaymentsAsync(IReadOnlyList<LendingFigures> figures)
@@ -103,6 +105,17 @@ internal sealed class InboxItems(OfficePage page)
             {
                 Details = () =>
                     Task.FromResult(new InboxDetails(T["Once it is closed, its figures never change."], null)),
+            });
+    }
+
+    private async Task FindRatesAsync()
+    {
+        foreach (var (rate, by) in await Visit.AskAsync(new ListRatesToConfirm()))
+            Found.Add(new(T["An exchange rate is proposed"], "office/money/rates", by,
+                await Visit.AskAsync(new GetUser(by)) is { } first && page.IsApart(first))
+            {
+                Details = () => Task.FromResult(new InboxDetails(
+                    $"{RateWords.Pair(T, rate.Token, rate.Currency)}: {RateWords.Price(T, rate)}", null)),
             });
     }
 

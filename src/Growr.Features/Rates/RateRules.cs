@@ -1,0 +1,31 @@
+namespace Growr.Features.Rates;
+
+/// <summary>Which prices the node believes.</summary>
+internal static class RateRules
+{
+    public static readonly TimeSpan AgeMax = TimeSpan.FromMinutes(10);
+
+    /// <summary>The median of at least two sources that are recent and agree; otherwise null.</summary>
+    public static ExchangeRate? Median(IEnumerable<ExchangeRate> ofSources, DateTimeOffset now)
+    {
+        var recent = ofSources.Where(one => now - one.At < AgeMax).DistinctBy(one => one.Sources)
+            .OrderBy(one => one.Price()).ToList();
+        var agreed = recent.FindAll(one => AreWithin(Agreement, one.Price(), recent[recent.Count / 2].Price()));
+        return agreed.Count < 2 ? null : ExchangeRate.Of(agreed[0].Token, agreed[0].Currency,
+            (agreed[(agreed.Count - 1) / 2].Price() + agreed[agreed.Count / 2].Price()) / 2,
+            string.Join(", ", agreed.Select(one => one.Sources).Order(StringComparer.Ordinal)),
+            agreed.Min(one => one.At));
+    }
+
+    /// <summary>Whether a typed price is so far from all known ones that it may have a digit too many or few.</summary>
+    public static bool IsUnusual(Rational typed, IReadOnlyList<ExchangeRate> known) =>
+        known.Count > 0 && !known.Any(one => AreWithin(UsualFactorMax, typed, one.Price()));
+
+    private static bool AreWithin(Rational factor, Rational one, Rational other) =>
+        one <= other * factor && other <= one * factor;
+
+    private static readonly Rational Agreement = new(103, 100);
+
+    // A street rate can be twice the official one.
+    private const int UsualFactorMax = 3;
+}
