@@ -20,6 +20,7 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
     public LoanMoney Loans { get; init; } = LoanMoney.None;
     public CashBacks CashBacks { get; init; } = CashBacks.None;
     public ImmutableList<OutOfOrderRefund> OutOfOrder { get; init; } = [];
+    public ImmutableList<FundingRow> Held { get; init; } = [];
     public bool IsClosed { get; init; }
     public long Version { get; init; }
 
@@ -39,6 +40,8 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
         Fund or Refund or Revert or AssignUnmatched or AttachReceipt =>
             FundingRowRules.Decide(this, Capital, command, meta),
         ProposeRefund or ConfirmRefund or RejectRefund => OutOfOrderRefunds.Decide(this, command, meta),
+        HeldRefundCommands.HoldRefund hold => HeldRefunds.Hold(this, hold, meta),
+        HeldRefundCommands.ReleaseRefund release => HeldRefunds.Release(this, release, meta),
         UseDeposits use => Use(use, Capital, meta),
         CloseAccount close => Close(close, Capital, meta),
         ReserveCashBack or ReleaseCashBack or ConfirmCashBack or ReverseCashBack => CashBacks.Decide(this, command, meta),
@@ -93,6 +96,7 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
     {
         ImportedBack = Loans.ImportedBack(Capital.Currency) is { IsPositive: true } back ? back : null,
         DepositsUsed = Balance.DepositsUsed.IsZero ? null : Balance.DepositsUsed,
+        Held = Held.IsEmpty ? null : Held.Select(row => row.Amount).Aggregate((sum, one) => sum + one),
         OutOfOrder = OutOfOrder.FindAll(one => Rows.Find(one.Row.Key)?.Status != FundingRowStatus.Reverted)
             is { IsEmpty: false } some ? some.ToImmutableArray() : null,
     };
@@ -154,7 +158,7 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
     private Decision<IFundingEvent> Close(CloseAccount close, Capital capital, EventMeta meta)
     {
         if (IsClosed) return AlreadyDone<IFundingEvent>();
-        if (!Balance.Reserved.IsZero || !Rows.Pending.IsEmpty || CashBacks.AreHeld)
+        if (!Balance.Reserved.IsZero || !Rows.Pending.IsEmpty || CashBacks.AreHeld || !Held.IsEmpty)
             return Refuse(Codes.IllegalState, "Some payments of this project are not finished. Confirm them or end "
                 + "them first.");
         // Yield grows only while capital is in place: what is still owed to who got his back is the same on any day.
@@ -174,7 +178,10 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
             Balance = Balance ?? FundingBalance.Zero(e.Currency),
         },
         SourceStatusChanged e => this with { Capital = Capital!.With(e.FundingId, e.Status) },
-        FundingAnnounced or FundingReceived or FundingUnmatched or FundingRepaid or FundingRejected or FundingReverted or ReceiptAttached =>
+        HeldRefundEvents.RefundHeld e => HeldRefunds.With(this, e.Row),
+        HeldRefundEvents.RefundReleased e => HeldRefunds.Without(this, e.FundingKey),
+        FundingRepaid e => FundingRowRules.Apply(HeldRefunds.Without(this, e.Row.Key), e),
+        FundingAnnounced or FundingReceived or FundingUnmatched or FundingRejected or FundingReverted or ReceiptAttached =>
             FundingRowRules.Apply(this, @event),
         RefundProposed or RefundConfirmed or RefundRejected =>
             this with { OutOfOrder = OutOfOrderRefunds.Apply(OutOfOrder, @event) },

@@ -347,6 +347,9 @@ public sealed record FundingView(ProjectKey ProjectKey, Currency Currency, Money
     /// <summary>Risk deposits that have become the project's cash; null if there are none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? DepositsUsed { get; init; }
 
+    /// <summary>Cash that is set aside for refunds on their way, which are still owed; null if there is none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? Held { get; init; }
+
     /// <summary>Those that count or wait for a second admin, oldest first; null if there are none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<OutOfOrderRefund>? OutOfOrder { get; init; }

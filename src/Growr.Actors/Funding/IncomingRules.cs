@@ -11,9 +11,13 @@ internal static class IncomingRules
     {
         if (row.Kind != FundingKind.Principal || row.FundingId is null) return null;
         if (agreed is not null && ContractMisfit(account, row, agreed) is { } misfit) return misfit;
-        if (row.Tranche != Tranche.Senior || loans is not { Lost.IsPositive: true }) return null;
-        var view = account.View();
-        var lost = RepaymentPlan.Of(view, RepaymentPlan.LastDay(view, loans.On), loans).JuniorLost;
+        if (row.Tranche != Tranche.Senior) return null;
+        // Junior capital that is about to leave covers nothing.
+        var leaving = account.Held.Where(one => one is { Tranche: Tranche.Junior, Kind: FundingKind.Principal })
+            .Aggregate(Money.Zero(row.Amount.Currency), (sum, one) => sum + one.Amount);
+        var lost = loans is { Lost.IsPositive: true } && account.View() is var view
+            ? leaving + RepaymentPlan.Of(view, RepaymentPlan.LastDay(view, loans.On), loans).JuniorLost
+            : leaving;
         return lost.IsPositive ? account.Capital!.Misfit(row.FundingId, row.Kind, row.Amount, lost) : null;
     }
 

@@ -65,6 +65,7 @@ internal static class OutOfOrderRefunds
         if (account.Rows.Find(row.Key) is not null) return FundingRowRules.KeyIsTaken;
         var cash = account.Balance.Available + account.Balance.Income;
         return FundingRowRules.RowFault(account.Capital!, row)
+            ?? HeldRefunds.Clash(account, row)
             ?? RefundRules.OwnerFault(account, account.Plan(row.ValueDate), row)
             ?? (row.Amount > cash
                 ? Refuse(Codes.InsufficientFunds, $"{row.Amount} is more than is free: the rest is lent or reserved. "

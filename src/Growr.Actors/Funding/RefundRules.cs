@@ -8,7 +8,13 @@ namespace Growr.Actors.Funding;
 internal static class RefundRules
 {
     /// <summary>Why a refund does not keep the order of the contracts; null if it does.</summary>
-    public static Refusal? Fault(FundingAccount account, FundingRow row, LoanSums? told)
+    public static Refusal? Fault(FundingAccount account, FundingRow row, LoanSums? told) =>
+        // A held one was judged when it was ordered, and its money has left since.
+        HeldRefunds.Behind(account, row.Key)?.Amount == row.Amount
+            ? null
+            : HeldRefunds.Clash(account, row) ?? OrderFault(HeldRefunds.AsIfPaid(account), row, told);
+
+    private static Refusal? OrderFault(FundingAccount account, FundingRow row, LoanSums? told)
     {
         var (view, loans) = (account.View(), account.SumsFrom(told));
         // Senior yield is paid up to its own day; everything else leaves what is owed by today.

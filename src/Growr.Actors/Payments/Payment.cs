@@ -94,8 +94,8 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
     private Decision<IPaymentEvent> HandOver(HandToRail hand, PaymentFacts facts, EventMeta meta) =>
         HandedOverBy is not null ? AlreadyDone<IPaymentEvent>()
         : Status != PaymentStatus.Pending || Stage != PaymentStage.Idle ? IllegalIn("confirmed")
-        : facts is not { Rail: PaymentRail.MobileMoney, Direction: not PaymentDirection.Repayment }
-            ? Refuse(Codes.IllegalState, "The node sends only payments that go to a borrower by mobile money.")
+        : facts is { Rail: PaymentRail.Cash or PaymentRail.Bank } or { Direction: PaymentDirection.Repayment }
+            ? Refuse(Codes.IllegalState, "The node sends only payments that go to a borrower's phone or wallet.")
         : facts.NeedsChecker && hand.By == facts.By
             ? Refuse(Codes.Forbidden, "You entered this payment yourself. Another admin has to confirm it.")
         : Accept<IPaymentEvent>(new HandedToRail(meta, Key));

@@ -25,6 +25,14 @@ public enum PayoutStatus
 
     /// <summary>No money has moved. The payment can be made again.</summary>
     Failed,
+
+    /// <summary>The office must sign it, or make the transfer, in its own wallet. There is no deadline.</summary>
+    [Since(Releases.Third)]
+    ToSign,
+
+    /// <summary>A refund to an investor is held, and waits for `sendPayout` by a second admin.</summary>
+    [Since(Releases.Third)]
+    ToApprove,
 }
 
 /// <summary>Why a payout needs an admin.</summary>
@@ -45,6 +53,26 @@ public enum PayoutDoubt
 
     /// <summary>Another payment has the same reference.</summary>
     ReferenceUsed,
+
+    /// <summary>Money has left a wallet, and no payout explains it.</summary>
+    [Since(Releases.Third)]
+    UnknownSpend,
+
+    /// <summary>Money has gone to its target, but with another amount or from other coins.</summary>
+    [Since(Releases.Third)]
+    OtherTransfer,
+
+    /// <summary>It counts as paid, and the chain has taken its confirmations back. It may be mined again.</summary>
+    [Since(Releases.Third)]
+    Reorganized,
+
+    /// <summary>It is paid, with a routing fee above the limit. The wallet pays no more until it is dismissed.</summary>
+    [Since(Releases.Third)]
+    FeeTooHigh,
+
+    /// <summary>It is paid, but the office sent it after its exchange rate had run out.</summary>
+    [Since(Releases.Third)]
+    OldRate,
 }
 
 /// <summary>What is to be sent. The phone number stays in the payment, where it is sealed.</summary>
