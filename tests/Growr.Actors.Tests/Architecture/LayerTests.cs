@@ -27,7 +27,7 @@ public sealed class LayerTests
         ["Operating"] = "Accounts Network",
         ["Payments"] = "Accounts Funding Loans Rails Registers",
         ["Projects"] = "Funding Loans Registers",
-        ["Rails"] = "Accounts Loans Payments Registers Statements Texts",
+        ["Rails"] = "Accounts Loans Payments Registers Relays Statements Texts",
         ["Rates"] = "Accounts",
         ["Registers"] = "Accounts Loans",
         ["Reports"] = "Accounting Accounts Loans Projects Registers",

@@ -50,6 +50,10 @@ internal interface IWatchedRail
     /// <exception cref="RefusedError">VALIDATION or RAIL_UNAVAILABLE, in a sentence without secrets.</exception>
     Task<WalletCheck> CheckAsync(IReadOnlyDictionary<string, string> settings, CancellationToken stop);
 
+    /// <summary>After <see cref="CheckAsync"/>: tries what depends on the organization, and refuses alike.</summary>
+    Task TryAsync(TenantId tenant, IReadOnlyDictionary<string, string> settings, CancellationToken stop) =>
+        Task.CompletedTask;
+
     /// <summary>An adapter, without any IO. It is kept until the settings change, then disposed if it can be.</summary>
     IWatched Open(Wallet wallet);
 }

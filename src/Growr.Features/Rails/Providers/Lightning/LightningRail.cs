@@ -1,0 +1,80 @@
+using Growr.Features.Rails.Watching;
+using Growr.Node.Outbound;
+
+namespace Growr.Features.Rails.Providers.Lightning;
+
+/// <summary>Lightning through the organization's own wallet, which is reached by Nostr Wallet Connect.</summary>
+internal sealed class LightningRail(GrowrNode node, LightningSettings options) : IWatchedRail, IDisposable
+{
+    public const string Connection = "connection", PayoutsUpTo = "payoutsUpTo", PayoutsPerDay = "payoutsPerDay";
+
+    // Each wallet keeps a connection, and many use the same relay.
+    private readonly Lazy<OutsideWeb> _web = new(() => new(node.Settings.AsksLoopback, atOnceMax: int.MaxValue));
+
+    public string Name => "LIGHTNING";
+
+    public string Title => "Lightning";
+
+    public PaymentRail Rail => PaymentRail.Lightning;
+
+    public bool IsOffered => options.Network is not null;
+
+    public bool HasInvoices => true;
+
+    public IReadOnlyList<ProviderSetting> Settings { get; } =
+    [
+        new(Connection, IsSecret: true, Since: Releases.Third),
+        new(PayoutsUpTo, IsRequired: false, Since: Releases.Third),
+        new(PayoutsPerDay, IsRequired: false, Since: Releases.Third),
+    ];
+
+    public IReadOnlyList<RailToken> Tokens { get; } = [new(TokenAmount.Bitcoin, TokenAmount.BitcoinDigits)];
+
+    /// <summary>Only its own wallet sees what comes to a typed Lightning address.</summary>
+    public string? AddressOf(string typed) => null;
+
+    public string? UriOf(string place, string units) => LightningTarget.Scheme + place;
+
+    public int ConfirmationsFor(string token, string units) => 1;
+
+    public Task<WalletCheck> CheckAsync(IReadOnlyDictionary<string, string> settings, CancellationToken stop)
+    {
+        var link = LinkIn(settings);
+        if (link.Relays.Count == 0)
+            throw RefusedError.Invalid("settings", "The connection needs a public relay that begins with wss://.");
+        // A custodian may have one key for all its customers.
+        var account = $"{link.WalletKey}:{link.Secret.Public}";
+        return Task.FromResult(new WalletCheck(account, new Dictionary<Branch, string>()));
+    }
+
+    public async Task TryAsync(TenantId tenant, IReadOnlyDictionary<string, string> settings, CancellationToken stop)
+    {
+        using var wallet = Open(tenant, settings);
+        await wallet.TryAsync(stop);
+    }
+
+    public IWatched Open(Wallet wallet) => Open(wallet.Tenant, wallet.Settings);
+
+    public void Dispose()
+    {
+        if (_web.IsValueCreated) _web.Value.Dispose();
+    }
+
+    private LightningWallet Open(TenantId tenant, IReadOnlyDictionary<string, string> settings)
+    {
+        var clock = node.Settings.Clock;
+        var client = new NwcClient(LinkIn(settings), _web.Value, clock, options.AnswerWithin);
+        return new(client, options.Network!, InvoiceChecks.MarkOf(tenant), _web.Value, clock)
+        {
+            PayoutsUpTo = LimitOf(PayoutsUpTo),
+            PayoutsPerDay = LimitOf(PayoutsPerDay),
+        };
+
+        long LimitOf(string name) => LightningJson.NumberIn(settings.GetValueOrDefault(name, "0"))
+            ?? throw RefusedError.Invalid("settings", "Write the limits of payouts in whole satoshis, such as 50000.");
+    }
+
+    private NwcLink LinkIn(IReadOnlyDictionary<string, string> settings) =>
+        NwcLink.Read(settings[Connection], _web.Value) ?? throw RefusedError.Invalid(
+            "settings", "Copy the whole connection from the wallet. It begins with nostr+walletconnect://.");
+}

@@ -1,0 +1,57 @@
+using System.Text.Json;
+using Growr.Features.Rails.Watching;
+
+namespace Growr.Features.Rails.Providers.Lightning;
+
+/// <summary>
+/// How far a wallet has been read. Wallets list by the time when an invoice was made, not when it was paid. So each
+/// poll reads the last hours, and now and then a sweep reads all invoices that could still have been paid.
+/// </summary>
+/// <param name="Since">Payments out before this do not concern the node.</param>
+/// <param name="SweptAt">When the last complete sweep began.</param>
+internal sealed record WalletCursor(DateTimeOffset Since, DateTimeOffset? SweptAt = null)
+{
+    /// <summary>The backup of the last restore. Until <see cref="LostUntil"/>, the node has lost what it did.</summary>
+    public DateTimeOffset? LostFrom { get; init; }
+
+    public DateTimeOffset? LostUntil { get; init; }
+
+    /// <summary>The list that is being read; null when the present is reached.</summary>
+    public WalletPass? Pass { get; init; }
+
+    public static WalletCursor Begin(Watch watch, DateTimeOffset now)
+    {
+        var last = watch.Cursor is null ? new(watch.Since) : JsonSerializer.Deserialize<WalletCursor>(watch.Cursor)!;
+        return watch.RestoredFrom is { } backup && backup != last.LostFrom
+            ? last with { LostFrom = backup, LostUntil = now, Pass = new(backup - Recent) { IsOfAttempts = true } }
+            : last with { Pass = last.Pass ?? last.PassAt(now) };
+    }
+
+    /// <summary>Goes on after a page that <see cref="Pass"/> has asked for.</summary>
+    public WalletCursor After(IReadOnlyList<WalletEntry> page, DateTimeOffset now) =>
+        Pass!.After(page) is { } next ? this with { Pass = next }
+        : Pass.IsOfAttempts ? this with { Pass = SweepAt(now) }
+        : this with { Pass = null, SweptAt = Pass.SweepBeganAt ?? SweptAt };
+
+    public bool IsLost(DateTimeOffset? at) => LostFrom - InvoiceChecks.ClockSkewMax <= at && at <= LostUntil;
+
+    public string Write() => JsonSerializer.Serialize(this);
+
+    private WalletPass PassAt(DateTimeOffset now) =>
+        SweptAt is { } swept && swept <= now && now < swept + SweepEvery ? new(swept - Recent) : SweepAt(now);
+
+    private WalletPass SweepAt(DateTimeOffset now)
+    {
+        var (last, reach) = (SweptAt ?? Since, SweptAt?.UtcDateTime.Date == now.UtcDateTime.Date ? Payable : Stuck);
+        return new((last < now ? last : now) - reach) { SweepBeganAt = now };
+    }
+
+    private static readonly TimeSpan SweepEvery = TimeSpan.FromMinutes(10);
+
+    /// <summary>An hour in which invoices are usually paid, and an hour of overlap.</summary>
+    private static readonly TimeSpan Recent = TimeSpan.FromHours(2);
+    private static readonly TimeSpan Payable = InvoiceChecks.LifetimeMax + TimeSpan.FromDays(1) + Recent;
+
+    /// <summary>A payment can hang on its route for 2,016 blocks. This is read once a day.</summary>
+    private static readonly TimeSpan Stuck = Payable + TimeSpan.FromDays(15);
+}

@@ -1,0 +1,86 @@
+using System.Text.Json;
+using Growr.Features.Rails.Spending;
+using Growr.Features.Rails.Watching;
+
+namespace Growr.Features.Rails.Providers.Lightning;
+
+/// <summary>An invoice or a payment as a wallet reports it, and how much of that can be believed.</summary>
+internal sealed class WalletEntry(JsonElement json)
+{
+    /// <summary>Empty if it has none, such as a deposit on the chain.</summary>
+    public string Hash { get; } = json.TextOf("payment_hash") is { Length: 64 } hex && hex.All(char.IsAsciiHexDigit)
+        ? hex.ToLowerInvariant()
+        : "";
+
+    public bool IsIn => json.TextOf("type") == "incoming";
+
+    public bool IsOut => json.TextOf("type") == "outgoing";
+
+    /// <summary>Older wallets have no state, and a preimage alone says nothing of a wallet's own invoice.</summary>
+    public bool IsSettled => State == "settled" || (State is null && SettledAt is not null);
+
+    public bool IsFailed => State == "failed";
+
+    public DateTimeOffset? CreatedAt => json.TimeOf("created_at");
+
+    public DateTimeOffset? SettledAt => json.TimeOf("settled_at");
+
+    public string? Description => json.TextOf("description");
+
+    public Bolt11? Invoice =>
+        field ??= Bolt11.Read(json.TextOf("invoice")) is { } read && read.Hash == Hash ? read : null;
+
+    /// <summary>Recognizes it in a list.</summary>
+    public string Id => $"{IsIn}:{Hash}:{CreatedAt?.ToUnixTimeSeconds()}";
+
+    /// <summary>Rounded up; null if the wallet does not report it. Some write what leaves with a minus.</summary>
+    public long? FeeSat => SatLeaving("fees_paid");
+
+    /// <summary>The entries of one page; null if the answer is not a list.</summary>
+    public static List<WalletEntry>? PageOf(NwcAnswer answer) =>
+        answer.Result.Field("transactions") is { ValueKind: JsonValueKind.Array or JsonValueKind.Null } list
+            ? [.. list.Objects().Select(one => new WalletEntry(one))]
+            : null;
+
+    public bool Proves(string hash) => Bolt11.IsPreimage(json.TextOf("preimage"), hash);
+
+    /// <summary>A settled invoice, rounded down. Payers add a little to hide the amount; more is doubted.</summary>
+    public Sighting AsMoneyIn(DateTimeOffset now)
+    {
+        var (came, asked) = (json.NumberOf("amount"), Invoice?.Msat);
+        var sat = (came >= Bolt11.MsatPerSat ? came : asked) / Bolt11.MsatPerSat ?? 0;
+        return new(Hash, Hash, TokenAmount.Bitcoin, $"{sat}", 1)
+        {
+            At = PaidAt(now),
+            IsUnsure = !(Proves(Hash) && came >= asked && came < asked + (asked / 100) + Bolt11.MsatPerSat),
+        };
+    }
+
+    /// <summary>A payment, rounded up. It has no confirmation until the wallet shows the preimage.</summary>
+    public Sighting AsMoneyOut(DateTimeOffset now)
+    {
+        // Wallets differ in whether the amount includes the fee.
+        var sat = Invoice?.Msat is { } msat ? Bolt11.SatRoundingUp(msat) : SatLeaving("amount") ?? 0;
+        return new(Hash, "", TokenAmount.Bitcoin, $"{sat}", Proves(Hash) ? 1 : 0, IsOut: true)
+        {
+            At = PaidAt(now),
+            FeeSat = FeeSat ?? 0,
+        };
+    }
+
+    /// <summary>What became of the payment with a hash. The wallet knows the preimages of its own invoices.</summary>
+    public InvoiceNews AsNewsOf(string hash, DateTimeOffset now) =>
+        !IsOut || Hash != hash ? new(InvoiceState.Unknown, Why: NwcAnswer.Unreadable)
+        : Proves(hash) ? new(InvoiceState.Paid, FeeSat ?? 0, PaidAt(now))
+        : IsFailed ? new(InvoiceState.Failed)
+        : new(InvoiceState.Unknown, Why: IsSettled ? WrongPreimage : null);
+
+    private string? State => json.TextOf("state")?.ToLowerInvariant();
+
+    private DateTimeOffset? PaidAt(DateTimeOffset now) => SettledAt <= now ? SettledAt : null;
+
+    private long? SatLeaving(string name) =>
+        LightningJson.NumberIn(json.TextOf(name)?.TrimStart('-')) is { } msat ? Bolt11.SatRoundingUp(msat) : null;
+
+    public const string WrongPreimage = "WRONG_PREIMAGE";
+}

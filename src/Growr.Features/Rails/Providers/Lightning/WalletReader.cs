@@ -1,0 +1,59 @@
+using System.Diagnostics;
+using Growr.Features.Rails.Watching;
+
+namespace Growr.Features.Rails.Providers.Lightning;
+
+/// <summary>Polls a wallet for our invoices that were paid, and for all money that left.</summary>
+internal sealed class WalletReader(NwcClient client, string mark, TimeProvider clock)
+{
+    private int _pageEntries = PageEntriesMax;
+
+    /// <exception cref="RailTroubleException">The list cannot be had.</exception>
+    public async Task<Sighted> ReadAsync(Watch watch, CancellationToken stop)
+    {
+        var (now, spent) = (clock.GetUtcNow(), Stopwatch.StartNew());
+        var (cursor, news, setbacks) = (WalletCursor.Begin(watch, now), new List<Sighting>(), 0);
+        for (var pages = 0; cursor.Pass is { } pass && pages < PagesMax && spent.Elapsed < PollWithin; pages++)
+        {
+            var answer = await client.AskAsync(NwcClient.ListTransactions, pass.Request(_pageEntries), stop);
+            var page = WalletEntry.PageOf(answer);
+            // A page with long descriptions does not fit into one message, and is never answered.
+            _pageEntries = page is null ? PageEntriesMin : Math.Min(_pageEntries + 1, PageEntriesMax);
+            if (page is null && pages == 0) throw new RailTroubleException(answer.Refusal.Message);
+            if (page is null) break;
+            if (pass.IsSetBackBy(page) && ++setbacks > SetbacksMax)
+                throw new RailTroubleException(
+                    "The Lightning wallet does not list its payments page by page. Update it, or connect another.");
+            news.AddRange(page.Select(entry => SightingOf(entry, watch, cursor, now)).OfType<Sighting>());
+            cursor = cursor.After(page, now);
+        }
+        var left = news.Where(one => one.IsOut).Select(one => one.Proof).ToHashSet();
+        var once = news.OrderByDescending(one => one.Confirmations).DistinctBy(one => (one.Proof, one.IsOut))
+            .Select(one => one with { IsOwn = !one.IsOut && left.Contains(one.Proof) }).OrderBy(one => one.At ?? now);
+        return new(cursor.Write(), [.. once]) { HasMore = cursor.Pass is not null };
+    }
+
+    private Sighting? SightingOf(WalletEntry entry, Watch watch, WalletCursor cursor, DateTimeOffset now)
+    {
+        if (entry.Hash.Length == 0) return null;
+        if (entry is { IsIn: true, IsSettled: true })
+            return watch.Places.ContainsKey(entry.Hash) || IsForgotten(entry, cursor, now)
+                ? entry.AsMoneyIn(now)
+                : null;
+        // What the node ordered after its backup may still be on its way, even if the wallet calls it expired.
+        var hasLeft = entry.IsSettled || (!entry.IsFailed && cursor.IsLost(entry.CreatedAt));
+        var isOld = (entry.SettledAt ?? entry.CreatedAt) < cursor.Since.AddSeconds(-1);
+        return entry.IsOut && hasLeft && !isOld ? entry.AsMoneyOut(now) : null;
+    }
+
+    // An invoice of ours that is no longer watched, or was lost by a restore. A gift's invoice has no room for the
+    // mark. A very new one may not be among the places yet.
+    private bool IsForgotten(WalletEntry entry, WalletCursor cursor, DateTimeOffset now) =>
+        (entry.Description ?? entry.Invoice?.Description) == mark
+            ? entry.CreatedAt < now - InvoiceChecks.ClockSkewMax || cursor.IsLost(entry.CreatedAt)
+            : cursor.IsLost(entry.CreatedAt) && entry.Invoice?.DescriptionHash is not null;
+
+    public const int PageEntriesMax = 20;
+    private const int PageEntriesMin = 2, PagesMax = 20, SetbacksMax = 4;
+    private static readonly TimeSpan PollWithin = TimeSpan.FromSeconds(30);
+}

@@ -1,0 +1,146 @@
+using Growr.Actors.Common;
+using Growr.Features.Rails.Watching;
+using Growr.Node.Running;
+
+namespace Growr.Host.Tests.Features.Rails.Lightning;
+
+[Requires(Need.Node)]
+public sealed class WalletWatchingTests(SharedWallets wallets) : WalletBench(wallets)
+{
+    private static readonly string GiftHash = new('a', 64);
+
+    [Theory]
+    [InlineData("{'amount':5000001}", "another amount")]
+    [InlineData("{'amount':null}", "another amount")]
+    [InlineData("{'description_hash':null}", "description")]
+    [InlineData("{'expiry':90000}", "expiry")]
+    [InlineData("{'network':'tb'}", "network")]
+    [InlineData("{'age':700}", "clocks")]
+    public async Task An_invoice_that_is_not_what_was_asked_is_given_to_nobody(string wrong, string words)
+    {
+        await Sim.ModeAsync(new { invoice = Json(wrong) });
+        var refused = await Assert.ThrowsAsync<RefusedError>(() => InvoiceAsync(GiftHash));
+        Assert.Equal(Codes.RailUnavailable, refused.Refusal.Code);
+        Assert.Contains(words, refused.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("{}", "5000", false)]
+    [InlineData("{'state':null}", "5000", false)]
+    [InlineData("{'amount':5001999}", "5001", false)]
+    [InlineData("{'amount':4999999}", "4999", true)]
+    [InlineData("{'amount':50000000}", "50000", true)]
+    [InlineData("{'amount':-1e300,'settled_at':1e15}", "5000", true)]
+    [InlineData("{'preimage':'0000000000000000000000000000000000000000000000000000000000000000'}", "5000", true)]
+    [InlineData("{'preimage':null}", "5000", true)]
+    public async Task Money_is_rounded_down_and_sure_only_with_preimage_and_amount(string said, string sat, bool doubt)
+    {
+        var hash = await Sim.SettleAsync((await InvoiceAsync()).Invoice!, Json(said));
+        var seen = Assert.Single(await PollAsync());
+        Assert.Equal((hash, sat, doubt), (seen.Place, seen.Units, seen.IsUnsure));
+    }
+
+    [Fact]
+    public async Task An_open_invoice_is_not_money_even_if_it_is_listed_with_its_preimage()
+    {
+        await Sim.SettleAsync((await InvoiceAsync()).Invoice!, new { state = "accepted" });
+        await Sim.SettleAsync((await InvoiceAsync()).Invoice!, Json("{'state':null,'settled_at':0}"));
+        Assert.Empty(await PollAsync());
+    }
+
+    [Theory]
+    [InlineData(20, 0.2)]
+    [InlineData(13 * 24, 24)]
+    public async Task An_invoice_made_long_before_the_overlap_is_found_when_it_is_paid(int age, double foundAfter)
+    {
+        var place = await InvoiceAsync();
+        Clock.Advance(TimeSpan.FromHours(age));
+        Assert.Empty(await PollAsync());
+        Places.Clear();
+        await Sim.SettleAsync(place.Invoice!);
+        Clock.Advance(TimeSpan.FromHours(foundAfter));
+        Assert.Equal(place.Place, Assert.Single(await PollAsync()).Proof);
+    }
+
+    [Theory]
+    [InlineData("{'pageMax':2}")]
+    [InlineData("{'pageMax':10,'shifts':3}")]
+    [InlineData("{'pageMax':10,'grows':3}")]
+    [InlineData("{'pageMax':10,'grows':15}")]
+    public async Task No_entry_is_missed_when_pages_are_short_or_shift(string mode)
+    {
+        await PollAsync();
+        var left = await Sim.OthersAsync(24, "outgoing");
+        await Sim.ModeAsync(Json(mode));
+        Assert.Equal(left.Order(), (await PollAsync()).Select(one => one.Proof).Distinct().Order());
+    }
+
+    [Fact]
+    public async Task A_wallet_that_always_gives_the_first_page_is_not_taken_as_read()
+    {
+        await PollAsync();
+        await Sim.OthersAsync(30);
+        await Sim.ModeAsync(new { ignoresOffset = true });
+        await Assert.ThrowsAsync<RailTroubleException>(() => PollAsync());
+    }
+
+    [Fact]
+    public async Task An_invoice_paid_from_the_same_wallet_is_marked_as_our_own_money()
+    {
+        await Wallet.PayAsync((await InvoiceAsync()).Invoice!, 10, default);
+        Assert.True(Assert.Single(await PollAsync(), one => !one.IsOut).IsOwn);
+    }
+
+    [Fact]
+    public async Task After_a_restore_lost_invoices_and_payments_on_their_way_are_reported()
+    {
+        await PollAsync();
+        await Sim.SettleAsync((await InvoiceAsync()).Invoice!);
+        await Sim.SettleAsync((await InvoiceAsync(GiftHash)).Invoice!);
+        await Sim.OthersAsync(1);
+        foreach (var pay in (string[])["pending", "failed"])
+        {
+            await Sim.ModeAsync(new { pay });
+            await Wallet.PayAsync(await Sim.PayeeInvoiceAsync(new { amount = 7001 }), 10, default);
+        }
+        Places.Clear();
+        Assert.Equal(
+            [(false, "5000", 1), (false, "5000", 1), (true, "8", 0)],
+            (await PollAsync(restoredFrom: Start)).Select(one => (one.IsOut, one.Units, one.Confirmations)).Order());
+    }
+
+    [Theory]
+    [InlineData("key")]
+    [InlineData("request")]
+    [InlineData("signature")]
+    public async Task An_answer_by_another_key_or_to_another_request_is_passed_over(string forged)
+    {
+        await Sim.ModeAsync(new { forged });
+        Assert.NotNull((await InvoiceAsync()).Invoice);
+    }
+
+    [Theory]
+    [InlineData("{'relay':'closed'}", 300)]
+    [InlineData("{'relay':'huge'}", 300)]
+    [InlineData("{'relay':'chatters'}", 300)]
+    [InlineData("{'relay':'stalls'}", 0.1)]
+    [InlineData("{'relay':'forgets'}", 0.1)]
+    [InlineData("{'silent':true}", 0.1)]
+    public async Task A_relay_or_wallet_that_stalls_or_floods_is_given_up_with_a_reason(string mode, double seconds)
+    {
+        await Sim.ModeAsync(Json(mode));
+        using var wallet = Open(Sim.Connection, seconds);
+        var trouble = await Assert.ThrowsAsync<RailTroubleException>(() =>
+            wallet.WatchAsync(new(null, Start, Places), default).WaitAsync(TimeSpan.FromSeconds(30)));
+        Assert.Contains("does not answer", trouble.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_next_relay_is_used_when_one_fails()
+    {
+        var relay = Sim.Connection.Split('?', '&')[1];
+        using var wallet = Open(Sim.Connection.Replace("?", $"?{relay}-closed&", StringComparison.Ordinal));
+        await wallet.TryAsync(default);
+        Assert.Single(await Sim.RequestsAsync("make_invoice"));
+    }
+}
