@@ -36,6 +36,7 @@ public static class FundingPlace
                 when !ChainAddress.IsOpenLiquid(address) && !ChainAddress.IsConfidentialLiquid(address) =>
                 "This is not a Liquid address, or it was mistyped. Copy it from the wallet; it begins with lq1, ex1, VJL, "
                     + "VTp, VTq, G, H or Q.",
+            FundingNetwork.Rootstock when address.Length > 0 => RepaymentAddress.FaultOf(network, address),
             _ => null,
         };
 }

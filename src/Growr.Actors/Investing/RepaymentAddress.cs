@@ -35,12 +35,10 @@ public static class RepaymentAddress
             ChainAddress.IsOpenLiquid(address) || ChainAddress.IsConfidentialLiquid(address)
                 ? null
                 : "This is not a Liquid address, or it was mistyped. Copy it from the wallet.",
-        // LIMIT: the checksum in upper and lower case takes Keccak, which the runtime lacks.
+        FundingNetwork.Rootstock when !RootstockAddress.HasForm(address) =>
+            "This is not a Rootstock address. It begins with 0x, and 40 digits or letters from a to f follow.",
         FundingNetwork.Rootstock =>
-            address.Length == 42 && address.StartsWith("0x", StringComparison.Ordinal)
-            && address[2..].All(char.IsAsciiHexDigit)
-                ? null
-                : "This is not a Rootstock address. It begins with 0x, and 40 digits or letters from a to f follow.",
+            RootstockAddress.IsValid(address) ? null : "This Rootstock address was mistyped. Copy it from the wallet.",
         FundingNetwork.Lightning =>
             IsLightning(address) ? null : "This is not a Lightning address, such as name@wallet.example.",
         _ => "Repayments over this network are not possible.",

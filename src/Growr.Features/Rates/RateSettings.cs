@@ -10,6 +10,9 @@ internal sealed record RateSettings(IReadOnlyList<RateSource> Sources)
     /// <summary>How long a source may take.</summary>
     public TimeSpan Within { get; init; } = TimeSpan.FromSeconds(5);
 
+    public RateSettings Knowing(IEnumerable<string> tokens) =>
+        this with { DollarTokens = [.. DollarTokens.Union(tokens)] };
+
     /// <summary>Checks a token that a caller has named.</summary>
     /// <exception cref="RefusedError">VALIDATION.</exception>
     public string Known(string token) =>

@@ -78,7 +78,8 @@ public static class RunCommand
         database.AddTo(command);
         delivery.AddTo(command);
         ussd.AddTo(command);
-        var rates = new RateOptions();
+        var (rates, rootstock) = (new RateOptions(), new RootstockOptions());
+        rootstock.AddTo(command);
         rates.AddTo(command);
         swarm.AddTo(command);
         network.AddTo(command);
@@ -116,7 +117,8 @@ public static class RunCommand
                     Http = at,
                 }
                 .With(offered)
-                .With(rates.Read(arguments))
+                .With(rootstock.Read(arguments))
+                .With(rates.Read(arguments).Knowing(rootstock.Read(arguments).Tokens.Select(token => token.Name)))
                 .With(new SocialSettings(arguments.GetValue(social) is { } file ? SocialProvider.Read(file) : []))
                 .With(posts with { DialCode = ussd.DialCodeIn(arguments) })
                 .With(ussd.Read(arguments, at is not null))),

@@ -1,0 +1,40 @@
+using Growr.Features.Rails.Watching;
+
+namespace Growr.Features.Rails.Providers.Rootstock;
+
+/// <summary>Which transfers concern an organization, and in which direction.</summary>
+internal sealed class OwnTransfers(IReadOnlyDictionary<string, WatchedPlace> places)
+{
+    /// <summary>Less RBTC than this may be gas that the office has sent, so no payer is asked for less.</summary>
+    public const long PaymentWeiMin = 5_000 * WeiPerSat;
+
+    private const long WeiPerSat = 10_000_000_000;
+
+    /// <summary>The first address of a wallet. The office collects money there, and no payer is given it.</summary>
+    public static bool IsOfOffice(WatchedPlace place) => place is { Wallet: > 0, Number: 0 };
+
+    public bool MayBeIn(ChainTransaction one, ChainBlock block) => (!one.Value.IsZero && Touches(one.From, one.To))
+        || block.Transfers[one.Hash].Any(transfer => Touches(transfer.From, transfer.To));
+
+    public IEnumerable<Sighting> In(ChainTransaction one, ChainReceipt receipt)
+    {
+        var feeSat = IsOfWallet(one.From) ? long.CreateSaturating((receipt.Fee + WeiPerSat - 1) / WeiPerSat) : 0;
+        foreach (var (proof, (from, to, token, units)) in receipt.Moved)
+        {
+            var seen = new Sighting(proof, to, token, $"{units}", 0);
+            var isOwn = places.ContainsKey(from) || places.ContainsKey(one.From);
+            var mayBeGas = token == TokenAmount.RootstockBitcoin && units < PaymentWeiMin;
+            if (!places.TryGetValue(to, out var place))
+            {
+                if (IsOfWallet(from))
+                    yield return seen with { IsOut = true, FeeSat = feeSat };
+            }
+            else if (!IsOfOffice(place) && from != to && !(isOwn && mayBeGas))
+                yield return seen with { IsOwn = isOwn, IsUnsure = mayBeGas };
+        }
+    }
+
+    private bool Touches(string from, string to) => IsOfWallet(from) || places.ContainsKey(to);
+
+    private bool IsOfWallet(string address) => places.TryGetValue(address, out var place) && place.Wallet > 0;
+}

@@ -1,0 +1,101 @@
+using System.Text.Json;
+using Growr.Actors.Investing;
+using Growr.Features.Rails.Watching;
+
+namespace Growr.Features.Rails.Providers.Rootstock;
+
+/// <summary>
+/// The chain, for all organizations of the process. Whatever belongs to a block is asked for by the block's hash or
+/// compared with it, so that two forks never mix.
+/// </summary>
+internal sealed class RootstockChain(RootstockSettings settings, TimeProvider clock) : IDisposable
+{
+    private const string Decimals = "0x313ce567";
+
+    // Blocks come about twice a minute.
+    private static readonly TimeSpan TipAgeMax = TimeSpan.FromMinutes(30);
+
+    private readonly RootstockRpc _rpc = new(settings);
+    private readonly ChainBlock?[] _recent = new ChainBlock?[32];
+    private readonly SemaphoreSlim _reading = new(1);
+    private volatile bool _areTokensChecked;
+
+    public static RailTroubleException Behind() =>
+        new("The Rootstock node is behind the chain. If this lasts, tell the operator.");
+
+    /// <summary>The newest block, of a chain node that is on the right chain and up to date.</summary>
+    public async Task<BlockHead> TipAsync(CancellationToken stop)
+    {
+        if (await _rpc.AskAsync("eth_chainId", [], ChainJson.Number, stop) is var chain && chain != settings.Chain)
+            throw new RailTroubleException(
+                $"The Rootstock node is on chain {chain}, not on chain {settings.Chain}. Tell the operator.");
+        var tip = await _rpc.AskAsync("eth_getBlockByNumber", ["latest", false], ChainJson.Head, stop);
+        // A local chain makes blocks only on demand.
+        if (settings.Chain != RootstockAddress.LocalChain && clock.GetUtcNow() - tip.At > TipAgeMax)
+            throw Behind();
+        foreach (var token in _areTokensChecked ? [] : settings.Tokens)
+            if (token.Digits != await _rpc.AskAsync(
+                "eth_call", [new { to = token.Contract, data = Decimals }, "latest"], ChainJson.Number, stop))
+                throw new RailTroubleException(
+                    $"The contract of {token.Name} does not have {token.Digits} decimals. Tell the operator.");
+        _areTokensChecked = true;
+        return tip;
+    }
+
+    public async Task<BlockHead> HeadAsync(long height, CancellationToken stop) =>
+        await _rpc.AskAsync("eth_getBlockByNumber", [$"0x{height:x}", false], ChainJson.Head, stop) is var head
+        && head.Height == height ? head : throw RootstockRpc.Inconsistent();
+
+    public async Task<ChainBlock> BlockAsync(BlockHead head, CancellationToken stop)
+    {
+        await _reading.WaitAsync(stop);
+        try
+        {
+            var slot = head.Height % _recent.Length;
+            return _recent[slot] is { } known && known.Head == head
+                ? known
+                : _recent[slot] = await ReadAsync(head, stop);
+        }
+        finally { _reading.Release(); }
+    }
+
+    public Task<ChainReceipt> ReceiptAsync(BlockHead head, ChainTransaction of, CancellationToken stop) =>
+        _rpc.AskAsync("eth_getTransactionReceipt", [of.Hash],
+            receipt => ChainJson.Receipt(PartOf(head, receipt), of, settings.Tokens), stop);
+
+    public async Task<AddressState> StateAsync(string address, long height, CancellationToken stop) => new(
+        await _rpc.AskAsync("eth_getBalance", [address, $"0x{height:x}"], ChainJson.Number, stop),
+        await _rpc.AskAsync("eth_getTransactionCount", [address, $"0x{height:x}"], ChainJson.Number, stop));
+
+    public void Dispose()
+    {
+        _rpc.Dispose();
+        _reading.Dispose();
+    }
+
+    private async Task<ChainBlock> ReadAsync(BlockHead head, CancellationToken stop)
+    {
+        var (transactions, hasLogs) = await _rpc.AskAsync("eth_getBlockByHash", [head.Hash, true], block => (
+            PartOf(head, block, "hash").GetProperty("transactions").EnumerateArray().Select(ChainJson.Transaction)
+                .ToList(),
+            settings.Tokens.Any(token => ChainJson.MayHaveLogOf(block, token.Contract))), stop);
+        var logs = hasLogs ? await LogsAsync(head, stop) : [];
+        // RSKj answers with no logs for a block that it does not have. A missing receipt cannot be mistaken.
+        foreach (var one in hasLogs && logs is [] ? transactions : [])
+            foreach (var (_, transfer) in (await ReceiptAsync(head, one, stop)).Moved)
+                logs.Add((one.Hash, transfer));
+        return new(head, transactions,
+            logs.Where(log => log.Transfer is not null).ToLookup(log => log.Transaction, log => log.Transfer!));
+    }
+
+    // The filter names no address of ours, so it costs the same for any number of them.
+    private Task<List<(string Transaction, Transfer? Transfer)>> LogsAsync(BlockHead head, CancellationToken stop) =>
+        _rpc.AskAsync("eth_getLogs",
+            [new { blockHash = head.Hash, address = settings.Tokens.Select(token => token.Contract) }],
+            logs => logs.EnumerateArray().Select(log =>
+                (ChainJson.Hash(PartOf(head, log), "transactionHash"), ChainJson.TransferIn(log, settings.Tokens)))
+                .ToList(), stop);
+
+    private static JsonElement PartOf(BlockHead head, JsonElement part, string field = "blockHash") =>
+        ChainJson.Hash(part, field) == head.Hash ? part : throw RootstockRpc.Inconsistent();
+}

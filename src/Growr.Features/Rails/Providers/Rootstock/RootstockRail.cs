@@ -1,0 +1,67 @@
+using Growr.Actors.Investing;
+using Growr.Features.Rails.Spending;
+using Growr.Features.Rails.Watching;
+
+namespace Growr.Features.Rails.Providers.Rootstock;
+
+/// <summary>
+/// RBTC and dollar tokens. The node knows only the public key of a wallet: the office pays from its own wallet, and the
+/// watcher finds the transfer. All that survives a restart is in the <see cref="RootstockCursor"/>.
+/// </summary>
+internal sealed class RootstockRail(RootstockSettings options, TimeProvider clock) : IWatchedRail, IDisposable
+{
+    private readonly RootstockChain? _chain = options.Rpc is null ? null : new(options, clock);
+
+    public string Name => "ROOTSTOCK";
+    public string Title => "Rootstock";
+    public PaymentRail Rail => PaymentRail.Rootstock;
+    public bool IsOffered => _chain is not null;
+    public bool HasInvoices => false;
+    public int FirstNumber => 1;
+
+    public IReadOnlyList<ProviderSetting> Settings { get; } = [new(RootstockKey.Setting, Since: Releases.Third)];
+
+    public IReadOnlyList<RailToken> Tokens { get; } =
+    [
+        .. options.Tokens.Select(token => new RailToken(token.Name, token.Digits, IsDollar: true)),
+        new(TokenAmount.RootstockBitcoin, 18) { UnitsMin = OwnTransfers.PaymentWeiMin },
+    ];
+
+    // In lower case, which every wallet takes. What is sent to a token's own contract is lost.
+    public string? AddressOf(string typed) =>
+        RootstockAddress.IsValid(typed, options.Chain) && typed.ToLowerInvariant() is var address
+        && options.Tokens.All(token => token.Contract != address)
+            ? address
+            : null;
+
+    // A link could open a wallet on another chain.
+    public string? UriOf(string place, string units) => null;
+
+    public int ConfirmationsFor(string token, string units) => RootstockCursor.Confirmations;
+
+    public async Task<WalletCheck> CheckAsync(IReadOnlyDictionary<string, string> settings, CancellationToken stop)
+    {
+        var first = new RootstockKey(settings[RootstockKey.Setting]).AddressAt(0);
+        try { await _chain!.TipAsync(stop); }
+        catch (RailTroubleException trouble) { throw new RefusedError(Codes.RailUnavailable, trouble.Message); }
+        return new(first, new Dictionary<Branch, string> { [Branch.Capital] = first, [Branch.Loans] = first });
+    }
+
+    public IWatched Open(Wallet wallet) =>
+        new Opened(this, wallet.Settings.TryGetValue(RootstockKey.Setting, out var text) ? new(text) : null);
+
+    public void Dispose() => _chain?.Dispose();
+
+    private sealed class Opened(RootstockRail rail, RootstockKey? key) : IWatched, IPaying
+    {
+        public IReadOnlyList<string> Tokens => [.. rail.Tokens.Select(token => token.Name)];
+
+        public string? TargetOf(string typed) => rail.AddressOf(typed);
+
+        public Task<PayPlace?> PlaceAsync(PlaceWish wish, CancellationToken stop) =>
+            Task.FromResult<PayPlace?>(new(key!.AddressAt(wish.Number)));
+
+        public async Task<Sighted?> WatchAsync(Watch watch, CancellationToken stop) =>
+            await new RootstockWatcher(rail._chain!, watch, stop).PollAsync();
+    }
+}
