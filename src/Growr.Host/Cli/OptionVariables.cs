@@ -67,6 +67,7 @@ internal static class OptionVariables
         BootstrapOption.Variable,
         EncryptionKeyOption.Variable,
         DeliveryOptions.SmtpPasswordVariable,
+        BitcoinOptions.AuthVariable,
         SmsOptions.TokenVariable,
     ];
 

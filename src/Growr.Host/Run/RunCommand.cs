@@ -78,7 +78,8 @@ public static class RunCommand
         database.AddTo(command);
         delivery.AddTo(command);
         ussd.AddTo(command);
-        var (rates, rootstock) = (new RateOptions(), new RootstockOptions());
+        var (rates, bitcoin, rootstock) = (new RateOptions(), new BitcoinOptions(), new RootstockOptions());
+        bitcoin.AddTo(command);
         rootstock.AddTo(command);
         rates.AddTo(command);
         swarm.AddTo(command);
@@ -117,6 +118,7 @@ public static class RunCommand
                     Http = at,
                 }
                 .With(offered)
+                .With(bitcoin.Read(arguments))
                 .With(rootstock.Read(arguments))
                 .With(rates.Read(arguments).Knowing(rootstock.Read(arguments).Tokens.Select(token => token.Name)))
                 .With(new SocialSettings(arguments.GetValue(social) is { } file ? SocialProvider.Read(file) : []))

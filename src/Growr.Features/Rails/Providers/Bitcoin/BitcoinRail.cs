@@ -1,0 +1,66 @@
+using Growr.Features.Core.Store;
+using Growr.Features.Rails.Watching;
+
+namespace Growr.Features.Rails.Providers.Bitcoin;
+
+/// <summary>What the rail is called, what it asks for, and its adapters.</summary>
+internal sealed class BitcoinRail(
+    BitcoinSettings options, GrowrNode node, AccountsStore store) : IWatchedRail, IDisposable
+{
+    private readonly Lazy<BitcoinChain> _chain =
+        new(() => new BitcoinChain(new BitcoinRpc(options), options.Network, node.Settings.Clock));
+
+    /// <summary>Only where the rail <see cref="IsOffered"/>.</summary>
+    public BitcoinChain Chain => _chain.Value;
+
+    public string Name => "BITCOIN";
+    public string Title => "Bitcoin";
+    public PaymentRail Rail => PaymentRail.Bitcoin;
+    public bool IsOffered => options.Rpc is not null;
+    public bool HasInvoices => false;
+
+    public IReadOnlyList<ProviderSetting> Settings { get; } =
+    [
+        new(WalletAccounts.CapitalSetting, IsSecret: true, Since: Releases.Third),
+        new(WalletAccounts.LoansSetting, IsSecret: true, Since: Releases.Third),
+    ];
+
+    public IReadOnlyList<RailToken> Tokens { get; } =
+        [new(TokenAmount.Bitcoin, TokenAmount.BitcoinDigits) { UnitsMin = 50_000 }];
+
+    public string? AddressOf(string typed) => options.Network.Canonical(typed);
+
+    public string UriOf(string place, string units) =>
+        $"bitcoin:{place}?amount={TokenAmount.Satoshis(long.Parse(units, provider: null)).ToDecimalString()}";
+
+    public int ConfirmationsFor(string token, string units) => long.Parse(units, provider: null) switch
+    {
+        < 50_000 => 1,
+        < 10_000_000 => 3,
+        _ => ChainRecords.ConfirmationsMax,
+    };
+
+    public async Task<WalletCheck> CheckAsync(IReadOnlyDictionary<string, string> settings, CancellationToken stop)
+    {
+        var accounts = WalletAccounts.Read(settings, options.Network);
+        try
+        {
+            await Chain.TipAsync(stop);
+        }
+        catch (ChainException failed)
+        {
+            throw new RefusedError(failed.ToRefusal());
+        }
+        return new($"{accounts.Capital.Id} {accounts.Loans.Id}",
+            Enum.GetValues<Branch>().ToDictionary(branch => branch, branch => accounts.KeyAt(branch, 0).Address));
+    }
+
+    public IWatched Open(Wallet wallet) => wallet.Number == 0
+        ? new BitcoinWatcher(Chain, store, wallet.Tenant, () => Task.FromResult(new List<Wallet>()))
+        : new BitcoinWallet(Chain, store, wallet);
+
+    public void Dispose()
+    {
+        if (_chain.IsValueCreated) Chain.Dispose();
+    }
+}

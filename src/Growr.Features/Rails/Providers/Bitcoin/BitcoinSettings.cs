@@ -1,0 +1,11 @@
+namespace Growr.Features.Rails.Providers.Bitcoin;
+
+/// <summary>The Bitcoin node that the operator has named.</summary>
+/// <param name="Rpc">Its JSON-RPC address; null if the rail is off.</param>
+/// <param name="Network">The network that it must be on.</param>
+/// <param name="Auth">USER:PASSWORD; null if it asks for none.</param>
+internal sealed record BitcoinSettings(Uri? Rpc = null, BitcoinNetwork Network = default, string? Auth = null)
+{
+    // The path of a hosted node's address is a secret, too.
+    public override string ToString() => $"{Network} at {Rpc?.Host}";
+}

@@ -1,0 +1,107 @@
+using System.Diagnostics;
+using Growr.Features.Core.Store;
+using Growr.Features.Rails.Watching;
+
+namespace Growr.Features.Rails.Providers.Bitcoin;
+
+/// <summary>
+/// Turns the transactions of one organization into sightings, and keeps its coins. Its cursor is that of its follower,
+/// and the number of the last wallet whose older coins were searched for.
+/// </summary>
+internal sealed class BitcoinWatcher(
+    BitcoinChain chain, AccountsStore store, TenantId tenant, Func<Task<List<Wallet>>> wallets) : IWatched
+{
+    public const string Follower = "wallets";
+
+    private readonly ChainFollower _follower = new(chain, store, tenant, Follower);
+    private readonly WalletCoins _coins = new(store, tenant.Value);
+    private Dictionary<string, WatchedPlace> _scanned = [];
+    private (int Places, int Searched) _settled = (-1, -1);
+    private Search? _search;
+
+    public Task<PayPlace?> PlaceAsync(PlaceWish wish, CancellationToken stop) =>
+        throw new UnreachableException("Addresses come from a connected wallet.");
+
+    public async Task<Sighted?> WatchAsync(Watch watch, CancellationToken stop)
+    {
+        var cursor = watch.Cursor?.Split('/');
+        try
+        {
+            var searched = await SearchAsync(int.Parse(cursor?[1] ?? "0", provider: null), watch.Places.Count, stop);
+            var news = await _follower.PollAsync(cursor?[0], watch.Since, one => PlaceOf(one) is not null, stop);
+            var amounts = news.Seen is [] ? [] : await _coins.NoteAsync(news.Seen, PlaceOf);
+            List<Sighting> sightings =
+                [.. news.Seen.SelectMany(seen => Out(seen, PlaceOf, amounts).Concat(In(seen, PlaceOf)))];
+            return new($"{news.Cursor}/{searched}", sightings) { HasMore = !news.IsAtTip, Height = news.Height };
+        }
+        catch (ChainException failed)
+        {
+            throw new RailTroubleException(failed.Message);
+        }
+
+        WatchedPlace? PlaceOf(string? address) => address is not null
+            && (_scanned.TryGetValue(address, out var place) || watch.Places.TryGetValue(address, out place))
+                ? place
+                : null;
+    }
+
+    private static IEnumerable<Sighting> In(SeenTransaction seen, Func<string?, WatchedPlace?> placeOf) =>
+        seen.Transaction.Outputs.Where(output => output.Sat > 0 && placeOf(output.Address) is not null)
+            .Select(output => SightingOf(seen, output) with
+            {
+                IsOwn = seen.IsOwn == true,
+                // It may be the change of a typed taproot address.
+                IsUnsure = seen.IsOwn is null && output.Address!.Split('1') is ["bc" or "tb" or "bcrt", ['p', ..]],
+            });
+
+    /// <summary>One for each output that leaves the wallets; if none does, one without a place or an amount.</summary>
+    private static IEnumerable<Sighting> Out(
+        SeenTransaction seen, Func<string?, WatchedPlace?> placeOf, Dictionary<string, long> amounts)
+    {
+        var (_, inputs, outputs, _) = seen.Transaction;
+        var ours = inputs.Where(input => placeOf(input.Address) is { Wallet: > 0 }).Select(one => one.Coin).ToList();
+        if (ours is []) return [];
+        // The amounts of other people's coins are not known, and then neither is the fee.
+        var fee = inputs.All(input => amounts.ContainsKey(input.Coin))
+            ? inputs.Sum(input => amounts[input.Coin]) - outputs.Sum(output => output.Sat)
+            : 0;
+        return outputs.Where(output => output.Sat > 0 && placeOf(output.Address) is not { Wallet: > 0 })
+            .DefaultIfEmpty(outputs[0] with { Address = null, Sat = 0 })
+            .Select(output => SightingOf(seen, output) with { IsOut = true, Inputs = ours, FeeSat = fee });
+    }
+
+    private static Sighting SightingOf(SeenTransaction seen, ChainOutput output) =>
+        new(output.Coin, output.Address ?? "", TokenAmount.Bitcoin, $"{output.Sat}", seen.Confirmations, seen.IsGone)
+        {
+            At = seen.At,
+        };
+
+    /// <summary>Has the older coins of each wallet searched for, beside the polls.</summary>
+    /// <returns>The number of the last wallet for which that is done.</returns>
+    private async Task<int> SearchAsync(int searched, int places, CancellationToken stop)
+    {
+        // A new wallet brings new places.
+        if (_settled == (places, searched)) return searched;
+        if (_search is null
+            && (await wallets()).Where(one => one.Number > searched).MinBy(one => one.Number) is { } next)
+        {
+            var accounts = WalletAccounts.Read(next.Settings, chain.Network);
+            _search = new(next.Number, accounts, chain.Scan.RunAsync([accounts.Capital, accounts.Loans]));
+        }
+        var isSettled = _search is null;
+        if (_search is { Found.IsCompleted: true } search)
+        {
+            _search = null;
+            if (await search.Found.WaitAsync(stop) is { } found)
+            {
+                await _coins.AddAsync(search.Wallet, search.Accounts, found);
+                searched = search.Wallet;
+            }
+        }
+        if (_settled.Searched != searched || !isSettled) _scanned = await _coins.ScannedAsync();
+        _settled = (isSettled ? places : -1, searched);
+        return searched;
+    }
+
+    private sealed record Search(int Wallet, WalletAccounts Accounts, Task<List<WalletCoin>?> Found);
+}

@@ -1,0 +1,59 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+
+namespace Growr.Features.Rails.Providers.Bitcoin;
+
+/// <summary>
+/// Finds the coins that a wallet had before it was watched. On the main network that takes minutes, and the Bitcoin
+/// node does one search at a time. Thread-safe.
+/// </summary>
+internal sealed partial class CoinScan(BitcoinRpc rpc, BitcoinNetwork network)
+{
+    private int _isRunning;
+
+    /// <returns>Nothing if the Bitcoin node cannot search; null if it is busy or away, so ask again.</returns>
+    public async Task<List<WalletCoin>?> RunAsync(Descriptor[] accounts)
+    {
+        if (Interlocked.Exchange(ref _isRunning, 1) == 1) return null;
+        try
+        {
+            var branches =
+                from account in accounts
+                from branch in (int[])[Descriptor.Receiving, Descriptor.Change]
+                select new { desc = account.ForSearch(branch), range = AddressesMax - 1 };
+            var answer = await rpc.CallAsync("scantxoutset", ["start", branches], Within, CancellationToken.None);
+            if (answer.Error == RpcAnswer.NoSuchMethod) return [];
+            return answer.Result.Field("success").ValueKind == JsonValueKind.True
+                ? [.. answer.Result.Field("unspents").Objects().Select(coin => Read(coin, accounts))]
+                : null;
+        }
+        catch (ChainException)
+        {
+            // The poll beside it shows why.
+            return null;
+        }
+        finally
+        {
+            Volatile.Write(ref _isRunning, 0);
+        }
+    }
+
+    private WalletCoin Read(JsonElement coin, Descriptor[] accounts)
+    {
+        if (Path().Match(coin.TextOf("desc") ?? "") is not { Success: true, Groups: var path })
+            throw new ChainException(ChainFault.Unreadable);
+        var (branch, number) = (int.Parse(path[1].Value, provider: null), int.Parse(path[2].Value, provider: null));
+        var key = accounts.Select(account => new WalletKey(account, branch, number))
+            .FirstOrDefault(one => one.Address == network.AddressIn(coin.TextOf("scriptPubKey") ?? ""));
+        return key is not null && coin.Sat("amount") is { } sat && coin.Whole("vout") is >= 0 and var output
+            ? new($"{RpcJson.Hash(coin.TextOf("txid"))}:{output}", key, sat, coin.Whole("height"))
+            : throw new ChainException(ChainFault.Unreadable);
+    }
+
+    [GeneratedRegex(@"/([01])/([0-9]{1,4})\]")]
+    private static partial Regex Path();
+
+    // LIMIT: older coins on later addresses are not found. The office moves them to the first address.
+    private const int AddressesMax = 1000;
+    private static readonly TimeSpan Within = TimeSpan.FromMinutes(30);
+}

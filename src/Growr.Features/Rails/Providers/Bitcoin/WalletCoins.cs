@@ -1,0 +1,82 @@
+using Growr.Features.Core.Store;
+using Growr.Features.Rails.Watching;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Features.Rails.Providers.Bitcoin;
+
+/// <summary>The coins of all wallets of one organization. Each change may be repeated.</summary>
+internal sealed class WalletCoins(AccountsStore store, string tenant)
+{
+    /// <summary>Notes what transactions have brought and spent.</summary>
+    /// <returns>The amount of each coin of ours that they name.</returns>
+    public Task<Dictionary<string, long>> NoteAsync(
+        IReadOnlyList<SeenTransaction> news, Func<string?, WatchedPlace?> placeOf) => store.DoAsync(async db =>
+    {
+        var brought = (
+            from seen in news
+            from output in seen.Transaction.Outputs
+            let place = placeOf(output.Address)
+            where place is { Wallet: > 0 }
+            select (seen.IsGone, Row: RowOf(output, place.Value, null))).ToList();
+        var spent = news.Where(seen => seen.IsOwn == true)
+            .SelectMany(seen => seen.Transaction.Inputs, (seen, input) => (seen, input.Coin)).ToList();
+        var rows = await FindAsync(db, brought.Select(one => one.Row.Coin).Union(spent.Select(one => one.Coin)));
+        foreach (var (isGone, row) in brought)
+            if (!isGone && rows.TryAdd(row.Coin, row)) db.Coins.Add(row);
+            else if (isGone && rows.TryGetValue(row.Coin, out var known)) db.Coins.Remove(known);
+        foreach (var (seen, coin) in spent)
+            if (rows.TryGetValue(coin, out var row) && (!seen.IsGone || row.SpentBy == seen.Transaction.Id))
+                row.SpentBy = seen.IsGone ? null : seen.Transaction.Id;
+        return rows.ToDictionary(one => one.Key, one => one.Value.Sat);
+    });
+
+    /// <summary>Adds what <see cref="CoinScan"/> has found.</summary>
+    public Task AddAsync(int wallet, WalletAccounts accounts, List<WalletCoin> coins) => store.DoAsync(async db =>
+    {
+        var known = await FindAsync(db, coins.Select(coin => coin.Coin));
+        db.Coins.AddRange(coins.ExceptBy(known.Keys, coin => coin.Coin).Select(coin => RowOf(
+            new(coin.Coin, coin.Key.Address, coin.Sat),
+            new(wallet, accounts.BranchOf(coin.Key), coin.Key.Number),
+            coin.Height)));
+        return true;
+    });
+
+    /// <summary>The addresses on which a scan has found coins. They may lie beyond those that were given out.</summary>
+    public async Task<Dictionary<string, WatchedPlace>> ScannedAsync() =>
+        (await store.DoAsync(db => Rows(db).AsNoTracking().Where(row => row.Height != null).ToListAsync()))
+        .DistinctBy(row => row.Address)
+        .ToDictionary(row => row.Address, row => new WatchedPlace(row.Wallet, row.Branch, row.Number));
+
+    public Task<List<CoinRow>> UnspentAsync(int wallet, Branch receiving, Branch change) =>
+        store.DoAsync(db => Rows(db).AsNoTracking().Where(row =>
+                row.Wallet == wallet && row.SpentBy == null && (row.Branch == receiving || row.Branch == change))
+            .ToListAsync());
+
+    /// <summary>The number after the last change address that was seen to be paid.</summary>
+    public async Task<int> NextChangeAsync(int wallet, Branch change) => await store.DoAsync(db => Rows(db)
+        .Where(row => row.Wallet == wallet && row.Branch == change && row.Height == null)
+        .MaxAsync(row => (int?)row.Number)) + 1 ?? 0;
+
+    private async Task<Dictionary<string, CoinRow>> FindAsync(AccountsDb db, IEnumerable<string> coins)
+    {
+        var rows = new Dictionary<string, CoinRow>();
+        foreach (var some in coins.Chunk(ChainRecords.KeysAtOnceMax))
+            foreach (var row in await Rows(db).Where(row => some.Contains(row.Coin)).ToListAsync())
+                rows[row.Coin] = row;
+        return rows;
+    }
+
+    private IQueryable<CoinRow> Rows(AccountsDb db) => db.Coins.Where(row => row.TenantId == tenant);
+
+    private CoinRow RowOf(ChainOutput output, WatchedPlace place, int? height) => new()
+    {
+        TenantId = tenant,
+        Coin = output.Coin,
+        Address = output.Address!,
+        Wallet = place.Wallet,
+        Branch = place.Branch,
+        Number = place.Number,
+        Sat = output.Sat,
+        Height = height,
+    };
+}
