@@ -1,0 +1,75 @@
+using Growr.Features.Rails.Providers.Bitcoin;
+using Growr.Node.Running;
+using NBitcoin;
+using NBitcoin.WalletPolicies;
+
+namespace Growr.Host.Tests.Features.Rails.Bitcoin;
+
+public sealed class DescriptorTests
+{
+    // The first account of the test vectors in BIP-84.
+    internal static readonly ExtKey Account =
+        new Mnemonic($"{string.Concat(Enumerable.Repeat("abandon ", 11))}about").DeriveExtKey()
+            .Derive(KeyPath.Parse("84'/0'/0'"));
+
+    internal const string Zpub = "zpub6rFR7y4Q2AijBEqTUquhVz398htDFrtymD9xYYfG1m4wAcvPhXNfE3EfH1r1ADqtfSdVCToUG868RvUU"
+        + "kgDKf31mGDtKsAYz2oz2AGutZYs";
+
+    [Theory]
+    [InlineData("ZPUB")]
+    [InlineData("[73C5DA0A/84'/0'/0']ZPUB\n")]
+    [InlineData("wpkh([73c5da0a/84h/0h/0h]XPUB/0/*)")]
+    [InlineData("wpkh([73c5da0a/84h/0h/0h]XPUB/<0;1>/*)#")]
+    [InlineData("wpkh([00000000]XPUB/**)")]
+    public void Each_way_of_writing_a_key_gives_its_addresses_and_cannot_serve_both_purposes(string form)
+    {
+        var read = Descriptor.Read(Filled(form), BitcoinNetwork.Main, out var fault);
+        Assert.Null(fault);
+        Assert.Equal("bc1qcr8te4kr609gcawutmrza0j4xv80jy8z306fyu", new WalletKey(read!, 0, 0).Address);
+        Assert.Equal("bc1q8c6fshw2dlwun7ekn9qwf37cu2rn755upcp6el", new WalletKey(read!, 1, 0).Address);
+        Assert.Contains("same key", RefusalOf(form).Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("XPRV", "private key")]
+    [InlineData("wpkh([73c5da0a/84h/0h/0h]XPRV/0/*)", "private key")]
+    [InlineData("wpkh(WIF)", "private key")]
+    [InlineData("wpkh([73c5da0a/84h/1h/0h]TPUB/0/*)", "another Bitcoin network")]
+    [InlineData("XPUB", "which kind of address")]
+    [InlineData("wpkh([73c5da0a/84h/0h/0h]XPUB/0/*)#qqqqqqqq", "checksum")]
+    [InlineData("wpkh(XPUB/0/*)", "fingerprint")]
+    [InlineData("wpkh([73c5da0a/9999999999h]XPUB/0/*)", "fingerprint")]
+    [InlineData("tr([73c5da0a/86h/0h/0h]XPUB/0/*)", "SegWit")]
+    // These could have addresses of the other descriptor.
+    [InlineData("wpkh([73c5da0a/84h/0h/0h]XPUB/1/*)", "SegWit")]
+    [InlineData("wpkh([73c5da0a/84h/0h/0h/0]XPUB/*)", "SegWit")]
+    [InlineData("wpkh([73c5da0a/84h/0h]XPUB/5/0/*)", "SegWit")]
+    [InlineData("", "SegWit")]
+    public void A_descriptor_that_cannot_be_used_is_refused_without_being_repeated(string form, string why)
+    {
+        var refused = RefusalOf(form);
+        Assert.Contains(why, refused.Message, StringComparison.Ordinal);
+        Assert.DoesNotMatch(@"\w{30}", refused.Message);
+    }
+
+    [Theory]
+    [InlineData("BC1QCR8TE4KR609GCAWUTMRZA0J4XV80JY8Z306FYU", "bc1qcr8te4kr609gcawutmrza0j4xv80jy8z306fyu")]
+    [InlineData("bc1qcr8te4kr609gcawutmrza0j4xv80jy8z306fyv", null)]
+    [InlineData("tb1qw508d6qejxtdg4y5r3zarvary0c5xw7kxpjzsx", null)]
+    [InlineData("", null)]
+    public void An_address_has_one_form_and_one_network(string typed, string? form) =>
+        Assert.Equal(form, BitcoinNetwork.Main.Canonical(typed));
+
+    private static RefusedError RefusalOf(string form) => Assert.Throws<RefusedError>(() => WalletAccounts.Read(
+        new Dictionary<string, string> { ["capitalDescriptor"] = Zpub, ["loansDescriptor"] = Filled(form) },
+        BitcoinNetwork.Main));
+
+    private static string Filled(string form)
+    {
+        var main = NBitcoin.Network.Main;
+        var text = form.Replace("ZPUB", Zpub).Replace("XPUB", Account.Neuter().ToString(main))
+            .Replace("TPUB", Account.Neuter().ToString(NBitcoin.Network.TestNet))
+            .Replace("XPRV", Account.ToString(main)).Replace("WIF", Account.PrivateKey.ToString(main));
+        return text.EndsWith('#') ? Miniscript.AddChecksum(text[..^1]) : text;
+    }
+}
