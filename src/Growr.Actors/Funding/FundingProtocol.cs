@@ -121,6 +121,9 @@ public static class FundingCommands
         /// <summary>How the project's loans stand.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public LoanSums? Loans { get; init; }
 
+        /// <summary>What arrived on a watched rail.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public TokenValue? Token { get; init; }
+
         // The node looks the contract up, and it may be another one when the command is sent again.
         IEntityCommand IEntityCommand.AsMeant => this with { ContractHash = null, Agreed = null, Loans = null };
     }
@@ -316,6 +319,10 @@ public sealed record FundingRow
     /// <summary>True if two admins entered it although the repayment plan has another order.</summary>
     [Since(Releases.Third)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsOutOfOrder { get; init; }
+
+    /// <summary>What the node saw arrive on a chain or by Lightning; null for other money.</summary>
+    [Since(Releases.Third), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public TokenValue? Token { get; init; }
 }
 
 public static class FundingReplies

@@ -42,6 +42,12 @@ public static class FundingReceipt
             writer.WriteString("amount", row.Amount.ToDecimalString());
             writer.WriteString("token", source.TokenName);
             writer.WriteString("proof", row.Proof);
+            if (row.Token is { Amount: var paid, Rate: var rate })
+            {
+                writer.WriteString("currency", row.Amount.Currency.Code);
+                writer.WriteString("paid", $"{paid}");
+                writer.WriteString("rate", rate.Value);
+            }
             writer.WriteString("valueDate", row.ValueDate.ToString("yyyy-MM-dd", System.Globalization.CultureInfo.InvariantCulture));
             if (row.IntentId is { } intent) writer.WriteString("intentId", intent);
             writer.WriteString("termsHash", Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(source.Terms))));

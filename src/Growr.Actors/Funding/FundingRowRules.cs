@@ -37,7 +37,7 @@ internal static class FundingRowRules
     {
         Key = fund.FundingKey, PaymentType = FundingDirection.Incoming, Amount = fund.Amount, Kind = fund.Kind, FundingId = fund.FundingId,
         InvestorRef = fund.InvestorRef, IntentId = fund.IntentId, Proof = fund.Proof, ValueDate = fund.ValueDate,
-        ContractHash = fund.ContractHash,
+        ContractHash = fund.ContractHash, Token = fund.Token,
     }, capital);
 
     private static FundingRow Outgoing(Refund refund, Capital capital) => Described(new FundingRow

@@ -52,6 +52,10 @@ public sealed record Commitment(Money Amount, string SourceId, string InvestorDi
     /// <summary>Which version of its text the contract has; null for contracts from before version 3.</summary>
     [Since(Releases.Second)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? TextVersion { get; init; }
+
+    /// <summary>The address from a connected wallet that the contract names; null if it names none.</summary>
+    [Since(Releases.Third), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? FundingAddress { get; init; }
 }
 
 /// <summary>A detached signature (JWS) of one party over the contract.</summary>
@@ -96,7 +100,7 @@ public static class IntentCommands
     {
         // The node writes the contract, with the business date in it.
         IEntityCommand IEntityCommand.AsMeant =>
-            this with { Commitment = Commitment with { Hash = "", TextVersion = null } };
+            this with { Commitment = Commitment with { Hash = "", TextVersion = null, FundingAddress = null } };
     }
 
     /// <summary>The investor steps back before signing.</summary>

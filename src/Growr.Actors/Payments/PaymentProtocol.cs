@@ -76,7 +76,12 @@ public enum ConfirmationMethod
 /// payments.</param>
 /// <param name="NeedsChecker">True if a second person must confirm the payment.</param>
 public sealed record PaymentFacts(PaymentDirection Direction, LoanKey LoanKey, ProjectKey ProjectKey, PaymentRail Rail, Money Amount,
-    DateOnly On, ActorId By, string? Target, string? Proof, bool NeedsChecker);
+    DateOnly On, ActorId By, string? Target, string? Proof, bool NeedsChecker)
+{
+    /// <summary>What the node saw arrive on a chain or by Lightning; null for other money.</summary>
+    [Since(Releases.Third), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public TokenValue? Token { get; init; }
+}
 
 public interface IPaymentCommand : IEntityCommand;
 
@@ -141,6 +146,9 @@ public static class PaymentCommands
     public sealed record AddRepayment(EntityId EntityId, CommandId CommandId, ActorId By, LoanKey LoanKey, ProjectKey ProjectKey,
         PaymentRail Rail, Money Amount, DateOnly On, string Proof) : IPaymentCommand
     {
+        /// <summary>What arrived on a watched rail.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public TokenValue? Token { get; init; }
+
         /// <summary>The day the money moved, if it is not <see cref="On"/>.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? ValueDate { get; init; }
 

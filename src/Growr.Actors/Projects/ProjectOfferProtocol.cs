@@ -167,7 +167,8 @@ public sealed record FundingSource
 
     /// <summary>
     /// Address that capital is sent to; null for a bank account. No other project of this node can have it. The node
-    /// does not watch it: an admin enters what arrives.
+    /// watches it if its operator has set up that network. Leave it out to give each investor an address or an invoice
+    /// from your connected wallet.
     /// </summary>
     public string? FundingAddress { get; init; }
 
@@ -176,6 +177,10 @@ public sealed record FundingSource
 
     /// <summary>Bank account that capital is paid to; null for other networks.</summary>
     public BankAccount? Bank { get; init; }
+
+    /// <summary>Whether its addresses or invoices come from a connected wallet.</summary>
+    public bool HasPlaces() => string.IsNullOrEmpty(FundingAddress)
+        && NetworkName is FundingNetwork.Bitcoin or FundingNetwork.Lightning or FundingNetwork.Rootstock;
 
     /// <summary>Whether two addresses are one: what is written in both cases, as some networks allow, is the same.</summary>
     public static bool IsSameAddress(string? one, string? other) =>

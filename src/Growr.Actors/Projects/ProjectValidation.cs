@@ -96,7 +96,7 @@ public static class ProjectValidation
             Check(source.TokenName == projectAmount.Currency.Code,
                 $"tokenName: {TypedText.Quoted(source.TokenName)} is not the project's currency. "
                     + $"Give {projectAmount.Currency}.");
-        else Check(!string.IsNullOrEmpty(source.FundingAddress),
+        else Check(!string.IsNullOrEmpty(source.FundingAddress) || source.HasPlaces(),
             $"fundingAddress: A source on {source.NetworkName} needs the address that capital is sent to.");
         Check(source.Terms.Length <= TermsLengthMax, $"terms: {source.Terms.Length} characters are too many. Give at "
             + $"most {TermsLengthMax}.");

@@ -38,6 +38,18 @@ public sealed record Arrival(EntityId Id) : IAggregate<Arrival, IArrivalCommand,
     public int Returns { get; init; }
     public long Version { get; init; }
 
+    /// <summary>How its rail last showed it; null for mobile money. See <see cref="SightRules"/>.</summary>
+    public SightState? Sight { get; init; }
+
+    /// <summary>What it was before it lost its confirmations, if that was for people to decide.</summary>
+    public (ArrivalStatus Status, ArrivalDoubt? Doubt)? Left { get; init; }
+
+    public ArrivalBooking? LastBooking { get; init; }
+
+    public BookingWish? Wish { get; init; }
+
+    internal TokenValue? Token => LastBooking is { } last ? new(Facts!.Token!, last.Value.Rate, Facts.Place!) : null;
+
     public ProcessStep? PendingStep => ArrivalProcess.Next(this);
 
     internal PaymentKey Payment => new($"a{Id.Key}.{Round}");
@@ -52,11 +64,16 @@ public sealed record Arrival(EntityId Id) : IAggregate<Arrival, IArrivalCommand,
             ? payment with { Kind = EntityKinds.Arrivals, Key = key }
             : null;
 
+    /// <summary>The same for an entry of capital.</summary>
+    public static EntityId? Behind(TenantId tenant, FundingKey entry) =>
+        Behind(new(tenant, EntityKinds.Funding, entry.Value));
+
     public static Arrival Empty(EntityId id) => new(id);
 
     public Decision<IArrivalEvent> Decide(IArrivalCommand command, EventMeta meta) => command switch
     {
         Report report when Facts is null => Then(new ArrivalSeen(meta, report.Facts, report.Trust)),
+        SightCommands.Sight when Facts is null => SightRules.Decide(this, command, meta),
         _ when Facts is null => Refuse(Codes.NotFound, "No such payment."),
         // A list of the provider has a payment also after it was taken back.
         Report report => report.Trust == ReportTrust.Proven && WantsCheck && PendingStep is null
@@ -66,6 +83,7 @@ public sealed record Arrival(EntityId Id) : IAggregate<Arrival, IArrivalCommand,
             Refuse(Codes.IllegalState, "This money is being processed. Try again in a moment.")
                 with
             { Retryable = true },
+        _ when Sight is not null => SightRules.Decide(this, command, meta),
         HearOfCheck heard => Hear(heard, meta),
         HearOfReturn { Outcome: RailOutcome.Done or RailOutcome.Reversed } => TakeBack(meta),
         HearOfReturn heard => Status == Returning && heard.Outcome is RailOutcome.Failed or RailOutcome.Refused
@@ -97,7 +115,12 @@ public sealed record Arrival(EntityId Id) : IAggregate<Arrival, IArrivalCommand,
         query is not GetArrival ? new Replies.NotUnderstood(Id, query.GetType().Name)
         : Facts is null ? new Replies.Absent(Id)
         : new ArrivalView(
-            Id.Key, Facts, Status, Since, Doubt, LoanKey, Status == Booked ? Payment : null, Returns, AskAgainAt);
+            Id.Key, Facts, Status, Since, Doubt, LoanKey, Status == Booked ? Payment : null, Returns, AskAgainAt)
+        {
+            Booking = LastBooking,
+            Wish = Wish,
+            IsLeftToPeople = Left is { Doubt: not ArrivalDoubt.NoRate },
+        };
 
     private bool WantsCheck => Status == Unchecked || (Status == Unmatched && Doubt == ArrivalDoubt.NotConfirmed);
 
@@ -132,6 +155,15 @@ public sealed record Arrival(EntityId Id) : IAggregate<Arrival, IArrivalCommand,
         },
         ArrivalChecked e => Moved(Seen) with { Facts = Facts! with { Amount = e.Amount }, IsProven = true },
         ArrivalAssigned e => Moved(Booking) with { Use = e.Use, LoanKey = e.Use.LoanKey, Round = Round + 1 },
+        SightEvents.ArrivalSighted e => SightRules.Apply(this, e),
+        SightEvents.BookingWished e => this with { Wish = new(e.Meta.By, e.For) },
+        SightEvents.BookingBegun { Booking: var next } => Moved(Booking) with
+        {
+            LastBooking = next,
+            Use = next.For.LoanKey is { } loan ? new(loan, next.For.ProjectKey, next.On, next.ValueDate) : null,
+            LoanKey = next.For.LoanKey,
+            Round = Round + 1,
+        },
         ArrivalAskedAgain => this with { AskAgainAt = null },
         ArrivalBooked e =>
             this with { Status = Booked, Doubt = e.Doubt, CleanUp = ArrivalCleanUp.None, IsEnteredByHand = false },
@@ -139,14 +171,15 @@ public sealed record Arrival(EntityId Id) : IAggregate<Arrival, IArrivalCommand,
         {
             Doubt = e.Doubt,
             LoanKey = e.Likely,
-            IsEnteredByHand = e.Doubt == ArrivalDoubt.ReferenceUsed,
+            IsEnteredByHand = e.Doubt is ArrivalDoubt.ReferenceUsed or ArrivalDoubt.EnteredAlike,
         },
         ArrivalCleaned e => this with { CleanUp = e.Next },
         ReturnOrdered => Moved(Returning) with { Returns = Returns + 1, IsEnteredByHand = false },
         ArrivalTakenBack =>
             Moved(TakenBack) with { Doubt = IsEnteredByHand ? ArrivalDoubt.StillCounted : null, AskAgainAt = null },
-        ArrivalDismissed =>
-            Status is Booked or TakenBack ? this with { Doubt = null, IsProven = true } : Moved(Dismissed),
+        ArrivalDismissed => Status is Booked or TakenBack or Confirming or Gone
+            ? this with { Doubt = null, IsProven = true }
+            : Moved(Dismissed),
         _ => throw new UnreachableException(@event.GetType().Name),
     };
 
@@ -154,6 +187,7 @@ public sealed record Arrival(EntityId Id) : IAggregate<Arrival, IArrivalCommand,
     private Arrival Moved(ArrivalStatus to) => this with
     {
         Status = to,
+        Wish = null,
         Doubt = null,
         CleanUp = Status is Booking or Booked ? ArrivalCleanUp.Look : ArrivalCleanUp.None,
     };

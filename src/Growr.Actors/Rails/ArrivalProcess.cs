@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Actors.Funding;
 using Growr.Actors.Payments;
 using static Growr.Actors.Common.Decision;
 using static Growr.Actors.Rails.ArrivalEvents;
@@ -13,22 +14,26 @@ internal static class ArrivalProcess
 {
     public static ProcessStep? Next(Arrival arrival)
     {
-        var (tenant, node) = (arrival.Id.Tenant, ActorId.System);
+        if (arrival.LastBooking is { Capital: { } capital } booking)
+            return CapitalProcess.Next(arrival, booking, capital);
+        var (tenant, node, rail) = (arrival.Id.Tenant, ActorId.System, arrival.Facts?.Rail ?? PaymentRail.MobileMoney);
         var payment = new EntityId(tenant, EntityKinds.Payments, arrival.Payment.Value);
         return arrival switch
         {
             { Status: ArrivalStatus.Booking, Use: { } use, Facts: { } facts } => new("book it",
                 new PaymentCommands.AddRepayment(
-                    payment, new("book"), node, use.LoanKey, use.ProjectKey, Rail, facts.Amount, use.On, facts.Proof)
+                    payment, new("book"), node, use.LoanKey, use.ProjectKey, rail,
+                    arrival.LastBooking?.Value.Amount ?? facts.Amount, use.On, facts.Proof)
                 {
                     ValueDate = use.ValueDate,
+                    Token = arrival.Token,
                 }),
             { CleanUp: ArrivalCleanUp.Look } =>
                 new($"look at repayment {arrival.Round}", new PaymentQueries.GetPayment(payment)),
             { CleanUp: ArrivalCleanUp.Reverse } => new("reverse its repayment", new PaymentCommands.ReversePayment(
                 payment, new($"reverse:{arrival.Version}"), node, null, "The provider has taken the money back.")),
             { CleanUp: ArrivalCleanUp.Release } => new("free its proof", new ProofCommands.ReleaseProof(
-                ProofIds.Of(tenant, $"{Rail}", arrival.Facts!.Proof), new($"{arrival.Payment}:free"), node,
+                ProofIds.Of(tenant, $"{rail}", arrival.Facts!.Proof), new($"{arrival.Payment}:free"), node,
                 $"{payment}")),
             _ => null,
         };
@@ -36,8 +41,11 @@ internal static class ArrivalProcess
 
     public static Decision<IArrivalEvent> Settle(Arrival arrival, object reply, EventMeta meta)
     {
+        var entry = CapitalProcess.StatusIn(reply, arrival);
+        var stands = entry is FundingRowStatus.Confirmed or FundingRowStatus.Unmatched
+            || reply is PaymentView { Status: PaymentStatus.Confirmed };
         if (reply is Replies.Refused { Refusal.Retryable: true } or Replies.NotUnderstood
-            or PaymentView { Stage: not PaymentStage.Idle })
+            or PaymentView { Stage: not PaymentStage.Idle } || entry == FundingRowStatus.Detected)
             return AskAgain<IArrivalEvent>();
         return Accept<IArrivalEvent>((arrival.CleanUp, reply) switch
         {
@@ -46,8 +54,8 @@ internal static class ArrivalProcess
                 arrival.LoanKey),
             (ArrivalCleanUp.None, _) => new ArrivalBooked(meta, null),
             // A payment that has forgotten its command after a month refuses it, and counts all the same.
-            (ArrivalCleanUp.Look, PaymentView { Status: PaymentStatus.Confirmed }) =>
-                arrival.Status == ArrivalStatus.TakenBack
+            (ArrivalCleanUp.Look, _) when stands =>
+                arrival.Status is ArrivalStatus.TakenBack or ArrivalStatus.Confirming or ArrivalStatus.Gone
                     ? new ArrivalCleaned(meta, ArrivalCleanUp.Reverse)
                     : new ArrivalBooked(meta, null),
             (ArrivalCleanUp.Reverse, Replies.Refused) => new ArrivalBooked(meta, ArrivalDoubt.StillCounted),
@@ -55,6 +63,4 @@ internal static class ArrivalProcess
             _ => new ArrivalCleaned(meta, ArrivalCleanUp.Release),
         });
     }
-
-    private const PaymentRail Rail = PaymentRail.MobileMoney;
 }

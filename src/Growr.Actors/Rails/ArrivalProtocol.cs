@@ -17,7 +17,7 @@ public enum ArrivalStatus
     /// <summary>It is being entered in a loan.</summary>
     Booking,
 
-    /// <summary>It counts as a repayment.</summary>
+    /// <summary>It is entered as a repayment, or as capital.</summary>
     Booked,
 
     /// <summary>It waits for an admin.</summary>
@@ -31,6 +31,14 @@ public enum ArrivalStatus
 
     /// <summary>An admin has said that it is not to be booked.</summary>
     Dismissed,
+
+    /// <summary>It is on a chain, and does not count until it has its confirmations.</summary>
+    [Since(Releases.Third)]
+    Confirming,
+
+    /// <summary>It was replaced or dropped on its chain, and does not count.</summary>
+    [Since(Releases.Third)]
+    Gone,
 }
 
 /// <summary>Why money that has arrived needs an admin.</summary>
@@ -73,6 +81,38 @@ public enum ArrivalDoubt
     /// <summary>What was typed as the account may mean something else than the likely loan, such as shares.</summary>
     [Since(Releases.Third)]
     UnclearAccount,
+
+    /// <summary>There is no exchange rate. It is booked by itself when there is one.</summary>
+    [Since(Releases.Third)]
+    NoRate,
+
+    /// <summary>It went to an address or invoice that no payer had been given, as far as the node knows.</summary>
+    [Since(Releases.Third)]
+    UnknownPlace,
+
+    /// <summary>It went to an address that investors share, and its amount does not say whose it is.</summary>
+    [Since(Releases.Third)]
+    UnknownInvestor,
+
+    /// <summary>It is not the token that was asked for. It may be gas that the office has sent.</summary>
+    [Since(Releases.Third)]
+    OtherToken,
+
+    /// <summary>It came from one of the organization's own addresses.</summary>
+    [Since(Releases.Third)]
+    OwnTransfer,
+
+    /// <summary>The wallet or chain does not show for sure that it is a payment.</summary>
+    [Since(Releases.Third)]
+    UnsurePayment,
+
+    /// <summary>Somebody has entered about this amount by hand at about this time.</summary>
+    [Since(Releases.Third)]
+    EnteredAlike,
+
+    /// <summary>An admin has taken its entry of capital back.</summary>
+    [Since(Releases.Third)]
+    CapitalReverted,
 }
 
 /// <summary>What a provider has reported. Who paid is kept elsewhere, because events are never erased.</summary>
@@ -83,7 +123,20 @@ public enum ArrivalDoubt
 /// <param name="Code">The payment code that came with it; null if none did.</param>
 /// <param name="Ticket">The provider's ID of the prompt by which it came; null if it came by none.</param>
 public sealed record ArrivalFacts(
-    string Provider, string Proof, Money Amount, DateTimeOffset At, string? Code, string? Ticket);
+    string Provider, string Proof, Money Amount, DateTimeOffset At, string? Code, string? Ticket)
+{
+    /// <summary>Null for mobile money.</summary>
+    [Since(Releases.Third), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public PaymentRail? Rail { get; init; }
+
+    /// <summary>On a watched rail: the address, or the hash of the invoice.</summary>
+    [Since(Releases.Third), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Place { get; init; }
+
+    /// <summary>On a watched rail: what came. The amount is then its worth in satoshis or dollars.</summary>
+    [Since(Releases.Third), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public TokenAmount? Token { get; init; }
+}
 
 /// <summary>How far a report is believed.</summary>
 [JsonConverter(typeof(CodeEnumConverter<ReportTrust>))]
@@ -197,9 +250,22 @@ public sealed record GetArrival(EntityId EntityId) : IEntityQuery;
 /// <param name="Since">From when.</param>
 /// <param name="Doubt">Why it needs an admin; null if it needs none.</param>
 /// <param name="LoanKey">Its loan, or a likely one.</param>
-/// <param name="PaymentKey">Its repayment, while it is booked.</param>
+/// <param name="PaymentKey">Its repayment or entry of capital, while it is booked.</param>
 /// <param name="Returns">How often a return was ordered.</param>
 /// <param name="AskAgainAt">See <see cref="Arrival.AskAgainAt"/>.</param>
 public sealed record ArrivalView(
     string Key, ArrivalFacts Facts, ArrivalStatus Status, DateTimeOffset Since, ArrivalDoubt? Doubt, LoanKey? LoanKey,
-    PaymentKey? PaymentKey, int Returns, DateTimeOffset? AskAgainAt) : IWire;
+    PaymentKey? PaymentKey, int Returns, DateTimeOffset? AskAgainAt) : IWire
+{
+    /// <summary>Of watched money: its last booking, also one that was refused or taken back.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ArrivalBooking? Booking { get; init; }
+
+    /// <summary>Null unless it waits for a second admin.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public BookingWish? Wish { get; init; }
+
+    /// <summary>Whether it was unmatched or dismissed when it lost its confirmations.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsLeftToPeople { get; init; }
+}

@@ -2,11 +2,12 @@ using Growr.Actors.Accounting;
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
 using Growr.Features.Rails;
+using Growr.Features.Rails.Watching;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Accounting;
 
-/// <summary>Mobile money that waits for an admin, and is to be posted. No book has it.</summary>
+/// <summary>Money from a provider or wallet that waits for an admin, and is to be posted. No book has it.</summary>
 internal sealed class UnmatchedPostings(GrowrNode node, AccountsStore store, RailReports reports)
 {
     /// <returns>Each with the day on which it came.</returns>
@@ -16,10 +17,12 @@ internal sealed class UnmatchedPostings(GrowrNode node, AccountsStore store, Rai
         var rows = await store.DoAsync(db => db.RailItems.AsNoTracking()
             .Where(row => row.TenantId == tenant.Value && row.IsListed && row.Kind == EntityKinds.Arrivals)
             .ToListAsync());
-        foreach (var id in rows.Select(row => row.Entity()))
+        var watched = await store.DoAsync(db => db.SightingsOf(tenant).Where(row => row.IsListed).ToListAsync());
+        foreach (var id in rows.Select(row => row.Entity()).Concat(watched.Select(row => row.Entity())))
             if (await node.Entities.Query<ArrivalView>(new GetArrival(id)) is { Facts: var facts } arrival
                 && OfficePostings.IsWaiting(arrival) && !await reports.IsEnteredByHandAsync(tenant, facts.Proof))
-                waiting[id] = (arrival, await reports.DayAsync(tenant, facts.At));
+                waiting[id] = (arrival, await reports.DayAsync(
+                    tenant, arrival.Doubt == ArrivalDoubt.CapitalReverted ? arrival.Since : facts.At));
         return waiting;
     }
 }

@@ -17,7 +17,8 @@ internal static class PlainInvestorContract
     /// <summary>Of the text that new contracts have.</summary>
     public const int Version = 3;
 
-    public const string Template = "growr-investor-contract/3";
+    /// <summary>The same with a section on rates and confirmations, where the node finds the money itself.</summary>
+    public const int WatchedVersion = 4;
 
     /// <param name="version">Of the text, as the contract has it.</param>
     /// <param name="contract">Who gives how much.</param>
@@ -28,7 +29,7 @@ internal static class PlainInvestorContract
     public static SignableDocument Of(int version, InvestorContract contract, Organization taker, string takerDid,
         ProjectView project, FundingSource source)
     {
-        if (version != Version)
+        if (version is not (Version or WatchedVersion))
             throw new UnreachableException($"There is no investor contract of version {version}.");
         var names = $"{taker.LegalName}{taker.Name}{taker.HelpContact}{project.Offer.Name}{source.Terms}"
             + $"{source.Bank?.Name}{source.Bank?.Account}{source.FundingAddress}{source.TokenName}";
@@ -45,6 +46,8 @@ internal static class PlainInvestorContract
             "You may not get your money when you need it: nobody has to pay you early or to take over this contract.");
         Facts(pdf, contract.Amount, project.Offer, source);
         Paying(pdf, contract, project.Offer, source);
+        if (version == WatchedVersion)
+            pdf.Section("When and how your payment counts", Counting(contract.Amount.Currency));
         if (Earning(contract.Amount, source) is { Count: > 0 } earning) pdf.Section("What you can earn", earning);
         Ranks(pdf, contract.Amount.Currency, project, source);
         pdf.Section("When and how you get money back", Returning(project.Offer));
@@ -83,12 +86,14 @@ internal static class PlainInvestorContract
     {
         pdf.Keep(lines: 14);
         pdf.Heading("How to pay");
+        var isWatched = contract.TextVersion == WatchedVersion;
         var (amount, smallest, network) = (contract.Amount, source.FundingMinAmount, source.NetworkName);
         pdf.Paragraph($"Pay {LoanInWords.Text(amount)} " + (amount.MinorUnits / 2 < smallest.MinorUnits
             ? "in one payment"
             : $"in one payment, or in several of at least {LoanInWords.Text(smallest)} each")
             + (source.TokenName == amount.Currency.Code
                 ? "."
+                : isWatched ? $". You pay in {source.TokenName}: the page of your investment shows how much."
                 : $". You pay in {source.TokenName}: ask us on that day how much it is."));
         if (source.Bank is { } bank)
         {
@@ -103,9 +108,10 @@ internal static class PlainInvestorContract
             pdf.Row("Address", address);
             pdf.Row("Network", $"{network}. Send only {source.TokenName}, and only over this network: anything else is "
                 + "lost.");
-            pdf.Row("Reference", $"{contract.IntentId} (tell us this and the number of your payment when you have "
-                + "paid)");
+            pdf.Row("Reference", $"{contract.IntentId} (tell us this and the number of your payment "
+                + (isWatched ? "if you get no receipt)" : "when you have paid)"));
         }
+        else if (isWatched) pdf.Paragraph($"Pay over {network}, with an invoice from the page of your investment.");
         else pdf.Paragraph($"Ask us for the bank account. The reference is {contract.IntentId}.");
         pdf.Paragraph("If anybody tells you to pay to another place, do not pay. Ask us first, in person or by a phone "
             + "number that you already know.");
@@ -115,6 +121,16 @@ internal static class PlainInvestorContract
         pdf.Paragraph("You can change your mind until your money has reached us. You do not need a reason, and it "
             + "costs nothing.");
     }
+
+    private static IReadOnlyList<string> Counting(Currency currency) =>
+    [
+        "Your payment counts when the network has confirmed it, and you get a signed receipt. If the network takes it "
+            + "back, it does not count until it is confirmed again.",
+        $"We keep this contract in {currency}. If you pay in other money, the rate that we show you holds if we see "
+            + "your payment within 15 minutes. A later payment gets the rate of the time when it is counted.",
+        $"From then on we carry the risk that the rate changes: what we owe you stays the same in {currency}. So you "
+            + "can get back more or fewer coins than you paid.",
+    ];
 
     private static IReadOnlyList<string> Earning(Money amount, FundingSource source)
     {
@@ -207,7 +223,7 @@ internal static class PlainInvestorContract
         pdf.Row("Project", $"{project.Offer.Name} ({project.Key})");
         pdf.Row("Source of the money", source.Id);
         pdf.Row("Made on", LoanInWords.Day(contract.On));
-        pdf.Row("Text of this paper", Template);
+        pdf.Row("Text of this paper", $"growr-investor-contract/{contract.TextVersion}");
         pdf.Paragraph("You and we sign this file with these keys. The signatures are kept beside it (JWS, RFC 7515, "
             + "appendix F), and its SHA-256 is in our funding book with your payment. Anybody can check them: growr "
             + "document verify FILE --signature FILE");

@@ -1,5 +1,7 @@
 using Growr.Actors.Funding;
+using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
+using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Funding;
 
@@ -16,14 +18,18 @@ internal sealed record Fund(ProjectKey ProjectKey, IncomingFunding Funding) : Co
         var intent = await call.IntentOfAsync(account, Funding.IntentId);
         FundingAccess.CheckInvestor(intent, Funding.InvestorRef, "funding.investorRef");
         await call.CheckValueDateAsync(Funding.ValueDate);
-        var funded = await call.Node.Funding.Fund(new FundingCommands.Fund(
+        var entry = new FundingCommands.Fund(
             call.FundsOf(ProjectKey), call.Command, call.User, key, Funding.SourceId, Funding.Amount, Funding.Kind,
             Funding.InvestorRef ?? intent?.Investor.Value, Funding.IntentId, Funding.Proof, Funding.ValueDate,
             FundingAccess.SignedHash(intent))
         {
             Agreed = FundingAccess.AgreedBy(intent, account.Currency),
             Loans = await call.SumsForAsync(account, Funding.SourceId),
-        });
+        };
+        var purpose = new PlacePurpose(ProjectKey, null, Funding.SourceId, intent?.Id, IsGift: false);
+        var funded = await call.Get<HandEntries>().EnterAsync(
+            entry, new(purpose, Funding.Amount, Funding.ValueDate, Funding.Proof, Funding.IsSeparate),
+            () => call.Node.Funding.Fund(entry));
         funded.Reply.OrThrow();
         return await call.ShownAsync(ProjectKey, key, Funding.IntentId);
     }

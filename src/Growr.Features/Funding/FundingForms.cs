@@ -29,6 +29,9 @@ internal sealed record IncomingFunding
     /// <summary>The day from which the money counts.</summary>
     public required DateOnly ValueDate { get; init; }
 
+    /// <summary>True if money that the node has seen in a wallet only looks like this payment.</summary>
+    public bool IsSeparate { get; init; }
+
     public override string ToString() => "money that came in";
 }
 

@@ -1,11 +1,13 @@
 using Growr.Actors.Funding;
 using Growr.Actors.Projects;
+using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Payments;
+using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Funding;
 
-/// <summary>Reverses an entry, once, by adding another one.</summary>
+/// <summary>Reverses an entry, once, by adding another one. Money from a wallet is then unmatched again.</summary>
 /// <param name="ProjectKey">Key of the project.</param>
 /// <param name="FundingKey">The entry: `key` of its row in `fundingEntries`.</param>
 /// <param name="Reason">The reason in words, up to 500 characters.</param>
@@ -28,6 +30,8 @@ internal sealed record RevertFunding(
         if (EnteredWrongly)
             foreach (var network in Enum.GetValues<FundingNetwork>())
                 await call.ReleaseProofAsync($"{network}", reverted!.Proof, $"{funds}/{FundingKey}");
+        if (Arrival.Behind(call.Tenant, FundingKey) is { } arrival)
+            await call.LookAsync(arrival);
         return entry;
 
         FundingRow? RowOf(FundingKey wanted) => account.Rows.FirstOrDefault(one => one.Row.Key == wanted)?.Row;

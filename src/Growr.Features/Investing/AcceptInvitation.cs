@@ -5,6 +5,7 @@ using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Documents;
 using Growr.Features.Loans;
+using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Investing;
 
@@ -30,17 +31,28 @@ internal sealed record AcceptInvitation(IntentId IntentId, CommitmentForm Commit
             ?? throw new RefusedError(
                 Codes.NotFound, "The project has no open source of capital with this ID.", "commitment.sourceId");
         Check(source);
+        var sources = call.Get<WatchedSources>();
+        var address = isRepeat || intent.Status is not (IntentStatus.Invited or IntentStatus.Confirmed)
+            ? intent.Contract?.Commitment.FundingAddress
+            : await sources.AddressAsync(id.Tenant, project.Key, source, IntentId);
+        var printed = source with { FundingAddress = address ?? source.FundingAddress };
+        Check(printed);
         var did = form.InvestorDid ?? desk.KeptKeyOf(IntentId).Did();
         // A repeat gives the text that was offered, also after an update.
-        var text = isRepeat ? intent.Contract?.Commitment.TextVersion : PlainInvestorContract.Version;
+        var text = isRepeat ? intent.Contract?.Commitment.TextVersion
+            : sources.RailOf(source) is null ? PlainInvestorContract.Version
+            : PlainInvestorContract.WatchedVersion;
+        if (text == PlainInvestorContract.WatchedVersion)
+            node.Release.Require(Releases.Third);
         var today = await call.Node.TodayAsync(id.Tenant);
         var contract = new InvestorContract(IntentId.Value, did, form.Amount, today) { TextVersion = text }
-            .Write(node.FindOrganization(id.Tenant)!, node.Verifiers.SignerOf(id.Tenant).Did(), project, source);
+            .Write(node.FindOrganization(id.Tenant)!, node.Verifiers.SignerOf(id.Tenant).Did(), project, printed);
         var commitment = new Commitment(
             form.Amount, source.Id, did, desk.Sealed(id, form.InvestorAddress.Trim(), "address"),
             form.TaxData is { } tax ? desk.Sealed(id, tax, "tax") : null, contract.Hash);
         var accept = new IntentCommands.AcceptInvitation(
-            id, call.Command, call.User, IntentId, commitment with { TextVersion = text }, source);
+            id, call.Command, call.User, IntentId, commitment with { TextVersion = text, FundingAddress = address },
+            source);
         // The document names today, so a repeat on a later day could not write it again.
         if (!isRepeat && IsPossible(accept, intent, call.Now))
             node.Documents.Keep(id.Tenant, contract, () => []);

@@ -85,6 +85,8 @@ internal sealed class IntentDesk(
         var source = intent.Status is IntentStatus.Signed or IntentStatus.Funded
             ? (await Node.Projects.Find(tenant, intent.ProjectKey))?.Funding.FirstOrDefault(one => one.Source.Id == terms!.SourceId)?.Source
             : null;
+        if (source is not null && terms!.FundingAddress is { } own)
+            source = source with { FundingAddress = own };
         var guest = await guests.FindAsync(intent.Investor);
         var name = guest?.Name ?? (!isKnown ? null
             : guest is null ? (await users.FindAsync(intent.Investor))?.Name

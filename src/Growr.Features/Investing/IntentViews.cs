@@ -70,7 +70,7 @@ public sealed record IntentView(IntentId Id, TenantId OrganizationId, string Org
 /// <param name="NetworkName">The network.</param>
 /// <param name="TokenName">The token; for a bank, the currency.</param>
 /// <param name="Bank">The bank account; null on other networks.</param>
-/// <param name="Address">The address; null for a bank.</param>
+/// <param name="Address">The address; null for a bank, and where `announceFunding` gives invoices.</param>
 public sealed record CapitalDestination(FundingNetwork NetworkName, string TokenName, BankAccount? Bank, string? Address)
 {
     public static CapitalDestination Of(FundingSource source) => new(source.NetworkName, source.TokenName, source.Bank, source.FundingAddress);

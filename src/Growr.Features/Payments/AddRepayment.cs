@@ -1,8 +1,10 @@
 using Growr.Actors.Payments;
+using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Funding;
 using Growr.Features.Loans;
 using Growr.Features.Rails;
+using Growr.Features.Rails.Watching;
 using Growr.Features.Tenancy;
 
 namespace Growr.Features.Payments;
@@ -19,9 +21,11 @@ namespace Growr.Features.Payments;
 /// once.</param>
 /// <param name="ValueDate">The day the money moved, from which it counts; by default the business date. Not in the
 /// future, and not before the loan.</param>
+/// <param name="IsSeparate">True if money that the node has seen in a wallet only looks like this payment.</param>
 [Needs(Act.MoveLoans), ForKeys(ApiRight.RecordRepayments), Essential]
 internal sealed record AddRepayment(
-    LoanKey LoanKey, Money Amount, PaymentRail Rail, string Proof, DateOnly? ValueDate = null) : Command<PaymentView>
+    LoanKey LoanKey, Money Amount, PaymentRail Rail, string Proof, DateOnly? ValueDate = null, bool IsSeparate = false)
+    : Command<PaymentView>
 {
     protected override async Task<PaymentView> RunAsync(Call call)
     {
@@ -33,8 +37,13 @@ internal sealed record AddRepayment(
             && await call.Node.Payments.Find(call.Tenant, key) is null)
             throw new RefusedError(Codes.Duplicate,
                 "A provider has reported this payment already. Look for it under mobile money.", "proof");
-        (await call.Node.Payments.Send(entry with { ValueDate = ValueDate })).OrThrow();
-        await call.ShownAsync(LoanKey);
-        return await call.ShownAsync(key);
+        return await call.Get<HandEntries>().EnterAsync(
+            entry, new(PlacePurpose.OfLoan(loan.ProjectKey, LoanKey), Amount, ValueDate ?? today, Proof, IsSeparate),
+            async () =>
+            {
+                (await call.Node.Payments.Send(entry with { ValueDate = ValueDate })).OrThrow();
+                await call.ShownAsync(LoanKey);
+                return await call.ShownAsync(key);
+            });
     }
 }

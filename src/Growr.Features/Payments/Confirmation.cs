@@ -3,6 +3,7 @@ using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Loans;
+using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Payments;
 
@@ -24,6 +25,8 @@ internal sealed record Confirmation(PaymentKey Key, string? Code, string? Proof,
         if (payment.Facts is { Direction: PaymentDirection.Repayment, NeedsChecker: true }
             && payment.Status == PaymentStatus.Pending && await call.Get<UserAccounts>().IsGoneAsync(payment.Facts.By))
             throw new RefusedError(PayoutObstacles.FirstIsGone);
+        if (payment is { Facts.Direction: PaymentDirection.Repayment, Status: PaymentStatus.Pending, Proof: not null })
+            await call.Get<HandEntries>().RequireUnseenAsync(call.Tenant, payment);
         var today = await call.TodayAsync();
         (await (Code is null ? ByProofAsync(call, today) : ByCodeAsync(call, loan, today))).OrThrow();
         call.Get<PendingCodes>().Forget(Key.Value);

@@ -1,5 +1,6 @@
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Projects;
 
@@ -11,7 +12,9 @@ internal sealed record ActivateProject(ProjectKey Key) : Command<ProjectShown>
     protected override async Task<ProjectShown> RunAsync(Call call)
     {
         var today = await call.TodayAsync();
-        return await call.ChangeAsync(Key,
+        var project = await call.ChangeAsync(Key,
             id => new ProjectCommands.ActivateProject(id, call.Command, call.User, today));
+        await call.ListenAsync(Key);
+        return project;
     }
 }

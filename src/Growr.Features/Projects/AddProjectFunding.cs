@@ -1,6 +1,7 @@
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Projects;
 
@@ -10,7 +11,7 @@ namespace Growr.Features.Projects;
 [Needs(Act.ManageProjects)]
 internal sealed record AddProjectFunding(ProjectKey Key, FundingSource Source) : Command<ProjectShown>
 {
-    protected override Task<ProjectShown> RunAsync(Call call)
+    protected override async Task<ProjectShown> RunAsync(Call call)
     {
         Input.Plain(Source.Bank?.Name, "source.bank.name");
         Input.Plain(Source.Bank?.Account, "source.bank.account");
@@ -20,7 +21,10 @@ internal sealed record AddProjectFunding(ProjectKey Key, FundingSource Source) :
             throw RefusedError.Invalid("source.networkName",
                 $"{Source.NetworkName.ToString().ToUpperInvariant()} would "
                 + "take real money, and a sandbox has none. Name BANK; what comes in is entered by hand.");
-        return call.Get<FundingAddresses>().AddAsync(ProjectGateway.IdOf(call.Tenant, Key), Source, () =>
+        await call.Get<WatchedSources>().CheckAsync(call.Tenant, Key, Source);
+        var project = await call.Get<FundingAddresses>().AddAsync(ProjectGateway.IdOf(call.Tenant, Key), Source, () =>
             call.ChangeAsync(Key, id => new ProjectCommands.AddProjectFunding(id, call.Command, call.User, Source)));
+        await call.ListenAsync(Key);
+        return project;
     }
 }

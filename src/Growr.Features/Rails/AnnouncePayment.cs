@@ -1,31 +1,37 @@
+using Growr.Actors.Lending;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Loans;
 using Growr.Features.Rails.Providers;
+using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Rails;
 
 /// <summary>
 /// Starts a repayment by mobile money: gives a code to pay with, which the borrower also gets by text message, or asks
 /// the borrower on their phone. The money is booked when the provider reports it. RATE_LIMITED for an hour after ten.
+/// With a rail such as BITCOIN or LIGHTNING as the provider, it gives `payTo` instead.
 /// </summary>
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="Amount">The amount, more than zero and at most 10 % above what is owed.</param>
 /// <param name="Prompt">True to ask the borrower on their phone. Providers without a paybill always do.</param>
 /// <param name="Provider">One of `paymentWays`; by default the first that can do it.</param>
+/// <param name="Token">For a rail with several tokens; by default its first.</param>
 [ForRepaying, Essential]
-internal sealed record AnnouncePayment(LoanKey LoanKey, Money Amount, bool Prompt = false, string? Provider = null)
+internal sealed record AnnouncePayment(
+    LoanKey LoanKey, Money Amount, bool Prompt = false, string? Provider = null, string? Token = null)
     : Command<AnnouncedPayment>
 {
     protected override async Task<AnnouncedPayment> RunAsync(Call call)
     {
         var loan = await call.LoanAsync(LoanKey);
+        if (call.Get<Wallets>().Asked(Provider) is { } watched)
+            return await PlaceAsync(call, loan, watched);
         var rail =
             await call.RailAsync(Provider, one => one.Takes(OrderKind.Prompt) || (!Prompt && one.Paybill != null));
         var unit = Amount.Currency.MinorUnitsPerUnit;
-        var isLarge = Amount.MinorUnits > (Int128)loan.OutstandingAmount.MinorUnits * 11 / 10 + unit;
-        var amount = isLarge || rail.Provider.FaultOf(Amount) is null
+        var amount = IsLarge(loan) || rail.Provider.FaultOf(Amount) is null
             ? Amount
             : Amount with { MinorUnits = (Amount.MinorUnits + unit - 1) / unit * unit };
         var facts = new ExpectedFacts(rail.Kind.Name, LoanKey, amount, Prompt || rail.Provider.Paybill is null);
@@ -36,10 +42,8 @@ internal sealed record AnnouncePayment(LoanKey LoanKey, Money Amount, bool Promp
             var order = new ExpectedCommands.Announce(id, call.Command, call.ActorAs(loan.UserDid), facts);
             if (await call.Node.Entities.HasDone(id, call.Command))
                 (await call.Node.Entities.Send(order)).OrThrow();
-            else if (!LoanFinder.IsBeingRepaid(loan))
-                throw new RefusedError(Codes.IllegalState, "This loan is not being repaid.");
-            else if (!Amount.IsPositive || isLarge || Amount.Currency != loan.ContractAmount.Currency)
-                throw RefusedError.Invalid("amount", $"Give an amount above zero; {loan.OutstandingAmount} is owed.");
+            else if (RefusalOf(loan) is { } refusal)
+                throw refusal;
             else if (rail.Provider.FaultOf(amount) is { } fault)
                 throw RefusedError.Invalid("amount", fault);
             else if (await CountedAsync(call, order) is Answer<bool>.Refused { Refusal: var no })
@@ -52,6 +56,29 @@ internal sealed record AnnouncePayment(LoanKey LoanKey, Money Amount, bool Promp
             return AnnouncedPayment.Of(view!, rail.Provider.Paybill);
         }
     }
+
+    private async Task<AnnouncedPayment> PlaceAsync(Call call, LoanView loan, IWatchedRail kind)
+    {
+        var order = new PlaceOrder(call.Command.Value, PlacePurpose.OfLoan(loan.ProjectKey, LoanKey))
+        {
+            Amount = Amount,
+            Token = Token,
+        };
+        var given = await call.AnnounceAsync(call.Tenant, kind, order, RefusalOf(loan));
+        return new(given.Code, LoanKey, Amount, null, given.At, given.Until, IsPrompted: false)
+        {
+            PayTo = PayToView.Of(kind, given),
+        };
+    }
+
+    private RefusedError? RefusalOf(LoanView loan) =>
+        !LoanFinder.IsBeingRepaid(loan) ? new RefusedError(Codes.IllegalState, "This loan is not being repaid.")
+        : !Amount.IsPositive || IsLarge(loan) || Amount.Currency != loan.ContractAmount.Currency
+            ? RefusedError.Invalid("amount", $"Give an amount above zero; {loan.OutstandingAmount} is owed.")
+        : null;
+
+    private bool IsLarge(LoanView loan) =>
+        Amount.MinorUnits > (Int128)loan.OutstandingAmount.MinorUnits * 11 / 10 + Amount.Currency.MinorUnitsPerUnit;
 
     private Task<Answer<bool>> CountedAsync(Call call, IExpectedCommand order) =>
         call.Get<AttemptLimits>().CountAsync<bool>(

@@ -13,7 +13,8 @@ internal sealed class ArrivalErrands(GrowrNode node, AccountsStore store, RailRe
 
     public async Task RunAsync(Errand errand, CancellationToken stop)
     {
-        if (await node.Entities.Query<ArrivalView>(new GetArrival(errand.Id)) is not { } arrival)
+        // Watched money has errands of its own.
+        if (await node.Entities.Query<ArrivalView>(new GetArrival(errand.Id)) is not { Facts.Rail: null } arrival)
             return;
         errand.IsKnown = true;
         // The loan may still refuse it, and then the office must find it in its list at once.

@@ -2,30 +2,64 @@ using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
+using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Rails;
 
 /// <summary>
 /// Books unmatched money as a repayment of a loan. If the loan cannot take it, it stays unmatched, and `doubt` says
-/// why.
+/// why. Money from a chain or Lightning can also become capital; if it was dismissed, two admins must ask for the same.
 /// </summary>
 /// <param name="Key">Key of the arrival.</param>
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="ValueDate">The day from which it counts; by default the day the money moved.</param>
+/// <param name="IntentId">Instead of a loan: the intent whose capital it is.</param>
+/// <param name="SourceId">Instead of a loan: the source whose capital it is.</param>
+/// <param name="ProjectKey">The project of that source; by default the one that the money was sent to.</param>
+/// <param name="IsGift">True if capital for a source is a donation.</param>
+/// <param name="IsSeparate">True if an entry by hand that looks like this money is another payment.</param>
 [Needs(Act.MoveLoans), Essential]
-internal sealed record AssignArrival([property: Id] string Key, LoanKey LoanKey, DateOnly? ValueDate = null)
+internal sealed record AssignArrival(
+    [property: Id] string Key, LoanKey? LoanKey = null, DateOnly? ValueDate = null, IntentId? IntentId = null,
+    string? SourceId = null, ProjectKey? ProjectKey = null, bool IsGift = false, bool IsSeparate = false)
     : Command<ArrivedMoney>
 {
     protected override async Task<ArrivedMoney> RunAsync(Call call)
     {
-        var (money, loan) = (await call.ArrivalAsync(Key), await call.LoanAsync(LoanKey));
-        await call.RequireNotEnteredAsync(money);
-        var day = ValueDate ?? await call.Get<RailReports>().DayAsync(call.Tenant, money.At);
-        var use = new ArrivalUse(LoanKey, loan.ProjectKey, await call.TodayAsync(), day);
-        money = await call.ChangeAsync(new ArrivalCommands.Assign(call.ArrivalId(Key), call.Command, call.User, use));
+        var (id, money) = (call.ArrivalId(Key), await call.ArrivalAsync(Key));
+        var purpose = await PurposeAsync(call, money);
+        if (await call.Get<WatchedMoney>().FindAsync(id) is { } seen)
+        {
+            await call.Get<Bookings>().AssignAsync(call, seen, purpose, ValueDate, IsSeparate);
+            await call.LookAsync(id);
+            money = await call.ArrivalAsync(Key);
+        }
+        else
+        {
+            await call.RequireNotEnteredAsync(money);
+            var day = ValueDate ?? await call.Get<RailReports>().DayAsync(call.Tenant, money.At);
+            var use = new ArrivalUse(LoanKey!.Value, purpose.ProjectKey, await call.TodayAsync(), day);
+            money = await call.ChangeAsync(new ArrivalCommands.Assign(id, call.Command, call.User, use));
+        }
         if (money.PaymentKey is { } payment)
             await call.ShownAsync(payment);
-        await call.ShownAsync(LoanKey);
+        if (LoanKey is { } loan)
+            await call.ShownAsync(loan);
         return money;
     }
+
+    private async Task<PlacePurpose> PurposeAsync(Call call, ArrivedMoney money) => (LoanKey, IntentId, SourceId) switch
+    {
+        ({ } loan, null, null) => PlacePurpose.OfLoan((await call.LoanAsync(loan)).ProjectKey, loan),
+        (null, { } id, null) when money.Token is not null =>
+            await call.Node.Intents.Find(call.Tenant, id) is { Contract.Commitment: var terms } intent
+                ? PlacePurpose.OfIntent(intent.ProjectKey, terms.SourceId, id)
+                : throw RefusedError.NotFound("No such intent."),
+        (null, null, { } source) when money.Token is not null && (ProjectKey ?? money.ProjectKey) is { } project =>
+            (await call.Node.Funding.Find(call.Tenant, project))?.Sources.Any(one => one.Source.Id == source) == true
+                ? PlacePurpose.OfSource(project, source) with { IsGift = IsGift }
+                : throw RefusedError.NotFound($"There is no funding source {Input.Id(SourceId)} in this project."),
+        _ => throw RefusedError.Invalid(
+            "loanKey", "Name one loan. Money in a wallet can also go to one contract, or to a source of a project."),
+    };
 }

@@ -2,16 +2,18 @@ using System.Collections.Immutable;
 using System.Net;
 using Growr.Actors.Tenancy;
 using Growr.Features.Rails.Providers;
+using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Rails;
 
 /// <summary>
 /// Connects your organization's account with a provider of mobile money, or replaces its settings. Give all settings
 /// each time, also the secrets. The node tries them, and tells the provider where to report payments. Some
-/// answers take a moment: read `refusals` in `rails` afterwards.
+/// answers take a moment: read `refusals` in `rails` afterwards. A wallet, such as for BITCOIN, is only proposed: a
+/// second admin connects it with `confirmRail`.
 /// </summary>
 /// <param name="Provider">Name of the provider, as `rails` lists it.</param>
-/// <param name="Url">Address of the provider's API, with https.</param>
+/// <param name="Url">Address of the provider's API, with https; not for a wallet.</param>
 /// <param name="Settings">The settings that `rails` lists for it.</param>
 /// <param name="TrustedUpTo">Larger payments count only once the provider has confirmed them; by default 10,000 in
 /// your organization's currency.</param>
@@ -19,21 +21,30 @@ namespace Growr.Features.Rails;
 /// <param name="RenewAddress">True to give up the secret address at which payments are reported, for a new one.</param>
 /// <param name="PayoutsOnly">True if another system takes the account's incoming money: the node then leaves the
 /// provider's addresses as they are, and only pays out.</param>
+/// <param name="UsedBefore">For a wallet, after a restore: true if it was connected after the backup was made. It is
+/// then only watched, from the time of the backup.</param>
 [Needs(Act.ManageOrganization)]
 internal sealed record ConnectRail(
-    string Provider, string Url, ImmutableArray<RailSetting> Settings, Money? TrustedUpTo = null,
-    ImmutableArray<string>? Callers = null, bool RenewAddress = false, bool PayoutsOnly = false) : Command<RailView>
+    string Provider, string? Url, ImmutableArray<RailSetting> Settings, Money? TrustedUpTo = null,
+    ImmutableArray<string>? Callers = null, bool RenewAddress = false, bool PayoutsOnly = false,
+    bool? UsedBefore = null) : Command<RailView>
 {
     protected override async Task<RailView> RunAsync(Call call)
     {
-        var (kind, own) = (RailAccess.KindOf(Provider), call.Organization);
+        var own = call.Organization;
         if (own.IsSandbox)
             throw new RefusedError(Codes.IllegalState, "A sandbox moves no money, so it cannot connect a provider.");
-        if (!Uri.TryCreate($"{Url.Trim().TrimEnd('/')}/", UriKind.Absolute, out var url) || url.Query.Length > 0
+        if (call.Get<Wallets>().Asked(Provider) is { } watched)
+        {
+            await call.Get<WalletProposals>().ProposeAsync(call, watched, Checked(watched.Settings), UsedBefore);
+            return await call.ShownAsync(watched);
+        }
+        var kind = RailAccess.KindOf(Provider);
+        if (!Uri.TryCreate($"{Url?.Trim().TrimEnd('/')}/", UriKind.Absolute, out var url) || url.Query.Length > 0
             || !call.Get<RailAccounts>().MayAsk(url))
             throw RefusedError.Invalid("url", "Give the public https address of the provider's API.");
         var trusted = TrustedUpTo ?? new Money(10_000 * own.Currency.MinorUnitsPerUnit, own.Currency);
-        var setup = new RailSetup(url, Checked(kind), trusted, [.. (Callers ?? []).Select(Network)])
+        var setup = new RailSetup(url, Checked(kind.Settings), trusted, [.. (Callers ?? []).Select(Network)])
         {
             IsPayoutsOnly = PayoutsOnly,
         };
@@ -53,19 +64,19 @@ internal sealed record ConnectRail(
         return RailView.Of(kind, connected, await call.TryAsync(connected), made);
     }
 
-    private Dictionary<string, string> Checked(ProviderKind kind)
+    private Dictionary<string, string> Checked(IReadOnlyList<ProviderSetting> known)
     {
         var given = new Dictionary<string, string>();
         // Pasted values bring spaces and line ends, which headers cannot have.
         foreach (var (name, value) in Settings.Select(one => (one.Name, TypedText.Visible(one.Value).Trim())))
-            if (!kind.Settings.Any(one => one.Name == name) || given.ContainsKey(name))
+            if (!known.Any(one => one.Name == name) || given.ContainsKey(name))
                 throw RefusedError.Invalid(
                     "settings", $"{TypedText.Quoted(name)} is not a setting, or is given twice.");
             else if (value.Length > ValueLengthMax || value.Any(letter => letter is < ' ' or > '~'))
                 throw RefusedError.Invalid(name, $"{name} is too long or has unusual characters. Copy it again.");
             else if (value.Length > 0)
                 given[name] = value;
-        return kind.Settings.FirstOrDefault(one => one.IsRequired && !given.ContainsKey(one.Name)) is { } missing
+        return known.FirstOrDefault(one => one.IsRequired && !given.ContainsKey(one.Name)) is { } missing
             ? throw RefusedError.Invalid(missing.Name, $"{missing.Name} is required here.")
             : given;
     }

@@ -1,10 +1,12 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Rails;
 
 /// <summary>
 /// Removes the credentials of a provider. From then on its callbacks are refused: money that still comes is found only
-/// in statements, and payouts that are under way wait for an admin.
+/// in statements, and payouts that are under way wait for an admin. A wallet only stops giving addresses and
+/// invoices: those that it has given stay watched.
 /// </summary>
 /// <param name="Provider">Name of the provider, as `rails` lists it.</param>
 [Needs(Act.ManageOrganization), Essential]
@@ -12,6 +14,11 @@ internal sealed record DisconnectRail(string Provider) : Command<RailView>
 {
     protected override async Task<RailView> RunAsync(Call call)
     {
+        if (call.Get<Wallets>().Asked(Provider) is { } watched)
+        {
+            await call.Get<WalletProposals>().DisconnectAsync(call, watched);
+            return await call.ShownAsync(watched);
+        }
         var kind = RailAccess.KindOf(Provider);
         await call.Get<RailAccounts>().DisconnectAsync(call.OwnTenant, kind.Name);
         await call.Get<RailRefusals>().ResumeAsync(call.OwnTenant, kind.Name);

@@ -1,5 +1,6 @@
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
+using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Rails;
 
@@ -10,5 +11,7 @@ namespace Growr.Features.Rails;
 internal sealed record FindArrival(string Provider, string Proof) : Query<ArrivedMoney?>
 {
     protected override Task<ArrivedMoney?> RunAsync(Call call) =>
-        call.FindArrivalAsync(Arrival.IdOf(call.OwnTenant, RailAccess.KindOf(Provider).Name, Input.Words(Proof)));
+        call.FindArrivalAsync(Arrival.IdOf(
+            call.OwnTenant, call.Get<Wallets>().Asked(Provider)?.Name ?? RailAccess.KindOf(Provider).Name,
+            Input.Words(Proof)));
 }

@@ -1,6 +1,7 @@
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
 using Growr.Features.Rails.Providers;
+using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Rails;
 
@@ -49,6 +50,8 @@ internal static class RailAccess
 
     public static async Task<ArrivedMoney?> FindArrivalAsync(this Call call, EntityId id)
     {
+        if (await call.Get<WatchedMoney>().FindAsync(id) is { } seen)
+            return await call.Get<WatchedMoney>().ShownAsync(seen);
         if (await call.Node.Entities.Query<ArrivalView>(new GetArrival(id)) is not { Facts: var facts } view)
             return null;
         var row = await call.Get<AccountsStore>().DoAsync(db =>
@@ -56,7 +59,10 @@ internal static class RailAccess
         var payer = row is null ? null : call.Get<RailReports>().PayerOf(row);
         // A hash tells people nothing.
         return new(view.Key, facts.Provider, facts.Proof, facts.Amount, facts.At, view.Status, view.Doubt, view.LoanKey,
-            view.PaymentKey, payer?.Reference, payer?.Phone.Length is > 0 and <= 20 ? payer.Phone : null);
+            view.PaymentKey, payer?.Reference, payer?.Phone.Length is > 0 and <= 20 ? payer.Phone : null)
+        {
+            IsCounted = view.PaymentKey is not null,
+        };
     }
 
     /// <exception cref="RefusedError">NOT_FOUND.</exception>
@@ -67,6 +73,7 @@ internal static class RailAccess
     public static async Task<ArrivedMoney> ChangeAsync(this Call call, IArrivalCommand command)
     {
         (await call.Node.Entities.Send(command)).OrThrow();
+        await call.LookAsync(command.EntityId);
         return await call.ArrivalAsync(command.EntityId.Key);
     }
 

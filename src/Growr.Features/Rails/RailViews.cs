@@ -1,10 +1,11 @@
 using System.Collections.Immutable;
 using Growr.Actors.Rails;
 using Growr.Features.Rails.Providers;
+using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Rails;
 
-/// <summary>A provider of mobile money, and how your organization has connected it.</summary>
+/// <summary>A provider of mobile money or a rail with wallets, and how your organization has connected it.</summary>
 /// <param name="Provider">Name of the provider, such as MPESA.</param>
 /// <param name="Title">What people call it.</param>
 /// <param name="Settings">What it needs to connect.</param>
@@ -22,6 +23,9 @@ internal sealed record RailView(
     Money? TrustedUpTo, ImmutableArray<string> Callers, string? ConfirmationUrl, bool TakesReports,
     bool NeedsNewAddress)
 {
+    /// <summary>How a rail with wallets stands, such as BITCOIN; null for mobile money.</summary>
+    public RailWallet? Wallet { get; init; }
+
     /// <summary>True if the node only pays out through it, and takes no repayments.</summary>
     public bool IsPayoutsOnly { get; init; }
 
@@ -90,7 +94,7 @@ internal sealed record PaymentWay(string Provider, string Title, string? Paybill
     public bool HasRepayments => HasPrompts || Paybill is not null;
 }
 
-/// <summary>A repayment by mobile money that the node waits for.</summary>
+/// <summary>A repayment that the node waits for.</summary>
 /// <param name="Code">What the payer types as the account.</param>
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="Amount">The amount, rounded up if the provider takes no cents. Any other amount counts, too.</param>
@@ -102,6 +106,9 @@ internal sealed record AnnouncedPayment(
     string Code, LoanKey LoanKey, Money Amount, string? Paybill, DateTimeOffset AnnouncedAt, DateTimeOffset Until,
     bool IsPrompted)
 {
+    /// <summary>Where and how much to pay on a chain or by Lightning; null for mobile money.</summary>
+    public PayToView? PayTo { get; init; }
+
     public static AnnouncedPayment Of(ExpectedView view, string? paybill) =>
         new(view.Code, view.Facts.LoanKey, view.Facts.Amount, paybill, view.At, view.Until, view.Facts.WantsPrompt);
 }
@@ -123,6 +130,42 @@ public sealed record ArrivedMoney(
     [property: Id] string Key, string Provider, string Proof, Money Amount, DateTimeOffset At, ArrivalStatus Status,
     ArrivalDoubt? Doubt, LoanKey? LoanKey, PaymentKey? PaymentKey, string? Reference, string? Payer)
 {
+    /// <summary>What came on a chain or by Lightning; null for mobile money.</summary>
+    public TokenAmount? Token { get; init; }
+
+    /// <summary>The rate of its booking. Until it has one, `amount` shows tokens in SAT or USD.</summary>
+    public ExchangeRate? Rate { get; init; }
+
+    /// <summary>The address that got it, or the hash of the invoice; null for mobile money.</summary>
+    public string? Place { get; init; }
+
+    /// <summary>Its confirmations, up to those needed; null for mobile money.</summary>
+    public int? Confirmations { get; init; }
+
+    /// <summary>From how many confirmations it counts; null for mobile money.</summary>
+    public int? ConfirmationsNeeded { get; init; }
+
+    /// <summary>Its transaction in a block explorer; null if the operator has named none.</summary>
+    public string? ProofUrl { get; init; }
+
+    /// <summary>The project that tokens are for; null if none is known.</summary>
+    public ProjectKey? ProjectKey { get; init; }
+
+    /// <summary>The intent that it is for; null if none is known.</summary>
+    public IntentId? IntentId { get; init; }
+
+    /// <summary>Its entry of capital; null unless it is booked as such.</summary>
+    public FundingKey? FundingKey { get; init; }
+
+    /// <summary>True if it counts. Booked capital does not while its entry is UNMATCHED.</summary>
+    public bool IsCounted { get; init; }
+
+    /// <summary>True while the node fails to process it, and tries again.</summary>
+    public bool IsDelayed { get; init; }
+
+    /// <summary>What one admin wants dismissed tokens to count for; null if nobody has asked.</summary>
+    public BookingWish? Wish { get; init; }
+
     public override string ToString() => Key;
 }
 

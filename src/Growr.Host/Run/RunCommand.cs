@@ -74,6 +74,7 @@ public static class RunCommand
         var command = new Command(Name, "Run a node until stopped.") { data, listen, publicUrl, social, rate, loopback, json };
         metrics.AddTo(command);
         LogFormat.AddTo(command);
+        ExplorerOption.AddTo(command);
         http.AddTo(command);
         database.AddTo(command);
         delivery.AddTo(command);
@@ -118,6 +119,7 @@ public static class RunCommand
                     Http = at,
                 }
                 .With(offered)
+                .With(ExplorerOption.Read(arguments))
                 .With(bitcoin.Read(arguments))
                 .With(rootstock.Read(arguments))
                 .With(rates.Read(arguments).Knowing(rootstock.Read(arguments).Tokens.Select(token => token.Name)))

@@ -41,15 +41,15 @@ internal sealed class Lender(Gate gate, TenantId tenant)
 
     public static Money Kes(string amount) => Money.Parse(amount, Currency.Parse("KES"));
 
-    public static async Task<Lender> FoundAsync(Gate gate, Func<string, Task<string>>? codeOf = null)
+    public static async Task<Lender> FoundAsync(Gate gate, Func<string, Task<string>>? codeOf = null, int number = 0)
     {
         var node = gate.Node;
-        var organization = DemoCommand.Cooperative(new(Ids.NewOrdered()), 0);
+        var organization = DemoCommand.Cooperative(new(Ids.NewOrdered()), number);
         await node.AddOrganizationAsync(organization);
         // The server does this before each request, and these calls go past it.
         if (node.Homes is { } homes) await homes.FindAsync(organization.Id);
         (await node.Dates.OpenAsync(organization, new("open"), ActorId.System)).OrThrow();
-        var lender = new Lender(gate, organization.Id) { CodeOf = codeOf };
+        var lender = new Lender(gate, organization.Id) { CodeOf = codeOf, _phones = number * 1_000 };
         lender.Agent = await lender.RegisterAsync(await lender.InviteAsync("Juma Omondi", UserType.OriginatorAgent));
         lender.Project = await lender.ProjectAsync("Dairy goats");
         return lender;
@@ -194,7 +194,7 @@ internal sealed class Lender(Gate gate, TenantId tenant)
         return invited.Member;
     }
 
-    private const string Criteria = """
+    public const string Criteria = """
         { "version": 1, "credentials": [{"id": "mem", "categories": ["community-membership"], "minIssuerLevel": "SELF"}],
           "rule": {"==": [{"var": "mem.standing"}, "GOOD"]} }
         """;

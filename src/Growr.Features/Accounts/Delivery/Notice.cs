@@ -29,4 +29,10 @@ internal enum Notice
 
     /// <summary>To an investor: a lender on another node has signed two histories of its books.</summary>
     LenderInConflict,
+
+    /// <summary>To an organization's admins: one of them wants to connect a wallet.</summary>
+    WalletProposed,
+
+    /// <summary>To an organization's admins: a wallet was connected, changed or disconnected.</summary>
+    WalletChanged,
 }

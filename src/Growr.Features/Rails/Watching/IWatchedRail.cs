@@ -35,8 +35,8 @@ internal interface IWatchedRail
     /// <summary>The one form of a typed address, as sightings have it; null if it is not one of this network.</summary>
     string? AddressOf(string typed);
 
-    /// <summary>An address as people are shown it, such as with a checksum.</summary>
-    string Shown(string address) => address;
+    /// <summary>Addresses with a lower number are the office's own: watched, and never given to a payer.</summary>
+    int FirstNumber => 0;
 
     /// <summary>The link that opens a wallet; null where links are not safe.</summary>
     /// <param name="place">An address or an invoice.</param>
@@ -74,6 +74,9 @@ internal sealed record RailToken(string Name, int Digits, bool IsDollar = false)
 /// first address. Branches with one text share their numbers. Empty for invoices.</param>
 internal sealed record WalletCheck(string Account, IReadOnlyDictionary<Branch, string> Keys)
 {
+    /// <summary>By what a second admin recognizes a wallet without addresses; never a secret.</summary>
+    public string? Label { get; init; }
+
     public override string ToString() => "check of a wallet";
 }
 

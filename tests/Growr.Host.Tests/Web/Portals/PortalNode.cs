@@ -3,6 +3,7 @@ using Growr.Actors.Common;
 using Growr.Host.Cli;
 using Growr.Host.Demo;
 using Growr.Host.Tests.Support;
+using Growr.Node.Hosting;
 using Growr.Node.Running;
 using Growr.Web.Http;
 using Growr.Web.Portals;
@@ -28,7 +29,8 @@ internal sealed class PortalNode : IAsyncDisposable
     /// <summary>Has a line for each fault.</summary>
     public StringWriter Log { get; } = new();
 
-    public static async Task<PortalNode> StartAsync(Func<NodeSettings, NodeSettings>? changed = null)
+    public static async Task<PortalNode> StartAsync(
+        Func<NodeSettings, NodeSettings>? changed = null, NodeFeatures? features = null)
     {
         var made = new PortalNode();
         var settings = new NodeSettings
@@ -37,7 +39,7 @@ internal sealed class PortalNode : IAsyncDisposable
             Http = new IPEndPoint(IPAddress.Loopback, 0),
             Clock = made.Clock,
         };
-        made.Node = await OwnNode.StartAsync(changed?.Invoke(settings) ?? settings);
+        made.Node = await OwnNode.StartAsync(changed?.Invoke(settings) ?? settings, features);
         made.Api = await ApiServer.StartAsync(made.Node, made.Node.Settings.Http!, made.Log);
         made.Pages = made.Api.Pages;
         return made;

@@ -1,0 +1,30 @@
+using System.Text.RegularExpressions;
+using Growr.Actors.Common;
+
+namespace Growr.Actors.Rails;
+
+/// <summary>Whether an entry that a person has made may be money that the node has seen by itself.</summary>
+public static partial class SameMoney
+{
+    /// <summary>The hash in a proof or a typed reference, also inside a link; null if it has none.</summary>
+    public static string? TransactionOf(string reference) =>
+        Hash().Match(TypedText.Visible(reference)) is { Success: true } found
+            ? found.Groups[1].Value.ToLowerInvariant()
+            : null;
+
+    /// <summary>Whether a reference names a proof's transaction, and no other payment in it.</summary>
+    public static bool Names(string? reference, string proof) =>
+        reference is not null && TransactionOf(reference) is { } named && named == TransactionOf(proof)
+        && Hash().Match(reference).Groups[2].Value is var place
+        && (place == "" || place == Hash().Match(proof).Groups[2].Value);
+
+    /// <summary>People use other rates, and enter money days later. Weekly instalments are not alike.</summary>
+    public static bool IsAlike(Money amount, DateOnly on, Money other, DateOnly otherOn) =>
+        amount.Currency == other.Currency && Math.Abs(on.DayNumber - otherOn.DayNumber) <= DaysApartMax
+        && Int128.Abs((Int128)amount.MinorUnits - other.MinorUnits) * 10 <= Money.Max(amount, other).MinorUnits;
+
+    [GeneratedRegex("([0-9a-fA-F]{64})(:[0-9]+)?")]
+    private static partial Regex Hash();
+
+    private const int DaysApartMax = 5;
+}

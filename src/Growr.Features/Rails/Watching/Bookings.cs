@@ -1,0 +1,137 @@
+using Growr.Actors.Books;
+using Growr.Actors.Investing;
+using Growr.Actors.Projects;
+using Growr.Actors.Rails;
+using Growr.Features.Core.Store;
+using Growr.Features.Funding;
+using Growr.Features.Rates;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Features.Rails.Watching;
+
+/// <summary>Finds what confirmed money is for and what it is worth, and has it booked or left to an admin.</summary>
+internal sealed class Bookings(
+    GrowrNode node, PayPlaces places, ExchangeRates rates, HandEntries hand, FundedLoans funded, RailReports reports,
+    AccountsStore store)
+{
+    /// <param name="row">Its sighting.</param>
+    /// <param name="arrival">Confirmed, and not left to people.</param>
+    /// <param name="given">How its place was first given; null if it never was.</param>
+    public async Task MatchAsync(SightingRow row, ArrivalView arrival, GivenPlace? given)
+    {
+        var id = row.Entity();
+        var purpose = arrival.Booking?.For ?? (given is null ? null : await PurposeAsync(row, given));
+        var doubt = arrival.Booking is null ? await DoubtAsync(row, given, purpose) : null;
+        var booking = doubt is null ? await PlanAsync(row, arrival, purpose!, null) : null;
+        // Dust that strangers send must not fill the list.
+        var isWorthless = booking?.Value.Amount.IsZero
+            ?? (doubt is not null && arrival.Facts.Amount.IsZero && row.Units.Length <= row.Digits);
+        (await hand.InTurnAsync(purpose, async () =>
+        {
+            doubt = await hand.DoubtAsync(row, booking) ?? doubt ?? (booking is null ? ArrivalDoubt.NoRate : null);
+            return await reports.SendAsync((command, by) =>
+                isWorthless ? new ArrivalCommands.Dismiss(id, command, by, "It is worth nothing.")
+                : doubt is { } why ? new ArrivalCommands.LeaveUnmatched(id, command, by, why, purpose?.LoanKey)
+                : new SightCommands.Book(id, command, by, booking!));
+        })).OrThrow();
+    }
+
+    /// <summary>Books money as an admin says.</summary>
+    /// <exception cref="RefusedError">It has no rate, or may have been entered by hand.</exception>
+    public async Task AssignAsync(Call call, SightingRow row, PlacePurpose purpose, DateOnly? day, bool isSeparate)
+    {
+        var id = row.Entity();
+        var arrival = await node.Entities.Query<ArrivalView>(new GetArrival(id))
+            ?? throw RefusedError.NotFound("No such payment.");
+        if (await node.Entities.HasDone(id, call.Command))
+        {
+            if (purpose != (arrival.Wish?.For ?? arrival.Booking?.For))
+                throw RefusedError.CommandReused;
+            return;
+        }
+        if (day > await call.TodayAsync())
+            throw RefusedError.Invalid("valueDate", "The value date cannot be in the future.");
+        var booking = await PlanAsync(row, arrival, purpose, day) ?? throw PayPlaces.NoRate;
+        (await hand.InTurnAsync(purpose, async () =>
+        {
+            if ((await node.Entities.Query<ArrivalView>(new GetArrival(id)))!.Wish is { } wish && wish.For == purpose)
+                await call.RequireSecondAsync(wish.By);
+            return !isSeparate && await hand.DoubtAsync(row, booking) is not null
+                ? throw new RefusedError(Codes.Duplicate, "Somebody may have entered this money by hand. Take that "
+                    + "entry back first, or say that this is a separate payment.", "isSeparate")
+                : await node.Entities.Send(new SightCommands.Book(id, call.Command, call.User, booking));
+        })).OrThrow();
+    }
+
+    /// <summary>
+    /// A typed address does not say who paid. While contracts wait for money there, it is for the only one that waits
+    /// for exactly this amount; null if there is no such contract.
+    /// </summary>
+    public async Task<PlacePurpose?> PurposeAsync(SightingRow row, GivenPlace given)
+    {
+        if (given.Purpose is not { LoanKey: null, IntentId: null, IsGift: false } source)
+            return given.Purpose;
+        var (tenant, quotes) = (new TenantId(row.TenantId), await places.QuotesAsync(row));
+        var books = node.BooksOf(tenant);
+        await books.WholeAsync();
+        var intents = await Task.WhenAll(IntentRows.All(books.Read("funding"))
+            .Where(one => one.Project == source.ProjectKey).Select(one => node.Intents.Find(tenant, one.Id)));
+        var named = intents.OfType<Intent>().Where(one => one.Contract?.Commitment.SourceId == source.SourceId).ToList();
+        return named is [] ? source
+            : named.FindAll(Fits) is [var only] ? source with { IntentId = only.Id }
+            : null;
+
+        bool Fits(Intent intent) => intent.LeftToPay() is { IsPositive: true } left
+            && (quotes.Exists(one => one.Purpose.IntentId == intent.Id && one.Units == row.Units)
+                || Quotes.ValueOf(row.Tokens(), ExchangeRate.Fixed(row.Token, left.Currency, row.At))?.Amount == left);
+    }
+
+    private async Task<ArrivalDoubt?> DoubtAsync(SightingRow row, GivenPlace? given, PlacePurpose? purpose) =>
+        row.IsOwn ? ArrivalDoubt.OwnTransfer
+        : given is null || row.At < given.At - Sightings.ClockMargin ? ArrivalDoubt.UnknownPlace
+        : given.Token != row.Token ? ArrivalDoubt.OtherToken
+        : row.IsUnsure ? ArrivalDoubt.UnsurePayment
+        : purpose is null ? ArrivalDoubt.UnknownInvestor
+        : (await TwinsAsync(row)).Exists(twin => twin.IsLeftToPeople || twin.Status == ArrivalStatus.Booked)
+            ? ArrivalDoubt.CameAgain
+        : purpose.LoanKey is { } loan
+            && !LoanFinder.IsBeingRepaid((await node.Lending.Find(new(row.TenantId), loan, null))!)
+            ? ArrivalDoubt.NoOpenLoan
+        : null;
+
+    /// <returns>Null without a rate.</returns>
+    private async Task<ArrivalBooking?> PlanAsync(SightingRow row, ArrivalView arrival, PlacePurpose to, DateOnly? day)
+    {
+        var tenant = new TenantId(row.TenantId);
+        var currency = (await node.Projects.Find(tenant, to.ProjectKey))!.Offer.Amount.Currency;
+        var earlier = arrival.Booking ?? (await TwinsAsync(row)).Find(twin => twin.Booking is not null)?.Booking;
+        var value = earlier?.Value.Amount.Currency == currency ? earlier.Value
+            : Quotes.ValueOf(arrival.Facts, to, await places.QuotesAsync(row))
+                ?? Quotes.ValueOf(arrival.Facts.Token!, await rates.FindAsync(tenant, row.Token, currency));
+        var valueDate = day ?? earlier?.ValueDate ?? await reports.DayAsync(tenant, row.At);
+        return value is null ? null : new(
+            to, value, await reports.TodayAsync(tenant), valueDate,
+            to.LoanKey is null ? await CapitalAsync(tenant, to) : null);
+    }
+
+    private async Task<CapitalUse> CapitalAsync(TenantId tenant, PlacePurpose to)
+    {
+        var account = (await node.Funding.Find(tenant, to.ProjectKey))!;
+        var intent = to.IntentId is { } id ? await node.Intents.Find(tenant, id) : null;
+        var isSenior = account.Sources.Any(one => one.Source.Id == to.SourceId && one.Source.Tranche == Tranche.Senior);
+        return new(
+            intent?.Investor.Value, FundingAccess.SignedHash(intent), FundingAccess.AgreedBy(intent, account.Currency),
+            isSenior ? await funded.SumsAsync(tenant, account) : null);
+    }
+
+    // A reorganization can give the same transfer another number in its block, and so another proof.
+    private async Task<List<ArrivalView>> TwinsAsync(SightingRow row)
+    {
+        var twins = await store.DoAsync(db => db.SightingsOf(new(row.TenantId))
+            .Where(one => one.Hash != null && one.Hash == row.Hash && one.State >= SightState.Gone)
+            .Where(one => one.Place == row.Place && one.Token == row.Token && one.Units == row.Units).ToListAsync());
+        var found = await Task.WhenAll(
+            twins.Select(one => node.Entities.Query<ArrivalView>(new GetArrival(one.Entity()))));
+        return [.. found.OfType<ArrivalView>()];
+    }
+}

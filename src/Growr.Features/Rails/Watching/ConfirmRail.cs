@@ -1,0 +1,25 @@
+using Growr.Actors.Tenancy;
+
+namespace Growr.Features.Rails.Watching;
+
+/// <summary>
+/// Connects a wallet that another admin has proposed with `connectRail`. Both must be two persons: see `confirmAdmin`.
+/// All admins are told. CONFLICT if the proposal is another one by now.
+/// </summary>
+/// <param name="Provider">Name of the rail, such as BITCOIN.</param>
+/// <param name="ProposalId">ID of the proposal that you have checked, as `rails` shows it.</param>
+/// <param name="FirstAddress">The first receiving address, as your own wallet shows it; for capital, if loans have
+/// another account. Not for Lightning.</param>
+/// <param name="FirstLoansAddress">The same of the account for loans, if there is one.</param>
+[Needs(Act.ManageOrganization)]
+internal sealed record ConfirmRail(
+    string Provider, string ProposalId, string? FirstAddress = null, string? FirstLoansAddress = null)
+    : Command<RailView>
+{
+    protected override async Task<RailView> RunAsync(Call call)
+    {
+        var kind = call.Get<Wallets>().Asked(Provider) ?? throw Wallets.NoWallet;
+        await call.Get<WalletProposals>().ConfirmAsync(call, kind, this);
+        return await call.ShownAsync(kind);
+    }
+}

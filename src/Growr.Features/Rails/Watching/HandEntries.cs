@@ -1,0 +1,126 @@
+using Growr.Actors.Books;
+using Growr.Actors.Funding;
+using Growr.Actors.Payments;
+using Growr.Actors.Rails;
+using Growr.Features.Core.Store;
+using Growr.Features.Registers;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Features.Rails.Watching;
+
+/// <summary>
+/// Keeps money from counting once by its arrival and once by an admin's entry, in either order and whatever reference
+/// was typed. Whichever comes second needs an admin's word that it is a separate payment.
+/// </summary>
+internal sealed class HandEntries(GrowrNode node, Wallets wallets, AccountsStore store)
+{
+    private readonly KeyedLock _turns = new();
+
+    /// <summary>Looks and enters in one turn for each loan, and for the capital of each project.</summary>
+    public Task<T> InTurnAsync<T>(PlacePurpose? purpose, Func<Task<T>> work) => purpose is null
+        ? work()
+        : _turns.RunAsync([purpose.LoanKey?.Value ?? purpose.ProjectKey.Value], work);
+
+    /// <summary>Why an arrival may have been entered already; null if nothing looks like it.</summary>
+    public async Task<ArrivalDoubt?> DoubtAsync(SightingRow money, ArrivalBooking? booking)
+    {
+        var tenant = new TenantId(money.TenantId);
+        foreach (var form in money.Hash is { } hash ? new[] { money.Proof, hash, $"0x{hash}" } : [money.Proof])
+            if ((await node.ProofHolders.CountingAsync(tenant, form)).Exists(one => !IsSeen(one.Split('/')[^1])))
+                return ArrivalDoubt.ReferenceUsed;
+        var entries = booking is null ? [] : (await EntriesAsync(tenant, booking.For)).FindAll(one => !IsSeen(one.Key));
+        return entries.Exists(one => SameMoney.Names(one.Proof, money.Proof)) ? ArrivalDoubt.ReferenceUsed
+            : entries.Exists(one => SameMoney.IsAlike(one.Amount, one.On, booking!.Value.Amount, booking.ValueDate))
+                ? ArrivalDoubt.EnteredAlike
+            : null;
+    }
+
+    /// <summary>Sends an admin's entry, unless the node has seen that money. A repeat always passes.</summary>
+    /// <exception cref="RefusedError">DUPLICATE.</exception>
+    public Task<T> EnterAsync<T>(IEntityCommand command, HandEntry entry, Func<Task<T>> send) => wallets.Offered is []
+        ? send()
+        : InTurnAsync(entry.For, async () =>
+        {
+            if (await RefusalAsync(command.EntityId.Tenant, entry) is { } refusal
+                && !await node.Entities.HasDone(command.EntityId, command.CommandId))
+                throw refusal;
+            return await send();
+        });
+
+    /// <exception cref="RefusedError">DUPLICATE: its money was booked while it waited for a second admin.</exception>
+    public async Task RequireUnseenAsync(TenantId tenant, PaymentView waiting)
+    {
+        if (wallets.Offered is [])
+            return;
+        foreach (var row in (await NamedAsync(tenant, waiting.Proof!)).Where(row => row.SeenAt >= waiting.AddedAt))
+            if (await node.Entities.Query<ArrivalView>(new GetArrival(row.Entity()))
+                is { Status: ArrivalStatus.Booking or ArrivalStatus.Booked })
+                throw Seen;
+    }
+
+    private async Task<RefusedError?> RefusalAsync(TenantId tenant, HandEntry entry)
+    {
+        var named = await NamedAsync(tenant, entry.Proof);
+        if (named.Exists(row => !entry.IsSeparate || Reference.IsSame(row.Proof, entry.Proof)))
+            return Seen;
+        // Most loans have no such money, and need no look at the books.
+        if (entry.IsSeparate || (entry.For.LoanKey is { } loan
+            && !(await node.Lending.Find(tenant, loan, null))!.Payments.Any(one => IsSeen(one.PaymentKey.Value))))
+            return null;
+        return (await EntriesAsync(tenant, entry.For)).Find(one => IsSeen(one.Key) && !one.IsMobile
+            && SameMoney.IsAlike(one.Amount, one.On, entry.Amount, entry.On)) is { } alike
+            ? new RefusedError(Codes.Duplicate, $"The node has booked {alike.Amount} from a wallet at about that "
+                + $"time. Enter this only if it is a separate payment, and say so.", "isSeparate")
+            : null;
+    }
+
+    private async Task<List<SightingRow>> NamedAsync(TenantId tenant, string reference) =>
+        SameMoney.TransactionOf(reference) is { } hash
+            ? (await store.DoAsync(db => db.SightingsOf(tenant).Where(row => row.Hash == hash).ToListAsync()))
+                .FindAll(row => SameMoney.Names(reference, row.Proof))
+            : [];
+
+    // What counts or waits, without cash, which its borrower has confirmed.
+    private async Task<List<Entry>> EntriesAsync(TenantId tenant, PlacePurpose to)
+    {
+        if (to.LoanKey is not { } loan)
+            return
+            [
+                .. from one in (await node.Funding.Find(tenant, to.ProjectKey))?.Rows ?? []
+                   let row = one.Row
+                   where one.Status != FundingRowStatus.Reverted && MayBeFor(row, to)
+                   select new Entry(row.Key.Value, row.Amount, row.ValueDate, row.Proof, IsMobile: false),
+            ];
+        var books = node.BooksOf(tenant);
+        await books.WholeAsync();
+        var booked = books.Read("payments").Rows(BookKeys.PaymentsOf(loan)).Select(row => PaymentEntry.Of(row.Value))
+            .ToList();
+        return
+        [
+            .. from one in booked
+               where one is { Direction: PaymentDirection.Repayment, Rail: not PaymentRail.Cash }
+                   && one.Status is PaymentStatus.Pending or PaymentStatus.Confirmed
+               select new Entry(one.Key.Value, one.Amount, one.On, one.Proof, one.Rail == PaymentRail.MobileMoney),
+            // The books can be a moment behind.
+            .. from one in (await node.Lending.Find(tenant, loan, null))!.Payments
+               where !one.IsReversed && !booked.Exists(known => known.Key == one.PaymentKey)
+               select new Entry(one.PaymentKey.Value, one.Amount, one.On, null, IsMobile: false),
+        ];
+    }
+
+    private static bool MayBeFor(FundingRow row, PlacePurpose to) =>
+        row is { PaymentType: FundingDirection.Incoming, Reverts: null }
+        && (row.IntentId is not null && to.IntentId is { } intent
+            ? row.IntentId == intent.Value
+            : row.FundingId is null || to.SourceId is null || row.FundingId == to.SourceId);
+
+    private static bool IsSeen(string key) => Arrival.Behind(new EntityId(default, "", key)) is not null;
+
+    private static RefusedError Seen =>
+        new(Codes.Duplicate, "The node has seen this transaction itself. Look for it under Wallets.", "proof");
+
+    private sealed record Entry(string Key, Money Amount, DateOnly On, string? Proof, bool IsMobile);
+}
+
+/// <summary>Money that an admin enters, and whether they have said that it is not one that the node has seen.</summary>
+internal sealed record HandEntry(PlacePurpose For, Money Amount, DateOnly On, string Proof, bool IsSeparate);

@@ -1,0 +1,17 @@
+using Growr.Actors.Tenancy;
+
+namespace Growr.Features.Rails.Watching;
+
+/// <summary>Drops a wallet that waits for `confirmRail`. Any admin can.</summary>
+/// <param name="Provider">Name of the rail, such as BITCOIN.</param>
+/// <param name="ProposalId">ID of the proposal, as `rails` shows it.</param>
+[Needs(Act.ManageOrganization), Essential]
+internal sealed record RejectRail(string Provider, string ProposalId) : Command<RailView>
+{
+    protected override async Task<RailView> RunAsync(Call call)
+    {
+        var kind = call.Get<Wallets>().Asked(Provider) ?? throw Wallets.NoWallet;
+        await call.Get<WalletProposals>().RejectAsync(call.OwnTenant, kind, ProposalId);
+        return await call.ShownAsync(kind);
+    }
+}

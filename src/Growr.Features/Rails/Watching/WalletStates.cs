@@ -1,0 +1,61 @@
+using System.Collections.Immutable;
+using Growr.Features.Core.Store;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Features.Rails.Watching;
+
+/// <summary>How an organization's watched rails stand, and how admins let one go on.</summary>
+internal sealed class WalletStates(
+    Wallets wallets, WalletProposals proposals, WalletAddresses addresses, AccountsStore store)
+{
+    public async Task<RailView> ShownAsync(TenantId tenant, IWatchedRail kind)
+    {
+        var rows = await wallets.RowsAsync(tenant, kind);
+        var current = rows.Where(row => row.IsCurrent).Select(wallets.Of).FirstOrDefault();
+        var line = rows.Find(row => row.Number == 0 || row.IsCurrent) ?? rows.LastOrDefault();
+        var isPaused = rows.Exists(row => row.IsPaused);
+        return new(kind.Name, kind.Title, Shown(kind, current?.Settings), null, isPaused, null, [], null, false, false)
+        {
+            Refusals =
+            [
+                .. from row in rows
+                   where row.Trouble is not null
+                   select new RailRefusal(null, row.Trouble!, row.TroubleSince!.Value),
+            ],
+            Wallet = new(
+                current is not null, line is not null, [.. kind.Tokens.Select(one => one.Name)], line?.Height,
+                line?.ReadUntil, current is null ? 0 : await addresses.GapAsync(current),
+                await proposals.AsksUsedBeforeAsync(tenant, kind), await ProposalAsync(tenant, kind, current)),
+        };
+    }
+
+    /// <summary>Ends the pause after a restore; with a time, also reads again from then.</summary>
+    public Task RetryAsync(TenantId tenant, IWatchedRail kind, DateTimeOffset? since) => store.DoAsync(async db =>
+    {
+        var rows = await db.WalletsOf(tenant, kind.Name).ToListAsync();
+        foreach (var row in rows)
+        {
+            (row.IsPaused, row.Version) = (false, row.Version + 1);
+            if (since is { } from && (kind.HasInvoices || row.Number == 0))
+                await Sightings.ReadAgainAsync(db, row, from);
+        }
+        return rows is [] ? throw Wallets.NoWallet : true;
+    });
+
+    private async Task<WalletProposal?> ProposalAsync(TenantId tenant, IWatchedRail kind, Wallet? current)
+    {
+        if (await proposals.FindAsync(tenant, kind) is not { Setup: { } box } row)
+            return null;
+        var setup = wallets.Opened(row.TenantId, row.Provider, box);
+        return new(
+            row.Id, new(row.ProposedBy), row.ProposedAt, Shown(kind, setup.Settings), setup.Label,
+            setup.Account == current?.Account, row.IsUsedBefore, WalletProposals.TypedOf(setup).Count);
+    }
+
+    private static ImmutableArray<RailSettingView> Shown(
+        IWatchedRail kind, IReadOnlyDictionary<string, string>? values) =>
+    [
+        .. kind.Settings.Select(one => new RailSettingView(
+            one.Name, one.IsSecret, one.IsRequired, one.IsSecret ? null : values?.GetValueOrDefault(one.Name))),
+    ];
+}

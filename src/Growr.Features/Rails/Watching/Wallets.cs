@@ -1,0 +1,101 @@
+using System.Text.Json;
+using Growr.Actors.Projects;
+using Growr.Features.Core.Store;
+using Growr.Features.Core.Work;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Features.Rails.Watching;
+
+/// <summary>The rails that the operator offers, and the wallets that organizations have on them.</summary>
+internal sealed class Wallets(IEnumerable<IWatchedRail> rails, AccountsStore store, AccountKeys keys) : IAsyncDisposable
+{
+    private readonly Dictionary<(TenantId, string, int), (Wallet Wallet, IWatched Adapter)> _open = [];
+    private readonly List<Task> _closing = [];
+
+    public IReadOnlyList<IWatchedRail> Offered { get; } = [.. rails.Where(rail => rail.IsOffered)];
+
+    public static RefusedError NoWallet =>
+        new(Codes.RailUnavailable, "No wallet is connected for this. Two admins can connect one under Wallets.");
+
+    public IWatchedRail? Named(string? name) => Offered.FirstOrDefault(kind => kind.Name == name);
+
+    public IWatchedRail? On(PaymentRail rail) => Offered.FirstOrDefault(kind => kind.Rail == rail);
+
+    public IWatchedRail? On(FundingNetwork network) => Offered.FirstOrDefault(kind => $"{kind.Rail}" == $"{network}");
+
+    /// <summary>For a name that somebody has given; null if no watched rail has it.</summary>
+    /// <exception cref="RefusedError">RAIL_UNAVAILABLE: it is not offered.</exception>
+    public IWatchedRail? Asked(string? name) => Named(name) ?? (rails.FirstOrDefault(one => one.Name == name) is { } off
+        ? throw new RefusedError(Codes.RailUnavailable, $"{off.Title} is not set up on this node. Ask its operator.")
+        : null);
+
+    /// <summary>Oldest first, also former ones.</summary>
+    public async Task<List<Wallet>> OfAsync(TenantId tenant, IWatchedRail kind) =>
+        [.. (await RowsAsync(tenant, kind)).Where(row => row.Number > 0).Select(Of)];
+
+    /// <summary>The one that gives places; null if none does.</summary>
+    public async Task<Wallet?> CurrentAsync(TenantId tenant, IWatchedRail kind) =>
+        (await OfAsync(tenant, kind)).Find(wallet => wallet.IsCurrent);
+
+    public Task<List<WalletRow>> RowsAsync(TenantId tenant, IWatchedRail kind) =>
+        store.DoAsync(db => db.WalletsOf(tenant, kind.Name).AsNoTracking().OrderBy(row => row.Number).ToListAsync());
+
+    /// <inheritdoc cref="Watch.RestoredFrom"/>
+    public async Task<DateTimeOffset?> RestoredFromAsync(TenantId tenant) =>
+        await store.DoAsync(db => FollowerRow.ReadAsync(db, tenant, RestoredWallets.Marker)) is > 0 and var at
+            ? DateTimeOffset.FromUnixTimeMilliseconds(at)
+            : null;
+
+    /// <summary>Null for a place that is not the organization's.</summary>
+    public async Task<WatchedPlace?> FindPlaceAsync(TenantId tenant, IWatchedRail kind, string place) =>
+        await store.DoAsync(db => db.Places.FindAsync(place, kind.Name, tenant.Value).AsTask()) is { } row
+            ? new(row.Wallet, row.Branch, row.Number)
+            : null;
+
+    public IWatched Open(Wallet wallet)
+    {
+        var name = (wallet.Tenant, wallet.Kind.Name, wallet.Number);
+        lock (_open)
+        {
+            if (_open.TryGetValue(name, out var known) && known.Wallet.Settings.SequenceEqual(wallet.Settings))
+                return known.Adapter;
+            _open[name] = (wallet, wallet.Kind.Open(wallet));
+            _closing.RemoveAll(one => one.IsCompletedSuccessfully);
+            _closing.Add(CloseAsync(known.Adapter));
+            return _open[name].Adapter;
+        }
+    }
+
+    public Wallet Of(WalletRow row)
+    {
+        var setup = row.Setup is null ? new([], "", [], null) : Opened(row.TenantId, row.Provider, row.Setup);
+        return new(new(row.TenantId), Named(row.Provider)!, row.Number, setup.Settings)
+        {
+            Account = setup.Account,
+            Keys = setup.Keys,
+            ConnectedAt = row.ConnectedAt,
+            IsCurrent = row.IsCurrent,
+            IsPaused = row.IsPaused,
+        };
+    }
+
+    public string Sealed(TenantId tenant, string provider, WalletSetup setup) =>
+        keys.SealAlike($"wallet|{tenant}", provider, JsonSerializer.Serialize(setup));
+
+    public WalletSetup Opened(string tenant, string provider, string box) =>
+        JsonSerializer.Deserialize<WalletSetup>(keys.OpenAlike($"wallet|{tenant}", provider, box))!;
+
+    public static async Task CloseAsync(IWatched? adapter)
+    {
+        if (adapter is IAsyncDisposable open)
+            await open.DisposeAsync();
+        else
+            (adapter as IDisposable)?.Dispose();
+    }
+
+    public ValueTask DisposeAsync()
+    {
+        lock (_open)
+            return new(Task.WhenAll([.. _closing, .. _open.Values.Select(one => CloseAsync(one.Adapter))]));
+    }
+}

@@ -1,0 +1,60 @@
+using Growr.Actors.Funding;
+using Growr.Actors.Rails;
+using Growr.Features.Core.Store;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Features.Rails.Watching;
+
+/// <summary>Watched money as people see it. Callers check who may.</summary>
+internal sealed class WatchedMoney(GrowrNode node, Wallets wallets, AccountsStore store, Explorers explorers)
+{
+    /// <summary>Null for mobile money, and for an arrival that does not exist.</summary>
+    public async Task<SightingRow?> FindAsync(EntityId id) => wallets.Offered is []
+        ? null
+        : await store.DoAsync(db => db.Sightings.FindAsync(id.Tenant.Value, id.Key).AsTask());
+
+    /// <summary>The latest payments to one address or invoice, newest first.</summary>
+    public async Task<ArrivedMoney[]> OfPlaceAsync(TenantId tenant, string place) => await Task.WhenAll(
+        (await store.DoAsync(db => db.SightingsOf(tenant).Where(row => row.Place == place)
+            .OrderByDescending(row => row.SeenAt).Take(Paging.SizeDefault).ToListAsync())).Select(ShownAsync));
+
+    public async Task<ArrivedMoney> ShownAsync(SightingRow row)
+    {
+        var view = await ArrivalAsync(row);
+        var (booking, key) = (view?.Booking, view?.PaymentKey);
+        var entry = key is null || booking!.Capital is null ? null
+            : (await node.Funding.Find(new(row.TenantId), booking.For.ProjectKey))!.Rows
+                .First(one => one.Row.Key.Value == key.Value.Value);
+        return new(
+            row.Key, row.Provider, row.Proof, booking?.Value.Amount ?? Quotes.FaceValueOf(row.Tokens()), row.At,
+            view?.Status ?? ArrivalStatus.Confirming, view?.Doubt, row.LoanKey is { } loan ? new(loan) : null,
+            entry is null ? key : null, null, null)
+        {
+            Token = row.Tokens(),
+            Rate = booking?.Value.Rate,
+            Place = row.Place,
+            Confirmations = row.Confirmations,
+            ConfirmationsNeeded = row.Needed,
+            ProofUrl = explorers.UrlOf(row.Provider, row.Proof),
+            ProjectKey = row.ProjectKey is { } project ? new(project) : null,
+            IntentId = row.IntentId is { } intent ? new(intent) : null,
+            FundingKey = entry?.Row.Key,
+            IsCounted = key is not null && entry is null or { Status: FundingRowStatus.Confirmed },
+            IsDelayed = row.IsDelayed,
+            Wish = view?.Wish,
+        };
+    }
+
+    private async Task<ArrivalView?> ArrivalAsync(SightingRow row)
+    {
+        try
+        {
+            return await node.Entities.Query<ArrivalView>(new GetArrival(row.Entity()));
+        }
+        // The list must show exactly the one that does not answer.
+        catch (Akka.Actor.AskTimeoutException) when (row.IsDelayed)
+        {
+            return null;
+        }
+    }
+}
