@@ -41,6 +41,16 @@ services:
       GROWR_SMTP: ${GROWR_SMTP:?is missing in .env}
       GROWR_SMTP_FROM: ${GROWR_SMTP_FROM:?is missing in .env}
       GROWR_SMTP_PASSWORD_FILE: /run/secrets/smtp-password
+      # Chains, relays and exchange rates, if .env names them.
+      GROWR_BITCOIN_RPC: ${GROWR_BITCOIN_RPC:-}
+      GROWR_BITCOIN_NETWORK: ${GROWR_BITCOIN_NETWORK:-}
+      GROWR_BITCOIN_RPC_AUTH: ${GROWR_BITCOIN_RPC_AUTH:-}
+      GROWR_ROOTSTOCK_RPC: ${GROWR_ROOTSTOCK_RPC:-}
+      GROWR_ROOTSTOCK_NETWORK: ${GROWR_ROOTSTOCK_NETWORK:-}
+      GROWR_ROOTSTOCK_TOKEN: ${GROWR_ROOTSTOCK_TOKEN:-}
+      GROWR_NOSTR_RELAY: ${GROWR_NOSTR_RELAY:-}
+      GROWR_RATES: ${GROWR_RATES:-}
+      GROWR_EXPLORER: ${GROWR_EXPLORER:-}
       # The network of nodes, if .env names one.
       GROWR_NETWORK: ${GROWR_NETWORK:-}
       GROWR_JOIN: ${GROWR_JOIN:-}

@@ -44,6 +44,16 @@ services:
       GROWR_WATCH: ${GROWR_WATCH:-}
       GROWR_MIRROR: "true"
       GROWR_MIRROR_GIGABYTES: ${GROWR_MIRROR_GIGABYTES:-}
+      # Chains, relays and exchange rates, if .env names them.
+      GROWR_BITCOIN_RPC: ${GROWR_BITCOIN_RPC:-}
+      GROWR_BITCOIN_NETWORK: ${GROWR_BITCOIN_NETWORK:-}
+      GROWR_BITCOIN_RPC_AUTH: ${GROWR_BITCOIN_RPC_AUTH:-}
+      GROWR_ROOTSTOCK_RPC: ${GROWR_ROOTSTOCK_RPC:-}
+      GROWR_ROOTSTOCK_NETWORK: ${GROWR_ROOTSTOCK_NETWORK:-}
+      GROWR_ROOTSTOCK_TOKEN: ${GROWR_ROOTSTOCK_TOKEN:-}
+      GROWR_NOSTR_RELAY: ${GROWR_NOSTR_RELAY:-}
+      GROWR_RATES: ${GROWR_RATES:-}
+      GROWR_EXPLORER: ${GROWR_EXPLORER:-}
     ports:
       # Where lenders hand over their books, and readers copy them.
       - "49737:49737"
