@@ -39,7 +39,7 @@ internal sealed class BalanceSweep(
     private async Task<Sweep> PortionAsync(Sweep sweep)
     {
         var began = Stopwatch.GetTimestamp();
-        var addresses = places.Where(one => !OwnTransfers.IsOfOffice(one.Value)).Select(one => one.Key)
+        var addresses = places.Keys
             .Where(one => string.CompareOrdinal(one, sweep.Address) >= 0).Order(StringComparer.Ordinal)
             .Take(AddressesAtOnceMax + 1).ToList();
         foreach (var (index, address) in addresses.Index())

@@ -10,9 +10,6 @@ internal sealed class OwnTransfers(IReadOnlyDictionary<string, WatchedPlace> pla
 
     private const long WeiPerSat = 10_000_000_000;
 
-    /// <summary>The first address of a wallet. The office collects money there, and no payer is given it.</summary>
-    public static bool IsOfOffice(WatchedPlace place) => place is { Wallet: > 0, Number: 0 };
-
     public bool MayBeIn(ChainTransaction one, ChainBlock block) => (!one.Value.IsZero && Touches(one.From, one.To))
         || block.Transfers[one.Hash].Any(transfer => Touches(transfer.From, transfer.To));
 
@@ -29,10 +26,13 @@ internal sealed class OwnTransfers(IReadOnlyDictionary<string, WatchedPlace> pla
                 if (IsOfWallet(from))
                     yield return seen with { IsOut = true, FeeSat = feeSat };
             }
-            else if (!IsOfOffice(place) && from != to && !(isOwn && mayBeGas))
+            else if (from != to && !(places.ContainsKey(from) && (mayBeGas || IsOfOffice(place))))
                 yield return seen with { IsOwn = isOwn, IsUnsure = mayBeGas };
         }
     }
+
+    /// <summary>The first address of a wallet. The office collects money there, and no payer is given it.</summary>
+    private static bool IsOfOffice(WatchedPlace place) => place is { Wallet: > 0, Number: 0 };
 
     private bool Touches(string from, string to) => IsOfWallet(from) || places.ContainsKey(to);
 

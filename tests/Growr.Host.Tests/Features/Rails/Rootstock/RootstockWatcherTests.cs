@@ -42,6 +42,7 @@ public sealed class RootstockWatcherTests(Anvil anvil) : ChainBench(anvil)
     public async Task A_token_with_our_symbol_and_another_contract_is_no_money_in_either_direction()
     {
         await Peer.FundAsync(Office);
+        await PollAsync(11);
         await Peer.TransferAsync(Place, One, token: Peer.FalseDoc);
         await Peer.TransferAsync(Office, One, token: Peer.FalseDoc);
         await Peer.TransferAsync(NewAddress(), One, Office, Peer.FalseDoc);
@@ -49,7 +50,7 @@ public sealed class RootstockWatcherTests(Anvil anvil) : ChainBench(anvil)
         await Peer.MineAsync();
         // Also from a chain node that ignores the filter.
         var all = await Peer.AskAsync("eth_getLogs", new { fromBlock = "latest" });
-        Lies["eth_getLogs"] = logs => $"{logs[0]!["blockHash"]}" == $"{all![0]!["blockHash"]}" ? all.DeepClone() : logs;
+        Lies["eth_getLogs"] = _ => all!.DeepClone();
         Assert.Empty(await PollAsync());
     }
 
@@ -77,7 +78,7 @@ public sealed class RootstockWatcherTests(Anvil anvil) : ChainBench(anvil)
     {
         await Peer.FundAsync(Office);
         await Peer.FundAsync(Place);
-        Assert.Equal(2, (await PollAsync(11)).Count);
+        Assert.Equal(4, (await PollAsync(11)).Count);
         await Peer.SendAsync(Place, One / 100_000, from: Office);
         await Peer.TransferAsync(Office, One, Place);
         Assert.Empty(await PollAsync(1));
@@ -91,7 +92,7 @@ public sealed class RootstockWatcherTests(Anvil anvil) : ChainBench(anvil)
     {
         var (target, typed) = (NewAddress(), await Peer.FundAsync(NewAddress()));
         await Peer.FundAsync(Office);
-        await PollAsync();
+        await PollAsync(11);
         Places[typed] = default;
         foreach (var from in (string[])[Office, Office, typed])
             await Peer.TransferAsync(target, 7, from);

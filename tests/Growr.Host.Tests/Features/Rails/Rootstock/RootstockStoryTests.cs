@@ -1,0 +1,150 @@
+using System.Globalization;
+using System.Numerics;
+using Growr.Actors.Common;
+using Growr.Actors.Funding;
+using Growr.Actors.Projects;
+using Growr.Actors.Rails;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Rails;
+using Growr.Features.Rails.Watching;
+using Growr.Host.Tests.Features.Integrations;
+using Growr.Host.Tests.Features.Rails.Watching;
+using Growr.Host.Tests.Features.Rates;
+using Growr.Host.Tests.Web.Api;
+using Growr.Host.Tests.Web.Portals;
+using Growr.Node.Running;
+using Microsoft.AspNetCore.Http;
+using static Growr.Host.Tests.Features.Rails.Rootstock.Anvil;
+
+namespace Growr.Host.Tests.Features.Rails.Rootstock;
+
+/// <summary>A whole node on anvil. Its project is in shillings, and two sources make a dollar 131 of them.</summary>
+[Requires(Need.Node)]
+public sealed class RootstockStoryTests(RootstockStoryTests.House house, ITestOutputHelper output)
+    : IClassFixture<RootstockStoryTests.House>
+{
+    private const string Rail = "ROOTSTOCK";
+
+    private Anvil Chain => house.Chain;
+    private WalletOffice Office => house.Office;
+
+    [Fact]
+    public async Task A_repayment_in_tokens_counts_once_across_a_reorganization()
+    {
+        var ((loan, borrower), other) = (await Office.LoanAsync(6_000), await Chain.FundAsync(NewAddress()));
+        var session = await Office.Gate.Get<Logins>().BeginAsync(borrower.Id, Proof.Registration, Attempt.New());
+        var api = new ApiClient(house.Portal.Api.Endpoint, session.Shown().AccessToken);
+        var payTo = (await api.DataAsync($$"""
+            mutation { announcePayment(commandId: "pay", loanKey: "{{loan}}", provider: "ROOTSTOCK",
+              amount: { amount: "1310", currency: "KES" }) { payTo { address token units } } }
+            """)).GetProperty("announcePayment").GetProperty("payTo");
+        Assert.Equal($"{10 * One} DOC", $"{payTo.GetProperty("units")} {payTo.GetProperty("token")}");
+        var hash = await Chain.TransferAsync($"{payTo.GetProperty("address")}", 10 * One);
+        await StandsAsync(11, "CONFIRMING", 0);
+        await StandsAsync(1, "BOOKED", 1310);
+        var signed = await Chain.AskAsync("eth_getRawTransactionByHash", hash);
+        var index = await Chain.LogIndexAsync(hash);
+        await Chain.ReorganizeAsync(12);
+        await StandsAsync(1, "GONE", 0);
+        await Chain.TransferAsync(NewAddress(), 1, other);
+        await Chain.AskAsync("eth_sendRawTransaction", signed!);
+        await StandsAsync(12, "BOOKED", 1310);
+        output.WriteLine("interop: anvil: 10 DOC counted at 12 blocks, taken back by a reorganization of 12, "
+            + $"mined again (log index {index}, then {await Chain.LogIndexAsync(hash)}): 1 arrival, "
+            + $"{await Office.RepaidAsync(loan)} repaid");
+
+        async Task StandsAsync(int blocks, string status, long repaid)
+        {
+            await MineAsync(blocks);
+            var seen = await api.DataAsync($$"""{ getPayments(loanKey: "{{loan}}") { edges { node { status } } } }""");
+            var edge = Assert.Single(seen.GetProperty("getPayments").GetProperty("edges").EnumerateArray());
+            Assert.Equal((status, Office.Of(repaid)),
+                ($"{edge.GetProperty("node").GetProperty("status")}", await Office.RepaidAsync(loan)));
+        }
+    }
+
+    [Fact]
+    public async Task Capital_in_RBTC_gets_its_receipt()
+    {
+        var source = await Office.SourceAsync(FundingNetwork.Rootstock, "RBTC");
+        var (intent, investor) = await Office.IntentAsync(source, 131_000, NewAddress());
+        var payTo = (await Office.DoAsync(new AnnounceFunding(intent), investor)).PayTo;
+        Assert.Equal(One / 100, BigInteger.Parse(payTo.Units, CultureInfo.InvariantCulture));
+        var hash = await Chain.SendAsync(payTo.Address, One / 100);
+        await MineAsync(12);
+        var entry = Assert.Single((await Office.AccountAsync()).Rows, one => one.Row.Proof == $"{hash}:rbtc");
+        Assert.Equal((FundingRowStatus.Confirmed, Office.Of(131_000)), (entry.Status, entry.Row.Amount));
+        Assert.NotNull(entry.Receipt);
+    }
+
+    [Fact]
+    public Task A_source_with_a_mistyped_address_is_refused() => Assert.ThrowsAsync<RefusedError>(() =>
+        Office.SourceAsync(FundingNetwork.Rootstock, "DOC", "0x77b1FdB04752BBc536007A920D24ACB045561c26"));
+
+    [Fact]
+    public async Task Neither_gas_from_anywhere_nor_money_to_the_first_address_repays_a_loan()
+    {
+        var (loan, _) = await Office.LoanAsync(6_000);
+        var address = (await Office.PayToAsync(Rail, loan, 1310)).Address!;
+        await Chain.FundAsync(Chain.Accounts[0]);
+        await Chain.SendAsync(address, One / 10_000);
+        await Chain.SendAsync(address, One / 10_000, from: Chain.Accounts[0]);
+        await MineAsync(12);
+        Assert.Equal([ArrivalStatus.Unmatched, ArrivalStatus.Unmatched],
+            (await AtAsync(address)).Select(one => one.Status));
+        Assert.Equal([ArrivalDoubt.UnknownPlace],
+            (await AtAsync(Chain.Accounts[0])).Select(one => one.Doubt).Distinct());
+        Assert.True((await Office.RepaidAsync(loan)).IsZero);
+    }
+
+    [Fact]
+    public async Task RBTC_from_a_contract_counts_once_also_when_the_chain_is_read_again()
+    {
+        var (loan, _) = await Office.LoanAsync(6_000);
+        var address = (await Office.PayToAsync(Rail, loan, 1310, "RBTC")).Address!;
+        await Chain.ForwardAsync(address, One / 10_000);
+        await MineAsync(72);
+        var money = Assert.Single(await AtAsync(address));
+        Assert.Equal(ArrivalDoubt.UnsurePayment, money.Doubt);
+        await Office.DoAsync(new AssignArrival(money.Key, loan));
+        await Office.DoAsync(new RetryRail(Rail, Since: await Office.TodayAsync()));
+        await MineAsync(1);
+        Assert.Null(Assert.Single(await AtAsync(address)).Doubt);
+        Assert.Equal(Office.Of(1310), await Office.RepaidAsync(loan));
+    }
+
+    private async Task MineAsync(int blocks)
+    {
+        await Chain.MineAsync(blocks);
+        await Office.PollAsync();
+    }
+
+    private async Task<List<ArrivedMoney>> AtAsync(string address) =>
+        (await Office.PaymentsAsync()).FindAll(one => one.Place == address);
+
+    public sealed class House : IAsyncLifetime
+    {
+        private WebhookInbox? _rates;
+
+        internal Anvil Chain { get; } = new();
+        internal PortalNode Portal { get; private set; } = null!;
+        internal WalletOffice Office { get; private set; } = null!;
+
+        public async ValueTask InitializeAsync()
+        {
+            await Chain.InitializeAsync();
+            _rates = await WebhookInbox.OpenAsync();
+            _rates.Answer = (_, http) => http.WriteAsync(RateSourceTests.Answer);
+            Portal = await PortalNode.StartAsync(usual => usual.With(Chain.Settings).With(RateSourceTests.At(_rates)));
+            Office = await WalletOffice.FoundAsync(Portal.Api.Gate, "KES");
+            await Office.ConnectAsync(Rail, new() { ["xpub"] = Xpub });
+        }
+
+        public async ValueTask DisposeAsync()
+        {
+            foreach (var part in new IAsyncDisposable?[] { Portal, _rates, Chain }.OfType<IAsyncDisposable>())
+                await part.DisposeAsync();
+        }
+    }
+}
