@@ -95,6 +95,15 @@ groups:
           summary: "A payout waits, is in doubt or has failed unseen, or a restore holds payouts back."
           runbook: docs/operations/payout-needs-admin.md
 
+      - alert: GrowrNostrWaits
+        expr: growr_nostr_waiting > 0
+        for: 1h
+        labels:
+          severity: warning
+        annotations:
+          summary: "No Nostr relay takes a profile or post."
+          runbook: docs/operations/nostr-waits.md
+
       - alert: GrowrWebhookStopped
         expr: growr_webhooks_stopped > 0
         for: 15m

@@ -85,6 +85,8 @@ public static class RunCommand
         rates.AddTo(command);
         swarm.AddTo(command);
         network.AddTo(command);
+        var nostr = new NostrOptions();
+        nostr.AddTo(command);
         cluster.AddTo(command);
         membersTls.AddTo(command);
         keysDatabase.AddTo(command);
@@ -124,6 +126,7 @@ public static class RunCommand
                 .With(rootstock.Read(arguments))
                 .With(rates.Read(arguments).Knowing(rootstock.Read(arguments).Tokens.Select(token => token.Name)))
                 .With(new SocialSettings(arguments.GetValue(social) is { } file ? SocialProvider.Read(file) : []))
+                .With(nostr.Read(arguments, arguments.GetValue(publicUrl)!))
                 .With(posts with { DialCode = ussd.DialCodeIn(arguments) })
                 .With(ussd.Read(arguments, at is not null))),
                 metrics.Read(arguments),

@@ -6,6 +6,7 @@ using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Investing;
 using Growr.Features.Loans;
+using Growr.Features.Nostr;
 using Growr.Features.Projects;
 using Growr.Features.Registers;
 using Growr.Web.Api.Types;
@@ -44,6 +45,14 @@ internal sealed class LinkedFields(RecordTypes types)
             ResolvedType = RecordTypes.Required(new BooleanGraphType()),
             Resolver = new FuncFieldResolver<object?>(context =>
                 context.Gate.Node.IsSandbox(context.Request.Caller.Tenant)),
+        });
+        types.Object<ProjectShown>().AddField(new FieldType
+        {
+            Name = "npub",
+            Description = "Its key on Nostr; null for a draft, a private project, a sandbox, or without relays.",
+            ResolvedType = new StringGraphType(),
+            Resolver = new FuncFieldResolver<object?>(context =>
+                context.Gate.Get<ProjectIdentities>().NpubOf((ProjectShown)context.Source!)),
         });
         Open<PayoutTo>(to => to.Target);
         Open<PaymentFacts>(facts => facts.Target);

@@ -8,6 +8,6 @@ internal sealed class EndpointsFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Endpoint<ExportEndpoint>().Endpoint<ImportEndpoint>().Endpoint<StatementEndpoint>()
-        .Endpoint<IssuerEndpoint>()
+        .Endpoint<IssuerEndpoint>().Endpoint<GiftEndpoint>()
         .Endpoint<RailEndpoint>().Endpoint<ReplyEndpoint>();
 }

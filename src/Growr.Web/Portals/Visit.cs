@@ -26,6 +26,8 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
 
     public bool IsInNetwork => gate.Get<Features.Network.OwnNetwork>().IsOn;
 
+    public bool IsOnNostr => gate.Get<Features.Nostr.NostrSettings>().IsOn;
+
     public bool SendsSms => gate.Get<Features.Accounts.Delivery.TextMessages>().SendsSms;
 
     public CancellationToken Stop => http.RequestAborted;

@@ -23,6 +23,7 @@ public sealed class LayerTests
         ["Live"] = "Loans Projects",
         ["Loans"] = "Accounting Accounts Credentials Documents Funding OpenId Payments Projects Registers",
         ["Network"] = "Accounts Funding Impact Investing Loans",
+        ["Nostr"] = "Projects Rails Registers Relays",
         ["OpenId"] = "Accounts Credentials Loans",
         ["Operating"] = "Accounts Network",
         ["Payments"] = "Accounts Funding Loans Rails Registers",

@@ -141,7 +141,7 @@ internal sealed class PayPlaces(
         }
     }
 
-    private async Task<GivenPlace> KeepAsync(TenantId tenant, IWatchedRail kind, GivenPlace wanted)
+    public async Task<GivenPlace> KeepAsync(TenantId tenant, IWatchedRail kind, GivenPlace wanted)
     {
         var id = Expected.IdOf(tenant, wanted.Code);
         (await reports.SendAsync((command, by) => new GivePlace(id, command, by, wanted))).OrThrow();
