@@ -56,6 +56,9 @@ internal sealed record Sighted(string Cursor, IReadOnlyList<Sighting> News)
     /// <summary>True if the rail has not come to the present yet, and is asked again at once.</summary>
     public bool HasMore { get; init; }
 
+    /// <summary>After a restore: true while money may be leaving that the rail has not reported yet.</summary>
+    public bool HasUnreadSpends { get; init; }
+
     /// <summary>The last block that was read.</summary>
     public long? Height { get; init; }
 }

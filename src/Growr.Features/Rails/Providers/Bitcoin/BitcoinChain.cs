@@ -6,14 +6,15 @@ namespace Growr.Features.Rails.Providers.Bitcoin;
 /// The chain as the operator's Bitcoin node has it, shared by all organizations of a process. It keeps the last parsed
 /// blocks and nothing that must survive a restart. Thread-safe. Its methods throw <see cref="ChainException"/>.
 /// </summary>
-internal sealed class BitcoinChain(BitcoinRpc rpc, BitcoinNetwork network, TimeProvider clock) : IDisposable
+internal sealed class BitcoinChain(BitcoinRpc rpc, BitcoinNetwork network, TimeProvider clock, TextWriter log)
+    : IDisposable
 {
     private readonly OrderedDictionary<string, Task<ChainBlock>> _blocks = [];
 
     public BitcoinRpc Rpc => rpc;
     public BitcoinNetwork Network => network;
-    public Mempool Mempool { get; } = new(rpc, network);
-    public CoinScan Scan { get; } = new(rpc, network);
+    public Mempool Mempool { get; } = new(rpc, network, log);
+    public CoinScan Scan { get; } = new(rpc, network, log);
 
     /// <summary>The last block, if the Bitcoin node is on our network and has caught up.</summary>
     public async Task<BlockMark> TipAsync(CancellationToken stop)
@@ -51,7 +52,14 @@ internal sealed class BitcoinChain(BitcoinRpc rpc, BitcoinNetwork network, TimeP
         return low;
     }
 
-    /// <summary>Whether the Bitcoin node has rejected a block or an ancestor of it, and does not just lack it.</summary>
+    /// <summary>The height from which the Bitcoin node has all blocks.</summary>
+    public async Task<int> OldestHeightAsync(CancellationToken stop)
+    {
+        var info = await rpc.AskAsync("getblockchaininfo", [], stop);
+        return info.Field("pruned").ValueKind == JsonValueKind.True ? info.Whole("pruneheight") : 0;
+    }
+
+    /// <summary>Whether the Bitcoin node has rejected a block or its ancestor, and does not just lack it.</summary>
     public async Task<bool> HasRejectedAsync(BlockMark block, CancellationToken stop) =>
         (await rpc.CallAsync("getchaintips", [], stop)).Result.Objects()
         .Any(tip => tip.TextOf("status") == "invalid" && tip.TextOf("hash") == block.Hash);
@@ -94,8 +102,8 @@ internal sealed class BitcoinChain(BitcoinRpc rpc, BitcoinNetwork network, TimeP
         var inputs = spender.Inputs.ToList();
         if (inputs.All(input => input.Address is not null)) return inputs;
         // Since version 25, Bitcoin Core reports the spent outputs of a mined transaction without an index.
-        List<JsonElement> told = block is null ? []
-            : [.. (await rpc.CallAsync("getrawtransaction", [spender.Id, 2, block], stop)).Result.Field("vin").Objects()];
+        var mined = block is null ? null : await rpc.CallAsync("getrawtransaction", [spender.Id, 2, block], stop);
+        var told = mined?.Result.Field("vin").Objects().ToList() ?? [];
         foreach (var (at, input) in spender.Inputs.Index().Where(one => one.Item.Address is null))
         {
             var (id, number) = ChainTransaction.Split(input.Coin);
@@ -110,7 +118,7 @@ internal sealed class BitcoinChain(BitcoinRpc rpc, BitcoinNetwork network, TimeP
         return inputs;
     }
 
-    /// <summary>The sat/vB for confirmation within an hour; null if the node has no estimate, or an absurd one.</summary>
+    /// <summary>The sat/vB for confirmation within an hour; null if the node has no sane estimate.</summary>
     public async Task<int?> FeeRateAsync(CancellationToken stop) =>
         (await rpc.CallAsync("estimatesmartfee", [6], stop)).Result.Sat("feerate")
             is > 0 and <= EstimateMax * 1000 and var perKilobyte

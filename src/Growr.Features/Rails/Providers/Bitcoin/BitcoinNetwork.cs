@@ -32,8 +32,9 @@ internal static class BitcoinNetworks
         BitcoinAddress.Create(address, network.Rules()).ScriptPubKey;
 
     /// <summary>An address as blocks are matched against it; null if it is not one of this network.</summary>
-    public static string? Canonical(this BitcoinNetwork network, string typed) =>
-        typed.Length > AddressCharsMax ? null : Malformed.AsNull(() => network.AddressOf(network.ScriptOf(typed.Trim())));
+    public static string? Canonical(this BitcoinNetwork network, string typed) => typed.Length > AddressCharsMax
+        ? null
+        : Malformed.AsNull(() => network.AddressOf(network.ScriptOf(typed.Trim())));
 
     private const int AddressCharsMax = 140;
 }

@@ -1,14 +1,16 @@
 using Growr.Features.Core.Store;
 using Growr.Features.Rails.Watching;
+using Growr.Node.Hosting;
 
 namespace Growr.Features.Rails.Providers.Bitcoin;
 
 /// <summary>What the rail is called, what it asks for, and its adapters.</summary>
 internal sealed class BitcoinRail(
-    BitcoinSettings options, GrowrNode node, AccountsStore store) : IWatchedRail, IDisposable
+    BitcoinSettings options, GrowrNode node, AccountsStore store, IServiceProvider services, TextWriter log)
+    : IWatchedRail, IDisposable
 {
     private readonly Lazy<BitcoinChain> _chain =
-        new(() => new BitcoinChain(new BitcoinRpc(options), options.Network, node.Settings.Clock));
+        new(() => new BitcoinChain(new BitcoinRpc(options), options.Network, node.Settings.Clock, log));
 
     /// <summary>Only where the rail <see cref="IsOffered"/>.</summary>
     public BitcoinChain Chain => _chain.Value;
@@ -18,6 +20,7 @@ internal sealed class BitcoinRail(
     public PaymentRail Rail => PaymentRail.Bitcoin;
     public bool IsOffered => options.Rpc is not null;
     public bool HasInvoices => false;
+    public int FirstNumber => 1;
 
     public IReadOnlyList<ProviderSetting> Settings { get; } =
     [
@@ -27,6 +30,9 @@ internal sealed class BitcoinRail(
 
     public IReadOnlyList<RailToken> Tokens { get; } =
         [new(TokenAmount.Bitcoin, TokenAmount.BitcoinDigits) { UnitsMin = 50_000 }];
+
+    // It takes this rail in its constructor.
+    private Wallets Wallets => services.Get<Wallets>();
 
     public string? AddressOf(string typed) => options.Network.Canonical(typed);
 
@@ -56,8 +62,8 @@ internal sealed class BitcoinRail(
     }
 
     public IWatched Open(Wallet wallet) => wallet.Number == 0
-        ? new BitcoinWatcher(Chain, store, wallet.Tenant, () => Task.FromResult(new List<Wallet>()))
-        : new BitcoinWallet(Chain, store, wallet);
+        ? new BitcoinWatcher(Chain, store, wallet.Tenant, () => Wallets.OfAsync(wallet.Tenant, this))
+        : new BitcoinWallet(Chain, store, wallet, address => Wallets.FindPlaceAsync(wallet.Tenant, this, address));
 
     public void Dispose()
     {

@@ -34,7 +34,8 @@ internal sealed class BitcoinRpc(BitcoinSettings settings, HttpMessageHandler? h
     public Task<RpcAnswer> CallAsync(string method, object[] arguments, CancellationToken stop) =>
         CallAsync(method, arguments, Within, stop);
 
-    public async Task<RpcAnswer> CallAsync(string method, object[] arguments, TimeSpan within, CancellationToken stop) =>
+    public async Task<RpcAnswer> CallAsync(
+        string method, object[] arguments, TimeSpan within, CancellationToken stop) =>
         Read(await PostAsync(Request(method, arguments, 0), within, stop));
 
     /// <summary>Calls one method many times in one request. The answers have the order of the calls.</summary>

@@ -6,7 +6,8 @@ using Growr.Features.Rails.Watching;
 namespace Growr.Features.Rails.Providers.Bitcoin;
 
 /// <summary>One connected wallet: its addresses, and payments from it for the office to sign.</summary>
-internal sealed class BitcoinWallet(BitcoinChain chain, AccountsStore store, Wallet wallet)
+internal sealed class BitcoinWallet(
+    BitcoinChain chain, AccountsStore store, Wallet wallet, Func<string, Task<WatchedPlace?>> placeOf)
     : IWatched, IPayingBySignature
 {
     private readonly WalletAccounts _accounts = WalletAccounts.Read(wallet.Settings, chain.Network);
@@ -58,6 +59,10 @@ internal sealed class BitcoinWallet(BitcoinChain chain, AccountsStore store, Wal
 
     private async Task<Prepared> MakeAsync(SpendWish wish, CancellationToken stop)
     {
+        // Such as a borrower's address for repayments: nothing would be seen to leave.
+        if (await placeOf(wish.Target) is { Wallet: > 0 })
+            throw new RefusedError(
+                Codes.Validation, "This address belongs to the organization's own wallet. Ask for the receiver's.");
         // A node that is behind would call spent coins unspent.
         await chain.TipAsync(stop);
         var (receiving, change) =

@@ -18,6 +18,7 @@ internal sealed class BitcoinWatcher(
     private Dictionary<string, WatchedPlace> _scanned = [];
     private (int Places, int Searched) _settled = (-1, -1);
     private Search? _search;
+    private bool _knowsAllSpends;
 
     public Task<PayPlace?> PlaceAsync(PlaceWish wish, CancellationToken stop) =>
         throw new UnreachableException("Addresses come from a connected wallet.");
@@ -31,8 +32,13 @@ internal sealed class BitcoinWatcher(
             var news = await _follower.PollAsync(cursor?[0], watch.Since, one => PlaceOf(one) is not null, stop);
             var amounts = news.Seen is [] ? [] : await _coins.NoteAsync(news.Seen, PlaceOf);
             List<Sighting> sightings =
-                [.. news.Seen.SelectMany(seen => Out(seen, PlaceOf, amounts).Concat(In(seen, PlaceOf)))];
-            return new($"{news.Cursor}/{searched}", sightings) { HasMore = !news.IsAtTip, Height = news.Height };
+                [.. news.Seen.SelectMany(seen => Out(seen, PlaceOf, amounts).Concat(In(seen, PlaceOf, watch)))];
+            return new($"{news.Cursor}/{searched}", sightings)
+            {
+                HasMore = !news.IsAtTip,
+                Height = news.Height,
+                HasUnreadSpends = watch.RestoredFrom is not null && !await KnowsAllSpendsAsync(news, stop),
+            };
         }
         catch (ChainException failed)
         {
@@ -45,14 +51,19 @@ internal sealed class BitcoinWatcher(
                 : null;
     }
 
-    private static IEnumerable<Sighting> In(SeenTransaction seen, Func<string?, WatchedPlace?> placeOf) =>
-        seen.Transaction.Outputs.Where(output => output.Sat > 0 && placeOf(output.Address) is not null)
-            .Select(output => SightingOf(seen, output) with
-            {
-                IsOwn = seen.IsOwn == true,
-                // It may be the change of a typed taproot address.
-                IsUnsure = seen.IsOwn is null && output.Address!.Split('1') is ["bc" or "tb" or "bcrt", ['p', ..]],
-            });
+    /// <summary>A payout that a restore has lost may wait in a part of the mempool that was not read.</summary>
+    private async Task<bool> KnowsAllSpendsAsync(ChainNews news, CancellationToken stop) => _knowsAllSpends =
+        _knowsAllSpends || (news.IsAtTip && !await chain.Mempool.SpendsAnyAsync(await _coins.UnspentAsync(), stop)
+            && (await chain.TipAsync(stop)).Height == news.Height);
+
+    private static IEnumerable<Sighting> In(SeenTransaction seen, Func<string?, WatchedPlace?> placeOf, Watch watch)
+    {
+        // An input whose address is not known may be that of a typed taproot address.
+        var isUnsure = seen.IsOwn is null && watch.Places.Any(one =>
+            one.Value.Wallet == 0 && one.Key.Split('1') is ["bc" or "tb" or "bcrt", ['p', ..]]);
+        return seen.Transaction.Outputs.Where(output => output.Sat > 0 && placeOf(output.Address) is not null)
+            .Select(output => SightingOf(seen, output) with { IsOwn = seen.IsOwn == true, IsUnsure = isUnsure });
+    }
 
     /// <summary>One for each output that leaves the wallets; if none does, one without a place or an amount.</summary>
     private static IEnumerable<Sighting> Out(

@@ -33,8 +33,9 @@ internal sealed record ChainBlock(string Hash, string Previous, ChainTransaction
             .LastOrDefault(script => script is [0x6a, 0x24, 0xaa, 0x21, 0xa9, 0xed, ..] and { Length: >= 38 });
         if (commitment is null) return !block.Transactions.Any(one => one.HasWitness);
         var root = MerkleNode.GetRoot(block.Transactions.Skip(1).Select(one => one.GetWitHash()).Prepend(uint256.Zero));
-        byte[] committed = [.. root.Hash.ToBytes(), .. reward.HasWitness ? reward.Inputs[0].WitScript[0] : new byte[32]];
-        return NBitcoin.Crypto.Hashes.DoubleSHA256(committed).ToBytes().AsSpan().SequenceEqual(commitment.AsSpan(6, 32));
+        var nonce = reward.HasWitness ? reward.Inputs[0].WitScript[0] : new byte[32];
+        return NBitcoin.Crypto.Hashes.DoubleSHA256((byte[])[.. root.Hash.ToBytes(), .. nonce])
+            == new uint256(commitment.AsSpan(6, 32));
     }
 
     private const int BytesMax = 4_000_000;

@@ -43,6 +43,8 @@ internal sealed class ChainFollower(BitcoinChain chain, AccountsStore store, Ten
         var (version, trail) = await Records.PositionAsync() ?? new(0, new([await chain.MarkAsync(from, stop)]));
         var fork = await ForkAsync(trail, tip, isAccepted: told is null, stop);
         var changes = new ChainChanges(trail.MoveTo(fork)) { LostAbove = fork == trail.Last ? null : fork.Height };
+        // Pruned blocks that were read once must not stop the reading for ever.
+        if (from < fork.Height) from = Math.Max(from, await chain.OldestHeightAsync(stop) - 1);
         var start = from < fork.Height ? await chain.MarkAsync(from, stop) : fork;
         if (await ReadBlocksAsync(changes, start, tip, isWatched, stop) is not { } read) return null;
         // The tip gives the confirmations, so what was read must lead to it.
@@ -100,7 +102,8 @@ internal sealed class ChainFollower(BitcoinChain chain, AccountsStore store, Ten
     }
 
     /// <returns>The number of the last waiting transaction that was looked at.</returns>
-    private async Task<long> ReadMempoolAsync(ChainChanges changes, Func<string, bool> isWatched, CancellationToken stop)
+    private async Task<long> ReadMempoolAsync(
+        ChainChanges changes, Func<string, bool> isWatched, CancellationToken stop)
     {
         var waiting = await chain.Mempool.AfterAsync(_mempoolRead, stop);
         var ours = waiting.Where(one => one.Addresses.Any(isWatched)).Select(one => one.Id)
@@ -108,7 +111,7 @@ internal sealed class ChainFollower(BitcoinChain chain, AccountsStore store, Ten
         var open = (await Records.UnconfirmedAsync(changes.LostAbove)).Except(changes.Found.Keys).ToList();
         var lacking = await chain.Mempool.LacksAsync(ours.Union(open), stop);
         changes.Gone.AddRange(open.Intersect(lacking));
-        foreach (var id in ours.Except(open).Except(lacking))
+        foreach (var id in ours.Except(open).Except(lacking).Take(PollWaitingMax))
             if (await chain.FindAsync(id, null, stop) is { } found)
                 changes.Found[id] = new(found, await IsOwnAsync(found, null, changes, isWatched, stop));
         return waiting is [.., var last] ? last.Number : _mempoolRead;
@@ -124,7 +127,8 @@ internal sealed class ChainFollower(BitcoinChain chain, AccountsStore store, Ten
         foreach (var input in inputs.Where(input => input.Address is null))
         {
             var (id, number) = ChainTransaction.Split(input.Coin);
-            var earlier = changes.Found.GetValueOrDefault(id)?.Transaction ?? (await Records.FindAsync(id))?.Transaction;
+            var earlier = changes.Found.GetValueOrDefault(id)?.Transaction
+                ?? (await Records.FindAsync(id))?.Transaction;
             var spent = earlier?.Outputs.ElementAtOrDefault((int)number);
             if (spent?.Address is { } address && isWatched(address)) return true;
             isUnclear |= spent is null;
@@ -134,6 +138,7 @@ internal sealed class ChainFollower(BitcoinChain chain, AccountsStore store, Ten
 
     // About half of the blocks that are kept, so that organizations which catch up together share them.
     private const int PollBytesMax = 8_000_000;
+    private const int PollWaitingMax = 500;
     private const int TriesMax = 3;
     private static readonly TimeSpan PollTimeMax = TimeSpan.FromSeconds(20);
 }

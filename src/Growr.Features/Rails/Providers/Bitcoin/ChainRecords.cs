@@ -77,7 +77,8 @@ internal sealed class ChainRecords(AccountsStore store, string tenant, string fo
         };
     }
 
-    private static int DelayOf(ChainTransaction found) => found.IsCoinbase ? BitcoinChain.CoinbaseMaturityBlocks - 1 : 0;
+    private static int DelayOf(ChainTransaction found) =>
+        found.IsCoinbase ? BitcoinChain.CoinbaseMaturityBlocks - 1 : 0;
 
     private IQueryable<ChainTransactionRow> Rows(AccountsDb db) =>
         db.ChainTransactions.Where(row => row.TenantId == tenant && row.Follower == follower);

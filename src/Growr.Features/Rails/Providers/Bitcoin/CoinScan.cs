@@ -7,9 +7,10 @@ namespace Growr.Features.Rails.Providers.Bitcoin;
 /// Finds the coins that a wallet had before it was watched. On the main network that takes minutes, and the Bitcoin
 /// node does one search at a time. Thread-safe.
 /// </summary>
-internal sealed partial class CoinScan(BitcoinRpc rpc, BitcoinNetwork network)
+internal sealed partial class CoinScan(BitcoinRpc rpc, BitcoinNetwork network, TextWriter log)
 {
     private int _isRunning;
+    private ChainFault? _fault;
 
     /// <returns>Nothing if the Bitcoin node cannot search; null if it is busy or away, so ask again.</returns>
     public async Task<List<WalletCoin>?> RunAsync(Descriptor[] accounts)
@@ -25,11 +26,13 @@ internal sealed partial class CoinScan(BitcoinRpc rpc, BitcoinNetwork network)
             if (answer.Error == RpcAnswer.NoSuchMethod) return [];
             return answer.Result.Field("success").ValueKind == JsonValueKind.True
                 ? [.. answer.Result.Field("unspents").Objects().Select(coin => Read(coin, accounts))]
-                : null;
+                : throw new ChainException(ChainFault.Unreadable);
         }
-        catch (ChainException)
+        catch (ChainException failed)
         {
-            // The poll beside it shows why.
+            if (_fault != failed.Fault)
+                await log.WriteLineAsync($"growr: The search for older Bitcoin coins is repeated: {failed.Message}");
+            _fault = failed.Fault;
             return null;
         }
         finally

@@ -7,7 +7,7 @@ namespace Growr.Features.Rails.Providers.Bitcoin;
 /// Reads each waiting transaction once for the whole process, beside the polls: blocks never wait long for it. Nothing
 /// counts from here, so a transaction that is missed is only shown later, with its block. Thread-safe.
 /// </summary>
-internal sealed class Mempool(BitcoinRpc rpc, BitcoinNetwork network)
+internal sealed class Mempool(BitcoinRpc rpc, BitcoinNetwork network, TextWriter log)
 {
     private readonly Lock _gate = new();
     private readonly Queue<WaitingTransaction> _recent = [];
@@ -15,9 +15,7 @@ internal sealed class Mempool(BitcoinRpc rpc, BitcoinNetwork network)
     private List<string> _unread = [];
     private Task _reading = Task.CompletedTask;
     private long _count, _addresses, _restsUntil;
-
-    /// <summary>Why the last reading failed; null if it worked.</summary>
-    public ChainFault? Fault { get; private set; }
+    private ChainFault? _fault;
 
     /// <summary>What was read after the transaction with this number, oldest first.</summary>
     public async Task<List<WaitingTransaction>> AfterAsync(long number, CancellationToken stop)
@@ -42,6 +40,23 @@ internal sealed class Mempool(BitcoinRpc rpc, BitcoinNetwork network)
         return lacking;
     }
 
+    /// <summary>Whether a waiting transaction spends one of these coins, even one that was not read.</summary>
+    public async Task<bool> SpendsAnyAsync(IEnumerable<string> coins, CancellationToken stop)
+    {
+        foreach (var batch in coins.Select(ChainTransaction.Split).Chunk(BatchMax))
+        {
+            var (mined, now) = (await AskAsync(withMempool: false), await AskAsync(withMempool: true));
+            if (mined.Concat(now).Any(one => one.Error is not null)) throw new ChainException(ChainFault.Unreadable);
+            if (now.Where((one, at) => one.Result.ValueKind == JsonValueKind.Null
+                && mined[at].Result.ValueKind == JsonValueKind.Object).Any())
+                return true;
+
+            Task<RpcAnswer[]> AskAsync(bool withMempool) =>
+                rpc.CallEachAsync("gettxout", batch.Select(one => (object[])[one.Id, one.Number, withMempool]), stop);
+        }
+        return false;
+    }
+
     private async Task ReadAsync()
     {
         try
@@ -57,14 +72,16 @@ internal sealed class Mempool(BitcoinRpc rpc, BitcoinNetwork network)
                     if (ChainTransaction.Parse(answer.Text, network) is { } found)
                         Keep(found.Id, [.. found.Addresses]);
             }
-            Fault = null;
+            _fault = null;
         }
         catch (ChainException failed)
         {
-            Fault = failed.Fault;
+            if (_fault != failed.Fault)
+                await log.WriteLineAsync($"growr: Bitcoin's mempool was not read: {failed.Message}");
+            _fault = failed.Fault;
         }
         // However many organizations poll, a long list is fetched only every few seconds.
-        var restMs = Fault is null ? Math.Min(_listed.Count, RestMsMax) : RestMsMax;
+        var restMs = _fault is null ? Math.Min(_listed.Count, RestMsMax) : RestMsMax;
         lock (_gate) _restsUntil = Stopwatch.GetTimestamp() + (restMs * Stopwatch.Frequency / 1000);
     }
 

@@ -52,6 +52,9 @@ internal sealed class WalletCoins(AccountsStore store, string tenant)
                 row.Wallet == wallet && row.SpentBy == null && (row.Branch == receiving || row.Branch == change))
             .ToListAsync());
 
+    public Task<List<string>> UnspentAsync() =>
+        store.DoAsync(db => Rows(db).Where(row => row.SpentBy == null).Select(row => row.Coin).ToListAsync());
+
     /// <summary>The number after the last change address that was seen to be paid.</summary>
     public async Task<int> NextChangeAsync(int wallet, Branch change) => await store.DoAsync(db => Rows(db)
         .Where(row => row.Wallet == wallet && row.Branch == change && row.Height == null)

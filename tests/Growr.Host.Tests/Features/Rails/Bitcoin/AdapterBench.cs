@@ -36,8 +36,9 @@ public abstract class AdapterBench(RegtestChain regtest, AdapterTables tables) :
     internal AccountsStore Store { get; set; } = tables.Store;
     internal string Seed { get; } = $"bench{Interlocked.Increment(ref _count)}";
     internal RpcTap Tap { get; } = new();
-    internal BitcoinChain Chain => field ??= new(new(regtest.Settings, Tap), BitcoinNetwork.Regtest, TimeProvider.System);
-    internal BitcoinWallet Wallet => new(Chain, Store, _connected);
+    internal BitcoinChain Chain =>
+        field ??= new(new(regtest.Settings, Tap), BitcoinNetwork.Regtest, TimeProvider.System, TextWriter.Null);
+    internal BitcoinWallet Wallet => new(Chain, Store, _connected, _ => Task.FromResult<WatchedPlace?>(null));
     internal BitcoinWatcher Watcher { get; set; } = null!;
     internal Dictionary<string, WatchedPlace> Places { get; } = [];
     internal string? Cursor { get; set; }
@@ -67,8 +68,8 @@ public abstract class AdapterBench(RegtestChain regtest, AdapterTables tables) :
         return ValueTask.CompletedTask;
     }
 
-    internal void Restart(bool searches = false) =>
-        Watcher = new(Chain, Store, _connected.Tenant, () => Task.FromResult<List<Wallet>>(searches ? [_connected] : []));
+    internal void Restart(bool searches = false) => Watcher =
+        new(Chain, Store, _connected.Tenant, () => Task.FromResult<List<Wallet>>(searches ? [_connected] : []));
 
     internal string Address(Branch branch, int number = 0) =>
         WalletAccounts.Read(_connected.Settings, BitcoinNetwork.Regtest).KeyAt(branch, number).Address;

@@ -18,7 +18,7 @@ public sealed class BadChainNodeTests(RegtestChain regtest, AdapterTables tables
     [InlineData(Info, 500, """{"error":{"code":-28,"message":"Loading block index"}}""", ChainFault.Behind)]
     [InlineData("getblock", 500, """{"error":{"code":-1,"message":"pruned data"}}""", ChainFault.Pruned)]
     [InlineData("getblock", 200, """{"result":"00ff"}""", ChainFault.BadBlock)]
-    internal Task A_bad_answer_makes_a_payment_wait_with_a_reason(string method, int status, string body, ChainFault why)
+    internal Task A_bad_answer_makes_a_payment_wait(string method, int status, string body, ChainFault why)
     {
         Tap.Answer(method, body, status);
         return OnlyWaitsAsync(why);
@@ -71,7 +71,7 @@ public sealed class BadChainNodeTests(RegtestChain regtest, AdapterTables tables
     public async Task The_main_network_is_known_by_its_first_block_and_must_have_recent_ones()
     {
         var clock = new FakeTimeProvider(TimeProvider.System.GetUtcNow().AddHours(7));
-        var main = new BitcoinChain(Chain.Rpc, BitcoinNetwork.Main, clock);
+        var main = new BitcoinChain(Chain.Rpc, BitcoinNetwork.Main, clock, TextWriter.Null);
         Tap.Changes[Info] = answer => answer["result"]!["chain"] = "main";
         Assert.Equal(ChainFault.OtherNetwork, await FaultAsync(() => main.TipAsync(default)));
         Tap.Changes["getblockhash"] = answer => answer["result"] = $"{NBitcoin.Network.Main.GenesisHash}";
@@ -99,6 +99,16 @@ public sealed class BadChainNodeTests(RegtestChain regtest, AdapterTables tables
         await PollUntilAsync(() => Tap.Calls.Contains($"getrawtransaction {0:x64}"));
         await MineAsync().WaitAsync(Chain.Rpc.Within / 2);
         Assert.Equal(2, In[proof].Confirmations);
+    }
+
+    [Fact]
+    public async Task Reading_again_does_not_wait_for_pruned_blocks_that_were_read_once()
+    {
+        var oldest = (await Chain.TipAsync(default)).Height;
+        Tap.Changes[Info] = answer => (answer["result"]!["pruned"], answer["result"]!["pruneheight"]) = (true, oldest);
+        Tap.Answer("getblock", """{"error":{"code":-1}}""", 500);
+        (Cursor, Since) = (null, DateTimeOffset.UnixEpoch);
+        Assert.Empty(await PollAsync());
     }
 
     private async Task OnlyWaitsAsync(ChainFault why)

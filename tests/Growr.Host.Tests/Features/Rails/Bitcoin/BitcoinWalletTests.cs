@@ -108,6 +108,19 @@ public sealed class BitcoinWalletTests(RegtestChain regtest, AdapterTables table
         else Assert.Equal(fee.Value, (await PrepareAsync(wish)).FeeSat);
     }
 
+    [Fact]
+    public async Task After_a_restore_it_says_that_a_payment_waits_which_it_has_not_read()
+    {
+        await FundAsync(500_000);
+        Tap.Stall("getrawmempool");
+        Tap.Stall("getrawtransaction");
+        await SendAsync(await PrepareAsync(Wish(100_000)));
+        var watch = new Watch(Cursor, Since, Places) { RestoredFrom = DateTimeOffset.UnixEpoch };
+        Assert.True(await Watcher.WatchAsync(watch, default) is { HasUnreadSpends: true, News: [] });
+        await Regtest.MineAsync();
+        Assert.True(await Watcher.WatchAsync(watch, default) is { HasUnreadSpends: false, News: [_, ..] });
+    }
+
     private async Task<string> ChangeAsync(int reserved)
     {
         var wish = Wish(1_000) with { Reserved = Enumerable.Range(0, reserved).Select(at => $"{at}").ToHashSet() };

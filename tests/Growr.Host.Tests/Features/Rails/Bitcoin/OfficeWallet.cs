@@ -4,7 +4,7 @@ using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Features.Rails.Bitcoin;
 
-/// <summary>Wallets by @scure/btc-signer, in tests/peers/rails/office-wallet.mjs. Any text is the seed of one.</summary>
+/// <summary>Wallets by @scure/btc-signer, in tests/peers/rails/office-wallet.mjs. Any text is a seed.</summary>
 internal sealed class OfficeWallet : IDisposable
 {
     private readonly Process _process = Process.Start(

@@ -10,7 +10,8 @@ public sealed class PsbtTests
     private const BitcoinNetwork Main = BitcoinNetwork.Main;
 
     private static readonly WalletKey First = new(Descriptor.Read(DescriptorTests.Zpub, Main, out _)!, 0, 0);
-    private static readonly SpendWish Wish = new("bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4", 100_000) { FeeRate = 20 };
+    private static readonly SpendWish Wish =
+        new("bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4", 100_000) { FeeRate = 20 };
     private static readonly string Ours =
         Psbts.Make(Wish, Plan(Wish, 60_000, 70_000), First with { Branch = 1 }, new Dictionary<string, byte[]>()).Text;
 
@@ -99,7 +100,8 @@ public sealed class PsbtTests
         var odd = Parsed().GetGlobalTransaction();
         odd.Inputs[0].WitScript = new([.. Enumerable.Repeat(new byte[bytes], items)], true);
         odd.Inputs[1].ScriptSig = Script.FromHex("4effffff7f");
-        foreach (var script in (string[])["", "4c", "4effffffff", "51024e73", "0003010203", $"5120{new string('f', 64)}"])
+        string[] scripts = ["", "4c", "4effffffff", "51024e73", "0003010203", $"5120{new string('f', 64)}"];
+        foreach (var script in scripts)
             odd.Outputs.Add(Money.Zero, Script.FromHex(script));
         Assert.Contains(Wish.Target, ChainTransaction.Load(odd.ToBytes(), Main).Addresses);
     }
@@ -112,5 +114,6 @@ public sealed class PsbtTests
     private static string Signed(PSBT psbt) =>
         psbt.SignWithKeys(DescriptorTests.Account.Derive(0).Derive(0).PrivateKey).ToBase64();
 
-    private static string? FaultOf(string signed) => Psbts.Finish(Ours, signed, Main, out var fault) is null ? fault : null;
+    private static string? FaultOf(string signed) =>
+        Psbts.Finish(Ours, signed, Main, out var fault) is null ? fault : null;
 }

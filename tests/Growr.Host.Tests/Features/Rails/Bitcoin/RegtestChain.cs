@@ -12,7 +12,7 @@ namespace Growr.Host.Tests.Features.Rails.Bitcoin;
 public sealed class OnRegtest : ICollectionFixture<RegtestChain>;
 
 /// <summary>
-/// litecoind on regtest, without peers, with somebody who pays and mines. Addresses are written as on Bitcoin's regtest.
+/// litecoind on regtest, without peers, with somebody who pays and mines. Addresses are those of Bitcoin's regtest.
 /// It ends with the tests, also when they are killed: then its shell reads the end.
 /// </summary>
 public sealed class RegtestChain : IAsyncLifetime
