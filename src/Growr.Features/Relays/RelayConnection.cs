@@ -28,6 +28,7 @@ internal sealed class RelayConnection : IDisposable
 
     /// <summary>Reads a relay that an admin or a stranger names; null if the node must not connect to it.</summary>
     public static Uri? Address(string? text, OutsideWeb web) => text?.Length <= AddressCharsMax
+        && text.All(letter => letter is > ' ' and <= '~')
         && Uri.TryCreate(text, UriKind.Absolute, out var relay) && web.MayOpen(relay) ? relay : null;
 
     /// <summary>Connects to a relay that an admin or a stranger names: only public addresses, with TLS.</summary>

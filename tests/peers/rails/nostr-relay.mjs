@@ -1,9 +1,11 @@
 // A Nostr relay in memory on a free port of 127.0.0.1, and nostr-tools as its client.
 // It prints its address, then answers each line {"call", "args"} with one line, and ends with its input.
+import { createHash } from 'node:crypto'
 import { createInterface } from 'node:readline'
 import { EventRepository } from '@nostr-relay/common'
 import { NostrRelay } from '@nostr-relay/core'
 import { Validator } from '@nostr-relay/validator'
+import bolt11 from 'bolt11'
 import { finalizeEvent, getPublicKey, matchFilter, nip17, nip19, nip44, nip57, sortEvents } from 'nostr-tools'
 import { isReplaceableKind } from 'nostr-tools/kinds'
 import { Relay, useWebSocketImplementation } from 'nostr-tools/relay'
@@ -82,8 +84,11 @@ const calls = {
   decode: ({ text }) => nip19.decode(text).data,
   decrypt: ({ secret, from, payload }) => nip44.decrypt(payload, nip44.getConversationKey(bytesOf(secret), from)),
   zapRequest: ({ secret, ...zap }) => JSON.stringify(finalizeEvent(nip57.makeZapRequest(zap), bytesOf(secret))),
-  checkZap: ({ request, invoice }) =>
-    ({ fault: nip57.validateZapRequest(request), sat: nip57.getSatoshisAmountFromBolt11(invoice) }),
+  checkZap: ({ request, invoice }) => {
+    const { satoshis, tagsObject } = bolt11.decode(invoice)
+    const hasHash = tagsObject.purpose_commit_hash === createHash('sha256').update(request).digest('hex')
+    return { fault: nip57.validateZapRequest(request), sat: satoshis, hasHash }
+  },
   messages: async ({ secret }) => (await read({ kinds: [1059], '#p': [getPublicKey(bytesOf(secret))] }))
     .map(wrap => nip17.unwrapEvent(wrap, bytesOf(secret)))
 }

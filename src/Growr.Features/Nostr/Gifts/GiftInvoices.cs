@@ -15,13 +15,15 @@ namespace Growr.Features.Nostr.Gifts;
 /// </summary>
 internal sealed class GiftInvoices(
     GrowrNode node, AccountsStore store, AccountKeys keys, ProjectIdentities identities, Wallets wallets,
-    GiftPlaces places) : IDisposable
+    GiftPlaces places, TextWriter log) : IDisposable
 {
     public const string Terms = "Zaps and payments to this project are gifts. They are not repaid.";
 
     private readonly Lazy<PartitionedRateLimiter<TenantId>> _turns = new(() =>
         PartitionedRateLimiter.Create<TenantId, TenantId>(tenant => RateLimitPartition.GetConcurrencyLimiter(
             tenant, _ => new() { PermitLimit = 1, QueueLimit = GiftLimits.WaitingMax })));
+
+    private string? _logged;
 
     /// <summary>The source through which a project takes gifts; null if it takes none.</summary>
     public string? SourceOf(ProjectShown project) =>
@@ -113,11 +115,16 @@ internal sealed class GiftInvoices(
             : null;
     }
 
-    // The reason is for admins, who see it on the page of their wallets.
+    // What is wrong with a wallet is not for strangers to know.
     private async Task<PayPlace?> PlaceAsync(Wallet wallet, PlaceWish wanted)
     {
         try { return await wallets.Open(wallet).PlaceAsync(wanted, node.Stopping); }
-        catch (RailTroubleException) { return null; }
+        catch (Exception fault) when (fault is RailTroubleException or RefusedError)
+        {
+            if (Interlocked.Exchange(ref _logged, fault.Message) != fault.Message)
+                await log.WriteLineAsync($"growr: {wallet} has made no invoice for a gift: {fault.Message}");
+            return null;
+        }
     }
 
     private async Task<Taker> NamedAsync(string name) =>

@@ -69,6 +69,7 @@ public sealed class NostrVectorTests
     [InlineData("wss://user@relay.example", false)]
     [InlineData("wss://127.0.0.1", false)]
     [InlineData("wss://[::1]", false)]
+    [InlineData("wss://re\ufffdlay\u200d.example", false)]
     [InlineData("relay", false)]
     public void The_text_of_a_relay_must_name_a_public_place_with_tls(string text, bool isTaken)
     {
