@@ -35,6 +35,7 @@ public sealed record LedgerAccount(int Number, string Name)
     public static readonly LedgerAccount CashBack = new(5010, "Cash-back to borrowers");
     public static readonly LedgerAccount Yield = new(5020, "Yield of capital");
     public static readonly LedgerAccount Provisions = new(5030, "Provisions for loan losses");
+    public static readonly LedgerAccount NetworkFees = new(5040, "Network fees");
 
     /// <summary>Where money of a rail is.</summary>
     public static LedgerAccount Of(PaymentRail rail) =>

@@ -2,12 +2,13 @@ using System.Runtime.CompilerServices;
 using Growr.Actors.Accounting;
 using Growr.Actors.Tenancy;
 using Growr.Features.Payments;
+using Growr.Features.Rails.Spending;
 
 namespace Growr.Features.Accounting;
 
 /// <summary>The double-entry journal of an organization, made from its events and its closed months.</summary>
 /// <remarks>LIMIT: it replays all loans, however short the period is.</remarks>
-internal sealed class Ledger(GrowrNode node, UnmatchedPostings unmatched, Months months)
+internal sealed class Ledger(GrowrNode node, UnmatchedPostings unmatched, Months months, SpendFees fees)
 {
     /// <summary>The loans and payments as they are now, however long the reading takes.</summary>
     public async Task<PastLoans> LoansAsync(TenantId tenant) =>
@@ -21,6 +22,7 @@ internal sealed class Ledger(GrowrNode node, UnmatchedPostings unmatched, Months
             Funding = node.BooksOf(tenant).Read("funding"),
             Floats = await CashSlips.AllAsync(node, tenant),
             Waiting = await unmatched.ReadAsync(tenant),
+            Fees = await fees.PostingsAsync(tenant),
             Closed = await months.PostingsAsync(tenant, loans.Calendar.Closings.Length),
         });
     }

@@ -28,6 +28,9 @@ internal sealed class OtherPostings(PastLoans loans, Func<DateTimeOffset, DateOn
 
     public required OrderedDictionary<EntityId, (ArrivalView Arrival, DateOnly On)> Waiting { get; init; }
 
+    /// <summary>What networks have charged for payouts.</summary>
+    public required List<Posting> Fees { get; init; }
+
     /// <summary>Those of closed months.</summary>
     public required List<PlacedPosting> Closed { get; init; }
 
@@ -72,7 +75,7 @@ internal sealed class OtherPostings(PastLoans loans, Func<DateTimeOffset, DateOn
             .Concat(Capital.GroupBy(row => row.Text("projectKey"), LedgerRows.CapitalOf)
                 .SelectMany(project => CapitalPostings.Of(new ProjectKey(project.Key), [.. project])))
             .Concat(Floats.SelectMany(one => one.Deposits).Select(CapitalPostings.Of))
-            .Select(PlacedPosting.Of),
+            .Concat(Fees).Select(PlacedPosting.Of),
         .. Waiting.Values.Select(one => new PlacedPosting(OfficePostings.Of(one.Arrival, one.On), Waits)),
     ];
 

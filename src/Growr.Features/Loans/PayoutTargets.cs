@@ -3,6 +3,7 @@ using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
+using Growr.Features.Rails.Spending;
 
 namespace Growr.Features.Loans;
 
@@ -10,7 +11,7 @@ namespace Growr.Features.Loans;
 /// Phones, accounts and addresses that borrowers have their money sent to. <see cref="BorrowerTexts"/> seals them.
 /// </summary>
 internal sealed class PayoutTargets(
-    GrowrNode node, BorrowerTexts borrowerTexts, UserAccounts users, LoanLookup lookup)
+    GrowrNode node, BorrowerTexts borrowerTexts, UserAccounts users, LoanLookup lookup, WalletTargets wallets)
 {
     /// <returns>As <see cref="CanonicalTarget"/> writes it.</returns>
     /// <exception cref="RefusedError">
@@ -21,7 +22,7 @@ internal sealed class PayoutTargets(
     {
         CheckSandbox(borrower.Tenant, to);
         if (PayoutHold.RefusalOf(borrower.PinResetAt, to?.Rail ?? PaymentRail.Cash, node.Now) is { } refusal) throw new RefusedError(refusal);
-        return CanonicalTarget.Of(to, node.CountryOf(borrower.Tenant));
+        return wallets.Checked(to) ?? CanonicalTarget.Of(to, node.CountryOf(borrower.Tenant));
     }
 
     /// <summary>Her code agrees to an amount, not to where it goes: so it goes into her hands or to her phone, unless that may be the phone of who applies.</summary>

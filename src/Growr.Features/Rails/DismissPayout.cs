@@ -1,5 +1,6 @@
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
+using Growr.Features.Rails.Spending;
 
 namespace Growr.Features.Rails;
 
@@ -13,6 +14,9 @@ internal sealed record DismissPayout(PaymentKey Key) : Command<SentMoney>
 {
     protected override async Task<SentMoney> RunAsync(Call call)
     {
+        if (await call.FindWalletPayoutAsync(Key) is not null)
+            return await call.ChangePayoutAsync(Key, (_, payout) => Task.FromResult<IWalletPayoutCommand>(
+                new WalletPayoutCommands.Acknowledge(payout.Id, call.Command, call.User)));
         var id = Payout.IdOf(call.OwnTenant, Key);
         var sent = await call.FindPayoutAsync(Key);
         if (sent is not { Status: PayoutStatus.Failed, Doubt: null, Why: not null })

@@ -1,4 +1,5 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Rails.Spending;
 
 namespace Growr.Features.Rails;
 
@@ -7,5 +8,6 @@ namespace Growr.Features.Rails;
 [Named("payout"), Needs(Act.MoveLoans)]
 internal sealed record FindPayout(PaymentKey Key) : Query<SentMoney?>
 {
-    protected override Task<SentMoney?> RunAsync(Call call) => call.FindPayoutAsync(Key);
+    protected override async Task<SentMoney?> RunAsync(Call call) => await call.FindPayoutAsync(Key)
+        ?? (await call.FindWalletPayoutAsync(Key) is { } payout ? await call.ShowAsync(payout) : null);
 }

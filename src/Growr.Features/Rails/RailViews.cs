@@ -168,22 +168,3 @@ public sealed record ArrivedMoney(
 
     public override string ToString() => Key;
 }
-
-/// <summary>A payment that the node sends to a borrower through a provider.</summary>
-/// <param name="Key">Key of the payment.</param>
-/// <param name="LoanKey">Key of the loan.</param>
-/// <param name="Provider">Name of the provider, such as MPESA.</param>
-/// <param name="Amount">The amount.</param>
-/// <param name="OrderedAt">When an admin let the node send it.</param>
-/// <param name="Status">Where it stands.</param>
-/// <param name="Doubt">Why it needs an admin; null if it needs none.</param>
-/// <param name="Proof">The provider's ID of the transfer; null until it is known.</param>
-/// <param name="Why">The provider's code for a failure, or its last one while the payout is open;
-/// null if it gave none.</param>
-public sealed record SentMoney(
-    PaymentKey Key, LoanKey LoanKey, string Provider, Money Amount, DateTimeOffset OrderedAt, PayoutStatus Status,
-    PayoutDoubt? Doubt, string? Proof, string? Why)
-{
-    /// <summary>What `why` means and what to do, in English; null without one, and once a failure was seen.</summary>
-    public string? Advice { get; init; }
-}

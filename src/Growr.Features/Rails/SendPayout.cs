@@ -1,31 +1,36 @@
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
-using Growr.Features.Accounts;
 using Growr.Features.Payments;
 using Growr.Features.Rails.Providers;
+using Growr.Features.Rails.Spending;
 
 namespace Growr.Features.Rails;
 
 /// <summary>
-/// Lets the node send a payment by mobile money that another admin has entered with `addDisbursement` or `addReturn`.
-/// From then on the provider's answer confirms or ends the payment. Both admins must be two persons:
-/// see `confirmAdmin`.
+/// Lets the node send a payment that another admin has entered with `addDisbursement`, `addReturn` or `orderRefund`, by
+/// mobile money or from the wallet of its rail. From then on the provider or the network confirms or ends it. Both
+/// admins must be two persons: see `confirmAdmin`.
 /// </summary>
 /// <param name="Key">Key of the payment.</param>
 /// <param name="Provider">One of `paymentWays`; by default the first that can do it.</param>
+/// <param name="Token">From a wallet: one of the tokens in `payoutRails`; by default the first.</param>
+/// <param name="FeeRate">For a PSBT, in sat/vB; by default the chain node's estimate.</param>
 [Needs(Act.MoveLoans)]
-internal sealed record SendPayout(PaymentKey Key, string? Provider = null) : Command<SentMoney>
+internal sealed record SendPayout(PaymentKey Key, string? Provider = null, string? Token = null, int? FeeRate = null)
+    : Command<SentMoney>
 {
     protected override async Task<SentMoney> RunAsync(Call call)
     {
+        if (await call.FindWalletPayoutAsync(Key) is { } ordered)
+            return await new WalletSending(call, this).OfKnownAsync(ordered);
         var ((payment, loan), id) = (await call.PaymentAsync(Key), Payout.IdOf(call.Tenant, Key));
+        if (SpendingAccess.IsFromWallet(payment.Facts.Rail))
+            return await new WalletSending(call, this).OfPaymentAsync(payment, loan);
         if (await call.Node.Entities.HasDone(id, call.Command) && await call.FindPayoutAsync(Key) is { } known)
             return known;
-        if (payment.Facts.By != call.User
-            && !await call.Get<AdminAccounts>().AreApartAsync(payment.Facts.By, call.User))
-            throw new RefusedError(Codes.Forbidden, "One person may be behind your account and the one that entered "
-                + "this payment. Ask a third admin or an operator to confirm the account that was invited or changed.");
+        if (payment.Facts.By != call.User)
+            await call.RequireApartAsync(payment.Facts.By);
         await call.RequireNotPaidAsync(loan.Key);
         var rail = await call.PayingRailAsync(Provider, OrderKind.Payout);
         if (payment.Facts.Rail == PaymentRail.MobileMoney && payment.Facts.Direction != PaymentDirection.Repayment)

@@ -1,12 +1,14 @@
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Payments;
+using Growr.Features.Rails.Spending;
 
 namespace Growr.Features.Rails;
 
 /// <summary>
 /// Says what became of a payout that has a `doubt`, or withdraws one that has not reached its provider. Look in the
-/// provider's statement first: a payout that is ended here can be made again.
+/// provider's statement first: a payout that is ended here can be made again. For a payout from a wallet two admins
+/// must say the same, unless it is withdrawn before it was signed or sent.
 /// </summary>
 /// <param name="Key">Key of the payment.</param>
 /// <param name="Proof">The provider's ID of the transfer, if the money has moved; leave it out if none has.</param>
@@ -21,6 +23,8 @@ internal sealed record SettlePayout(PaymentKey Key, string? Proof = null, DateOn
         var receipt = Proof is null
             ? null
             : new PayoutReceipt(Input.Words(Proof), null, await call.TodayAsync(), ValueDate ?? DateOnly.MinValue);
+        if (await call.FindWalletPayoutAsync(Key) is not null)
+            return await call.JudgeAsync(Key, receipt);
         (await call.Node.Entities.Send(new PayoutCommands.DecidePayout(
             Payout.IdOf(call.OwnTenant, Key), call.Command, call.User, receipt))).OrThrow();
         await call.ShownAsync(Key);

@@ -60,7 +60,7 @@ internal sealed partial class FormFault(string? name, string text)
         Codes.Unauthenticated when !form.Has("email") => ["password", "secret"],
         Codes.Duplicate => ["proof", "reference"],
         "offer" or Codes.VcInvalid => ["credential"],
-        "statement" => ["file"],
+        "statement" or "psbt" => ["file"],
         _ => [],
     };
 

@@ -11,6 +11,7 @@ using Growr.Features.Projects;
 using Growr.Features.Rails;
 using Growr.Features.Rates;
 using Growr.Features.Reports;
+using Growr.Web.Portals.Office.Spending;
 
 namespace Growr.Web.Portals.Office;
 
@@ -40,6 +41,7 @@ internal sealed class InboxItems(OfficePage page)
         await FindReversalsAsync();
         await FindRefundsAsync();
         await FindMonthsAsync();
+        Found.AddRange(await PayoutTasks.ForInboxAsync(Visit));
         await FindRatesAsync();
     }
 
@@ -50,7 +52,8 @@ internal sealed class InboxItems(OfficePage page)
         foreach (var (key, facts) in waiting.Items().Select(one => (one.Key, one.Facts)))
         {
             // One that was handed to a provider has had its second person.
-            if (facts.Rail == PaymentRail.MobileMoney && await Visit.AskAsync(new FindPayout(key)) is not null)
+            if (facts.Rail is not (PaymentRail.Cash or PaymentRail.Bank)
+                && await Visit.AskAsync(new FindPayout(key)) is not null)
                 continue;
             if (await RowAsync(facts.LoanKey) is { } row)
                 Add($"{T.Name(facts.Direction)}: {row.Borrower}", $"office/loans/{facts.LoanKey}", facts.By,

@@ -3,6 +3,7 @@ using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core.Wording;
 using Growr.Features.Rails;
+using Growr.Web.Portals.Office.Spending;
 
 namespace Growr.Web.Portals.Office;
 
@@ -33,6 +34,7 @@ internal static class ProviderTasks
                 T.Count(count, "{0} payment by mobile money needs you", "{0} payments by mobile money need you")));
         if ((await visit.AskAsync(new ListRestoreHolds())).Count > 0)
             tasks.Add(("office/money/held", T["Payouts are held until you compare a statement"]));
+        tasks.AddRange(await PayoutTasks.ForTodayAsync(visit));
         if (await visit.AskAsync(new GetMessageProblem()) is { } problem)
             tasks.Add(("office/people", problem == MessageProblem.NoCredit
                 ? T["The credit for text messages is used up. Tell the operator."]

@@ -2,7 +2,7 @@ using Growr.Actors.Payments;
 using Growr.Features.Core.Wording;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
-using Growr.Features.Rails;
+using Growr.Web.Portals.Office.Spending;
 
 namespace Growr.Web.Portals.Office.Lending;
 
@@ -32,7 +32,7 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
         "confirm" => ConfirmAsync(),
         "fail" => DoAsync(new FailPayment(new(form.Key), form.Text("reason"))),
         "withdraw" => DoAsync(new WithdrawPaymentCode(new(form.Key))),
-        "send" => DoAsync(new SendPayout(new(form.Key)), T["The money is being sent."]),
+        "send" => SendFields.SendAsync(Visit, form, new(form.Key)),
         "paid" or "unpaid" or "seen" => SettleAsync(),
         "reverse" => ReverseAsync(),
         "keep" => DoAsync(new RejectReversal(new(form.Key)), T["The payment stays booked."]),

@@ -1,0 +1,44 @@
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
+using Growr.Features.Core.Store;
+
+namespace Growr.Features.Rails.Spending;
+
+/// <summary>
+/// Says that one of `unknownSpends` does not belong in the books, such as rent. Two admins must say so, because what it
+/// has paid can be paid again afterwards. True once it is dismissed.
+/// </summary>
+/// <param name="Provider">Name of the rail, such as BITCOIN.</param>
+/// <param name="Proof">As `unknownSpends` lists it.</param>
+[Needs(Act.MoveLoans), Essential]
+internal sealed record DismissSpend(string Provider, string Proof) : Command<bool>
+{
+    protected override async Task<bool> RunAsync(Call call)
+    {
+        var (rail, proof, isDismissed) = (call.SpendingRailOf(Provider), Input.Words(Proof), true);
+        await call.Get<SpendReconciler>().InTurnAsync(rail, async () =>
+        {
+            if (await call.Get<SpendingStore>().SpendsAsync(rail, row => row.Proof == proof)
+                is not [{ State: SpendState.Unknown or SpendState.Dismissed } spend])
+                throw SpendingAccess.NoDecision;
+            if (spend.State == SpendState.Unknown)
+                isDismissed = await DismissAsync(call, spend);
+        }, call.Stop);
+        call.Get<PayoutWorker>().Wake(rail);
+        return isDismissed;
+    }
+
+    private static async Task<bool> DismissAsync(Call call, SpendRow spend)
+    {
+        var first = new ActorId(spend.DismissedBy ?? call.User.Value);
+        var isSecond = first != call.User && !await call.Get<UserAccounts>().IsGoneAsync(first);
+        if (isSecond)
+            await call.RequireApartAsync(first);
+        return await call.Get<AccountsStore>().DoAsync(async db =>
+        {
+            var row = (await db.Spends.FindAsync(spend.TenantId, spend.Provider, spend.Proof))!;
+            (row.State, row.DismissedBy) = isSecond ? (SpendState.Dismissed, null) : (row.State, call.User.Value);
+            return isSecond;
+        });
+    }
+}

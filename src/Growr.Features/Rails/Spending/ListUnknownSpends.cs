@@ -1,0 +1,36 @@
+using Growr.Actors.Rails;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Features.Rails.Spending;
+
+/// <summary>
+/// Money that has left a wallet and that nothing explains, oldest first. Enter each with its `proof`: by
+/// `settlePayout`, `confirmDisbursement`, `confirmReturn` or `refund`. For other money there is `dismissSpend`.
+/// </summary>
+[Named("unknownSpends"), Needs(Act.MoveLoans)]
+internal sealed record ListUnknownSpends : ListQuery<CountedPage<UnknownSpend>>
+{
+    protected override async Task<CountedPage<UnknownSpend>> RunAsync(Call call)
+    {
+        var rows = new List<SpendRow>();
+        foreach (var rail in call.SpendingRails())
+            rows.AddRange(await call.Get<SpendingStore>().SpendsAsync(rail, row => row.State == SpendState.Unknown));
+        return new(this.PageOf(rows, "spend/", row => $"{row.At.UtcTicks:D20}/{row.Proof}", row => new UnknownSpend(
+            row.Provider, row.Proof,
+            row.Proof.StartsWith(SpendingHolds.Unread, StringComparison.Ordinal) ? null : row.Tokens(), row.At,
+            row.Confirmations, PayoutDoubt.UnknownSpend, row.DismissedBy is { } by ? new ActorId(by) : null)), rows.Count);
+    }
+}
+
+/// <summary>Money that has left a wallet without a payout.</summary>
+/// <param name="Provider">Name of the rail, such as BITCOIN.</param>
+/// <param name="Proof">The transaction with the place in it, or the hash of the invoice.</param>
+/// <param name="Tokens">What has left. Null where it stands for a former Lightning wallet after a restore: compare
+/// that wallet's history yourself.</param>
+/// <param name="At">When it left.</param>
+/// <param name="Confirmations">0 while it is on its way.</param>
+/// <param name="Doubt">Always UNKNOWN_SPEND.</param>
+/// <param name="DismissedBy">ID of the first admin who has dismissed it; null if none has.</param>
+internal sealed record UnknownSpend(
+    string Provider, string Proof, TokenAmount? Tokens, DateTimeOffset At, int Confirmations, PayoutDoubt Doubt,
+    ActorId? DismissedBy);

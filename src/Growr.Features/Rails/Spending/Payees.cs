@@ -1,0 +1,48 @@
+using Growr.Actors.Identity.Record;
+using Growr.Actors.Rails;
+using Growr.Features.Accounts;
+using Growr.Features.Investing;
+using Growr.Features.Loans;
+using Growr.Features.Payments;
+
+namespace Growr.Features.Rails.Spending;
+
+/// <summary>What differs between a borrower and an investor: where their money goes, and what stops it.</summary>
+internal sealed class Payees(
+    GrowrNode node, AccountKeys keys, BorrowerTexts texts, PayoutTargets targets, PayoutObstacles obstacles,
+    LoanLookup lookup, IntentDesk intents, UserAccounts users)
+{
+    /// <summary>Null once the borrower is erased.</summary>
+    public async Task<string?> TargetAsync(EntityId payout, WalletOrder order) => order.Refund is { } refund
+        ? (await intents.ShownAsync(
+            ActorId.System, payout.Tenant, (await node.Intents.Find(payout.Tenant, refund.IntentId))!)).InvestorAddress
+        : (await node.Payments.Find(payout.Tenant, new(payout.Key)))!.Facts.Target is { } box
+            ? await targets.OpenedAsync(payout.Tenant, box)
+            : null;
+
+    /// <summary>Why money must not begin to leave now; null if it may.</summary>
+    public async Task<Refusal?> ObstacleAsync(EntityId payout, WalletOrder order, ActorId orderedBy) =>
+        order.LoanKey is { } loan
+            ? await obstacles.OfPaymentAsync((await node.Payments.Find(payout.Tenant, new(payout.Key)))!.Facts,
+                (await node.Lending.Find(payout.Tenant, loan, null))!)
+            : await users.IsGoneAsync(orderedBy) ? PayoutObstacles.FirstIsGone : null;
+
+    /// <summary>A PSBT or invoice names its target, so that of a borrower is erased with them.</summary>
+    public async Task<string> SealAsync(TenantId tenant, WalletOrder order, string text)
+    {
+        if (order.LoanKey is not { } loan)
+            return keys.SealAlike(tenant.Value, Field, text);
+        var borrower = await lookup.BorrowerOfAsync(tenant, (await node.Lending.Find(tenant, loan, null))!);
+        using var names = borrower is null ? null : await node.Wallets.NamesAsync(WalletGateway.IdOf(tenant, borrower.Id));
+        return names is null ? throw NoTarget : texts.Seal(tenant, loan, borrower!.Id, names, text);
+    }
+
+    /// <summary>Null once the borrower is erased.</summary>
+    public async Task<string?> OpenAsync(TenantId tenant, string box) =>
+        BorrowerTexts.IsSealed(box) ? await texts.OpenedAsync(tenant, box) : keys.OpenAlike(tenant.Value, Field, box);
+
+    public static RefusedError NoTarget =>
+        new(Codes.IllegalState, "The wallet cannot pay to this address. It may belong to another network.");
+
+    private const string Field = "refund";
+}

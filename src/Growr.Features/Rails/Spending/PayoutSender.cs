@@ -1,0 +1,77 @@
+using Growr.Actors.Rails;
+using Growr.Features.Rails.Watching;
+
+namespace Growr.Features.Rails.Spending;
+
+/// <summary>Hands what a payout has stored to its rail, and asks a hot wallet about it. Both may be repeated.</summary>
+internal sealed class PayoutSender(
+    GrowrNode node, Wallets wallets, SpendingStore rows, Payees payees, SpendingHolds holds, RailReports reports)
+{
+    private static readonly TimeSpan FailedAskedFor = TimeSpan.FromDays(3);
+
+    /// <summary>Wallets turn failed payments into settled ones, and a replaced wallet is not watched.</summary>
+    public static bool IsAsked(WalletPayoutView payout, DateTimeOffset now) => payout.Manner() == PayoutManner.Invoice
+        ? payout.IsOpen() || (payout is { IsOut: true, PaidTokens: null } && now < payout.PreparedAt + FailedAskedFor)
+        : payout.IsUnderWay() && payout is { Signed.IsEmpty: false, Doubt: not PayoutDoubt.OtherTransfer };
+
+    /// <summary>The wallet of a payout, also if another has replaced it; null while it is not spoken to.</summary>
+    public async Task<Wallet?> WalletAsync(SpendingRail rail, WalletPayoutView payout) =>
+        (await wallets.OfAsync(rail.Tenant, rail.Kind))
+            .Find(one => one.Number == payout.Drafts.LastOrDefault()?.Wallet && !one.IsPaused);
+
+    /// <summary>Why an open payout must not be signed or sent now; null if it may.</summary>
+    public async Task<Refusal?> ObstacleAsync(SpendingRail rail, KnownPayout payout) => await holds.OfAsync(rail)
+        ?? (payout.View.IsOut && payout.View.Manner() != PayoutManner.Invoice ? null
+            : await payees.ObstacleAsync(payout.Id, payout.View.Order, payout.View.OrderedBy.By));
+
+    public async Task RunAsync(SpendingRail rail, KnownPayout payout, CancellationToken stop)
+    {
+        if (await WalletAsync(rail, payout.View) is not { } wallet)
+            return;
+        var why = wallets.Open(wallet) switch
+        {
+            IPayingByInvoice hot => await PayAsync(rail, hot, payout, wallet.IsCurrent, stop),
+            IPayingBySignature cold => await BroadcastAsync(cold, payout, stop),
+            _ => null,
+        };
+        if (why != payout.Row.Why)
+            await rows.NoteWhyAsync(payout.Row, why);
+    }
+
+    private async Task<string?> BroadcastAsync(IPayingBySignature wallet, KnownPayout payout, CancellationToken stop)
+    {
+        string? why = null;
+        // An older version is still good if a coin that only the newer one spends is gone.
+        foreach (var box in payout.View.Signed.Reverse())
+            if (await payees.OpenAsync(payout.Id.Tenant, box) is { } signed
+                && await wallet.BroadcastAsync(signed, stop) is { } refused)
+                why ??= refused;
+            else
+                break;
+        return why;
+    }
+
+    private async Task<string?> PayAsync(
+        SpendingRail rail, IPayingByInvoice wallet, KnownPayout payout, bool isConnected, CancellationToken stop)
+    {
+        var (id, view, draft, askedAt) = (payout.Id, payout.View, payout.View.Drafts[0], node.Now);
+        if (await payees.OpenAsync(rail.Tenant, draft.Box!) is not { } invoice)
+            return null;
+        var maySend = isConnected && view.MaySendInvoice(askedAt) && await ObstacleAsync(rail, payout) is null;
+        var news = view.IsOut || !maySend ? await wallet.LookUpAsync(invoice, stop) : new(InvoiceState.Unknown);
+        // The reason of a refused payment says more than a look-up that finds nothing.
+        var why = payout.Row.Why ?? news.Why;
+        if (maySend && news.State != InvoiceState.Paid
+            && await reports.SendAsync((command, by) => new WalletPayoutCommands.Release(id, command, by, null))
+                is Replies.Done)
+            why = (news = await wallet.PayAsync(invoice, draft.FeeSat, stop)).Why;
+        else if (news.State == InvoiceState.Failed)
+            await reports.SendAsync((command, by) => new WalletPayoutCommands.HearOfFailure(id, command, by, askedAt));
+        var seen = new Sighting(draft.Proof!, "", draft.Tokens.Token, draft.Tokens.Units, 1, IsOut: true);
+        if (news.State == InvoiceState.Paid)
+            await rows.NoteAsync(rail, [seen with { FeeSat = news.FeeSat, At = news.At }]);
+        else if (news.State == InvoiceState.Failed && view.SeenProof is not null)
+            await rows.NoteAsync(rail, [seen with { IsGone = true }]);
+        return news.State == InvoiceState.Paid ? null : why;
+    }
+}

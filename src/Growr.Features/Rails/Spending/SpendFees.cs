@@ -1,0 +1,40 @@
+using System.Text.Json;
+using Growr.Actors.Accounting;
+using Growr.Actors.Rails;
+using Growr.Features.Core.Store;
+using Growr.Features.Rates;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Features.Rails.Spending;
+
+/// <summary>What miners and routing have cost. The organization bears it, not the project's funds.</summary>
+internal sealed class SpendFees(GrowrNode node, AccountsStore store, ExchangeRates rates, RailReports reports)
+{
+    public static Money Sat(long count) => new(count, Currency.Parse("SAT"));
+
+    /// <summary>The fee of a spend for its row: at the rate of its payout, else at today's, else in satoshi.</summary>
+    public async Task<string?> OfAsync(SpendingRail rail, SpendRow spend, WalletPayoutView? payout)
+    {
+        if (spend is not { FeeSat: > 0, Confirmations: > 0, State: SpendState.OfPayout or SpendState.InBooks })
+            return null;
+        if (spend.Fee is not null)
+            return spend.Fee;
+        var currency = payout?.Order.Amount.Currency ?? node.FindOrganization(rail.Tenant)!.Currency;
+        var rate = payout?.Drafts.LastOrDefault(draft => draft.Rate.Covers(TokenAmount.Bitcoin))?.Rate
+            ?? await rates.FindAsync(rail.Tenant, TokenAmount.Bitcoin, currency);
+        return JsonSerializer.Serialize(new BookedFee(
+            rail.Kind.Rail, rate?.WorthRoundingDown(TokenAmount.Satoshis(spend.FeeSat)) ?? Sat(spend.FeeSat),
+            await reports.DayAsync(rail.Tenant, spend.At), payout?.Order.ProjectKey));
+    }
+
+    /// <summary>One for each transaction, however many it has paid.</summary>
+    public async Task<List<Posting>> PostingsAsync(TenantId tenant) =>
+    [
+        .. from spend in await store.DoAsync(db => db.Spends
+               .Where(row => row.TenantId == tenant.Value && row.Fee != null).OrderBy(row => row.Proof)
+               .Select(row => new { row.Proof, row.Fee }).ToListAsync())
+           group spend.Fee by SpendMatching.TransactionOf(spend.Proof) into same
+           let fee = JsonSerializer.Deserialize<BookedFee>(same.First()!)!
+           select FeePostings.Of(fee.Rail, fee.Amount, fee.On, same.Key) with { ProjectKey = fee.ProjectKey },
+    ];
+}

@@ -1,0 +1,27 @@
+using Growr.Actors.Rails;
+using Growr.Features.Core.Store;
+using Growr.Features.Rails.Watching;
+using Growr.Node.Hosting;
+
+namespace Growr.Features.Rails.Spending;
+
+/// <summary>Money that leaves wallets: payouts to borrowers, refunds to investors, fees, and what nobody ordered.
+/// </summary>
+internal sealed class SpendingFeature : IFeature
+{
+    public void AddTo(NodeBuilder node) => node
+        .Entity<WalletPayout, IWalletPayoutCommand, IWalletPayoutEvent>(WalletPayout.Kind)
+        .Messages(WalletPayoutWire.Types)
+        .Service<SpendingStore>().Service<SpendReconciler>().Service<SpendFees>().Service<SpendingHolds>()
+        .Service<Payees>().Service<PayoutDrafts>().Service<PayoutSender>().Service<SpendingMetrics>()
+        .Service<WalletTargets>().SightingListener<SpendListener>()
+        .Worker<PayoutWorker>()
+        .Table<PayoutRow>("wallet_payouts", TableOwner.Organization,
+            table => table.HasKey(row => new { row.TenantId, row.Key }))
+        .Table<SpendRow>("wallet_spends", TableOwner.Organization, table =>
+        {
+            table.HasKey(row => new { row.TenantId, row.Provider, row.Proof });
+            table.Property(row => row.Version).IsConcurrencyToken();
+        })
+        .AfterRestore("wallet_spends", (tables, _) => SpendingHolds.Begin(tables));
+}

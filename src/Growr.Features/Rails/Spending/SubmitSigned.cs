@@ -1,0 +1,30 @@
+using Growr.Actors.Rails;
+using Growr.Actors.Tenancy;
+using Growr.Features.Rails.Watching;
+
+namespace Growr.Features.Rails.Spending;
+
+/// <summary>
+/// Takes back the `psbt` of a payout once the office has signed it, stores it, and broadcasts it. It must have the same
+/// inputs and outputs. If your wallet has broadcast it, the node finds it without this.
+/// </summary>
+/// <param name="Key">Key of the payout.</param>
+/// <param name="Psbt">The signed PSBT, in Base64 or hex.</param>
+[Needs(Act.MoveLoans)]
+internal sealed record SubmitSigned(PaymentKey Key, string Psbt) : Command<SentMoney>
+{
+    public const int CharactersMax = 2_000_000;
+
+    protected override Task<SentMoney> RunAsync(Call call) => call.ChangePayoutAsync(Key, async (rail, payout) =>
+    {
+        if (payout.View.Manner() != PayoutManner.Signature)
+            throw SpendingAccess.NoDecision;
+        if (Psbt.Length > CharactersMax)
+            throw RefusedError.Invalid("psbt", "This is too large for a signed transaction.");
+        var wallet = (IPayingBySignature)call.Get<Wallets>().Open(await call.SigningWalletAsync(rail, payout));
+        var payees = call.Get<Payees>();
+        var prepared = await payees.OpenAsync(call.Tenant, payout.View.Drafts[^1].Box!) ?? throw Payees.NoTarget;
+        return new WalletPayoutCommands.Release(payout.Id, call.Command, call.User,
+            await payees.SealAsync(call.Tenant, payout.View.Order, wallet.Finish(prepared, Psbt.Trim()).OrThrow()));
+    });
+}
