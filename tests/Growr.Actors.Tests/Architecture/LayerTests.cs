@@ -21,7 +21,7 @@ public sealed class LayerTests
         ["Integrations"] = "Accounts OpenId",
         ["Investing"] = "Accounts Documents Funding Loans Projects Registers",
         ["Live"] = "Loans Projects",
-        ["Loans"] = "Accounting Accounts Credentials Documents Funding OpenId Payments Projects Registers",
+        ["Loans"] = "Accounting Accounts Credentials Documents Funding OpenId Payments Projects Rails Registers",
         ["Network"] = "Accounts Funding Impact Investing Loans",
         ["Nostr"] = "Projects Rails Registers Relays",
         ["OpenId"] = "Accounts Credentials Loans",

@@ -1,10 +1,11 @@
+using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
 using Growr.Node.Outbound;
 
 namespace Growr.Features.Rails.Providers.Lightning;
 
 /// <summary>Lightning through the organization's own wallet, which is reached by Nostr Wallet Connect.</summary>
-internal sealed class LightningRail(GrowrNode node, LightningSettings options) : IWatchedRail, IDisposable
+internal sealed class LightningRail(GrowrNode node, LightningSettings options) : IWatchedRail, IHasTargets, IDisposable
 {
     public const string Connection = "connection", PayoutsUpTo = "payoutsUpTo", PayoutsPerDay = "payoutsPerDay";
 
@@ -32,6 +33,8 @@ internal sealed class LightningRail(GrowrNode node, LightningSettings options) :
 
     /// <summary>Only its own wallet sees what comes to a typed Lightning address.</summary>
     public string? AddressOf(string typed) => null;
+
+    public string? TargetOf(string typed) => LightningWallet.TargetOf(typed, options.Network!, _web.Value);
 
     public string? UriOf(string place, string units) => LightningTarget.Scheme + place;
 

@@ -50,7 +50,10 @@ internal sealed class LightningWallet(
 
     public async Task<Sighted?> WatchAsync(Watch watch, CancellationToken stop) => await _reader.ReadAsync(watch, stop);
 
-    public string? TargetOf(string typed) => LightningTarget.Read(typed) is { } target
+    public string? TargetOf(string typed) => TargetOf(typed, network, web);
+
+    public static string? TargetOf(string typed, string network, OutsideWeb web) =>
+        LightningTarget.Read(typed) is { } target
         && (target.Service is { } service ? web.MayAsk(service) : target.Invoice!.Network == network)
             ? target.Text
             : null;
