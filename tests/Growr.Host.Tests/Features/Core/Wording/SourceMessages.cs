@@ -127,6 +127,7 @@ internal static partial class SourceMessages
         // Metrics, and the log of the network.
         "CheckpointStore", "NetworkMetrics", "Neighbourhood", "WitnessingUpkeep", "RestoreCheck", "RailMetrics",
         "WebhookMetrics",
+        "Nostr/Courier",
         // Between members of a cluster.
         "Common/Reject", "EntityActors", "HomeFence", "WireTypes",
     ];
