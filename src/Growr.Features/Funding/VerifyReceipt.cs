@@ -7,15 +7,15 @@ namespace Growr.Features.Funding;
 
 /// <summary>
 /// Checks whether a receipt was signed by the organization that it names, and shows its content. A receipt cannot show
-/// whether the money was paid back later.
+/// whether the money was paid back later. On the organization's node it is not valid once its entry was taken back.
 /// </summary>
 [Anyone]
 internal sealed record VerifyReceipt(string Receipt) : Query<ReceiptCheck>
 {
-    protected override Task<ReceiptCheck> RunAsync(Call call) => Task.FromResult(Check(call.Node));
+    protected override Task<ReceiptCheck> RunAsync(Call call) => CheckAsync(call.Node);
 
     /// <summary>By the DID in the receipt itself: an organization of this node, or one whose DID is its key.</summary>
-    private ReceiptCheck Check(GrowrNode node)
+    private async Task<ReceiptCheck> CheckAsync(GrowrNode node)
     {
         if (!Jws.TryParse(Receipt, CharsMax, out var jws, takesSandbox: true) || jws.Type != FundingReceipt.Type
             || jws.Payload.Text("originatorDid") is not { } did)
@@ -29,6 +29,12 @@ internal sealed record VerifyReceipt(string Receipt) : Query<ReceiptCheck>
             return ReceiptCheck.No("This node does not know the key of the organization that the receipt names.");
         if (jws.KeyId?.Split('#')[0] != did || !jws.IsSignedBy(key))
             return ReceiptCheck.No("The receipt was not signed by the organization that it names.");
+        // Money that counts again after a reorganization has another entry, with another receipt.
+        if (organization is not null && jws.Payload.Text("projectKey") is { } project && Ids.IsValid(project)
+            && await node.Funding.Find(organization.Id, new(project)) is { } account
+            && jws.Payload.Text("fundingKey") is { } entry
+            && account.Rows.Any(one => one.Status == FundingRowStatus.Reverted && one.Row.Key.Value == entry))
+            return ReceiptCheck.No("The payment of this receipt was taken back, so it no longer counts.");
         return new ReceiptCheck(true, null, organization?.Name, JsonNode.Parse(jws.Payload.GetRawText())!.AsObject());
     }
 
