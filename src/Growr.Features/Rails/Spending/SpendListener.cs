@@ -13,7 +13,7 @@ internal sealed class SpendListener(SpendingStore rows, SpendingHolds holds, Pay
             await rows.NoteAsync(rail, spends);
             worker.Wake(rail);
         }
-        if (!sighted.HasMore)
+        if (sighted is { HasMore: false, HasUnreadSpends: false })
             await holds.NoteReadAsync(wallet);
     }
 }

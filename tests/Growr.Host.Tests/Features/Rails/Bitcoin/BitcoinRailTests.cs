@@ -1,0 +1,183 @@
+using Growr.Actors.Common;
+using Growr.Actors.Funding;
+using Growr.Actors.Lending;
+using Growr.Actors.Projects;
+using Growr.Actors.Rails;
+using Growr.Features.Core.Store;
+using Growr.Features.Funding;
+using Growr.Features.Payments;
+using Growr.Features.Rails;
+using Growr.Features.Rails.Providers.Bitcoin;
+using Growr.Features.Rails.Spending;
+using Growr.Features.Rails.Watching;
+using Growr.Host.Tests.Features.Rails.Watching;
+using Growr.Node.Running;
+
+namespace Growr.Host.Tests.Features.Rails.Bitcoin;
+
+/// <summary>The use cases of a node, with litecoind as the chain and another program as the office's wallet.</summary>
+[Collection(typeof(OnRegtest))]
+[Requires(Need.Chain, Need.Node)]
+public sealed class BitcoinRailTests(RegtestChain regtest, BitcoinHouse house)
+    : IClassFixture<BitcoinHouse>, IAsyncLifetime
+{
+    private const string Rail = BitcoinHouse.Rail;
+
+    private readonly string _investor = RegtestChain.NewAddress();
+
+    private WalletOffice Office { get; set; } = null!;
+
+    private string Seed => Office.Tenant.Value;
+
+    public async ValueTask InitializeAsync() => Office = await house.OfficeAsync();
+
+    public ValueTask DisposeAsync()
+    {
+        Assert.DoesNotMatch($"tpub|{RegtestChain.Password}", $"{house.Log}");
+        return ValueTask.CompletedTask;
+    }
+
+    [Fact]
+    public async Task Capital_and_a_repayment_are_taken_back_by_two_blocks_and_count_again_once()
+    {
+        var (loan, intent) = ((await Office.LoanAsync()).Key, await IntentAsync(60_000));
+        var (capital, repayment) =
+            ((await Office.DoAsync(new AnnounceFunding(intent))).PayTo, await Office.PayToAsync(Rail, loan, 50_000));
+        Assert.Equal($"bitcoin:{await regtest.Wallet.AddressAsync(Seed, 1, number: 1)}?amount=0.0005", repayment.Uri);
+        // Only such small amounts count within two blocks.
+        var proof = await regtest.PayAsync(capital.Address!, 45_000);
+        await regtest.PayAsync(repayment.Address!, 30_000);
+        var receipts = new List<string>();
+        for (var round = 0; ; round++)
+        {
+            await MineAsync(2);
+            Assert.Equal((Office.Of(45_000), Office.Of(30_000)), await CountedAsync());
+            receipts.Add((await Office.AccountAsync()).Rows
+                .Single(one => one.Row.Proof == proof && one.Status == FundingRowStatus.Confirmed).Receipt!);
+            if (round == 3) break;
+            await regtest.ReorganizeAsync(2);
+            await Office.PollAsync();
+            Assert.Equal((Office.Of(0), Office.Of(0)), await CountedAsync());
+        }
+
+        var checks = await Task.WhenAll(receipts.Select(one => Office.AskAsync(new VerifyReceipt(one))));
+        Assert.Equal([false, false, false, true], checks.Select(check => check.IsValid));
+        Tell($"capital and repayment {await CountedAsync()} were taken back by 2 blocks and counted again "
+            + $"{receipts.Count - 1} times; {checks.Count(one => one.IsValid)} of {checks.Length} receipts is valid");
+
+        async Task<(Money, Money)> CountedAsync() => (await FundedAsync(intent), await Office.RepaidAsync(loan));
+    }
+
+    [Fact]
+    public async Task A_payout_that_another_wallet_signs_is_paid_once_also_with_a_higher_fee()
+    {
+        await regtest.PayAsync(await regtest.Wallet.AddressAsync(Seed, 1), 1_000_000);
+        await MineAsync(1);
+        var target = RegtestChain.NewAddress();
+        var first = await PayOutAsync(target);
+        await Assert.ThrowsAsync<RefusedError>(() => Office.DoAsync(new SubmitSigned(first.Key, first.Psbt!)));
+        await SignAsync(first);
+        await SignAsync(await Office.DoAsync(new RaiseFee(first.Key, 30)));
+
+        var paid = await PaidAsync(first.Key, target, 600_000);
+
+        Assert.Equal(LoanStatus.Disbursed, (await Office.Lender.LoanAsync(paid.LoanKey)).Status);
+        Assert.Equal(Office.Of(30 * 141), paid.Fee);
+        Assert.False(Assert.Single(await Office.PaymentsAsync()).IsCounted);
+        Tell($"a payout of {paid.Amount}, signed by @scure/btc-signer; its fee rose from {first.Fee} to {paid.Fee}");
+    }
+
+    [Fact]
+    public async Task An_investor_is_repaid_from_the_capital_account()
+    {
+        var intent = await IntentAsync(1_000_000);
+        await regtest.PayAsync((await Office.DoAsync(new AnnounceFunding(intent))).PayTo.Address!, 1_000_000);
+        await MineAsync(2);
+        Assert.Equal(Office.Of(0), await FundedAsync(intent));
+        await MineAsync(1);
+        var refund = await Office.DoAsync(new OrderRefund(intent, Office.Of(400_000)));
+        await SignAsync(await Office.DoAsync(new SendPayout(refund.Key, FeeRate: 20), Office.Lender.SecondAdmin));
+
+        var paid = await PaidAsync(refund.Key, _investor, 400_000);
+
+        Assert.Single((await Office.AccountAsync()).Rows, one => one.Row.Proof == paid.Proof);
+        Assert.Equal(Office.Of(1_000_000), await FundedAsync(intent));
+        Tell($"a refund of {paid.Amount} to an investor, signed by @scure/btc-signer, with a fee of {paid.Fee}");
+    }
+
+    [Fact]
+    public async Task The_offices_own_move_to_a_loans_address_or_a_typed_one_does_not_count()
+    {
+        var (loan, typed) = ((await Office.LoanAsync()).Key, RegtestChain.NewAddress());
+        await Office.SourceAsync(FundingNetwork.Bitcoin, address: typed);
+        await regtest.PayAsync(await regtest.Wallet.AddressAsync(Seed, 0), 1_000_000);
+        var stranger = await regtest.PayAsync(typed, 20_000);
+        var rail = Office.Gate.Get<BitcoinRail>();
+        var outside = new BitcoinWallet(
+            rail.Chain, Office.Gate.Get<AccountsStore>(),
+            (await Office.Gate.Get<Wallets>().CurrentAsync(Office.Tenant, rail))!,
+            _ => Task.FromResult<WatchedPlace?>(null));
+        foreach (var address in (string[])[(await Office.PayToAsync(Rail, loan, 50_000)).Address!, typed])
+        {
+            await MineAsync(1);
+            var move = await outside.PrepareAsync(new(address, 40_000) { IsCapital = true, FeeRate = 20 }, default);
+            await regtest.BroadcastAsync(await regtest.Wallet.SignAsync(Seed, move.OrThrow().Text, "transaction"));
+        }
+        await MineAsync(3);
+
+        var payments = await Office.PaymentsAsync();
+        Assert.Equal((4, stranger), (payments.Count, payments.Single(one => one.Status == ArrivalStatus.Booked).Proof));
+    }
+
+    [Fact]
+    public async Task A_payout_to_the_offices_own_wallet_is_refused()
+    {
+        await Office.PollAsync();
+        var own = await regtest.Wallet.AddressAsync(Seed, 1, number: 2);
+        var refused = await Assert.ThrowsAsync<RefusedError>(() => PayOutAsync(own));
+        Assert.Contains("own wallet", refused.Message, StringComparison.Ordinal);
+    }
+
+    private async Task<IntentId> IntentAsync(long sat) =>
+        (await Office.IntentAsync(await Office.SourceAsync(FundingNetwork.Bitcoin), sat, _investor)).Id;
+
+    private async Task<Money> FundedAsync(IntentId intent) =>
+        (await Office.Gate.Node.Intents.Find(Office.Tenant, intent))!.Capital?.Funded ?? Office.Of(0);
+
+    private async Task<SentMoney> PayOutAsync(string target)
+    {
+        var loan = await Office.SignedAsync(600_000, new(PaymentRail.Bitcoin, target));
+        var payment = await Office.DoAsync(new AddDisbursement(loan.Key));
+        return await Office.DoAsync(new SendPayout(payment.Key, FeeRate: 20), Office.Lender.SecondAdmin);
+    }
+
+    private async Task SignAsync(SentMoney payout)
+    {
+        await Office.DoAsync(new SubmitSigned(payout.Key, await regtest.Wallet.SignAsync(Seed, payout.Psbt!)));
+        await Office.Gate.Get<PayoutWorker>().RestAsync(Office.Tenant);
+        await Office.PollAsync();
+    }
+
+    /// <summary>Mines, and checks that the chain has the target's coin under the payout's proof.</summary>
+    private async Task<SentMoney> PaidAsync(PaymentKey key, string target, long sat)
+    {
+        await MineAsync(6);
+        var paid = (await Office.AskAsync(new FindPayout(key)))!;
+        Assert.Equal(PayoutStatus.Paid, paid.Status);
+        var (id, number) = ChainTransaction.Split(paid.Proof!);
+        var coin = await regtest.AskAsync("gettxout", id, number);
+        var script = coin.GetProperty("scriptPubKey").GetProperty("hex").GetString()!;
+        Assert.Equal((sat, target), (coin.Sat("value"), BitcoinNetwork.Regtest.AddressIn(script)));
+        return paid;
+    }
+
+    private async Task MineAsync(int blocks)
+    {
+        await regtest.MineAsync(blocks);
+        await Office.PollAsync();
+        await Office.Gate.Get<PayoutWorker>().RestAsync(Office.Tenant);
+    }
+
+    private static void Tell(string what) =>
+        TestContext.Current.TestOutputHelper!.WriteLine($"interop: Bitcoin on litecoind: {what}");
+}
