@@ -115,6 +115,7 @@ internal sealed class WalletPayoutRules(WalletPayoutView payout, EventMeta meta)
     private bool MayStillPay(Judge judge) => payout.Manner() switch
     {
         PayoutManner.Signature => payout.SeenProof is not null || (payout.IsOut && !judge.IsVoid),
+        PayoutManner.Invoice when payout.SeenProof is not null && judge.Receipt is null => true,
         // A wallet may carry a request out hours late.
         PayoutManner.Invoice => payout.IsOut && (payout.Doubt is null || (judge.Receipt is null
             && meta.At < payout.Drafts[0].Until && meta.At < payout.PreparedAt + Payout.LeftToPeopleAfter)),

@@ -95,8 +95,11 @@ internal sealed record Prepared(string Text, string Proof)
 /// <summary>What a hot wallet says of a payment.</summary>
 internal enum InvoiceState
 {
-    /// <summary>No answer, an error, not found, pending or expired.</summary>
+    /// <summary>No answer, an error, not found or expired.</summary>
     Unknown,
+
+    /// <summary>A look-up shows it on its way.</summary>
+    Pending,
 
     /// <summary>The wallet has shown the preimage of the invoice's hash.</summary>
     Paid,

@@ -9,6 +9,9 @@ internal sealed class PayoutSender(
 {
     private static readonly TimeSpan FailedAskedFor = TimeSpan.FromDays(3);
 
+    // A payee can hold a payment for 2,016 blocks, however soon its invoice expires.
+    private static readonly TimeSpan HeldAtMost = TimeSpan.FromDays(15);
+
     /// <summary>Wallets turn failed payments into settled ones, and a replaced wallet is not watched.</summary>
     public static bool IsAsked(WalletPayoutView payout, DateTimeOffset now) => payout.Manner() == PayoutManner.Invoice
         ? payout.IsOpen() || (payout is { IsOut: true, PaidTokens: null } && now < payout.PreparedAt + FailedAskedFor)
@@ -61,16 +64,19 @@ internal sealed class PayoutSender(
         var news = view.IsOut || !maySend ? await wallet.LookUpAsync(invoice, stop) : new(InvoiceState.Unknown);
         // The reason of a refused payment says more than a look-up that finds nothing.
         var why = payout.Row.Why ?? news.Why;
-        if (maySend && news.State != InvoiceState.Paid
+        if (maySend && news.State is not (InvoiceState.Paid or InvoiceState.Pending)
             && await reports.SendAsync((command, by) => new WalletPayoutCommands.Release(id, command, by, null))
                 is Replies.Done)
             why = (news = await wallet.PayAsync(invoice, draft.FeeSat, stop)).Why;
         else if (news.State == InvoiceState.Failed)
             await reports.SendAsync((command, by) => new WalletPayoutCommands.HearOfFailure(id, command, by, askedAt));
         var seen = new Sighting(draft.Proof!, "", draft.Tokens.Token, draft.Tokens.Units, 1, IsOut: true);
+        var isOver = news.State == InvoiceState.Failed || askedAt > view.PreparedAt + HeldAtMost;
         if (news.State == InvoiceState.Paid)
             await rows.NoteAsync(rail, [seen with { FeeSat = news.FeeSat, At = news.At }]);
-        else if (news.State == InvoiceState.Failed && view.SeenProof is not null)
+        else if (news.State == InvoiceState.Pending && !isOver && view.IsOpen())
+            await rows.NoteAsync(rail, [seen with { Confirmations = 0 }]);
+        else if (isOver && view.SeenProof is not null)
             await rows.NoteAsync(rail, [seen with { IsGone = true }]);
         return news.State == InvoiceState.Paid ? null : why;
     }
