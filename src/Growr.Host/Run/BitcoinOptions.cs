@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Growr.Features.Rails.Providers.Bitcoin;
+using Growr.Features.Rails.Providers.Lightning;
 using Growr.Host.Cli;
 using Growr.Node.Running;
 
@@ -17,7 +18,7 @@ internal sealed class BitcoinOptions
     };
     private readonly Option<string?> _network = new("--bitcoin-network")
     {
-        Description = "The network of Bitcoin: main, test, signet or regtest. By default main.",
+        Description = "The network of Bitcoin: main (default), test, signet or regtest. Naming it turns Lightning on.",
         HelpName = "NAME",
     };
 
@@ -44,6 +45,9 @@ internal sealed class BitcoinOptions
             ? throw Wrong($"Write {AuthVariable} as USER:PASSWORD.")
             : new(url, network, auth);
     }
+
+    /// <summary>Lightning needs no chain node, so it is offered when the network is named.</summary>
+    public LightningSettings ReadLightning(ParseResult arguments) => new(arguments.GetValue(_network));
 
     private static UserError Wrong(string message) => new(message, UserError.Usage);
 }

@@ -122,7 +122,7 @@ public static class RunCommand
                 }
                 .With(offered)
                 .With(ExplorerOption.Read(arguments))
-                .With(bitcoin.Read(arguments))
+                .With(bitcoin.Read(arguments)).With(bitcoin.ReadLightning(arguments))
                 .With(rootstock.Read(arguments))
                 .With(rates.Read(arguments).Knowing(rootstock.Read(arguments).Tokens.Select(token => token.Name)))
                 .With(new SocialSettings(arguments.GetValue(social) is { } file ? SocialProvider.Read(file) : []))

@@ -8,12 +8,14 @@
 //   relay       'closed' | 'stalls' | 'forgets' (says OK) | 'huge' | 'chatters'
 //   silent      true, or methods: requests are kept until `catchUp`
 //   mute        methods that are carried out without an answer
+//   hangsUp     the relay closes instead of leaving a request unanswered, so that a test need not wait
+//   deleted     how many of its first connections no longer answer
 //   errors      { method: code }
 //   forged      'key' | 'request' | 'signature': a false answer comes before the true one
 //   encryption  the tag of the info event; '' for none
 //   methods     those that the connection may use
 //   invoice     what is wrong in its own invoices: { amount, network, description_hash, expiry, age, preimage }
-//   pay         'failed' | 'pending' | 'false-preimage'; with `payError`, the code that answers even a success
+//   pay         'failed' | 'pending' | 'expired' | 'false-preimage'; `payError` answers even a success
 //   feeMsat     the routing fee; `ignoresMaxFee`, `feeOnlyInLookup`
 //   pageMax     the longest page; `ignoresOffset`; `shifts`, `grows`: entries that go or come after the next page
 //   payee       { pr, invoice, terms, error, huge }: what the Lightning address answers instead
@@ -124,7 +126,7 @@ class Wallet {
 
   // The events that answer a request.
   async hear (event) {
-    const connection = this.connections.find(one => one.read(event))
+    const connection = this.connections.slice(this.mode.deleted).find(one => one.read(event))
     if (!connection) return []
     const [request, { silent, mute, forged }] = [connection.read(event), this.mode]
     this.now = event.created_at
@@ -217,7 +219,9 @@ new WebSocketServer({ server }).on('connection', (socket, { url }) => {
     if (verb !== 'EVENT') return
     say('OK', subject.id, true, '')
     if (relay === 'forgets') return
-    for (const answer of await wallet.hear(subject)) for (const id of listening) say('EVENT', id, answer)
+    const answers = await wallet.hear(subject)
+    if (answers.length === 0 && wallet.mode.hangsUp) socket.terminate()
+    for (const answer of answers) for (const id of listening) say('EVENT', id, answer)
   })
 })
 

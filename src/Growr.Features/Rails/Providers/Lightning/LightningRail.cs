@@ -47,7 +47,8 @@ internal sealed class LightningRail(GrowrNode node, LightningSettings options) :
             throw RefusedError.Invalid("settings", "The connection needs a public relay that begins with wss://.");
         // A custodian may have one key for all its customers.
         var account = $"{link.WalletKey}:{link.Secret.Public}";
-        return Task.FromResult(new WalletCheck(account, new Dictionary<Branch, string>()));
+        var label = $"{link.Relays[0].IdnHost} {link.WalletKey} {link.Secret.Public}";
+        return Task.FromResult(new WalletCheck(account, new Dictionary<Branch, string>()) { Label = label });
     }
 
     public async Task TryAsync(TenantId tenant, IReadOnlyDictionary<string, string> settings, CancellationToken stop)

@@ -61,6 +61,7 @@ internal sealed class LightningWallet(
     public async Task<Answer<Prepared>> PrepareAsync(SpendWish wish, CancellationToken stop)
     {
         if (!IsAmount(wish.Sat)) return NoAmount;
+        if (await FeeFaultAsync(stop) is { } hidden) return hidden;
         var msat = wish.Sat * Bolt11.MsatPerSat;
         var fetched = await LightningTarget.Read(wish.Target)!.FetchAsync(msat, web, stop);
         if (fetched is Answer<Bolt11>.Refused refused) return refused.Refusal;
@@ -110,6 +111,16 @@ internal sealed class LightningWallet(
         return InvoiceChecks.FaultOfOurs(invoice, network, amount, descriptionHash, clock.GetUtcNow()) is { } fault
             ? throw new RefusedError(NwcAnswer.Unavailable(fault))
             : invoice;
+    }
+
+    // A wallet may ignore the limit of fees, so it must at least report them.
+    private async Task<Refusal?> FeeFaultAsync(CancellationToken stop)
+    {
+        var listed = await client.AskAsync(NwcClient.ListTransactions, new { limit = 5, type = "outgoing" }, stop);
+        if (WalletEntry.PageOf(listed)?.FindAll(one => one.IsOut) is not { } paid) return listed.Refusal;
+        return paid is [] || paid.Exists(one => one.FeeSat is not null) ? null : new(
+            Codes.RailUnavailable,
+            "The Lightning wallet does not report its routing fees. Update it, or connect another.");
     }
 
     private Task<NwcAnswer> FindAsync(string hash, CancellationToken stop) =>

@@ -73,7 +73,9 @@ internal sealed class WalletEntry(JsonElement json)
         !IsOut || Hash != hash ? new(InvoiceState.Unknown, Why: NwcAnswer.Unreadable)
         : Proves(hash) ? new(InvoiceState.Paid, FeeSat ?? 0, PaidAt(now))
         : IsFailed ? new(InvoiceState.Failed)
-        : new(InvoiceState.Unknown, Why: IsSettled ? WrongPreimage : null);
+        // Alby Hub says this both of a payment that has failed and of one on its way.
+        : State is "expired" or null && !IsSettled ? new(InvoiceState.Unknown)
+        : new(InvoiceState.Pending, Why: IsSettled ? WrongPreimage : null);
 
     private string? State => json.TextOf("state")?.ToLowerInvariant();
 

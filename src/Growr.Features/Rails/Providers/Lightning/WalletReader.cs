@@ -6,6 +6,8 @@ namespace Growr.Features.Rails.Providers.Lightning;
 /// <summary>Polls a wallet for our invoices that were paid, and for all money that left.</summary>
 internal sealed class WalletReader(NwcClient client, string mark, TimeProvider clock)
 {
+    // Quick polls leave out what was reported. That is safe, because only sweeps move the cursor, and they report all.
+    private volatile HashSet<string> _reported = [];
     private int _pageEntries = PageEntriesMax;
 
     /// <exception cref="RailTroubleException">The list cannot be had.</exception>
@@ -13,6 +15,7 @@ internal sealed class WalletReader(NwcClient client, string mark, TimeProvider c
     {
         var (now, spent) = (clock.GetUtcNow(), Stopwatch.StartNew());
         var (cursor, news, setbacks) = (WalletCursor.Begin(watch, now), new List<Sighting>(), 0);
+        HashSet<string> reported = cursor.Pass is { SweepBeganAt: null, IsOfAttempts: false } ? [.. _reported] : [];
         for (var pages = 0; cursor.Pass is { } pass && pages < PagesMax && spent.Elapsed < PollWithin; pages++)
         {
             var answer = await client.AskAsync(NwcClient.ListTransactions, pass.Request(_pageEntries), stop);
@@ -24,9 +27,15 @@ internal sealed class WalletReader(NwcClient client, string mark, TimeProvider c
             if (pass.IsSetBackBy(page) && ++setbacks > SetbacksMax)
                 throw new RailTroubleException(
                     "The Lightning wallet does not list its payments page by page. Update it, or connect another.");
-            news.AddRange(page.Select(entry => SightingOf(entry, watch, cursor, now)).OfType<Sighting>());
+            foreach (var entry in page.Where(one => !reported.Contains(one.Id)))
+            {
+                if (SightingOf(entry, watch, cursor, now) is not { } seen) continue;
+                news.Add(seen);
+                if (seen.Confirmations > 0) reported.Add(entry.Id);
+            }
             cursor = cursor.After(page, now);
         }
+        _reported = reported;
         var left = news.Where(one => one.IsOut).Select(one => one.Proof).ToHashSet();
         var once = news.OrderByDescending(one => one.Confirmations).DistinctBy(one => (one.Proof, one.IsOut))
             .Select(one => one with { IsOwn = !one.IsOut && left.Contains(one.Proof) }).OrderBy(one => one.At ?? now);

@@ -88,8 +88,17 @@ public sealed class WalletPayingTests(SharedWallets wallets) : WalletBench(walle
         var invoice = await PrepareAsync();
         await PayAsync(invoice);
         await Sim.ChangeAsync(invoice, new { preimage = new string('0', 64) });
-        Assert.Equal(InvoiceState.Unknown, (await Wallet.LookUpAsync(invoice, default)).State);
+        Assert.Equal(InvoiceState.Pending, (await Wallet.LookUpAsync(invoice, default)).State);
         Assert.Equal(0, Assert.Single(await PollAsync()).Confirmations);
+    }
+
+    [Fact]
+    public async Task A_wallet_that_has_hidden_its_fee_pays_no_more()
+    {
+        var invoice = await PrepareAsync();
+        await PayAsync(invoice);
+        await Sim.ChangeAsync(invoice, Json("{'fees_paid':null}"));
+        await RefusedAsync("routing fees");
     }
 
     private async Task<string> PrepareAsync(string? target = null) =>

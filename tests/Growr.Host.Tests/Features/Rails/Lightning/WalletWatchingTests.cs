@@ -76,6 +76,16 @@ public sealed class WalletWatchingTests(SharedWallets wallets) : WalletBench(wal
     }
 
     [Fact]
+    public async Task Only_a_sweep_repeats_what_was_reported()
+    {
+        await Sim.SettleAsync((await InvoiceAsync()).Invoice!);
+        Assert.Single(await PollAsync());
+        Assert.Empty(await PollAsync());
+        Clock.Advance(TimeSpan.FromMinutes(10));
+        Assert.Single(await PollAsync());
+    }
+
+    [Fact]
     public async Task A_wallet_that_always_gives_the_first_page_is_not_taken_as_read()
     {
         await PollAsync();

@@ -1,0 +1,61 @@
+using Growr.Actors.Common;
+using Growr.Features.Payments;
+using Growr.Features.Rails;
+using Growr.Features.Rails.Spending;
+using Growr.Host.Tests.Features.Rails.Watching;
+using Growr.Host.Tests.Web.Portals;
+
+namespace Growr.Host.Tests.Features.Rails.Lightning;
+
+/// <summary>An organization with a project in SAT and a connected Lightning wallet.</summary>
+internal sealed record LightningOffice(PortalNode Portal, WalletOffice Office, SimWallet Sim)
+{
+    public const string Provider = "LIGHTNING";
+
+    public static async Task<LightningOffice> FoundAsync(PortalNode portal, WalletPeer peer)
+    {
+        LightningOffice made = new(portal, await WalletOffice.FoundAsync(portal.Api.Gate), await peer.WalletAsync());
+        await made.ConnectAsync(made.Sim.Connection);
+        await made.Office.PollAsync();
+        return made;
+    }
+
+    public Task<RailView> ConnectAsync(string connection, string upTo = "100000") => Office.ConnectAsync(
+        Provider, new() { ["connection"] = connection, ["payoutsUpTo"] = upTo, ["payoutsPerDay"] = "150000" });
+
+    public async Task<string> InvoiceAsync(LoanKey loan, long sat) =>
+        (await Office.PayToAsync(Provider, loan, sat)).Invoice!;
+
+    /// <summary>A new loan's payout, by default to the payee's address, that waits for the second admin.</summary>
+    public async Task<PaymentKey> OrderAsync(long sat = 60_000, string? target = null)
+    {
+        var loan = await Office.SignedAsync(sat, new(PaymentRail.Lightning, target ?? Sim.PayeeAddress));
+        return (await Office.DoAsync(new AddDisbursement(loan.Key))).Key;
+    }
+
+    public async Task<SentMoney> SendAsync(PaymentKey key)
+    {
+        await Office.DoAsync(new SendPayout(key), Office.Lender.SecondAdmin);
+        return await PayoutAsync(key);
+    }
+
+    /// <summary>A payout after some minutes, when the node has done what is due.</summary>
+    public async Task<SentMoney> PayoutAsync(PaymentKey key, int minutes = 0)
+    {
+        await PassAsync(minutes);
+        return (await Office.AskAsync(new FindPayout(key)))!;
+    }
+
+    public async Task<long> RepaidAsync(LoanKey loan, int minutes = 0)
+    {
+        await PassAsync(minutes);
+        return (await Office.RepaidAsync(loan)).MinorUnits;
+    }
+
+    public async Task PassAsync(int minutes)
+    {
+        Portal.Clock.Advance(TimeSpan.FromMinutes(minutes));
+        await Office.PollAsync();
+        await Office.Gate.Get<PayoutWorker>().RestAsync(Office.Tenant).WaitAsync(TimeSpan.FromSeconds(90));
+    }
+}
