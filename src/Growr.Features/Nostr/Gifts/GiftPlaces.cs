@@ -25,17 +25,23 @@ internal sealed class GiftPlaces(GrowrNode node, AccountsStore store, PayPlaces 
     public async Task HearAsync(Wallet wallet, Sighted sighted, CancellationToken stop)
     {
         if (wallet.Kind.Rail != PaymentRail.Lightning) return;
-        foreach (var paid in sighted.News.Where(one => one is { IsOut: false, IsGone: false, Confirmations: > 0 }))
-            if (await store.DoAsync(db => NotePaidAsync(db, wallet.Tenant, paid)) is { } gift)
+        var paid = sighted.News.Where(one => one is { IsOut: false, IsGone: false, Confirmations: > 0 })
+            .ToLookup(one => one.Place, one => one.At < node.Now ? one.At : node.Now);
+        foreach (var gift in paid.Count == 0 ? [] : await store.DoAsync(db => NotePaidAsync(db, wallet.Tenant, paid)))
+            if (await places.FirstAsync(wallet.Tenant, wallet.Kind.Name, gift.Hash) is null)
                 await places.KeepAsync(wallet.Tenant, wallet.Kind, PlaceOf(wallet, gift));
         await store.DoAsync(db => ForgetUnpaidAsync(db, wallet));
     }
 
-    private async Task<GiftRow?> NotePaidAsync(AccountsDb db, TenantId tenant, Sighting paid)
+    /// <returns>Those that do not count yet. A wallet reports each payment with many polls.</returns>
+    private static async Task<List<GiftRow>> NotePaidAsync(
+        AccountsDb db, TenantId tenant, ILookup<string, DateTimeOffset?> paid)
     {
-        var gift = await db.Gifts.FindAsync(tenant.Value, paid.Place);
-        if (gift is { PaidAt: null }) (gift.PaidAt, gift.Asker) = (paid.At < node.Now ? paid.At : node.Now, null);
-        return gift;
+        var hashes = paid.Select(one => one.Key).ToList();
+        var gifts = await db.Gifts.Where(row =>
+            row.TenantId == tenant.Value && row.FundingKey == null && hashes.Contains(row.Hash)).ToListAsync();
+        foreach (var gift in gifts) (gift.PaidAt, gift.Asker) = (gift.PaidAt ?? paid[gift.Hash].First(), null);
+        return gifts;
     }
 
     private GivenPlace PlaceOf(Wallet wallet, GiftRow gift) => new(

@@ -86,6 +86,23 @@ public sealed class GiftTests(NostrHouse house, ITestOutputHelper output)
     }
 
     [Fact]
+    public async Task A_zap_to_a_project_in_shillings_waits_for_a_rate_and_gets_its_receipt_then()
+    {
+        var amount = Lender.Kes("9000");
+        var project = await TakingGiftsAsync(
+            house, offer => offer with { Amount = amount, LoanMinAmount = amount, LoanMaxAmount = amount });
+        await project.Wallet.SettleAsync(await project.InvoiceAsync(500, await project.ZapRequestAsync(_secret, 500)));
+        await project.RestAsync();
+        Assert.Empty(await project.ReceiptsAsync());
+
+        foreach (var admin in await project.AdminsAsync())
+            await project.Lender.DoAsync(new SetExchangeRate("BTC", amount.Currency, "10000000"), admin);
+        await project.RestAsync(minutes: 10);
+        Assert.Equal(Lender.Kes("50"), await project.GiftSumAsync());
+        Assert.Single(await project.ReceiptsAsync());
+    }
+
+    [Fact]
     public async Task A_forged_receipt_counts_nothing_even_with_the_right_key()
     {
         var project = await TakingGiftsAsync(house);

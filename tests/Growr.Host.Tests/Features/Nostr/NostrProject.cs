@@ -43,7 +43,8 @@ internal sealed class NostrProject(NostrHouse house, Lender founded, ProjectKey 
             LoanMinAmount = Sat(1_000),
             LoanMaxAmount = Sat(50_000),
         };
-        var key = (await lender.DoAsync(new CreateProject(changed?.Invoke(offer) ?? offer))).Key;
+        offer = changed?.Invoke(offer) ?? offer;
+        var key = (await lender.DoAsync(new CreateProject(offer))).Key;
         await lender.DoAsync(new AddProjectFunding(key, OwnSource.For(offer)));
         await lender.DoAsync(new ActivateProject(key));
         var project = new NostrProject(house, lender, key);
@@ -51,9 +52,10 @@ internal sealed class NostrProject(NostrHouse house, Lender founded, ProjectKey 
         return project;
     }
 
-    public static async Task<NostrProject> TakingGiftsAsync(NostrHouse house)
+    public static async Task<NostrProject> TakingGiftsAsync(NostrHouse house, Func<ProjectOffer,
+        ProjectOffer>? changed = null)
     {
-        var project = await ActivateAsync(house);
+        var project = await ActivateAsync(house, changed);
         project.Wallet = await house.Wallets.WalletAsync();
         await project.ConnectAsync();
         var offer = (await project.Lender.AskAsync(new GetProject(project.Key)))!.Offer;
