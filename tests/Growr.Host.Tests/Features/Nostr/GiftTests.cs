@@ -259,10 +259,11 @@ public sealed class GiftTests(NostrHouse house, ITestOutputHelper output)
         Assert.Equal(2,
             await new NostrFile(house.Gate.Get<AccountsStore>()).LinesAsync(tenant, (_, _, _) => []).CountAsync());
 
+        await project.InvoiceAsync(21);
         var capital = (await house.Portal.Node.Funding.Find(tenant, lender.Project))!.Rows[0].Row.Key;
         await lender.DoAsync(new RevertFunding(lender.Project, capital, "Ends"));
         var suspended = await lender.DoAsync(new SuspendOrganization(tenant, "Ends"), lender.Operator);
-        Assert.Equal("ERROR", (await project.CallBackAsync("21000")).Text("status"));
+        Assert.StartsWith("No project takes", (await project.CallBackAsync("21000")).Text("reason"));
         await lender.DoAsync(new DeleteOrganization(tenant, suspended.Name), lender.Operator);
 
         await TenancyCalls.UntilAsync(async () => await CountAsync(db => db.GiftsOf(tenant, project.Key))

@@ -52,8 +52,8 @@ internal sealed class NostrProject(NostrHouse house, Lender founded, ProjectKey 
         return project;
     }
 
-    public static async Task<NostrProject> TakingGiftsAsync(NostrHouse house, Func<ProjectOffer,
-        ProjectOffer>? changed = null)
+    public static async Task<NostrProject> TakingGiftsAsync(
+        NostrHouse house, Func<ProjectOffer, ProjectOffer>? changed = null)
     {
         var project = await ActivateAsync(house, changed);
         project.Wallet = await house.Wallets.WalletAsync();
