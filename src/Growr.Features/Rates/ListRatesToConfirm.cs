@@ -1,14 +1,16 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Rates;
 
-/// <summary>The exchange rates that wait for a second admin.</summary>
+/// <summary>The exchange rates that wait for a second admin; none on a node that offers no wallets.</summary>
 [Named("ratesToConfirm"), Needs(Act.MoveLoans)]
 internal sealed record ListRatesToConfirm : Query<IReadOnlyList<RateProposal>>
 {
     protected override async Task<IReadOnlyList<RateProposal>> RunAsync(Call call) =>
-    [
-        .. (await call.Get<ExchangeRates>().RowsAsync(call.OwnTenant)).Select(row => row.Proposal(call.Now))
-            .OfType<RateProposal>(),
-    ];
+        call.Get<Wallets>().Offered is [] ? [] :
+        [
+            .. (await call.Get<ExchangeRates>().RowsAsync(call.OwnTenant)).Select(row => row.Proposal(call.Now))
+                .OfType<RateProposal>(),
+        ];
 }

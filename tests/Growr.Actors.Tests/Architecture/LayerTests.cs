@@ -29,7 +29,7 @@ public sealed class LayerTests
         ["Payments"] = "Accounts Funding Loans Rails Registers",
         ["Projects"] = "Funding Loans Registers",
         ["Rails"] = "Accounts Loans Payments Registers Relays Statements Texts",
-        ["Rates"] = "Accounts",
+        ["Rates"] = "Accounts Rails",
         ["Registers"] = "Accounts Loans",
         ["Reports"] = "Accounting Accounts Loans Projects Registers",
         ["Statements"] = "Payments Tenancy",

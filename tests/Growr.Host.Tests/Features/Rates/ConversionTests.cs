@@ -30,9 +30,9 @@ public sealed class ConversionTests
             var price = new Rational(random.NextInt64(1, long.MaxValue >> 20), random.Next(1, int.MaxValue));
             var (rate, digits) = (ExchangeRate.Of("BTC", Kes, price, "", default)!, random.Next(19));
             var owed = new Money(random.NextInt64(1, long.MaxValue >> random.Next(1, 60)), Kes);
-            var asked = rate.TokensRoundingUp(owed, digits);
+            var (asked, step) = (rate.TokensRoundingUp(owed, digits), BigInteger.Pow(10, Math.Max(0, digits - 8)));
             Assert.True(rate.WorthRoundingDown(asked) >= owed);
-            Assert.True(rate.WorthRoundingDown(TokenAmount.Of("BTC", asked.Count() - 1, digits)) < owed);
+            Assert.True(rate.WorthRoundingDown(TokenAmount.Of("BTC", asked.Count() - step, digits)) < owed);
             Assert.True(rate.WorthRoundingDown(rate.TokensRoundingDown(owed, digits)) <= owed);
         }
     }

@@ -1,12 +1,17 @@
 using Growr.Actors.Common;
 using Growr.Features.Core;
+using Growr.Features.Core.Store;
+using Growr.Features.Rails.Providers.Rootstock;
 using Growr.Features.Rates;
+using Growr.Host.Run;
 using Growr.Host.Tests.Features.Integrations;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Host.Tests.Web.Portals.Forms;
+using Growr.Node.Hosting;
 using Growr.Node.Running;
 using Microsoft.AspNetCore.Http;
+using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Host.Tests.Features.Rates;
 
@@ -47,6 +52,20 @@ public sealed class SetRateTests(SetRateTests.House house) : IClassFixture<SetRa
         await house.Scene.Node.PassAsync(2);
         Assert.Null((await SetAsync("NGN", "1600", Lender.SecondAdmin)).Rate);
         Assert.Equal("value", (await RefusalAsync(SetAsync("NGN", "160", Lender.Admin))).Field);
+    }
+
+    [Fact]
+    public async Task A_restore_ends_rates_and_proposals()
+    {
+        await SetAsync("XOF", "560", Lender.Admin);
+        await SetAsync("XOF", "560", Lender.SecondAdmin);
+        await SetAsync("XOF", "570", Lender.Admin);
+        await using var db = Lender.Gate.Get<AccountsStore>().Db();
+        await db.Database.OpenConnectionAsync(TestContext.Current.CancellationToken);
+        Composition.Features.All<RestoreStep>().Single(step => step.Table == "exchange_rates")
+            .Prepare(db.Database.GetDbConnection(), 0);
+        await db.Database.CloseConnectionAsync();
+        Assert.Null((await SetAsync("XOF", "570", Lender.SecondAdmin)).Rate);
     }
 
     [Fact]
@@ -100,7 +119,8 @@ public sealed class SetRateTests(SetRateTests.House house) : IClassFixture<SetRa
         {
             _sources = await WebhookInbox.OpenAsync();
             _sources.Answer = (_, http) => http.WriteAsync(RateSourceTests.Answer);
-            _node = await PortalNode.StartAsync(usual => usual.With(RateSourceTests.At(_sources)));
+            _node = await PortalNode.StartAsync(usual => usual.With(RateSourceTests.At(_sources))
+                .With(RootstockSettings.Off with { Rpc = _sources.Url }));
             Scene = await new Scene(new(), _node, await Lender.FoundAsync(_node.Api.Gate)).OpenAsync();
         }
 

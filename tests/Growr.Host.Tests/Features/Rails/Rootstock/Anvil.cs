@@ -83,8 +83,9 @@ public sealed class Anvil : IAsyncLifetime
     public async Task<string> SendAsync(string? to, BigInteger wei, string data = "0x", string? from = null)
     {
         if (from is not null && !Accounts.Contains(from)) await AskAsync("anvil_impersonateAccount", from);
+        var gas = data == "0x" && from is not null ? "0x5208" : "0x200000";
         return (string)(await AskAsync("eth_sendTransaction",
-            new { from = from ?? Payer, to, value = $"0x{wei:x}", data, gas = "0x200000", gasPrice = "0x3b9aca00" }))!;
+            new { from = from ?? Payer, to, value = $"0x{wei:x}", data, gas, gasPrice = "0x3b9aca00" }))!;
     }
 
     public Task<string> TransferAsync(string to, BigInteger units, string? from = null, string? token = null) =>

@@ -2,11 +2,14 @@ using System.Globalization;
 using System.Numerics;
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
+using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using Growr.Actors.Rails;
 using Growr.Features.Accounts;
 using Growr.Features.Core;
+using Growr.Features.Payments;
 using Growr.Features.Rails;
+using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
 using Growr.Host.Tests.Features.Integrations;
 using Growr.Host.Tests.Features.Rails.Watching;
@@ -16,6 +19,7 @@ using Growr.Host.Tests.Web.Portals;
 using Growr.Node.Running;
 using Microsoft.AspNetCore.Http;
 using static Growr.Host.Tests.Features.Rails.Rootstock.Anvil;
+using Proof = Growr.Features.Accounts.Proof;
 
 namespace Growr.Host.Tests.Features.Rails.Rootstock;
 
@@ -114,10 +118,37 @@ public sealed class RootstockStoryTests(RootstockStoryTests.House house, ITestOu
         Assert.Equal(Office.Of(1310), await Office.RepaidAsync(loan));
     }
 
+    [Fact]
+    public async Task Only_the_offices_own_transfer_settles_a_payout_and_a_second_one_is_reported()
+    {
+        var (own, target) = (await Chain.FundAsync(Chain.Accounts[0], 100), NewAddress());
+        var (loan, _) = await Office.SignedAsync(6_000, new(PaymentRail.Rootstock, target));
+        var key = (await Office.DoAsync(new AddDisbursement(loan))).Key;
+        var tokens = (await Office.DoAsync(new SendPayout(key), Office.Lender.SecondAdmin)).Tokens!;
+        Assert.Equal("45.80152672 DOC", $"{tokens}");
+        await Chain.TransferAsync(target, tokens.Count());
+        await Chain.SendAsync(Chain.Doc, 0, $"0x23b872dd{Word(own)}{Word(target)}{Word(0)}");
+        await Chain.TransferAsync(own, tokens.Count(), token: Chain.FalseDoc);
+        await Chain.TransferAsync(target, tokens.Count(), own, Chain.FalseDoc);
+        await StandsAsync(12, PaymentStatus.Pending);
+        await Chain.TransferAsync(target, tokens.Count(), own);
+        await StandsAsync(11, PaymentStatus.Pending);
+        await StandsAsync(1, PaymentStatus.Confirmed);
+        await StandsAsync(12, PaymentStatus.Confirmed, $"{await Chain.TransferAsync(target, tokens.Count(), own)}:0");
+
+        async Task StandsAsync(int blocks, PaymentStatus status, params string[] unknown)
+        {
+            await MineAsync(blocks);
+            Assert.Equal(status, (await Office.AskAsync(new GetPayment(key)))!.Status);
+            Assert.Equal(unknown, (await Office.AskAsync(new ListUnknownSpends())).Edges.Select(one => one.Node.Proof));
+        }
+    }
+
     private async Task MineAsync(int blocks)
     {
         await Chain.MineAsync(blocks);
         await Office.PollAsync();
+        await Office.Gate.Get<PayoutWorker>().RestAsync(Office.Tenant).WaitAsync(TimeSpan.FromSeconds(90));
     }
 
     private async Task<List<ArrivedMoney>> AtAsync(string address) =>

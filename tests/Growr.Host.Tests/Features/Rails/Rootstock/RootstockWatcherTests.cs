@@ -112,6 +112,9 @@ public sealed class RootstockWatcherTests(Anvil anvil) : ChainBench(anvil)
         await Peer.MineAsync(2);
         await Peer.SendAsync(Office, 3 * One, from: Place);
         await Peer.ForwardAsync(Place, 5);
+        await Peer.MineAsync();
+        // All that two fees leave, so the balance ends where it began.
+        await Peer.SendAsync(Office, One + 5 - 42_000_000_000_000, from: Place);
         Assert.Equal($"{One}", Assert.Single(await PollAsync(70)).Units);
         var found = await PollAsync();
         Assert.Equal([($"{3 * One}", true), ("5", true)], found.Select(one => (one.Units, one.IsUnsure)));
@@ -119,6 +122,19 @@ public sealed class RootstockWatcherTests(Anvil anvil) : ChainBench(anvil)
         Cursor = start;
         await PollAsync();
         Assert.Equal(found.Select(one => one.Proof), (await PollAsync()).Select(one => one.Proof));
+    }
+
+    [Fact]
+    public async Task A_reorganization_takes_back_what_a_contract_has_sent_and_its_blocks_are_compared_again()
+    {
+        await Peer.MineAsync(59);
+        await Peer.ForwardAsync(Place, One);
+        await PollAsync(12);
+        Assert.Single(await PollAsync());
+        await Peer.AskAsync("anvil_rollback", 12);
+        await Peer.ForwardAsync(Place, 2 * One);
+        Assert.True(Assert.Single(await PollAsync(72)).IsGone);
+        Assert.Equal($"{2 * One}", Assert.Single(await PollAsync()).Units);
     }
 
     [Fact]
