@@ -12,6 +12,7 @@ internal sealed record ActivateProject(ProjectKey Key) : Command<ProjectShown>
     protected override async Task<ProjectShown> RunAsync(Call call)
     {
         var today = await call.TodayAsync();
+        await call.Get<WatchedSources>().CheckDraftAsync(call.Tenant, Key);
         var project = await call.ChangeAsync(Key,
             id => new ProjectCommands.ActivateProject(id, call.Command, call.User, today));
         await call.ListenAsync(Key);

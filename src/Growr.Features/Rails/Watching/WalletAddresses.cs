@@ -10,7 +10,7 @@ internal sealed class WalletAddresses(GrowrNode node, Wallets wallets, AccountsS
     /// <summary>Wallets stop looking after 20 unused addresses.</summary>
     public const int GapWarnedAt = 15;
 
-    private const int Ahead = 30, AheadAfterRestore = 1_000;
+    private const int Ahead = 30, AheadAfterRestore = 1_000, GapsWithin = 1_000;
 
     /// <summary>An address that nobody was given, and that has had no money.</summary>
     public async Task<(string Place, int Number)> TakeAsync(Wallet wallet, Branch branch, CancellationToken stop)
@@ -49,15 +49,16 @@ internal sealed class WalletAddresses(GrowrNode node, Wallets wallets, AccountsS
         }
     }
 
-    /// <summary>The longest row of addresses that were given and have had no money.</summary>
+    /// <summary>The longest row of addresses that were given and have had no money, among the latest.</summary>
     public async Task<int> GapAsync(Wallet wallet)
     {
         var gap = 0;
         foreach (var key in wallet.Keys.Where(one => one.Key <= Branch.Loans).Select(one => one.Value).Distinct())
         {
-            var (given, before) = (await LastAsync(key, places => places.Where(one => one.Owner != null)), -1);
+            var given = await LastAsync(key, places => places.Where(one => one.Owner != null));
+            var before = Math.Max(-1, given - GapsWithin);
             var paid = await store.DoAsync(db => db.Places.Where(one => one.KeyId == key && one.IsPaid)
-                .Where(one => one.Number <= given).Select(one => one.Number).ToListAsync());
+                .Where(one => one.Number > before && one.Number <= given).Select(one => one.Number).ToListAsync());
             foreach (var number in paid.Order().Append(given + 1))
                 (gap, before) = (Math.Max(gap, number - before - 1), number);
         }

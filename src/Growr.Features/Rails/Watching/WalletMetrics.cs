@@ -27,8 +27,9 @@ internal sealed class WalletMetrics : IDisposable
         (_silent, _unmatched, _delayed) = await _store.DoAsync(async db =>
         {
             var listed = db.Sightings.Where(row => here.Contains(row.TenantId) && row.IsListed);
-            var silent = db.Wallets.Where(row => here.Contains(row.TenantId) && (row.IsPaused || row.Trouble != null));
-            return (await silent.Select(row => new { row.TenantId, row.Provider }).Distinct().CountAsync(),
+            var silent = (await db.Wallets.Where(row => row.IsPaused || row.Trouble != null).ToListAsync())
+                .Where(row => here.Contains(row.TenantId) && (row.IsPaused || row.IsSilent(_node.Now)));
+            return (silent.DistinctBy(row => (row.TenantId, row.Provider)).Count(),
                 await listed.CountAsync(row => !row.IsDelayed), await listed.CountAsync(row => row.IsDelayed));
         });
     }

@@ -38,6 +38,10 @@ internal sealed class WalletRow
     public long PlacesVersion { get; set; }
 
     public long Version { get; set; }
+
+    /// <summary>A former wallet may be gone for good. After a week it is still asked, but alarms nobody.</summary>
+    public bool IsSilent(DateTimeOffset now) =>
+        Trouble is not null && (Number == 0 || IsCurrent || TroubleSince > now.AddDays(-7));
 }
 
 /// <summary>What an admin has entered, with the keyed hashes of its <see cref="WalletCheck"/>.</summary>

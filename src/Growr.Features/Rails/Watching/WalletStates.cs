@@ -6,7 +6,7 @@ namespace Growr.Features.Rails.Watching;
 
 /// <summary>How an organization's watched rails stand, and how admins let one go on.</summary>
 internal sealed class WalletStates(
-    Wallets wallets, WalletProposals proposals, WalletAddresses addresses, AccountsStore store)
+    GrowrNode node, Wallets wallets, WalletProposals proposals, WalletAddresses addresses, AccountsStore store)
 {
     public async Task<RailView> ShownAsync(TenantId tenant, IWatchedRail kind)
     {
@@ -19,7 +19,7 @@ internal sealed class WalletStates(
             Refusals =
             [
                 .. from row in rows
-                   where row.Trouble is not null
+                   where row.IsSilent(node.Now)
                    select new RailRefusal(null, row.Trouble!, row.TroubleSince!.Value),
             ],
             Wallet = new(

@@ -11,7 +11,8 @@ namespace Growr.Features.Rails.Watching;
 /// Runs a line for each chain and wallet of an organization, and one that books what they see. That one speaks to no
 /// rail, so a silent rail delays nothing else. Without an offered rail it does not start.
 /// </summary>
-internal sealed class WalletWatcher(GrowrNode node, Wallets wallets, AccountsStore store, IServiceProvider services)
+internal sealed class WalletWatcher(
+    GrowrNode node, Wallets wallets, AccountsStore store, WalletMetrics metrics, IServiceProvider services)
     : Worker(node, "Wallets of")
 {
     /// <summary>The line that measures. No organization has such an ID.</summary>
@@ -55,7 +56,7 @@ internal sealed class WalletWatcher(GrowrNode node, Wallets wallets, AccountsSto
     {
         if (line == Measuring)
         {
-            await services.GetRequiredService<WalletMetrics>().MeasureAsync();
+            await metrics.MeasureAsync();
             return null;
         }
         var parts = line.Split('/');

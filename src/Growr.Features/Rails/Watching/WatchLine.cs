@@ -62,13 +62,14 @@ internal sealed class WatchLine(
         var line = await FindAsync(db, read);
         if ((line.Cursor, line.Since) != (read.Cursor, read.Since))
             return (TimeSpan.Zero, false);
-        // Money to a place that was added during the poll may be in what was just read.
-        var isWhole = kind.HasInvoices || line.PlacesVersion == _loaded || !await Added(db, line).AnyAsync();
-        var (hasNews, isDone) = (false, isWhole && !sighted.HasMore);
+        // Money to a place that was added during the poll may be in what was just read. The news is dropped too:
+        // the old cursor does not know it, so the rail would not report that it is gone.
+        if (!kind.HasInvoices && line.PlacesVersion != _loaded && await Added(db, line).AnyAsync())
+            return (TimeSpan.Zero, false);
+        var (hasNews, isDone) = (false, !sighted.HasMore);
         foreach (var same in sighted.News.Where(one => !one.IsOut).GroupBy(one => one.Proof))
             hasNews |= await Sightings.NoteAsync(db, line, kind, same.Last(), node.Now);
-        if (isWhole)
-            (line.Cursor, line.Height) = (sighted.Cursor, sighted.Height);
+        (line.Cursor, line.Height) = (sighted.Cursor, sighted.Height);
         if (isDone && line.IsReadAgain)
         {
             await Sightings.EndReadingAgainAsync(db, line);

@@ -10,6 +10,8 @@ namespace Growr.Features.Rails.Watching;
 internal sealed class WatchedSources(
     GrowrNode node, Wallets wallets, PayPlaces places, AccountsStore store, LoanLookup lookup, TextWriter log)
 {
+    private const string Field = "source.fundingAddress";
+
     /// <summary>The rail on which the node finds a source's money; null where admins enter it.</summary>
     public IWatchedRail? RailOf(FundingSource source) =>
         wallets.On(source.NetworkName) is { } kind && kind.FindToken(source.TokenName) is not null
@@ -21,22 +23,37 @@ internal sealed class WatchedSources(
     /// </exception>
     public async Task CheckAsync(TenantId tenant, ProjectKey project, FundingSource source)
     {
-        const string field = "source.fundingAddress";
         var kind = wallets.On(source.NetworkName);
         if (source.HasPlaces() && (kind is null || await wallets.CurrentAsync(tenant, kind) is null))
-            throw RefusedError.Invalid(field, "Give the address that capital is sent to, or connect a wallet first.");
+            throw RefusedError.Invalid(Field, "Give the address that capital is sent to, or connect a wallet first.");
         if (kind is null || (kind.HasInvoices && !source.HasPlaces()))
             return;
         var token = kind.TokenOf(source.TokenName, "source.tokenName");
         if (source.HasPlaces())
             return;
         var address = kind.AddressOf(source.FundingAddress!.Trim()) ?? throw RefusedError.Invalid(
-            field, $"This is not an address of the {kind.Title} network that this node watches.");
-        var owner = PayPlaces.OwnerOf(PlacePurpose.OfSource(project, source.Id), token.Name);
+            Field, $"This is not an address of the {kind.Title} network that this node watches.");
+        await RequireFreeAsync(tenant, PlacePurpose.OfSource(project, source.Id), token, address);
+    }
+
+    /// <exception cref="RefusedError">DUPLICATE: a wallet has given a payer an address that this draft names.
+    /// </exception>
+    public async Task CheckDraftAsync(TenantId tenant, ProjectKey project)
+    {
+        if (wallets.Offered is [] || await node.Funding.Find(tenant, project) is not null)
+            return;
+        foreach (var (source, _, _) in (await node.Projects.Find(tenant, project))?.Funding ?? [])
+            if (!source.HasPlaces() && RailOf(source) is not null)
+                await CheckAsync(tenant, project, source);
+    }
+
+    private async Task RequireFreeAsync(TenantId tenant, PlacePurpose purpose, RailToken token, string address)
+    {
+        var owner = PayPlaces.OwnerOf(purpose, token.Name);
         var rows = await store.DoAsync(db => db.Places.Where(row => row.Place == address).ToListAsync());
         if (!rows.Exists(row => row.TenantId == tenant.Value && row.Owner == owner)
             && rows.Exists(row => row.TenantId != tenant.Value || row.Owner is not null || row.Branch > Branch.Loans))
-            throw new RefusedError(PayPlaces.Taken.Refusal with { Field = field });
+            throw new RefusedError(PayPlaces.Taken.Refusal with { Field = Field });
     }
 
     /// <summary>Watches a source's typed address from now on. It may be repeated.</summary>
