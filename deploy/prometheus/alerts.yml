@@ -104,6 +104,24 @@ groups:
           summary: "No Nostr relay takes a profile or post."
           runbook: docs/operations/nostr-waits.md
 
+      - alert: GrowrWalletSilent
+        expr: growr_wallets_silent + growr_wallets_delayed > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A chain or wallet is not being read, or its money cannot be processed."
+          runbook: docs/operations/wallet-silent.md
+
+      - alert: GrowrWalletMoneyWaits
+        expr: growr_wallets_unmatched > 0
+        for: 24h
+        labels:
+          severity: warning
+        annotations:
+          summary: "Money in a wallet has needed an admin for a day."
+          runbook: docs/operations/wallet-money-waits.md
+
       - alert: GrowrWebhookStopped
         expr: growr_webhooks_stopped > 0
         for: 15m
