@@ -41,6 +41,7 @@ internal sealed class InboxItems(OfficePage page)
         await FindReversalsAsync();
         await FindRefundsAsync();
         await FindMonthsAsync();
+        Found.AddRange(await WalletTasks.DecisionsAsync(page));
         Found.AddRange(await PayoutTasks.ForInboxAsync(Visit));
         await FindRatesAsync();
     }

@@ -27,6 +27,7 @@ internal static class ProjectSteps
         Kind = form["donation"] == "yes" ? FundingKind.Donation : FundingKind.Principal,
         Amount = form.Amount("amount", currency),
         Proof = form.Text("proof"),
+        IsSeparate = form["isSeparate"] == "yes",
         ValueDate = form.Day("valueDate"),
     };
 

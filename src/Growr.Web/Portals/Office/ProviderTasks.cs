@@ -14,7 +14,8 @@ internal static class ProviderTasks
     {
         var (T, tasks) = (visit.Words, new List<(string Path, string Text)>());
         var rails = await visit.AskAsync(new ListRails());
-        foreach (var rail in rails)
+        tasks.AddRange(await WalletTasks.FindAsync(visit, rails));
+        foreach (var rail in rails.Where(one => one.Wallet is null))
             foreach (var advice in rail.Refusals.Select(one => one.Advice).Distinct())
                 tasks.Add(("office/money/providers", $"{rail.Title}: {T.Say(advice)}"));
         // Only those that are on their way, in doubt or failed.

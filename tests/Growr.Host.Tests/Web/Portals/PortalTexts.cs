@@ -62,6 +62,7 @@ internal static partial class PortalTexts
             $"{ArrivalStatus.Unchecked}", $"{ArrivalStatus.Returning}",
             .. Enum.GetNames<PayoutStatus>().Select(status => $"Payout{status}"),
             .. MoneyProviders.All.SelectMany(kind => kind.Settings.Select(setting => setting.Name)),
+            "capitalDescriptor", "loansDescriptor", "connection", "payoutsUpTo", "payoutsPerDay", "xpub",
             .. EventType().Matches(history).Select(match => match.Groups[1].Value),
             .. CredentialCategory.All.SelectMany(category =>
                 category.Fields.SelectMany(claim => claim.Choices.Append(claim.Name)).Append(category.Name)),

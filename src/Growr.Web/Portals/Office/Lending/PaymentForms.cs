@@ -24,7 +24,8 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
         "payout" => DoAsync(new AddDisbursement(Key)),
         "cash" => RepayAsync(new RequestPaymentCode(Key, Amount, ValueDate), proof: null),
         "transfer" => RepayAsync(
-            new AddRepayment(Key, Amount, form.Choice<PaymentRail>("rail"), form.Text("proof"), form.Day("valueDate")),
+            new AddRepayment(Key, Amount, form.Choice<PaymentRail>("rail"), form.Text("proof"), form.Day("valueDate"),
+                form["isSeparate"] == "yes"),
             form.Text("proof")),
         "refund" => DoAsync(new AddReturn(Key, PaymentDirection.Refund, Amount)),
         "cashBack" => DoAsync(new AddReturn(Key, PaymentDirection.CashBack, Amount)),

@@ -14,6 +14,7 @@ public sealed class EveryFormTests(ITestOutputHelper output)
         await OfficeScenes.PlayAsync(walk);
         await OutsideScenes.MobileMoneyAsync(walk);
         await OutsideScenes.NetworkAsync(walk);
+        await WalletScenes.PlayAsync(walk);
 
         output.WriteLine($"forms: {PageSources.Forms.Count()} in the sources, {walk.Refusals.Count} refusals read");
         var faults = walk.Faults.Concat(walk.Unmet()).ToList();

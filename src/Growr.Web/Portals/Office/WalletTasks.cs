@@ -1,0 +1,61 @@
+using Growr.Features.Accounts;
+using Growr.Features.Core.Wording;
+using Growr.Features.Rails;
+using Growr.Features.Rails.Watching;
+
+namespace Growr.Web.Portals.Office;
+
+/// <summary>What Today and the inbox ask an admin to do about wallets.</summary>
+internal static class WalletTasks
+{
+    private const string Path = "office/money/wallets";
+
+    public static async Task<List<(string Path, string Text)>> FindAsync(Visit visit, IEnumerable<RailView> rails)
+    {
+        var tasks = rails.Where(rail => rail.Wallet is not null)
+            .SelectMany(rail => WarningsOf(visit, rail).Select(text => (Path, $"{rail.Title}: {text}"))).ToList();
+        if ((await visit.AskAsync(new GetPayments(Unmatched: true) { First = 1 })).TotalCount is > 0 and var count)
+            tasks.Add((Path,
+                visit.Words.Count(count, "{0} payment to a wallet needs you", "{0} payments to wallets need you")));
+        return tasks;
+    }
+
+    public static async Task<List<InboxItem>> DecisionsAsync(OfficePage page)
+    {
+        var (visit, T, found) = (page.Visit, page.T, new List<InboxItem>());
+        foreach (var rail in visit.Caller.IsSuspended ? [] : await visit.AskAsync(new ListRails()))
+            if (rail.Wallet?.Proposal is { } proposal)
+                await AddAsync(T["A wallet for {0} is proposed", rail.Title], proposal.ProposedBy, EffectOf(T, proposal));
+        foreach (var money in (await visit.AskAsync(new GetPayments(Unmatched: true))).Items())
+            if (money.Wish is { } wish)
+                await AddAsync(
+                    T["{0} now waits for a second person.", money.Amount], wish.By, WalletMoney.StateOf(T, money));
+        return found;
+
+        async Task AddAsync(string title, ActorId by, string what) =>
+            found.Add(new(title, Path, by, await visit.AskAsync(new GetUser(by)) is not { } first || page.IsApart(first))
+            {
+                Details = () => Task.FromResult(new InboxDetails(what, null)),
+            });
+    }
+
+    public static IEnumerable<string> WarningsOf(Visit visit, RailView rail)
+    {
+        var T = visit.Words;
+        if (rail.IsPaused)
+            yield return T["Paused, because the node was restored. Connect a wallet, or look for payments."];
+        foreach (var refusal in rail.Refusals)
+        {
+            var since = TimeZoneInfo.ConvertTime(refusal.Since, visit.Zone).DateTime;
+            var when = T["Silent since {0}, {1}.", DateOnly.FromDateTime(since), $"{since:HH:mm}"];
+            yield return $"{when} {T.Say(refusal.Advice)}";
+        }
+        if (rail.Wallet is { IsGapLarge: true, Gap: var gap })
+            yield return T["{0} addresses in a row are unpaid. Raise the gap limit in your wallet to see all money.", gap];
+    }
+
+    public static string EffectOf(Words T, WalletProposal proposal) =>
+        proposal.IsUsedBefore ? T["It will only be watched, from the time of the backup."]
+        : proposal.IsSameWallet ? T["The wallet stays the same, and its settings change."]
+        : T["This wallet will get all money that comes in. Confirm it only if it is ours."];
+}
