@@ -138,14 +138,14 @@ public sealed class ProjectTests
     public void A_source_id_or_address_is_used_once()
     {
         IsRefused(In(ProjectStatus.Draft), AddFunding(), Codes.Duplicate);
-        var chain = Source("chain") with { Type = FundingType.Onchain, NetworkName = FundingNetwork.Bitcoin, TokenName = "BTC", FundingAddress = "bc1q", Bank = null };
+        var chain = Source("chain") with { Type = FundingType.Onchain, NetworkName = FundingNetwork.Liquid, TokenName = "BTC", FundingAddress = "bc1q", Bank = null };
         IsRefused(Draft().After(AddFunding(chain)), AddFunding(chain with { Id = "chain2" }), Codes.Duplicate);
     }
 
     public static TheoryData<FundingSource> WrongSources =>
     [
         Source("a b"), Source() with { NetworkName = FundingNetwork.Bitcoin }, Source() with { TokenName = "USD" },
-        Source() with { Type = FundingType.Onchain, NetworkName = FundingNetwork.Bitcoin }, Source() with { LeverageFactor = FactorE4.Parse("2") },
+        Source() with { Type = FundingType.Onchain, NetworkName = FundingNetwork.Liquid }, Source() with { LeverageFactor = FactorE4.Parse("2") },
         Source("senior", Tranche.Senior) with { LeverageFactor = null }, Source() with { FundingMinAmount = Kes(0) },
         Source() with { FundingMinAmount = Kes(90_000) }, Source() with { FundingMaxAmount = Kes(100_001) },
         Source() with { FundingMaxAmount = new Money(1, Currency.Parse("USD")) }, Source() with { Terms = new string('t', 2_001) },
