@@ -25,7 +25,8 @@ public sealed class SightTests
     [Fact]
     public void A_later_round_keeps_the_value_and_the_day_of_the_first()
     {
-        var later = Booking with { Value = Booking.Value with { Amount = Amount + Amount }, ValueDate = Day.AddDays(1) };
+        var later =
+            Booking with { Value = Booking.Value with { Amount = Amount + Amount }, ValueDate = Day.AddDays(1) };
 
         var again = Seen.After(new Book(Id, Any, Node, Booking)).Run().After(See(SightState.Gone)).Run()
             .After(See(SightState.Confirmed)).After(new Book(Id, Any, Node, later));

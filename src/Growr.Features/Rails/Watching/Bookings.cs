@@ -76,7 +76,8 @@ internal sealed class Bookings(
         await books.WholeAsync();
         var intents = await Task.WhenAll(IntentRows.All(books.Read("funding"))
             .Where(one => one.Project == source.ProjectKey).Select(one => node.Intents.Find(tenant, one.Id)));
-        var named = intents.OfType<Intent>().Where(one => one.Contract?.Commitment.SourceId == source.SourceId).ToList();
+        var named =
+            intents.OfType<Intent>().Where(one => one.Contract?.Commitment.SourceId == source.SourceId).ToList();
         return named is [] ? source
             : named.FindAll(Fits) is [var only] ? source with { IntentId = only.Id }
             : null;

@@ -41,7 +41,8 @@ internal sealed class SightingErrands(
             }
             var purpose = arrival.Booking?.For
                 ?? (given is null ? null : await bookings.PurposeAsync(row, given) ?? given.Purpose);
-            return (arrival, Ids.IsValid(entry?.IntentId) ? purpose! with { IntentId = new(entry!.IntentId!) } : purpose);
+            return (
+                arrival, Ids.IsValid(entry?.IntentId) ? purpose! with { IntentId = new(entry!.IntentId!) } : purpose);
         });
 
     private async Task<bool> IsUndoneAsync(TenantId tenant, ArrivalView arrival, PaymentKey key) =>
@@ -70,7 +71,8 @@ internal sealed class SightingErrands(
         {
             var (reply, receipt) = await node.Funding.Receipt(funds, entry.Row.Key);
             reply.OrThrow();
-            var capital = new BookedCapital(id.Tenant, project, facts.Place!, facts.At, entry with { Receipt = receipt });
+            var capital =
+                new BookedCapital(id.Tenant, project, facts.Place!, facts.At, entry with { Receipt = receipt });
             foreach (var listener in services.GetServices<ICapitalListener>())
                 await listener.HearAsync(capital, stop);
         }

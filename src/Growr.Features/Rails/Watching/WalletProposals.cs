@@ -4,7 +4,8 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Rails.Watching;
 
-/// <summary>Whoever sets a wallet gets all money that comes in, so one admin proposes it and another confirms.</summary>
+/// <summary>Whoever sets a wallet gets all money that comes in, so one admin proposes it and another confirms.
+/// </summary>
 internal sealed class WalletProposals(Wallets wallets, AccountsStore store, AccountKeys keys, Outbox outbox)
 {
     public async Task ProposeAsync(Call call, IWatchedRail kind, Dictionary<string, string> settings, bool? usedBefore)

@@ -27,6 +27,7 @@ internal sealed class WatchingFeature : IFeature
         .Table<WalletProposalRow>("wallet_proposals", TableOwner.Organization, table =>
         {
             table.HasKey(row => new { row.TenantId, row.Provider });
+            table.Property(row => row.Id).IsRequired();
             table.Property(row => row.Version).IsConcurrencyToken();
         })
         .Table<WalletKeyRow>("wallet_keys", TableOwner.Nobody, table => table.HasKey(row => row.Id))

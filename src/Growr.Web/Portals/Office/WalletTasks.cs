@@ -25,7 +25,8 @@ internal static class WalletTasks
         var (visit, T, found) = (page.Visit, page.T, new List<InboxItem>());
         foreach (var rail in visit.Caller.IsSuspended ? [] : await visit.AskAsync(new ListRails()))
             if (rail.Wallet?.Proposal is { } proposal)
-                await AddAsync(T["A wallet for {0} is proposed", rail.Title], proposal.ProposedBy, EffectOf(T, proposal));
+                await AddAsync(
+                    T["A wallet for {0} is proposed", rail.Title], proposal.ProposedBy, EffectOf(T, proposal));
         foreach (var money in (await visit.AskAsync(new GetPayments(Unmatched: true))).Items())
             if (money.Wish is { } wish)
                 await AddAsync(
@@ -33,7 +34,8 @@ internal static class WalletTasks
         return found;
 
         async Task AddAsync(string title, ActorId by, string what) =>
-            found.Add(new(title, Path, by, await visit.AskAsync(new GetUser(by)) is not { } first || page.IsApart(first))
+            found.Add(
+                new(title, Path, by, await visit.AskAsync(new GetUser(by)) is not { } first || page.IsApart(first))
             {
                 Details = () => Task.FromResult(new InboxDetails(what, null)),
             });
@@ -51,7 +53,8 @@ internal static class WalletTasks
             yield return $"{when} {T.Say(refusal.Advice)}";
         }
         if (rail.Wallet is { IsGapLarge: true, Gap: var gap })
-            yield return T["{0} addresses in a row are unpaid. Raise the gap limit in your wallet to see all money.", gap];
+            yield return T[
+                "{0} addresses in a row are unpaid. Raise the gap limit in your wallet to see all money.", gap];
     }
 
     public static string EffectOf(Words T, WalletProposal proposal) =>

@@ -24,7 +24,8 @@ public sealed partial class ArrivalTests
         settings["consumerSecret"] = " sim-secret\n";
         var again = await Lender.ConnectAsync(Daraja.Kind, house.Sim.Url, settings);
         Assert.All([again, .. await Lender.AskAsync(new ListRails())], one => Assert.Null(one.ConfirmationUrl));
-        Assert.Equal(house.Rail.ConfirmationUrl, (await house.Sim.StateAsync()).GetProperty("confirmationUrl").GetString());
+        Assert.Equal(
+            house.Rail.ConfirmationUrl, (await house.Sim.StateAsync()).GetProperty("confirmationUrl").GetString());
         Assert.All(again.Settings.Where(one => settings.ContainsKey(one.Name)),
             one => Assert.Equal(one.IsSecret, one.Value is null));
         var stored = await house.Gate.Get<AccountsStore>().DoAsync(db => Task.FromResult(db.Rails.Single().Setup!));

@@ -7,7 +7,8 @@ public sealed class ExplorerOptionTests
 {
     [Fact]
     public void A_link_names_the_transaction_without_its_output() => Assert.Equal(
-        "https://a.example/?tx=ab12", ExplorerOption.Parse("bitcoin=https://a.example/?tx={tx}").UrlOf("BITCOIN", "ab12:3"));
+        "https://a.example/?tx=ab12",
+        ExplorerOption.Parse("bitcoin=https://a.example/?tx={tx}").UrlOf("BITCOIN", "ab12:3"));
 
     [Theory]
     [InlineData("https://a.example/{tx}")]

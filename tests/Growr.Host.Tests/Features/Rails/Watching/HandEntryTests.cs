@@ -36,8 +36,10 @@ public sealed class HandEntryTests(WalletHouse house) : WatchedTests(house)
         var waiting = await RepayAsync((await Office.LoanAsync()).Key, 100_000, paid.Proof[..64]);
         Assert.True((await SeeAsync(paid)).IsCounted);
 
-        await RefusedAsync(Codes.Duplicate, Office.DoAsync(new ConfirmRepayment(waiting.Key, null, waiting.Proof), Second));
-        await RefusedAsync(Codes.Duplicate, RepayAsync(loan, 5_000, $"https://chain.example/{paid.Proof[..64]}"), "proof");
+        await RefusedAsync(
+            Codes.Duplicate, Office.DoAsync(new ConfirmRepayment(waiting.Key, null, waiting.Proof), Second));
+        await RefusedAsync(
+            Codes.Duplicate, RepayAsync(loan, 5_000, $"https://chain.example/{paid.Proof[..64]}"), "proof");
         await RefusedAsync(Codes.Duplicate, RepayAsync(loan, 95_000, "SLIP 7", PaymentRail.Bank), "isSeparate");
         var separate = new AddRepayment(loan, Office.Of(95_000), PaymentRail.Bank, "SLIP 7", IsSeparate: true);
         await RefusedAsync(Codes.Duplicate, Office.DoAsync(separate with { Proof = paid.Proof }));

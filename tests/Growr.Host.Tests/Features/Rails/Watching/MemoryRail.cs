@@ -11,7 +11,8 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Growr.Host.Tests.Features.Rails.Watching;
 
-/// <summary>A chain or a Lightning wallet without a network. Its cursor counts the sightings that it has told.</summary>
+/// <summary>A chain or a Lightning wallet without a network. Its cursor counts the sightings that it has told.
+/// </summary>
 internal class MemoryRail(string name, PaymentRail rail) : IWatchedRail
 {
     private ImmutableList<Sighting> _told = [];

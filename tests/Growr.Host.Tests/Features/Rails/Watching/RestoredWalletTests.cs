@@ -15,7 +15,8 @@ public sealed class RestoredWalletTests : WatchedTests
     private readonly TestFolder _place = new();
     private string _data = "data";
 
-    public RestoredWalletTests() : base(null!) => House = new() { Changed = usual => usual with { DataFolder = In(_data) } };
+    public RestoredWalletTests() : base(null!) =>
+        House = new() { Changed = usual => usual with { DataFolder = In(_data) } };
 
     public override async ValueTask DisposeAsync()
     {

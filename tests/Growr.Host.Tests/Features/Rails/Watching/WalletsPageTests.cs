@@ -9,6 +9,7 @@ using static Growr.Host.Tests.Features.Rails.Watching.MemoryRail;
 
 namespace Growr.Host.Tests.Features.Rails.Watching;
 
+[Collection(typeof(InBrowser))]
 [Requires(Need.Node, Need.Deep)]
 public sealed class WalletsPageTests(Chromium chromium)
 {
@@ -16,7 +17,8 @@ public sealed class WalletsPageTests(Chromium chromium)
     public async Task An_admin_is_told_of_a_wallet_confirms_it_and_books_money_that_found_no_loan()
     {
         await using var mail = new MailInbox();
-        await using var house = new WalletHouse { Changed = usual => usual.With(new DeliverySettings(mail.Settings, null)) };
+        await using var house =
+            new WalletHouse { Changed = usual => usual.With(new DeliverySettings(mail.Settings, null)) };
         var office = await house.OfficeAsync();
         var loan = (await office.LoanAsync()).Key;
         var inspector = new Inspector("Halima Njeri Juma Omondi Grace Ahero Growers Dairy goats Solar pumps Rootstock");

@@ -24,7 +24,8 @@ public sealed class WatchedBookingTests(WalletHouse house) : WatchedTests(house)
         var ((loan, paid), day) = (await RepaymentAsync(), await Office.TodayAsync());
         Pass(16);
         var seen = await SeeAsync(paid with { Confirmations = 2 });
-        Assert.Equal((Confirming, 2, 3, loan), (seen.Status, seen.Confirmations, seen.ConfirmationsNeeded, seen.LoanKey));
+        Assert.Equal(
+            (Confirming, 2, 3, loan), (seen.Status, seen.Confirmations, seen.ConfirmationsNeeded, seen.LoanKey));
         Assert.Equal(Office.Of(0), await Office.RepaidAsync(loan));
         Assert.Equal(await SeeAsync(paid), await SeeAsync(paid));
         await PassDaysAsync(1);
@@ -58,7 +59,8 @@ public sealed class WatchedBookingTests(WalletHouse house) : WatchedTests(house)
         var entry = Assert.Single((await Office.AccountAsync()).Rows,
             one => one.Row.Proof == paid.Proof && one.Status == FundingRowStatus.Confirmed);
         Assert.True((await Office.AskAsync(new VerifyReceipt(entry.Receipt!))).IsValid);
-        Assert.Equal((day, intent.Value, paid.Place), (entry.Row.ValueDate, entry.Row.IntentId, entry.Row.Token!.Address));
+        Assert.Equal(
+            (day, intent.Value, paid.Place), (entry.Row.ValueDate, entry.Row.IntentId, entry.Row.Token!.Address));
         Assert.NotNull(entry.Row.ContractHash);
         Assert.Equal(Office.Of(1_000_000), await InWalletAsync(day));
     }
@@ -95,7 +97,11 @@ public sealed class WatchedBookingTests(WalletHouse house) : WatchedTests(house)
     {
         var (loan, paid) = await RepaymentAsync();
         await SeeAsync(Payment(paid.Place, 1));
-        await SeeAsync(Payment(paid.Place, 6_000_000));
+        var tenfold = Payment(paid.Place, 6_000_000);
+        await SeeAsync(tenfold);
+        await SeeAsync(tenfold with { Confirmations = 0 });
+        Assert.Equal(Office.Of(1), await Office.RepaidAsync(loan));
+        await SeeAsync(tenfold);
 
         Assert.Equal(ArrivalDoubt.NoOpenLoan, (await SeeAsync(paid)).Doubt);
         Assert.Equal(Office.Of(6_000_001), await Office.RepaidAsync(loan));
@@ -179,7 +185,8 @@ public sealed class WatchedBookingTests(WalletHouse house) : WatchedTests(house)
         var bank = await Office.SourceAsync(FundingNetwork.Bank, "SAT");
         Assert.True((await Office.DoAsync(new AssignArrival(money.Key, SourceId: bank))).IsCounted);
         await SeeAsync(paid with { Confirmations = 0 });
-        await Office.DoAsync(new RevertFunding(Office.Project, (await SeeAsync(paid)).FundingKey!.Value, "It was right."));
+        await Office.DoAsync(
+            new RevertFunding(Office.Project, (await SeeAsync(paid)).FundingKey!.Value, "It was right."));
         await Office.DoAsync(new AssignArrival(money.Key, IntentId: intent));
 
         Assert.Equal(Office.Of(1_000_000), await FundedAsync(intent));
