@@ -25,10 +25,10 @@ internal static class FloorTable
         foreach (var name in names is [] ? [.. Groups.Keys] : names)
             await TryAsync(name, async () =>
             {
-                program ??= await Bench.PublishAsync("HEAD", stop);
+                if (name != BlockRows.Group) program ??= await Bench.PublishAsync("HEAD", stop);
                 var began = Stopwatch.StartNew();
                 await using var site = new Site { IsSmall = isSmall, Kept = kept, Stop = stop };
-                await Groups[name](new Bench(site, program));
+                await Groups[name](new Bench(site, program ?? ""));
                 Site.Note($"{name} took {began.Elapsed.TotalSeconds:0} s");
             }, stop);
         return _hasFailed || stop.IsCancellationRequested ? 1 : 0;
@@ -71,5 +71,6 @@ internal static class FloorTable
         ["take-over"] = ClusterRows.TakeOverAsync,
         ["members"] = ClusterRows.MembersAsync,
         ["silence"] = ClusterRows.SilenceAsync,
+        [BlockRows.Group] = BlockRows.ByAddressesAsync,
     };
 }
