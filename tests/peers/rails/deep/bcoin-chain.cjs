@@ -10,7 +10,7 @@ Module._load = (name, ...rest) => /leveldown(\.js)?$/.test(name) ? class {} : lo
 const { FullNode, Network } = require('bcoin')
 Network.set('regtest')
 
-new FullNode({
+const node = new FullNode({
   network: 'regtest',
   memory: true,
   workers: false,
@@ -20,6 +20,10 @@ new FullNode({
   httpHost: '127.0.0.1',
   httpPort: Number(process.argv[2]),
   apiKey: process.argv[3]
-}).open()
+})
+
+// After invalidateblock it would ask its peers for blocks, and fail because it has never connected.
+node.pool.forceSync = () => {}
+node.open()
 
 process.stdin.on('end', () => process.exit()).resume()

@@ -4,6 +4,7 @@ using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
+using Growr.Features.Core.Work;
 using Growr.Features.Funding;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
@@ -136,6 +137,20 @@ public sealed class BitcoinRailTests(RegtestChain regtest, BitcoinHouse house)
         var own = await regtest.Wallet.AddressAsync(Seed, 1, number: 2);
         var refused = await Assert.ThrowsAsync<RefusedError>(() => PayOutAsync(own));
         Assert.Contains("own wallet", refused.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_hold_after_a_restore_lasts_while_a_spend_is_unread()
+    {
+        // Without a wallet, so that no poll ends the hold.
+        var (gate, tenant) = (Office.Gate, (await WalletOffice.FoundAsync(Office.Gate)).Tenant);
+        await gate.Get<AccountsStore>().DoAsync(db => FollowerRow.MoveAsync(db, tenant, RestoredWallets.Marker, 0, 1));
+        var chain = new Wallet(tenant, gate.Get<BitcoinRail>(), 0, new Dictionary<string, string>());
+        foreach (var isUnread in (bool[])[true, false])
+        {
+            await gate.Get<SpendListener>().HearAsync(chain, new("", []) { HasUnreadSpends = isUnread }, default);
+            Assert.Equal(isUnread, await gate.Get<SpendingHolds>().OfAsync(new(tenant, chain.Kind)) is not null);
+        }
     }
 
     private async Task<IntentId> IntentAsync(long sat) =>

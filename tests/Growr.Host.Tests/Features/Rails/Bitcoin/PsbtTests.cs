@@ -78,7 +78,7 @@ public sealed class PsbtTests
         Assert.Contains("whole payment", FaultOf(Signed(psbt)), StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_damaged_file_is_refused_or_gives_the_same_transaction()
     {
         var whole = Psbts.Finish(Ours, Signed(Parsed()), Main, out _)!;
