@@ -47,7 +47,8 @@ internal static class HeldRefunds
     public static FundingAccount AsIfPaid(FundingAccount account) => account.Held.Aggregate(account, (before, row) =>
         account.Rows.Pending.Exists(one => Behind(account, one.Key) == row)
             ? Without(before, row.Key)
-            : before.Apply(new FundingEvents.FundingRepaid(EventMeta.OfStep(account.Id, 0, default), account.Key, row)));
+            : before.Apply(
+                new FundingEvents.FundingRepaid(EventMeta.OfStep(account.Id, 0, default), account.Key, row)));
 
     private static bool MayBeSame(FundingRow held, FundingRow other) => !other.OfImportedLoans
         && (held.FundingId, held.Kind, held.IntentId) == (other.FundingId, other.Kind, other.IntentId ?? held.IntentId);

@@ -3,6 +3,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Payments;
 using static Growr.Actors.Common.Decision;
+using static Growr.Actors.Rails.PayoutDoubt;
 using static Growr.Actors.Rails.WalletPayoutEvents;
 
 namespace Growr.Actors.Rails;
@@ -128,9 +129,9 @@ public sealed record WalletPayout(EntityId Id) : IAggregate<WalletPayout, IWalle
         Ended e => Moved(was, PayoutStatus.Failed) with { SeenProof = null, IsUnnoticed = e.Meta.By == Node },
         Booked => was with { IsBooked = true },
         BookingRefused when was.Status == PayoutStatus.Paid =>
-            was with { Status = PayoutStatus.Accepted, Doubt = PayoutDoubt.ReferenceUsed, Receipt = null },
+            was with { Status = PayoutStatus.Accepted, Doubt = ReferenceUsed, Receipt = null },
         BookingRefused =>
-            was with { Status = PayoutStatus.Paid, Doubt = PayoutDoubt.FailedAfterAll, PaidTokens = null, IsBooked = true },
+            Moved(was, PayoutStatus.Paid) with { Doubt = FailedAfterAll, PaidTokens = null, IsBooked = true },
         Doubted e => was with { Doubt = e.Doubt, Proposal = null },
         Proposed e => was with { Proposal = new(e.Meta.By, e.Proof) },
         Acknowledged => was with { Doubt = null, IsUnnoticed = false },
@@ -141,7 +142,8 @@ public sealed record WalletPayout(EntityId Id) : IAggregate<WalletPayout, IWalle
         was with { Status = to, Doubt = null, Proposal = null, IsBooked = false };
 
     private static PayoutStatus WaitingFor(PayoutManner? manner) =>
-        manner is null ? PayoutStatus.ToApprove : manner == PayoutManner.Invoice ? PayoutStatus.Ready : PayoutStatus.ToSign;
+        manner is null ? PayoutStatus.ToApprove
+            : manner == PayoutManner.Invoice ? PayoutStatus.Ready : PayoutStatus.ToSign;
 
     // A higher fee still wants its signature, whatever is seen of the version before it.
     private static PayoutStatus AfterSeeing(WalletPayoutView was, string? proof) =>

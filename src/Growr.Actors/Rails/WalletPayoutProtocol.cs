@@ -115,8 +115,8 @@ public static class WalletPayoutCommands
 
     /// <summary>An admin says that it is paid, or without a receipt that it is not.</summary>
     public sealed record Judge(
-        EntityId EntityId, CommandId CommandId, ActorId By, PayoutReceipt? Receipt, SeenSpend? Spend, bool IsVoid)
-        : IWalletPayoutCommand;
+        EntityId EntityId, CommandId CommandId, ActorId By, PayoutReceipt? Receipt, SeenSpend? Spend, bool IsVoid,
+        bool IsProposerGone) : IWalletPayoutCommand;
 
     /// <summary>An admin has seen its failure, or what was wrong with its payment.</summary>
     public sealed record Acknowledge(EntityId EntityId, CommandId CommandId, ActorId By) : IWalletPayoutCommand;

@@ -27,7 +27,8 @@ internal sealed class WalletPayoutRules(WalletPayoutView payout, EventMeta meta)
                 ? Then(new Ended(meta, null))
                 : Then(),
         Judge judge => Weigh(judge),
-        Acknowledge => payout is { Doubt: FeeTooHigh or OldRate or FailedAfterAll } or { Doubt: null, IsUnnoticed: true }
+        Acknowledge => payout is { Doubt: FeeTooHigh or OldRate or FailedAfterAll }
+            or { Doubt: null, IsUnnoticed: true }
             ? Then(new Acknowledged(meta))
             : NoDecision,
         _ => throw new UnreachableException(command.GetType().Name),
@@ -86,7 +87,9 @@ internal sealed class WalletPayoutRules(WalletPayoutView payout, EventMeta meta)
     private PayoutDoubt? FlawOf(SeenSpend paying) => SpendMatching.DraftOf(payout, paying) switch
     {
         { Manner: PayoutManner.Invoice } draft => paying.FeeSat > draft.FeeSat ? FeeTooHigh : null,
-        var draft => paying.At >= draft?.Until && payout.Signed.IsEmpty ? OldRate : null,
+        var draft => paying.At >= draft?.Until && (payout.Signed.IsEmpty || paying.Tokens != payout.Drafts[^1].Tokens)
+            ? OldRate
+            : null,
     };
 
     private Decision<IWalletPayoutEvent> Weigh(Judge judge)
@@ -103,7 +106,7 @@ internal sealed class WalletPayoutRules(WalletPayoutView payout, EventMeta meta)
             return Refuse(Codes.IllegalState, "This payout is on its way and may still be paid. Wait for its outcome.");
         if (judge.Spend is { IsFinal: false } or { IsFree: false })
             return Refuse(Codes.IllegalState, "This transfer is not confirmed yet, or belongs to another payment.");
-        if (payout.Proposal is not { } first || first.Proof != paid?.Proof)
+        if (payout.Proposal is not { } first || first.Proof != paid?.Proof || judge.IsProposerGone)
             return Then(new Proposed(meta, paid?.Proof));
         return first.By == meta.By
             ? Refuse(Codes.Forbidden, "You cannot confirm your own proposal. Another admin has to do it.")

@@ -49,7 +49,8 @@ public sealed class WalletPayoutTests
     public void A_higher_fee_keeps_the_coin_and_either_version_may_pay()
     {
         Refuses(Signed, new Prepare(Id, Any, Ann, Psbt with { Inputs = ["more:0"] }));
-        var raised = Signed.After(new Prepare(Id, Any, Ann, Psbt with { Proof = "cc:0", Inputs = ["coin:0", "more:0"] }));
+        var raised =
+            Signed.After(new Prepare(Id, Any, Ann, Psbt with { Proof = "cc:0", Inputs = ["coin:0", "more:0"] }));
         Assert.Equal(ToSign, Seeing(raised, Now, Own with { IsFinal = false }).View!.Status);
         Assert.Equal(ToSign, Seeing(raised, Now, Other with { Inputs = ["more:0"] }).View!.Status);
         Assert.All(["aa:0", "cc:0", "by-the-wallet:1"], proof =>
@@ -104,9 +105,11 @@ public sealed class WalletPayoutTests
         Assert.Equal((Sending, ProviderSilent), State(silent));
         Refuses(silent, Send, soon);
         Refuses(silent, Unpaid(Ann), soon);
+        Refuses(Seeing(silent, soon, Own with { IsFinal = false }), Unpaid(Ann), Now.AddDays(2));
         var proposed = silent.After(Unpaid(Ann), Late);
         Refuses(proposed, Unpaid(Ann), Late);
         Assert.Equal(Sending, proposed.After(Unpaid(Ben) with { Receipt = RailSamples.Receipt }, Late).View!.Status);
+        Assert.Equal(Sending, proposed.After(Unpaid(Ben) with { IsProposerGone = true }, Late).View!.Status);
         Assert.Equal(Failed, proposed.After(Unpaid(Ben), Late).View!.Status);
     }
 
@@ -115,7 +118,8 @@ public sealed class WalletPayoutTests
     {
         var (sent, withdrawn) = (Of(Invoice).After(Send), Of(Invoice).After(Unpaid(Ann)));
         var paid = Seeing(sent, Now, Own);
-        Assert.Equal([false, true, false, true], [Fits(paid, Now), Fits(paid, Late), Fits(sent, Late, 5_001), Fits(withdrawn, Now, 9_000)]);
+        Assert.Equal([false, true, false, true],
+            [Fits(paid, Now), Fits(paid, Late), Fits(sent, Late, 5_001), Fits(withdrawn, Now, 9_000)]);
 
         static bool Fits(WalletPayout other, DateTimeOffset at, long sat = 5_000) =>
             WalletPayoutTerms.LimitFault(sat, 9_000, 10_000, [other.View!], at) is null;
@@ -146,10 +150,11 @@ public sealed class WalletPayoutTests
     private static WalletPayout Of(PayoutDraft draft) =>
         WalletPayout.Empty(Id).After(new Order(Id, Any, Ben, ForLoan, draft)).Run();
 
-    private static WalletPayout Seeing(WalletPayout payout, DateTimeOffset at, params SeenSpend[] spends) => payout.After(
+    private static WalletPayout Seeing(WalletPayout payout, DateTimeOffset at, params SeenSpend[] spends) =>
+        payout.After(
         new Observe(Id, Any, Node, SpendMatching.Find(payout.View!, spends), ForLoan.On, ForLoan.On), at);
 
-    private static Judge Unpaid(ActorId by) => new(Id, Any, by, null, null, IsVoid: false);
+    private static Judge Unpaid(ActorId by) => new(Id, Any, by, null, null, IsVoid: false, IsProposerGone: false);
 
     private static (PayoutStatus, PayoutDoubt?) State(WalletPayout payout) => (payout.View!.Status, payout.View.Doubt);
 

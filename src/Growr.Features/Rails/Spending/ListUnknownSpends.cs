@@ -18,7 +18,8 @@ internal sealed record ListUnknownSpends : ListQuery<CountedPage<UnknownSpend>>
         return new(this.PageOf(rows, "spend/", row => $"{row.At.UtcTicks:D20}/{row.Proof}", row => new UnknownSpend(
             row.Provider, row.Proof,
             row.Proof.StartsWith(SpendingHolds.Unread, StringComparison.Ordinal) ? null : row.Tokens(), row.At,
-            row.Confirmations, PayoutDoubt.UnknownSpend, row.DismissedBy is { } by ? new ActorId(by) : null)), rows.Count);
+            row.Confirmations, PayoutDoubt.UnknownSpend, row.DismissedBy is { } by ? new ActorId(by) : null)),
+                rows.Count);
     }
 }
 

@@ -33,7 +33,8 @@ internal sealed class Payees(
         if (order.LoanKey is not { } loan)
             return keys.SealAlike(tenant.Value, Field, text);
         var borrower = await lookup.BorrowerOfAsync(tenant, (await node.Lending.Find(tenant, loan, null))!);
-        using var names = borrower is null ? null : await node.Wallets.NamesAsync(WalletGateway.IdOf(tenant, borrower.Id));
+        using var names =
+            borrower is null ? null : await node.Wallets.NamesAsync(WalletGateway.IdOf(tenant, borrower.Id));
         return names is null ? throw NoTarget : texts.Seal(tenant, loan, borrower!.Id, names, text);
     }
 

@@ -11,6 +11,9 @@ namespace Growr.Features.Rails.Spending;
 internal sealed class PayoutDrafts(
     GrowrNode node, Wallets wallets, SpendingStore rows, Payees payees, ExchangeRates rates)
 {
+    public static readonly Refusal MayBePaid =
+        new(Codes.IllegalState, "This may have been paid already. Look at the payouts from wallets first.");
+
     public async Task<PayoutDraft> FirstAsync(
         Wallet wallet, PayoutRow row, WalletOrder order, string? token, int? feeRate)
     {
@@ -21,8 +24,7 @@ internal sealed class PayoutDrafts(
         if (earlier.Exists(one => one.View.IsUnderWay() || one.View.Doubt == PayoutDoubt.PaidAfterAll)
             || await rows.SpendsAsync(rail, one => one.State == SpendState.Unknown && one.Target == row.Target)
                 is not [])
-            throw new RefusedError(Codes.IllegalState,
-                "This may have been paid already. Look at the payouts from wallets first.");
+            throw new RefusedError(MayBePaid);
         var draft = await PricedAsync(wallet, order, token);
         var wish = await WishAsync(wallet, row, order, draft, feeRate);
         if (paying is IPayingByInvoice hot)
@@ -107,7 +109,8 @@ internal sealed class PayoutDrafts(
     {
         var own = earlier.ConvertAll(one => one.Row.Key);
         var spends = await rows.AroundAsync(rail, earlier.ConvertAll(one => one.Row));
-        var signable = earlier.SelectMany(one => SpendMatching.Signable(one.View, one.Sees(rail.Kind, spends))).ToList();
+        var signable = earlier.SelectMany(one => SpendMatching.Signable(one.View, one.Sees(rail.Kind, spends)))
+            .ToList();
         var taken = (await rows.PayoutsAsync(rail, one => one.IsListed && !own.Contains(one.Key)))
             .Where(one => one.View.IsUnderWay()).SelectMany(one => one.View.Drafts).SelectMany(one => one.Inputs)
             .Concat(spends.Where(one => !one.IsGone && (one.Confirmations > 0 || !own.Contains(one.PayoutKey!)))

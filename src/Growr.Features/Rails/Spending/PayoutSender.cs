@@ -23,9 +23,17 @@ internal sealed class PayoutSender(
             .Find(one => one.Number == payout.Drafts.LastOrDefault()?.Wallet && !one.IsPaused);
 
     /// <summary>Why an open payout must not be signed or sent now; null if it may.</summary>
-    public async Task<Refusal?> ObstacleAsync(SpendingRail rail, KnownPayout payout) => await holds.OfAsync(rail)
-        ?? (payout.View.IsOut && payout.View.Manner() != PayoutManner.Invoice ? null
-            : await payees.ObstacleAsync(payout.Id, payout.View.Order, payout.View.OrderedBy.By));
+    public async Task<Refusal?> ObstacleAsync(SpendingRail rail, KnownPayout payout)
+    {
+        if (await holds.OfAsync(rail) is { } hold)
+            return hold;
+        if (payout.View.IsOut && payout.View.Manner() != PayoutManner.Invoice)
+            return null;
+        return (await rows.PayoutsAsync(rail, one => one.IsListed && one.Debt == payout.Row.Debt))
+            .Exists(one => one.View.Doubt == PayoutDoubt.PaidAfterAll)
+            ? PayoutDrafts.MayBePaid
+            : await payees.ObstacleAsync(payout.Id, payout.View.Order, payout.View.OrderedBy.By);
+    }
 
     public async Task RunAsync(SpendingRail rail, KnownPayout payout, CancellationToken stop)
     {

@@ -14,7 +14,8 @@ internal sealed class SpendReconciler(
     // An organization's entities are changed by one process, so this orders all who choose coins or count limits.
     private readonly ConcurrentDictionary<SpendingRail, SemaphoreSlim> _turns = [];
 
-    public Task RunAsync(SpendingRail rail, CancellationToken stop) => InTurnAsync(rail, () => Task.CompletedTask, stop);
+    public Task RunAsync(SpendingRail rail, CancellationToken stop) =>
+        InTurnAsync(rail, () => Task.CompletedTask, stop);
 
     /// <summary>Compares, and then does some work while nobody else changes the rail's payouts.</summary>
     public async Task InTurnAsync(SpendingRail rail, Func<Task> work, CancellationToken stop)
@@ -48,7 +49,8 @@ internal sealed class SpendReconciler(
             foreach (var spend in spends.Where(row => row.Proof == paying || row.PayoutKey == payout.Row.Key))
                 Give(spend, spend.Proof == paying ? payout : null);
         }
-        foreach (var spend in spends.Where(row => row is { IsGone: false, State: SpendState.None or SpendState.Unknown }))
+        foreach (var spend in spends.Where(row => !row.IsGone
+            && row is { State: SpendState.None or SpendState.Unknown } or { State: SpendState.InBooks, IsNew: true }))
             spend.State = await IsInBooksAsync(rail.Tenant, spend, spends) ? SpendState.InBooks : SpendState.Unknown;
         // An order whose answer was lost may still be stored.
         var over = listed.FindAll(row =>

@@ -57,7 +57,8 @@ internal static class SpendingAccess
                 return;
             var command = await make();
             await call.Get<SpendingStore>().ListAsync(
-                row, (command as WalletPayoutCommands.Order)?.Draft ?? (command as WalletPayoutCommands.Prepare)?.Draft);
+                row, (command as WalletPayoutCommands.Order)?.Draft
+                    ?? (command as WalletPayoutCommands.Prepare)?.Draft);
             (await call.Node.Entities.Send(command)).OrThrow();
         }, call.Stop);
         call.Get<PayoutWorker>().Wake(rail);

@@ -1,4 +1,5 @@
 using Growr.Actors.Rails;
+using Growr.Features.Accounts;
 
 namespace Growr.Features.Rails.Spending;
 
@@ -12,10 +13,12 @@ internal static class WalletSettling
             var spend = spends.Where(one => IsNamed(one.Proof) || IsNamed(SpendMatching.TransactionOf(one.Proof)))
                 .MaxBy(one => (one.IsToTarget, one.IsFree));
             var paid = spend is null ? receipt : receipt! with { Proof = spend.Proof };
-            if (payout.View.Proposal is { } first && first.Proof == paid?.Proof && first.By != call.User)
+            var first = payout.View.Proposal;
+            var isGone = first is not null && await call.Get<UserAccounts>().IsGoneAsync(first.By);
+            if (first is not null && !isGone && first.Proof == paid?.Proof && first.By != call.User)
                 await call.RequireApartAsync(first.By);
-            return new WalletPayoutCommands.Judge(
-                payout.Id, call.Command, call.User, paid, spend, SpendMatching.Find(payout.View, spends).IsVoid);
+            return new WalletPayoutCommands.Judge(payout.Id, call.Command, call.User, paid, spend,
+                SpendMatching.Find(payout.View, spends).IsVoid, isGone);
 
             bool IsNamed(string proof) => proof.Equals(receipt?.Proof, StringComparison.OrdinalIgnoreCase);
         });

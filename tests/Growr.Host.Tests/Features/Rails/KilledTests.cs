@@ -83,7 +83,7 @@ public sealed class KilledTests
         Assert.InRange(kills, 3, 10);
     }
 
-    private static NodeSettings SettingsIn(TestFolder folder)
+    internal static NodeSettings SettingsIn(TestFolder folder)
     {
         var port = FreePort.Find();
         return new NodeSettings
@@ -95,7 +95,8 @@ public sealed class KilledTests
         };
     }
 
-    private static async Task<int> KillUntilAsync(NodeSettings settings, TestFolder folder, string last)
+    internal static async Task<int> KillUntilAsync(
+        NodeSettings settings, TestFolder folder, string last, Func<string[], GrowrProcess>? start = null)
     {
         var (kills, room) = (0, 1);
         for (var before = Events(folder); !before.Contains(last); kills++)
@@ -104,10 +105,11 @@ public sealed class KilledTests
             Limit(folder, before.Count + room);
             // As if the pauses between questions had passed.
             Run(folder, "accounts.db", """UPDATE rail_items SET "TriedAt" = NULL, "DueAt" = 0 WHERE "DueAt" > 0""");
+            Run(folder, "accounts.db", """UPDATE wallet_sightings SET "DueAt" = 0 WHERE "DueAt" > 0""");
             var isRefused = false;
-            await using (var growr = GrowrProcess.Start(
+            await using (var growr = (start ?? GrowrProcess.Start)([
                 "run", "--data", folder.Path, "--listen", "127.0.0.1:0", "--http", $"{settings.Http}", "--public-url",
-                settings.PublicUrl, "--ask-loopback"))
+                settings.PublicUrl, "--ask-loopback"]))
             {
                 var refused = growr.SaysAsync("could not be stored");
                 // An answer of the provider that came before the node listened is asked for by the next start.
@@ -133,20 +135,20 @@ public sealed class KilledTests
         await Task.Delay(TimeSpan.FromSeconds(20));
     }
 
-    private static async Task<T> WithAsync<T>(NodeSettings settings, Func<ApiServer, Task<T>> work)
+    internal static async Task<T> WithAsync<T>(NodeSettings settings, Func<ApiServer, Task<T>> work)
     {
         await using var node = await OwnNode.StartAsync(settings);
         await using var api = await ApiServer.StartAsync(node, settings.Http!, TextWriter.Null);
         return await work(api);
     }
 
-    private static void Limit(TestFolder folder, int events) => Run(folder, "journal.db", $"""
+    internal static void Limit(TestFolder folder, int events) => Run(folder, "journal.db", $"""
         DROP TRIGGER IF EXISTS no_room;
         CREATE TRIGGER no_room BEFORE INSERT ON journal WHEN (SELECT count(*) FROM journal) >= {events}
         BEGIN SELECT RAISE(ABORT, 'full'); END
         """);
 
-    private static List<string> Events(TestFolder folder) =>
+    internal static List<string> Events(TestFolder folder) =>
         Run(folder, "journal.db", "SELECT manifest FROM journal ORDER BY ordering");
 
     private static List<string> Run(TestFolder folder, string file, string statement)

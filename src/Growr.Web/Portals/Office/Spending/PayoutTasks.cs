@@ -17,7 +17,8 @@ internal static class PayoutTasks
     public static bool IsOpen(SentMoney sent) => sent.Status is not (PayoutStatus.Paid or PayoutStatus.Failed);
 
     public static bool NeedsAdmin(SentMoney sent) => sent.FromWallet!.IsListed && sent is { Doubt: not null }
-        or { Advice: not null } or { Why: not null, Proof: null } or { Status: PayoutStatus.ToSign or PayoutStatus.Failed };
+        or { Advice: not null } or { Why: not null, Proof: null }
+            or { Status: PayoutStatus.ToSign or PayoutStatus.Failed };
 
     public static string StateOf(Words T, SentMoney sent) => sent switch
     {
@@ -46,7 +47,8 @@ internal static class PayoutTasks
             + (await visit.AskAsync(new ListUnknownSpends { First = 1 })).TotalCount;
         return count == 0 ? [] :
         [
-            (List, visit.Words.Count(count, "{0} payment from a wallet needs you", "{0} payments from wallets need you")),
+            (List, visit.Words.Count(
+                count, "{0} payment from a wallet needs you", "{0} payments from wallets need you")),
         ];
     }
 
@@ -65,7 +67,10 @@ internal static class PayoutTasks
                     T["One admin says that nothing is missing from our books. A second one must say the same."]);
         return items;
 
-        void Add(string title, string path, ActorId by, string what) => items.Add(
-            new(title, path, by, by != visit.Caller.User) { Details = () => Task.FromResult(new InboxDetails(what, null)) });
+        void Add(string title, string path, ActorId by, string what) =>
+            items.Add(new(title, path, by, by != visit.Caller.User)
+            {
+                Details = () => Task.FromResult(new InboxDetails(what, null)),
+            });
     }
 }

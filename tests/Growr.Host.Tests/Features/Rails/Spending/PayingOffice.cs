@@ -84,8 +84,7 @@ internal sealed record PayingOffice(WalletOffice Office, PayoutManner Manner)
     public async Task SeeAsync(params Sighting[] spends)
     {
         Array.ForEach(spends, Outside.Spends.Enqueue);
-        await Office.PollAsync();
-        await Office.Gate.Get<PayoutWorker>().RestAsync(Office.Tenant).WaitAsync(TimeSpan.FromSeconds(60));
+        await Office.SettleAsync();
     }
 
     public async Task<SentMoney> IsAsync(SentMoney sent, PayoutStatus status, PayoutDoubt? doubt = null)

@@ -24,10 +24,12 @@ internal sealed class PayingRail(string name, PaymentRail rail) : MemoryRail(nam
     public Outside Of(TenantId tenant) => _outside.GetOrAdd(tenant, _ => new());
 
     // Addresses that begin with 0xff are of another network.
-    public string? TargetOf(string typed) => typed.StartsWith("0xff", StringComparison.Ordinal) ? null : AddressOf(typed);
+    public string? TargetOf(string typed) =>
+        typed.StartsWith("0xff", StringComparison.Ordinal) ? null : AddressOf(typed);
 
     public override IWatched Open(Wallet wallet) => HasInvoices ? new Hot(this, wallet)
-        : wallet.Settings.Values.Any(key => key.StartsWith(BySignature, StringComparison.Ordinal)) ? new Cold(this, wallet)
+        : wallet.Settings.Values.Any(key => key.StartsWith(BySignature, StringComparison.Ordinal))
+            ? new Cold(this, wallet)
         : new Plain(this, wallet);
 
     /// <summary>What happens beyond the node of one organization.</summary>
@@ -113,6 +115,7 @@ internal sealed class PayingRail(string name, PaymentRail rail) : MemoryRail(nam
         }
 
         public Task<InvoiceNews> LookUpAsync(string invoice, CancellationToken stop) => Task.FromResult(
-            Outside.Sent.Any(one => one.Proof == SightingOf(invoice).Proof) ? Outside.Answer : new(InvoiceState.Unknown));
+            Outside.Sent.Any(one => one.Proof == SightingOf(invoice).Proof) ? Outside.Answer
+                : new(InvoiceState.Unknown));
     }
 }

@@ -134,11 +134,12 @@ public sealed class SpendingTests(PayingHouse house) : IClassFixture<PayingHouse
         var office = await house.OfficeAsync(Signature);
         var ((intent, source), own) = (await office.InvestedAsync(), office.Office);
         await RefusesAsync(Codes.LimitExceeded, office.FirstAsync(new OrderRefund(intent, own.Of(100_001))));
+        var today = await own.TodayAsync();
         var ordered = await office.FirstAsync(new OrderRefund(intent, own.Of(40_000)));
         await RefusesAsync(Codes.Forbidden, office.FirstAsync(new SendPayout(ordered.Key)));
         var sent = await office.SecondAsync(new SendPayout(ordered.Key));
         await RefusesAsync(Codes.IllegalState, office.FirstAsync(new Refund(own.Project,
-            new() { SourceId = source, IntentId = intent.Value, Amount = sent.Amount, ValueDate = await own.TodayAsync() })));
+            new() { SourceId = source, IntentId = intent.Value, Amount = sent.Amount, ValueDate = today })));
         Assert.Equal((0, 50_060_000), await SumsAsync());
         await office.SeeAsync(Mined(sent));
         Assert.Equal((40_000, 50_060_000), await SumsAsync());
@@ -162,7 +163,8 @@ public sealed class SpendingTests(PayingHouse house) : IClassFixture<PayingHouse
         await office.SeeAsync(first);
         await office.SeeAsync(second);
         Assert.Equal(first.Proof, (await office.IsAsync(sent, Paid)).Proof);
-        Assert.InRange(Gauges.Read(office.Office.Gate.Get<SpendingMetrics>().Meter, "growr.spending.unknown") ?? 0, 1, 9);
+        Assert.InRange(
+            Gauges.Read(office.Office.Gate.Get<SpendingMetrics>().Meter, "growr.spending.unknown") ?? 0, 1, 9);
         await office.FirstAsync(new DismissSpend("CHAIN", second.Proof));
         await office.FirstAsync(new DismissSpend("CHAIN", second.Proof));
         Assert.Equal([second.Proof], await office.UnknownAsync());
@@ -198,7 +200,8 @@ public sealed class SpendingTests(PayingHouse house) : IClassFixture<PayingHouse
         await RefusesAsync(
             Codes.LimitExceeded, office.SecondAsync(new SendPayout(await office.WaitingAsync(amount: 70_001))));
         PaymentKey[] keys = [await office.WaitingAsync(), await office.WaitingAsync(), await office.WaitingAsync()];
-        await RefusesAsync(Codes.LimitExceeded, Task.WhenAll(keys.Select(key => office.SecondAsync(new SendPayout(key)))));
+        await RefusesAsync(
+            Codes.LimitExceeded, Task.WhenAll(keys.Select(key => office.SecondAsync(new SendPayout(key)))));
         await office.SeeAsync();
         Assert.Equal((2, 2), (office.Outside.Sent.Count, (await office.FeesAsync()).Count));
     }
@@ -229,6 +232,21 @@ public sealed class SpendingTests(PayingHouse house) : IClassFixture<PayingHouse
         await RefusesAsync(Codes.IllegalState, office.SendAsync(sent.LoanKey));
         await office.IsAsync(sent, Failed, PaidAfterAll);
         Assert.Single(office.Outside.Sent);
+    }
+
+    [Fact]
+    public async Task The_next_invoice_is_tried_no_more_once_a_failed_one_turns_out_to_be_paid()
+    {
+        var office = await house.OfficeAsync(Invoice);
+        office.Outside.Answer = new(InvoiceState.Failed);
+        var sent = await office.IsAsync(await office.SendAsync(), Sending);
+        house.Pass(hours: 3);
+        await office.IsAsync(sent, Failed);
+        var next = await office.IsAsync(await office.SendAsync(sent.LoanKey), Sending);
+        await office.SeeAsync(office.Outside.Sent.First());
+        house.House.Portal.Clock.Advance(TimeSpan.FromMinutes(1));
+        Assert.NotNull((await office.IsAsync(next, Sending)).Advice);
+        Assert.Equal(2, office.Outside.Sent.Count);
     }
 
     internal static Sighting Mined(SentMoney sent) => PayingRail.SightingOf(sent.Psbt!);

@@ -1,0 +1,45 @@
+using Growr.Actors.Common;
+using Growr.Actors.Payments;
+using Growr.Features.Core;
+using Growr.Features.Payments;
+using Growr.Features.Rails.Providers.Bitcoin;
+using Growr.Features.Rails.Providers.Lightning;
+using Growr.Features.Rails.Spending;
+using Growr.Host.Tests.Features.Rails.Bitcoin;
+using Growr.Host.Tests.Features.Rails.Lightning;
+using Growr.Host.Tests.Features.Rails.Watching;
+using Growr.Node.Running;
+
+namespace Growr.Host.Tests.Features.Rails.Spending;
+
+/// <summary>What tests of payouts with the peers of Bitcoin and Lightning share.</summary>
+internal static class RealRails
+{
+    public static NodeSettings WithBothRails(this RegtestChain chain, NodeSettings usual) =>
+        (usual with { AsksLoopback = true }).With(chain.Settings).With(new LightningSettings("regtest"));
+
+    /// <summary>In satoshi, as the chain node has them.</summary>
+    public static async Task<List<long>> CoinsAtAsync(this RegtestChain chain, string address)
+    {
+        string[] wanted = [$"raw({BitcoinNetwork.Regtest.ScriptOf(address)!.ToHex()})"];
+        return [.. (await chain.AskAsync("scantxoutset", "start", wanted)).GetProperty("unspents").EnumerateArray()
+            .Select(coin => (long)(coin.GetProperty("amount").GetDecimal() * 100_000_000))];
+    }
+
+    /// <summary>The same organization on another node.</summary>
+    public static WalletOffice On(this WalletOffice office, Gate gate) =>
+        office with { Lender = new(gate, office.Tenant) };
+
+    public static Task ConnectAsync(this WalletOffice office, SimWallet wallet) => office.ConnectAsync("LIGHTNING",
+        new() { ["connection"] = wallet.Connection, ["payoutsUpTo"] = "100000", ["payoutsPerDay"] = "500000" });
+
+    public static async Task<PaymentView> WaitingAsync(this WalletOffice office, PaymentRail rail, string target) =>
+        await office.DoAsync(new AddDisbursement((await office.SignedAsync(60_000, new(rail, target))).Key));
+
+    /// <summary>Reads the rails, and does all that is due.</summary>
+    public static async Task SettleAsync(this WalletOffice office)
+    {
+        await office.PollAsync();
+        await office.Gate.Get<PayoutWorker>().RestAsync(office.Tenant).WaitAsync(TimeSpan.FromSeconds(90));
+    }
+}

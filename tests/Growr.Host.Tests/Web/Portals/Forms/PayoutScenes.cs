@@ -1,0 +1,44 @@
+using Growr.Actors.Rails;
+using Growr.Features.Rails;
+using Growr.Features.Rails.Spending;
+using Growr.Host.Tests.Features.Rails.Spending;
+
+namespace Growr.Host.Tests.Web.Portals.Forms;
+
+/// <summary>A refund and a payout from a wallet, in each state that has a form of its own.</summary>
+internal static class PayoutScenes
+{
+    public static async Task PlayAsync(FormWalk walk)
+    {
+        await using var house = new PayingHouse();
+        var office = await house.OfficeAsync(PayoutManner.Signature, "KES");
+        await office.RateAsync("10000000");
+        var old = await office.SendAsync();
+        house.Pass(hours: 7);
+        var scene = await new Scene(walk, house.House.Portal, office.Office.Lender).OpenAsync();
+        await scene.SendAsync(scene.Admin, $"office/money/payouts/{old.Key}", "renew");
+        await RefundAsync(scene, office);
+        await office.SeeAsync(SpendingTests.Made(5_000));
+        await scene.SendAsync(scene.Admin, $"office/money/payouts/{old.Key}", "unpaid");
+        await scene.SendAsync(scene.Admin, "office/money/payouts", "dismiss");
+        (await (await scene.BrowserAsync()).GetAsync("office/inbox")).Says("is to be settled");
+    }
+
+    private static async Task RefundAsync(Scene scene, PayingOffice office)
+    {
+        var ((intent, _), browser) = (await office.InvestedAsync(), await scene.BrowserAsync());
+        await scene.SendAsync(
+            scene.Admin, $"office/projects/{office.Office.Project}/investors", "order", "kind=Principal", "amount=900");
+        await office.FirstAsync(new SettlePayout((await office.ListedAsync())[^1]));
+        var refund = await office.FirstAsync(new OrderRefund(intent, office.Office.Of(9_000)));
+        var page = $"office/money/payouts/{refund.Key}";
+        (await browser.GetAsync("office/inbox")).Says("is to be sent");
+        await scene.SendAsync(scene.Admin, page, "send");
+        (await browser.GetAsync(page)).Says(PayingOffice.Target);
+        await browser.UploadAsync(page, "signed", (await browser.GetAsync($"{page}?as=psbt")).Html);
+        await office.IsAsync(refund, PayoutStatus.Sending);
+        await scene.SendAsync(scene.Admin, page, "raise", "feeRate=4");
+        await office.SeeAsync(SpendingTests.Cancelling(await office.IsAsync(refund, PayoutStatus.ToSign)));
+        await scene.SendAsync(scene.Admin, page, "seen");
+    }
+}
