@@ -87,7 +87,7 @@ groups:
           runbook: docs/operations/provider-refuses.md
 
       - alert: GrowrPayoutNeedsAdmin
-        expr: growr_rails_payouts_doubted + growr_rails_payouts_failed + growr_rails_payouts_waiting + growr_rails_paused > 0
+        expr: growr_rails_payouts_doubted + growr_rails_payouts_failed + growr_rails_payouts_waiting + growr_rails_paused > 0 or growr_spending_troubled + growr_spending_waiting + growr_spending_unknown > 0
         for: 1h
         labels:
           severity: warning

@@ -18,12 +18,19 @@ internal static class RealRails
     public static NodeSettings WithBothRails(this RegtestChain chain, NodeSettings usual) =>
         (usual with { AsksLoopback = true }).With(chain.Settings).With(new LightningSettings("regtest"));
 
-    /// <summary>In satoshi, as the chain node has them.</summary>
+    /// <summary>What the last blocks have paid to an address, in satoshi.</summary>
     public static async Task<List<long>> CoinsAtAsync(this RegtestChain chain, string address)
     {
-        string[] wanted = [$"raw({BitcoinNetwork.Regtest.ScriptOf(address)!.ToHex()})"];
-        return [.. (await chain.AskAsync("scantxoutset", "start", wanted)).GetProperty("unspents").EnumerateArray()
-            .Select(coin => (long)(coin.GetProperty("amount").GetDecimal() * 100_000_000))];
+        var (paid, tip) = (new List<long>(), (await chain.AskAsync("getblockcount")).GetInt32());
+        for (var height = tip - 30; height <= tip; height++)
+        {
+            var block = await chain.AskAsync("getblock", await chain.AskAsync("getblockhash", height), 0);
+            paid.AddRange(from transaction in NBitcoin.Block.Parse($"{block}", NBitcoin.Network.RegTest).Transactions
+                          from coin in transaction.Outputs
+                          where coin.ScriptPubKey == BitcoinNetwork.Regtest.ScriptOf(address)
+                          select coin.Value.Satoshi);
+        }
+        return paid;
     }
 
     /// <summary>The same organization on another node.</summary>

@@ -13,6 +13,7 @@ public sealed class EveryFormTests(ITestOutputHelper output)
         var walk = new FormWalk();
         await OfficeScenes.PlayAsync(walk);
         await OutsideScenes.MobileMoneyAsync(walk);
+        await PayoutScenes.PlayAsync(walk);
         await OutsideScenes.NetworkAsync(walk);
         await WalletScenes.PlayAsync(walk);
 
