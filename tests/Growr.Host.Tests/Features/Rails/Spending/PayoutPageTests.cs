@@ -6,8 +6,8 @@ using Growr.Host.Tests.Web.Portals;
 
 namespace Growr.Host.Tests.Features.Rails.Spending;
 
-[Requires(Need.Node, Need.Deep)]
-public sealed class PayoutPageTests(Chromium chromium) : IClassFixture<Chromium>
+[Collection(typeof(InBrowser)), Requires(Need.Deep)]
+public sealed class PayoutPageTests(Chromium chromium)
 {
     [Fact]
     public async Task An_admin_sends_a_payout_and_finds_it_again_from_Today()
