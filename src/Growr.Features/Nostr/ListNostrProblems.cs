@@ -6,11 +6,16 @@ namespace Growr.Features.Nostr;
 
 /// <summary>The projects of your organization whose profile or posts wait, and why.</summary>
 [Named("nostrProblems"), Needs(Act.ManageProjects)]
-internal sealed record ListNostrProblems : Query<IReadOnlyList<NostrDelay>>
+internal sealed record ListNostrProblems : ListQuery<Page<NostrDelay>>
 {
-    protected override async Task<IReadOnlyList<NostrDelay>> RunAsync(Call call) => call.Get<NostrSettings>().IsOn
-        ? await call.Get<AccountsStore>().DoAsync(db => ReadAsync(db, call.Tenant.Value))
-        : [];
+    protected override async Task<Page<NostrDelay>> RunAsync(Call call)
+    {
+        if (!call.Get<NostrSettings>().IsOn) return this.EmptyPage<NostrDelay>();
+        var all = await call.Get<AccountsStore>().DoAsync(db => ReadAsync(db, call.Tenant.Value));
+        return this.PageOf(all.DistinctBy(KeyOf), "delay/", KeyOf);
+    }
+
+    private static string KeyOf(NostrDelay delay) => $"{delay.ProjectKey}/{delay.Problem}";
 
     private static async Task<List<NostrDelay>> ReadAsync(AccountsDb db, string tenant)
     {

@@ -15,7 +15,7 @@ internal static class NostrWords
     };
 
     public static async Task<IEnumerable<(string Path, string Text)>> TasksAsync(Visit visit) => visit.IsOnNostr
-        ? (await visit.AskAsync(new ListNostrProblems()))
+        ? (await visit.AllAsync(new ListNostrProblems()))
             .Select(one => ($"office/projects/{one.ProjectKey}/posts", Of(visit.Words, one.Problem))).Distinct()
         : [];
 }

@@ -118,7 +118,7 @@ public sealed class PostTests(NostrHouse house)
         await house.Relay.BehaveAsync("honest");
         await project.RestAsync(minutes: 1);
         Assert.Equal(["First honey"], await project.PostsAsync());
-        Assert.Empty(await project.Lender.AskAsync(new ListNostrProblems()));
+        Assert.Empty(await project.ListAsync(new ListNostrProblems()));
     }
 
     [Fact]
