@@ -12,6 +12,7 @@ public sealed class EveryFormTests(ITestOutputHelper output)
     {
         var walk = new FormWalk();
         await OfficeScenes.PlayAsync(walk);
+        await NostrScenes.PlayAsync(walk);
         await OutsideScenes.MobileMoneyAsync(walk);
         await PayoutScenes.PlayAsync(walk);
         await OutsideScenes.NetworkAsync(walk);
