@@ -37,7 +37,8 @@ public sealed class WalletsPageTests(Chromium chromium)
         await office.DoAsync(new ConnectRail("CHAIN", null, [new("xpub", "k")]));
         Assert.Contains("A wallet is proposed", await mail.NextAsync());
         await admin.GoAsync("office/inbox");
-        await admin.FollowAsync("A wallet for {0} is proposed", "Rootstock");
+        await admin.SeesAsync("A wallet for {0} is proposed", "Rootstock");
+        await admin.GoAsync("office/money/wallets");
         await admin.SendAsync("confirm:", $"firstAddress={AddressAt("k", Branch.Capital, 0)}",
             $"firstLoansAddress={AddressAt("k", Branch.Loans, 0)}");
         Assert.Contains("A wallet was changed", await mail.NextAsync());
