@@ -26,6 +26,11 @@ internal sealed class WatchLine(
         }
         catch (Exception fault) when (!stop.IsCancellationRequested)
         {
+            if (IsAbandoned(line))
+            {
+                await store.DoAsync(async db => Mend(await FindAsync(db, line)));
+                return (AbandonedPollEvery, false);
+            }
             var trouble = (fault switch
             {
                 RailTroubleException => fault,
@@ -37,6 +42,10 @@ internal sealed class WatchLine(
             return (PollEvery, false);
         }
     }
+
+    // A deleted connection stays silent for ever. A former wallet is still asked, but its alarm has an end.
+    private bool IsAbandoned(WalletRow line) => line is { Number: > 0, IsCurrent: false }
+        && line.ReadUntil + AbandonedAfter < node.Now;
 
     private async Task<(TimeSpan, bool)> ReadAsync(WalletRow line, Wallet wallet, CancellationToken stop)
     {
@@ -140,5 +149,6 @@ internal sealed class WatchLine(
         "It does not answer. Money that comes meanwhile is found when it answers again.");
 
     private static readonly TimeSpan PollEvery = TimeSpan.FromSeconds(5), PollWithin = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan AbandonedAfter = TimeSpan.FromDays(7), AbandonedPollEvery = TimeSpan.FromHours(1);
     private static readonly TimeSpan NotedEvery = TimeSpan.FromMinutes(5), WatchedAfterExpiry = TimeSpan.FromDays(1);
 }

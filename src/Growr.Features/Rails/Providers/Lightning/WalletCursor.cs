@@ -30,7 +30,8 @@ internal sealed record WalletCursor(DateTimeOffset Since, DateTimeOffset? SweptA
     /// <summary>Goes on after a page that <see cref="Pass"/> has asked for.</summary>
     public WalletCursor After(IReadOnlyList<WalletEntry> page, DateTimeOffset now) =>
         Pass!.After(page) is { } next ? this with { Pass = next }
-        : Pass.IsOfAttempts ? this with { Pass = SweepAt(now) }
+        // A reading that an outage has interrupted does not reach the present.
+        : Pass.IsOfAttempts || (Pass.SweepBeganAt ?? SweptAt) + Recent < now ? this with { Pass = SweepAt(now) }
         : this with { Pass = null, SweptAt = Pass.SweepBeganAt ?? SweptAt };
 
     public bool IsLost(DateTimeOffset? at) => LostFrom - InvoiceChecks.ClockSkewMax <= at && at <= LostUntil;

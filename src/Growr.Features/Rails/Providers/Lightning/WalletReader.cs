@@ -8,13 +8,13 @@ internal sealed class WalletReader(NwcClient client, string mark, TimeProvider c
 {
     // Quick polls leave out what was reported. That is safe, because only sweeps move the cursor, and they report all.
     private volatile HashSet<string> _reported = [];
-    private int _pageEntries = PageEntriesMax;
+    private int _pageEntries = PageEntriesMax, _setbacks;
 
     /// <exception cref="RailTroubleException">The list cannot be had.</exception>
     public async Task<Sighted> ReadAsync(Watch watch, CancellationToken stop)
     {
         var (now, spent) = (clock.GetUtcNow(), Stopwatch.StartNew());
-        var (cursor, news, setbacks) = (WalletCursor.Begin(watch, now), new List<Sighting>(), 0);
+        var (cursor, news) = (WalletCursor.Begin(watch, now), new List<Sighting>());
         HashSet<string> reported = cursor.Pass is { SweepBeganAt: null, IsOfAttempts: false } ? [.. _reported] : [];
         for (var pages = 0; cursor.Pass is { } pass && pages < PagesMax && spent.Elapsed < PollWithin; pages++)
         {
@@ -24,10 +24,10 @@ internal sealed class WalletReader(NwcClient client, string mark, TimeProvider c
             _pageEntries = page is null ? PageEntriesMin : Math.Min(_pageEntries + 1, PageEntriesMax);
             if (page is null && pages == 0) throw new RailTroubleException(answer.Refusal.Message);
             if (page is null) break;
-            if (pass.IsSetBackBy(page) && ++setbacks > SetbacksMax)
+            if (pass.IsSetBackBy(page) && ++_setbacks % SetbacksMax == 0)
                 throw new RailTroubleException(
                     "The Lightning wallet does not list its payments page by page. Update it, or connect another.");
-            foreach (var entry in page.Where(one => !reported.Contains(one.Id)))
+            foreach (var entry in page.Where(one => pass.SweepBeganAt is not null || !reported.Contains(one.Id)))
             {
                 if (SightingOf(entry, watch, cursor, now) is not { } seen) continue;
                 news.Add(seen);
@@ -35,7 +35,7 @@ internal sealed class WalletReader(NwcClient client, string mark, TimeProvider c
             }
             cursor = cursor.After(page, now);
         }
-        _reported = reported;
+        (_reported, _setbacks) = (reported, cursor.Pass is null ? 0 : _setbacks);
         var left = news.Where(one => one.IsOut).Select(one => one.Proof).ToHashSet();
         var once = news.OrderByDescending(one => one.Confirmations).DistinctBy(one => (one.Proof, one.IsOut))
             .Select(one => one with { IsOwn = !one.IsOut && left.Contains(one.Proof) }).OrderBy(one => one.At ?? now);
@@ -63,6 +63,6 @@ internal sealed class WalletReader(NwcClient client, string mark, TimeProvider c
             : cursor.IsLost(entry.CreatedAt) && entry.Invoice?.DescriptionHash is not null;
 
     public const int PageEntriesMax = 20;
-    private const int PageEntriesMin = 2, PagesMax = 20, SetbacksMax = 4;
+    private const int PageEntriesMin = 2, PagesMax = 20, SetbacksMax = 5;
     private static readonly TimeSpan PollWithin = TimeSpan.FromSeconds(30);
 }

@@ -57,11 +57,11 @@ public abstract class WalletBench(SharedWallets wallets) : IAsyncLifetime, IClas
         return place;
     }
 
-    /// <summary>Reads up to the present.</summary>
-    internal async Task<List<Sighting>> PollAsync(DateTimeOffset? restoredFrom = null)
+    /// <summary>Reads up to the present, or only the first portion.</summary>
+    internal async Task<List<Sighting>> PollAsync(DateTimeOffset? restoredFrom = null, bool isCut = false)
     {
         var sighted = (await Wallet.WatchAsync(new(_cursor, Start, Places) { RestoredFrom = restoredFrom }, default))!;
         _cursor = sighted.Cursor;
-        return [.. sighted.News, .. sighted.HasMore ? await PollAsync(restoredFrom) : []];
+        return [.. sighted.News, .. sighted.HasMore && !isCut ? await PollAsync(restoredFrom) : []];
     }
 }

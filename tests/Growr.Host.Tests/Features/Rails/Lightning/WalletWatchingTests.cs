@@ -76,6 +76,19 @@ public sealed class WalletWatchingTests(SharedWallets wallets) : WalletBench(wal
     }
 
     [Fact]
+    public async Task A_reading_that_an_outage_has_interrupted_goes_on_to_the_present()
+    {
+        await Sim.OthersAsync(30);
+        await Sim.ModeAsync(new { pageMax = 2 });
+        var place = await InvoiceAsync(GiftHash);
+        await PollAsync(isCut: true);
+        await Sim.SettleAsync(place.Invoice!);
+        await Sim.ModeAsync();
+        Clock.Advance(TimeSpan.FromDays(3));
+        Assert.Single(await PollAsync());
+    }
+
+    [Fact]
     public async Task Only_a_sweep_repeats_what_was_reported()
     {
         await Sim.SettleAsync((await InvoiceAsync()).Invoice!);
