@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Net;
+using System.Runtime.InteropServices;
 using Growr.Actors.Tenancy;
 using Growr.Features.Rails.Providers;
 using Growr.Features.Rails.Watching;
@@ -25,9 +26,9 @@ namespace Growr.Features.Rails;
 /// then only watched, from the time of the backup.</param>
 [Needs(Act.ManageOrganization)]
 internal sealed record ConnectRail(
-    string Provider, string? Url, ImmutableArray<RailSetting> Settings, Money? TrustedUpTo = null,
-    ImmutableArray<string>? Callers = null, bool RenewAddress = false, bool PayoutsOnly = false,
-    bool? UsedBefore = null) : Command<RailView>
+    string Provider, [Optional, DefaultParameterValue(null)] string? Url, ImmutableArray<RailSetting> Settings,
+    Money? TrustedUpTo = null, ImmutableArray<string>? Callers = null, bool RenewAddress = false,
+    bool PayoutsOnly = false, bool? UsedBefore = null) : Command<RailView>
 {
     protected override async Task<RailView> RunAsync(Call call)
     {

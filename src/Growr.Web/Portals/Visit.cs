@@ -28,6 +28,8 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
 
     public bool IsOnNostr => gate.Get<Features.Nostr.NostrSettings>().IsOn;
 
+    public bool OffersWallets => gate.Get<Features.Rails.Watching.Wallets>().Offered.Count > 0;
+
     public bool SendsSms => gate.Get<Features.Accounts.Delivery.TextMessages>().SendsSms;
 
     public CancellationToken Stop => http.RequestAborted;

@@ -23,7 +23,7 @@ internal static class WalletTasks
     public static async Task<List<InboxItem>> DecisionsAsync(OfficePage page)
     {
         var (visit, T, found) = (page.Visit, page.T, new List<InboxItem>());
-        foreach (var rail in visit.Caller.IsSuspended ? [] : await visit.AskAsync(new ListRails()))
+        foreach (var rail in visit.Caller.IsSuspended || !visit.OffersWallets ? [] : await visit.AskAsync(new ListRails()))
             if (rail.Wallet?.Proposal is { } proposal)
                 await AddAsync(
                     T["A wallet for {0} is proposed", rail.Title], proposal.ProposedBy, EffectOf(T, proposal));

@@ -2,11 +2,13 @@ using Growr.Actors.Common;
 using Growr.Actors.Projects;
 using Growr.Actors.Rails;
 using Growr.Features.Accounts;
+using Growr.Features.Core;
 using Growr.Features.Investing;
 using Growr.Features.Projects;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Watching;
 using Growr.Host.Tests.Features.Documents;
+using Growr.Host.Tests.Web.Api;
 using static Growr.Host.Tests.Features.Rails.Watching.MemoryRail;
 
 namespace Growr.Host.Tests.Features.Rails.Watching;
@@ -15,6 +17,29 @@ namespace Growr.Host.Tests.Features.Rails.Watching;
 public sealed class PlaceTests(WalletHouse house) : WatchedTests(house)
 {
     private const FundingNetwork Network = FundingNetwork.Rootstock;
+
+    [Fact]
+    public async Task The_API_takes_a_wallet_without_a_url_and_shows_where_to_pay_and_what_came()
+    {
+        var (admin, (intent, paid)) = (await Office.Lender.AdminAsync(Office.Lender.Operator), await CapitalAsync());
+        var session =
+            (await Office.Gate.Get<Logins>().BeginAsync(admin.User, Proof.Registration, Attempt.New())).Shown();
+        var client = new ApiClient(House.Portal.Api.Endpoint, session.AccessToken, session.RefreshToken);
+        await SeeAsync(paid with { Units = "400000" });
+
+        var asked = await client.DataAsync($$"""
+            mutation {
+              connectRail(commandId: "a", provider: "CHAIN", settings: [{ name: "xpub", value: "{{Xpub}}2" }]) {
+                wallet { lastBlock proposal { id addressesToType } } }
+              announceFunding(commandId: "b", intentId: "{{intent}}") {
+                payTo { address invoice uri token units rate until } } }
+            """);
+        var came = await client.DataAsync(
+            "{ getPayments { edges { node { confirmationsNeeded proofUrl token { units } rate { value } } } } }");
+
+        Assert.All(["\"addressesToType\":2", "\"600000\"", paid.Place], part => Assert.Contains(part, $"{asked}"));
+        Assert.Contains("\"400000\"", $"{came}");
+    }
 
     [Fact]
     public async Task Only_another_person_connects_a_wallet_and_only_the_one_that_they_saw()
