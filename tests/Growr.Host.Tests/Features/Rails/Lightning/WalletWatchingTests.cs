@@ -78,6 +78,7 @@ public sealed class WalletWatchingTests(SharedWallets wallets) : WalletBench(wal
     [Fact]
     public async Task A_reading_that_an_outage_has_interrupted_goes_on_to_the_present()
     {
+        await PollAsync();
         await Sim.OthersAsync(30);
         await Sim.ModeAsync(new { pageMax = 2 });
         var place = await InvoiceAsync(GiftHash);
