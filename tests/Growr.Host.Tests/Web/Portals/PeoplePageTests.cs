@@ -144,7 +144,7 @@ public sealed class PeoplePageTests(LendingHouse house, PostgresServer server)
     [Fact]
     public async Task An_operator_invites_an_investor_finds_them_and_withdraws_the_invitation()
     {
-        const string page = "node/people", email = "email=found@funds.example";
+        const string page = "node/people", email = "email=sought@funds.example";
         var helper = PageClient.Of(house.Operator);
         await helper.PostAsync(page, "invite", "type=Investor", "name=Found Fund", email);
         var place = (await helper.PostAsync(page, "find", email)).Location!;
