@@ -55,7 +55,7 @@ internal class MemoryRail(string name, PaymentRail rail) : IWatchedRail
 
     public virtual IWatched Open(Wallet wallet) => new Adapter(this, wallet);
 
-    internal class Adapter(MemoryRail rail, Wallet wallet) : IWatched
+    internal sealed class Adapter(MemoryRail rail, Wallet wallet) : IWatched
     {
         /// <summary>An invoice is its own hash.</summary>
         public Task<PayPlace?> PlaceAsync(PlaceWish wish, CancellationToken stop) => Task.FromResult<PayPlace?>(
