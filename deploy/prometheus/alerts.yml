@@ -104,6 +104,15 @@ groups:
           summary: "No Nostr relay takes a profile or post."
           runbook: docs/operations/nostr-waits.md
 
+      - alert: GrowrEscrowWaits
+        expr: growr_escrows_ending + growr_escrows_silent > 0
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: "An escrow must be claimed soon, or is not being read."
+          runbook: docs/operations/escrow-waits.md
+
       - alert: GrowrWalletSilent
         expr: growr_wallets_silent + growr_wallets_delayed > 0
         for: 15m

@@ -178,6 +178,13 @@ public sealed record FundingSource
     /// <summary>Bank account that capital is paid to; null for other networks.</summary>
     public BankAccount? Bank { get; init; }
 
+    /// <summary>
+    /// The xpub of a third party, with which investors can pay through an escrow; null without one. Name that party in
+    /// `terms`. It needs a connected Bitcoin wallet, and cannot be changed.
+    /// </summary>
+    [Since(Releases.Third), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? ArbiterKey { get; init; }
+
     /// <summary>Whether its addresses or invoices come from a connected wallet.</summary>
     public bool HasPlaces() => string.IsNullOrEmpty(FundingAddress)
         && NetworkName is FundingNetwork.Bitcoin or FundingNetwork.Lightning or FundingNetwork.Rootstock;

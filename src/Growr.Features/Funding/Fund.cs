@@ -1,6 +1,7 @@
 using Growr.Actors.Funding;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
+using Growr.Features.Escrow;
 using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Funding;
@@ -18,6 +19,7 @@ internal sealed record Fund(ProjectKey ProjectKey, IncomingFunding Funding) : Co
         var intent = await call.IntentOfAsync(account, Funding.IntentId);
         FundingAccess.CheckInvestor(intent, Funding.InvestorRef, "funding.investorRef");
         await call.CheckValueDateAsync(Funding.ValueDate);
+        await call.Get<Escrows>().RequireNoDepositAsync(call.Tenant, Funding.Proof);
         var entry = new FundingCommands.Fund(
             call.FundsOf(ProjectKey), call.Command, call.User, key, Funding.SourceId, Funding.Amount, Funding.Kind,
             Funding.InvestorRef ?? intent?.Investor.Value, Funding.IntentId, Funding.Proof, Funding.ValueDate,

@@ -3,13 +3,15 @@ using Growr.Actors.Identity.Jose;
 using Growr.Actors.Investing;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
+using Growr.Features.Escrow;
 using Growr.Features.Funding;
 
 namespace Growr.Features.Investing;
 
 /// <summary>What every field about investment intents needs: which of them the caller reaches, and what people wrote, sealed and opened.</summary>
 internal sealed class IntentDesk(
-    GrowrNode node, AccountKeys keys, UserAccounts users, GuestAccounts guests, FundedLoans funded, Invitees invitees)
+    GrowrNode node, AccountKeys keys, UserAccounts users, GuestAccounts guests, FundedLoans funded, Invitees invitees,
+    Escrows escrows)
 {
     private const string Said = "message";
 
@@ -52,7 +54,8 @@ internal sealed class IntentDesk(
         foreach (var tenant in Lenders)
             foreach (var one in OwnIn(tenant, investor))
                 if (one.Status == IntentStatus.Signed || one.Status == IntentStatus.Funded
-                    && await CanPayAsync(tenant, one.Project, one.Id)) return true;
+                    && await CanPayAsync(tenant, one.Project, one.Id)
+                    || (await escrows.FindAsync(tenant, one.Id))?.State.HeldSince() is not null) return true;
         return false;
     }
 
@@ -82,7 +85,8 @@ internal sealed class IntentDesk(
         var terms = intent.Contract?.Commitment;
         // Whose address an admin invited is not told his name, before he himself wants to be known.
         var isKnown = reader == intent.Investor || intent.History.Any(step => step.By == intent.Investor);
-        var source = intent.Status is IntentStatus.Signed or IntentStatus.Funded
+        var isLive = intent.Status is IntentStatus.Signed or IntentStatus.Funded;
+        var source = isLive || intent.Contract is { Investor: not null, Commitment.FundingAddress: not null }
             ? (await Node.Projects.Find(tenant, intent.ProjectKey))?.Funding.FirstOrDefault(one => one.Source.Id == terms!.SourceId)?.Source
             : null;
         if (source is not null && terms!.FundingAddress is { } own)
@@ -93,12 +97,15 @@ internal sealed class IntentDesk(
             : $"…{guest.Did[^8..]}");
         return new IntentView(intent.Id, tenant, Node.Organizations.First(one => one.Id == tenant).Name, intent.ProjectKey, intent.Investor,
             name, intent.Status, intent.AmountHint, terms?.Amount, terms?.SourceId,
-            Opened("address", terms?.Address), Opened("tax", terms?.TaxData), source is null ? null : CapitalDestination.Of(source),
+            Opened("address", terms?.Address), Opened("tax", terms?.TaxData),
+            source is null || !isLive ? null : CapitalDestination.Of(source),
             intent.Capital?.Funded, intent.Capital?.RepaidPrincipal, intent.Capital?.RepaidYield, [.. intent.Contracts.Select(ContractVersion.Of)],
             [.. intent.Messages.Select(message => message with { Text = Opened(Said, message.Text)! })],
             intent.History, Node.IsSandbox(tenant))
         {
             Guest = guest,
+            ArbiterKey = source?.ArbiterKey,
+            Escrow = source?.ArbiterKey is null ? null : await escrows.ShownAsync(tenant, intent),
             InvitedAs = name is null && !isKnown ? await invitees.FindAsync(tenant, intent.Investor) : null,
         };
 

@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 using Growr.Features.Accounts.Delivery;
+using Growr.Features.Escrow;
 
 namespace Growr.Features.Investing;
 
@@ -64,6 +65,14 @@ public sealed record IntentView(IntentId Id, TenantId OrganizationId, string Org
     /// <summary>The name that your organization gave with its invitation, while `investor` is null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? InvitedAs { get; init; }
+
+    /// <summary>The key of the source's arbiter, once the investor has signed; null if it offers no escrow.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? ArbiterKey { get; init; }
+
+    /// <summary>The escrow that the investor has opened; null without one.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public EscrowView? Escrow { get; init; }
 }
 
 /// <summary>Where to send capital: a bank account, or an address on a network.</summary>

@@ -1,6 +1,7 @@
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Features.Escrow;
 using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Projects;
@@ -22,6 +23,7 @@ internal sealed record AddProjectFunding(ProjectKey Key, FundingSource Source) :
                 $"{Source.NetworkName.ToString().ToUpperInvariant()} would "
                 + "take real money, and a sandbox has none. Name BANK; what comes in is entered by hand.");
         await call.Get<WatchedSources>().CheckAsync(call.Tenant, Key, Source);
+        await call.Get<EscrowKeys>().CheckAsync(call.Tenant, Source);
         var project = await call.Get<FundingAddresses>().AddAsync(ProjectGateway.IdOf(call.Tenant, Key), Source, () =>
             call.ChangeAsync(Key, id => new ProjectCommands.AddProjectFunding(id, call.Command, call.User, Source)));
         await call.ListenAsync(Key);

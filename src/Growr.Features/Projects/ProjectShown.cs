@@ -58,7 +58,14 @@ public sealed record ProjectShown(ProjectKey Key, TenantId OrganizationId, strin
         var funding = project.Funding.Select(one => one with
         {
             Warning = null,
-            Source = one.Source with { Terms = PrivacyFilter.Clean(one.Source.Terms), Bank = null, FundingAddress = null, RepaymentAddress = null },
+            Source = one.Source with
+            {
+                Terms = PrivacyFilter.Clean(one.Source.Terms),
+                Bank = null,
+                FundingAddress = null,
+                RepaymentAddress = null,
+                ArbiterKey = null,
+            },
         });
         return Of(node, tenant, project) with { Offer = offer, Funding = [.. funding], CreatedBy = null, ReservedAmount = null, OpenLoans = null, Version = null };
     }

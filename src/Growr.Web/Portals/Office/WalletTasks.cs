@@ -1,5 +1,6 @@
 using Growr.Features.Accounts;
 using Growr.Features.Core.Wording;
+using Growr.Features.Escrow;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Watching;
 
@@ -17,6 +18,9 @@ internal static class WalletTasks
         if ((await visit.AskAsync(new GetPayments(Unmatched: true) { First = 1 })).TotalCount is > 0 and var count)
             tasks.Add((Path,
                 visit.Words.Count(count, "{0} payment to a wallet needs you", "{0} payments to wallets need you")));
+        foreach (var intent in visit.OffersWallets ? await visit.AskAsync(new ListEndingEscrows()) : [])
+            tasks.Add(($"office/projects/{intent.ProjectKey}/investors",
+                visit.Words["Claim the escrow of {0}, before the investor can take it back alone", intent.Investor]));
         return tasks;
     }
 

@@ -34,7 +34,8 @@ internal sealed partial class Descriptor
     /// <param name="typed">wpkh(…) with fingerprint and path, or a zpub.</param>
     /// <param name="network">The node's.</param>
     /// <param name="fault">Why the result is null, in words that do not repeat what was typed.</param>
-    public static Descriptor? Read(string typed, BitcoinNetwork network, out string? fault)
+    /// <param name="isCosigner">True for a key of a shared script, whose own kind of address does not matter.</param>
+    public static Descriptor? Read(string typed, BitcoinNetwork network, out string? fault, bool isCosigner = false)
     {
         var text = typed.Length > CharsMax ? "" : string.Concat(typed.Where(letter => !char.IsWhiteSpace(letter)));
         var form = Form().Match(text).Groups;
@@ -47,11 +48,13 @@ internal sealed partial class Descriptor
         {
             _ when Private().IsMatch(text) =>
                 "This is a private key, which must stay in the wallet. Make a new wallet, and enter its descriptor.",
+            _ when read is null && isCosigner =>
+                "Enter the xpub of an account, with its fingerprint and path. Copy it whole from the wallet.",
             _ when read is null => "Enter the descriptor of a native SegWit account, with its fingerprint and path, "
                 + "or its zpub. Copy it whole from the wallet.",
             _ when version is Xpub or Zpub != (network == BitcoinNetwork.Main) =>
                 "This key belongs to another Bitcoin network than this node's.",
-            Xpub or Tpub when !form["body"].Success =>
+            Xpub or Tpub when !isCosigner && !form["body"].Success =>
                 "An xpub does not say which kind of address the wallet uses. Enter the descriptor or the zpub.",
             _ when form["sum"].Success && Miniscript.AddChecksum(form["body"].Value) != text =>
                 "The descriptor does not fit its checksum. Copy it again from the wallet.",
@@ -60,7 +63,16 @@ internal sealed partial class Descriptor
         return fault is null ? read : null;
     }
 
-    public PubKey KeyAt(int branch, int number) => _branches[branch].Derive((uint)number).PubKey;
+    /// <summary>The key with its origin, as it stands in a descriptor.</summary>
+    public string Key => $"[{$"{_origin.MasterFingerprint}/{_origin.KeyPath}".TrimEnd('/').Replace('\'', 'h')}]"
+        + _account.ToString(Network.Rules());
+
+    /// <summary>As far as keys show it. Wallets that do not know their fingerprint write zeros.</summary>
+    public bool IsOfSameWallet(Descriptor other) => _account.PubKey == other._account.PubKey
+        || (_origin.MasterFingerprint == other._origin.MasterFingerprint && _origin.MasterFingerprint != default);
+
+    public PubKey KeyAt(int branch, int number) =>
+        (branch < _branches.Length ? _branches[branch] : _account.Derive((uint)branch)).Derive((uint)number).PubKey;
 
     public RootedKeyPath PathOf(int branch, int number) => _origin.Derive(new KeyPath((uint)branch, (uint)number));
 

@@ -74,20 +74,24 @@ internal static class Psbts
         return fault is null ? theirs!.ToHex() : null;
     }
 
-    private static Transaction WithWitnesses(string signed, BitcoinNetwork network)
+    private static Transaction WithWitnesses(string signed, BitcoinNetwork network) =>
+        WithWitnesses(signed, network, input => input.PartialSigs
+            .Select(one => PayToWitPubKeyHashTemplate.Instance.GenerateWitScript(one.Value, one.Key))
+            .FirstOrDefault(WitScript.Empty));
+
+    /// <summary>Reads a transaction, or a PSBT whose unfinished inputs get their witness from the caller.</summary>
+    public static Transaction WithWitnesses(string signed, BitcoinNetwork network, Func<PSBTInput, WitScript> witnessOf)
     {
         var text = string.Concat(signed.Where(letter => !char.IsWhiteSpace(letter)));
         var bytes = text.All(char.IsAsciiHexDigit) ? Convert.FromHexString(text) : Convert.FromBase64String(text);
         // A file may hold the text in place of the bytes.
         if (bytes is [_, ..] && System.Text.Ascii.IsValid(bytes))
-            return WithWitnesses(System.Text.Encoding.ASCII.GetString(bytes), network);
+            return WithWitnesses(System.Text.Encoding.ASCII.GetString(bytes), network, witnessOf);
         if (!bytes.AsSpan().StartsWith("psbt"u8)) return Transaction.Load(bytes, network.Rules());
         var psbt = PSBT.Load(bytes, network.Rules());
         var whole = psbt.GetGlobalTransaction();
         foreach (var (input, told) in whole.Inputs.Zip(psbt.Inputs))
-            input.WitScript = told.FinalScriptWitness ?? told.PartialSigs
-                .Select(one => PayToWitPubKeyHashTemplate.Instance.GenerateWitScript(one.Value, one.Key))
-                .FirstOrDefault(WitScript.Empty);
+            input.WitScript = told.FinalScriptWitness ?? witnessOf(told);
         return whole;
     }
 

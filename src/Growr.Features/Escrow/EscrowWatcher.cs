@@ -1,0 +1,108 @@
+using System.Collections.Concurrent;
+using System.Diagnostics.Metrics;
+using Growr.Features.Core.Store;
+using Growr.Features.Core.Work;
+using Growr.Features.Rails.Providers.Bitcoin;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Features.Escrow;
+
+/// <summary>
+/// Follows the chain for each organization that has escrows. Their addresses are kept apart from the wallets' places:
+/// there a deposit would be capital, and a claim a move of the office's own money.
+/// </summary>
+internal sealed class EscrowWatcher(GrowrNode node, BitcoinRail rail, Escrows escrows, AccountsStore store)
+    : Worker(node, "Escrows of")
+{
+    public const string Follower = "escrow";
+
+    private readonly GrowrNode _node = node;
+    private readonly ConcurrentDictionary<TenantId, ChainFollower> _followers = [];
+    private readonly ConcurrentDictionary<TenantId, (int Ending, bool IsSilent)> _alarms = [];
+
+    public Meter Meter { get; } = new("Growr.Escrows");
+
+    public override Task StartedAsync(CancellationToken cancellationToken)
+    {
+        Meter.CreateObservableGauge("growr.escrows.ending", () => _alarms.Values.Sum(one => one.Ending), null,
+            "Escrows that investors can soon take back alone.");
+        Meter.CreateObservableGauge("growr.escrows.silent", () => _alarms.Values.Count(one => one.IsSilent), null,
+            "Organizations whose escrows are not being read.");
+        return rail.IsOffered ? base.StartedAsync(cancellationToken) : Task.CompletedTask;
+    }
+
+    public override async Task<WorkerActor.Wake[]> FindAsync() =>
+    [
+        .. from tenant in await store.DoAsync(db => db.EscrowLines.Select(row => row.TenantId).ToListAsync())
+           where _node.Serves(new TenantId(tenant))
+           select new WorkerActor.Wake(tenant),
+    ];
+
+    public override void Dispose()
+    {
+        Meter.Dispose();
+        base.Dispose();
+    }
+
+    protected override async Task<TimeSpan?> RunAsync(string line, CancellationToken stop)
+    {
+        var tenant = new TenantId(line);
+        if (!_node.Serves(tenant) || await store.DoAsync(db => db.EscrowLines.FindAsync(line).AsTask()) is not { } read)
+        {
+            _followers.TryRemove(tenant, out _);
+            _alarms.TryRemove(tenant, out _);
+            return null;
+        }
+        var (isDone, isSilent) = (true, false);
+        try
+        {
+            var news = await PollAsync(tenant, read, stop);
+            isDone = await store.DoAsync(db => StoreAsync(db, read, news)) && news.IsAtTip;
+        }
+        catch (ChainException failed)
+        {
+            isSilent = true;
+            await store.DoAsync(async db =>
+            {
+                var row = (await db.EscrowLines.FindAsync(line))!;
+                // Nothing is booked here, so no person needs to accept a deep reorganization.
+                row.Cursor = failed.Fault == ChainFault.TooDeep ? null : row.Cursor;
+                return row.Trouble = failed.Message;
+            });
+        }
+        _alarms[tenant] = ((await escrows.EndingAsync(tenant)).Count, isSilent);
+        return isDone ? PollEvery : TimeSpan.Zero;
+    }
+
+    private async Task<ChainNews> PollAsync(TenantId tenant, EscrowLineRow line, CancellationToken stop)
+    {
+        var watched = await store.DoAsync(db => db.EscrowsOf(tenant).Select(row => row.Address).ToHashSetAsync(stop));
+        // A new follower also reads the mempool again.
+        if (line.Cursor is null || !_followers.TryGetValue(tenant, out var follower))
+            _followers[tenant] = follower = new(rail.Chain, store, tenant, Follower);
+        // Only a follower with a position passes over blocks that the Bitcoin node has deleted.
+        if (line.Cursor is null && await follower.Records.PositionAsync() is null)
+            await follower.PollAsync(null, _node.Now, watched.Contains, stop);
+        return await follower.PollAsync(line.Cursor, line.Since ?? _node.Now, watched.Contains, stop);
+    }
+
+    /// <returns>False if an escrow was opened during the poll, or another process was quicker.</returns>
+    private async Task<bool> StoreAsync(AccountsDb db, EscrowLineRow read, ChainNews news)
+    {
+        var line = (await db.EscrowLines.FindAsync(read.TenantId))!;
+        if (line.Version != read.Version)
+            return false;
+        var byAddress = news.Seen.SelectMany(seen => seen.Transaction.Addresses.Distinct().Select(at => (at, seen)))
+            .ToLookup(one => one.at, one => one.seen);
+        foreach (var some in byAddress.Select(one => one.Key).Chunk(ChainRecords.KeysAtOnceMax))
+            foreach (var row in await db.EscrowsOf(new(line.TenantId))
+                .Where(row => some.Contains(row.Address)).ToListAsync())
+                escrows.Change(row, was => byAddress[row.Address].Aggregate(was, (state, seen) => state.With(seen)));
+        line.Version += line.Cursor == news.Cursor ? 0 : 1;
+        (line.Cursor, line.Height, line.Trouble) = (news.Cursor, ChainCursor.Parse(news.Cursor).TipHeight, null);
+        line.Since = news.IsAtTip ? null : line.Since;
+        return true;
+    }
+
+    private static readonly TimeSpan PollEvery = TimeSpan.FromSeconds(15);
+}

@@ -1,0 +1,91 @@
+using System.Text.Json;
+using Growr.Actors.Investing;
+using Growr.Features.Core.Store;
+using Growr.Features.Rails.Providers.Bitcoin;
+using Growr.Features.Rails.Watching;
+using Growr.Features.Rates;
+using Microsoft.EntityFrameworkCore;
+
+namespace Growr.Features.Escrow;
+
+/// <summary>Stores and shows escrows. Without the Bitcoin rail it finds none, and reads nothing.</summary>
+internal sealed class Escrows(
+    GrowrNode node, BitcoinRail rail, AccountsStore store, AccountKeys keys, ExchangeRates rates)
+{
+    public async Task<(EscrowState State, EscrowLineRow Line)?> FindAsync(TenantId tenant, IntentId intent) =>
+        !rail.IsOffered ? null : await store.DoAsync<(EscrowState, EscrowLineRow)?>(async db =>
+            await db.Escrows.FindAsync(tenant.Value, intent.Value) is { } row
+                ? (Read(row), (await db.EscrowLines.FindAsync(tenant.Value))!)
+                : null);
+
+    /// <summary>May be repeated. Its money is looked for from <paramref name="since"/>.</summary>
+    public Task AddAsync(TenantId tenant, IntentId intent, EscrowState escrow, DateTimeOffset since) =>
+        store.DoAsync(async db =>
+        {
+            if (await db.Escrows.FindAsync(tenant.Value, intent.Value) is { } known)
+                return known.Address == escrow.Address ? known : throw new RefusedError(
+                    Codes.Duplicate, "This investment already has an escrow with another key.", "investorKey");
+            if (await db.Escrows.AnyAsync(row => row.Address == escrow.Address)
+                || await db.Places.AnyAsync(row => row.Place == escrow.Address))
+                throw new RefusedError(Codes.Duplicate,
+                    "This key was used for another escrow. Use a new account of your wallet.", "investorKey");
+            var line = await db.EscrowLines.FindAsync(tenant.Value)
+                ?? db.EscrowLines.Add(new() { TenantId = tenant.Value }).Entity;
+            (line.Cursor, line.Since, line.Version) = (null, line.Since < since ? line.Since : since, line.Version + 1);
+            var added = new EscrowRow { TenantId = tenant.Value, IntentId = intent.Value, Address = escrow.Address };
+            return db.Escrows.Add(Write(added, escrow)).Entity;
+        });
+
+    public Task<EscrowState> ChangeAsync(TenantId tenant, IntentId intent, Func<EscrowState, EscrowState> change) =>
+        store.DoAsync(async db => Change((await db.Escrows.FindAsync(tenant.Value, intent.Value))!, change));
+
+    public EscrowState Change(EscrowRow row, Func<EscrowState, EscrowState> change)
+    {
+        var next = change(Read(row));
+        Write(row, next);
+        return next;
+    }
+
+    /// <summary>Those that wait for money which their investors can soon take back alone.</summary>
+    public async Task<List<Intent>> EndingAsync(TenantId tenant)
+    {
+        var ids = !rail.IsOffered ? [] : await store.DoAsync(db => (
+            from row in db.EscrowsOf(tenant)
+            join line in db.EscrowLines on row.TenantId equals line.TenantId
+            where line.Height - row.HeldSince + 1 >= EscrowState.AlarmBlocks
+            orderby row.HeldSince
+            select row.IntentId).ToListAsync());
+        var intents = await Task.WhenAll(ids.Select(id => node.Intents.Find(tenant, new IntentId(id))));
+        return [.. intents.OfType<Intent>().Where(one => one.LeftToPay() is { IsPositive: true })];
+    }
+
+    /// <exception cref="RefusedError">VALIDATION: a proof that was typed names a deposit.</exception>
+    public async Task RequireNoDepositAsync(TenantId tenant, string proof)
+    {
+        var rows = rail.IsOffered ? await store.DoAsync(db => db.EscrowsOf(tenant).ToListAsync()) : [];
+        if (rows.SelectMany(row => Read(row).Coins)
+            .Any(one => proof.Contains(ChainTransaction.Split(one.Coin).Id, StringComparison.OrdinalIgnoreCase)))
+            throw RefusedError.Invalid("proof", "This money went into an escrow. It counts when it has been claimed.");
+    }
+
+    public async Task<EscrowView?> ShownAsync(TenantId tenant, Intent intent)
+    {
+        if (await FindAsync(tenant, intent.Id) is not var (escrow, line))
+            return null;
+        var owed = intent.LeftToPay() is { IsPositive: true } left
+            ? (await rates.FindAsync(tenant, TokenAmount.Bitcoin, left.Currency))
+                ?.TokensRoundingUp(left, TokenAmount.BitcoinDigits)
+            : null;
+        return EscrowView.Of(escrow, line, owed, node.Now);
+    }
+
+    private EscrowState Read(EscrowRow row) =>
+        JsonSerializer.Deserialize<EscrowState>(keys.OpenAlike($"escrow|{row.TenantId}", row.IntentId, row.Box))!;
+
+    private EscrowRow Write(EscrowRow row, EscrowState escrow)
+    {
+        row.Box = keys.SealAlike($"escrow|{row.TenantId}", row.IntentId, JsonSerializer.Serialize(escrow));
+        (row.HeldSince, row.Version) = (escrow.HeldSince(), row.Version + 1);
+        return row;
+    }
+}
