@@ -15,8 +15,8 @@ internal sealed record ListRails : Query<IReadOnlyList<RailView>>
         return
         [
             .. MoneyProviders.All.Select(kind => RailView.Of(kind, rails.Find(rail => rail.Kind == kind), notes)),
-            .. await Task.WhenAll(
-                call.Get<Wallets>().Offered.Select(kind => call.Get<WalletStates>().ShownAsync(call.Tenant, kind))),
+            .. await Task.WhenAll((await call.Get<Wallets>().KnownAsync(call.Tenant))
+                .Select(kind => call.Get<WalletStates>().ShownAsync(call.Tenant, kind))),
         ];
     }
 }

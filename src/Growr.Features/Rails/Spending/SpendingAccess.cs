@@ -29,7 +29,7 @@ internal static class SpendingAccess
 
     public static async Task<KnownPayout?> FindWalletPayoutAsync(this Call call, PaymentKey key) =>
         // The operator may have taken a rail away while a payout was open.
-        call.Get<Wallets>().Offered.Count > 0
+        call.Get<Wallets>().AreInUse
         || IsFromWallet((await call.Node.Payments.Find(call.OwnTenant, key))?.Facts.Rail)
             ? await call.Get<SpendingStore>().FindAsync(call.OwnTenant, key)
             : null;

@@ -24,7 +24,7 @@ internal sealed record GetPayments(
     {
         var (tenant, store) = (await TenantAsync(call), call.Get<AccountsStore>());
         var provider = Provider is null ? null : Input.Id(Provider);
-        if (call.Get<Wallets>().Offered is [])
+        if (!call.Get<Wallets>().AreInUse)
             return new(this.EmptyPage<ArrivedMoney>(), 0);
         var page = await this.ReadAsync<ArrivedMoney>("seen/", async (after, size) =>
         {

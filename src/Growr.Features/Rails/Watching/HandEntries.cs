@@ -37,7 +37,7 @@ internal sealed class HandEntries(GrowrNode node, Wallets wallets, AccountsStore
 
     /// <summary>Sends an admin's entry, unless the node has seen that money. A repeat always passes.</summary>
     /// <exception cref="RefusedError">DUPLICATE.</exception>
-    public Task<T> EnterAsync<T>(IEntityCommand command, HandEntry entry, Func<Task<T>> send) => wallets.Offered is []
+    public Task<T> EnterAsync<T>(IEntityCommand command, HandEntry entry, Func<Task<T>> send) => !wallets.AreInUse
         ? send()
         : InTurnAsync(entry.For, async () =>
         {
@@ -50,7 +50,7 @@ internal sealed class HandEntries(GrowrNode node, Wallets wallets, AccountsStore
     /// <exception cref="RefusedError">DUPLICATE: its money was booked while it waited for a second admin.</exception>
     public async Task RequireUnseenAsync(TenantId tenant, PaymentView waiting)
     {
-        if (wallets.Offered is [])
+        if (!wallets.AreInUse)
             return;
         foreach (var row in (await NamedAsync(tenant, waiting.Proof!)).Where(row => row.SeenAt >= waiting.AddedAt))
             if (await node.Entities.Query<ArrivalView>(new GetArrival(row.Entity()))

@@ -21,14 +21,17 @@ internal sealed class WalletMetrics : IDisposable
 
     public Meter Meter { get; } = new("Growr.Wallets");
 
-    public async Task MeasureAsync()
+    public async Task MeasureAsync(List<string> offered)
     {
         var here = _node.Organizations.Select(one => one.Id).Where(_node.Serves).Select(id => id.Value).ToList();
         (_silent, _unmatched, _delayed) = await _store.DoAsync(async db =>
         {
             var listed = db.Sightings.Where(row => here.Contains(row.TenantId) && row.IsListed);
-            var silent = (await db.Wallets.Where(row => row.IsPaused || row.Trouble != null).ToListAsync())
-                .Where(row => here.Contains(row.TenantId) && (row.IsPaused || row.IsSilent(_node.Now)));
+            var silent = (await db.Wallets
+                    .Where(row => row.IsPaused || row.Trouble != null || !offered.Contains(row.Provider)).ToListAsync())
+                .Where(row => here.Contains(row.TenantId) && (offered.Contains(row.Provider)
+                    ? row.IsPaused || row.IsSilent(_node.Now)
+                    : row.IsMissed(_node.Now)));
             return (silent.DistinctBy(row => (row.TenantId, row.Provider)).Count(),
                 await listed.CountAsync(row => !row.IsDelayed), await listed.CountAsync(row => row.IsDelayed));
         });

@@ -39,6 +39,9 @@ internal sealed class WalletRow
 
     public long Version { get; set; }
 
+    /// <summary>Whether it matters that its rail is not offered. A rail without a wallet can be given up.</summary>
+    public bool IsMissed(DateTimeOffset now) => IsCurrent || ReadUntil > now.AddDays(-7);
+
     /// <summary>A former wallet may be gone for good. After a week it is still asked, but alarms nobody.</summary>
     public bool IsSilent(DateTimeOffset now) =>
         Trouble is not null && (Number == 0 || IsCurrent || TroubleSince > now.AddDays(-7));

@@ -11,17 +11,12 @@ internal sealed class WalletStates(
     public async Task<RailView> ShownAsync(TenantId tenant, IWatchedRail kind)
     {
         var rows = await wallets.RowsAsync(tenant, kind);
-        var current = rows.Where(row => row.IsCurrent).Select(wallets.Of).FirstOrDefault();
+        var current = rows.Where(row => row.IsCurrent && kind.IsOffered).Select(wallets.Of).FirstOrDefault();
         var line = rows.Find(row => row.Number == 0 || row.IsCurrent) ?? rows.LastOrDefault();
         var isPaused = rows.Exists(row => row.IsPaused);
         return new(kind.Name, kind.Title, Shown(kind, current?.Settings), null, isPaused, null, [], null, false, false)
         {
-            Refusals =
-            [
-                .. from row in rows
-                   where row.IsSilent(node.Now)
-                   select new RailRefusal(null, row.Trouble!, row.TroubleSince!.Value),
-            ],
+            Refusals = [.. TroublesOf(kind, rows)],
             Wallet = new(
                 current is not null, line is not null, [.. kind.Tokens.Select(one => one.Name)], line?.Height,
                 line?.ReadUntil, current is null ? 0 : await addresses.GapAsync(current),
@@ -41,6 +36,13 @@ internal sealed class WalletStates(
         }
         return rows is [] ? throw Wallets.NoWallet : true;
     });
+
+    private IEnumerable<RailRefusal> TroublesOf(IWatchedRail kind, List<WalletRow> rows) => kind.IsOffered
+        ? rows.Where(row => row.IsSilent(node.Now))
+            .Select(row => new RailRefusal(null, row.Trouble!, row.TroubleSince!.Value))
+        : rows.Exists(row => row.IsMissed(node.Now))
+            ? [new(null, Wallets.NotOffered(kind).Message, rows.Max(row => row.ReadUntil))]
+            : [];
 
     private async Task<WalletProposal?> ProposalAsync(TenantId tenant, IWatchedRail kind, Wallet? current)
     {

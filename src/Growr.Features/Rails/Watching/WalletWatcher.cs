@@ -9,7 +9,8 @@ namespace Growr.Features.Rails.Watching;
 
 /// <summary>
 /// Runs a line for each chain and wallet of an organization, and one that books what they see. That one speaks to no
-/// rail, so a silent rail delays nothing else. Without an offered rail it does not start.
+/// rail, so a silent rail delays nothing else. Without an offered rail it only raises the alarm for wallets that nobody
+/// reads, and a single node that has none does not start it.
 /// </summary>
 internal sealed class WalletWatcher(
     GrowrNode node, Wallets wallets, AccountsStore store, WalletMetrics metrics, IServiceProvider services)
@@ -37,12 +38,20 @@ internal sealed class WalletWatcher(
         await RestAsync(tenant.Value, tenant);
     }
 
+    public override async Task StartAsync(CancellationToken cancellationToken) =>
+        wallets.AreInUse = await store.DoAsync(db => db.Wallets.AnyAsync(cancellationToken));
+
     public override Task StartedAsync(CancellationToken cancellationToken) =>
-        wallets.Offered is [] ? Task.CompletedTask : base.StartedAsync(cancellationToken);
+        wallets.AreInUse || _node.Settings.Member is not null
+            ? base.StartedAsync(cancellationToken)
+            : Task.CompletedTask;
 
     public override async Task<WorkerActor.Wake[]> FindAsync()
     {
         var watching = await store.DoAsync(db => db.Wallets.Select(row => row.TenantId).Distinct().ToHashSetAsync());
+        wallets.AreInUse |= watching.Count > 0;
+        if (wallets.Offered is [])
+            return wallets.AreInUse ? [new(Measuring)] : [];
         return
         [
             .. from one in _node.Organizations
@@ -56,7 +65,7 @@ internal sealed class WalletWatcher(
     {
         if (line == Measuring)
         {
-            await metrics.MeasureAsync();
+            await metrics.MeasureAsync([.. wallets.Offered.Select(kind => kind.Name)]);
             return null;
         }
         var parts = line.Split('/');

@@ -14,6 +14,9 @@ internal sealed class Wallets(IEnumerable<IWatchedRail> rails, AccountsStore sto
 
     public IReadOnlyList<IWatchedRail> Offered { get; } = [.. rails.Where(rail => rail.IsOffered)];
 
+    /// <summary>Whether a rail is offered, or was connected while this node or another member offered it.</summary>
+    public bool AreInUse { get => field || Offered is not []; set; }
+
     public static RefusedError NoWallet =>
         new(Codes.RailUnavailable, "No wallet is connected for this. Two admins can connect one under Wallets.");
 
@@ -26,8 +29,19 @@ internal sealed class Wallets(IEnumerable<IWatchedRail> rails, AccountsStore sto
     /// <summary>For a name that somebody has given; null if no watched rail has it.</summary>
     /// <exception cref="RefusedError">RAIL_UNAVAILABLE: it is not offered.</exception>
     public IWatchedRail? Asked(string? name) => Named(name) ?? (rails.FirstOrDefault(one => one.Name == name) is { } off
-        ? throw new RefusedError(Codes.RailUnavailable, $"{off.Title} is not set up on this node. Ask its operator.")
+        ? throw NotOffered(off)
         : null);
+
+    public static RefusedError NotOffered(IWatchedRail off) =>
+        new(Codes.RailUnavailable, $"{off.Title} is not set up on this node. Ask its operator.");
+
+    /// <summary>The rails that are offered, and those that an organization uses although they are not.</summary>
+    public async Task<List<IWatchedRail>> KnownAsync(TenantId tenant)
+    {
+        var used = !AreInUse ? [] : await store.DoAsync(db =>
+            db.Wallets.Where(row => row.TenantId == tenant.Value).Select(row => row.Provider).ToListAsync());
+        return [.. rails.Where(rail => rail.IsOffered || used.Contains(rail.Name))];
+    }
 
     /// <summary>Oldest first, also former ones.</summary>
     public async Task<List<Wallet>> OfAsync(TenantId tenant, IWatchedRail kind) =>

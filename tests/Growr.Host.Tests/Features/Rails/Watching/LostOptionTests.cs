@@ -1,0 +1,49 @@
+using Growr.Actors.Common;
+using Growr.Features.Payments;
+using Growr.Features.Rails;
+using Growr.Features.Rails.Watching;
+using Growr.Host.Tests.Support;
+
+namespace Growr.Host.Tests.Features.Rails.Watching;
+
+[Slow]
+public sealed class LostOptionTests : WatchedTests
+{
+    private readonly TestFolder _place = new();
+
+    public LostOptionTests() : base(null!) => House = new()
+    {
+        Changed = usual => usual with { DataFolder = Path.Combine(_place.Path, "data") },
+    };
+
+    public override async ValueTask DisposeAsync()
+    {
+        await House.DisposeAsync();
+        _place.Dispose();
+        await base.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task A_node_without_the_option_of_a_connected_rail_says_so_and_counts_nothing_twice()
+    {
+        var (loan, paid) = await RepaymentAsync();
+        await SeeAsync(paid);
+        await House.DisposeAsync();
+        House = new() { Changed = House.Changed, Rails = new(Off(House.Rails.Chain), Off(House.Rails.Invoices)) };
+        Office = Office with { Lender = new((await House.StartAsync()).Api.Gate, Office.Tenant) };
+
+        await Assert.AllAsync<Func<Task>>([
+            () => RefusedAsync(Codes.Duplicate,
+                Office.DoAsync(new AddRepayment(loan, Office.Of(100_000), PaymentRail.Rootstock, paid.Proof[..64]))),
+            async () => Assert.Contains("is not set up", Assert.Single(
+                (await Office.AskAsync(new ListRails())).SelectMany(rail => rail.Refusals)).Advice),
+            async () =>
+            {
+                await Office.Gate.Get<WalletWatcher>().RestAsync(WalletWatcher.Measuring)
+                    .WaitAsync(TimeSpan.FromSeconds(30));
+                Assert.Equal(1, Gauges.Read(Office.Gate.Get<WalletMetrics>().Meter, "growr.wallets.silent"));
+            }], check => check());
+
+        static MemoryRail Off(MemoryRail rail) => new(rail.Name, rail.Rail) { IsOffered = false };
+    }
+}
