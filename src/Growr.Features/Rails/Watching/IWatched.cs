@@ -59,6 +59,9 @@ internal sealed record Sighted(string Cursor, IReadOnlyList<Sighting> News)
     /// <summary>After a restore: true while money may be leaving that the rail has not reported yet.</summary>
     public bool HasUnreadSpends { get; init; }
 
+    /// <summary>Why some payments cannot be found although the rail is read, for admins; null if all can.</summary>
+    public string? Trouble { get; init; }
+
     /// <summary>The last block that was read.</summary>
     public long? Height { get; init; }
 }
@@ -86,7 +89,7 @@ internal sealed record Sighting(
     /// <summary>Of money that left: the coins of the wallet that it spends.</summary>
     public IReadOnlyList<string> Inputs { get; init; } = [];
 
-    /// <summary>Of money that left: the fee of its whole transaction.</summary>
+    /// <summary>The fee of the whole transaction that left, or what the wallet has kept of units that came.</summary>
     public long FeeSat { get; init; }
 }
 

@@ -87,7 +87,8 @@ internal sealed class WatchLine(
         if (isDone && began > line.ReadUntil + NotedEvery)
             line.ReadUntil = began;
         line.IsRestored &= !isDone;
-        Mend(line);
+        line.Trouble = sighted.Trouble;
+        line.TroubleSince = sighted.Trouble is null ? null : line.TroubleSince ?? node.Now;
         if (hasNews || db.Entry(line).State != EntityState.Unchanged)
             line.Version++;
         return (isDone ? PollEvery : TimeSpan.Zero, hasNews);

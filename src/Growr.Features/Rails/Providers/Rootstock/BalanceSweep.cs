@@ -25,7 +25,15 @@ internal sealed class BalanceSweep(
             sweep = sweep with { To = confirmed };
         if (sweep.From == sweep.To || sweep.Tip == cursor.Height)
             return cursor;
-        sweep = await PortionAsync(sweep);
+        try
+        {
+            sweep = await PortionAsync(sweep with { Trouble = null });
+        }
+        // It stays in the cursor, or the next block would end the warning.
+        catch (RailTroubleException trouble)
+        {
+            return cursor with { Sweep = sweep with { Trouble = trouble.Message } };
+        }
         // Balances are asked for by height, so they must still be those of the cursor's fork.
         return cursor.EndsWith((await chain.HeadAsync(cursor.Height, stop)).Hash)
             ? cursor with

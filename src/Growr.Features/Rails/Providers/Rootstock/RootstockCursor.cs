@@ -60,5 +60,8 @@ internal sealed record FoundPayment(long Height, Sighting Payment);
 /// <param name="Tip">The newest block at the last portion. The next portion waits for another.</param>
 internal sealed record Sweep(long From, long To, string Address, long Reached, long Tip)
 {
+    /// <summary>Why the last portion has failed; null if it has not.</summary>
+    public string? Trouble { get; init; }
+
     public static Sweep DoneUpTo(long height) => new(height, height, "", height, 0);
 }

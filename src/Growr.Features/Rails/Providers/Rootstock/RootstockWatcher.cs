@@ -26,6 +26,7 @@ internal sealed class RootstockWatcher(RootstockChain chain, Watch watch, Cancel
         return new(JsonSerializer.Serialize(after.Trimmed()), after.NewsSince(before))
         {
             Height = after.Height,
+            Trouble = after.Sweep.Trouble,
             HasMore = after.Height < tip.Height,
         };
     }

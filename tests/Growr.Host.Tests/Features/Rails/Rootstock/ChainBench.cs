@@ -21,6 +21,7 @@ public abstract class ChainBench(Anvil anvil) : IClassFixture<Anvil>, IAsyncLife
     internal ConcurrentQueue<string> Asked { get; } = [];
     internal Dictionary<string, Func<JsonNode, JsonNode?>> Lies { get; } = [];
     internal string? Cursor { get; set; }
+    internal string? Trouble { get; private set; }
     internal DateTimeOffset Since { get; set; }
 
     public async ValueTask InitializeAsync()
@@ -56,7 +57,7 @@ public abstract class ChainBench(Anvil anvil) : IClassFixture<Anvil>, IAsyncLife
     {
         if (afterBlocks > 0) await anvil.MineAsync(afterBlocks);
         var sighted = await new RootstockWatcher(_chain!, new(Cursor, Since, Places), default).PollAsync();
-        Cursor = sighted.Cursor;
+        (Cursor, Trouble) = (sighted.Cursor, sighted.Trouble);
         return [.. sighted.News, .. sighted.HasMore ? await PollAsync() : []];
     }
 

@@ -64,13 +64,17 @@ public sealed class RootstockTroubleTests(Anvil anvil) : ChainBench(anvil)
     }
 
     [Fact]
-    public async Task Balances_that_cannot_be_read_hold_up_no_transfer()
+    public async Task Balances_that_cannot_be_read_hold_up_no_transfer_and_are_reported_until_they_can()
     {
         Lies["eth_getBalance"] = _ => "pruned";
         await PollAsync(71);
-        await WaitsAsync("no earlier balances");
+        await PollAsync();
         await Peer.TransferAsync(Place, 1);
         Assert.Single(await PollAsync(1));
+        Assert.Contains("no earlier balances", Trouble);
+        Lies.Clear();
+        await PollAsync();
+        Assert.Null(Trouble);
     }
 
     [Fact]
