@@ -31,7 +31,7 @@ public sealed record ArrivalBooking(
 /// <summary>What <see cref="FundingCommands.Fund"/> must be told of the contract and the project's loans.</summary>
 public sealed record CapitalUse(string? InvestorRef, string? ContractHash, AgreedCapital? Agreed, LoanSums? Loans);
 
-/// <summary>One admin wants dismissed money booked after all. A second one must ask for the same.</summary>
+/// <summary>One admin wants dismissed or doubtful money booked. A second one must ask for the same.</summary>
 /// <param name="By">ID of the first admin.</param>
 /// <param name="For">What the money is to count for.</param>
 public sealed record BookingWish(ActorId By, PlacePurpose For);
@@ -45,7 +45,11 @@ public static class SightCommands
 
     /// <summary>Answered when it is booked or refused, or waits for a second admin.</summary>
     public sealed record Book(EntityId EntityId, CommandId CommandId, ActorId By, ArrivalBooking Booking)
-        : IArrivalCommand;
+        : IArrivalCommand
+    {
+        /// <summary>True if two admins must ask for it, although it was not dismissed.</summary>
+        public bool NeedsSecond { get; init; }
+    }
 }
 
 public static class SightEvents

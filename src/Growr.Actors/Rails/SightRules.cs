@@ -73,8 +73,9 @@ internal static class SightRules
     private static Decision<IArrivalEvent> Begin(Arrival money, Book book, EventMeta meta)
     {
         var booking = book.Booking;
-        // It may have been sent back.
-        if (money.Status == Dismissed && (money.Wish?.For != booking.For || money.Wish.By == book.By))
+        // What was dismissed may have been sent back.
+        if ((book.NeedsSecond || money.Status == Dismissed)
+            && (money.Wish?.For != booking.For || money.Wish.By == book.By))
             return Then(new BookingWished(meta, booking.For));
         if (money.LastBooking is { } last && last.Value.Amount.Currency == booking.Value.Amount.Currency)
             booking = booking with { Value = last.Value };

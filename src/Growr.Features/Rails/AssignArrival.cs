@@ -9,6 +9,7 @@ namespace Growr.Features.Rails;
 /// <summary>
 /// Books unmatched money as a repayment of a loan. If the loan cannot take it, it stays unmatched, and `doubt` says
 /// why. Money from a chain or Lightning can also become capital; if it was dismissed, two admins must ask for the same.
+/// So must they for a repayment with money at a typed address, or from the organization's own.
 /// </summary>
 /// <param name="Key">Key of the arrival.</param>
 /// <param name="LoanKey">Key of the loan.</param>

@@ -27,6 +27,7 @@ internal sealed record SetExchangeRate(string Token, Currency Currency, string V
             known.Add(last);
         var first = before?.Proposal(call.Now)?.By;
         var apart = first is { } one && await call.Get<AdminAccounts>().AreApartAsync(one, call.User) ? first : null;
+        var isGone = first is { } proposer && await call.Get<UserAccounts>().IsGoneAsync(proposer);
         await call.Get<AccountsStore>().DoAsync(async db =>
         {
             if ((await call.Get<DoneCommands>()
@@ -37,6 +38,8 @@ internal sealed record SetExchangeRate(string Token, Currency Currency, string V
                     + "If it is right, mark it as unusual.");
             var row = await db.FindAsync<RateRow>(tenant.Value, typed.Token, Currency.Code) ?? db.Add(
                 new RateRow { TenantId = tenant.Value, Token = typed.Token, CurrencyCode = Currency.Code }).Entity;
+            if (isGone)
+                row.ProposedValue = null;
             Enter(row, typed, call.User, apart);
             return true;
         });

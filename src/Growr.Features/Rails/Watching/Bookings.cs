@@ -52,6 +52,10 @@ internal sealed class Bookings(
         if (day > await call.TodayAsync())
             throw RefusedError.Invalid("valueDate", "The value date cannot be in the future.");
         var booking = await PlanAsync(row, arrival, purpose, day) ?? throw PayPlaces.NoRate;
+        // One admin can type any address, or move the wallet's own coins. A repayment by hand takes two as well.
+        var needsSecond = purpose.LoanKey is not null && (row.IsOwn
+            || await store.DoAsync(db => db.Places.FindAsync(row.Place, row.Provider, row.TenantId).AsTask())
+                is { Wallet: 0 });
         (await hand.InTurnAsync(purpose, async () =>
         {
             if ((await node.Entities.Query<ArrivalView>(new GetArrival(id)))!.Wish is { } wish && wish.For == purpose)
@@ -59,7 +63,8 @@ internal sealed class Bookings(
             return !isSeparate && await hand.DoubtAsync(row, booking) is not null
                 ? throw new RefusedError(Codes.Duplicate, "Somebody may have entered this money by hand. Take that "
                     + "entry back first, or say that this is a separate payment.", "isSeparate")
-                : await node.Entities.Send(new SightCommands.Book(id, call.Command, call.User, booking));
+                : await node.Entities.Send(
+                    new SightCommands.Book(id, call.Command, call.User, booking) { NeedsSecond = needsSecond });
         })).OrThrow();
     }
 
