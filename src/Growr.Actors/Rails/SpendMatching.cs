@@ -6,6 +6,9 @@ namespace Growr.Actors.Rails;
 /// <summary>What the money that has left a wallet means for a payout, and for the next one for the same debt.</summary>
 public static class SpendMatching
 {
+    // A chain that is read again shows old transfers, which have paid something else.
+    private static readonly TimeSpan ClockMargin = TimeSpan.FromHours(3);
+
     public static SpendFinding Find(WalletPayoutView payout, IReadOnlyCollection<SeenSpend> spends)
     {
         var paying = spends.Where(spend => spend.IsFree && Pays(payout, spend))
@@ -34,7 +37,8 @@ public static class SpendMatching
     public static PayoutDraft? DraftOf(WalletPayoutView payout, SeenSpend spend) => payout.Drafts.LastOrDefault(draft =>
         draft.Proof == spend.Proof || (spend.IsToTarget && spend.Tokens == draft.Tokens
             // The office's wallet may have raised the fee itself, which gives another txid.
-            && (draft.Manner == PayoutManner.Transfer || draft.Inputs.Intersect(spend.Inputs).Any())));
+            && (draft.Inputs.Intersect(spend.Inputs).Any()
+                || (draft.Manner == PayoutManner.Transfer && payout.OrderedBy.At - spend.At < ClockMargin))));
 
     public static string TransactionOf(string proof) => proof.Split(':')[0];
 

@@ -1,5 +1,6 @@
 using Growr.Actors.Funding;
 using Growr.Actors.Tenancy;
+using Growr.Features.Rails.Spending;
 
 namespace Growr.Features.Funding;
 
@@ -20,6 +21,7 @@ internal sealed record ProposeRefund(ProjectKey ProjectKey, OutgoingFunding Fund
         var (account, key) = (await call.AccountAsync(ProjectKey), call.NewEntry());
         await call.IntentOfAsync(account, Funding.IntentId);
         await call.CheckValueDateAsync(Funding.ValueDate);
+        await call.RequireNoPayoutAsync(call.FundsOf(ProjectKey), Funding.Proof);
         await call.UseDepositsAsync(account);
         var row = new FundingRow
         {

@@ -1,5 +1,6 @@
 using Growr.Actors.Funding;
 using Growr.Actors.Tenancy;
+using Growr.Features.Rails.Spending;
 
 namespace Growr.Features.Funding;
 
@@ -15,6 +16,7 @@ internal sealed record Refund(ProjectKey ProjectKey, OutgoingFunding Funding) : 
         var (account, key) = (await call.AccountAsync(ProjectKey), call.NewEntry());
         await call.IntentOfAsync(account, Funding.IntentId);
         await call.CheckValueDateAsync(Funding.ValueDate);
+        await call.RequireNoPayoutAsync(call.FundsOf(ProjectKey), Funding.Proof);
         (await call.Node.Funding.Send(new FundingCommands.Refund(
             call.FundsOf(ProjectKey), call.Command, call.User, key, Funding.SourceId, Funding.Amount, Funding.Kind,
             Funding.IntentId, Funding.Proof, Funding.ValueDate)

@@ -3,6 +3,7 @@ using Growr.Actors.Projects;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Payments;
+using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Funding;
@@ -21,6 +22,7 @@ internal sealed record RevertFunding(
     {
         var (account, today) = (await call.AccountAsync(ProjectKey), await call.TodayAsync());
         var (funds, key, reverted) = (call.FundsOf(ProjectKey), call.NewEntry(), RowOf(FundingKey));
+        await call.RequireNotSentAsync(FundingKey);
         // A repeat has the day of the first time.
         (await call.Node.Funding.Send(new FundingCommands.Revert(
             funds, call.Command, call.User, key, FundingKey, Input.Words(Reason), RowOf(key)?.ValueDate ?? today)))

@@ -3,6 +3,7 @@ using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Loans;
+using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Payments;
@@ -43,13 +44,14 @@ internal sealed record Confirmation(PaymentKey Key, string? Code, string? Proof,
         call.IdOf(Key), call.Command, call.ActorAs(loan.UserDid), Input.Code(Code!, Codes.CodeInvalid),
         call.Scope == Scope.Confirming ? ConfirmationMethod.BorrowerCode : ConfirmationMethod.AgentCode, today);
 
-    private Task<CommandReply> ByProofAsync(Call call, DateOnly today)
+    private async Task<CommandReply> ByProofAsync(Call call, DateOnly today)
     {
         // Saying that money arrived, without its borrower, is for those who may move loans.
         if (Rights.RefusalOf(call.Caller.Role, Act.MoveLoans) is { } refusal)
             throw new RefusedError(refusal);
+        await call.RequireNoPayoutAsync(call.IdOf(Key), Proof);
         var confirm = new PaymentCommands.ConfirmByProof(
             call.IdOf(Key), call.Command, call.User, Input.Words(Proof!), ConfirmationMethod.Checker);
-        return call.Node.Payments.Send(confirm with { On = today, ValueDate = ValueDate });
+        return await call.Node.Payments.Send(confirm with { On = today, ValueDate = ValueDate });
     }
 }

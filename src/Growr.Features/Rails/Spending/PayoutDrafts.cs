@@ -31,6 +31,10 @@ internal sealed class PayoutDrafts(
             return await InvoiceAsync(rail, hot, order, draft, wish);
         if (paying is IPayingBySignature cold)
             return await PsbtAsync(rail, cold, order, draft, wish, earlier.FindAll(IsUnmined));
+        // Nothing would be seen to leave, and the money would look like a payment to the organization.
+        if (await wallets.FindPlaceAsync(wallet.Tenant, wallet.Kind, wish.Target) is not null)
+            throw new RefusedError(
+                Codes.Validation, "This address belongs to the organization's own wallet. Ask for the receiver's.");
         // Nothing but the target tells whose a transfer is.
         return (await rows.PayoutsAsync(rail, one => one.IsListed && one.Target == row.Target))
             .Exists(one => one.View.IsUnderWay() && !one.View.Drafts.IsEmpty)

@@ -43,6 +43,11 @@ internal sealed class SpendReconciler(
                 Give(spend, owner);
             else if (spend.IsGone || listed.Exists(row => row.Key == spend.PayoutKey))
                 Give(spend, null);
+        // What admins have entered for something else pays no payout, unless they take that entry back.
+        foreach (var spend in spends.Where(row => row is { IsGone: false, State: SpendState.None or SpendState.InBooks }
+            && payouts.Exists(one => one.View.IsOpen() && one.Row.Target == row.Target)
+            && !payouts.Exists(one => IsNamedBy(one.View, row))))
+            spend.State = await IsInBooksAsync(rail.Tenant, spend, spends) ? SpendState.InBooks : SpendState.None;
         foreach (var payout in payouts.Where(one => one.View.Status != PayoutStatus.Failed))
         {
             var paying = SpendMatching.Find(payout.View, payout.Sees(rail.Kind, spends)).Paying?.Proof;
@@ -84,6 +89,9 @@ internal sealed class SpendReconciler(
         }
     }
 
+    private static bool IsNamedBy(WalletPayoutView payout, SpendRow spend) => payout.Receipt?.Proof == spend.Proof
+        || payout.Drafts.Any(draft => draft.Proof == spend.Proof);
+
     private static void Give(SpendRow spend, KnownPayout? to) =>
         (spend.State, spend.PayoutKey) = (to is null ? SpendState.None : SpendState.OfPayout, to?.Row.Key);
 
@@ -92,6 +100,7 @@ internal sealed class SpendReconciler(
     {
         var transaction = SpendMatching.TransactionOf(spend.Proof);
         return spend is { Units: "0", Inputs: not "" }
+            || spend.Proof.EndsWith(SpendListener.ReceivingFee, StringComparison.Ordinal)
             || await node.ProofHolders.CountingAsync(tenant, spend.Proof) is not []
             || (all.Count(row => !row.IsGone && SpendMatching.TransactionOf(row.Proof) == transaction) == 1
                 && await node.ProofHolders.CountingAsync(tenant, transaction) is not []);

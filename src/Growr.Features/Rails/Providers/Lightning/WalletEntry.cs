@@ -48,10 +48,15 @@ internal sealed class WalletEntry(JsonElement json)
     public Sighting AsMoneyIn(DateTimeOffset now)
     {
         var (came, asked) = (json.NumberOf("amount"), Invoice?.Msat);
+        // Wallets differ in whether the amount is before or after their fee.
+        var fee = json.NumberOf("fees_paid") is { } kept && kept <= asked ? kept : 0;
+        if (came < asked)
+            came += fee;
         var sat = (came >= Bolt11.MsatPerSat ? came : asked) / Bolt11.MsatPerSat ?? 0;
         return new(Hash, Hash, TokenAmount.Bitcoin, $"{sat}", 1)
         {
             At = PaidAt(now),
+            FeeSat = Bolt11.SatRoundingUp(fee),
             IsUnsure = !(Proves(Hash) && came >= asked && came < asked + (asked / 100) + Bolt11.MsatPerSat),
         };
     }

@@ -42,6 +42,7 @@ internal sealed class PayingRail(string name, PaymentRail rail) : MemoryRail(nam
 
         public InvoiceNews Answer { get; set; } = new(InvoiceState.Paid, FeeSat: 3);
 
+        public string? Trouble { get; set; }
         public string? Hash { get; set; }
 
         public TimeProvider Clock { get; set; } = TimeProvider.System;
@@ -61,7 +62,7 @@ internal sealed class PayingRail(string name, PaymentRail rail) : MemoryRail(nam
         public Task<Sighted?> WatchAsync(Watch watch, CancellationToken stop)
         {
             var (all, read) = (Outside.Spends.ToArray(), int.TryParse(watch.Cursor, out var count) ? count : 0);
-            return Task.FromResult<Sighted?>(new($"{all.Length}", all[read..]));
+            return Task.FromResult<Sighted?>(new($"{all.Length}", all[read..]) { Trouble = Outside.Trouble });
         }
 
         // It takes a moment, in which another payout could be prepared.
