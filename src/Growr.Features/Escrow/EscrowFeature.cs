@@ -11,7 +11,7 @@ namespace Growr.Features.Escrow;
 internal sealed class EscrowFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<EscrowKeys>().Service<Escrows>().Service<EscrowExits>()
+        .Service<EscrowKeys>().Service<Escrows>().Service<EscrowExits>().Service<EscrowMetrics>()
         .Worker<EscrowWatcher>()
         .Table<EscrowRow>("escrows", TableOwner.Organization, table =>
         {

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Diagnostics.Metrics;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
 using Growr.Features.Rails.Providers.Bitcoin;
@@ -11,25 +10,17 @@ namespace Growr.Features.Escrow;
 /// Follows the chain for each organization that has escrows. Their addresses are kept apart from the wallets' places:
 /// there a deposit would be capital, and a claim a move of the office's own money.
 /// </summary>
-internal sealed class EscrowWatcher(GrowrNode node, BitcoinRail rail, Escrows escrows, AccountsStore store)
+internal sealed class EscrowWatcher(
+    GrowrNode node, BitcoinRail rail, Escrows escrows, AccountsStore store, EscrowMetrics metrics)
     : Worker(node, "Escrows of")
 {
     public const string Follower = "escrow";
 
     private readonly GrowrNode _node = node;
     private readonly ConcurrentDictionary<TenantId, ChainFollower> _followers = [];
-    private readonly ConcurrentDictionary<TenantId, (int Ending, bool IsSilent)> _alarms = [];
 
-    public Meter Meter { get; } = new("Growr.Escrows");
-
-    public override Task StartedAsync(CancellationToken cancellationToken)
-    {
-        Meter.CreateObservableGauge("growr.escrows.ending", () => _alarms.Values.Sum(one => one.Ending), null,
-            "Escrows that investors can soon take back alone.");
-        Meter.CreateObservableGauge("growr.escrows.silent", () => _alarms.Values.Count(one => one.IsSilent), null,
-            "Organizations whose escrows are not being read.");
-        return rail.IsOffered ? base.StartedAsync(cancellationToken) : Task.CompletedTask;
-    }
+    public override Task StartedAsync(CancellationToken cancellationToken) =>
+        rail.IsOffered ? base.StartedAsync(cancellationToken) : Task.CompletedTask;
 
     public override async Task<WorkerActor.Wake[]> FindAsync() =>
     [
@@ -38,19 +29,13 @@ internal sealed class EscrowWatcher(GrowrNode node, BitcoinRail rail, Escrows es
            select new WorkerActor.Wake(tenant),
     ];
 
-    public override void Dispose()
-    {
-        Meter.Dispose();
-        base.Dispose();
-    }
-
     protected override async Task<TimeSpan?> RunAsync(string line, CancellationToken stop)
     {
         var tenant = new TenantId(line);
         if (!_node.Serves(tenant) || await store.DoAsync(db => db.EscrowLines.FindAsync(line).AsTask()) is not { } read)
         {
             _followers.TryRemove(tenant, out _);
-            _alarms.TryRemove(tenant, out _);
+            metrics.Alarms.TryRemove(tenant, out _);
             return null;
         }
         var (isDone, isSilent) = (true, false);
@@ -70,7 +55,7 @@ internal sealed class EscrowWatcher(GrowrNode node, BitcoinRail rail, Escrows es
                 return row.Trouble = failed.Message;
             });
         }
-        _alarms[tenant] = ((await escrows.EndingAsync(tenant)).Count, isSilent);
+        metrics.Alarms[tenant] = ((await escrows.EndingAsync(tenant)).Count, isSilent);
         return isDone ? PollEvery : TimeSpan.Zero;
     }
 

@@ -4,7 +4,7 @@ namespace Growr.Host.Tests.Web.Portals.Forms;
 /// A new form on a page that people reach by links is tested without any change here. One that appears only in a rare
 /// state fails this test until a scene leads to it.
 /// </summary>
-[Requires(Need.Node)]
+[Requires(Need.Node, Need.Chain)]
 public sealed class EveryFormTests(ITestOutputHelper output)
 {
     [Fact]
@@ -16,6 +16,7 @@ public sealed class EveryFormTests(ITestOutputHelper output)
         await OutsideScenes.MobileMoneyAsync(walk);
         await PayoutScenes.PlayAsync(walk);
         await OutsideScenes.NetworkAsync(walk);
+        await EscrowScenes.PlayAsync(walk);
         await WalletScenes.PlayAsync(walk);
 
         output.WriteLine($"forms: {PageSources.Forms.Count()} in the sources, {walk.Refusals.Count} refusals read");
