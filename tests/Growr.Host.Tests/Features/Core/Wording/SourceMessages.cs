@@ -126,7 +126,7 @@ internal static partial class SourceMessages
         "IssuanceDesk", "KeyProof",
         // Metrics, and the log of the network.
         "CheckpointStore", "NetworkMetrics", "Neighbourhood", "WitnessingUpkeep", "RestoreCheck", "RailMetrics",
-        "WebhookMetrics", "WalletMetrics", "SpendingMetrics",
+        "WebhookMetrics", "WalletMetrics", "SpendingMetrics", "EscrowMetrics",
         "Nostr/Courier",
         // Between members of a cluster.
         "Common/Reject", "EntityActors", "HomeFence", "WireTypes",
