@@ -16,7 +16,7 @@ namespace Growr.Features.Rails;
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="Amount">The amount, more than zero and at most 10 % above what is owed.</param>
 /// <param name="Prompt">True to ask the borrower on their phone. Providers without a paybill always do.</param>
-/// <param name="Provider">One of `paymentWays`; by default the first that can do it.</param>
+/// <param name="Provider">One of `paymentWays` or `walletWays`; by default the first that can do it.</param>
 /// <param name="Token">For a rail with several tokens; by default its first.</param>
 [ForRepaying, Essential]
 internal sealed record AnnouncePayment(
@@ -71,7 +71,7 @@ internal sealed record AnnouncePayment(
         };
     }
 
-    private RefusedError? RefusalOf(LoanView loan) =>
+    internal RefusedError? RefusalOf(LoanView loan) =>
         !LoanFinder.IsBeingRepaid(loan) ? new RefusedError(Codes.IllegalState, "This loan is not being repaid.")
         : !Amount.IsPositive || IsLarge(loan) || Amount.Currency != loan.ContractAmount.Currency
             ? RefusedError.Invalid("amount", $"Give an amount above zero; {loan.OutstandingAmount} is owed.")

@@ -27,6 +27,9 @@ internal sealed record HttpRoute(string Pattern, RequestDelegate Answer)
     public Func<HttpContext, string?> Organization { get; init; } =
         http => http.Request.RouteValues["tenant"] as string;
 
+    /// <summary>Takes its place where the organization must be looked up; a session does not count then.</summary>
+    public Func<HttpContext, Task<TenantId?>>? FindOrganization { get; init; }
+
     /// <summary>Whether only a cookie counts as a session.</summary>
     public bool IgnoresBearer { get; init; }
 

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Unicode;
+using Growr.Features.Rails.Paying;
 using Growr.Features.Tenancy;
 using Growr.Web.Http;
 using Growr.Web.Portals.Access;
@@ -27,6 +28,7 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoi
         {
             When = (http, value) => IsForPages(http.Request.Method) && page.IsAt(http.Request.Path.Value ?? "", value),
             Organization = _ => null,
+            FindOrganization = page.IsPayLink ? OrganizationOfLinkAsync : null,
             IgnoresBearer = true,
         }));
 
@@ -46,12 +48,17 @@ internal sealed class PortalFront(Gate gate, CallerReader callers, SessionEndpoi
             new() { [nameof(Trouble.TraceId)] = problem.Code == Codes.Internal ? http.TraceIdentifier : null }));
     }
 
+    private async Task<TenantId?> OrganizationOfLinkAsync(HttpContext http) =>
+        await gate.Get<PayLinks>().FindAsync(http.Value(nameof(PayLinkPage.Code))) is { } link
+            ? new(link.TenantId)
+            : null;
+
     private static bool IsForPages(string method) =>
         HttpMethods.IsGet(method) || HttpMethods.IsHead(method) || HttpMethods.IsPost(method);
 
     private async Task HandleAsync(HttpContext http, PortalRoute route)
     {
-        var caller = await callers.ReadCookieAsync(http);
+        var caller = route.IsPayLink ? Caller.Public : await callers.ReadCookieAsync(http);
         if (!caller.IsSignedIn && !route.IsOpen)
         {
             browsers.SendToRenewal(http);

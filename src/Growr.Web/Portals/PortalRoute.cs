@@ -25,6 +25,9 @@ internal sealed record PortalRoute(string Template, Type Page)
 
     public bool IsOpen => Page.IsDefined(typeof(OpenToAllAttribute));
 
+    /// <summary>Its code leads to the organization, and it looks the same whoever is signed in.</summary>
+    public bool IsPayLink => Page == typeof(Access.PayLinkPage);
+
     public bool IsEssential => Page.IsDefined(typeof(EssentialPageAttribute));
 
     public bool TakesFile => Page.IsDefined(typeof(TakesFileAttribute));

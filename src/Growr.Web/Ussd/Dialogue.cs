@@ -2,6 +2,7 @@ using Akka.Actor;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
+using Growr.Features.Rails.Paying;
 using Growr.Features.Registers;
 using Growr.Features.Texts;
 using Growr.Node.Storage;
@@ -37,6 +38,7 @@ internal sealed class Dialogue(Switchboard board, Gate gate, TextWriter log, Dia
     public Organization Organization => gate.Node.FindOrganization(_tenant)!;
     public bool SendsNews => gate.Get<TextRounds>().AreSent;
     public bool SendsCodes => gate.Get<TextMessages>().SendsSms;
+    public bool HasLinks => gate.Get<PayLinks>().Root is not null;
     public bool WantsSame => _step?.WantsSame == true;
     public DateTimeOffset Now => gate.Node.Now;
 

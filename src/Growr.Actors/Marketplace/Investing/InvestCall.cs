@@ -61,4 +61,5 @@ public enum InvestAction
     GetContract,
     Statements,
     FollowLoans,
+    AnnounceFunding,
 }

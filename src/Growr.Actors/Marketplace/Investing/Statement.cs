@@ -78,7 +78,14 @@ public sealed record Statement
         && (intent.ContractHash is not { } hash || (hash.Length == 64 && hash.All(char.IsAsciiHexDigitLower)))
         && (intent.PayTo is not { } to || (Enum.IsDefined(to.NetworkName)
             && AreShort(to.TokenName, to.Address, to.Bank?.Name, to.Bank?.Account, to.Bank?.CreditorReference)))
+        && (intent.Quote is not { } quote || (IsWellFormed(quote.Token) && IsYear(quote.Until.Year)))
+        && intent.Payments?.All(one => IsWellFormed(one.Token) && Enum.IsDefined(one.State) && AreShort(one.Proof))
+            != false
         && intent.Messages.All(message => AreShort(message.Text) && IsYear(message.At.Year));
+
+    private static bool IsWellFormed(TokenAmount amount) =>
+        amount is { Token.Length: <= 20, Units.Length: > 0 and <= 80, Digits: >= 0 and <= TokenAmount.DigitsMax }
+        && amount.Units.All(char.IsAsciiDigit);
 
     private static bool IsWellFormed(StatedEntry entry) =>
         Enum.IsDefined(entry.PaymentType) && Enum.IsDefined(entry.Kind) && Enum.IsDefined(entry.Status)
@@ -90,6 +97,7 @@ public sealed record Statement
 
     private IEnumerable<Money> Amounts() => Intents
         .SelectMany(intent => (Money?[])[intent.Amount, intent.Funded, intent.RepaidPrincipal, intent.RepaidYield])
+        .Concat(Intents.Select(intent => intent.Quote?.Amount))
         .Concat([Returns?.Owed, Returns?.Lost, Returns?.OwedThen]).OfType<Money>()
         .Concat(Entries.Select(entry => entry.Amount))
         .Concat(Returns?.PaidToOthers.Select(payment => payment.Amount) ?? []);

@@ -22,6 +22,12 @@ public sealed record StatedIntent(IntentId Id, IntentStatus Status)
     /// <summary>It is stated only while a signed contract takes money.</summary>
     public StatedPayTo? PayTo { get; init; }
 
+    /// <summary>What the investor was asked to send, while that holds.</summary>
+    public StatedQuote? Quote { get; init; }
+
+    /// <summary>Newest first. Null unless the lender's node finds the money itself, and gives quotes.</summary>
+    public IReadOnlyList<StatedPayment>? Payments { get; init; }
+
     public Money? Funded { get; init; }
 
     public Money? RepaidPrincipal { get; init; }
@@ -35,6 +41,14 @@ public sealed record StatedIntent(IntentId Id, IntentStatus Status)
 /// <summary>Where the investor sends the money: a bank account, or an address on a network.</summary>
 public sealed record StatedPayTo(
     FundingNetwork NetworkName, string TokenName, BankAccount? Bank = null, string? Address = null);
+
+/// <summary>These tokens count as this amount. It has no address, because only that of the contract counts.</summary>
+public sealed record StatedQuote(
+    Money Amount, TokenAmount Token, DateTimeOffset Until, string? Rate = null, string? Invoice = null);
+
+/// <summary>A payment that the lender's node has seen on a chain or by Lightning.</summary>
+public sealed record StatedPayment(
+    string Proof, TokenAmount Token, SeenState State, int Confirmations, int ConfirmationsNeeded);
 
 public sealed record StatedMessage(DateTimeOffset At, bool FromInvestor, string Text);
 

@@ -49,8 +49,30 @@ public static class StatementCheck
             PaymentType: FundingDirection.Incoming, Kind: FundingKind.Principal, Status: FundingRowStatus.Confirmed,
         }));
 
+    /// <summary>What the current contract waits for. Money that has arrived and does not count yet is paid.</summary>
+    public static Money? Unpaid(this Statement statement)
+    {
+        var intent = statement.Current();
+        return intent.Amount - statement.Sum(entry => entry.IntentId == intent.Id && entry is
+        {
+            PaymentType: FundingDirection.Incoming, Kind: FundingKind.Principal, Status: not FundingRowStatus.Reverted,
+        });
+    }
+
+    /// <summary>Whether a payment was taken back, and counts again with a new receipt, as after a reorganization.
+    /// </summary>
+    public static bool CountsAgain(this Statement statement, StatedEntry entry) =>
+        entry is { Status: FundingRowStatus.Reverted, Proof: not null } && statement.Entries.Any(other =>
+            other is { Status: FundingRowStatus.Confirmed, Receipt: not null }
+            && (other.IntentId, other.Kind, other.Amount) == (entry.IntentId, entry.Kind, entry.Amount)
+            && TransactionOf(other.Proof) == TransactionOf(entry.Proof));
+
     public static Money Sum(this Statement statement, Func<StatedEntry, bool> counts) =>
         statement.Entries.Where(counts).Aggregate(Money.Zero(statement.Currency), (sum, one) => sum + one.Amount);
+
+    // A reorganization can change the number behind a transaction's hash.
+    private static string? TransactionOf(string? proof) =>
+        proof?.Split(':') is [{ Length: >= 64 } hash, _] ? hash : proof;
 
     private static bool IsPlausible(Statement statement) =>
         statement.Intents.Count <= IntentsMax

@@ -5,11 +5,12 @@ using Growr.Actors.Identity.Jose;
 using Growr.Actors.Marketplace.Investing;
 using Growr.Features.Funding;
 using Growr.Features.Investing;
+using Growr.Features.Rails.Paying;
 
 namespace Growr.Features.Network.Guests;
 
 /// <summary>States what an investor of this node would read in intents, funding entries and returns.</summary>
-internal sealed class GuestStatements(GrowrNode node, IntentDesk desk)
+internal sealed class GuestStatements(GrowrNode node, IntentDesk desk, FundingProgresses progresses)
 {
     /// <summary>One statement for each project in which the guest has an intent.</summary>
     public async Task<List<string>> SignAsync(Call call, string investorDid)
@@ -25,7 +26,8 @@ internal sealed class GuestStatements(GrowrNode node, IntentDesk desk)
                 ? EntriesOf(account, call.User)
                 : [];
             if (entries.Count > 0) returns ??= await ReturnsAsync(call);
-            var shown = await Task.WhenAll(view.Intents.Select(one => desk.ShownAsync(call, call.Tenant, one)));
+            var shown = await Task.WhenAll(view.Intents.Select(async one =>
+                Stated(await desk.ShownAsync(call, call.Tenant, one), await progresses.OfAsync(call.Tenant, one))));
             signed.Add(new Statement
             {
                 Organization = signer.Did(),
@@ -34,7 +36,7 @@ internal sealed class GuestStatements(GrowrNode node, IntentDesk desk)
                 Version = view.Version,
                 Project = JsonSerializer.SerializeToElement(
                     PublicProjectBook.Sanitized(call.Books.Read("projects").Row(BookKeys.Project(project))!)),
-                Intents = Array.ConvertAll(shown, Stated),
+                Intents = shown,
                 Entries = entries,
                 Returns = returns?.GetValueOrDefault(project),
             }.Sign(signer));
@@ -42,13 +44,18 @@ internal sealed class GuestStatements(GrowrNode node, IntentDesk desk)
         return signed;
     }
 
-    private static StatedIntent Stated(IntentView intent) => new(intent.Id, intent.Status)
+    private static StatedIntent Stated(IntentView intent, FundingProgress? progress) => new(intent.Id, intent.Status)
     {
         Amount = intent.Amount,
         SourceId = intent.SourceId,
         ContractHash = intent.Contracts.LastOrDefault()?.Hash,
         Countersigned = intent.Contracts is [.., var last] ? last.OriginatorSignedAt is not null : null,
         PayTo = intent.PayTo is { } to ? new(to.NetworkName, to.TokenName, to.Bank, to.Address) : null,
+        Quote = progress?.Quote is var (amount, _, asked)
+            ? new(amount, new(asked.Token, asked.Units, asked.Digits), asked.Until, asked.Rate, asked.Invoice)
+            : null,
+        Payments = progress?.Payments.Select(one =>
+            new StatedPayment(one.Proof!, one.Token, one.State, one.Confirmations, one.ConfirmationsNeeded)).ToList(),
         Funded = intent.Funded,
         RepaidPrincipal = intent.RepaidPrincipal,
         RepaidYield = intent.RepaidYield,

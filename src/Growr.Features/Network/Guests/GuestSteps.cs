@@ -3,6 +3,7 @@ using Growr.Actors.Books;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Investing;
 using Growr.Features.Investing;
+using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Network.Guests;
 
@@ -29,6 +30,7 @@ internal sealed class GuestSteps(GuestAccounts guests, GuestLimits limits, Inten
             InvestAction.SignContract => SignAsync(request, request.Arguments<SignContract>()),
             InvestAction.RejectInvitation => request.DoAsync(request.Arguments<RejectInvitation>()),
             InvestAction.WithdrawIntent => request.DoAsync(request.Arguments<WithdrawIntent>()),
+            InvestAction.AnnounceFunding => AnnounceAsync(request, request.Arguments<AnnounceFunding>()),
             var other => throw new UnreachableException($"{other}"),
         };
         await step;
@@ -80,6 +82,12 @@ internal sealed class GuestSteps(GuestAccounts guests, GuestLimits limits, Inten
         if (await IsNewAsync(request.Call, sign.IntentId))
             await RefuseBlockedAsync(request);
         await request.DoAsync(sign);
+    }
+
+    private async Task AnnounceAsync(GuestRequest request, AnnounceFunding announce)
+    {
+        await RefuseBlockedAsync(request);
+        await request.DoAsync(announce);
     }
 
     /// <summary>A repeat keeps its answer after a block, and does not bring an erased name back.</summary>

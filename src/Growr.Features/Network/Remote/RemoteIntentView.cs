@@ -4,6 +4,7 @@ using Growr.Actors.Investing;
 using Growr.Actors.Marketplace.Investing;
 using Growr.Actors.Marketplace.Remote;
 using Growr.Features.Investing;
+using Growr.Features.Rails.Paying;
 
 namespace Growr.Features.Network.Remote;
 
@@ -40,10 +41,12 @@ public sealed record RemoteIntentView(
     /// <summary>SHA-256 of the current contract in lower-case hex; null without one.</summary>
     public string? ContractHash { get; init; }
 
-    /// <summary>Where to send the money, from the signed statement; null before you have signed.</summary>
-    public CapitalDestination? PayTo => Current is { Status: IntentStatus.Signed or IntentStatus.Funded, PayTo: { } to }
-        ? new(to.NetworkName, to.TokenName, to.Bank, to.Address)
-        : null;
+    /// <summary>Where to send the money; null before you have signed, and for an address that your contract lacks.
+    /// </summary>
+    public CapitalDestination? PayTo { get; init; }
+
+    /// <summary>What to send and what has come; null unless the lender's node finds the money itself.</summary>
+    public FundingProgress? Progress { get; init; }
 
     /// <summary>Money that has arrived and counts.</summary>
     public Money? Funded => Current?.Funded;
@@ -54,8 +57,9 @@ public sealed record RemoteIntentView(
     /// <summary>Yield that was paid.</summary>
     public Money? RepaidYield => Current?.RepaidYield;
 
-    /// <summary>The receipts for your payments in all rounds. This node has verified each.</summary>
-    public ImmutableArray<string> Receipts => [.. Kept?.Entries.Select(entry => entry.Receipt).OfType<string>() ?? []];
+    /// <summary>The receipts for your payments in all rounds, the newest for each. This node has verified them.</summary>
+    public ImmutableArray<string> Receipts =>
+        [.. Kept?.Entries.Where(entry => !Kept.CountsAgain(entry)).Select(entry => entry.Receipt).OfType<string>() ?? []];
 
     /// <summary>The signed statement that counts, a compact JWS; null before the first answer.</summary>
     public string? Statement { get; init; }

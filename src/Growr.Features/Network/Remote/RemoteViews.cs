@@ -1,21 +1,30 @@
 using Growr.Actors.Funding;
 using Growr.Actors.Identity.Jose;
+using Growr.Actors.Investing;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Investing;
 using Growr.Actors.Marketplace.Remote;
 using Growr.Features.Network.Following;
+using Growr.Features.Rails.Paying;
+using Growr.Features.Rails.Providers.Lightning;
+using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Network.Remote;
 
 /// <summary>Shows an investment to its investor, with the warnings that it has earned.</summary>
 internal sealed class RemoteViews(
-    RemoteIntents intents, RemotePapers papers, MetLenders lenders, LenderCalls calls, FollowedBooks books)
+    RemoteIntents intents, RemotePapers papers, MetLenders lenders, LenderCalls calls, FollowedBooks books,
+    LightningSettings lightning, Explorers explorers, TimeProvider clock)
 {
     public async Task<RemoteIntentView> OfAsync(RemoteDeal deal)
     {
         var (state, lender) = (deal.State, deal.Lender);
         var text = await papers.TextAsync(deal, state.Kept?.Digest);
         var kept = text is null ? null : Statement.ReadStored(text);
+        var place = await PlaceAsync(deal, kept?.Current());
+        var warnings = (await WarningsAsync(deal, kept, place)).ToList();
+        var mayPay = state.Step is null
+            && !warnings.Exists(code => code is "CONFLICT" or "BLOCKED" or "BEHIND" or "OTHER_TERMS");
         return new(
             deal.Id, lender.Did, lender.Manifest.Name, deal.NodeDid, lender.Node.Domain, deal.ProjectKey,
             kept?.ProjectName ?? deal.Row.Project, calls.KeyOf(deal.Investor, lender.Did).Did())
@@ -24,7 +33,9 @@ internal sealed class RemoteViews(
             Refusal = state.Refusal is { } box ? intents.Open<Refusal>(deal.Id, box) : null,
             ContractHash = deal.ContractHash,
             Statement = text,
-            Warnings = [.. await WarningsAsync(deal, kept)],
+            Warnings = [.. warnings],
+            PayTo = place.To is { } to ? new(to.NetworkName, to.TokenName, to.Bank, to.Address) : null,
+            Progress = ProgressOf(kept, place, mayPay),
             HeardAt = deal.Row.HeardAt,
             Currency = Currency.Parse(deal.Row.Currency),
             Kept = kept,
@@ -32,19 +43,56 @@ internal sealed class RemoteViews(
         };
     }
 
-    private async Task<IEnumerable<string>> WarningsAsync(RemoteDeal deal, Statement? kept)
+    private async Task<CheckedPlace> PlaceAsync(RemoteDeal deal, StatedIntent? intent)
+    {
+        var contract = new ContractText((await papers.ContractAsync(deal, intent?.ContractHash))?.Content ?? []);
+        if (intent is not { Status: IntentStatus.Signed or IntentStatus.Funded, PayTo: { } to })
+            return new(contract.IsWatched);
+        return !contract.Names(to) ? new(IsInContract: false, IsForeign: true) : new(contract.IsWatched, To: to,
+            Quote: intent.Quote is { } quote ? QuoteCheck.Read(quote, to, lightning.Network ?? "main") : null);
+    }
+
+    private FundingProgress? ProgressOf(Statement? kept, CheckedPlace place, bool mayPay)
+    {
+        if (place.To is not { } to || kept!.Current().Payments is not { } payments)
+            return null;
+        var left = mayPay && kept!.Unpaid() is { IsPositive: true } unpaid ? unpaid : Money.Zero(kept!.Currency);
+        var holds = place.Quote is { } quote && quote.Amount <= left && clock.GetUtcNow() < quote.PayTo.Until;
+        return new(left, holds ? place.Quote : null, [.. payments.Take(Paging.SizeDefault).Select(Shown)]);
+
+        // Only a verified receipt shows that a payment counts.
+        SeenPayment Shown(StatedPayment one)
+        {
+            var entry = kept!.Entries.FirstOrDefault(entry =>
+                entry is { Status: FundingRowStatus.Confirmed, Receipt: not null }
+                && Reference.Canonical(entry.Proof ?? "") == Reference.Canonical(one.Proof));
+            var state = entry is not null ? SeenState.Counted : one.State == SeenState.Counted ? SeenState.Seen
+                : one.State;
+            return new(one.Token, state, one.Confirmations, one.ConfirmationsNeeded)
+            {
+                Amount = entry?.Amount,
+                FundingKey = entry?.Key,
+                Proof = one.Proof,
+                ProofUrl = explorers.UrlOf($"{to.NetworkName}".ToUpperInvariant(), one.Proof),
+            };
+        }
+    }
+
+    private async Task<IEnumerable<string>> WarningsAsync(RemoteDeal deal, Statement? kept, CheckedPlace place)
     {
         (string Code, bool Applies)[] all =
         [
             ("CONFLICT", deal.Lender.IsInConflict),
             ("BLOCKED", deal.Lender.Node.Trust == NodeTrust.Blocked),
             ("BEHIND", deal.State.IsBehind),
-            ("PAY_TO_CHANGED", deal.State.HasChangedPayTo),
-            ("OTHER_TERMS", deal.State.HasOtherTerms
+            ("PAY_TO_CHANGED", deal.State.HasChangedPayTo && !place.IsInContract),
+            ("OTHER_TERMS", deal.State.HasOtherTerms || place.IsForeign
                 || (kept is not null && (kept.ExceedsContract() || await ClaimsSignatureAsync(deal, kept)))),
             ("TAKEN_BACK", kept?.Entries.Any(entry =>
-                entry is { PaymentType: FundingDirection.Incoming, Status: FundingRowStatus.Reverted }) == true),
-            ("BAD_ANSWER", (await lenders.FindAsync(deal.OrganizationDid, deal.Investor))!.HasBadAnswer),
+                entry is { PaymentType: FundingDirection.Incoming, Status: FundingRowStatus.Reverted }
+                && !kept.CountsAgain(entry)) == true),
+            ("BAD_ANSWER", (await lenders.FindAsync(deal.OrganizationDid, deal.Investor))!.HasBadAnswer
+                || (place is { To: not null, Quote: null } && kept!.Current().Quote is not null)),
         ];
         return all.Where(one => one.Applies).Select(one => one.Code).Concat(
             deal.State.Kept is { IsFunded: true } ? await books.WarningsAsync(deal.Lender.Did, deal.ProjectKey) : []);
@@ -59,4 +107,12 @@ internal sealed class RemoteViews(
         && !new[] { deal.State.Step, deal.State.Agreed }.Any(step =>
             step?.Action == RemoteAction.SignContract && step.Before!.ContractHash == intent.ContractHash)
         && (await papers.ContractAsync(deal, intent.ContractHash))?.SignatureOf(kept.Investor) is null;
+
+    /// <summary>The stated place to pay, compared with the signed contract.</summary>
+    /// <param name="IsInContract">True if the contract has a place of its own, and no other is stated.</param>
+    /// <param name="IsForeign">True if a place is stated that the contract does not name.</param>
+    /// <param name="To">The place, if it can be shown.</param>
+    /// <param name="Quote">The stated quote, if it has passed its check.</param>
+    private sealed record CheckedPlace(
+        bool IsInContract, bool IsForeign = false, StatedPayTo? To = null, PayQuote? Quote = null);
 }

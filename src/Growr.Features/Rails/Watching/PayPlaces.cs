@@ -44,16 +44,11 @@ internal sealed class PayPlaces(
                 : throw RefusedError.CommandReused;
     }
 
-    /// <summary>Long enough to be the only secret of an open page.</summary>
     public string CodeOf(TenantId tenant, string orderId) =>
         Convert.ToHexStringLower(keys.TokenSecret("place code", $"{tenant}\0{orderId}"))[..16];
 
     public Task<GivenPlace?> FindAsync(TenantId tenant, string code) =>
         node.Entities.Query<GivenPlace>(new GetPlace(Expected.IdOf(tenant, code)));
-
-    /// <summary>Null for a code that nobody was given.</summary>
-    public async Task<TenantId?> TenantOfAsync(string code) =>
-        await store.DoAsync(db => db.PlaceCodes.FindAsync(code).AsTask()) is { } row ? new(row.TenantId) : null;
 
     /// <summary>How a place was first given, which says what it is for; null if it never was.</summary>
     public async Task<GivenPlace?> FirstAsync(TenantId tenant, string provider, string place) =>
@@ -78,14 +73,15 @@ internal sealed class PayPlaces(
     {
         if (order.Amount is not { } amount)
             return asked with { Units = order.Units };
-        var rate = await rates.FindAsync(tenant, token.Name, amount.Currency) ?? throw NoRate;
+        var rate = order.Like?.Quote?.Rate
+            ?? await rates.FindAsync(tenant, token.Name, amount.Currency) ?? throw NoRate;
         // Wallets let people type eight decimals.
         var digits = Math.Min(token.Digits, TokenAmount.BitcoinDigits);
         var units = rate.TokensRoundingUp(amount, digits).Units + new string('0', token.Digits - digits);
         var least = TokenAmount.Of(token.Name, token.UnitsMin, token.Digits);
         if ((least with { Units = units }).Count() < token.UnitsMin)
             throw RefusedError.Invalid("amount", $"Pay at least {least} this way, or choose another way to pay.");
-        var until = rate.IsFixed() ? asked.At + LifetimeWithoutRate : asked.Until;
+        var until = order.Like?.Until ?? (rate.IsFixed() ? asked.At + LifetimeWithoutRate : asked.Until);
         return asked with { Units = units, Quote = new(amount, rate), Until = until };
     }
 

@@ -13,6 +13,9 @@ internal sealed record PlaceOrder(string Id, PlacePurpose Purpose)
     /// <summary>Exactly these, at the rate of the time when they come.</summary>
     public string? Units { get; init; }
 
+    /// <summary>Another place for the same amount, whose rate and end this one shares.</summary>
+    public GivenPlace? Like { get; init; }
+
     /// <summary>By default the rail's first.</summary>
     public string? Token { get; init; }
 

@@ -13,9 +13,9 @@ internal sealed class WatchedMoney(GrowrNode node, Wallets wallets, AccountsStor
         ? null
         : await store.DoAsync(db => db.Sightings.FindAsync(id.Tenant.Value, id.Key).AsTask());
 
-    /// <summary>The latest payments to one address or invoice, newest first.</summary>
-    public async Task<ArrivedMoney[]> OfPlaceAsync(TenantId tenant, string place) => await Task.WhenAll(
-        (await store.DoAsync(db => db.SightingsOf(tenant).Where(row => row.Place == place)
+    /// <summary>The latest payments to some addresses or invoices, newest first.</summary>
+    public async Task<ArrivedMoney[]> OfPlacesAsync(TenantId tenant, List<string> places) => await Task.WhenAll(
+        (await store.DoAsync(db => db.SightingsOf(tenant).Where(row => places.Contains(row.Place))
             .OrderByDescending(row => row.SeenAt).Take(Paging.SizeDefault).ToListAsync())).Select(ShownAsync));
 
     public async Task<ArrivedMoney> ShownAsync(SightingRow row)

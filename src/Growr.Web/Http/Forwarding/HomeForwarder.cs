@@ -62,7 +62,7 @@ internal sealed class HomeForwarder : IDisposable
     /// </exception>
     public async Task<bool> TryAsync(HttpContext http)
     {
-        if (RequestTenant.Of(http) is not { } tenant)
+        if (await RequestTenant.FindAsync(http) is not { } tenant)
         {
             await _member.Homes.RequireCurrentAsync();
             return false;
@@ -88,7 +88,7 @@ internal sealed class HomeForwarder : IDisposable
     /// <exception cref="HttpProblem">421: its organization does not live here.</exception>
     public async Task RequireHereAsync(HttpContext http)
     {
-        if (RequestTenant.Of(http) is { } tenant && await FindAsync(tenant) is not (true, null))
+        if (await RequestTenant.FindAsync(http) is { } tenant && await FindAsync(tenant) is not (true, null))
             throw new HttpProblem(
                 StatusCodes.Status421MisdirectedRequest,
                 Codes.Timeout,

@@ -9,6 +9,10 @@ namespace Growr.Web.Http.Forwarding;
 /// </summary>
 internal static class RequestTenant
 {
+    /// <inheritdoc cref="Of"/>
+    public static ValueTask<TenantId?> FindAsync(HttpContext http) =>
+        HttpRoute.Of(http).FindOrganization is { } find ? new(find(http)) : new(Of(http));
+
     /// <returns>Null for what every member can answer.</returns>
     public static TenantId? Of(HttpContext http)
     {

@@ -41,6 +41,7 @@
     return { part: part, state: stateOf(part) }
   })
   function stateOf (part) { return part.getAttribute('data-fresh') || part.innerHTML }
+  function pauseOf (part) { return part ? Number(part.getAttribute('data-pause')) || 700 : 10000 }
   function refresh () {
     if (document.hidden) return void setTimeout(refresh, 700)
     fetch(location.href, { credentials: 'same-origin' })
@@ -54,7 +55,7 @@
           one.state = stateOf(made)
           one.part.innerHTML = made.innerHTML
         })
-        setTimeout(refresh, page.querySelector('[data-fresh]') ? 700 : 10000)
+        setTimeout(refresh, pauseOf(page.querySelector('[data-fresh]')))
       })
   }
   if (fresh.length && window.fetch) setTimeout(refresh, 700)

@@ -2,6 +2,7 @@ using Growr.Actors.Lending;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
+using Growr.Features.Rails.Paying;
 
 namespace Growr.Web.Ussd.Menu;
 
@@ -46,17 +47,27 @@ internal static class Paying
 
     private static async Task<Step> WhichWayAsync(this Dialogue d, LoanKey key, Money amount)
     {
-        if ((await d.AskAsync(new ListPaymentWays())).FirstOrDefault(one => one.HasRepayments) is not { } way)
+        var way = (await d.AskAsync(new ListPaymentWays())).FirstOrDefault(one => one.HasRepayments);
+        var hasWallet = d.HasLinks && await d.AskAsync(new ListWalletWays()) is not [];
+        if (way is null && !hasWallet)
             return d.End("pay.cash");
         var hasBoth = way is { Paybill: not null, HasPrompts: true };
-        return d.Ask(hasBoth ? "pay.rail.both" : "pay.rail", [("inst", amount)], choice => choice switch
+        var (screen, bitcoin) = way is null ? ("pay", "1") : hasBoth ? ("pay.rail.both", "4") : ("pay.rail", "3");
+        return d.Ask(hasWallet ? $"{screen}.btc" : screen, [("inst", amount)], choice => choice switch
         {
+            _ when hasWallet && choice == bitcoin => d.LinkAsync(key, amount),
             "1" => d.AnnounceAsync(new(key, amount)),
             "2" => d.End("pay.cash"),
             "3" when hasBoth => d.AnnounceAsync(new(key, amount, Prompt: true)),
             "0" => d.PayAsync(key),
             _ => Step.NotUnderstood,
         });
+    }
+
+    private static async Task<Step> LinkAsync(this Dialogue d, LoanKey key, Money amount)
+    {
+        var link = await d.DoAsync(new CreatePayLink(key, amount, Send: true));
+        return d.End(link.IsSent ? "pay.link" : "pay.link.plain", ("inst", amount), ("link", link.Url));
     }
 
     private static async Task<Step> AnnounceAsync(this Dialogue d, AnnouncePayment wish)

@@ -2,6 +2,7 @@ using Growr.Actors.Payments;
 using Growr.Features.Core.Wording;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
+using Growr.Features.Rails.Paying;
 using Growr.Web.Portals.Office.Spending;
 
 namespace Growr.Web.Portals.Office.Lending;
@@ -11,6 +12,9 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
 {
     /// <summary>Tells the next page which payment has just been booked.</summary>
     public const string ReceiptNote = "receipt";
+
+    /// <summary>Tells it the code of the link that has just been made.</summary>
+    public const string LinkNote = "link";
 
     /// <summary>Null unless the amount of a repayment needs a tick.</summary>
     public UnusualAmount? Unusual { get; private set; }
@@ -27,6 +31,7 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
             new AddRepayment(Key, Amount, form.Choice<PaymentRail>("rail"), form.Text("proof"), form.Day("valueDate"),
                 form["isSeparate"] == "yes"),
             form.Text("proof")),
+        "link" => LinkAsync(),
         "refund" => DoAsync(new AddReturn(Key, PaymentDirection.Refund, Amount)),
         "cashBack" => DoAsync(new AddReturn(Key, PaymentDirection.CashBack, Amount)),
         "returnDeposit" => DoAsync(new AddReturn(Key, PaymentDirection.DepositReturn, Amount)),
@@ -74,6 +79,15 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
     private async Task ConfirmAsync() => await TellAsync(form.Has("proof")
         ? await page.ConfirmAsync(new(form.Key), null, form.Text("proof"), ValueDate)
         : await page.ConfirmAsync(new(form.Key), form.Text("code"), null, null));
+
+    private async Task LinkAsync()
+    {
+        var link = await Visit.DoAsync(new CreatePayLink(Key, Amount, Send: true));
+        Visit.Notes.Leave(LinkNote, Visit.Path, link.Code);
+        Visit.Done(said: link.IsSent
+            ? T["The link is on its way by text message."]
+            : T["No text message can be sent. Pass on the link below yourself."]);
+    }
 
     private async Task SettleAsync()
     {

@@ -1,0 +1,38 @@
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Loans;
+using Growr.Features.Texts;
+
+namespace Growr.Features.Rails.Paying;
+
+/// <summary>
+/// Makes a page on which anybody can repay this amount from a wallet, for 7 days and without signing in.
+/// RATE_LIMITED for an hour after ten.
+/// </summary>
+/// <param name="LoanKey">Key of the loan.</param>
+/// <param name="Amount">The amount, more than zero and at most 10 % above what is owed.</param>
+/// <param name="Send">True to send the borrower its address, if the node has text messages and a public URL.</param>
+[ForRepaying, Essential]
+internal sealed record CreatePayLink(LoanKey LoanKey, Money Amount, bool Send = false) : Command<CreatedPayLink>
+{
+    protected override async Task<CreatedPayLink> RunAsync(Call call)
+    {
+        var (loan, links, texts) = (await call.LoanAsync(LoanKey), call.Get<PayLinks>(), call.Get<TextRounds>());
+        var code = await links.CreateAsync(call, loan, Amount);
+        var url = links.Root is { } root ? root + code : null;
+        if (!Send || url is null || !texts.AreSent
+            || await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan) is not { Phone: not null } to)
+            return new(code, url, IsSent: false);
+        await texts.AddAsync(to, $"link:{code}", MessageKind.News, PhoneTexts.Of(to.Locale)
+            .Message("sms.link", Sender.Of(call.Organization), [("inst", Amount), ("link", url)]));
+        return new(code, url, IsSent: true);
+    }
+}
+
+/// <summary>A new link for a repayment.</summary>
+/// <param name="Code">Its secret, for `payLink` and `quotePayLink`.</param>
+/// <param name="Url">Its page; null if the node has no public URL.</param>
+/// <param name="IsSent">True if a text message is on its way to the borrower.</param>
+internal sealed record CreatedPayLink(string Code, string? Url, bool IsSent)
+{
+    public override string ToString() => "link for a repayment";
+}
