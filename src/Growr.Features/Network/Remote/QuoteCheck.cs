@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Growr.Actors.Marketplace.Investing;
 using Growr.Actors.Projects;
 using Growr.Features.Rails.Paying;
@@ -6,7 +7,7 @@ using Growr.Features.Rails.Providers.Lightning;
 namespace Growr.Features.Network.Remote;
 
 /// <summary>Checks what a lender asks for. The link for the wallet is made here, never taken from the lender.</summary>
-internal static class QuoteCheck
+internal static partial class QuoteCheck
 {
     /// <param name="quote">From a statement.</param>
     /// <param name="to">The place that the signed contract names.</param>
@@ -16,7 +17,9 @@ internal static class QuoteCheck
     {
         var (asked, currency) = (quote.Token, quote.Amount.Currency);
         var rate = ExchangeRate.Fixed(asked.Token, currency, default)
-            ?? ExchangeRate.Typed(asked.Token, currency, quote.Rate ?? "", default);
+            ?? (quote.Rate is { } price && Price().IsMatch(price)
+                ? ExchangeRate.Of(asked.Token, currency, ExchangeRate.PriceOf(price), "lender", default)
+                : null);
         if (rate is null || !quote.Amount.IsPositive || !IsAgreed(asked, to) || asked.ToDecimalString()
             != rate.TokensRoundingUp(quote.Amount, Math.Min(asked.Digits, TokenAmount.BitcoinDigits)).ToDecimalString())
             return null;
@@ -47,4 +50,7 @@ internal static class QuoteCheck
                 asked is { Token: TokenAmount.RootstockBitcoin, Digits: >= TokenAmount.BitcoinDigits },
             var (_, dollar) => asked.Token.Equals(dollar, StringComparison.OrdinalIgnoreCase) && asked.Digits >= 2,
         };
+
+    [GeneratedRegex(@"^[0-9]{1,30}(\.[0-9]{1,18})?\z")]
+    private static partial Regex Price();
 }

@@ -25,8 +25,9 @@ internal sealed class FundingProgresses(
         var given = left.IsPositive && status == FundingStatus.Active && project.Status == ProjectStatus.Activated
             ? await NewestAsync(tenant, kind, intent, source)
             : null;
+        // Tables keep whole milliseconds.
         var holds = given?.Quote!.Amount <= left
-            && !rows.Exists(row => row.State < SightState.Gone && row.SeenAt >= given!.At);
+            && !rows.Exists(row => row.State < SightState.Gone && row.SeenAt > given!.At.AddMilliseconds(-1));
         return new(Money.Max(left, Money.Zero(left.Currency)), holds ? PayQuote.Of(kind, given!) : null,
         [
             .. (await Task.WhenAll(rows.Select(money.ShownAsync))).Select(one => SeenPayment.Of(one) with

@@ -24,9 +24,12 @@ public sealed class ForeignIdTests
         "payout", "settlePayout", "dismissPayout", "assignArrival", "checkArrival", "dismissArrival", "returnArrival",
         "dismissPrompt", "confirmAdmin", "confirmMonthClosing", "rejectMonthClosing",
         "reversalRequests", "timeline", "round", "assignBorrowers", "borrowerDebts", "publicContact",
+        // Its code is the only way to it.
+        "payLink",
         // These need a network, and are asked in its tests.
         "networkProjects", "remoteIntent", "remoteContract", "remoteStatements", "remoteLoans", "remoteBook",
-        "requestRemoteInvitation", "acceptRemoteInvitation", "signRemoteContract", "leaveRemoteIntent"];
+        "requestRemoteInvitation", "acceptRemoteInvitation", "signRemoteContract", "leaveRemoteIntent",
+        "announceRemoteFunding"];
 
     [Fact]
     public async Task Every_field_answers_an_id_of_another_organization_as_one_that_does_not_exist()

@@ -16,8 +16,9 @@ public sealed class TwoNodes : IAsyncLifetime, IPeerCalls
 {
     private readonly OnDemand _started;
 
-    public TwoNodes() =>
-        (Lender, Fund, _started) = (new(Clock), new(Clock) { Changed = usual => FundSettings(usual) }, new(StartAsync));
+    public TwoNodes() => (Lender, Fund, _started) = (
+        new(Clock) { Changed = usual => LenderSettings(usual) }, new(Clock) { Changed = usual => FundSettings(usual) },
+        new(StartAsync));
 
     internal DemoClock Clock { get; } = new(TimeProvider.System.GetUtcNow());
 
@@ -26,6 +27,8 @@ public sealed class TwoNodes : IAsyncLifetime, IPeerCalls
     internal TestNode Fund { get; }
 
     internal Func<NodeSettings, NodeSettings> FundSettings { get; set; } = usual => usual;
+
+    internal Func<NodeSettings, NodeSettings> LenderSettings { get; set; } = usual => usual;
 
     internal Office Office { get; private set; } = null!;
 

@@ -19,5 +19,12 @@ internal static class WalletScenes
         await office.PollAsync();
         await office.DoAsync(new ConnectRail("CHAIN", null, [new("xpub", "second")]));
         await scene.SeeAsync("office/money/wallets");
+
+        var (loan, borrower) = await office.LoanAsync();
+        await scene.SendAsync(borrower.Caller, $"my/pay/{loan}", "wallet");
+        await scene.SendAsync(scene.Admin, $"office/loans/{loan}", "link");
+        var (_, investor) = await office.IntentAsync(
+            await office.SourceAsync(FundingNetwork.Rootstock), 90_000, MemoryRail.AddressAt("own", default, 0));
+        await scene.SendAsync(investor, $"invest/projects/{office.Project}/intent", "announce");
     }
 }

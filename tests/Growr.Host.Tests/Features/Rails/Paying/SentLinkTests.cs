@@ -1,0 +1,67 @@
+using System.Net;
+using Growr.Actors.Common;
+using Growr.Features.Core;
+using Growr.Features.Rails.Paying;
+using Growr.Host.Tests.Features.Rails.Lightning;
+using Growr.Host.Tests.Features.Rails.Watching;
+using Growr.Host.Tests.Node.Clustering;
+using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Portals;
+using Growr.Host.Tests.Web.Portals.Forms;
+
+namespace Growr.Host.Tests.Features.Rails.Paying;
+
+[Requires(Need.Node)]
+public sealed class SentLinkTests(PostgresServer server)
+{
+    [Fact]
+    public async Task A_borrower_gets_the_link_by_text_message_from_the_menu_and_from_the_agent()
+    {
+        await using var peer = await WalletPeer.StartAsync();
+        var own = new IPEndPoint(IPAddress.Loopback, FreePort.Find());
+        await using var house = await PhoneHouse.StartAsync(new()
+        {
+            Changed = usual => LightningHouse.WithLightning(usual) with { Http = own, PublicUrl = $"http://{own}" },
+        });
+        var office = await new WalletOffice(house.Lender, null!).WithProjectAsync();
+        var (loan, member) = await office.LoanAsync();
+        Assert.DoesNotContain("Bitcoin", (await house.DialAsync(member, "2", "1")).Screen);
+        await ConnectAsync(office, peer);
+
+        var phone = await house.DialAsync(member, "2", "2", "700");
+        Assert.EndsWith("\n4 Bitcoin\n0 Back", phone.Screen);
+        Assert.StartsWith("END You get a link by SMS", await phone.TypeAsync("4"));
+        await OpensAsync("0.000007 BTC");
+
+        var agent = await new Scene(new(), house.Portal, house.Lender).BrowserAsync(house.Lender.Agent.Caller);
+        (await agent.DoAsync($"office/loans/{loan}", "link", "amount=800")).Says($"http://{own}/pay/");
+        await OpensAsync("0.000008 BTC");
+
+        async Task OpensAsync(string asked)
+        {
+            var link = new Uri((await house.TextAsync(member, $"http://{own}/pay/")).Split(' ')[^1]);
+            (await new PageClient(house.Portal.Pages).DoAsync(link.AbsolutePath, "quote")).Says(asked);
+        }
+    }
+
+    [Fact, Requires(Need.PostgreSql, Need.Deep)]
+    public async Task A_link_is_answered_by_the_home_whichever_member_gets_it()
+    {
+        await using var peer = await WalletPeer.StartAsync();
+        await using var cluster = new TestCluster(await server.NewDatabaseAsync());
+        var home = await cluster.StartAsync(LightningHouse.WithLightning(cluster.Settings("home")));
+        var office = await WalletOffice.FoundAsync(home.Api.Gate);
+        await ConnectAsync(office, peer);
+        var link = await office.DoAsync(new CreatePayLink((await office.LoanAsync()).Key, office.Of(700)));
+
+        // This member may not reach the wallet, so an invoice can only come from the home.
+        var door = await cluster.StartAsync(
+            LightningHouse.WithLightning(cluster.Settings("door", MemberRoles.Gateway)) with { AsksLoopback = false });
+
+        (await new PageClient(door.Api.Pages).DoAsync($"pay/{link.Code}", "quote")).Says("lnbcrt");
+        Assert.NotNull((await door.Api.Gate.AskAsync(Caller.Public, new FindPayLink(link.Code))).Quote);
+    }
+
+    private static async Task ConnectAsync(WalletOffice office, WalletPeer peer) =>
+        await office.ConnectAsync("LIGHTNING", new() { ["connection"] = (await peer.WalletAsync()).Connection });
+}
