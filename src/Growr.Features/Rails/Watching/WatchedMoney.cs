@@ -9,7 +9,7 @@ namespace Growr.Features.Rails.Watching;
 internal sealed class WatchedMoney(GrowrNode node, Wallets wallets, AccountsStore store, Explorers explorers)
 {
     /// <summary>Null for mobile money, and for an arrival that does not exist.</summary>
-    public async Task<SightingRow?> FindAsync(EntityId id) => wallets.Offered is []
+    public async Task<SightingRow?> FindAsync(EntityId id) => !wallets.AreInUse
         ? null
         : await store.DoAsync(db => db.Sightings.FindAsync(id.Tenant.Value, id.Key).AsTask());
 
