@@ -25,9 +25,9 @@ public sealed class SchemaTests
         var whole = schema.Query.Fields.Where(field => field.ResolvedType is NonNullGraphType { ResolvedType: ListGraphType } or ListGraphType).Select(field => field.Name).Order(StringComparer.Ordinal);
         // Each has a limit of its own: what was asked for, a few processes, 120 instalments a plan, 500 issuers, 64 credentials, what waits for one person, a user's organization, one person's sessions, 50 layouts, nine kinds,
         // 120 months, an organization's currencies, ten webhooks, one rail for each provider, twelve closings a year,
-        // two rates for each currency.
+        // two rates for each currency, 20 escrows.
         Assert.Equal(["_entities", "borrowerDebts", "clusterMembers", "collectionsByMonth", "exchangeRates", "getSchedule",
-            "getTrustedIssuers", "lendingFigures", "listVC", "monthClosings", "monthsToConfirm",
+            "getTrustedIssuers", "lendingFigures", "listEndingEscrows", "listVC", "monthClosings", "monthsToConfirm",
             "myCodes", "myOrganizations", "paymentWays", "payoutRails", "rails", "ratesToConfirm", "restoreHolds",
             "sessions", "statementLayouts", "vcOffers", "webhooks"], whole);
     }
