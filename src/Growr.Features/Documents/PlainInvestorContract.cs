@@ -48,6 +48,7 @@ internal static class PlainInvestorContract
         Paying(pdf, contract, project.Offer, source);
         if (version == WatchedVersion)
             pdf.Section("When and how your payment counts", Counting(contract.Amount.Currency));
+        if (version == WatchedVersion && source.ArbiterKey is { } arbiter) Escrowing(pdf, arbiter);
         if (Earning(contract.Amount, source) is { Count: > 0 } earning) pdf.Section("What you can earn", earning);
         Ranks(pdf, contract.Amount.Currency, project, source);
         pdf.Section("When and how you get money back", Returning(project.Offer));
@@ -131,6 +132,19 @@ internal static class PlainInvestorContract
         $"From then on we carry the risk that the rate changes: what we owe you stays the same in {currency}. So you "
             + "can get back more or fewer coins than you paid.",
     ];
+
+    private static void Escrowing(PdfDocument pdf, string arbiterKey)
+    {
+        pdf.Section("Paying through an escrow",
+        [
+            "The only other place to which you may pay is an escrow that you open on the page of your investment. "
+                + "Check its address in your own wallet first. Money in it does not count and earns nothing.",
+            "You, we and an arbiter each have a key to it. Any two can move the money, so we and the arbiter can do "
+                + "that without you. Ask the arbiter whether the key below is theirs.",
+            "What is still there after 4,320 blocks, about 30 days, you can take back alone.",
+        ]);
+        pdf.Row("Key of the arbiter", arbiterKey);
+    }
 
     private static IReadOnlyList<string> Earning(Money amount, FundingSource source)
     {

@@ -6,6 +6,7 @@ using Growr.Features.Investing;
 using Growr.Features.Projects;
 using Growr.Features.Rails.Providers.Bitcoin;
 using Growr.Features.Rates;
+using Growr.Host.Tests.Features.Documents;
 using Growr.Host.Tests.Features.Rails.Bitcoin;
 using Growr.Host.Tests.Features.Rails.Watching;
 using NBitcoin;
@@ -56,6 +57,16 @@ public sealed class EscrowTests(RegtestChain regtest, BitcoinHouse house) : ICla
             .Last(one => one is { Status: FundingRowStatus.Confirmed, Row.Reverts: null, Row.IntentId: not null });
         Assert.True((await Office.AskAsync(new VerifyReceipt(entry.Receipt!))).IsValid);
         Tell($"one signature: {objection}; two: {await Deal.FundedAsync()} of capital with a valid receipt");
+    }
+
+    [Fact]
+    public async Task The_contract_allows_the_escrow_and_names_the_arbiters_key()
+    {
+        var contract = (await Office.AskAsync(new GetContract(Deal.Id), Deal.Investor))!;
+        var text = string.Concat(
+            DocumentSamples.TextOf(new(contract.Title, Convert.FromBase64String(contract.Content))).Split());
+        Assert.All(["Payingthroughanescrow", "4,320blocks", (await Deal.ShownAsync()).ArbiterKey!],
+            words => Assert.Contains(words, text, StringComparison.Ordinal));
     }
 
     [Fact]
