@@ -57,9 +57,9 @@ public sealed record RemoteIntentView(
     /// <summary>Yield that was paid.</summary>
     public Money? RepaidYield => Current?.RepaidYield;
 
-    /// <summary>The receipts for your payments in all rounds, the newest for each. This node has verified them.</summary>
+    /// <summary>The newest receipt of each payment, in all rounds. This node has verified them.</summary>
     public ImmutableArray<string> Receipts =>
-        [.. Kept?.Entries.Where(entry => !Kept.CountsAgain(entry)).Select(entry => entry.Receipt).OfType<string>() ?? []];
+        [.. Kept?.Entries.Where(one => !Kept.CountsAgain(one)).Select(one => one.Receipt).OfType<string>() ?? []];
 
     /// <summary>The signed statement that counts, a compact JWS; null before the first answer.</summary>
     public string? Statement { get; init; }

@@ -25,16 +25,27 @@ public sealed partial class PhonePayingTests
     private ISigner Signer => Office.Gate.Node.Verifiers.SignerOf(Office.Tenant);
 
     [Fact]
-    public async Task An_investor_on_another_node_pays_follows_a_reorganization_and_signs_a_second_contract()
+    public async Task An_investor_on_another_node_pays_only_the_address_of_a_second_contract_through_a_reorg()
     {
         var source = await OfferAsync(FundingNetwork.Bitcoin);
         var address = (await SignAsync(source, RegtestChain.NewAddress())).PayTo!.Address;
+        await DoAsync(new LeaveRemoteIntent(_deal.Id, "Not this month."));
+        await HeardAsync(one => one is { WaitingStep: null, Status: not IntentStatus.Signed });
+        var second = await SignAsync(source, RegtestChain.NewAddress());
+        Assert.NotEqual(address, second.PayTo!.Address);
+        Assert.Empty(second.Warnings);
+        Lie(one => one with { PayTo = one.PayTo! with { Address = RegtestChain.NewAddress() } });
+        var lied = await HeardAsync(one => one.Warnings is not []);
+        Assert.True(lied is { PayTo: null, Progress: null, Warnings: ["PAY_TO_CHANGED", "OTHER_TERMS"] });
+        house.Nodes.Instead = null;
+        await HeardAsync(one => one.Warnings is []);
+
         await using (var investor = await SignInAsync(house.Nodes.Fund, _deal.Investor.Email, ApiClient.Password))
         {
             await investor.GoAsync($"invest/remote/{_deal.Id}");
             await investor.SendAsync("announce");
             var link = await ScanAsync(investor);
-            Assert.Equal($"bitcoin:{address}?amount=0.002", link);
+            Assert.Equal($"bitcoin:{second.PayTo.Address}?amount=0.002", link);
             await PayAsync(investor, link);
         }
         var first = Assert.Single((await HeardAsync(one => one.Status == IntentStatus.Funded)).Receipts);
@@ -48,13 +59,6 @@ public sealed partial class PhonePayingTests
         Assert.Empty(again.Warnings);
         Assert.NotEqual(first, Assert.Single(again.Receipts));
         Assert.Equal(Office.Of(200_000), again.Funded);
-
-        var second = await SignAsync(source, RegtestChain.NewAddress());
-        Assert.NotEqual(address, second.PayTo!.Address);
-        Assert.Empty(second.Warnings);
-        Lie(one => one with { PayTo = one.PayTo! with { Address = RegtestChain.NewAddress() } });
-        var lied = await HeardAsync(one => one.Warnings is not []);
-        Assert.True(lied is { PayTo: null, Progress: null, Warnings: ["PAY_TO_CHANGED", "OTHER_TERMS"] });
         _inspector.Report("paying");
     }
 
