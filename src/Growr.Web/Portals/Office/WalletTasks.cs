@@ -40,9 +40,9 @@ internal static class WalletTasks
         async Task AddAsync(string title, ActorId by, string what) =>
             found.Add(
                 new(title, Path, by, await visit.AskAsync(new GetUser(by)) is not { } first || page.IsApart(first))
-            {
-                Details = () => Task.FromResult(new InboxDetails(what, null)),
-            });
+                {
+                    Details = () => Task.FromResult(new InboxDetails(what, null)),
+                });
     }
 
     public static IEnumerable<string> WarningsOf(Visit visit, RailView rail)

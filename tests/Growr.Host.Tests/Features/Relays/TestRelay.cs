@@ -11,7 +11,8 @@ public sealed class TestRelay : IAsyncLifetime
     private readonly Process _process = Process.Start(
         new ProcessStartInfo("node", [Path.Combine(Sources.Root, "tests/peers/rails/nostr-relay.mjs")])
         {
-            RedirectStandardInput = true, RedirectStandardOutput = true,
+            RedirectStandardInput = true,
+            RedirectStandardOutput = true,
         })!;
 
     public Uri Url { get; private set; } = null!;
