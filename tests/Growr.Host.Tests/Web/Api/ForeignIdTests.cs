@@ -24,6 +24,8 @@ public sealed class ForeignIdTests
         "payout", "settlePayout", "dismissPayout", "assignArrival", "checkArrival", "dismissArrival", "returnArrival",
         "dismissPrompt", "confirmAdmin", "confirmMonthClosing", "rejectMonthClosing",
         "reversalRequests", "timeline", "round", "assignBorrowers", "borrowerDebts", "publicContact",
+        // These need a wallet, and are asked in ForeignWalletTests.
+        "confirmRail", "rejectRail", "orderRefund", "raiseFee", "renewPayout", "submitSigned",
         // Its code is the only way to it.
         "payLink",
         // These need a network, and are asked in its tests.
@@ -62,7 +64,7 @@ public sealed class ForeignIdTests
         var unreached = new List<string>();
         foreach (var (kind, field) in FieldsOf(schema).Where(one => !ReachedElsewhere.Contains(one.Field.Name)))
             if (!await GetsSomewhereAsync(house, [house.Admin, borrower, spare, house.Agent, house.Investor], kind, field, ids)) unreached.Add(field.Name);
-        Assert.Equal("", string.Join(", ", unreached));        // better samples would reach them
+        Assert.True(unreached is [], string.Join(", ", unreached));        // better samples would reach them
     }
 
     private static async Task<bool> GetsSomewhereAsync(LendingHouse house, ApiClient[] own, string kind, FieldType field, Dictionary<string, string> ids)

@@ -34,7 +34,8 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
         [
             "/", "/books/{Key}/rows", "/contracts/{Id}", "/impact.csv", "/impact.json",
             "/invest/statements/{Year}/{Kind}", "/join/{Code}", "/loans/{Key}/{Kind}", "/my/sign/{Key}", "/setup",
-            "/give/{Key}", "/pay/{Code}", "/office/projects/{Key}/posts",
+            "/give/{Key}", "/pay/{Code}", "/office/projects/{Key}/posts", "/office/money/payouts",
+            "/office/money/payouts/{Key}",
             "/my/plan/{Key}", "/office/money/held", "/office/search", "/sign-in/with/{Provider}",
             "/office/loans/{Key}/history", "/office/people/{Id}/history",
         ];
