@@ -141,7 +141,20 @@ public sealed class RestoredBooksTests : IDisposable
         during?.Invoke(node);
         var today = (await node.Dates.OfAsync(tenant))!.Value;
         clock.GoTo(today.AddDays(days));
-        await new EndOfDay(node, tenant).CloseAsync(today.AddDays(days - 1));
+        using var late = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+        while (true)
+        {
+            try
+            {
+                await new EndOfDay(node, tenant).CloseAsync(today.AddDays(days - 1));
+                return;
+            }
+            // A round of the books fails if one of them is stopped in its middle. The node's own job asks again, too.
+            catch (AskTimeoutException) when (!late.IsCancellationRequested)
+            {
+                await Task.Delay(100);
+            }
+        }
     }
 
     private static Dictionary<CoreKey, (ulong Length, Hash TreeHash)> Public(string folder)
