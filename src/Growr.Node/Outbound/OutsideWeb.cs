@@ -17,12 +17,17 @@ internal sealed class OutsideWeb(bool isLoopbackAllowed, int atOnceMax = Outside
 {
     private readonly HttpClient _http = new(new SocketsHttpHandler
     {
-        AllowAutoRedirect = false, UseProxy = false, UseCookies = false, MaxResponseHeadersLength = HeadKilobytesMax,
-        PooledConnectionIdleTimeout = TimeSpan.FromSeconds(20), MaxConnectionsPerServer = atOnceMax,
+        AllowAutoRedirect = false,
+        UseProxy = false,
+        UseCookies = false,
+        MaxResponseHeadersLength = HeadKilobytesMax,
+        PooledConnectionIdleTimeout = TimeSpan.FromSeconds(20),
+        MaxConnectionsPerServer = atOnceMax,
         // Some places have only a compressed copy. What it unpacks to counts for the limit.
         AutomaticDecompression = DecompressionMethods.All,
         ConnectCallback = Connecting(isLoopbackAllowed),
-    }) { Timeout = Timeout.InfiniteTimeSpan, DefaultRequestHeaders = { { "User-Agent", OperatorHttp.UserAgent } } };
+    })
+    { Timeout = Timeout.InfiniteTimeSpan, DefaultRequestHeaders = { { "User-Agent", OperatorHttp.UserAgent } } };
 
     /// <inheritdoc/>
     public async Task<PublishedText?> ReadAsync(Uri place, int bytesMax) =>
