@@ -35,11 +35,14 @@ public sealed class PostgresCopyTests(PostgresServer server) : IDisposable
         var copy = (await DumpedAsync(to)).ToLookup(line => line.Contains("'held:", StringComparison.Ordinal));
         // Investments on other nodes are searched for, because the node may have joined a network after its backup.
         var search = Assert.Single(copy[false], line => line.Contains("INTO public.remote_searches"));
+        // It may also have connected a wallet.
+        var marks = copy[false].Where(line => line.Contains("'restored:wallets'", StringComparison.Ordinal)).ToList();
+        Assert.NotEmpty(marks);
         // No access token works after a restore.
         using var original = new NpgsqlConnection(from);
         original.Open();
         original.Run("""UPDATE refresh_tokens SET "AccessHash" = NULL WHERE NOT "IsUsed" """);
-        Assert.Equal(await DumpedAsync(from), copy[false].Where(line => line != search));
+        Assert.Equal(await DumpedAsync(from), copy[false].Where(line => line != search && !marks.Contains(line)));
         // The restore holds the payouts of the demo's organization.
         Assert.Contains(copy[true], line => line.Contains("'held:MPESA'", StringComparison.Ordinal));
         await AuditedBooks.WriteAsync(In("restored"), before, to);
