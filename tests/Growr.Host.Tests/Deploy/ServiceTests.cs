@@ -26,6 +26,13 @@ public sealed partial class ServiceTests : IDisposable
         await using var server = new PostgresServer();
         proposed["GROWR_DATABASE"] = await server.NewDatabaseAsync();
         Assert.True(proposed.Remove("GROWR_JOIN"));     // It names another machine.
+        // The rails get a place on this machine.
+        var here = $"127.0.0.1:{FreePort.Find()}";
+        foreach (var name in (string[])["GROWR_BITCOIN_RPC", "GROWR_ROOTSTOCK_RPC", "GROWR_NOSTR_RELAY"])
+            proposed[name] = proposed[name].Replace(new Uri(proposed[name]).Authority, here, StringComparison.Ordinal);
+        proposed["GROWR_RATES"] =
+            string.Join(',', proposed["GROWR_RATES"].Split(',').Select(name => $"{name}=http://{here}/{name}"));
+        proposed["GROWR_PUBLIC_URL"] = DeployFile.Variables("systemd/growr.env")["GROWR_PUBLIC_URL"];
         proposed["GROWR_HTTP"] = "127.0.0.1:0";
         await DeployedNode.RunAsync(proposed, ["run", "--data", _state.Path, "--listen", "127.0.0.1:0"]);
     }
