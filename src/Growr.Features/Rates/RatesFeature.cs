@@ -7,7 +7,7 @@ namespace Growr.Features.Rates;
 internal sealed class RatesFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Settings(new RateSettings([])).Service<PriceCache>().Service<ExchangeRates>()
+        .Settings(new RateSettings([])).Service<PriceCache>().Service<ExchangeRates>().Exported<RatesFile>()
         .Table<RateRow>("exchange_rates", TableOwner.Organization, rate =>
         {
             rate.HasKey(row => new { row.TenantId, row.Token, row.CurrencyCode });

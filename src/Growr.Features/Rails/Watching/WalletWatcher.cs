@@ -48,6 +48,7 @@ internal sealed class WalletWatcher(
 
     public override async Task<WorkerActor.Wake[]> FindAsync()
     {
+        wallets.Forget(_node.Tenancy.Deletions.Has);
         var watching = await store.DoAsync(db => db.Wallets.Select(row => row.TenantId).Distinct().ToHashSetAsync());
         wallets.AreInUse |= watching.Count > 0;
         if (wallets.Offered is [])

@@ -80,6 +80,17 @@ internal sealed class Wallets(IEnumerable<IWatchedRail> rails, AccountsStore sto
         }
     }
 
+    /// <summary>Closes the adapters of some organizations, and lets go of their secrets.</summary>
+    public void Forget(Func<TenantId, bool> isGone)
+    {
+        lock (_open)
+            foreach (var (name, known) in _open.Where(one => isGone(one.Value.Wallet.Tenant)).ToList())
+            {
+                _open.Remove(name);
+                _closing.Add(CloseAsync(known.Adapter));
+            }
+    }
+
     public Wallet Of(WalletRow row)
     {
         var setup = row.Setup is null ? new([], "", [], null) : Opened(row.TenantId, row.Provider, row.Setup);

@@ -18,7 +18,7 @@ internal sealed class WatchingFeature : IFeature
         .Service<PayPlaces>().Service<WalletAddresses>().Service<WatchedSources>()
         .Service<SightingRounds>().Service<SightingErrands>().Service<Bookings>().Service<HandEntries>()
         .Service<WatchedMoney>()
-        .Worker<WalletWatcher>()
+        .Worker<WalletWatcher>().Exported<WalletsFile>()
         .Table<WalletRow>("wallets", TableOwner.Organization, table =>
         {
             table.HasKey(row => new { row.TenantId, row.Provider, row.Number });

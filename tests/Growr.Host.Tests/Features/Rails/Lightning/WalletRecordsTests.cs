@@ -13,6 +13,7 @@ using Growr.Features.Tenancy;
 using Growr.Host.Tests.Features.Nostr;
 using Growr.Host.Tests.Features.Rails.Watching;
 using Growr.Host.Tests.Features.Tenancy;
+using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Host.Tests.Features.Rails.Lightning;
@@ -46,9 +47,13 @@ public sealed class WalletRecordsTests(NostrHouse house) : IClassFixture<NostrHo
         var unknown = (await ours.Sim.OthersAsync(1, "outgoing"))[0];
         await ours.PassAsync(0);
         await office.DoAsync(new SetExchangeRate("BTC", Currency.Parse("KES"), "9000000"));
+        await office.DoAsync(new SetExchangeRate("BTC", Currency.Parse("KES"), "9000000"), lender.SecondAdmin);
+        await office.DoAsync(new SetExchangeRate("BTC", Currency.Parse("KES"), "9100000"));
         await office.DoAsync(new CreatePost(office.Project, "First water"));
         var before = await ExportAsync(office);
         Assert.All([target, sent.Proof!, unknown, "First water"], text => Assert.Contains(text, before));
+        Assert.All(["\"payoutsPerDay\":\"150000", "\"value\":\"9000000", "\"value\":\"9100000"],
+            text => Assert.Contains(text, before));
         Assert.DoesNotContain(ours.Sim.Connection.Split("secret=")[1][..64], before + house.Portal.Log);
 
         await office.DoAsync(new EraseUser(borrower.Id));
@@ -62,8 +67,15 @@ public sealed class WalletRecordsTests(NostrHouse house) : IClassFixture<NostrHo
                 project, (await house.Portal.Node.Funding.Find(office.Tenant, project))!.Rows[0].Row.Key, "Ends"));
         var suspended = await office.DoAsync(new SuspendOrganization(office.Tenant, "Ends"), lender.Operator);
         Assert.DoesNotContain(0, await RowsAsync(office.Tenant.Value));
+        var wallets = office.Gate.Get<Wallets>();
+        var wallet = (await wallets.CurrentAsync(office.Tenant, wallets.Named(LightningOffice.Provider)!))!;
+        var adapter = wallets.Open(wallet);
         await office.DoAsync(new DeleteOrganization(office.Tenant, suspended.Name), lender.Operator);
         await TenancyCalls.UntilAsync(async () => (await RowsAsync(office.Tenant.Value)).Sum() == 0);
+        await office.Gate.Get<WalletWatcher>().FindAsync();
+        Assert.NotSame(adapter, wallets.Open(wallet));
+        await Assert.ThrowsAsync<RefusedError>(() => adapter.PlaceAsync(
+            new(Branch.Loans, 0) { Units = "1000", Lifetime = TimeSpan.FromMinutes(15) }, default));
     }
 
     private Task<int[]> RowsAsync(string tenant) => house.Gate.Get<AccountsStore>().DoAsync<int[]>(async db =>
@@ -79,7 +91,7 @@ public sealed class WalletRecordsTests(NostrHouse house) : IClassFixture<NostrHo
             db.Set<T>().CountAsync(row => EF.Property<string>(row, "TenantId") == tenant);
     });
 
-    private static async Task<string> ExportAsync(WalletOffice office)
+    internal static async Task<string> ExportAsync(WalletOffice office)
     {
         using var export = await OrganizationExport.BeginAsync(office.Gate, office.Tenant);
         using var bytes = new MemoryStream();
