@@ -141,7 +141,10 @@ internal static class PlainInvestorContract
                 + "Check its address in your own wallet first. Money in it does not count and earns nothing.",
             "You, we and an arbiter each have a key to it. Any two can move the money, so we and the arbiter can do "
                 + "that without you. Ask the arbiter whether the key below is theirs.",
-            "What is still there after 4,320 blocks, about 30 days, you can take back alone.",
+            "What is still there after 4,320 blocks, about 30 days, you can take back alone. If you change your mind "
+                + "before then, we or the arbiter must sign too. The fee of the network is taken from your money.",
+            "When money moves from the escrow to us, it gets the rate of the time when we prepared that transfer, if "
+                + "two signatures are handed in within a day.",
         ]);
         pdf.Row("Key of the arbiter", arbiterKey);
     }

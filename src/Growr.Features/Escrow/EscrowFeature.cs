@@ -11,7 +11,7 @@ namespace Growr.Features.Escrow;
 internal sealed class EscrowFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<EscrowKeys>().Service<Escrows>().Service<EscrowExits>().Service<EscrowMetrics>()
+        .Service<EscrowKeys>().Service<Escrows>().Service<EscrowExits>().Service<EscrowClaims>().Service<EscrowMetrics>()
         .Worker<EscrowWatcher>()
         .Table<EscrowRow>("escrows", TableOwner.Organization, table =>
         {
@@ -37,6 +37,9 @@ internal sealed class EscrowRow
 
     /// <inheritdoc cref="EscrowState.HeldSince"/>
     public int? HeldSince { get; set; }
+
+    /// <summary>Whether something is <see cref="EscrowState.Unsent"/>.</summary>
+    public bool HasUnsent { get; set; }
 
     public long Version { get; set; }
 }

@@ -17,6 +17,7 @@ internal sealed class EscrowMigration : Migration
             Address = table.Column<string>(),
             Box = table.Column<string>(),
             HeldSince = table.Column<int>(nullable: true),
+            HasUnsent = table.Column<bool>(),
             Version = table.Column<long>(),
         }, constraints: table => table.PrimaryKey("PK_escrows", row => new { row.TenantId, row.IntentId }));
         migrationBuilder.CreateIndex("IX_escrows_Address", "escrows", "Address", unique: true);

@@ -12,5 +12,7 @@ internal sealed record EscrowPrice(Money Left, ExchangeRate Rate, DateTimeOffset
         sat == Sat() ? new(Left, Rate) : Quotes.ValueOf(TokenAmount.Satoshis(sat), Rate)!;
 
     /// <summary>Two parties have a day to sign at this rate.</summary>
-    public bool Holds(Money? left, DateTimeOffset now) => left == Left && (Rate.IsFixed() || now <= At.AddDays(1));
+    public bool IsValid(DateTimeOffset now) => Rate.IsFixed() || now <= At.AddDays(1);
+
+    public bool Holds(Money? left, DateTimeOffset now) => left == Left && IsValid(now);
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Growr.Actors.Rails;
 using Growr.Features.Rails.Providers.Bitcoin;
 
 namespace Growr.Features.Escrow;
@@ -16,6 +17,9 @@ internal sealed record EscrowState(EscrowTerms Terms, string Address, string Des
 
     /// <summary>At most one of each kind.</summary>
     public ImmutableList<EscrowDraft> Drafts { get; init; } = [];
+
+    /// <summary>What has all its signatures, newest first. It can be mined, whatever was prepared since.</summary>
+    public ImmutableList<FinishedExit> Finished { get; init; } = [];
 
     /// <summary>The last news of a transaction replaces the earlier ones.</summary>
     public EscrowState With(SeenTransaction seen)
@@ -35,13 +39,41 @@ internal sealed record EscrowState(EscrowTerms Terms, string Address, string Des
         };
     }
 
-    /// <summary>The same transaction keeps the signatures that it has.</summary>
+    /// <summary>The same transaction keeps the signatures that it has, unless its worth has changed.</summary>
     public EscrowState With(EscrowDraft draft)
     {
-        var signed = Drafts.Find(one => one.Id == draft.Id)?.Signatures.SetItems(draft.Signatures) ?? draft.Signatures;
+        var same = Drafts.Find(one => one.Id == draft.Id && one.Value()?.Amount == draft.Value()?.Amount);
+        var signed = same?.Signatures.SetItems(draft.Signatures) ?? draft.Signatures;
         var others = Drafts.RemoveAll(one => one.Kind == draft.Kind);
         return this with { Drafts = others.Add(draft with { Signatures = signed }) };
     }
+
+    public EscrowState Finishing(EscrowDraft draft, string hex)
+    {
+        var all = Finished.RemoveAll(one => one.Id == draft.Id)
+            .Insert(0, new(draft.Kind, draft.Id, hex, draft.Coins, draft.Value()));
+        return this with { Finished = all.RemoveRange(all.Where(one => one.Kind == draft.Kind).Skip(FinishedMax)) };
+    }
+
+    /// <summary>What is finished, while no transaction on the network spends its deposits.</summary>
+    public IEnumerable<FinishedExit> Unsent() =>
+        Finished.Where(one => Holds(one.Coins) && !Spends.Exists(spend => one.Coins.Contains(spend.Coin)));
+
+    /// <summary>The inputs of claims that can still be mined.</summary>
+    public IEnumerable<(string Coin, string By)> WaitingClaims() =>
+    [
+        .. Spends.Where(one => one is { Fate: EscrowFate.Claimed, Height: null }).Select(one => (one.Coin, one.By)),
+        .. Finished.Where(one => one.Kind == EscrowExit.Claim && Holds(one.Coins))
+            .SelectMany(one => one.Coins.Select(coin => (coin, one.Id))),
+    ];
+
+    /// <summary>What a payment counts as, if it is a claim that was finished here or sent in time; else null.</summary>
+    public ArrivalValue? ValueOf(string proof, DateTimeOffset sentAt) =>
+        Finished.Find(one => proof == $"{one.Id}:0")?.Value
+        ?? Drafts.Find(one => proof == $"{one.Id}:0" && one.Price?.IsValid(sentAt) == true)?.Value();
+
+    /// <summary>Whether more than dust is here, or on its way in or out.</summary>
+    public bool HasMoney() => Coins.Exists(one => one.Sat >= AlarmSatMin && SpendOf(one)?.Height is null);
 
     public EscrowSpend? SpendOf(EscrowCoin coin) =>
         Spends.Where(one => one.Coin == coin.Coin).MaxBy(one => one.Height ?? 0);
@@ -54,12 +86,21 @@ internal sealed record EscrowState(EscrowTerms Terms, string Address, string Des
 
     public List<EscrowCoin> HeldFor(EscrowDraft draft) => Held().FindAll(one => draft.Coins.Contains(one.Coin));
 
-    public bool IsOpen(EscrowDraft draft) => HeldFor(draft).Count == draft.Coins.Length;
+    public bool IsOpen(EscrowDraft draft) => Holds(draft.Coins);
 
     public bool IsSent(EscrowDraft draft) => Spends.Exists(one => one.By == draft.Id);
 
     public override string ToString() => "escrow";
+
+    private bool Holds(ImmutableArray<string> coins) => Held().Count(one => coins.Contains(one.Coin)) == coins.Length;
+
+    // Of each kind. An investor can finish any number of refunds alone.
+    private const int FinishedMax = 20;
 }
+
+/// <summary>A transaction as it is broadcast. Only a claim has a value.</summary>
+internal sealed record FinishedExit(
+    EscrowExit Kind, string Id, string Hex, ImmutableArray<string> Coins, ArrivalValue? Value);
 
 /// <summary>The three keys, and the two addresses of the contract.</summary>
 internal sealed record EscrowTerms(string Investor, string Office, string Arbiter, string ClaimTo, string RefundTo);
@@ -86,6 +127,8 @@ internal sealed record EscrowDraft(
 
     /// <summary>Null for a refund.</summary>
     public EscrowPrice? Price { get; init; }
+
+    public ArrivalValue? Value() => Price?.ValueOf(ClaimSat);
 
     public int SignaturesNeeded() => Kind == EscrowExit.Refund ? 1 : 2;
 }

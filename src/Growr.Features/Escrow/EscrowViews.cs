@@ -17,7 +17,8 @@ public sealed record EscrowView(
     string Descriptor, string Address, string ClaimAddress, string RefundAddress, TokenAmount? Owed,
     ImmutableArray<EscrowDeposit> Deposits, ImmutableArray<EscrowTransfer> Transfers, string? Trouble)
 {
-    internal static EscrowView Of(EscrowState escrow, EscrowLineRow line, TokenAmount? owed, DateTimeOffset now)
+    internal static EscrowView Of(
+        EscrowState escrow, EscrowLineRow line, Money? left, TokenAmount? owed, DateTimeOffset now)
     {
         var deposits =
             from coin in escrow.Coins
@@ -29,6 +30,9 @@ public sealed record EscrowView(
                 blocks, now.AddMinutes(10 * blocks));
         var transfers =
             from draft in escrow.Drafts.Where(escrow.IsOpen)
+            // Nobody is asked to sign a claim that is out of date: its signature would be valid on the chain.
+            where draft.Price is not { } price || price.Holds(left, now) || escrow.IsSent(draft)
+                || (price.Left == left && draft.Signatures.Count >= draft.SignaturesNeeded())
             orderby draft.Kind
             select new EscrowTransfer(draft.Kind, draft.Psbt, TokenAmount.Satoshis(draft.ClaimSat),
                 TokenAmount.Satoshis(draft.RefundSat), TokenAmount.Satoshis(draft.FeeSat),

@@ -11,7 +11,7 @@ namespace Growr.Features.Escrow;
 /// there a deposit would be capital, and a claim a move of the office's own money.
 /// </summary>
 internal sealed class EscrowWatcher(
-    GrowrNode node, BitcoinRail rail, Escrows escrows, AccountsStore store, EscrowMetrics metrics)
+    GrowrNode node, BitcoinRail rail, Escrows escrows, EscrowClaims claims, AccountsStore store, EscrowMetrics metrics)
     : Worker(node, "Escrows of")
 {
     public const string Follower = "escrow";
@@ -43,6 +43,8 @@ internal sealed class EscrowWatcher(
         {
             var news = await PollAsync(tenant, read, stop);
             isDone = await store.DoAsync(db => StoreAsync(db, read, news)) && news.IsAtTip;
+            if (isDone)
+                await BroadcastAgainAsync(tenant, news.Height, stop);
         }
         catch (ChainException failed)
         {
@@ -55,8 +57,24 @@ internal sealed class EscrowWatcher(
                 return row.Trouble = failed.Message;
             });
         }
-        metrics.Alarms[tenant] = ((await escrows.EndingAsync(tenant)).Count, isSilent);
+        finally
+        {
+            metrics.Alarms[tenant] = ((await escrows.EndingAsync(tenant)).Count, isSilent);
+        }
         return isDone ? PollEvery : TimeSpan.Zero;
+    }
+
+    // For each escrow the newest transaction that the Bitcoin node takes. What it refuses is shown as not sent.
+    private async Task BroadcastAgainAsync(TenantId tenant, int tip, CancellationToken stop)
+    {
+        foreach (var (id, escrow) in await escrows.WithUnsentAsync(tenant))
+            foreach (var exit in escrow.Unsent())
+            {
+                var mayGo = exit.Value is null || (await _node.Intents.Find(tenant, id) is { } intent
+                    && await claims.RefusalAsync(tenant, intent, escrow, tip, exit.Value.Amount) is null);
+                if (mayGo && await rail.Chain.BroadcastAsync(exit.Hex, stop) is null)
+                    break;
+            }
     }
 
     private async Task<ChainNews> PollAsync(TenantId tenant, EscrowLineRow line, CancellationToken stop)

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Growr.Actors.Investing;
+using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
 using Growr.Features.Rails.Providers.Bitcoin;
 using Growr.Features.Rails.Watching;
@@ -8,15 +9,26 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Escrow;
 
-/// <summary>Stores and shows escrows. Without the Bitcoin rail it finds none, and reads nothing.</summary>
+/// <summary>Stores and shows escrows. On a node that has never had wallets it reads nothing.</summary>
 internal sealed class Escrows(
-    GrowrNode node, BitcoinRail rail, AccountsStore store, AccountKeys keys, ExchangeRates rates)
+    GrowrNode node, BitcoinRail rail, Wallets wallets, AccountsStore store, AccountKeys keys, ExchangeRates rates)
 {
     public async Task<(EscrowState State, EscrowLineRow Line)?> FindAsync(TenantId tenant, IntentId intent) =>
-        !rail.IsOffered ? null : await store.DoAsync<(EscrowState, EscrowLineRow)?>(async db =>
+        !wallets.AreInUse ? null : await store.DoAsync<(EscrowState, EscrowLineRow)?>(async db =>
             await db.Escrows.FindAsync(tenant.Value, intent.Value) is { } row
                 ? (Read(row), (await db.EscrowLines.FindAsync(tenant.Value))!)
                 : null);
+
+    public async Task<List<EscrowState>> AllAsync(TenantId tenant) =>
+        wallets.AreInUse ? (await store.DoAsync(db => db.EscrowsOf(tenant).ToListAsync())).ConvertAll(Read) : [];
+
+    public async Task<List<(IntentId Intent, EscrowState State)>> WithUnsentAsync(TenantId tenant) =>
+        (await store.DoAsync(db => db.EscrowsOf(tenant).Where(row => row.HasUnsent).ToListAsync()))
+        .ConvertAll(row => (new IntentId(row.IntentId), Read(row)));
+
+    /// <inheritdoc cref="EscrowState.ValueOf"/>
+    public async Task<ArrivalValue?> ValueOfAsync(SightingRow money, IntentId? intent) =>
+        intent is { } id ? (await FindAsync(new(money.TenantId), id))?.State.ValueOf(money.Proof, money.At) : null;
 
     /// <summary>May be repeated. Its money is looked for from <paramref name="since"/>.</summary>
     public Task AddAsync(TenantId tenant, IntentId intent, EscrowState escrow, DateTimeOffset since) =>
@@ -62,8 +74,7 @@ internal sealed class Escrows(
     /// <exception cref="RefusedError">VALIDATION: a proof that was typed names a deposit.</exception>
     public async Task RequireNoDepositAsync(TenantId tenant, string proof)
     {
-        var rows = rail.IsOffered ? await store.DoAsync(db => db.EscrowsOf(tenant).ToListAsync()) : [];
-        if (rows.SelectMany(row => Read(row).Coins)
+        if ((await AllAsync(tenant)).SelectMany(one => one.Coins)
             .Any(one => proof.Contains(ChainTransaction.Split(one.Coin).Id, StringComparison.OrdinalIgnoreCase)))
             throw RefusedError.Invalid("proof", "This money went into an escrow. It counts when it has been claimed.");
     }
@@ -76,7 +87,8 @@ internal sealed class Escrows(
             ? (await rates.FindAsync(tenant, TokenAmount.Bitcoin, left.Currency))
                 ?.TokensRoundingUp(left, TokenAmount.BitcoinDigits)
             : null;
-        return EscrowView.Of(escrow, line, owed, node.Now);
+        var shown = EscrowView.Of(escrow, line, intent.LeftToPay(), owed, node.Now);
+        return rail.IsOffered ? shown : shown with { Trouble = Wallets.NotOffered(rail).Message };
     }
 
     private EscrowState Read(EscrowRow row) =>
@@ -85,7 +97,7 @@ internal sealed class Escrows(
     private EscrowRow Write(EscrowRow row, EscrowState escrow)
     {
         row.Box = keys.SealAlike($"escrow|{row.TenantId}", row.IntentId, JsonSerializer.Serialize(escrow));
-        (row.HeldSince, row.Version) = (escrow.HeldSince(), row.Version + 1);
+        (row.HeldSince, row.HasUnsent, row.Version) = (escrow.HeldSince(), escrow.Unsent().Any(), row.Version + 1);
         return row;
     }
 }

@@ -55,7 +55,7 @@ internal sealed class IntentDesk(
             foreach (var one in OwnIn(tenant, investor))
                 if (one.Status == IntentStatus.Signed || one.Status == IntentStatus.Funded
                     && await CanPayAsync(tenant, one.Project, one.Id)
-                    || (await escrows.FindAsync(tenant, one.Id))?.State.HeldSince() is not null) return true;
+                    || (await escrows.FindAsync(tenant, one.Id))?.State.HasMoney() == true) return true;
         return false;
     }
 

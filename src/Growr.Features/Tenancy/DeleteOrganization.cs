@@ -1,4 +1,5 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Escrow;
 using Growr.Node.Tenancy;
 
 namespace Growr.Features.Tenancy;
@@ -13,6 +14,13 @@ namespace Growr.Features.Tenancy;
 [Needs(Act.ManageNode)]
 internal sealed record DeleteOrganization(TenantId Id, string Name) : Command<OrganizationDeletion>
 {
-    protected override Task<OrganizationDeletion> RunAsync(Call call) =>
-        Task.Run(() => call.Node.Tenancy.Deletions.Begin(Id, Name).OrThrow());
+    protected override async Task<OrganizationDeletion> RunAsync(Call call)
+    {
+        // Its investor may have no other copy of the descriptor.
+        if (call.Node.Organizations.Any(one => one.Id == Id && !one.IsSandbox)
+            && (await call.Get<Escrows>().AllAsync(Id)).Exists(one => one.HasMoney()))
+            throw new RefusedError(Codes.IllegalState,
+                "An investor still has money in an escrow of this organization. It must go back first.");
+        return await Task.Run(() => call.Node.Tenancy.Deletions.Begin(Id, Name).OrThrow());
+    }
 }

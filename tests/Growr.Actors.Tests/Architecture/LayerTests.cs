@@ -13,7 +13,7 @@ public sealed class LayerTests
         ["Accounts"] = "Credentials Funding Help Integrations Investing Loans OpenId Payments Rails Registers "
             + "Tenancy Texts Timelines",
         ["Credentials"] = "Accounts Funding Loans OpenId Projects Texts",
-        ["Escrow"] = "Investing Rails Rates",
+        ["Escrow"] = "Funding Investing Rails Rates",
         ["Exports"] = "Accounting Registers",
         ["Funding"] = "Accounts Documents Escrow Loans Payments Rails Registers",
         ["Help"] = "Registers",
@@ -29,12 +29,12 @@ public sealed class LayerTests
         ["Operating"] = "Accounts Network",
         ["Payments"] = "Accounts Funding Loans Rails Registers",
         ["Projects"] = "Escrow Funding Loans Rails Registers",
-        ["Rails"] = "Accounts Funding Investing Loans Payments Rates Registers Relays Statements Texts",
+        ["Rails"] = "Accounts Escrow Funding Investing Loans Payments Rates Registers Relays Statements Texts",
         ["Rates"] = "Accounts Rails",
         ["Registers"] = "Accounts Loans",
         ["Reports"] = "Accounting Accounts Loans Projects Registers",
         ["Statements"] = "Payments Tenancy",
-        ["Tenancy"] = "Accounts Loans",
+        ["Tenancy"] = "Accounts Escrow Loans",
         ["Texts"] = "Accounts Documents Loans Rails",
         ["Timelines"] = "Accounts Help Loans Payments Registers",
     };

@@ -1,6 +1,7 @@
 using Growr.Actors.Projects;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
+using Growr.Features.Escrow;
 using Growr.Features.Investing;
 
 namespace Growr.Features.Rails.Watching;
@@ -34,6 +35,8 @@ internal sealed record AnnounceFunding(IntentId IntentId, Money? Amount = null) 
         };
         var given = await call.AnnounceAsync(tenant, kind, order,
             intent.LeftToPay() is not { IsPositive: true } left ? NothingToPay
+            : await call.Get<Escrows>().FindAsync(tenant, IntentId) is not null
+                ? new RefusedError(Codes.IllegalState, "This investment has an escrow. Pay only to its address.")
             : status != FundingStatus.Active
                 ? new RefusedError(Codes.IllegalState, "The project does not take money now.")
             : amount.Currency != left.Currency || amount > left || amount < source.FundingMinAmount

@@ -3,6 +3,7 @@ using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
+using Growr.Features.Escrow;
 using Growr.Features.Funding;
 using Growr.Features.Rates;
 using Microsoft.EntityFrameworkCore;
@@ -12,7 +13,7 @@ namespace Growr.Features.Rails.Watching;
 /// <summary>Finds what confirmed money is for and what it is worth, and has it booked or left to an admin.</summary>
 internal sealed class Bookings(
     GrowrNode node, PayPlaces places, ExchangeRates rates, HandEntries hand, FundedLoans funded, RailReports reports,
-    AccountsStore store)
+    AccountsStore store, Escrows escrows)
 {
     /// <param name="row">Its sighting.</param>
     /// <param name="arrival">Confirmed, and not left to people.</param>
@@ -112,7 +113,8 @@ internal sealed class Bookings(
         var currency = (await node.Projects.Find(tenant, to.ProjectKey))!.Offer.Amount.Currency;
         var earlier = arrival.Booking ?? (await TwinsAsync(row)).Find(twin => twin.Booking is not null)?.Booking;
         var value = earlier?.Value.Amount.Currency == currency ? earlier.Value
-            : Quotes.ValueOf(arrival.Facts, to, await places.QuotesAsync(row))
+            : await escrows.ValueOfAsync(row, to.IntentId)
+                ?? Quotes.ValueOf(arrival.Facts, to, await places.QuotesAsync(row))
                 ?? Quotes.ValueOf(arrival.Facts.Token!, await rates.FindAsync(tenant, row.Token, currency));
         var valueDate = day ?? earlier?.ValueDate ?? await reports.DayAsync(tenant, row.At);
         return value is null ? null : new(

@@ -93,6 +93,25 @@ internal sealed record EscrowDeal(RegtestChain Chain, WalletOffice Office, Inten
                 new SignEscrow(Id, await SignedAsync(psbt, party)), party == EscrowParty.Investor ? Investor : null);
     }
 
+    /// <summary>Has two parties sign, and the chain's node drop the transaction as too old.</summary>
+    public async Task DropAsync(string psbt, Func<Task>? meanwhile = null)
+    {
+        await Chain.AskAsync("setmocktime", TimeProvider.System.GetUtcNow().AddDays(-15).ToUnixTimeSeconds());
+        try
+        {
+            await SignAsync(psbt, EscrowParty.Investor, EscrowParty.Organization);
+        }
+        finally
+        {
+            await Chain.AskAsync("setmocktime", 0);
+        }
+        await MineAsync(0);
+        await (meanwhile?.Invoke() ?? Task.CompletedTask);
+        // It looks for old ones whenever it takes a new one.
+        await Chain.PayAsync(RegtestChain.NewAddress(), 10_000);
+        await MineAsync(0);
+    }
+
     /// <summary>Puts a transaction together without the node. A party may be named twice.</summary>
     public async Task<string> OutsideAsync(string psbt, params EscrowParty?[] stack)
     {

@@ -18,7 +18,8 @@ namespace Growr.Host.Tests.Features.Escrow;
 
 [Collection(typeof(OnRegtest))]
 [Requires(Need.Chain, Need.Node)]
-public sealed class EscrowTests(RegtestChain regtest, BitcoinHouse house) : IClassFixture<BitcoinHouse>, IAsyncLifetime
+public sealed partial class EscrowTests(RegtestChain regtest, BitcoinHouse house)
+    : IClassFixture<BitcoinHouse>, IAsyncLifetime
 {
     private EscrowDeal Deal { get; set; } = null!;
 
@@ -65,7 +66,7 @@ public sealed class EscrowTests(RegtestChain regtest, BitcoinHouse house) : ICla
         var contract = (await Office.AskAsync(new GetContract(Deal.Id), Deal.Investor))!;
         var text = string.Concat(
             DocumentSamples.TextOf(new(contract.Title, Convert.FromBase64String(contract.Content))).Split());
-        Assert.All(["Payingthroughanescrow", "4,320blocks", (await Deal.ShownAsync()).ArbiterKey!],
+        Assert.All(["Payingthroughanescrow", "4,320blocks", "mustsigntoo", (await Deal.ShownAsync()).ArbiterKey!],
             words => Assert.Contains(words, text, StringComparison.Ordinal));
     }
 
@@ -185,8 +186,8 @@ public sealed class EscrowTests(RegtestChain regtest, BitcoinHouse house) : ICla
         await AssertAsync(1, EscrowFate.Refunded, 0);
     }
 
-    [Fact]
-    public async Task A_claim_in_shillings_counts_at_the_rate_at_which_it_was_signed()
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task A_claim_in_shillings_counts_at_the_rate_at_which_it_was_prepared(bool isSentByWallet)
     {
         Deal = await MakeAsync(regtest, await Office.WithProjectAsync("KES"));
         await Deal.CountersignAsync();
@@ -194,7 +195,9 @@ public sealed class EscrowTests(RegtestChain regtest, BitcoinHouse house) : ICla
         Assert.Equal("1428572", (await Deal.DepositAsync(1_500_000)).Owed!.Units);
         var psbt = await Deal.ClaimAsync();
         await RateAsync("7100000");
-        await Deal.SignAsync(psbt, Investor, Organization);
+        await (isSentByWallet
+            ? regtest.BroadcastAsync(await Deal.OutsideAsync(psbt, null, Investor, Organization))
+            : Deal.SignAsync(psbt, Investor, Organization));
         await AssertAsync(3, EscrowFate.Claimed, 100_000);
 
         async Task RateAsync(string price)

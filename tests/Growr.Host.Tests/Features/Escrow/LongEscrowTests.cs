@@ -1,15 +1,23 @@
+using Growr.Actors.Common;
+using Growr.Features.Core.Store;
 using Growr.Features.Escrow;
+using Growr.Features.Funding;
+using Growr.Features.Rails.Providers.Bitcoin;
+using Growr.Features.Tenancy;
 using Growr.Host.Tests.Features.Rails.Bitcoin;
+using Growr.Host.Tests.Features.Rails.Lightning;
+using Growr.Host.Tests.Features.Tenancy;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Host.Tests.Web.Portals.Forms;
+using Microsoft.EntityFrameworkCore;
 using static Growr.Features.Escrow.EscrowParty;
 using static Growr.Host.Tests.Features.Escrow.EscrowDeal;
 
 namespace Growr.Host.Tests.Features.Escrow;
 
 [Requires(Need.Chain, Need.Node, Need.Deep)]
-public sealed class LongEscrowTests : IAsyncLifetime
+public sealed class LongEscrowTests(PostgresServer postgres) : IAsyncLifetime
 {
     private readonly RegtestChain _chain = new();
     private readonly TestFolder _place = new();
@@ -72,6 +80,69 @@ public sealed class LongEscrowTests : IAsyncLifetime
         await deal.SignAsync(await deal.ClaimAsync(), Investor, Organization);
         await deal.MineAsync(3);
         Assert.Equal(deal.Office.Of(100_000), await deal.FundedAsync());
+    }
+
+    [Fact, Requires(Need.PostgreSql)]
+    public async Task On_PostgreSQL_an_escrow_is_claimed_exported_and_deleted_only_when_it_is_empty()
+    {
+        var database = await postgres.NewDatabaseAsync();
+        await using var node = await PortalNode.StartAsync(
+            usual => usual.With(_chain.Settings) with { Database = database });
+        var deal = await MakeAsync(_chain, node.Api.Gate);
+        var (office, lender) = (deal.Office, deal.Office.Lender);
+        await deal.CountersignAsync();
+        await deal.DepositAsync(110_000);
+        await deal.DropAsync(await deal.ClaimAsync());
+        await deal.MineAsync(2);
+        var escrow = await deal.DepositAsync(50_000);
+        Assert.Equal(office.Of(100_000), await deal.FundedAsync());
+        Assert.Empty(await office.AskAsync(new ListEndingEscrows()));
+        var export = await WalletRecordsTests.ExportAsync(office);
+        Assert.All([escrow.Descriptor, escrow.Deposits[1].Proof], text => Assert.Contains(text, export));
+        Assert.DoesNotContain("wpkh(", export);
+
+        foreach (var project in (ProjectKey[])[lender.Project, office.Project])
+            foreach (var entry in (await node.Node.Funding.Find(office.Tenant, project))!.Rows)
+                await office.DoAsync(new RevertFunding(project, entry.Row.Key, "Ends"));
+        var suspended = await office.DoAsync(new SuspendOrganization(office.Tenant, "Ends"), lender.Operator);
+        var deletion = new DeleteOrganization(office.Tenant, suspended.Name);
+        await RefusedAsync("money in an escrow", office.DoAsync(deletion, lender.Operator));
+        var refund = await deal.RefundAsync(isEarly: true);
+        foreach (var party in (EscrowParty[])[Investor, Arbiter])
+            await office.DoAsync(new SignEscrow(deal.Id, await deal.SignedAsync(refund, party)), deal.Investor);
+        await deal.MineAsync(1);
+        await office.DoAsync(deletion, lender.Operator);
+        await TenancyCalls.UntilAsync(() => office.Gate.Get<AccountsStore>().DoAsync(async db =>
+            !await db.Escrows.AnyAsync() && !await db.EscrowLines.AnyAsync()
+            && !await db.ChainTransactions.AnyAsync()));
+    }
+
+    [Fact]
+    public async Task The_page_has_no_QR_code_says_what_waits_and_keeps_the_descriptor_without_the_Bitcoin_option()
+    {
+        EscrowDeal deal;
+        string descriptor;
+        await using (var before = await StartAsync("data", hours: 0))
+        {
+            deal = await MakeAsync(_chain, before.Api.Gate);
+            Assert.Contains("QR code", await PageAsync(before));
+            await deal.CountersignAsync();
+            descriptor = (await deal.DepositAsync(110_000)).Descriptor;
+            Assert.DoesNotMatch("QR code|not yet seen", await PageAsync(before));
+            await deal.SignAsync(await deal.ClaimAsync(feeRate: 9), Investor, Organization);
+            await RefusedAsync("did not take", deal.SignAsync(await deal.ClaimAsync(), Investor, Organization));
+            Assert.Contains("not yet seen on the network", await PageAsync(before));
+        }
+        await using var node = await PortalNode.StartAsync(usual => usual with { DataFolder = In("data") });
+        deal = deal with { Office = deal.Office with { Lender = new(node.Api.Gate, deal.Office.Tenant) } };
+        await node.Node.BooksOf(deal.Office.Tenant).WholeAsync();
+        Assert.Contains(descriptor, await WalletRecordsTests.ExportAsync(deal.Office));
+        Assert.Contains("not set up", (await deal.ShownAsync()).Escrow!.Trouble);
+        await RefusedAsync("not set up", deal.RefundAsync(isEarly: true));
+
+        async Task<string> PageAsync(PortalNode at) =>
+            (await (await new Scene(new(), at, deal.Office.Lender).BrowserAsync(deal.Investor))
+                .GetAsync($"invest/projects/{deal.Office.Project}/intent")).Text;
     }
 
     private async Task<(EscrowDeal, string)> LoseAsync()

@@ -119,7 +119,7 @@ public sealed class QuotaTests(LendingHouse house) : IClassFixture<LendingHouse>
     {
         using var schema = new GrowrSchema(Composition.Features);
         Assert.Empty(((string[])["me", "refreshToken", "addRepayment", "eraseUser", "blockUser"])
-            .Except(schema.Essential));
+            .Concat(["refundEscrow", "signEscrow"]).Except(schema.Essential));
         Assert.DoesNotContain("applyForLoan", schema.Essential);
     }
 
