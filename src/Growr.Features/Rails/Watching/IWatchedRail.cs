@@ -54,6 +54,12 @@ internal interface IWatchedRail
     Task TryAsync(TenantId tenant, IReadOnlyDictionary<string, string> settings, CancellationToken stop) =>
         Task.CompletedTask;
 
+    /// <summary>Whether the chain shows that some branches were used beyond the office's own addresses.</summary>
+    /// <exception cref="RefusedError">RAIL_UNAVAILABLE: it cannot tell yet.</exception>
+    Task<bool> ShowsUseAsync(
+        IReadOnlyDictionary<string, string> settings, IReadOnlyList<Branch> branches, CancellationToken stop) =>
+        Task.FromResult(false);
+
     /// <summary>An adapter, without any IO. It is kept until the settings change, then disposed if it can be.</summary>
     IWatched Open(Wallet wallet);
 }

@@ -22,6 +22,8 @@ internal sealed class WalletProposals(Wallets wallets, AccountsStore store, Acco
             var setup = new WalletSetup(settings, Hash(check.Account),
                 check.Keys.ToDictionary(one => one.Key, one => Hash(one.Value)), check.Label);
             call.Node.Release.Require(Releases.Third);
+            if (usedBefore == false && await AsksUsedBeforeAsync(tenant, kind))
+                await RequireUnusedAsync(tenant, kind, setup, call.Node.Stopping);
             await store.DoAsync(async db =>
             {
                 await NewKeysAsync(db, tenant, kind, setup);
@@ -107,6 +109,15 @@ internal sealed class WalletProposals(Wallets wallets, AccountsStore store, Acco
         var line = await db.ChangePlacesAsync(tenant, kind, wallet.Number, now);
         if (restoredFrom is { } since && (isOld || (kind.HasInvoices && known is null)))
             await Sightings.ReadAgainAsync(db, line, since);
+    }
+
+    private async Task RequireUnusedAsync(TenantId tenant, IWatchedRail kind, WalletSetup setup, CancellationToken stop)
+    {
+        var unknown = await store.DoAsync(db => NewKeysAsync(db, tenant, kind, setup));
+        var branches = setup.Keys.Keys.Where(one => unknown.Exists(row => row.Id == setup.Keys[one])).ToList();
+        if (branches is not [] && await kind.ShowsUseAsync(setup.Settings, branches, stop))
+            throw RefusedError.Invalid("usedBefore", "This wallet is not new: its addresses have had money. If it was "
+                + "connected before, say so. For new payments, make a new account in your wallet.");
     }
 
     // Only the connected wallet is sure of its next number, so only its keys may come again.

@@ -12,6 +12,8 @@ internal sealed class BitcoinRail(
     private readonly Lazy<BitcoinChain> _chain =
         new(() => new BitcoinChain(new BitcoinRpc(options), options.Network, node.Settings.Clock, log));
 
+    private readonly AwaitedScans _scans = new(TimeSpan.FromSeconds(20));
+
     /// <summary>Only where the rail <see cref="IsOffered"/>.</summary>
     public BitcoinChain Chain => _chain.Value;
 
@@ -59,6 +61,18 @@ internal sealed class BitcoinRail(
         }
         return new($"{accounts.Capital.Id} {accounts.Loans.Id}",
             Enum.GetValues<Branch>().ToDictionary(branch => branch, branch => accounts.KeyAt(branch, 0).Address));
+    }
+
+    public async Task<bool> ShowsUseAsync(
+        IReadOnlyDictionary<string, string> settings, IReadOnlyList<Branch> branches, CancellationToken stop)
+    {
+        var accounts = WalletAccounts.Read(settings, options.Network);
+        var coins = await _scans.FindAsync($"{accounts.Capital.Id} {accounts.Loans.Id}",
+                () => Chain.Scan.RunAsync([accounts.Capital, accounts.Loans]), stop)
+            ?? throw new RefusedError(Codes.RailUnavailable, "The Bitcoin node is still checking that this wallet is "
+                + "new. Enter it again in a few minutes. If this lasts, tell the operator.");
+        return coins.Exists(coin => accounts.BranchOf(coin.Key) is var branch && branches.Contains(branch)
+            && (branch > Branch.Loans || coin.Key.Number >= FirstNumber));
     }
 
     public IWatched Open(Wallet wallet) => wallet.Number == 0

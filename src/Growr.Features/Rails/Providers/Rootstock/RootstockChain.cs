@@ -10,7 +10,7 @@ namespace Growr.Features.Rails.Providers.Rootstock;
 /// </summary>
 internal sealed class RootstockChain(RootstockSettings settings, TimeProvider clock) : IDisposable
 {
-    private const string Decimals = "0x313ce567";
+    private const string Decimals = "0x313ce567", BalanceOf = "0x70a08231";
 
     // Blocks come about twice a minute.
     private static readonly TimeSpan TipAgeMax = TimeSpan.FromMinutes(30);
@@ -66,6 +66,16 @@ internal sealed class RootstockChain(RootstockSettings settings, TimeProvider cl
     public async Task<AddressState> StateAsync(string address, long height, CancellationToken stop) => new(
         await _rpc.AskAsync("eth_getBalance", [address, $"0x{height:x}"], ChainJson.Number, stop),
         await _rpc.AskAsync("eth_getTransactionCount", [address, $"0x{height:x}"], ChainJson.Number, stop));
+
+    /// <summary>Whether an address has RBTC or a known token, or has ever sent anything.</summary>
+    public async Task<bool> IsUsedAsync(string address, long height, CancellationToken stop)
+    {
+        var data = BalanceOf + address[2..].PadLeft(64, '0');
+        foreach (var to in settings.Tokens.Select(token => token.Contract))
+            if (await _rpc.AskAsync("eth_call", [new { to, data }, $"0x{height:x}"], ChainJson.Number, stop) > 0)
+                return true;
+        return await StateAsync(address, height, stop) != default;
+    }
 
     public void Dispose()
     {

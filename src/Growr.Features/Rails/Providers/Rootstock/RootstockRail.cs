@@ -10,6 +10,9 @@ namespace Growr.Features.Rails.Providers.Rootstock;
 /// </summary>
 internal sealed class RootstockRail(RootstockSettings options, TimeProvider clock) : IWatchedRail, IDisposable
 {
+    // As many as wallets look at.
+    private const int AddressesChecked = 20;
+
     private readonly RootstockChain? _chain = options.Rpc is null ? null : new(options, clock);
 
     public string Name => "ROOTSTOCK";
@@ -45,6 +48,19 @@ internal sealed class RootstockRail(RootstockSettings options, TimeProvider cloc
         try { await _chain!.TipAsync(stop); }
         catch (RailTroubleException trouble) { throw new RefusedError(Codes.RailUnavailable, trouble.Message); }
         return new(first, new Dictionary<Branch, string> { [Branch.Capital] = first, [Branch.Loans] = first });
+    }
+
+    public async Task<bool> ShowsUseAsync(
+        IReadOnlyDictionary<string, string> settings, IReadOnlyList<Branch> branches, CancellationToken stop)
+    {
+        var key = new RootstockKey(settings[RootstockKey.Setting]);
+        try
+        {
+            var tip = await _chain!.TipAsync(stop);
+            return (await Task.WhenAll(Enumerable.Range(FirstNumber, AddressesChecked)
+                .Select(number => _chain.IsUsedAsync(key.AddressAt(number), tip.Height, stop)))).Contains(true);
+        }
+        catch (RailTroubleException trouble) { throw new RefusedError(Codes.RailUnavailable, trouble.Message); }
     }
 
     public IWatched Open(Wallet wallet) =>
