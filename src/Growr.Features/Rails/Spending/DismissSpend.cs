@@ -38,6 +38,7 @@ internal sealed record DismissSpend(string Provider, string Proof) : Command<boo
         {
             var row = (await db.Spends.FindAsync(spend.TenantId, spend.Provider, spend.Proof))!;
             (row.State, row.DismissedBy) = isSecond ? (SpendState.Dismissed, null) : (row.State, call.User.Value);
+            row.Reopen();
             return isSecond;
         });
     }

@@ -28,6 +28,11 @@ internal interface IPayingBySignature : IPaying
     /// <summary>Hands a finished transaction to the network. It may be repeated, and no answer means failed.</summary>
     /// <returns>Null if the network has it; otherwise a code for the reason, at most 60 characters.</returns>
     Task<string?> BroadcastAsync(string finished, CancellationToken stop);
+
+    /// <summary>Whether a PSBT that was made before a block could still be mined, by the coins that are left.</summary>
+    /// <param name="height">Of that block. Later coins do not count.</param>
+    /// <param name="tipHeight">The last block that was read.</param>
+    Task<bool> HasCoinsFromAsync(long height, long tipHeight);
 }
 
 /// <summary>A hot wallet, which pays an invoice when the node asks.</summary>

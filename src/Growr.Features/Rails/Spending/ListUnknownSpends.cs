@@ -16,10 +16,8 @@ internal sealed record ListUnknownSpends : ListQuery<CountedPage<UnknownSpend>>
         foreach (var rail in call.SpendingRails())
             rows.AddRange(await call.Get<SpendingStore>().SpendsAsync(rail, row => row.State == SpendState.Unknown));
         return new(this.PageOf(rows, "spend/", row => $"{row.At.UtcTicks:D20}/{row.Proof}", row => new UnknownSpend(
-            row.Provider, row.Proof,
-            row.Proof.StartsWith(SpendingHolds.Unread, StringComparison.Ordinal) ? null : row.Tokens(), row.At,
-            row.Confirmations, PayoutDoubt.UnknownSpend, row.DismissedBy is { } by ? new ActorId(by) : null)),
-                rows.Count);
+            row.Provider, row.Proof, row.IsStandIn() ? null : row.Tokens(), row.At, row.Confirmations,
+            PayoutDoubt.UnknownSpend, row.DismissedBy is { } by ? new ActorId(by) : null)), rows.Count);
     }
 }
 
@@ -34,4 +32,8 @@ internal sealed record ListUnknownSpends : ListQuery<CountedPage<UnknownSpend>>
 /// <param name="DismissedBy">ID of the first admin who has dismissed it; null if none has.</param>
 internal sealed record UnknownSpend(
     string Provider, string Proof, TokenAmount? Tokens, DateTimeOffset At, int Confirmations, PayoutDoubt Doubt,
-    ActorId? DismissedBy);
+    ActorId? DismissedBy)
+{
+    /// <summary>Ends the proof that stands for the coins of a former wallet.</summary>
+    public const string OldCoins = "-coins";
+}

@@ -15,9 +15,10 @@ internal sealed class SpendFees(GrowrNode node, AccountsStore store, ExchangeRat
     /// <summary>The fee of a spend for its row: at the rate of its payout, else at today's, else in satoshi.</summary>
     public async Task<string?> OfAsync(SpendingRail rail, SpendRow spend, WalletPayoutView? payout)
     {
-        if (spend is not { FeeSat: > 0, Confirmations: > 0, State: SpendState.OfPayout or SpendState.InBooks })
+        if (spend is not { FeeSat: > 0, Confirmations: > 0 })
             return null;
-        if (spend.Fee is not null)
+        // What is unknown may still turn out to be a payout, with its own rate and project.
+        if (spend.Fee is not null || spend.State is SpendState.None or SpendState.Unknown)
             return spend.Fee;
         var currency = payout?.Order.Amount.Currency ?? node.FindOrganization(rail.Tenant)!.Currency;
         var rate = payout?.Drafts.LastOrDefault(draft => draft.Rate.Covers(TokenAmount.Bitcoin))?.Rate

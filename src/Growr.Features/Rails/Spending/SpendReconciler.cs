@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
+using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Rails.Spending;
 
@@ -98,9 +99,11 @@ internal sealed class SpendReconciler(
     // Admins type the bare transaction, which says enough where it has paid only one.
     private async Task<bool> IsInBooksAsync(TenantId tenant, SpendRow spend, List<SpendRow> all)
     {
+        if (spend.IsStandIn())
+            return false;
         var transaction = SpendMatching.TransactionOf(spend.Proof);
         return spend is { Units: "0", Inputs: not "" }
-            || spend.Proof.EndsWith(SpendListener.ReceivingFee, StringComparison.Ordinal)
+            || spend.Proof.EndsWith(Sighting.OnlyFee, StringComparison.Ordinal)
             || await node.ProofHolders.CountingAsync(tenant, spend.Proof) is not []
             || (all.Count(row => !row.IsGone && SpendMatching.TransactionOf(row.Proof) == transaction) == 1
                 && await node.ProofHolders.CountingAsync(tenant, transaction) is not []);

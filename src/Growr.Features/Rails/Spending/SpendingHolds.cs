@@ -7,19 +7,21 @@ using Growr.Features.Rails.Watching;
 namespace Growr.Features.Rails.Spending;
 
 /// <summary>
-/// After a restore no money leaves on a rail until it was read to the present, and all that has left is explained.
+/// After a restore no money leaves on a rail until it was read to the present, all that has left is explained, and
+/// nothing that the lost node has prepared can still pay.
 /// </summary>
 internal sealed class SpendingHolds(GrowrNode node, AccountsStore store, Wallets wallets, SpendingStore rows)
 {
-    /// <summary>Begins the proof of a spend that stands for all that a replaced hot wallet may have paid.</summary>
+    /// <summary>Begins the proof of a spend that stands for all that a former wallet may pay unseen.</summary>
     public const string Unread = "wallet-";
 
-    // A restore is followed by a new process.
-    private readonly ConcurrentDictionary<SpendingRail, bool> _noted = [];
+    // The cursor that was last noted; null if no other matters. A restore is followed by a new process.
+    private readonly ConcurrentDictionary<SpendingRail, string?> _noted = [];
 
     // The tables of a backup may be a moment ahead of its events, so the rows of the last days are looked at again.
     public static void Begin(DbConnection tables) => tables.Run($"""
         DELETE FROM followers WHERE "Name" LIKE '{Read}%';
+        DELETE FROM wallet_spends WHERE "Proof" LIKE '%{UnknownSpend.OldCoins}';
         UPDATE wallet_payouts SET "IsListed" = true
         WHERE "ChangedAt" > (SELECT max("ChangedAt") - {Recent} FROM wallet_payouts);
         UPDATE wallet_spends SET "IsNew" = true
@@ -27,21 +29,26 @@ internal sealed class SpendingHolds(GrowrNode node, AccountsStore store, Wallets
         """);
 
     /// <summary>A wallet, or a whole chain, was read to the present.</summary>
-    public async Task NoteReadAsync(Wallet wallet)
+    /// <returns>Whether spends may have changed.</returns>
+    public async Task<bool> NoteReadAsync(Wallet wallet, Sighted sighted)
     {
         var rail = new SpendingRail(wallet.Tenant, wallet.Kind);
-        if (_noted.ContainsKey(rail) || (wallet.Kind.HasInvoices && !wallet.IsCurrent))
-            return;
-        if (await wallets.RestoredFromAsync(rail.Tenant) is { } from && await ReadAtAsync(rail) == 0)
+        if ((wallet.Kind.HasInvoices && !wallet.IsCurrent) || (_noted.TryGetValue(rail, out var cursor)
+            && (cursor is null || (cursor == sighted.Cursor && !await IsReadAgainAsync(rail)))))
+            return false;
+        if (await wallets.RestoredFromAsync(rail.Tenant) is not { } from)
         {
-            var lost = (await wallets.OfAsync(rail.Tenant, rail.Kind))
-                .Where(one => one.Kind.HasInvoices && one.Number != wallet.Number);
-            await rows.NoteAsync(rail, [.. lost.Select(one =>
-                new Sighting($"{Unread}{one.Number}-{from.ToUnixTimeSeconds()}", "", TokenAmount.Bitcoin, "0", 0))]);
-            await store.DoAsync(db =>
-                FollowerRow.MoveAsync(db, rail.Tenant, Read + rail.Kind.Name, 0, node.Now.ToUnixTimeMilliseconds()));
+            _noted[rail] = null;
+            return false;
         }
-        _noted[rail] = true;
+        var standIns = sighted.Height is { } height ? await OldCoinsAsync(rail, height) : [];
+        if (wallet.Kind.HasInvoices && await ReadAtAsync(rail) == 0)
+            standIns.AddRange((await wallets.OfAsync(rail.Tenant, rail.Kind)).Where(one => one.Number != wallet.Number)
+                .Select(one => StandIn($"{one.Number}-{from.ToUnixTimeSeconds()}")));
+        await rows.NoteAsync(rail, standIns);
+        await KeepFirstAsync(rail, "", node.Now.ToUnixTimeMilliseconds());
+        _noted[rail] = wallet.Kind.HasInvoices ? null : sighted.Cursor;
+        return standIns is not [];
     }
 
     /// <summary>Why no money may leave; null if it may.</summary>
@@ -49,19 +56,58 @@ internal sealed class SpendingHolds(GrowrNode node, AccountsStore store, Wallets
     {
         if (await wallets.RestoredFromAsync(rail.Tenant) is null)
             return null;
-        if (await ReadAtAsync(rail) is not (> 0 and var read))
-            return new(Codes.RailUnavailable,
-                "The node was restored from a backup. Payouts wait until it has read the wallet again.");
-        var until = DateTimeOffset.FromUnixTimeMilliseconds(read) + Stragglers;
-        return await rows.SpendsAsync(rail, row => !row.IsGone && row.At < until
-            && (row.State == SpendState.Unknown || row.State == SpendState.None)) is []
-            ? null
-            : new(Codes.RailUnavailable, "The node was restored from a backup, and money has left the wallet that it "
-                + "does not know. Enter or dismiss each of these payments first.");
+        var read = await IsReadAgainAsync(rail) ? 0 : await ReadAtAsync(rail);
+        var until = (read == 0 ? node.Now : DateTimeOffset.FromUnixTimeMilliseconds(read)) + Stragglers;
+        var open = (await rows.SpendsAsync(
+                rail, row => !row.IsGone && (row.State == SpendState.Unknown || row.State == SpendState.None)))
+            .ToLookup(row => row.Proof.EndsWith(UnknownSpend.OldCoins, StringComparison.Ordinal));
+        return open[false].Any(row => row.At < until) ? HasUnknownSpends
+            : open[true].Any() ? HasOldCoins
+            : read > 0 ? null
+            : rail.Kind.HasInvoices ? MayPayLate
+            : IsUnread;
     }
+
+    // A lost PSBT stays valid until one of its coins is spent, and nobody knows which it has.
+    private async Task<List<Sighting>> OldCoinsAsync(SpendingRail rail, long tipHeight)
+    {
+        var (found, height) = (new List<Sighting>(), await KeepFirstAsync(rail, ":height", tipHeight));
+        foreach (var row in await wallets.RowsAsync(rail.Tenant, rail.Kind))
+            if (row is { Number: > 0, IsRestored: true } && wallets.Open(wallets.Of(row)) is IPayingBySignature cold)
+                found.Add(StandIn($"{row.Number}{UnknownSpend.OldCoins}") with
+                {
+                    IsGone = !await cold.HasCoinsFromAsync(height, tipHeight),
+                });
+        return found;
+    }
+
+    // As when a wallet that the backup lacks is connected late.
+    private async Task<bool> IsReadAgainAsync(SpendingRail rail) =>
+        await wallets.RowsAsync(rail.Tenant, rail.Kind) is [{ Number: 0, IsReadAgain: true }, ..];
+
+    private static Sighting StandIn(string name) => new(Unread + name, "", TokenAmount.Bitcoin, "0", 0);
+
+    /// <returns>The first value that was given since the restore.</returns>
+    private Task<long> KeepFirstAsync(SpendingRail rail, string what, long value) => store.DoAsync(async db =>
+    {
+        await FollowerRow.MoveAsync(db, rail.Tenant, Read + rail.Kind.Name + what, 0, value);
+        return await FollowerRow.ReadAsync(db, rail.Tenant, Read + rail.Kind.Name + what);
+    });
 
     private Task<long> ReadAtAsync(SpendingRail rail) =>
         store.DoAsync(db => FollowerRow.ReadAsync(db, rail.Tenant, Read + rail.Kind.Name));
+
+    private static Refusal IsUnread => new(Codes.RailUnavailable,
+        "The node was restored from a backup. Payouts wait until it has read the wallet again.");
+
+    private static Refusal MayPayLate => new(Codes.RailUnavailable, "The node was restored from a backup, and the "
+        + "wallet may still carry out earlier requests. Payouts wait for about six hours after it is connected again.");
+
+    private static Refusal HasOldCoins => new(Codes.RailUnavailable, "The node was restored from a backup, and a lost "
+        + "payout could still be signed. Move all coins of the former wallet to the new one, and wait for six blocks.");
+
+    private static Refusal HasUnknownSpends => new(Codes.RailUnavailable, "The node was restored from a backup, and "
+        + "money has left the wallet that it does not know. Enter or dismiss each of these payments first.");
 
     // What the lost node has prepared may be signed or carried out later.
     private static readonly TimeSpan Stragglers = TimeSpan.FromDays(14);

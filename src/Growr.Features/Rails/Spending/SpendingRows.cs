@@ -66,6 +66,11 @@ internal sealed class SpendRow
     public string? Fee { get; set; }
     public long Version { get; set; }
 
+    public void Reopen() => (IsNew, Version) = (true, Version + 1);
+
+    /// <summary>True if no rail has shown it: it stands for what a restored node cannot see.</summary>
+    public bool IsStandIn() => Proof.StartsWith(SpendingHolds.Unread, StringComparison.Ordinal);
+
     public TokenAmount Tokens() => new(Token, Units, Digits);
 
     public string[] Coins() => Inputs.Split(' ', StringSplitOptions.RemoveEmptyEntries);

@@ -90,6 +90,16 @@ internal sealed class SpendingStore(GrowrNode node, AccountsStore store, Account
     public Task NoteWhyAsync(PayoutRow payout, string? why) => store.DoAsync(async db =>
         (await db.WalletPayouts.FindAsync(payout.TenantId, payout.Key))!.Why = why);
 
+    /// <summary>Has the spends of a transaction compared again.</summary>
+    /// <returns>The names of their rails.</returns>
+    public Task<List<string>> ReopenAsync(TenantId tenant, string hash) => store.DoAsync(async db =>
+    {
+        var spends = await db.Spends.Where(row => row.TenantId == tenant.Value && row.Proof.Contains(hash))
+            .ToListAsync();
+        spends.ForEach(row => row.Reopen());
+        return spends.ConvertAll(row => row.Provider);
+    });
+
     /// <summary>Stores what a rail says of money that has left.</summary>
     public Task NoteAsync(SpendingRail rail, IReadOnlyCollection<Sighting> news) => store.DoAsync(async db =>
     {

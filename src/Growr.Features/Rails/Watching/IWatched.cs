@@ -77,6 +77,9 @@ internal sealed record Sighted(string Cursor, IReadOnlyList<Sighting> News)
 internal sealed record Sighting(
     string Proof, string Place, string Token, string Units, int Confirmations, bool IsGone = false, bool IsOut = false)
 {
+    /// <summary>Ends the proof of money that left only as a fee. It has no place and no units.</summary>
+    public const string OnlyFee = ":fee";
+
     /// <summary>The time of its block or settlement; null for now. That of the first sighting is kept.</summary>
     public DateTimeOffset? At { get; init; }
 

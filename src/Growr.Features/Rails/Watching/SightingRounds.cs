@@ -9,7 +9,8 @@ namespace Growr.Features.Rails.Watching;
 
 /// <summary>One round of an organization's watched money: events make sightings due, and these are looked at.</summary>
 internal sealed class SightingRounds(
-    GrowrNode node, Wallets wallets, AccountsStore store, SightingErrands errands, TextWriter log)
+    GrowrNode node, Wallets wallets, AccountsStore store, SightingErrands errands,
+    IEnumerable<ISightingListener> listeners, TextWriter log)
 {
     public const string Follower = "wallets";
 
@@ -17,7 +18,13 @@ internal sealed class SightingRounds(
 
     public async Task<TimeSpan?> RunAsync(TenantId tenant, CancellationToken stop)
     {
-        var hasMore = await _journal.NextAsync(tenant, events => Task.FromResult(ChangeFor(events)));
+        var hasMore = await _journal.NextAsync(tenant, async events =>
+        {
+            foreach (var stored in events)
+                if (await ReversedReferenceAsync(stored) is { } reference)
+                    await Task.WhenAll(listeners.Select(one => one.HearOfReversalAsync(tenant, reference)));
+            return ChangeFor(events);
+        });
         var (now, offered) = (node.Now, wallets.Offered.Select(kind => kind.Name).ToList());
         // What is taken back goes first, because it makes room for what replaces it.
         var next = await store.DoAsync(db => db.SightingsOf(tenant).AsNoTracking()
@@ -65,6 +72,16 @@ internal sealed class SightingRounds(
             return row.LookedAt = node.Now;
         });
     }
+
+    private async ValueTask<string?> ReversedReferenceAsync(StoredEvent stored) => stored.Event switch
+    {
+        PaymentEvents.PaymentReversed e when Arrival.Behind(stored.Entity) is null =>
+            (await node.Payments.Find(stored.Entity.Tenant, e.PaymentKey))?.Proof,
+        FundingEvents.FundingReverted e when Arrival.Behind(stored.Entity.Tenant, e.Row.Reverts!.Value) is null =>
+            (await node.Funding.Find(stored.Entity.Tenant, e.ProjectKey))?.Rows
+                .FirstOrDefault(one => one.Row.Key == e.Row.Reverts)?.Row.Proof,
+        _ => null,
+    };
 
     private static Func<AccountsDb, Task>? ChangeFor(IReadOnlyList<StoredEvent> events)
     {

@@ -28,6 +28,9 @@ internal interface ISightingListener
     /// <param name="sighted">Money in and out.</param>
     /// <param name="stop">Ends the waiting.</param>
     Task HearAsync(Wallet wallet, Sighted sighted, CancellationToken stop);
+
+    /// <summary>An entry with this reference, which no arrival had made, counts no longer. At least once.</summary>
+    Task HearOfReversalAsync(TenantId tenant, string reference) => Task.CompletedTask;
 }
 
 /// <summary>Hears that watched money counts as capital: at least once, also across a crash.</summary>

@@ -57,6 +57,9 @@ internal sealed class BitcoinWallet(
         }
     }
 
+    public Task<bool> HasCoinsFromAsync(long height, long tipHeight) =>
+        _coins.HasAnyAsync(wallet.Number, height, tipHeight - ChainRecords.ConfirmationsMax + 1);
+
     private async Task<Prepared> MakeAsync(SpendWish wish, CancellationToken stop)
     {
         // Such as a borrower's address for repayments: nothing would be seen to leave.

@@ -55,6 +55,16 @@ internal sealed class WalletCoins(AccountsStore store, string tenant)
     public Task<List<string>> UnspentAsync() =>
         store.DoAsync(db => Rows(db).Where(row => row.SpentBy == null).Select(row => row.Coin).ToListAsync());
 
+    /// <summary>Whether a wallet had a coin at one height that no block up to another height has spent.</summary>
+    public Task<bool> HasAnyAsync(int wallet, long minedUntil, long spentUntil) => store.DoAsync(db =>
+    {
+        var seen = db.ChainTransactions.Where(row => row.TenantId == tenant && row.Follower == BitcoinWatcher.Follower);
+        return Rows(db).AnyAsync(coin => coin.Wallet == wallet
+            && (coin.Height <= minedUntil
+                || seen.Any(row => row.Id == coin.Coin.Substring(0, IdLength) && row.Height <= minedUntil))
+            && !seen.Any(row => row.Id == coin.SpentBy && row.Height <= spentUntil));
+    });
+
     /// <summary>The number after the last change address that was seen to be paid.</summary>
     public async Task<int> NextChangeAsync(int wallet, Branch change) => await store.DoAsync(db => Rows(db)
         .Where(row => row.Wallet == wallet && row.Branch == change && row.Height == null)
@@ -82,4 +92,6 @@ internal sealed class WalletCoins(AccountsStore store, string tenant)
         Sat = output.Sat,
         Height = height,
     };
+
+    private const int IdLength = 64;
 }

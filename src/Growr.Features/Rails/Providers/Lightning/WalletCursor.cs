@@ -16,15 +16,22 @@ internal sealed record WalletCursor(DateTimeOffset Since, DateTimeOffset? SweptA
 
     public DateTimeOffset? LostUntil { get; init; }
 
+    /// <summary>True until attempts are listed a second time, when the lost node's requests have run out.</summary>
+    public bool AwaitsLateRequests { get; init; }
+
     /// <summary>The list that is being read; null when the present is reached.</summary>
     public WalletPass? Pass { get; init; }
 
     public static WalletCursor Begin(Watch watch, DateTimeOffset now)
     {
         var last = watch.Cursor is null ? new(watch.Since) : JsonSerializer.Deserialize<WalletCursor>(watch.Cursor)!;
-        return watch.RestoredFrom is { } backup && backup != last.LostFrom
-            ? last with { LostFrom = backup, LostUntil = now, Pass = new(backup - Recent) { IsOfAttempts = true } }
+        if (watch.RestoredFrom is { } backup && backup != last.LostFrom)
+            return last with { LostFrom = backup, LostUntil = now, AwaitsLateRequests = true, Pass = Attempts(backup) };
+        return last is { AwaitsLateRequests: true, Pass: null, LostFrom: { } from } && now >= last.LostUntil + Late
+            ? last with { AwaitsLateRequests = false, Pass = Attempts(from) }
             : last with { Pass = last.Pass ?? last.PassAt(now) };
+
+        static WalletPass Attempts(DateTimeOffset backup) => new(backup - Recent) { IsOfAttempts = true };
     }
 
     /// <summary>Goes on after a page that <see cref="Pass"/> has asked for.</summary>
@@ -36,6 +43,10 @@ internal sealed record WalletCursor(DateTimeOffset Since, DateTimeOffset? SweptA
 
     public bool IsLost(DateTimeOffset? at) => LostFrom - InvoiceChecks.ClockSkewMax <= at && at <= LostUntil;
 
+    /// <summary>Whether a payment that the wallet began then may be one that the lost node has asked for.</summary>
+    public bool MayBeLostRequest(DateTimeOffset? at) =>
+        LostFrom - InvoiceChecks.ClockSkewMax <= at && at <= LostUntil + Late;
+
     public string Write() => JsonSerializer.Serialize(this);
 
     private WalletPass PassAt(DateTimeOffset now) =>
@@ -46,6 +57,9 @@ internal sealed record WalletCursor(DateTimeOffset Since, DateTimeOffset? SweptA
         var (last, reach) = (SweptAt ?? Since, SweptAt?.UtcDateTime.Date == now.UtcDateTime.Date ? Payable : Stuck);
         return new((last < now ? last : now) - reach) { SweepBeganAt = now };
     }
+
+    /// <summary>Alby Hub carries out a request that is up to six hours old, whatever its expiry.</summary>
+    private static readonly TimeSpan Late = TimeSpan.FromHours(6) + InvoiceChecks.ClockSkewMax;
 
     private static readonly TimeSpan SweepEvery = TimeSpan.FromMinutes(10);
 

@@ -39,7 +39,11 @@ internal sealed class WalletReader(NwcClient client, string mark, TimeProvider c
         var left = news.Where(one => one.IsOut).Select(one => one.Proof).ToHashSet();
         var once = news.OrderByDescending(one => one.Confirmations).DistinctBy(one => (one.Proof, one.IsOut))
             .Select(one => one with { IsOwn = !one.IsOut && left.Contains(one.Proof) }).OrderBy(one => one.At ?? now);
-        return new(cursor.Write(), [.. once]) { HasMore = cursor.Pass is not null };
+        return new(cursor.Write(), [.. once])
+        {
+            HasMore = cursor.Pass is not null,
+            HasUnreadSpends = cursor.AwaitsLateRequests,
+        };
     }
 
     private Sighting? SightingOf(WalletEntry entry, Watch watch, WalletCursor cursor, DateTimeOffset now)
@@ -50,7 +54,7 @@ internal sealed class WalletReader(NwcClient client, string mark, TimeProvider c
                 ? entry.AsMoneyIn(now)
                 : null;
         // What the node ordered after its backup may still be on its way, even if the wallet calls it expired.
-        var hasLeft = entry.IsSettled || (!entry.IsFailed && cursor.IsLost(entry.CreatedAt));
+        var hasLeft = entry.IsSettled || (!entry.IsFailed && cursor.MayBeLostRequest(entry.CreatedAt));
         var isOld = (entry.SettledAt ?? entry.CreatedAt) < cursor.Since.AddSeconds(-1);
         return entry.IsOut && hasLeft && !isOld ? entry.AsMoneyOut(now) : null;
     }

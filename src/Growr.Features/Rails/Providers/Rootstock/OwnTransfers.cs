@@ -10,12 +10,19 @@ internal sealed class OwnTransfers(IReadOnlyDictionary<string, WatchedPlace> pla
 
     private const long WeiPerSat = 10_000_000_000;
 
-    public bool MayBeIn(ChainTransaction one, ChainBlock block) => (!one.Value.IsZero && Touches(one.From, one.To))
+    public bool MayBeIn(ChainTransaction one, ChainBlock block) => IsOfWallet(one.From)
+        || (!one.Value.IsZero && Touches(one.From, one.To))
         || block.Transfers[one.Hash].Any(transfer => Touches(transfer.From, transfer.To));
 
     public IEnumerable<Sighting> In(ChainTransaction one, ChainReceipt receipt)
     {
         var feeSat = IsOfWallet(one.From) ? long.CreateSaturating((receipt.Fee + WeiPerSat - 1) / WeiPerSat) : 0;
+        // Gas is also paid for what fails, stays in the wallet, or moves nothing that the node knows.
+        if (feeSat > 0 && !receipt.Moved.Any(moved => Leaves(moved.Transfer)))
+            yield return new(one.Hash + Sighting.OnlyFee, "", TokenAmount.RootstockBitcoin, "0", 0, IsOut: true)
+            {
+                FeeSat = feeSat,
+            };
         foreach (var (proof, (from, to, token, units)) in receipt.Moved)
         {
             var seen = new Sighting(proof, to, token, $"{units}", 0);
@@ -33,6 +40,8 @@ internal sealed class OwnTransfers(IReadOnlyDictionary<string, WatchedPlace> pla
 
     /// <summary>The first address of a wallet. The office collects money there, and no payer is given it.</summary>
     private static bool IsOfOffice(WatchedPlace place) => place is { Wallet: > 0, Number: 0 };
+
+    private bool Leaves(Transfer transfer) => IsOfWallet(transfer.From) && !places.ContainsKey(transfer.To);
 
     private bool Touches(string from, string to) => IsOfWallet(from) || places.ContainsKey(to);
 

@@ -4,13 +4,13 @@ using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
-using Growr.Features.Core.Work;
 using Growr.Features.Funding;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Providers.Bitcoin;
 using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
+using Growr.Host.Tests.Features.Rails.Spending;
 using Growr.Host.Tests.Features.Rails.Watching;
 using Growr.Node.Running;
 
@@ -143,13 +143,50 @@ public sealed class BitcoinRailTests(RegtestChain regtest, BitcoinHouse house)
     public async Task The_hold_after_a_restore_lasts_while_a_spend_is_unread()
     {
         // Without a wallet, so that no poll ends the hold.
-        var (gate, tenant) = (Office.Gate, (await WalletOffice.FoundAsync(Office.Gate)).Tenant);
-        await gate.Get<AccountsStore>().DoAsync(db => FollowerRow.MoveAsync(db, tenant, RestoredWallets.Marker, 0, 1));
+        var (gate, tenant) = (Office.Gate, (await Office.RestoredNeighbourAsync()).Tenant);
         var chain = new Wallet(tenant, gate.Get<BitcoinRail>(), 0, new Dictionary<string, string>());
         foreach (var isUnread in (bool[])[true, false])
         {
             await gate.Get<SpendListener>().HearAsync(chain, new("", []) { HasUnreadSpends = isUnread }, default);
             Assert.Equal(isUnread, await gate.Get<SpendingHolds>().OfAsync(new(tenant, chain.Kind)) is not null);
+        }
+    }
+
+    [Fact]
+    public async Task After_a_restore_a_used_wallet_is_not_taken_for_new_and_holds_payouts_until_its_coins_have_moved()
+    {
+        Office = await Office.RestoredNeighbourAsync();
+        var (old, next) = (await regtest.Wallet.SettingsAsync(Seed), $"{Seed} next");
+        var (given, own) = (await regtest.Wallet.AddressAsync(Seed, 1, 2), await regtest.Wallet.AddressAsync(next, 1));
+        await regtest.PayAsync(given, 1_000_000);
+        await regtest.PayAsync(own, 1_000_000);
+        await regtest.MineAsync();
+        var wrong = await Assert.ThrowsAsync<RefusedError>(() => Office.ConnectAsync(Rail, old, usedBefore: false));
+        Assert.Equal("usedBefore", wrong.Refusal.Field);
+        await Office.ConnectAsync(Rail, await regtest.Wallet.SettingsAsync(next), usedBefore: false);
+        await Office.ConnectAsync(Rail, old, usedBefore: true);
+        var send = new SendPayout((await Office.WaitingAsync(PaymentRail.Bitcoin, _investor)).Key, FeeRate: 2);
+        await HeldAsync(afterBlocks: 1);
+
+        var rail = Office.Gate.Get<BitcoinRail>();
+        var outside = new BitcoinWallet(rail.Chain, Office.Gate.Get<AccountsStore>(),
+            (await Office.Gate.Get<Wallets>().OfAsync(Office.Tenant, rail))[1],
+            _ => Task.FromResult<WatchedPlace?>(null));
+        var move = await outside.PrepareAsync(new(own, 999_700) { FeeRate = 2 }, default);
+        await regtest.BroadcastAsync(await regtest.Wallet.SignAsync(Seed, move.OrThrow().Text, "transaction"));
+        // No lost PSBT can have this coin.
+        await regtest.PayAsync(given, 70_000);
+        await HeldAsync(afterBlocks: 5);
+        await MineAsync(1);
+        Assert.Empty(await Office.UnknownAsync());
+        Assert.NotNull((await Office.DoAsync(send, Office.Lender.SecondAdmin)).Psbt);
+
+        async Task HeldAsync(int afterBlocks)
+        {
+            await MineAsync(afterBlocks);
+            Assert.Contains("Move all coins", (await Assert.ThrowsAsync<RefusedError>(() =>
+                Office.DoAsync(send, Office.Lender.SecondAdmin))).Message, StringComparison.Ordinal);
+            Assert.Single(await Office.UnknownAsync());
         }
     }
 

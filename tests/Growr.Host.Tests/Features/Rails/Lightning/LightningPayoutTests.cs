@@ -4,12 +4,38 @@ using Growr.Actors.Rails;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Spending;
+using Growr.Features.Rails.Watching;
+using Growr.Host.Tests.Features.Rails.Spending;
 
 namespace Growr.Host.Tests.Features.Rails.Lightning;
 
 [Requires(Need.Node)]
 public sealed class LightningPayoutTests(LightningHouse house) : LightningTests(house)
 {
+    [Fact]
+    public async Task After_a_restore_payouts_wait_until_a_request_that_the_wallet_reads_late_would_show()
+    {
+        var ours = new LightningOffice(Ours.Portal, await Office.RestoredNeighbourAsync(), await Peer.WalletAsync());
+        await ours.ConnectAsync(ours.Sim.Connection);
+        await ours.PassAsync(0);
+        var (key, wallets) = (await ours.OrderAsync(), Office.Gate.Get<Wallets>());
+        await ours.PassAsync(359);
+        await RefusedAsync("six hours", () => ours.SendAsync(key));
+
+        await ours.Sim.ModeAsync(new { pay = "pending" });
+        var wallet = await wallets.CurrentAsync(ours.Office.Tenant, wallets.Named(LightningOffice.Provider)!);
+        await ((IPayingByInvoice)wallets.Open(wallet!))
+            .PayAsync(await ours.Sim.PayeeInvoiceAsync(new { amount = 60_000_000 }), 10, default);
+        await ours.PassAsync(12);
+        await RefusedAsync("money has left", () => ours.SendAsync(key));
+
+        var dismiss = new DismissSpend(LightningOffice.Provider, Assert.Single(await ours.Office.UnknownAsync()));
+        await ours.Office.DoAsync(dismiss);
+        await ours.Office.DoAsync(dismiss, ours.Office.Lender.SecondAdmin);
+        await ours.Sim.ModeAsync();
+        Assert.Equal(PayoutStatus.Paid, (await ours.SendAsync(key)).Status);
+    }
+
     [Fact]
     public async Task Loans_are_paid_to_an_address_an_LNURL_and_an_invoice_with_their_fees()
     {

@@ -11,6 +11,8 @@ public abstract class LightningTests(LightningHouse house) : IAsyncLifetime, ICl
 
     internal WalletOffice Office => Ours.Office;
 
+    internal WalletPeer Peer => house.Peer;
+
     internal SimWallet Sim => Ours.Sim;
 
     public async ValueTask InitializeAsync() => Ours = await LightningOffice.FoundAsync(house.Portal, house.Peer);

@@ -37,6 +37,9 @@ public sealed class Anvil : IAsyncLifetime
 
     public static string NewAddress() => "0x" + RandomNumberGenerator.GetHexString(40, lowercase: true);
 
+    public static string NewXpub() =>
+        new NBitcoin.ExtKey().Derive(new NBitcoin.KeyPath("44'/137'/0'")).Neuter().ToString(NBitcoin.Network.Main);
+
     public static string Word(string address) => address[2..].PadLeft(64, '0');
 
     public static string Word(BigInteger number) => $"{number:x64}"[^64..];

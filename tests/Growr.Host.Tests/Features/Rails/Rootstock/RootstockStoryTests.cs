@@ -9,9 +9,11 @@ using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
+using Growr.Features.Rails.Providers.Rootstock;
 using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
 using Growr.Host.Tests.Features.Integrations;
+using Growr.Host.Tests.Features.Rails.Spending;
 using Growr.Host.Tests.Features.Rails.Watching;
 using Growr.Host.Tests.Features.Rates;
 using Growr.Host.Tests.Web.Api;
@@ -142,6 +144,35 @@ public sealed class RootstockStoryTests(RootstockStoryTests.House house, ITestOu
             Assert.Equal(status, (await Office.AskAsync(new GetPayment(key)))!.Status);
             Assert.Equal(unknown, (await Office.AskAsync(new ListUnknownSpends())).Edges.Select(one => one.Node.Proof));
         }
+    }
+
+    [Fact]
+    public async Task The_gas_of_a_top_up_and_of_a_failed_transfer_is_booked_and_needs_no_admin()
+    {
+        var own = await Chain.FundAsync(Chain.Accounts[0]);
+        await MineAsync(1);
+        var books = new PayingOffice(Office, PayoutManner.Transfer);
+        var (fees, unknown) = (await books.FeesAsync(), await Office.UnknownAsync());
+        await Chain.SendAsync(Chain.Accounts[20], One / 100_000, from: own);
+        await Chain.TransferAsync(NewAddress(), 1_000_000 * One, own);
+        await MineAsync(12);
+        Assert.Equal(fees.Count + 2, (await books.FeesAsync()).Count);
+        Assert.Equal(unknown, await Office.UnknownAsync());
+    }
+
+    [Fact]
+    public async Task After_a_restore_a_wallet_whose_payers_have_paid_is_not_taken_for_new()
+    {
+        var (office, tokens, coins, unused) = (await Office.RestoredNeighbourAsync(), NewXpub(), NewXpub(), NewXpub());
+        await Chain.TransferAsync(new RootstockKey(tokens).AddressAt(20), 1);
+        await Chain.SendAsync(new RootstockKey(coins).AddressAt(1), 1);
+        await Chain.FundAsync(new RootstockKey(unused).AddressAt(0));
+        foreach (var used in (string[])[tokens, coins])
+            Assert.Equal("usedBefore", (await Assert.ThrowsAsync<RefusedError>(() => NewAsync(used))).Refusal.Field);
+        await NewAsync(unused);
+
+        Task NewAsync(string xpub) =>
+            office.DoAsync(new ConnectRail(Rail, null, [new("xpub", xpub)], UsedBefore: false));
     }
 
     private async Task MineAsync(int blocks)

@@ -51,7 +51,7 @@ public sealed class RootstockWatcherTests(Anvil anvil) : ChainBench(anvil)
         // Also from a chain node that ignores the filter.
         var all = await Peer.AskAsync("eth_getLogs", new { fromBlock = "latest" });
         Lies["eth_getLogs"] = _ => all!.DeepClone();
-        Assert.Empty(await PollAsync());
+        Assert.EndsWith(Sighting.OnlyFee, Assert.Single(await PollAsync()).Proof, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -81,10 +81,11 @@ public sealed class RootstockWatcherTests(Anvil anvil) : ChainBench(anvil)
         Assert.Equal(4, (await PollAsync(11)).Count);
         await Peer.SendAsync(Place, One / 100_000, from: Office);
         await Peer.TransferAsync(Office, One, Place);
-        Assert.Empty(await PollAsync(1));
+        Assert.Equal([(true, "0"), (true, "0")], (await PollAsync(12)).Select(one => (one.IsOut, one.Units)));
         await Peer.SendAsync(Place, One / 100, from: Office);
         await Peer.SendAsync(Place, One / 100_000);
-        Assert.Equal([(true, false), (false, true)], (await PollAsync(1)).Select(one => (one.IsOwn, one.IsUnsure)));
+        Assert.Equal([(true, false), (false, true)],
+            (await PollAsync(1)).Where(one => !one.IsOut).Select(one => (one.IsOwn, one.IsUnsure)));
     }
 
     [Fact]
@@ -115,7 +116,7 @@ public sealed class RootstockWatcherTests(Anvil anvil) : ChainBench(anvil)
         await Peer.MineAsync();
         // All that two fees leave, so the balance ends where it began.
         await Peer.SendAsync(Office, One + 5 - 42_000_000_000_000, from: Place);
-        Assert.Equal($"{One}", Assert.Single(await PollAsync(70)).Units);
+        Assert.Equal($"{One}", Assert.Single(await PollAsync(70), one => !one.IsOut).Units);
         var found = await PollAsync();
         Assert.Equal([($"{3 * One}", true), ("5", true)], found.Select(one => (one.Units, one.IsUnsure)));
         Assert.Empty((await PollAsync(60)).Concat(await PollAsync()));

@@ -17,6 +17,8 @@ namespace Growr.Host.Tests.Features.Rails.Spending;
 [Collection(typeof(OnRegtest)), Requires(Need.Chain, Need.Node, Need.Deep)]
 public sealed class MovedPayoutTests(RegtestChain chain, PostgresServer server) : IAsyncLifetime
 {
+    private const string OldCoins = "wallet-1-coins";
+
     private readonly string _seed = Ids.NewRandom(), _target = RegtestChain.NewAddress();
     private readonly TestFolder _place = new();
     private WalletPeer _peer = null!;
@@ -33,7 +35,7 @@ public sealed class MovedPayoutTests(RegtestChain chain, PostgresServer server) 
     }
 
     [Fact, Requires(Need.PostgreSql)]
-    public async Task After_a_take_over_between_sending_and_settling_all_is_paid_once_and_booked_once()
+    public async Task After_a_member_dies_between_sending_and_settling_all_is_paid_once_and_booked_once()
     {
         await using var cluster = new TestCluster(await server.NewDatabaseAsync());
         var first = await cluster.StartAsync(chain.WithBothRails(cluster.Settings("one")));
@@ -42,7 +44,7 @@ public sealed class MovedPayoutTests(RegtestChain chain, PostgresServer server) 
         await SendAsync(payments);
         await RepayAsync();
         var second = await cluster.StartAsync(chain.WithBothRails(cluster.Settings("two")));
-        await cluster.EndAsync(first);
+        await AbruptEnd.OfAsync(first.Node, second.Node);
         await ArriveAsync();
         await TestCluster.UntilAsync(() => second.Node.Serves(_office.Tenant));
 
@@ -72,14 +74,16 @@ public sealed class MovedPayoutTests(RegtestChain chain, PostgresServer server) 
             await AssertHeldAsync();
             await _office.SettleAsync();
             await AssertHeldAsync();
-            var unknown = (await _office.AskAsync(new ListUnknownSpends())).Edges.Select(edge => edge.Node.Proof);
-            Assert.Equal(lost.Select(one => one.Proof).Order(), unknown.Order());
+            Assert.Equal(
+                lost.Select(one => one.Proof).Append(OldCoins).Order(), (await _office.UnknownAsync()).Order());
             await ArriveAsync();
             foreach (var (payment, proof) in lost)
                 await _office.DoAsync(new ConfirmDisbursement(payment.Key, Proof: proof), _office.Lender.SecondAdmin);
             await AssertOnceAsync([.. known, .. lost.Select(one => one.Payment)]);
             foreach (var kind in api.Gate.Get<Growr.Features.Rails.Watching.Wallets>().Offered)
-                Assert.Null(await api.Gate.Get<SpendingHolds>().OfAsync(new(_office.Tenant, kind)));
+                // The two payouts have spent all old coins, and Lightning waits for its six hours.
+                Assert.Equal(kind.HasInvoices,
+                    await api.Gate.Get<SpendingHolds>().OfAsync(new(_office.Tenant, kind)) is not null);
             return true;
         });
 
@@ -149,7 +153,7 @@ public sealed class MovedPayoutTests(RegtestChain chain, PostgresServer server) 
         Assert.Equal(Enumerable.Repeat(60_000L, each), await chain.CoinsAtAsync(_target));
         Assert.Equal((each, each), ((await _wallet.FetchedAsync()).Count, (await _wallet.PaidAsync()).Count));
         Assert.Equal(_office.Of(300_000), await _office.RepaidAsync(_repaid));
-        Assert.Empty((await _office.AskAsync(new ListUnknownSpends())).Edges);
+        Assert.Empty(await _office.UnknownAsync());
     }
 
     private Task UntilAsync(Func<Task<bool>> isSo) => TestCluster.UntilAsync(async () =>

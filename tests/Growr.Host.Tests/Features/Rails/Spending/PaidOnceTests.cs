@@ -42,6 +42,65 @@ public sealed class PaidOnceTests(PayingHouse house) : IClassFixture<PayingHouse
     }
 
     [Fact]
+    public async Task A_spend_whose_entry_is_reversed_is_unknown_again_and_is_not_paid_again()
+    {
+        var (office, made) = (await house.OfficeAsync(Transfer), Made(60_000) with { FeeSat = 90 });
+        var entered = await office.Office.WaitingAsync(office.Rail.Rail, PayingOffice.Target);
+        await office.SecondAsync(new ConfirmDisbursement(entered.Key, Proof: made.Proof[..64].Insert(32, " ")));
+        await office.SeeAsync(made);
+        Assert.Empty(await office.UnknownAsync());
+        await office.BothAsync(new ReversePayment(entered.Key, "It was for another loan."));
+        await office.SeeAsync();
+        Assert.Equal([made.Proof], await office.UnknownAsync());
+        await RefusesAsync(Codes.IllegalState, office.SendAsync(entered.Facts.LoanKey));
+        Assert.Single(await office.FeesAsync());
+    }
+
+    [Fact]
+    public async Task A_spend_whose_refund_is_reverted_is_unknown_again()
+    {
+        var (office, made) = (await house.OfficeAsync(Transfer), Made(40_000));
+        var ((intent, source), own) = (await office.InvestedAsync(), office.Office);
+        await office.FirstAsync(new Refund(own.Project, await TypedAsync(office, intent, source, made.Proof)));
+        await office.SeeAsync(made);
+        Assert.Empty(await office.UnknownAsync());
+        await office.FirstAsync(new RevertFunding(own.Project, (await own.AccountAsync()).Rows[^1].Row.Key, "Wrong"));
+        await office.SeeAsync();
+        Assert.Equal([made.Proof], await office.UnknownAsync());
+    }
+
+    [Fact]
+    public async Task The_fee_of_a_dismissed_spend_is_booked()
+    {
+        var (office, made) = (await house.OfficeAsync(Transfer), Made(60_000) with { FeeSat = 90 });
+        await office.SeeAsync(made);
+        await office.BothAsync(new DismissSpend("CHAIN", made.Proof));
+        await office.SeeAsync();
+        Assert.Equal(office.Office.Of(90), Assert.Single(await office.FeesAsync()).Amount);
+    }
+
+    [Fact]
+    public async Task A_forgotten_wallet_that_is_connected_late_holds_payouts_until_two_admins_give_its_coins_up()
+    {
+        var office = new PayingOffice(await (await house.House.OfficeAsync()).RestoredNeighbourAsync(), Signature);
+        await ConnectAsync(usedBefore: false);
+        await office.SeeAsync();
+        var send = new SendPayout(await office.WaitingAsync());
+        await ConnectAsync(usedBefore: true);
+        await RefusesAsync(Codes.RailUnavailable, office.SecondAsync(send));
+        await office.SeeAsync();
+        var coins = Assert.Single(await office.UnknownAsync());
+        await office.SecondAsync(new ConfirmDisbursement(await office.WaitingAsync(), Proof: coins));
+        await RefusesAsync(Codes.RailUnavailable, office.SecondAsync(send));
+        await office.BothAsync(new DismissSpend("CHAIN", coins));
+        await office.SeeAsync(Made(1) with { IsGone = true });
+        await office.IsAsync(await office.SecondAsync(send), ToSign);
+
+        Task ConnectAsync(bool usedBefore) => office.Office.ConnectAsync(
+            "CHAIN", new() { ["xpub"] = PayingRail.BySignature + Ids.NewRandom() }, usedBefore);
+    }
+
+    [Fact]
     public async Task A_transfer_that_has_paid_one_loan_is_not_entered_for_another()
     {
         var (office, made) = (await house.OfficeAsync(Transfer), Made(60_000));
@@ -159,13 +218,16 @@ public sealed class PaidOnceTests(PayingHouse house) : IClassFixture<PayingHouse
         var ordered = await office.FirstAsync(new OrderRefund(intent, office.Office.Of(40_000)));
         var mined = Mined(await office.SecondAsync(new SendPayout(ordered.Key)));
         await office.SeeAsync(mined);
-        return (office, new()
+        return (office, await TypedAsync(office, intent, source, mined.Proof[..64]));
+    }
+
+    private static async Task<OutgoingFunding> TypedAsync(
+        PayingOffice office, IntentId intent, string source, string proof) => new()
         {
             SourceId = source,
             IntentId = intent.Value,
-            Amount = ordered.Amount,
-            Proof = mined.Proof[..64],
+            Amount = office.Office.Of(40_000),
+            Proof = proof,
             ValueDate = await office.Office.TodayAsync(),
-        });
-    }
+        };
 }

@@ -100,8 +100,7 @@ internal sealed record PayingOffice(WalletOffice Office, PayoutManner Manner)
     public async Task<List<PaymentKey>> ListedAsync() =>
         [.. (await Office.AskAsync(new ListWalletPayouts())).Edges.Select(edge => edge.Node.Key)];
 
-    public async Task<List<string>> UnknownAsync() =>
-        [.. (await Office.AskAsync(new ListUnknownSpends())).Edges.Select(edge => edge.Node.Proof)];
+    public Task<List<string>> UnknownAsync() => Office.UnknownAsync();
 
     public async Task<List<(DateOnly On, Money Amount)>> FeesAsync() =>
     [

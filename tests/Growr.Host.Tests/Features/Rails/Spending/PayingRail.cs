@@ -62,7 +62,8 @@ internal sealed class PayingRail(string name, PaymentRail rail) : MemoryRail(nam
         public Task<Sighted?> WatchAsync(Watch watch, CancellationToken stop)
         {
             var (all, read) = (Outside.Spends.ToArray(), int.TryParse(watch.Cursor, out var count) ? count : 0);
-            return Task.FromResult<Sighted?>(new($"{all.Length}", all[read..]) { Trouble = Outside.Trouble });
+            return Task.FromResult<Sighted?>(
+                new($"{all.Length}", all[read..]) { Trouble = Outside.Trouble, Height = all.Length + 1 });
         }
 
         // It takes a moment, in which another payout could be prepared.
@@ -92,6 +93,8 @@ internal sealed class PayingRail(string name, PaymentRail rail) : MemoryRail(nam
         public Answer<string> Finish(string prepared, string signed) => signed == prepared
             ? signed
             : RefusedError.Invalid("psbt", "This is too large for a signed transaction.").Refusal;
+
+        public Task<bool> HasCoinsFromAsync(long height, long tipHeight) => Task.FromResult(true);
 
         public Task<string?> BroadcastAsync(string finished, CancellationToken stop)
         {

@@ -1,10 +1,13 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Features.Core;
+using Growr.Features.Core.Store;
+using Growr.Features.Core.Work;
 using Growr.Features.Payments;
 using Growr.Features.Rails.Providers.Bitcoin;
 using Growr.Features.Rails.Providers.Lightning;
 using Growr.Features.Rails.Spending;
+using Growr.Features.Rails.Watching;
 using Growr.Host.Tests.Features.Rails.Bitcoin;
 using Growr.Host.Tests.Features.Rails.Lightning;
 using Growr.Host.Tests.Features.Rails.Watching;
@@ -36,6 +39,18 @@ internal static class RealRails
     /// <summary>The same organization on another node.</summary>
     public static WalletOffice On(this WalletOffice office, Gate gate) =>
         office with { Lender = new(gate, office.Tenant) };
+
+    /// <summary>A new organization on the same node, as if restored from a backup that has no wallet.</summary>
+    public static async Task<WalletOffice> RestoredNeighbourAsync(this WalletOffice office)
+    {
+        var (other, now) = (await WalletOffice.FoundAsync(office.Gate), office.Gate.Node.Now.ToUnixTimeMilliseconds());
+        await office.Gate.Get<AccountsStore>()
+            .DoAsync(db => FollowerRow.MoveAsync(db, other.Tenant, RestoredWallets.Marker, 0, now));
+        return other;
+    }
+
+    public static async Task<List<string>> UnknownAsync(this WalletOffice office) =>
+        [.. (await office.AskAsync(new ListUnknownSpends())).Edges.Select(edge => edge.Node.Proof)];
 
     public static Task ConnectAsync(this WalletOffice office, SimWallet wallet) => office.ConnectAsync("LIGHTNING",
         new() { ["connection"] = wallet.Connection, ["payoutsUpTo"] = "100000", ["payoutsPerDay"] = "500000" });
