@@ -11,8 +11,8 @@ namespace Growr.Features.Escrow;
 internal sealed class EscrowFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<EscrowKeys>().Service<Escrows>().Service<EscrowExits>().Service<EscrowClaims>().Service<EscrowMetrics>()
-        .Worker<EscrowWatcher>()
+        .Service<EscrowKeys>().Service<Escrows>().Service<EscrowExits>().Service<EscrowClaims>()
+        .Service<EscrowMetrics>().Worker<EscrowWatcher>()
         .Table<EscrowRow>("escrows", TableOwner.Organization, table =>
         {
             table.HasKey(row => new { row.TenantId, row.IntentId });
