@@ -12,6 +12,14 @@ public static partial class SameMoney
             ? found.Groups[1].Value.ToLowerInvariant()
             : null;
 
+    /// <summary>Whether a reference is only a hash, with or without 0x and the number of an output.</summary>
+    public static bool IsTransaction(string reference) => OnlyHash().IsMatch(TypedText.Visible(reference).Trim());
+
+    /// <summary>A proof, and each such reference that names it.</summary>
+    public static IEnumerable<string> FormsOf(string proof) => Hash().Match(proof) is { Success: true } found
+        ? new[] { proof, $"{found}", $"0x{found}", $"{found.Groups[1]}", $"0x{found.Groups[1]}" }.Distinct()
+        : [proof];
+
     /// <summary>Whether a reference names a proof's transaction, and no other payment in it.</summary>
     public static bool Names(string? reference, string proof) =>
         reference is not null && TransactionOf(reference) is { } named && named == TransactionOf(proof)
@@ -25,6 +33,9 @@ public static partial class SameMoney
 
     [GeneratedRegex("([0-9a-fA-F]{64})(:[0-9]+)?")]
     private static partial Regex Hash();
+
+    [GeneratedRegex(@"^(0[xX])?[0-9a-fA-F]{64}(:(0|[1-9][0-9]*))?\z")]
+    private static partial Regex OnlyHash();
 
     private const int DaysApartMax = 5;
 }

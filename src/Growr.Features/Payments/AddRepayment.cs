@@ -38,7 +38,8 @@ internal sealed record AddRepayment(
             throw new RefusedError(Codes.Duplicate,
                 "A provider has reported this payment already. Look for it under mobile money.", "proof");
         return await call.Get<HandEntries>().EnterAsync(
-            entry, new(PlacePurpose.OfLoan(loan.ProjectKey, LoanKey), Amount, ValueDate ?? today, Proof, IsSeparate),
+            entry,
+            new(PlacePurpose.OfLoan(loan.ProjectKey, LoanKey), Amount, ValueDate ?? today, Proof, IsSeparate, Rail),
             async () =>
             {
                 (await call.Node.Payments.Send(entry with { ValueDate = ValueDate })).OrThrow();

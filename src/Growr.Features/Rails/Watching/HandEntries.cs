@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Growr.Actors.Books;
 using Growr.Actors.Funding;
 using Growr.Actors.Payments;
@@ -9,8 +10,8 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Features.Rails.Watching;
 
 /// <summary>
-/// Keeps money from counting once by its arrival and once by an admin's entry, in either order and whatever reference
-/// was typed. Whichever comes second needs an admin's word that it is a separate payment.
+/// Keeps money from counting once by its arrival and once by an admin's entry, in either order. Where the node
+/// watches, an entry must name its transaction. Of two that only look alike, the second needs an admin's word.
 /// </summary>
 internal sealed class HandEntries(GrowrNode node, Wallets wallets, AccountsStore store)
 {
@@ -25,7 +26,7 @@ internal sealed class HandEntries(GrowrNode node, Wallets wallets, AccountsStore
     public async Task<ArrivalDoubt?> DoubtAsync(SightingRow money, ArrivalBooking? booking)
     {
         var tenant = new TenantId(money.TenantId);
-        foreach (var form in money.Hash is { } hash ? new[] { money.Proof, hash, $"0x{hash}" } : [money.Proof])
+        foreach (var form in SameMoney.FormsOf(money.Proof))
             if ((await node.ProofHolders.CountingAsync(tenant, form)).Exists(one => !IsSeen(one.Split('/')[^1])))
                 return ArrivalDoubt.ReferenceUsed;
         var entries = booking is null ? [] : (await EntriesAsync(tenant, booking.For)).FindAll(one => !IsSeen(one.Key));
@@ -36,7 +37,7 @@ internal sealed class HandEntries(GrowrNode node, Wallets wallets, AccountsStore
     }
 
     /// <summary>Sends an admin's entry, unless the node has seen that money. A repeat always passes.</summary>
-    /// <exception cref="RefusedError">DUPLICATE.</exception>
+    /// <exception cref="RefusedError">DUPLICATE; VALIDATION for a reference that could not be recognized.</exception>
     public Task<T> EnterAsync<T>(IEntityCommand command, HandEntry entry, Func<Task<T>> send) => !wallets.AreInUse
         ? send()
         : InTurnAsync(entry.For, async () =>
@@ -63,6 +64,9 @@ internal sealed class HandEntries(GrowrNode node, Wallets wallets, AccountsStore
         var named = await NamedAsync(tenant, entry.Proof);
         if (named.Exists(row => !entry.IsSeparate || Reference.IsSame(row.Proof, entry.Proof)))
             return Seen;
+        if (await IsWatchedAsync(tenant, entry) && !await IsTransactionAsync(tenant, entry.Proof))
+            return RefusedError.Invalid("proof", "The node finds such payments itself. So that this one counts once, "
+                + "give only its transaction ID, or on Lightning its payment hash.");
         // Most loans have no such money, and need no look at the books.
         if (entry.IsSeparate || (entry.For.LoanKey is { } loan
             && !(await node.Lending.Find(tenant, loan, null))!.Payments.Any(one => IsSeen(one.PaymentKey.Value))))
@@ -72,6 +76,27 @@ internal sealed class HandEntries(GrowrNode node, Wallets wallets, AccountsStore
             ? new RefusedError(Codes.Duplicate, $"The node has booked {alike.Amount} from a wallet at about that "
                 + $"time. Enter this only if it is a separate payment, and say so.", "isSeparate")
             : null;
+    }
+
+    // By what is stored: a wallet's places outlast its connection, and are read again when an option comes back.
+    private async Task<bool> IsWatchedAsync(TenantId tenant, HandEntry entry)
+    {
+        if (entry.For.SourceId is { } source && PayPlaces.OwnersOf(entry.For.ProjectKey, source) is var owners)
+            return await store.DoAsync(db =>
+                db.Places.AnyAsync(row => row.TenantId == tenant.Value && row.Owner!.StartsWith(owners)));
+        return entry.Rail is not (null or PaymentRail.Bank or PaymentRail.MobileMoney)
+            && (await wallets.KnownAsync(tenant)).Find(one => one.Rail == entry.Rail) is { } kind
+            && (await wallets.RowsAsync(tenant, kind)).Exists(row => row.Number > 0);
+    }
+
+    // Lightning wallets show the preimage as the proof of a payment, and it looks like its hash.
+    private async Task<bool> IsTransactionAsync(TenantId tenant, string reference)
+    {
+        if (!SameMoney.IsTransaction(reference))
+            return false;
+        var paid =
+            Convert.ToHexStringLower(SHA256.HashData(Convert.FromHexString(SameMoney.TransactionOf(reference)!)));
+        return !await store.DoAsync(db => db.Places.AnyAsync(row => row.Place == paid && row.TenantId == tenant.Value));
     }
 
     private async Task<List<SightingRow>> NamedAsync(TenantId tenant, string reference) =>
@@ -123,4 +148,5 @@ internal sealed class HandEntries(GrowrNode node, Wallets wallets, AccountsStore
 }
 
 /// <summary>Money that an admin enters, and whether they have said that it is not one that the node has seen.</summary>
-internal sealed record HandEntry(PlacePurpose For, Money Amount, DateOnly On, string Proof, bool IsSeparate);
+internal sealed record HandEntry(
+    PlacePurpose For, Money Amount, DateOnly On, string Proof, bool IsSeparate, PaymentRail? Rail = null);

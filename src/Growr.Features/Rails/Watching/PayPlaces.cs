@@ -69,6 +69,9 @@ internal sealed class PayPlaces(
     public static string OwnerOf(PlacePurpose to, string token) =>
         $"{to.ProjectKey}/{to.LoanKey}/{to.SourceId}/{to.IntentId}/{to.IsGift}/{token}";
 
+    /// <summary>How the owners of all places of a source begin.</summary>
+    public static string OwnersOf(ProjectKey project, string source) => $"{project}//{source}/";
+
     private async Task<GivenPlace> QuotedAsync(TenantId tenant, PlaceOrder order, RailToken token, GivenPlace asked)
     {
         if (order.Amount is not { } amount)
@@ -106,7 +109,7 @@ internal sealed class PayPlaces(
                 is { Code: { } code }
             && await FindAsync(wallet.Tenant, code) is { } open && open.Quote?.Amount == order.Amount
             && open.Until > soon)
-            return open with { Code = asked.Code };
+            return open with { Code = asked.Code, At = asked.At };
         var made = await MakeAsync(wallet, new(BranchOf(asked), 0)
         {
             Units = asked.Units,

@@ -1,5 +1,7 @@
+using System.Security.Cryptography;
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
+using Growr.Actors.Projects;
 using Growr.Actors.Rails;
 using Growr.Features.Funding;
 using Growr.Features.Payments;
@@ -16,7 +18,7 @@ public sealed class HandEntryTests(WalletHouse house) : WatchedTests(house)
         var (loan, bare) = await RepaymentAsync();
         var (alike, other) = (MemoryRail.Payment(bare.Place, 50_000), (await Office.LoanAsync()).Key);
         await RepayAsync(other, 7_000, $"0x{bare.Proof[..64].ToUpperInvariant()}", PaymentRail.Bank);
-        var waiting = await RepayAsync(loan, 48_000, "from Halima's wallet");
+        var waiting = await RepayAsync(loan, 48_000, MemoryRail.NewHash());
 
         Assert.Equal(ArrivalDoubt.ReferenceUsed, (await SeeAsync(bare)).Doubt);
         var held = await SeeAsync(alike);
@@ -50,13 +52,65 @@ public sealed class HandEntryTests(WalletHouse house) : WatchedTests(house)
     public async Task Capital_counts_once_whether_the_admin_or_the_node_is_first()
     {
         var ((early, entered), (late, seen)) = (await CapitalAsync(), await CapitalAsync());
-        await FundAsync(early, "the first half");
+        await FundAsync(early, MemoryRail.NewHash());
 
         Assert.Equal(ArrivalDoubt.EnteredAlike, (await SeeAsync(entered with { Units = "500000" })).Doubt);
         await SeeAsync(seen with { Units = "500000" });
         await RefusedAsync(Codes.Duplicate, FundAsync(late, seen.Proof[..64]), "proof");
-        await RefusedAsync(Codes.Duplicate, FundAsync(late, "from Ines"), "isSeparate");
+        await RefusedAsync(Codes.Duplicate, FundAsync(late, MemoryRail.NewHash()), "isSeparate");
         Assert.Equal(Office.Of(51_000_000), (await Office.AccountAsync()).Available);
+    }
+
+    [Fact]
+    public async Task A_repayment_needs_its_transaction_once_the_organization_has_a_wallet_on_its_rail()
+    {
+        var loan = (await Office.LoanAsync()).Key;
+        var (entry, id) = (new AddRepayment(loan, Office.Of(700), PaymentRail.Lightning, "SLIP 1"), Ids.NewRandom());
+        var before = await Office.Gate.DoAsync(Second, id, entry);
+        await ConnectInvoicesAsync();
+        await Office.DoAsync(new DisconnectRail(Invoices));
+
+        Assert.Equal(before.Key, (await Office.Gate.DoAsync(Second, id, entry)).Key);
+        foreach (var proof in (string[])["SLIP 2", $"https://chain.example/{MemoryRail.NewHash()}"])
+            await RefusedAsync(
+                Codes.Validation, Office.DoAsync(entry with { Proof = proof, IsSeparate = true }), "proof");
+    }
+
+    [Fact]
+    public async Task Capital_needs_its_transaction_where_its_source_is_watched()
+    {
+        var typed = await Office.SourceAsync(FundingNetwork.Rootstock, address: NewAddress());
+        var (shared, own) = (await Office.IntentAsync(typed, 500_000, NewAddress()), await CapitalAsync());
+        var unwatched = await Office.SourceAsync(FundingNetwork.Lightning, address: "office@wallet.example");
+
+        await RefusedAsync(Codes.Validation, FundAsync(shared.Id, "from Ines"), "proof");
+        await RefusedAsync(Codes.Validation, FundAsync(own.Intent, "from Ines"), "proof");
+        await FundAsync((await Office.IntentAsync(unwatched, 500_000, "ines@wallet.example")).Id, "from Ines");
+    }
+
+    [Fact]
+    public async Task The_preimage_of_an_own_invoice_is_not_taken_for_another_payment()
+    {
+        await ConnectInvoicesAsync();
+        var (loan, preimage) = ((await Office.LoanAsync()).Key, MemoryRail.NewHash());
+        var hash = Convert.ToHexStringLower(SHA256.HashData(Convert.FromHexString(preimage)));
+        House.Rails.Invoices.NextInvoices.Enqueue(hash);
+        await Office.PayToAsync(Invoices, loan, 700);
+
+        await RefusedAsync(Codes.Validation, RepayAsync(loan, 700, preimage, PaymentRail.Lightning), "proof");
+        await RepayAsync(loan, 700, hash, PaymentRail.Lightning);
+    }
+
+    [Theory]
+    [InlineData("0x", "")]
+    [InlineData("", "0x")]
+    public async Task A_transaction_is_recognized_on_another_loan_with_another_amount(string typed, string seen)
+    {
+        var (_, paid) = await RepaymentAsync();
+        var entry = await RepayAsync((await Office.LoanAsync()).Key, 700, typed + paid.Proof);
+        await Office.DoAsync(new ConfirmRepayment(entry.Key, Proof: entry.Proof), Second);
+
+        Assert.Equal(ArrivalDoubt.ReferenceUsed, (await SeeAsync(paid with { Proof = seen + paid.Proof })).Doubt);
     }
 
     private Task<PaymentView> RepayAsync(

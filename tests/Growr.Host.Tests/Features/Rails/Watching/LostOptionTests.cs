@@ -28,6 +28,7 @@ public sealed class LostOptionTests : WatchedTests
     {
         var (loan, paid) = await RepaymentAsync();
         await SeeAsync(paid);
+        var stray = await SeeAsync(MemoryRail.Payment(MemoryRail.AddressAt(Xpub, Branch.Loans, 4), 80_000));
         await House.DisposeAsync();
         House = new() { Changed = House.Changed, Rails = new(Off(House.Rails.Chain), Off(House.Rails.Invoices)) };
         Office = Office with { Lender = new((await House.StartAsync()).Api.Gate, Office.Tenant) };
@@ -35,6 +36,9 @@ public sealed class LostOptionTests : WatchedTests
         await Assert.AllAsync<Func<Task>>([
             () => RefusedAsync(Codes.Duplicate,
                 Office.DoAsync(new AddRepayment(loan, Office.Of(100_000), PaymentRail.Rootstock, paid.Proof[..64]))),
+            () => RefusedAsync(Codes.Validation,
+                Office.DoAsync(new AddRepayment(loan, Office.Of(700), PaymentRail.Rootstock, "SLIP 7"))),
+            async () => Assert.Equal(stray.Token, (await Office.DoAsync(new DismissArrival(stray.Key, "Ours"))).Token),
             async () => Assert.Contains("is not set up", Assert.Single(
                 (await Office.AskAsync(new ListRails())).SelectMany(rail => rail.Refusals)).Advice),
             async () =>

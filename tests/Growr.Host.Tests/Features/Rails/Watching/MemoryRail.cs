@@ -28,6 +28,9 @@ internal class MemoryRail(string name, PaymentRail rail) : IWatchedRail
     /// <summary>Runs at the start of each poll of an organization. It can stall or throw.</summary>
     public ConcurrentDictionary<TenantId, Func<Watch, Task>> OnPoll { get; } = [];
 
+    /// <summary>Hashes for the next invoices, instead of random ones.</summary>
+    public ConcurrentQueue<string> NextInvoices { get; } = [];
+
     public static string AddressAt(string key, Branch branch, int number) =>
         $"0x{Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{key}/{branch}/{number}")))[..40]}";
 
@@ -59,7 +62,7 @@ internal class MemoryRail(string name, PaymentRail rail) : IWatchedRail
     {
         /// <summary>An invoice is its own hash.</summary>
         public Task<PayPlace?> PlaceAsync(PlaceWish wish, CancellationToken stop) => Task.FromResult<PayPlace?>(
-            rail.HasInvoices && NewHash() is var hash
+            rail.HasInvoices && (rail.NextInvoices.TryDequeue(out var next) ? next : NewHash()) is var hash
                 ? new(hash, hash)
                 : new(AddressAt(wallet.Settings.Values.First(), wish.Branch, wish.Number)));
 
