@@ -25,6 +25,9 @@ internal sealed class FundingProgresses(
         var given = left.IsPositive && status == FundingStatus.Active && project.Status == ProjectStatus.Activated
             ? await NewestAsync(tenant, kind, intent, source)
             : null;
+        // A wallet that was replaced may be in other hands.
+        if (given is { Invoice: not null } && (await wallets.CurrentAsync(tenant, kind))?.Number != given.Wallet)
+            given = null;
         // Tables keep whole milliseconds.
         var holds = given?.Quote!.Amount <= left
             && !rows.Exists(row => row.State < SightState.Gone && row.SeenAt > given!.At.AddMilliseconds(-1));

@@ -4,6 +4,7 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Features.Rails.Watching;
+using Growr.Features.Rates;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Rails.Paying;
@@ -14,7 +15,7 @@ namespace Growr.Features.Rails.Paying;
 /// </summary>
 internal sealed class PayLinks(
     GrowrNode node, Wallets wallets, PayPlaces places, WatchedMoney money, AccountsStore store, AccountKeys keys,
-    AttemptLimits limits)
+    AttemptLimits limits, ExchangeRates rates)
 {
     private readonly KeyedLock _turns = new();
 
@@ -82,6 +83,8 @@ internal sealed class PayLinks(
             throw RefusedError.Invalid("token", $"Name one of these tokens: {string.Join(", ", tokens)}.");
         if (link.Quote?.PayTo.Token == wanted)
             return link;
+        if (new AnnouncePayment(loan.Key, link.Amount + await UnderWayAsync(tenant, loan)).RefusalOf(loan) is not null)
+            throw new RefusedError(Codes.IllegalState, "Another payment for this is on its way. Wait until it counts.");
         await CountAsync(code);
         var given = await GiveAsync(tenant, link.Ways.Where(way => way.Tokens.Contains(wanted)),
             new("", PlacePurpose.OfLoan(loan.ProjectKey, loan.Key)) { Amount = link.Amount, Token = wanted });
@@ -93,6 +96,17 @@ internal sealed class PayLinks(
         });
         return await ShownAsync(code);
     });
+
+    /// <summary>About how much of a debt is paid and waits for confirmations.</summary>
+    private async Task<Money> UnderWayAsync(TenantId tenant, LoanView loan)
+    {
+        var (key, sum) = (loan.Key.Value, Money.Zero(loan.ContractAmount.Currency));
+        foreach (var row in await store.DoAsync(db => db.SightingsOf(tenant)
+            .Where(row => row.LoanKey == key && row.State == SightState.Confirming).ToListAsync()))
+            if (Quotes.ValueOf(row.Tokens(), await rates.FindAsync(tenant, row.Token, sum.Currency)) is { } value)
+                sum += Money.Min(value.Amount, loan.OutstandingAmount);
+        return sum;
+    }
 
     /// <summary>One rail is enough: a wallet can be silent, and a chain takes no small amounts.</summary>
     private async Task<List<GivenPlace>> GiveAsync(TenantId tenant, IEnumerable<WalletWay> ways, PlaceOrder order)

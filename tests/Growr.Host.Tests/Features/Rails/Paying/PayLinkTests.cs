@@ -109,6 +109,43 @@ public sealed class PayLinkTests(WalletHouse house) : WatchedTests(house)
     }
 
     [Fact]
+    public async Task A_second_link_does_not_ask_for_a_debt_whose_payment_waits_for_confirmations()
+    {
+        var loan = (await Office.LoanAsync(2_000)).Key;
+        var (first, second, third) = (await LinkAsync(loan), await LinkAsync(loan), await LinkAsync(loan));
+        var paid = PaymentOf(await QuoteAsync(first)) with { Confirmations = 1 };
+        await SeeAsync(paid);
+        await SeeAsync(PaymentOf(await QuoteAsync(second)) with { Confirmations = 1 });
+
+        await RefusedAsync(Codes.IllegalState, QuoteAsync(third));
+        await SeeAsync(paid with { IsGone = true });
+        await QuoteAsync(third);
+    }
+
+    [Fact]
+    public async Task An_investor_is_not_shown_the_invoice_of_a_replaced_wallet()
+    {
+        var intent = await ByInvoicesAsync();
+        await AnnounceAsync(intent, 1_000);
+
+        await ConnectInvoicesAsync(Ids.NewRandom());
+
+        Assert.Null((await ProgressAsync(intent))!.Quote);
+    }
+
+    [Fact]
+    public async Task An_investor_is_shown_an_open_invoice_again_after_paying_another()
+    {
+        var intent = await ByInvoicesAsync();
+        var open = await AnnounceAsync(intent, 1_000);
+        await SeeAsync(PaymentOf(await AnnounceAsync(intent, 2_000)), Invoices);
+
+        await AnnounceAsync(intent, 1_000);
+
+        Assert.Equal(open, (await ProgressAsync(intent))!.Quote?.PayTo);
+    }
+
+    [Fact]
     public async Task A_rail_without_links_shows_the_plain_address_with_token_and_network()
     {
         await using var plain = new WalletHouse { Rails = new MemoryRails() with { Chain = new WithoutLinks() } };
@@ -127,6 +164,18 @@ public sealed class PayLinkTests(WalletHouse house) : WatchedTests(house)
     private sealed class WithoutLinks() : MemoryRail(Chain, PaymentRail.Rootstock), IWatchedRail
     {
         string? IWatchedRail.UriOf(string place, string units) => null;
+    }
+
+    private async Task<(IntentId Id, Caller Investor)> ByInvoicesAsync()
+    {
+        await ConnectInvoicesAsync();
+        return await Office.IntentAsync(await Office.SourceAsync(FundingNetwork.Lightning), 5_000, "i@wallet.example");
+    }
+
+    private async Task<PayToView> AnnounceAsync((IntentId Id, Caller Investor) of, long amount)
+    {
+        Pass(1);
+        return (await Office.DoAsync(new AnnounceFunding(of.Id, Office.Of(amount)), of.Investor)).PayTo;
     }
 
     private Task<FundingProgress?> ProgressAsync((IntentId Id, Caller Investor) of) =>
