@@ -5,6 +5,7 @@ using Growr.Features.Accounts;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
+using Growr.Features.Rails.Paying;
 using Growr.Features.Tenancy;
 using Growr.Features.Texts;
 using Growr.Web.Portals;
@@ -44,14 +45,22 @@ internal static class AgentRound
     private static async Task<Step> CollectAsync(this Dialogue d, string who, LoanView loan)
     {
         var (key, all) = (loan.Key, (await d.AskAsync(new GetPayoff(loan.Key)))?.Amount ?? loan.OutstandingAmount);
+        var hasLink = d.SendsNews && await d.OffersLinksAsync();
         return Ask(loan.AmountDue is { IsPositive: true } || loan.NextDue is null ? "a.amt.due" : "a.amt",
             [("who", who), ("inst", loan.NextPayment()), ("due", loan.NextDue?.On), ("bal", loan.OutstandingAmount)]);
 
         // How far cash may be rounded up is the use case's to say.
         Step Ask(string id, (string, object?)[] values) => d.Amount(id, values, Questions.OneOf(all), all,
-            amount => d.Ask("a.conf", [("who", who), ("inst", amount)], choice =>
-                choice == "1" ? RequestAsync(amount) : choice == "0" ? d.MainAsync() : Step.NotUnderstood),
+            amount => d.Ask(hasLink ? "a.conf.btc" : "a.conf", [("who", who), ("inst", amount)], choice =>
+                choice == "1" ? RequestAsync(amount) : choice == "2" && hasLink ? LinkAsync(amount)
+                : choice == "0" ? d.MainAsync() : Step.NotUnderstood),
             d.MainAsync, takesMore: true);
+
+        async Task<Step> LinkAsync(Money amount)
+        {
+            var link = await d.DoAsync(new CreatePayLink(key, amount, Send: true));
+            return d.End(link.IsSent ? "a.link" : "pay.link.plain", ("who", who), ("inst", amount), ("link", link.Url));
+        }
 
         async Task<Step> RequestAsync(Money amount)
         {

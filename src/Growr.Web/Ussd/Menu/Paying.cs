@@ -31,6 +31,9 @@ internal static class Paying
                 ("inst", amount), ("bal", loan.OutstandingAmount), ("due", loan.NextDue?.On));
         }, d.MainAsync);
 
+    public static async Task<bool> OffersLinksAsync(this Dialogue d) =>
+        d.HasLinks && await d.AskAsync(new ListWalletWays()) is not [];
+
     private static Step HowMuch(this Dialogue d, LoanView loan)
     {
         var (key, next, all) = (loan.Key, loan.NextPayment(), loan.OutstandingAmount);
@@ -48,7 +51,7 @@ internal static class Paying
     private static async Task<Step> WhichWayAsync(this Dialogue d, LoanKey key, Money amount)
     {
         var way = (await d.AskAsync(new ListPaymentWays())).FirstOrDefault(one => one.HasRepayments);
-        var hasWallet = d.HasLinks && await d.AskAsync(new ListWalletWays()) is not [];
+        var hasWallet = await d.OffersLinksAsync();
         if (way is null && !hasWallet)
             return d.End("pay.cash");
         var hasBoth = way is { Paybill: not null, HasPrompts: true };

@@ -26,6 +26,7 @@ public sealed class SentLinkTests(PostgresServer server)
         var office = await new WalletOffice(house.Lender, null!).WithProjectAsync();
         var (loan, member) = await office.LoanAsync();
         Assert.DoesNotContain("Bitcoin", (await house.DialAsync(member, "2", "1")).Screen);
+        Assert.DoesNotContain("Bitcoin", (await house.DialAsync(house.Lender.Agent, "1", member.Phone, "9")).Screen);
         await ConnectAsync(office, peer);
 
         var phone = await house.DialAsync(member, "2", "2", "700");
@@ -36,6 +37,11 @@ public sealed class SentLinkTests(PostgresServer server)
         var agent = await new Scene(new(), house.Portal, house.Lender).BrowserAsync(house.Lender.Agent.Caller);
         (await agent.DoAsync($"office/loans/{loan}", "link", "amount=800")).Says($"http://{own}/pay/");
         await OpensAsync("0.000008 BTC");
+
+        phone = await house.DialAsync(house.Lender.Agent, "1", member.Phone, "900");
+        Assert.Contains("\n2 Send Bitcoin link\n", phone.Screen);
+        Assert.Contains("gets a link by SMS", await phone.TypeAsync("2"));
+        await OpensAsync("0.000009 BTC");
 
         async Task OpensAsync(string asked)
         {
