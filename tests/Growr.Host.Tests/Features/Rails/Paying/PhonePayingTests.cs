@@ -25,9 +25,7 @@ public sealed partial class PhonePayingTests(PayerHouse house, Chromium chromium
     [Fact]
     public async Task A_borrower_pays_on_the_chain_and_somebody_without_scripts_or_account_by_Lightning()
     {
-        Office = await Office.WithProjectAsync("KES");
-        foreach (var admin in new[] { Office.Lender.Admin, Office.Lender.SecondAdmin })
-            await Office.DoAsync(new SetExchangeRate("BTC", Office.Currency, "10000000", IsUnusual: true), admin);
+        await InShillingsAsync();
         var (loan, member) = await Office.LoanAsync(30_000);
         await using var borrower = await ComeAsync(house.Nodes.Lender);
         await borrower.Page.GotoAsync("sign-in");
@@ -36,6 +34,11 @@ public sealed partial class PhonePayingTests(PayerHouse house, Chromium chromium
         await borrower.SendAsync("wallet", "amount=6000");
         var both = await ScanAsync(borrower);
         Assert.Matches(@"^bitcoin:bcrt1\w+\?amount=0\.0006&lightning=lnbcrt600u1\w+$", both);
+        var sent = await borrower.Page.EvaluateAsync<int>(SentBytes);
+        var drawn = (await borrower.Page.Locator(".qr").InnerHTMLAsync()).Length;
+        output.WriteLine($"portals: /my/pay is sent in {sent} bytes with its files; its QR code has {drawn} unpacked");
+        Assert.InRange(sent, 5_000, 30_000);
+        Assert.InRange(drawn, 1_000, 10_000);
         await PayAsync(borrower, both);
         Assert.DoesNotContain("chain.example", await borrower.Page.ContentAsync());
 
@@ -72,6 +75,22 @@ public sealed partial class PhonePayingTests(PayerHouse house, Chromium chromium
         await investor.FollowAsync("Check the receipt");
         Assert.Contains("The signature is right.", await investor.TextAsync());
         _inspector.Report("paying");
+    }
+
+    // Behind a service worker, the browser's own figures are those of the unpacked files.
+    private const string SentBytes = """
+        async () => {
+          const files = [...document.querySelectorAll('link, script')].map(one => one.href || one.src)
+          const answers = await Promise.all([location.href, 'offline.js', ...files].map(url => fetch(url)))
+          return answers.reduce((sum, one) => sum + Number(one.headers.get('Content-Length')) + 300, 0)
+        }
+        """;
+
+    private async Task InShillingsAsync()
+    {
+        Office = await Office.WithProjectAsync("KES");
+        foreach (var admin in new[] { Office.Lender.Admin, Office.Lender.SecondAdmin })
+            await Office.DoAsync(new SetExchangeRate("BTC", Office.Currency, "10000000", IsUnusual: true), admin);
     }
 
     /// <summary>Pays a link on the chain. The page takes its QR code away by itself.</summary>
