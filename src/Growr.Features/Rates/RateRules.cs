@@ -21,10 +21,20 @@ internal static class RateRules
     public static bool IsUnusual(Rational typed, IReadOnlyList<ExchangeRate> known) =>
         known.Count > 0 && !known.Any(one => AreWithin(UsualFactorMax, typed, one.Price()));
 
+    /// <summary>
+    /// Whether the sources value a token clearly higher than its receiver does: their median, or else each recent one.
+    /// </summary>
+    public static bool IsPoor(Rational offered, IReadOnlyList<ExchangeRate> ofSources, DateTimeOffset now) =>
+        (Median(ofSources, now) ?? ofSources.Where(one => now - one.At < AgeMax).MinBy(one => one.Price())) is { } own
+        && own.Price() > offered * FairFactorMax;
+
     private static bool AreWithin(Rational factor, Rational one, Rational other) =>
         one <= other * factor && other <= one * factor;
 
     private static readonly Rational Agreement = new(103, 100);
+
+    // Sources differ, and the price moves while a quote holds.
+    private static readonly Rational FairFactorMax = new(105, 100);
 
     // A street rate can be twice the official one.
     private const int UsualFactorMax = 3;

@@ -23,7 +23,7 @@ public sealed class LayerTests
         ["Investing"] = "Accounts Documents Escrow Funding Loans Projects Rails Registers",
         ["Live"] = "Loans Projects",
         ["Loans"] = "Accounting Accounts Credentials Documents Funding OpenId Payments Projects Rails Registers",
-        ["Network"] = "Accounts Funding Impact Investing Loans Rails",
+        ["Network"] = "Accounts Funding Impact Investing Loans Rails Rates",
         ["Nostr"] = "Projects Rails Registers Relays",
         ["OpenId"] = "Accounts Credentials Loans",
         ["Operating"] = "Accounts Network",

@@ -26,6 +26,8 @@ internal sealed record AnnounceRemoteFunding(string Id, Money? Amount = null) : 
             throw RefusedError.Invalid("amount", $"Give an amount above zero; {left} is owed.");
         await AskAsync(call, deal, amount);
         var view = await views.OfAsync(await call.DealAsync(Id));
+        if (view.Warnings.Contains(RemoteViews.PoorRate))
+            throw new RefusedError(Codes.Conflict, "The lender's exchange rate is too low. Do not pay.");
         return view.Progress?.Quote?.Amount == amount ? view : throw new RefusedError(
             Codes.Conflict, "The lender's answer does not fit your amount, contract or Bitcoin network. Do not pay.");
     }

@@ -16,11 +16,13 @@ internal static partial class QuoteCheck
     public static PayQuote? Read(StatedQuote quote, StatedPayTo to, string network)
     {
         var (asked, currency) = (quote.Token, quote.Amount.Currency);
+        if (!quote.Amount.IsPositive || !IsAgreed(asked, to))
+            return null;
         var rate = ExchangeRate.Fixed(asked.Token, currency, default)
             ?? (quote.Rate is { } price && Price().IsMatch(price)
                 ? ExchangeRate.Of(asked.Token, currency, ExchangeRate.PriceOf(price), "lender", default)
                 : null);
-        if (rate is null || !quote.Amount.IsPositive || !IsAgreed(asked, to) || asked.ToDecimalString()
+        if (rate is null || asked.ToDecimalString()
             != rate.TokensRoundingUp(quote.Amount, Math.Min(asked.Digits, TokenAmount.BitcoinDigits)).ToDecimalString())
             return null;
         return (to.NetworkName, to.Address?.Trim(), quote.Invoice) switch

@@ -8,14 +8,17 @@ using Growr.Features.Network.Following;
 using Growr.Features.Rails.Paying;
 using Growr.Features.Rails.Providers.Lightning;
 using Growr.Features.Rails.Watching;
+using Growr.Features.Rates;
 
 namespace Growr.Features.Network.Remote;
 
 /// <summary>Shows an investment to its investor, with the warnings that it has earned.</summary>
 internal sealed class RemoteViews(
     RemoteIntents intents, RemotePapers papers, MetLenders lenders, LenderCalls calls, FollowedBooks books,
-    LightningSettings lightning, Explorers explorers, TimeProvider clock)
+    LightningSettings lightning, Explorers explorers, PriceCache prices, TimeProvider clock)
 {
+    public const string PoorRate = "POOR_RATE";
+
     public async Task<RemoteIntentView> OfAsync(RemoteDeal deal)
     {
         var (state, lender) = (deal.State, deal.Lender);
@@ -35,7 +38,7 @@ internal sealed class RemoteViews(
             Statement = text,
             Warnings = [.. warnings],
             PayTo = place.To is { } to ? new(to.NetworkName, to.TokenName, to.Bank, to.Address) : null,
-            Progress = ProgressOf(kept, place, mayPay),
+            Progress = ProgressOf(kept, warnings.Contains(PoorRate) ? place with { Quote = null } : place, mayPay),
             HeardAt = deal.Row.HeardAt,
             Currency = Currency.Parse(deal.Row.Currency),
             Kept = kept,
@@ -93,10 +96,15 @@ internal sealed class RemoteViews(
                 && !kept.CountsAgain(entry)) == true),
             ("BAD_ANSWER", (await lenders.FindAsync(deal.OrganizationDid, deal.Investor))!.HasBadAnswer
                 || (place is { To: not null, Quote: null } && kept!.Current().Quote is not null)),
+            (PoorRate, await HasPoorRateAsync(place.Quote)),
         ];
         return all.Where(one => one.Applies).Select(one => one.Code).Concat(
             deal.State.Kept is { IsFunded: true } ? await books.WarningsAsync(deal.Lender.Did, deal.ProjectKey) : []);
     }
+
+    private async Task<bool> HasPoorRateAsync(PayQuote? quote) =>
+        quote?.PayTo is { Rate: { } rate } to && clock.GetUtcNow() < to.Until && RateRules.IsPoor(
+            ExchangeRate.PriceOf(rate), await prices.RatesAsync(to.Token, quote.Amount.Currency), clock.GetUtcNow());
 
     /// <summary>
     /// Whether the lender calls a contract signed that the investor has not signed. A restored node may have forgotten

@@ -1,9 +1,12 @@
 using Growr.Features.Rails.Providers.Lightning;
 using Growr.Features.Rails.Watching;
+using Growr.Host.Tests.Features.Integrations;
 using Growr.Host.Tests.Features.Network.Remote;
 using Growr.Host.Tests.Features.Rails.Bitcoin;
 using Growr.Host.Tests.Features.Rails.Lightning;
 using Growr.Host.Tests.Features.Rails.Watching;
+using Growr.Host.Tests.Features.Rates;
+using Microsoft.AspNetCore.Http;
 
 namespace Growr.Host.Tests.Features.Rails.Paying;
 
@@ -11,6 +14,7 @@ namespace Growr.Host.Tests.Features.Rails.Paying;
 public sealed class PayerHouse : IAsyncLifetime
 {
     private WalletPeer? _peer;
+    private WebhookInbox? _rates;
 
     internal RegtestChain Chain { get; } = new();
 
@@ -26,7 +30,9 @@ public sealed class PayerHouse : IAsyncLifetime
         Sim = await (_peer = await WalletPeer.StartAsync()).WalletAsync();
         var explorers = new Explorers(new() { ["BITCOIN"] = "https://chain.example/{tx}" });
         Nodes.LenderSettings = usual => LightningHouse.WithLightning(usual).With(Chain.Settings).With(explorers);
-        Nodes.FundSettings = usual => usual.With(new LightningSettings("regtest")).With(explorers);
+        (_rates = await WebhookInbox.OpenAsync()).Answer = (_, http) => http.WriteAsync(RateSourceTests.Answer);
+        Nodes.FundSettings = usual =>
+            usual.With(new LightningSettings("regtest")).With(explorers).With(RateSourceTests.At(_rates));
         await Nodes.OfferAsync();
         Office = await WalletOffice.FoundAsync(Nodes.Lender.Gate);
         await Office.ConnectAsync("BITCOIN", new(await Chain.Wallet.SettingsAsync("payers")));
@@ -41,7 +47,7 @@ public sealed class PayerHouse : IAsyncLifetime
 
     public async ValueTask DisposeAsync()
     {
-        foreach (var part in ((IAsyncDisposable?[])[Nodes, _peer, Chain]).OfType<IAsyncDisposable>())
+        foreach (var part in ((IAsyncDisposable?[])[Nodes, _rates, _peer, Chain]).OfType<IAsyncDisposable>())
             await part.DisposeAsync();
     }
 }

@@ -83,6 +83,20 @@ public sealed partial class PhonePayingTests
         Assert.True(paid is { Warnings: [], Progress: { Left.IsZero: true, Payments: [{ FundingKey: not null }] } });
     }
 
+    [Fact]
+    public async Task An_investor_on_another_node_gets_no_code_at_a_rate_far_below_that_of_the_own_sources()
+    {
+        await InShillingsAsync();
+        await SignAsync(await OfferAsync(FundingNetwork.Bitcoin), RegtestChain.NewAddress());
+
+        var no = await Assert.ThrowsAsync<RefusedError>(() => DoAsync(new AnnounceRemoteFunding(_deal.Id)));
+        Assert.Contains("exchange rate", no.Message);
+        Assert.True(await HeardAsync(_ => true) is { Warnings: ["POOR_RATE"], Progress.Quote: null });
+
+        Lie(one => one with { Quote = one.Quote! with { Rate = "12500000", Token = TokenAmount.Satoshis(1_600_000) } });
+        Assert.Empty((await HeardAsync(one => one.Progress!.Quote is not null)).Warnings);
+    }
+
     private void Lie(Func<StatedIntent, StatedIntent> lie) => house.Nodes.Lie(
         _deal, said => said with { Intents = [.. said.Intents.SkipLast(1), lie(said.Intents[^1])] }, Signer);
 

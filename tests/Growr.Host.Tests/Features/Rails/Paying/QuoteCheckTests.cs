@@ -3,6 +3,7 @@ using Growr.Actors.Marketplace.Investing;
 using Growr.Actors.Projects;
 using Growr.Features.Documents;
 using Growr.Features.Network.Remote;
+using Growr.Features.Rates;
 
 namespace Growr.Host.Tests.Features.Rails.Paying;
 
@@ -12,6 +13,7 @@ public sealed class QuoteCheckTests
     [InlineData("BTC", "SAT", "BTC", "50000", 8, null, true)]
     [InlineData("BTC", "SAT", "BTC", "500000", 8, "10000000", false)]
     [InlineData("BTC", "SAT", "BTC", "1", 0, null, false)]
+    [InlineData("BTC", "SAT", "SAT", "50000", 0, null, false)]
     [InlineData("BTC", "KES", "BTC", "5000", 8, "10000000", true)]
     [InlineData("BTC", "KES", "BTC", "5001", 8, "10000000", false)]
     [InlineData("BTC", "KES", "BTC", "5000", 8, "0", false)]
@@ -26,6 +28,22 @@ public sealed class QuoteCheckTests
 
         Assert.Equal(isShown, QuoteCheck.Read(quote, new(network, agreed, null, "bc1q"), "main") is not null);
         Assert.Null(QuoteCheck.Read(quote, new(network, agreed, null, "bc1q?lightning=x"), "main"));
+    }
+
+    [Theory]
+    [InlineData("105 105", 0, false)]
+    [InlineData("106 106 1", 0, true)]
+    [InlineData("50 50", 0, false)]
+    [InlineData("106", 0, true)]
+    [InlineData("100 200", 0, false)]
+    [InlineData("200 200", 10, false)]
+    public void A_price_of_100_is_poor_if_recent_sources_give_over_105(string prices, int minutesLater, bool isPoor)
+    {
+        var at = DateTimeOffset.UnixEpoch;
+        var own = prices.Split(' ')
+            .Select((price, n) => new ExchangeRate("BTC", Currency.Parse("KES"), price, $"{n}", at));
+
+        Assert.Equal(isPoor, RateRules.IsPoor(100, [.. own], at.AddMinutes(minutesLater)));
     }
 
     [Fact]
