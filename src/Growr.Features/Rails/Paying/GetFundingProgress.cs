@@ -1,4 +1,5 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Escrow;
 using Growr.Features.Investing;
 
 namespace Growr.Features.Rails.Paying;
@@ -12,6 +13,9 @@ internal sealed record GetFundingProgress(IntentId IntentId) : Query<FundingProg
     protected override async Task<FundingProgress?> RunAsync(Call call)
     {
         var (id, intent) = await call.Get<IntentDesk>().IntentAsync(call, IntentId);
-        return await call.Get<FundingProgresses>().OfAsync(id.Tenant, intent);
+        var progress = await call.Get<FundingProgresses>().OfAsync(id.Tenant, intent);
+        return progress?.Quote is not null && await call.Get<Escrows>().FindAsync(id.Tenant, IntentId) is not null
+            ? progress with { Quote = null }
+            : progress;
     }
 }

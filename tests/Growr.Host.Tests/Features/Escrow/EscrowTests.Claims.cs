@@ -2,6 +2,7 @@ using Growr.Features.Core.Store;
 using Growr.Features.Escrow;
 using Growr.Features.Funding;
 using Growr.Features.Investing;
+using Growr.Features.Rails.Paying;
 using Growr.Features.Rails.Watching;
 using Growr.Host.Tests.Features.Rails.Bitcoin;
 using Microsoft.EntityFrameworkCore;
@@ -16,7 +17,9 @@ public sealed partial class EscrowTests
     public async Task A_contract_with_an_escrow_asks_for_no_other_payment()
     {
         await Office.DoAsync(new AnnounceFunding(Deal.Id), Deal.Investor);
+        Assert.NotNull((await Office.AskAsync(new GetFundingProgress(Deal.Id), Deal.Investor))!.Quote);
         await Deal.OpenAsync();
+        Assert.Null((await Office.AskAsync(new GetFundingProgress(Deal.Id), Deal.Investor))!.Quote);
         await RefusedAsync("has an escrow", Office.DoAsync(new AnnounceFunding(Deal.Id), Deal.Investor));
     }
 
