@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+using System.Globalization;
 using System.Text.RegularExpressions;
 using Deque.AxeCore.Commons;
 using Growr.Features.Core.Wording;
@@ -16,6 +18,7 @@ internal sealed partial class Inspector(string typed)
 {
     private readonly List<string> _faults = [];
     private readonly HashSet<string> _seen = [];
+    private readonly ConcurrentDictionary<string, string> _sent = [];
     private readonly SortedDictionary<string, (int States, int Findings, long Bytes, double Ms)> _pages = [];
 
     private readonly HashSet<string> _known =
@@ -33,6 +36,11 @@ internal sealed partial class Inspector(string typed)
 
     public void Listen(IPage page)
     {
+        page.Response += (_, answer) =>
+        {
+            if (answer.Headers.TryGetValue("content-length", out var bytes))
+                _sent[answer.Url] = bytes;
+        };
         page.PageError += (_, fault) => _faults.Add($"{page.Url}: {fault}");
         page.Console += (_, said) => _faults.AddRange(said.Text.Contains("Content Security Policy") ? [said.Text] : []);
     }
@@ -48,9 +56,11 @@ internal sealed partial class Inspector(string typed)
         if (words.Language.Code == "sw")
             _faults.AddRange(WordsIn(await page.EvaluateAsync<string>(Translated)).Except(_known)
                 .Select(word => $"{place}: \"{word}\" is not in the files of words"));
-        var weight = await page.EvaluateAsync<double[]>(Weight);
-        if (weight[0] > (name == "/my" ? 30_000 : 150_000))
-            _faults.Add($"{place}: {weight[0]} bytes");
+        var bytes = (await page.EvaluateAsync<string[][]>(Loaded)).Sum(file =>
+            HeaderBytes + long.Parse(_sent.GetValueOrDefault(file[0], file[1]), CultureInfo.InvariantCulture));
+        var answerMs = await page.EvaluateAsync<double>(AnswerTime);
+        if (bytes > (name.Split('/') is [_, "my" or "pay", ..] ? 30_000 : 150_000))
+            _faults.Add($"{place}: {bytes} bytes");
         await page.EvaluateAsync($"() => {{ {Axe} }}");
         foreach (var width in (int[])[1280, 360])
         {
@@ -68,8 +78,8 @@ internal sealed partial class Inspector(string typed)
             await page.EvaluateAsync("document.querySelectorAll('details').forEach(one => { one.open &&= !one.shut })");
         }
         var before = _pages.GetValueOrDefault(name);
-        _pages[name] = (before.States + 1, before.Findings + findings, Math.Max(before.Bytes, (long)weight[0]),
-            Math.Max(before.Ms, weight[1]));
+        _pages[name] = (before.States + 1, before.Findings + findings, Math.Max(before.Bytes, bytes),
+            Math.Max(before.Ms, answerMs));
     }
 
     /// <summary>Prints a line for each page, and fails if anything was found.</summary>
@@ -107,15 +117,17 @@ internal sealed partial class Inspector(string typed)
           [one.tagName, one.getAttribute('class'), one.name, one.hidden, one.ariaInvalid].join()))].sort().join()
         """;
 
-    // What a first visit loads: files count with their size also when the browser has kept them.
-    private const string Weight = """
-        () => {
-          const [page] = performance.getEntriesByType('navigation')
-          const files = performance.getEntriesByType('resource').filter(one => one.initiatorType !== 'fetch')
-          const bytes = [page, ...files].reduce((sum, one) => sum + one.encodedBodySize + 300, 0)
-          return [bytes, page.responseStart - page.requestStart]
-        }
+    private const int HeaderBytes = 300;
+
+    // What a first visit loads, also if the browser has kept it. Behind a service worker it reports sizes after
+    // unpacking, so its own count only for the icon, whose answer tests are not shown.
+    private const string Loaded = """
+        [...performance.getEntriesByType('navigation'), ...performance.getEntriesByType('resource')]
+          .filter(one => one.initiatorType !== 'fetch').map(one => [one.name.split('#')[0], `${one.encodedBodySize}`])
         """;
+
+    private const string AnswerTime =
+        "performance.getEntriesByType('navigation').map(page => page.responseStart - page.requestStart)[0]";
 
     private const string Translated = """
         () => {
