@@ -14,15 +14,16 @@ import { WebSocket, WebSocketServer } from 'ws'
 let events = []
 let behaviour = 'honest'
 
+const isSame = (one, other) => one.id === other.id ||
+  (isReplaceableKind(one.kind) && one.kind === other.kind && one.pubkey === other.pubkey)
+
 class Memory extends EventRepository {
   isSearchSupported () { return false }
   async destroy () {}
   async find (filter) { return sortEvents(events.filter(one => matchFilter(filter, one))).slice(0, filter.limit) }
   async upsert (event) {
-    const isSame = one => one.id === event.id ||
-      (isReplaceableKind(event.kind) && one.kind === event.kind && one.pubkey === event.pubkey)
-    if (events.some(one => isSame(one) && one.created_at >= event.created_at)) return { isDuplicate: true }
-    events = [...events.filter(one => !isSame(one)), event]
+    if (events.some(one => isSame(one, event) && one.created_at >= event.created_at)) return { isDuplicate: true }
+    events = [...events.filter(one => !isSame(one, event)), event]
     return { isDuplicate: false }
   }
 }
@@ -72,7 +73,9 @@ async function read (filter) {
   const found = []
   await new Promise(resolve => client.subscribe([filter], { onevent: one => found.push(one), oneose: resolve }))
   client.close()
-  return found
+  // What arrives during the question can come twice, or beside its older version. A client keeps the newest.
+  const newest = sortEvents([...found])
+  return found.filter(one => newest.find(other => isSame(one, other)) === one)
 }
 
 const calls = {
