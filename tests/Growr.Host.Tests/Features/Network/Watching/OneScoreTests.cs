@@ -38,6 +38,8 @@ public sealed class OneScoreTests
         var expected = $"{{score:17,quality:70,witnessedMonths:4,book:{lender.Loans.Core.Key.ToId()},length:5}}";
         await AgreesAsync(await early.StartAsync(reader));
         peer.Vanish();
+        // A visit that is still under way would be signed with the later day.
+        await mirror.Gate.VisitAsync(peer.Did);
         clock.Advance(TimeSpan.FromDays(5));
         await AgreesAsync(await late.StartAsync(reader));
         await AgreesAsync(mirror);
