@@ -13,8 +13,8 @@ public sealed class Chromium : IAsyncLifetime
     {
         RequiresAttribute.Check(Need.Browser);
         var program = (
+            from name in (string[])["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"]
             from folder in Environment.GetEnvironmentVariable("PATH")!.Split(Path.PathSeparator)
-            from name in (string[])["chromium", "chromium-browser", "google-chrome"]
             select Path.Combine(folder, name)).FirstOrDefault(File.Exists);
         _driver = await Playwright.CreateAsync();
         Browser = await _driver.Chromium.LaunchAsync(new()
