@@ -91,7 +91,8 @@ internal sealed class TestCluster : IAsyncDisposable
     )
     {
         using var late = new CancellationTokenSource(TimeSpan.FromSeconds(60));
-        for (; !await isSo(); await Task.Delay(20))
+        // Asking often takes the processor from what is waited for.
+        for (var pauseMs = 10; !await isSo(); await Task.Delay(pauseMs = Math.Min(pauseMs + 10, 250)))
             Assert.False(late.IsCancellationRequested, $"Not true after a minute: {what}");
     }
 

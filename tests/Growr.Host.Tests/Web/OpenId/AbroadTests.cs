@@ -205,6 +205,8 @@ public sealed class AbroadTests(TwoNodes nodes) : IClassFixture<TwoNodes>
         }
         var key = nodes.Lender.Node.Verifiers.LearnKeyAsync($"did:web:{Uri.EscapeDataString(place)}#key");
         asked.Add(await silent.AcceptSocketAsync(TestContext.Current.CancellationToken));
+        // Or a second attempt to connect would wait there for its whole time.
+        silent.Stop();
         foreach (var one in asked) one.Dispose();
         await key;
         Assert.All(await Task.WhenAll(open), code => Assert.Equal("RAIL_UNAVAILABLE", code));

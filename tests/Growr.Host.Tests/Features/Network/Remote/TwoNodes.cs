@@ -34,7 +34,7 @@ public sealed class TwoNodes : IAsyncLifetime, IPeerCalls
 
     internal Account Operator { get; private set; } = null!;
 
-    internal TimeSpan Round { get; init; } = TimeSpan.FromMilliseconds(200);
+    internal TimeSpan Round { get; init; } = TimeSpan.FromSeconds(1);
 
     internal ISigner Signer => Lender.Node.Verifiers.SignerOf(new(Office.Id));
 
