@@ -12,11 +12,11 @@ public sealed class GossipSimulationTests
     public void Nodes_agree_within_six_rounds_also_under_a_flood(int nodes, bool isFlood) =>
         Assert.InRange(Play(nodes, isFlood, worlds: Depth.Pick(1, 3, 10)).All, 1, 6);
 
-    [Theory, Slow]
+    [Theory, Requires(Need.Deep)]
     [InlineData(false)]
     [InlineData(true)]
     public void In_a_larger_network_nearly_all_do(bool isFlood) =>
-        Assert.InRange(Play(Depth.Pick(2_000, 2_000, 10_000), isFlood, worlds: 1).Most, 1, 6);
+        Assert.InRange(Play(10_000, isFlood, worlds: 1).Most, 1, 6);
 
     /// <returns>The most rounds that a renewal took to reach 99 % of the honest nodes, and all.</returns>
     private static (int Most, int All) Play(int nodes, bool isFlood, int worlds)

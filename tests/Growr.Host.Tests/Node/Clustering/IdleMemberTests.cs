@@ -7,13 +7,13 @@ namespace Growr.Host.Tests.Node.Clustering;
 public sealed class IdleMemberTests(PostgresServer server)
 {
     [Fact, Requires(Need.PostgreSql)]
-    public async Task A_thousand_idle_organizations_cost_fewer_than_twenty_statements_a_second()
+    public async Task Hundreds_of_idle_organizations_cost_fewer_than_twenty_statements_a_second()
     {
         await using var cluster = new TestCluster(await server.NewDatabaseAsync());
         var (node, api) = await cluster.StartAsync(cluster.Settings("kisumu"));
         await TestCluster.OrganizationAsync(await TestCluster.OperatorAsync(api), "ahero");
-        var first = node.Organizations.Single();
-        foreach (var name in Enumerable.Range(1, 999).Select(number => $"coop-{number}"))
+        var (first, count) = (node.Organizations.Single(), Depth.Pick(200, 200, 1_000));
+        foreach (var name in Enumerable.Range(1, count - 1).Select(number => $"coop-{number}"))
             await node.AddOrganizationAsync(first with { Id = new TenantId(name), Name = name });
         var database = new SharedDatabase(cluster.Database);
         database.Change(connection => connection.Run("CREATE EXTENSION pg_stat_statements"));
@@ -26,7 +26,7 @@ public sealed class IdleMemberTests(PostgresServer server)
             await Task.Delay(TimeSpan.FromSeconds(Seconds));
             return Statements() - before < 20 * Seconds;
         });
-        Assert.Equal(1_000, node.OrganizationsHere.Count());
+        Assert.Equal(count, node.OrganizationsHere.Count());
 
         long Statements() => database.Read(connection => connection.Rows(Count, row => row.GetInt64(0))[0]);
     }

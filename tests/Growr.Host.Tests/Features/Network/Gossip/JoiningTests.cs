@@ -22,12 +22,12 @@ public sealed class JoiningTests : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _node.DisposeAsync();
 
-    [Fact]
+    [Fact, Requires(Need.Deep)]
     public async Task A_flood_of_invented_manifests_displaces_nothing()
     {
         await using var flood = await _node.PlayAsync();
         await using var honest = await _node.PlayAsync();
-        var count = Depth.Pick(31_000, 31_000, 100_000);
+        const int count = 100_000;
         flood.List(honest.Manifest);
         for (var left = count; left > 0; left--) flood.List(PlayedNode.Invent(_node.Now));
         await _node.Own.StartAsync(TestNetwork.Usual with { Join = [flood.Address] });

@@ -8,7 +8,7 @@ using Npgsql;
 namespace Growr.Host.Tests.Features.Network.Remote;
 
 /// <summary>A fund that is a cluster of two processes on PostgreSQL.</summary>
-[Slow, Requires(Need.PostgreSql)]
+[Requires(Need.PostgreSql, Need.Deep)]
 public sealed class KilledHomeTests(PostgresServer server)
 {
     [Fact]
@@ -24,13 +24,10 @@ public sealed class KilledHomeTests(PostgresServer server)
         var deal = await (await office.OfferAsync(investor)).GoAsync(Move.Request, Move.Approve);
 
         await KillHomeAsync(Move.Accept, isDelivered: false);
-        if (Depth.Pick(false, false, true))
-        {
-            await Other(gateway).StartAsync();
-            await KillHomeAsync(Move.Sign, isDelivered: true);
-        }
+        await Other(gateway).StartAsync();
+        await KillHomeAsync(Move.Sign, isDelivered: true);
 
-        await deal.GoAsync(Depth.Pick(Move.Sign, Move.Sign, Move.Countersign), Move.RepayRest);
+        await deal.GoAsync(Move.Countersign, Move.RepayRest);
         await deal.IsSettledOnceAsync();
 
         async Task KillHomeAsync(Move move, bool isDelivered)
