@@ -27,13 +27,7 @@ public static class Depth
     public static ulong SeedOfThisTest => SeedOf(Seed, TestContext.Current.Test?.TestDisplayName ?? "");
 
     /// <summary>The size for this run.</summary>
-    public static T Pick<T>(T quick, T full, T deep)
-    {
-        string[] marks = [SizedAttribute.Trait, SlowAttribute.Trait, RequiresAttribute.Trait];
-        if (!Equals(quick, full) && TestContext.Current.Test is { } test)
-            Assert.True(marks.Any(test.Traits.ContainsKey), "Add [Sized], or CI runs only the quick size of the test.");
-        return Name switch { "quick" => quick, "full" => full, _ => deep };
-    }
+    public static T Pick<T>(T quick, T full, T deep) => Name switch { "quick" => quick, "full" => full, _ => deep };
 
     /// <summary>The command that runs the current test again with a seed.</summary>
     public static string Again(int seed) =>

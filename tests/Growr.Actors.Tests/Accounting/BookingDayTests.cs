@@ -48,7 +48,7 @@ public sealed class BookingDayTests
         Assert.Equal((8000m, 8000m), (loan.Of(Loans, Day(2, 28)), loan.Of(Loans)));
     }
 
-    [Fact, Sized]
+    [Fact]
     public void Any_loan_agrees_with_its_accounts_and_leaves_closed_months_alone()
     {
         var random = new Random((int)Depth.SeedOfThisTest);

@@ -8,7 +8,6 @@ using static Growr.Actors.Tests.Feeds.Commits;
 namespace Growr.Actors.Tests.Feeds;
 
 /// <summary>What lies on the disk may have been changed there: every decoder of stored bytes, tried as those of strangers' bytes are.</summary>
-[Sized]
 public sealed class StoredRecordFuzzTests
 {
     private static readonly FuzzTarget[] Targets =

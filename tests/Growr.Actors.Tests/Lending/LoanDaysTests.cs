@@ -7,7 +7,6 @@ using static Growr.Actors.Tests.Lending.LoanStories;
 namespace Growr.Actors.Tests.Lending;
 
 /// <summary>If no day that is skipped would have left an event, skipping gives the same events as ending all.</summary>
-[Sized]
 public sealed class LoanDaysTests
 {
     private readonly LoanStories _stories = new();

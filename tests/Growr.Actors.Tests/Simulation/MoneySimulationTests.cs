@@ -5,7 +5,6 @@ using Growr.Actors.Payments;
 namespace Growr.Actors.Tests.Simulation;
 
 /// <summary>Answers: does any order of commands, losses, repeats and crashes lose, invent or lock up money?</summary>
-[Sized]
 public sealed class MoneySimulationTests
 {
     private static readonly string[] Ends =

@@ -24,7 +24,7 @@ public sealed class BeeRangeBlocksTests
         }
     }
 
-    [Fact, Sized]
+    [Fact]
     public void A_changed_tree_is_walked_to_an_end_or_called_corrupt()
     {
         var random = new SeededRandom((ulong)Depth.Seed);

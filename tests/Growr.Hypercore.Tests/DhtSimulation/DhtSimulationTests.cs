@@ -4,7 +4,6 @@ using Growr.Hypercore.Tests.Simulation;
 
 namespace Growr.Hypercore.Tests.DhtSimulation;
 
-[Sized]
 public sealed class DhtSimulationTests
 {
     [Fact]

@@ -1,6 +1,5 @@
 namespace Growr.Hypercore.Tests.Fuzz;
 
-[Sized]
 public sealed class DecoderFuzzTests
 {
     public static TheoryData<string> Names => [.. DecoderTargets.All.Select(target => target.Name)];

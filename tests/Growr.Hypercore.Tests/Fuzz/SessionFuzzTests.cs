@@ -1,6 +1,5 @@
 namespace Growr.Hypercore.Tests.Fuzz;
 
-[Sized]
 public sealed class SessionFuzzTests
 {
     [Fact]

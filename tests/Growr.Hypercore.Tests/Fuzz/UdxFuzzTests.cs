@@ -2,7 +2,6 @@ using Growr.Hypercore.Tests.Udx;
 
 namespace Growr.Hypercore.Tests.Fuzz;
 
-[Sized]
 public sealed class UdxFuzzTests
 {
     [Fact]

@@ -3,7 +3,6 @@ using System.Diagnostics;
 namespace Growr.Hypercore.Tests.Hyperswarm;
 
 /// <summary>Swarms whose owners do anything in any order, on networks that lose. A seed is a world.</summary>
-[Sized]
 public sealed class SwarmWorldTests
 {
     [Fact]

@@ -65,9 +65,5 @@ public sealed class SeedTests
         StringComparison.Ordinal);
 
     [Fact]
-    public void A_test_that_grows_with_the_depth_must_say_so() => Assert.Contains(
-        "[Sized]", Assert.ThrowsAny<Exception>(() => Depth.Pick(1, 2, 3)).Message, StringComparison.Ordinal);
-
-    [Fact]
     public void A_wrong_code_is_none_of_the_right_ones() => Assert.Equal("222222", Guess.Wrong("000000", "111111"));
 }

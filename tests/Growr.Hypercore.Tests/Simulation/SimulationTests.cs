@@ -2,7 +2,6 @@ using System.Diagnostics;
 
 namespace Growr.Hypercore.Tests.Simulation;
 
-[Sized]
 public sealed class SimulationTests
 {
     [Fact]

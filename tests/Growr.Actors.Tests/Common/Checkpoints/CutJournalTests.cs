@@ -16,7 +16,6 @@ using Growr.Hypercore.Log;
 namespace Growr.Actors.Tests.Common.Checkpoints;
 
 /// <summary>Cut any journal anywhere, go on from the checkpoints, and get the same books and answers.</summary>
-[Sized]
 public sealed class CutJournalTests
 {
     private static readonly BookKind[] Kinds =

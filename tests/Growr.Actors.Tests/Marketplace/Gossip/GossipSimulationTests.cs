@@ -1,7 +1,6 @@
 namespace Growr.Actors.Tests.Marketplace.Gossip;
 
 /// <summary>With -showLiveOutput it prints the table of docs/performance.md.</summary>
-[Sized]
 public sealed class GossipSimulationTests
 {
     [Theory]

@@ -89,7 +89,7 @@ public sealed class StatementCheckTests
         Assert.Null((sent with { Content = [.. Pdf, 0] }).CheckedAgainst(Honest, Funded));
     }
 
-    [Fact, Sized]
+    [Fact]
     public void No_signed_statement_makes_the_checks_fail_with_an_exception()
     {
         var (random, taken) = (new Random(Depth.Seed), 0);

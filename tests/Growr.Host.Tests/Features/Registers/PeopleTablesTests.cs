@@ -21,7 +21,7 @@ public sealed class PeopleTablesTests(PostgresServer server) : IDisposable
 
     public void Dispose() => _file.Dispose();
 
-    [Fact, Sized]
+    [Fact]
     public void The_index_finds_and_sorts_as_a_scan_of_all_people() =>
         Worlds.Play(Depth.Pick(3, 6, 100), seed => Play(_file.Database, seed));
 

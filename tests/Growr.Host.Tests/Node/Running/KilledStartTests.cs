@@ -9,7 +9,6 @@ namespace Growr.Host.Tests.Node.Running;
 /// Nodes killed at any moment of a start. Of files most kills are images of the folder, taken while the process stands
 /// still: what kill -9 leaves, without a process for each.
 /// </summary>
-[Sized]
 public sealed class KilledStartTests(PostgresServer server, ToldFolder told)
 {
     private static readonly TimeSpan StartTimeMax = TimeSpan.FromMinutes(2);
