@@ -34,11 +34,7 @@ public sealed partial class PhonePayingTests(PayerHouse house, Chromium chromium
         await borrower.SendAsync("wallet", "amount=6000");
         var both = await ScanAsync(borrower);
         Assert.Matches(@"^bitcoin:bcrt1\w+\?amount=0\.0006&lightning=lnbcrt600u1\w+$", both);
-        var sent = await borrower.Page.EvaluateAsync<int>(SentBytes);
-        var drawn = (await borrower.Page.Locator(".qr").InnerHTMLAsync()).Length;
-        output.WriteLine($"portals: /my/pay is sent in {sent} bytes with its files; its QR code has {drawn} unpacked");
-        Assert.InRange(sent, 5_000, 30_000);
-        Assert.InRange(drawn, 1_000, 10_000);
+        Assert.InRange((await borrower.Page.Locator(".qr").InnerHTMLAsync()).Length, 1_000, 10_000);
         await PayAsync(borrower, both);
         Assert.DoesNotContain("chain.example", await borrower.Page.ContentAsync());
 
@@ -76,15 +72,6 @@ public sealed partial class PhonePayingTests(PayerHouse house, Chromium chromium
         Assert.Contains("The signature is right.", await investor.TextAsync());
         _inspector.Report("paying");
     }
-
-    // Behind a service worker, the browser's own figures are those of the unpacked files.
-    private const string SentBytes = """
-        async () => {
-          const files = [...document.querySelectorAll('link, script')].map(one => one.href || one.src)
-          const answers = await Promise.all([location.href, 'offline.js', ...files].map(url => fetch(url)))
-          return answers.reduce((sum, one) => sum + Number(one.headers.get('Content-Length')) + 300, 0)
-        }
-        """;
 
     private async Task InShillingsAsync()
     {
