@@ -24,8 +24,8 @@ internal sealed record ListUnknownSpends : ListQuery<CountedPage<UnknownSpend>>
 /// <summary>Money that has left a wallet without a payout.</summary>
 /// <param name="Provider">Name of the rail, such as BITCOIN.</param>
 /// <param name="Proof">The transaction with the place in it, or the hash of the invoice.</param>
-/// <param name="Tokens">What has left. Null where it stands for a former Lightning wallet after a restore: compare
-/// that wallet's history yourself.</param>
+/// <param name="Tokens">What has left. Null where it stands for a former wallet after a restore: on Lightning
+/// compare its history yourself, and on Bitcoin move its coins to the new wallet.</param>
 /// <param name="At">When it left.</param>
 /// <param name="Confirmations">0 while it is on its way.</param>
 /// <param name="Doubt">Always UNKNOWN_SPEND.</param>
