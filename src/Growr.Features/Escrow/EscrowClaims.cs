@@ -72,7 +72,9 @@ internal sealed class EscrowClaims(
         var lost = source.Tranche == Tranche.Senior && (await funded.SumsAsync(tenant, account)).Lost.IsPositive
             ? (await funded.PlanAsync(tenant, account)).JuniorLost
             : Money.Zero(account.Currency);
-        return capital.Misfit(source.Id, FundingKind.Principal, worth, lost) is null;
+        // Any refund that is on its way may be junior capital, which then covers nothing.
+        var leaving = account.Held ?? Money.Zero(account.Currency);
+        return capital.Misfit(source.Id, FundingKind.Principal, worth, lost + leaving) is null;
     }
 
     // With unmatched money that admins can still assign to it.

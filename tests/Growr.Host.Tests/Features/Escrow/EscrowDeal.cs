@@ -36,10 +36,12 @@ internal sealed record EscrowDeal(RegtestChain Chain, WalletOffice Office, Inten
         return await MakeAsync(chain, office);
     }
 
-    public static async Task<EscrowDeal> MakeAsync(RegtestChain chain, WalletOffice office)
+    public static async Task<EscrowDeal> MakeAsync(RegtestChain chain, WalletOffice office, FactorE4? leverage = null)
     {
         var (source, email) =
             (SourceOf(office, await chain.Wallet.KeyAsync("Arbiter", 0)), $"{Ids.NewRandom()}@funds.example");
+        if (leverage is not null)
+            source = source with { Tranche = Tranche.Senior, LeverageFactor = leverage };
         await office.DoAsync(new AddProjectFunding(office.Project, source));
         var (intent, code, _) = await office.DoAsync(new InviteInvestor(office.Project, Email: email, Name: "Ines"));
         await office.DoAsync(new RegisterInvited(email, code!, WalletOffice.Password), Caller.Public);

@@ -2,7 +2,9 @@ using Growr.Features.Core.Store;
 using Growr.Features.Escrow;
 using Growr.Features.Funding;
 using Growr.Features.Investing;
+using Growr.Features.Rails;
 using Growr.Features.Rails.Paying;
+using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
 using Growr.Host.Tests.Features.Rails.Bitcoin;
 using Microsoft.EntityFrameworkCore;
@@ -60,6 +62,31 @@ public sealed partial class EscrowTests
         await Office.Gate.Get<AccountsStore>().DoAsync(async db =>
             (await db.WalletsOf(Office.Tenant, BitcoinHouse.Rail).FirstAsync(row => row.Number == 0)).IsPaused = true);
         await RefusedAsync("not been read", Deal.ClaimAsync());
+    }
+
+    [Fact]
+    public async Task Senior_capital_is_not_claimed_against_junior_capital_that_is_about_to_leave()
+    {
+        var office = await Office.WithProjectAsync(funds: 50_000);
+        var source = await office.SourceAsync(Actors.Projects.FundingNetwork.Bitcoin);
+        var (junior, _) = await office.IntentAsync(source, 60_000, RepaidTo);
+        await office.DoAsync(new Fund(office.Project, new()
+        {
+            SourceId = source,
+            IntentId = junior.Value,
+            Amount = office.Of(60_000),
+            Proof = $"{NBitcoin.RandomUtils.GetUInt256()}",
+            ValueDate = await office.TodayAsync(),
+        }));
+        var senior = await MakeAsync(Deal.Chain, office, leverage: new(10_000));
+        await senior.CountersignAsync();
+        await senior.DepositAsync(110_000);
+
+        var refund = await office.DoAsync(new OrderRefund(junior, office.Of(20_000)));
+        await RefusedAsync("junior capital is missing", senior.ClaimAsync());
+        await office.DoAsync(new SettlePayout(refund.Key));
+        await office.Gate.Get<PayoutWorker>().RestAsync(office.Tenant);
+        Assert.NotEmpty(await senior.ClaimAsync());
     }
 
     [Fact]
