@@ -72,14 +72,16 @@ internal sealed class WatchLine(
         if ((line.Cursor, line.Since) != (read.Cursor, read.Since))
             return (TimeSpan.Zero, false);
         // Money to a place that was added during the poll may be in what was just read. The news is dropped too:
-        // the old cursor does not know it, so the rail would not report that it is gone.
-        if (!kind.HasInvoices && line.PlacesVersion != _loaded && await Added(db, line).AnyAsync())
+        // the old cursor does not know it, so the rail would not report that it is gone. A wallet that was connected
+        // meanwhile to be read again has no places yet.
+        if (!kind.HasInvoices && line.PlacesVersion != _loaded
+            && (line is { IsReadAgain: true, Cursor: null } || await Added(db, line).AnyAsync()))
             return (TimeSpan.Zero, false);
         var (hasNews, isDone) = (false, !sighted.HasMore);
         foreach (var same in sighted.News.Where(one => !one.IsOut).GroupBy(one => one.Proof))
             hasNews |= await Sightings.NoteAsync(db, line, kind, same.Last(), node.Now);
         (line.Cursor, line.Height) = (sighted.Cursor, sighted.Height);
-        if (isDone && line.IsReadAgain)
+        if (isDone && line.IsReadAgain && !sighted.HasUnreadSpends)
         {
             await Sightings.EndReadingAgainAsync(db, line);
             hasNews = true;
@@ -100,14 +102,16 @@ internal sealed class WatchLine(
         var ended = line.ReadUntil - WatchedAfterExpiry;
         if (line.Cursor is null && wallet.Kind.HasInvoices)
             _loaded = -1;
-        if (line.PlacesVersion != _loaded)
+        // Looking ahead changes the version, and so does a wallet that is connected meanwhile.
+        for (var version = line.PlacesVersion; version != _loaded;
+            version = (await store.DoAsync(db => FindAsync(db, line))).PlacesVersion)
         {
             await addresses.LookAheadAsync(wallet.Tenant, wallet.Kind, stop);
             var rows = await store.DoAsync(db => Added(db, line)
                 .Where(row => row.Until == null || (row.Wallet == line.Number && row.Until > ended))
-                .Select(row => new { row.Place, row.Wallet, row.Branch, row.Number, row.Until, row.AddedIn })
+                .Select(row => new { row.Place, row.Wallet, row.Branch, row.Number, row.Until })
                 .ToListAsync(stop));
-            _loaded = rows.Select(row => row.AddedIn).Append(line.PlacesVersion).Max();
+            _loaded = version;
             foreach (var row in rows)
             {
                 if (row.Until is { } until && !_places.ContainsKey(row.Place))

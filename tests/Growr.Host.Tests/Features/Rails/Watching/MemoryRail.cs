@@ -28,6 +28,9 @@ internal class MemoryRail(string name, PaymentRail rail) : IWatchedRail
     /// <summary>Runs at the start of each poll of an organization. It can stall or throw.</summary>
     public ConcurrentDictionary<TenantId, Func<Watch, Task>> OnPoll { get; } = [];
 
+    /// <summary>Runs once, while this address is derived.</summary>
+    public ConcurrentDictionary<string, Func<Task>> OnAddress { get; } = [];
+
     /// <summary>Hashes for the next invoices, instead of random ones.</summary>
     public ConcurrentQueue<string> NextInvoices { get; } = [];
 
@@ -61,10 +64,15 @@ internal class MemoryRail(string name, PaymentRail rail) : IWatchedRail
     internal sealed class Adapter(MemoryRail rail, Wallet wallet) : IWatched
     {
         /// <summary>An invoice is its own hash.</summary>
-        public Task<PayPlace?> PlaceAsync(PlaceWish wish, CancellationToken stop) => Task.FromResult<PayPlace?>(
-            rail.HasInvoices && (rail.NextInvoices.TryDequeue(out var next) ? next : NewHash()) is var hash
-                ? new(hash, hash)
-                : new(AddressAt(wallet.Settings.Values.First(), wish.Branch, wish.Number)));
+        public async Task<PayPlace?> PlaceAsync(PlaceWish wish, CancellationToken stop)
+        {
+            if (rail.HasInvoices && (rail.NextInvoices.TryDequeue(out var next) ? next : NewHash()) is var hash)
+                return new(hash, hash);
+            var address = AddressAt(wallet.Settings.Values.First(), wish.Branch, wish.Number);
+            if (rail.OnAddress.TryRemove(address, out var meanwhile))
+                await meanwhile();
+            return new(address);
+        }
 
         public async Task<Sighted?> WatchAsync(Watch watch, CancellationToken stop)
         {

@@ -4,6 +4,7 @@ using Growr.Actors.Projects;
 using Growr.Actors.Rails;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Watching;
+using Growr.Host.Tests.Features.Rails.Spending;
 using Growr.Host.Tests.Support;
 using static Growr.Host.Tests.Features.Rails.Watching.MemoryRail;
 
@@ -86,6 +87,36 @@ public sealed class WatchLineTests(WalletHouse house) : WatchedTests(house)
         Assert.Null((await FindAsync(kept)).Doubt);
         Assert.Equal(Office.Of(123_000), await Office.RepaidAsync(loan));
         Assert.Empty((await Office.RailAsync(Chain)).Refusals);
+    }
+
+    [Fact]
+    public async Task A_wallet_that_is_connected_while_the_addresses_of_another_are_derived_is_watched()
+    {
+        var (second, third) = ($"{Xpub}2", $"{Xpub}3");
+        await Office.PollAsync();
+        House.Rails.Chain.OnAddress[AddressAt(second, Branch.Loans, 20)] = () => ConnectAsync(third);
+        await ConnectAsync(second);
+        await Office.PollAsync();
+
+        Assert.NotNull(await SeeAsync(Payment(AddressAt(third, Branch.Loans, 5), 5_000)));
+    }
+
+    [Fact]
+    public async Task A_forgotten_wallet_that_is_connected_while_another_is_read_again_is_read_from_the_backup_too()
+    {
+        Office = await Office.RestoredNeighbourAsync();
+        var (first, second) = ($"{Xpub}1", $"{Xpub}2");
+        var paid = Payment(AddressAt(second, Branch.Loans, 5), 5_000);
+        House.Rails.Chain.Tell(paid);
+        House.Rails.Chain.OnPoll[Office.Tenant] = watch =>
+        {
+            House.Rails.Chain.OnPoll.TryRemove(Office.Tenant, out _);
+            return ConnectAsync(second, usedBefore: true);
+        };
+        await ConnectAsync(first, usedBefore: true);
+        await Office.PollAsync();
+
+        Assert.NotNull(await FindAsync(paid));
     }
 
     [Fact]
