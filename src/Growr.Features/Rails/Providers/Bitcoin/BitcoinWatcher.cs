@@ -51,10 +51,14 @@ internal sealed class BitcoinWatcher(
                 : null;
     }
 
-    /// <summary>A payout that a restore has lost may wait in a part of the mempool that was not read.</summary>
+    /// <summary>
+    /// A payout that a restore has lost may spend coins that the search has yet to find, or wait in a part of the
+    /// mempool that was not read.
+    /// </summary>
     private async Task<bool> KnowsAllSpendsAsync(ChainNews news, CancellationToken stop) => _knowsAllSpends =
-        _knowsAllSpends || (news.IsAtTip && !await chain.Mempool.SpendsAnyAsync(await _coins.UnspentAsync(), stop)
-            && (await chain.TipAsync(stop)).Height == news.Height);
+        _settled.Places >= 0 && (_knowsAllSpends
+            || (news.IsAtTip && !await chain.Mempool.SpendsAnyAsync(await _coins.UnspentAsync(), stop)
+                && (await chain.TipAsync(stop)).Height == news.Height));
 
     private static IEnumerable<Sighting> In(SeenTransaction seen, Func<string?, WatchedPlace?> placeOf, Watch watch)
     {

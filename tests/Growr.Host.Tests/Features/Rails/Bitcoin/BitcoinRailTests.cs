@@ -153,6 +153,19 @@ public sealed class BitcoinRailTests(RegtestChain regtest, BitcoinHouse house)
     }
 
     [Fact]
+    public async Task After_a_restore_spends_count_as_unread_until_older_coins_were_searched_for()
+    {
+        var (rail, now) = (Office.Gate.Get<BitcoinRail>(), Office.Gate.Node.Now);
+        var watcher = new BitcoinWatcher(rail.Chain, Office.Gate.Get<AccountsStore>(), new(Ids.NewRandom()),
+            () => Office.Gate.Get<Wallets>().OfAsync(Office.Tenant, rail));
+        Sighted? read = null;
+        await Node.Clustering.TestCluster.UntilAsync(async () => (read = await watcher.WatchAsync(
+            new(read?.Cursor, now, new Dictionary<string, WatchedPlace>()) { RestoredFrom = now }, default))
+                is { HasUnreadSpends: false });
+        Assert.EndsWith("/1", read!.Cursor, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task After_a_restore_a_used_wallet_is_not_taken_for_new_and_holds_payouts_until_its_coins_have_moved()
     {
         Office = await Office.RestoredNeighbourAsync();
@@ -166,6 +179,7 @@ public sealed class BitcoinRailTests(RegtestChain regtest, BitcoinHouse house)
         await Office.ConnectAsync(Rail, await regtest.Wallet.SettingsAsync(next), usedBefore: false);
         await Office.ConnectAsync(Rail, old, usedBefore: true);
         var send = new SendPayout((await Office.WaitingAsync(PaymentRail.Bitcoin, _investor)).Key, FeeRate: 2);
+        await Office.ListsOldCoinsAsync();
         await HeldAsync(afterBlocks: 1);
 
         var rail = Office.Gate.Get<BitcoinRail>();

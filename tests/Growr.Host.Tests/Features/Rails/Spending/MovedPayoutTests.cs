@@ -72,6 +72,7 @@ public sealed class MovedPayoutTests(RegtestChain chain, PostgresServer server) 
             await _office.ConnectAsync("BITCOIN", await chain.Wallet.SettingsAsync($"{_seed} next"), usedBefore: false);
             await _office.ConnectAsync(_wallet);
             await AssertHeldAsync();
+            await _office.ListsOldCoinsAsync();
             await _office.SettleAsync();
             await AssertHeldAsync();
             Assert.Equal(

@@ -43,6 +43,7 @@ internal sealed class PayingRail(string name, PaymentRail rail) : MemoryRail(nam
         public InvoiceNews Answer { get; set; } = new(InvoiceState.Paid, FeeSat: 3);
 
         public string? Trouble { get; set; }
+        public bool HasUnreadSpends { get; set; }
         public string? Hash { get; set; }
 
         public TimeProvider Clock { get; set; } = TimeProvider.System;
@@ -62,8 +63,12 @@ internal sealed class PayingRail(string name, PaymentRail rail) : MemoryRail(nam
         public Task<Sighted?> WatchAsync(Watch watch, CancellationToken stop)
         {
             var (all, read) = (Outside.Spends.ToArray(), int.TryParse(watch.Cursor, out var count) ? count : 0);
-            return Task.FromResult<Sighted?>(
-                new($"{all.Length}", all[read..]) { Trouble = Outside.Trouble, Height = all.Length + 1 });
+            return Task.FromResult<Sighted?>(new($"{all.Length}", all[read..])
+            {
+                Trouble = Outside.Trouble,
+                Height = all.Length + 1,
+                HasUnreadSpends = Outside.HasUnreadSpends,
+            });
         }
 
         // It takes a moment, in which another payout could be prepared.

@@ -11,6 +11,7 @@ using Growr.Features.Rails.Watching;
 using Growr.Host.Tests.Features.Rails.Bitcoin;
 using Growr.Host.Tests.Features.Rails.Lightning;
 using Growr.Host.Tests.Features.Rails.Watching;
+using Growr.Host.Tests.Node.Clustering;
 using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Features.Rails.Spending;
@@ -51,6 +52,14 @@ internal static class RealRails
 
     public static async Task<List<string>> UnknownAsync(this WalletOffice office) =>
         [.. (await office.AskAsync(new ListUnknownSpends())).Edges.Select(edge => edge.Node.Proof)];
+
+    /// <summary>The search for a restored wallet's coins takes several polls.</summary>
+    public static Task ListsOldCoinsAsync(this WalletOffice office) => TestCluster.UntilAsync(async () =>
+    {
+        await office.PollAsync();
+        return (await office.UnknownAsync())
+            .Exists(proof => proof.EndsWith(UnknownSpend.OldCoins, StringComparison.Ordinal));
+    });
 
     public static Task ConnectAsync(this WalletOffice office, SimWallet wallet) => office.ConnectAsync("LIGHTNING",
         new() { ["connection"] = wallet.Connection, ["payoutsUpTo"] = "100000", ["payoutsPerDay"] = "500000" });
