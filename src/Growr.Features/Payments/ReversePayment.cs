@@ -1,6 +1,7 @@
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Loans;
+using Growr.Features.Rails.Spending;
 
 namespace Growr.Features.Payments;
 
@@ -22,6 +23,8 @@ internal sealed record ReversePayment(PaymentKey Key, string Reason, bool Entere
         var reason = await call.ReasonAsync(loan.Key, Reason);
         // Only a payment that counts can be wanted back. Of one that was taken back already everybody hears just that.
         var counts = payment.Status == PaymentStatus.Confirmed;
+        if (counts)
+            await call.RequireNotSentAsync(Key);
         var first = counts ? await call.Get<Reversals>().MatchAsync(RowOf(call, loan.Key, reason)) : null;
         if (counts && first is null)
             return new ReversalView(payment, WaitsForSecondPerson: true);

@@ -26,9 +26,19 @@ internal static class BookedSpends
     /// <exception cref="RefusedError">ILLEGAL_STATE: the rail shows that this refund has left.</exception>
     public static async Task RequireNotSentAsync(this Call call, FundingKey entry)
     {
-        if (call.Get<Wallets>().AreInUse && entry.Value.Split('.') is [[_, ..] key, _]
-            && await call.FindWalletPayoutAsync(new(key))
-                is { View: { Status: PayoutStatus.Paid, PaidTokens: not null } })
+        if (entry.Value.Split('.') is [[_, ..] key, _] && await call.HasLeftAsync(new(key)))
             throw new RefusedError(Codes.IllegalState, "This refund has left the wallet, and cannot be taken back.");
     }
+
+    /// <exception cref="RefusedError">ILLEGAL_STATE: the rail shows that this payment has left.</exception>
+    public static async Task RequireNotSentAsync(this Call call, PaymentKey payment)
+    {
+        if (await call.HasLeftAsync(payment))
+            throw new RefusedError(Codes.IllegalState, "This payment has left the wallet, and cannot be taken back. "
+                + "If the money is returned, enter it as a repayment.");
+    }
+
+    private static async Task<bool> HasLeftAsync(this Call call, PaymentKey key) => call.Get<Wallets>().AreInUse
+        && (await call.FindWalletPayoutAsync(key))?.View
+            is { Status: PayoutStatus.Paid } and ({ PaidTokens: not null } or { SeenProof: not null });
 }

@@ -86,8 +86,11 @@ public sealed class PaidOnceTests(PayingHouse house) : IClassFixture<PayingHouse
         await ConnectAsync(usedBefore: false);
         await office.SeeAsync();
         var send = new SendPayout(await office.WaitingAsync());
+        office.Outside.HasUnreadSpends = true;
         await ConnectAsync(usedBefore: true);
+        await office.SeeAsync();
         await RefusesAsync(Codes.RailUnavailable, office.SecondAsync(send));
+        office.Outside.HasUnreadSpends = false;
         await office.SeeAsync();
         var coins = Assert.Single(await office.UnknownAsync());
         await office.SecondAsync(new ConfirmDisbursement(await office.WaitingAsync(), Proof: coins));
@@ -128,6 +131,18 @@ public sealed class PaidOnceTests(PayingHouse house) : IClassFixture<PayingHouse
         var entry = (await office.Office.AccountAsync()).Rows[^1].Row.Key;
         await RefusesAsync(
             Codes.IllegalState, office.FirstAsync(new RevertFunding(office.Office.Project, entry, "Bounced")));
+    }
+
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task Admins_cannot_reverse_a_payout_that_the_rail_shows(bool isSettledFirst)
+    {
+        var (office, made) = (await house.OfficeAsync(Transfer), Made(60_000));
+        var sent = await office.SendAsync();
+        if (isSettledFirst)
+            await office.BothAsync(new SettlePayout(sent.Key, made.Proof));
+        await office.SeeAsync(made);
+        await office.IsAsync(sent, Paid);
+        await RefusesAsync(Codes.IllegalState, office.FirstAsync(new ReversePayment(sent.Key, "It bounced.")));
     }
 
     [Fact]
