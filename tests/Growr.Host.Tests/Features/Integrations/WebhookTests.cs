@@ -62,9 +62,10 @@ public sealed class WebhookTests : IAsyncLifetime
         var (id, _) = await _house.WebhookAsync(_inbox.Url);
         _inbox.AnswerWith(one => one.Loan == stuck ? 500 : 200);
         await ApproveAsync(stuck);
+        var first = await _inbox.NextAsync();
         await CancelAsync(stuck);
         await ApproveAsync(other);
-        var first = Assert.Single(await _inbox.UntilAsync(one => one.Loan == other), one => one.Loan == stuck);
+        Assert.Equal((stuck, other), (first.Loan, (await _inbox.NextAsync()).Loan));
         await WaitingAsync(id, waiting => waiting is [{ Tries: 1, LastStatus: 500 }, { Tries: 0 }]);
         _house.Clock.Advance(TimeSpan.FromSeconds(5));
         var second = await _inbox.NextAsync();
@@ -191,7 +192,10 @@ public sealed class WebhookTests : IAsyncLifetime
         Assert.Null((await AskAsync(new ListWebhooks())).Single().LastDeliveredAt);
         await _house.Gate.DoAsync(chief, "resume", new ResumeOrganization(tenant, "Paid."));
         await program.DataAsync("{ loans { totalCount } }");
-        // Nothing announces a resumption: the regular look finds it.
+        // Nothing announces a resumption: the regular look finds it, which is a minute away.
+        var webhooks = _house.Gate.Get<Webhooks>();
+        foreach (var due in await webhooks.FindAsync())
+            webhooks.Wake(due.Line, due.Tenant);
         Assert.Equal("loan.cancelled", (await _inbox.NextAsync()).Type);
         await WaitingAsync(id, waiting => waiting is []);
     }

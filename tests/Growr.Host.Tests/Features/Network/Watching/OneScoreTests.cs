@@ -61,6 +61,9 @@ public sealed class OneScoreTests
             .Fails("does not have the book that a witness has signed");
         peer.Show(lender.Reports("p", new(2025, 3, 1), 10));
         await mirror.Gate.VisitAsync(peer.Did);
+        // A book of the same length is compared once a day, and a regular visit may have done that today.
+        clock.Advance(TimeSpan.FromDays(1));
+        await mirror.Gate.VisitAsync(peer.Did);
         Assert.Contains("Warnings: CONFLICT", (await InProcess.RunAsync([.. command, mirror.Did, lender.Did])).Output);
         await mirror.StopAsync();
         (await InProcess.RunAsync([.. command, mirror.Did, lender.Did])).Fails("cannot be read");

@@ -92,6 +92,10 @@ public sealed class EntityTests(LendingHouse house)
         var (borrower, person) = await house.BorrowerAsync(phone);
         var loan = await house.AppliedAsync(borrower, person);
         await house.PaidOutAsync(borrower, loan);
+        // Books are made a moment after their first event.
+        await Node.Clustering.TestCluster.UntilAsync(async () =>
+            (await house.Admin.DataAsync("{ books(first: 100) { edges { node { isPublic } } } }"))
+            .GetProperty("books").Nodes().Any(one => !one.GetProperty("isPublic").GetBoolean()));
         var payments = await house.Admin.DataAsync($$"""{ findByLoan(loanKey: "{{loan}}") { edges { node { key } } } }""");
         return (loan, LendingHouse.TextOf(payments.GetProperty("findByLoan").GetProperty("edges")[0], "node", "key"), borrower);
     }

@@ -21,9 +21,10 @@ internal static partial class Jargon
     public static IEnumerable<string> In(string text) => Shapes().Matches(text).Select(found => found.Value)
         .Concat(Capitals().Matches(text).Select(found => found.Value).Where(EnumValues.Contains)).Distinct();
 
-    // Pages put a no-break space between an amount and its currency, and the API a plain one.
+    // Pages put a no-break space between an amount and its currency, and the API a plain one. The random end of a
+    // DID, which tells lenders of one name apart, can look like a field.
     [GeneratedRegex("""
-        \b[a-z]{2,}[A-Z]\w* | \b[A-Za-z]+_\w+ | `\w+` | \b[0-9a-f]{8}-[0-9a-f-]{27}(?!@) | [{\[]" | \{\d\}
+        (?<!…)\b[a-z]{2,}[A-Z]\w* | \b[A-Za-z]+_\w+ | `\w+` | \b[0-9a-f]{8}-[0-9a-f-]{27}(?!@) | [{\[]" | \{\d\}
         | \d\.\d\d\ [A-Z]{3}\b | \bkyc\b | community-membership | financial-data | under\ reasons | \w\("
         """, RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex Shapes();
