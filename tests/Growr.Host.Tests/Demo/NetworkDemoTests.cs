@@ -8,7 +8,7 @@ namespace Growr.Host.Tests.Demo;
 
 public sealed class NetworkDemoTests
 {
-    [Fact, Slow]
+    [Fact, Requires(Need.Deep)]
     public async Task The_fund_is_repaid_and_the_second_lender_is_caught_and_nothing_is_left_behind()
     {
         using var temp = new TestFolder();

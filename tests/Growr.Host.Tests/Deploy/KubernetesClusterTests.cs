@@ -10,7 +10,7 @@ public sealed class KubernetesClusterTests(PostgresServer server)
     private static readonly JsonNode Set = DeployFile.Yaml("kubernetes-cluster/members.yaml")["spec"]!;
     private static readonly JsonNode Container = Set["template"]!["spec"]!["containers"]![0]!;
 
-    [Fact, Requires(Need.PostgreSql, Need.Tools)]
+    [Fact, Requires(Need.PostgreSql, Need.Tools, Need.Deep)]
     public async Task Pods_start_with_the_files_of_their_secret_and_one_comes_back_at_another_address()
     {
         await using DeployedMachine secrets = new(), first = new(), second = new();

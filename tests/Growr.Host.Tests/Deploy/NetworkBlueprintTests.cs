@@ -11,7 +11,7 @@ public sealed class NetworkBlueprintTests(PostgresServer server) : IDisposable
 {
     private readonly TestFolder _folder = new();
 
-    [Fact, Requires(Need.PostgreSql, Need.Tools)]
+    [Fact, Requires(Need.PostgreSql, Need.Tools, Need.Deep)]
     public async Task An_investor_finds_a_project_through_the_mirror_which_has_signed_the_originators_books()
     {
         await using DeployedMachine originator = new(), mirror = new(), investor = new();

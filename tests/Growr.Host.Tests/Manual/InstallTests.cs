@@ -36,7 +36,7 @@ public sealed class InstallTests(ImageBuild image)
             "has 2 blocks, intact"
         );
 
-    [Fact]
+    [Fact, Requires(Need.Deep)]
     public async Task The_program_is_built_from_a_clone_with_the_runtime_it_needs() =>
         Assert.Contains(
             "\"books\"",

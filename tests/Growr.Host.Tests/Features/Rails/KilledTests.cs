@@ -36,13 +36,14 @@ public sealed class KilledTests
             return (borrower, waiting, lender.Tenant);
         });
 
+        var stride = Depth.Pick(3, 3, 1);
         // The first request dies with the node before it reaches the provider.
         await sim.ModeAsync(new { down = true });
         var kills = await KillUntilAsync(settings, folder, "payouts.sent");
         await sim.ModeAsync(new { down = false });
-        kills += await KillUntilAsync(settings, folder, "payouts.booked");
+        kills += await KillUntilAsync(settings, folder, "payouts.booked", stride: stride);
         await sim.PayAsync(new { amount = 700, msisdn = member.Phone });
-        kills += await KillUntilAsync(settings, folder, "arrivals.booked");
+        kills += await KillUntilAsync(settings, folder, "arrivals.booked", stride: stride);
 
         var steps = Events(folder).SkipWhile(one => one != "payouts.ordered").ToList();
         TestContext.Current.TestOutputHelper!.WriteLine(
@@ -52,7 +53,7 @@ public sealed class KilledTests
         Assert.Equal((LoanStatus.Disbursed, Kes("700")), (loan.Status, Assert.Single(loan.Payments).Amount));
         var paid = Assert.Single((await sim.StateAsync()).GetProperty("payouts").EnumerateArray());
         Assert.Equal((6_000, 1), (paid.GetProperty("amount").GetInt32(), paid.GetProperty("requests").GetInt32()));
-        Assert.InRange(kills, 18, 60);
+        Assert.InRange(kills, 18 / stride, 60);
     }
 
     [Fact]
@@ -96,9 +97,10 @@ public sealed class KilledTests
     }
 
     internal static async Task<int> KillUntilAsync(
-        NodeSettings settings, TestFolder folder, string last, Func<string[], GrowrProcess>? start = null)
+        NodeSettings settings, TestFolder folder, string last, Func<string[], GrowrProcess>? start = null,
+        int stride = 1)
     {
-        var (kills, room) = (0, 1);
+        var (kills, room) = (0, stride);
         for (var before = Events(folder); !before.Contains(last); kills++)
         {
             Assert.True(kills < 40, string.Join(' ', before));
@@ -124,7 +126,7 @@ public sealed class KilledTests
             }
             // Some commits have several events.
             var after = Events(folder);
-            (room, before) = (after.Count > before.Count ? 1 : isRefused ? room + 1 : room, after);
+            (room, before) = (after.Count > before.Count ? stride : isRefused ? room + 1 : room, after);
         }
         return kills;
     }

@@ -44,7 +44,7 @@ public sealed class RestartTests : IDisposable
             $"""setupCode: "{api.SetupCode}", name: "A", email: "a@b.example", password: "{ApiClient.Password}" """);
     }
 
-    [Fact]
+    [Fact, Requires(Need.Deep)]
     public async Task A_killed_demo_leaves_books_that_verify_and_a_folder_that_goes_on()
     {
         await using (var demo = GrowrProcess.Start("demo", "--data", _folder.Path, "--serve"))
