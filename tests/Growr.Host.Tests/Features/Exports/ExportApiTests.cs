@@ -41,11 +41,7 @@ public sealed class ExportApiTests(LendingHouse house)
             )
         );
         Assert.Equal("PK"u8.ToArray(), (await workbook.Content.ReadAsByteArrayAsync())[..2]);
-        var noted = (
-            await house.Admin.DataAsync(
-                """{ auditLog(first: 100, action: "export") { edges { node { action target outcome } } } }"""
-            )
-        ).ToString();
+        var noted = string.Join(' ', await house.Admin.ColumnAsync("auditLog", "target", "action: \"export\""));
         Assert.Contains("payments", noted, StringComparison.Ordinal);
     }
 

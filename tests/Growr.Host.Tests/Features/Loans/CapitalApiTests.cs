@@ -157,12 +157,13 @@ public sealed class CapitalApiTests(LendingHouse house)
     public async Task Who_runs_the_node_sees_that_there_are_projects_and_nobody_else_does_so()
     {
         var draft = await house.DraftAsync("Draft yaks");
-        var ask = $$"""{ projectSummaries(first: 100, organizationId: "{{house.Organization}}") { edges { node { key name status organization startDate endDate } } } }""";
-        var found = (await house.Operator.DataAsync(ask)).GetProperty("projectSummaries");
-        Assert.Contains(house.Project, KeysOf(found));
-        var yaks = found.GetProperty("edges").EnumerateArray().Select(edge => edge.GetProperty("node")).Single(node => LendingHouse.TextOf(node, "key") == draft);
+        var found = await house.Operator.WholeListAsync(
+            "projectSummaries", "key name status organization startDate", $"organizationId: \"{house.Organization}\"");
+        Assert.Contains(house.Project, found.Select(node => LendingHouse.TextOf(node, "key")));
+        var yaks = found.Single(node => LendingHouse.TextOf(node, "key") == draft);
         Assert.Equal(("Draft yaks", "DRAFT", "Kisumu", "2026-01-01"), (LendingHouse.TextOf(yaks, "name"), LendingHouse.TextOf(yaks, "status"), LendingHouse.TextOf(yaks, "organization"), LendingHouse.TextOf(yaks, "startDate")));
-        foreach (var client in (ApiClient[])[house.Admin, house.Investor]) Assert.Equal("FORBIDDEN", await client.CodeAsync(ask));
+        foreach (var client in (ApiClient[])[house.Admin, house.Investor])
+            Assert.Equal("FORBIDDEN", await client.CodeAsync("{ projectSummaries { edges { cursor } } }"));
     }
 
     private static string[] KeysOf(JsonElement page) => [.. page.GetProperty("edges").EnumerateArray().Select(edge => LendingHouse.TextOf(edge, "node", "key"))];

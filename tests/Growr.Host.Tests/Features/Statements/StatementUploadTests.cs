@@ -91,10 +91,7 @@ public sealed class StatementUploadTests(LendingHouse house)
             to: new Uri(house.Admin.Endpoint, "/statements")
         );
         Assert.Equal(HttpStatusCode.MethodNotAllowed, read.StatusCode);
-        var log = await house.Admin.DataAsync(
-            "{ auditLog(first: 100, action: \"reconcile\") { edges { node { outcome } } } }"
-        );
-        Assert.Contains("FORBIDDEN", log.GetRawText(), StringComparison.Ordinal);
+        Assert.Contains("FORBIDDEN", await house.Admin.ColumnAsync("auditLog", "outcome", "action: \"reconcile\""));
     }
 
     [Fact]

@@ -114,19 +114,16 @@ public sealed class SandboxTests(LendingHouse house)
         await sandbox.MoveAsync(house.Clock.Today.AddMonths(2));
         foreach (var client in (ApiClient[])[house.Public, house.Stranger, house.Investor, house.Admin, sandbox.Admin])
         {
-            var found = $"{await client.DataAsync("{ findPublic(first: 100) { edges { node { key } } } }")}";
-            Assert.Contains(house.Project, found, StringComparison.Ordinal);
-            Assert.DoesNotContain(sandbox.Project, found, StringComparison.Ordinal);
+            var found = await client.ColumnAsync("findPublic", "key");
+            Assert.Contains(house.Project, found);
+            Assert.DoesNotContain(sandbox.Project, found);
         }
         var project = $$"""{ project(key: "{{sandbox.Project}}") { isSandbox } }""";
         foreach (var client in (ApiClient[])[house.Public, house.Stranger, house.Investor])
             Assert.Equal("""{"project":null}""", $"{await client.DataAsync(project)}");
         Assert.Equal("""{"project":{"isSandbox":true}}""", $"{await sandbox.Admin.DataAsync(project)}");
         foreach (var client in (ApiClient[])[house.Stranger, house.Investor])
-        {
-            var books = await client.DataAsync("{ books(first: 100) { edges { node { organizationId } } } }");
-            Assert.DoesNotContain(sandbox.Id, $"{books}", StringComparison.Ordinal);
-        }
+            Assert.DoesNotContain(sandbox.Id, await client.ColumnAsync("books", "organizationId"));
         var figures = $$"""{ getProjectPerformance(key: "{{sandbox.Project}}") { isPublished } }""";
         Assert.Equal("""{"getProjectPerformance":null}""", $"{await house.Stranger.DataAsync(figures)}");
     }

@@ -28,7 +28,7 @@ public abstract class OrganizationStories(ApiNode node)
         // What cannot be done whole is not begun.
         foreach (var (document, code) in new[] { (With("Thika", "amina@gilgil.example"), "DUPLICATE"), (With("Thika", "x"), "VALIDATION"), (With("Thika", "amina@thika.example", " "), "VALIDATION") })
             Assert.Equal(code, await node.Operator.CodeAsync(document));
-        Assert.DoesNotContain("Thika", (await node.Operator.DataAsync("{ organizations(first: 100) { edges { node { name } } } }")).ToString(), StringComparison.Ordinal);
+        Assert.DoesNotContain("Thika", await node.Operator.ColumnAsync("organizations", "name"));
     }
 
     [Fact]
@@ -46,7 +46,7 @@ public abstract class OrganizationStories(ApiNode node)
         await node.Admin.DataAsync("{ books(first: 100) { edges { node { name } } } }");
         await inTheWay.GracefulStop(TimeSpan.FromSeconds(30));
         Assert.Equal(id, (await node.Operator.DataAsync(Make)).GetProperty("createOrganization").GetProperty("id").GetString());
-        Assert.Contains(id, (await node.Admin.DataAsync("{ books(first: 100) { edges { node { organizationId } } } }")).ToString(), StringComparison.Ordinal);
+        Assert.Contains(id, await node.Admin.ColumnAsync("books", "organizationId"));
     }
 
     [Fact]
@@ -121,7 +121,8 @@ public abstract class OrganizationStories(ApiNode node)
         var found = (await admin.DataAsync("""{ members(contact: "+254734000001") { edges { node { phone } } } }""")).GetProperty("members").GetProperty("edges");
         Assert.Equal("+254734000001", Assert.Single(found.EnumerateArray()).GetProperty("node").GetProperty("phone").GetString());
         Assert.Empty((await node.Stranger.DataAsync("""{ members(contact: "+254734000001") { edges { cursor } } }""")).GetProperty("members").GetProperty("edges").EnumerateArray());
-        var counts = (await node.Operator.DataAsync("{ memberCounts(first: 100) { edges { node { organizationId type status count } } } }")).GetProperty("memberCounts").GetProperty("edges").EnumerateArray().Select(edge => edge.GetProperty("node")).Where(one => one.GetProperty("organizationId").GetString() == id);
+        var counts = (await node.Operator.WholeListAsync("memberCounts", "organizationId type status count"))
+            .Where(one => one.GetProperty("organizationId").GetString() == id);
         Assert.Equal(["BORROWER ACTIVE 1", "ORIGINATOR_ADMIN ACTIVE 1"], counts.Select(one => $"{one.GetProperty("type")} {one.GetProperty("status")} {one.GetProperty("count")}"));
         Assert.StartsWith("did:", (await admin.DataAsync($$"""{ organization(id: "{{id}}") { did } }""")).GetProperty("organization").GetProperty("did").GetString(), StringComparison.Ordinal);
         Assert.Contains("allowSupport", $"{await admin.DataAsync("{ auditLog { edges { node { action } } } }")}", StringComparison.Ordinal);

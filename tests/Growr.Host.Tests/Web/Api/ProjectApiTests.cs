@@ -122,7 +122,7 @@ public sealed class ProjectApiTests(ApiNode node)
         var key = await CreateAsync("mine", Offer("Mine"));
         Assert.Equal(JsonValueKind.Null, (await node.Stranger.DataAsync($$"""{ project(key: "{{key}}") { key } }""")).GetProperty("project").ValueKind);
         Assert.Equal("NOT_FOUND", await node.Stranger.CodeAsync(Activate("a9", key)));
-        Assert.DoesNotContain(key, (await node.Stranger.DataAsync("{ projects(first: 100) { edges { node { key } } } }")).ToString(), StringComparison.Ordinal);
+        Assert.DoesNotContain(key, await node.Stranger.ColumnAsync("projects", "key"));
     }
 
     [Fact]

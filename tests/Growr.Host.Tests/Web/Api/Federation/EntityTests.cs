@@ -18,7 +18,7 @@ public sealed class EntityTests(LendingHouse house)
     public async Task A_record_named_by_its_key_is_the_one_its_own_query_gives()
     {
         var (loan, payment, borrower) = await PaidOutAsync("+254738200001");
-        var book = LendingHouse.TextOf((await house.Admin.DataAsync("{ books(first: 100) { edges { node { key isPublic } } } }")).GetProperty("books").Nodes().First(), "key");
+        var book = await FullBookAsync();
         var found = await EntitiesAsync(house.Admin, ("Loan", loan), ("Project", house.Project), ("Payment", payment), ("FundingAccount", house.Project), ("Book", book));
         Assert.Equal(["Loan", "Project", "Payment", "FundingAccount", "Book"], found.Select(one => one.GetProperty("__typename").GetString()));
         foreach (var (entity, query) in found.Zip((string[])
@@ -36,7 +36,7 @@ public sealed class EntityTests(LendingHouse house)
     {
         var (loan, payment, _) = await PaidOutAsync("+254738200002");
         var (otherBorrower, _) = await house.BorrowerAsync("+254738200003");
-        var book = LendingHouse.TextOf((await house.Admin.DataAsync("{ books(first: 100) { edges { node { key isPublic } } } }")).GetProperty("books").Nodes().First(one => !one.GetProperty("isPublic").GetBoolean()), "key");
+        var book = await FullBookAsync();
         (string, string)[] named = [("Loan", loan), ("Payment", payment), ("FundingAccount", house.Project), ("Project", await house.DraftAsync("Nobody else's")), ("Book", book)];
         Assert.All(await EntitiesAsync(house.Stranger, named), one => Assert.Equal(JsonValueKind.Null, one.ValueKind));
         Assert.All(await EntitiesAsync(house.Investor, named), one => Assert.Equal(JsonValueKind.Null, one.ValueKind));
@@ -87,15 +87,15 @@ public sealed class EntityTests(LendingHouse house)
     private static async Task<List<JsonElement>> EntitiesAsync(ApiClient client, params (string Type, string Key)[] named) =>
         [.. (await client.DataAsync(Ask, Named(named))).GetProperty("_entities").EnumerateArray()];
 
+    private async Task<string> FullBookAsync() => LendingHouse.TextOf(
+        (await house.Admin.WholeListAsync("books", "key isPublic", "isOwn: true"))
+        .First(one => !one.GetProperty("isPublic").GetBoolean()), "key");
+
     private async Task<(string Loan, string Payment, ApiClient Borrower)> PaidOutAsync(string phone)
     {
         var (borrower, person) = await house.BorrowerAsync(phone);
         var loan = await house.AppliedAsync(borrower, person);
         await house.PaidOutAsync(borrower, loan);
-        // Books are made a moment after their first event.
-        await Node.Clustering.TestCluster.UntilAsync(async () =>
-            (await house.Admin.DataAsync("{ books(first: 100) { edges { node { isPublic } } } }"))
-            .GetProperty("books").Nodes().Any(one => !one.GetProperty("isPublic").GetBoolean()));
         var payments = await house.Admin.DataAsync($$"""{ findByLoan(loanKey: "{{loan}}") { edges { node { key } } } }""");
         return (loan, LendingHouse.TextOf(payments.GetProperty("findByLoan").GetProperty("edges")[0], "node", "key"), borrower);
     }
