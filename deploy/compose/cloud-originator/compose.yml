@@ -4,7 +4,7 @@
 name: growr-cluster
 
 x-member: &member
-  image: growr:1.2.0
+  image: growr:1.3.0
   # The service "keys" builds it.
   pull_policy: never
   restart: unless-stopped
@@ -75,7 +75,7 @@ services:
       - certificates:/data
 
   keys:
-    image: growr:1.2.0
+    image: growr:1.3.0
     build:
       context: ../../..
       dockerfile: deploy/container/Dockerfile

@@ -18,7 +18,7 @@ services:
       - certificates:/data
 
   node:
-    image: growr:1.2.0
+    image: growr:1.3.0
     build:
       context: ../../..
       dockerfile: deploy/container/Dockerfile

@@ -4,7 +4,7 @@ name: growr
 
 services:
   node:
-    image: growr:1.2.0
+    image: growr:1.3.0
     build:
       context: ../../..
       dockerfile: deploy/container/Dockerfile

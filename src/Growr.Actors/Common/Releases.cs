@@ -9,14 +9,17 @@ public static class Releases
     /// <summary>Corrections of loans and of capital that the signed papers demand.</summary>
     public const string Third = "1.2.0";
 
+    /// <summary>The approval policy of an organization.</summary>
+    public const string Fourth = "1.3.0";
+
     /// <summary>It does not look for a release number in its data.</summary>
     public static Version First { get; } = new(1, 0, 0);
 
     /// <summary>This program.</summary>
-    public static Version Present { get; } = Version.Parse(Third);
+    public static Version Present { get; } = Version.Parse(Fourth);
 
     /// <summary>The oldest release that reads everything this program can store.</summary>
-    public static Version NewestForms { get; } = Version.Parse(Third);
+    public static Version NewestForms { get; } = Version.Parse(Fourth);
 
     /// <summary>The oldest release that can be a member of the same cluster.</summary>
     public static Version OldestMember { get; } = Version.Parse(Second);
