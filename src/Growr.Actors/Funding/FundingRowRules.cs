@@ -154,7 +154,7 @@ internal static class FundingRowRules
                 : KeyIsTaken;
         if (account.Rows.Find(revert.Reverts) is not { } target) return NoEntry(revert.Reverts);
         if (target.Row.Reverts is not null || target.Status is not (FundingRowStatus.Confirmed or FundingRowStatus.Unmatched))
-            return Refuse(Codes.IllegalState, "Only money that counts can be taken back, and only once.");
+            return Refuse(Codes.IllegalState, "Only posted money can be reversed, and only once.");
         if (!Calendar.IsBusinessDate(revert.ValueDate))
             return Invalid("valueDate", ValueDate.OutOfRange(revert.ValueDate));
         var back = target.Row.PaymentType == FundingDirection.Incoming ? FundingDirection.Outgoing : FundingDirection.Incoming;

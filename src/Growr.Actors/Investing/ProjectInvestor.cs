@@ -19,7 +19,7 @@ public sealed record ProjectInvestor(EntityId Id, ImmutableArray<Intent> Intents
     public Decision<IIntentEvent> Decide(IIntentCommand command, EventMeta meta) => command switch
     {
         RequestInvitation request => Intents.Any(one => one.IsActive)
-            ? Refuse(Codes.Duplicate, "You already have an open intent for this project.")
+            ? Refuse(Codes.Duplicate, "You already have an open investment in this project.")
             : Accept<IIntentEvent>(new InvitationRequested(meta, Next, request.ProjectKey, request.By, request.Amount, request.Message)),
         InviteInvestor invite => Invite(invite, meta),
         EndDay day => Accept<IIntentEvent>([.. Intents.Where(one => IntentSteps.IsOver(one, day)).Select(one => new IntentExpired(meta, one.Id))]),

@@ -65,14 +65,14 @@ internal static class Correcting
     private static Refusal? ImportFault(Loan loan)
     {
         if (loan.Account is not { } account)
-            return loan.IllegalIn("have its import taken back");
+            return loan.IllegalIn("have its import reversed");
         if (!account.IsImported)
-            return Refuse(Codes.IllegalState, "This loan was not imported, so there is no import to take back.");
+            return Refuse(Codes.IllegalState, "This loan was not imported, so there is no import to reverse.");
         if (loan.PayoutUnderWay is { } payment)
             return HandingOver.IsUnderWay(payment);
         return account.Allocations.IsEmpty && loan.Returns.Values.All(one => one.IsReversed)
             ? null
-            : Refuse(Codes.IllegalState, "Payments are booked on this loan. Take them back as entered wrongly, and "
+            : Refuse(Codes.IllegalState, "Payments are booked on this loan. Reverse them as entered wrongly, and "
                 + "enter them again on the corrected loan.");
     }
 

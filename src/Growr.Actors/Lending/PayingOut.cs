@@ -48,7 +48,7 @@ internal static class PayingOut
     private static Decision<ILoanEvent> Reverse(Loan loan, ReverseDisbursement reverse, EventMeta meta)
     {
         if (loan.VoidPayouts.Contains(reverse.PaymentKey)) return AlreadyDone<ILoanEvent>();
-        if (loan.Status != LoanStatus.Disbursed) return loan.IllegalIn("have its payout taken back");
+        if (loan.Status != LoanStatus.Disbursed) return loan.IllegalIn("have its payout reversed");
         if (loan.Account!.IsImported)
             return Refuse(Codes.IllegalState, "This loan was paid out before it was imported.");
         if (loan.Disbursement!.PaymentKey != reverse.PaymentKey)
@@ -56,7 +56,7 @@ internal static class PayingOut
         if (loan.PayoutUnderWay is { } payment) return HandingOver.IsUnderWay(payment);
         return loan.Account!.Allocations.IsEmpty && loan.Returns.Values.All(one => one.IsReversed)
             ? Accept<ILoanEvent>(new DisbursementReversed(meta, loan.Key, reverse.PaymentKey, reverse.Reason))
-            : Refuse(Codes.IllegalState, "The payout cannot be taken back: the borrower has already repaid something "
+            : Refuse(Codes.IllegalState, "The payout cannot be reversed: the borrower has already repaid something "
                 + "or got money back.");
     }
 }

@@ -79,7 +79,7 @@ internal static class Repaying
     private static Decision<ILoanEvent> Reverse(Loan loan, ReverseRepayment reverse, EventMeta meta)
     {
         if (loan.Account is not { } account || loan.Status == LoanStatus.Cancelled)
-            return loan.IllegalIn("have a repayment taken back");
+            return loan.IllegalIn("have a repayment reversed");
         if (!loan.Receipts.TryGetValue(reverse.PaymentKey, out var known))
             return Refuse(Codes.NotFound, $"This loan has no repayment {reverse.PaymentKey}.");
         if (known.Payment.IsReversed) return AlreadyDone<ILoanEvent>();

@@ -114,7 +114,7 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
         var isByTwo = reverse.ApprovedBy is { } second && second != reverse.By;
         return isByTwo || reverse.By == ActorId.System
             ? Accept<IPaymentEvent>(new ReversalBegun(meta, Key, reverse.ApprovedBy, reverse.Reason))
-            : Refuse(Codes.Forbidden, $"Taking back {facts.Amount} needs two admins: one who asks for it, and another "
+            : Refuse(Codes.Forbidden, $"Reversing {facts.Amount} needs two admins: one who asks for it, and another "
                 + $"one who confirms it.");
     }
 

@@ -73,7 +73,7 @@ internal static class FundingAccess
     public static void CheckInvestor(Intent? intent, string? investor, string field)
     {
         if (intent is not null && investor is not null && investor != intent.Investor.Value)
-            throw RefusedError.Invalid(field, "This intent belongs to another investor.");
+            throw RefusedError.Invalid(field, "This investment belongs to another investor.");
     }
 
     /// <summary>Yield is promised by the day, so no movement is dated ahead.</summary>

@@ -34,7 +34,7 @@ internal sealed record VerifyReceipt(string Receipt) : Query<ReceiptCheck>
             && await node.Funding.Find(organization.Id, new(project)) is { } account
             && jws.Payload.Text("fundingKey") is { } entry
             && account.Rows.Any(one => one.Status == FundingRowStatus.Reverted && one.Row.Key.Value == entry))
-            return ReceiptCheck.No("The payment of this receipt was taken back, so it no longer counts.");
+            return ReceiptCheck.No("The payment of this receipt was reversed, so it is no longer valid.");
         return new ReceiptCheck(true, null, organization?.Name, JsonNode.Parse(jws.Payload.GetRawText())!.AsObject());
     }
 

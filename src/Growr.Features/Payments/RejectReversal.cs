@@ -12,7 +12,7 @@ internal sealed record RejectReversal(PaymentKey Key) : Command<PaymentView>
     {
         var (payment, _) = await call.PaymentAsync(Key);
         if (payment.Status == PaymentStatus.Reversed)
-            throw new RefusedError(Codes.IllegalState, "This payment has already been taken back.");
+            throw new RefusedError(Codes.IllegalState, "This payment has already been reversed.");
         await call.Get<Reversals>().ForgetAsync(Key);
         return payment;
     }

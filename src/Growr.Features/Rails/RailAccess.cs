@@ -37,7 +37,7 @@ internal static class RailAccess
             throw new RefusedError(Codes.RailUnavailable, RefusalCause.Password.Advice());
         return await call.Get<RestoreHolds>().AreOnAsync(rail)
             ? throw new RefusedError(Codes.RailUnavailable, "The node was restored from a backup, and may have sent "
-                + "this money before. Compare the provider's statement first: under Mobile money in the office, or "
+                + "this money before. Reconcile the provider's statement first: under Mobile money in the office, or "
                 + "with resumePayouts.")
             : rail;
     }

@@ -18,7 +18,7 @@ internal static class Places
             ("my/help", T["Help"], loans == Scope.Self),
             ("office", T["Today"], IsOffice(visit)),
             ("office/inbox", T["Inbox"], visit.May(Act.MoveLoans)),
-            ("office/round", T["Round"], IsOffice(visit)),
+            ("office/round", T["Collection sheet"], IsOffice(visit)),
             ("office/loans", T["Loans"], IsOffice(visit)),
             ("office/people", T["People"], IsOffice(visit)),
             ("office/projects", T["Projects"], visit.May(Act.ManageProjects)),

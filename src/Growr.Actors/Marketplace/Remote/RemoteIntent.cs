@@ -99,7 +99,7 @@ public sealed record RemoteIntent : IAggregate<RemoteIntent, IRemoteIntentComman
         return (command, Latest?.Intent.Status) switch
         {
             (Request, { } status) when Intent.MayEnd(status) =>
-                Refuse(Codes.Duplicate, "You already have an open intent for this project."),
+                Refuse(Codes.Duplicate, "You already have an open investment in this project."),
             (Request request, _) => Open(RemoteAction.RequestInvitation, request.Arguments),
             (Commit commit, IntentStatus.Invited or IntentStatus.Confirmed) =>
                 commit.Terms.Amount.Currency == Latest!.Acknowledged.Currency

@@ -62,7 +62,7 @@ internal static class RefusalCauses
             "The account that pays has too little money. Top it up (at M-Pesa, the Utility account), and pay again.",
         RefusalCause.NoList =>
             "The provider does not list its payments, so the node cannot find those whose report was lost. Check "
-            + "the pull number, and compare a statement.",
+            + "the pull number, and reconcile a statement.",
         RefusalCause.OtherPayee =>
             "Money was reported for another short code, such as a till. Find it in the statement before you book "
             + "it, and ask borrowers to use the paybill.",

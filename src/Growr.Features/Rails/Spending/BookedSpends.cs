@@ -27,14 +27,14 @@ internal static class BookedSpends
     public static async Task RequireNotSentAsync(this Call call, FundingKey entry)
     {
         if (entry.Value.Split('.') is [[_, ..] key, _] && await call.HasLeftAsync(new(key)))
-            throw new RefusedError(Codes.IllegalState, "This refund has left the wallet, and cannot be taken back.");
+            throw new RefusedError(Codes.IllegalState, "This refund has left the wallet, and cannot be reversed.");
     }
 
     /// <exception cref="RefusedError">ILLEGAL_STATE: the rail shows that this payment has left.</exception>
     public static async Task RequireNotSentAsync(this Call call, PaymentKey payment)
     {
         if (await call.HasLeftAsync(payment))
-            throw new RefusedError(Codes.IllegalState, "This payment has left the wallet, and cannot be taken back. "
+            throw new RefusedError(Codes.IllegalState, "This payment has left the wallet, and cannot be reversed. "
                 + "If the money is returned, enter it as a repayment.");
     }
 

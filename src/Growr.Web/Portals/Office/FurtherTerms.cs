@@ -37,7 +37,7 @@ internal sealed class FurtherTerms(Words words, LoanTerms terms, Currency curren
         Amount("disbursementFeeFixed", words["Fixed fee for the payout, {0}", currency],
             terms.DisbursementFeeFixed?.MinorUnits, (all, fee) => all with { DisbursementFeeFixed = fee }),
         Choice("feeMode", words["The fee for the payout is"], terms.FeeMode, (all, mode) => all with { FeeMode = mode },
-            words["Kept back from the payout"], words["Due with the first payment"], words["Added to the loan"]),
+            words["Deducted from the payout"], words["Due with the first payment"], words["Added to the loan"]),
         Percent("cashBackRate", words["Cash-back for paying on time, in percent"], terms.CashBackRate,
             (all, rate) => all with { CashBackRate = rate }),
         Percent("riskDepositRate", words["Deposit where borrowers share losses, in percent"], terms.RiskDepositRate,

@@ -84,7 +84,7 @@ internal sealed class InboxItems(OfficePage page)
                 ? Less(T["Paid so far"], Paid(row.Loan), facts.Amount)
                 : Less(T.Name(facts.Direction), facts.Amount, facts.Amount);
             var again = request.EnteredWrongly ? $". {T["The money did arrive, and we will enter it again"]}." : "";
-            Add(T["A payment of {0} is to be taken back", row.Borrower], $"office/loans/{facts.LoanKey}", request.By,
+            Add(T["A payment of {0} is to be reversed", row.Borrower], $"office/loans/{facts.LoanKey}", request.By,
                 () => Task.FromResult(new InboxDetails(Described(facts) + again, request.Reason, change)));
         }
     }

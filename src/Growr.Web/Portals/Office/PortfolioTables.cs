@@ -44,15 +44,15 @@ internal static class PortfolioTables
         new(T["Portfolio on {0}, {1}", on, owed.Currency], [T["Principal"], T["Share"], T["Amount"]],
         [
             [T["Owed to us"], "", owed],
-            [T["Over 30 days late"], late.Ratio, late.Amount],
-            [T["Over 90 days late"], later.Ratio, later.Amount],
+            [T["Portfolio at risk (PAR 30)"], late.Ratio, late.Amount],
+            [T["Portfolio at risk (PAR 90)"], later.Ratio, later.Amount],
         ]);
 
     private static IEnumerable<ReportTable> Vintages(Words T, IEnumerable<Vintage> all) =>
         from months in all.GroupBy(month => month.Disbursed.Currency)
         select new ReportTable(
             T["Loans by the month of their payout, {0}", months.Key],
-            [T["Month"], T["Loans"], T["Lent"], T["Over 30 days late"], T["Written off"], T["Still owed"]],
+            [T["Month"], T["Loans"], T["Lent"], T["Portfolio at risk (PAR 30)"], T["Written off"], T["Still owed"]],
             [
                 .. months.Select(object?[] (one) =>
                 [

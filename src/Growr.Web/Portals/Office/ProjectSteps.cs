@@ -17,7 +17,7 @@ internal static class ProjectSteps
 
     public static async Task<string> FundAsync(this Visit visit, ProjectKey key, IncomingFunding funding) =>
         (await visit.DoAsync(new Fund(key, funding))).Status == FundingRowStatus.Unmatched
-            ? visit.Words["{0} was entered, but does not count yet. The page Capital says why.", funding.Amount]
+            ? visit.Words["{0} was entered, but is not posted yet. The page Capital says why.", funding.Amount]
             : visit.Words["{0} was added to the capital.", funding.Amount];
 
     /// <summary>Reads a form with <see cref="MoneyFields"/> and a source.</summary>

@@ -32,9 +32,10 @@ internal static class ProviderTasks
             + payouts.Count(one => one.Doubt is not null || one.Status == PayoutStatus.Failed);
         if (count > 0)
             tasks.Add(("office/money/mobile",
-                T.Count(count, "{0} payment by mobile money needs you", "{0} payments by mobile money need you")));
+                T.Count(
+                    count, "{0} payment by mobile money needs review", "{0} payments by mobile money need review")));
         if ((await visit.AskAsync(new ListRestoreHolds())).Count > 0)
-            tasks.Add(("office/money/held", T["Payouts are held until you compare a statement"]));
+            tasks.Add(("office/money/held", T["Payouts are held until you reconcile a statement"]));
         tasks.AddRange(await PayoutTasks.ForTodayAsync(visit));
         if (await visit.AskAsync(new GetMessageProblem()) is { } problem)
             tasks.Add(("office/people", problem == MessageProblem.NoCredit

@@ -17,7 +17,8 @@ internal static class WalletTasks
             .SelectMany(rail => WarningsOf(visit, rail).Select(text => (Path, $"{rail.Title}: {text}"))).ToList();
         if ((await visit.AskAsync(new GetPayments(Unmatched: true) { First = 1 })).TotalCount is > 0 and var count)
             tasks.Add((Path,
-                visit.Words.Count(count, "{0} payment to a wallet needs you", "{0} payments to wallets need you")));
+                visit.Words.Count(
+                    count, "{0} payment to a wallet needs review", "{0} payments to wallets need review")));
         foreach (var intent in visit.OffersWallets ? await visit.AskAsync(new ListEndingEscrows()) : [])
             tasks.Add(($"office/projects/{intent.ProjectKey}/investors",
                 visit.Words["Claim the escrow of {0}, before the investor can take it back alone", intent.Investor]));

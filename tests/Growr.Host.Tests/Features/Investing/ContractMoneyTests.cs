@@ -31,7 +31,7 @@ public sealed class ContractMoneyTests(LendingHouse house)
         var (admin, page) = (PageClient.Of(house.Admin), $"office/projects/{project}/capital");
         for (var left = 4; left > 0; left--)
             Assert.Equal(303, (await admin.PostAsync(page, "back:", "reason=No contract")).Status);
-        Assert.DoesNotContain("does not count yet", (await admin.GetAsync(page)).Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("is not posted yet", (await admin.GetAsync(page)).Text, StringComparison.Ordinal);
 
         async Task<string> StatusAsync(string source, string amount) =>
             TextOf(await FundAsync(project, $"sourceId: \"{source}\", intentId: \"{intent}\"", amount), "data", "fund",

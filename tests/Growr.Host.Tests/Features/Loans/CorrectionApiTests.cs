@@ -82,7 +82,7 @@ public sealed class CorrectionApiTests(LendingHouse house)
         var project = await house.ProjectAsync("Mistyped loans");
         await ImportAsync("members?dryRun=false", "name,phone,member no\nMis Typed,0768100003,MT-1");
         var wrong = await LoanAsync(120_000);
-        await AgreeAsync(house.Admin, house.SecondAdmin, wrong, "takeBackImport", "to take the import back");
+        await AgreeAsync(house.Admin, house.SecondAdmin, wrong, "takeBackImport", "to reverse the import");
         var right = await LoanAsync(12_000);
         var now = await house.Admin.DataAsync($$"""
             { loan(key: "{{wrong}}") { status } loans(search: "MT-L1") { edges { node { key } } }

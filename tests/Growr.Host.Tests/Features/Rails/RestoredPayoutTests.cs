@@ -93,7 +93,7 @@ public sealed class RestoredPayoutTests : IDisposable
         await admin.PostAsync(
             "join", "join", "contact=grace@ahero.example", $"otp={invited.Otp}", $"secret={password}",
             $"again={password}");
-        (await admin.GetAsync("office")).Says("Payouts are held until you compare a statement");
+        (await admin.GetAsync("office")).Says("Payouts are held until you reconcile a statement");
         (await admin.UploadAsync(page, "resume:", statement)).Says("the books do not have: RENT000001.");
         await admin.UploadAsync(page, "resume:", statement, "notForLoans=RENT000001");
         (await admin.GetAsync(page)).Says("No payouts are held.");

@@ -79,7 +79,7 @@ public sealed class InboxTests(LendingHouse house)
         var reversal = $"key: \"{TextOf(paid, "addRepayment", "key")}\", reason: \"Wrong loan\", enteredWrongly: true";
         await office.Admin.DataAsync(Change("reversePayment", reversal));
         await SeesAsync("Wrong loan", "we will enter it again", "KES 1,500.00 → KES 0.00");
-        (await pages.GetAsync("office")).Says("A payment of Chebet is to be taken back");
+        (await pages.GetAsync("office")).Says("A payment of Chebet is to be reversed");
         await second.DataAsync(Change("reversePayment", reversal));
         await SeesAsync("Nothing waits for you.");
 

@@ -61,7 +61,7 @@ public sealed class MobileMoneyPageTests(Chromium chromium)
         await house.UntilAsync(
             async () => await lender.AskAsync(new ListUnmatchedRepayments()), one => one.Edges is [_]);
         await admin.GoAsync("office");
-        await admin.FollowAsync("{0} payment by mobile money needs you", 1);
+        await admin.FollowAsync("{0} payment by mobile money needs review", 1);
         Assert.Contains("<b>mbuzi</b>", await admin.TextAsync());
         await admin.Page.Locator("[name=search]").FillAsync(member.Phone);
         await admin.LeaveByAsync(admin.Page.Locator("form[method=get] button"), "found");

@@ -78,7 +78,7 @@ public sealed partial class MonthPageTests(LendingHouse house)
         Assert.All(["Reports from 1 Feb 2026 to 28 Feb 2026", "Owed to us 20,000.00", "5 % 1,000.00 20,000.00"],
             text => Assert.Contains(text, pdf));
         Assert.Matches($"{loan},.*,DISBURSED,.*,20000.00,16,", await CsvAsync(sandbox, $"loans.csv?{february}"));
-        Assert.Matches(@"/F1 [^(]*\(Over 90 days late\)", (await admin.GetAsync($"{place}&as=pdf")).Html);
+        Assert.Matches(@"/F1 [^(]*\(Portfolio at risk \\\(PAR 90\\\)\)", (await admin.GetAsync($"{place}&as=pdf")).Html);
         (await admin.GetAsync("office/reports?from=2026-02-01&until=2026-01-01")).Says("cannot be before");
         (await admin.GetAsync("office/reports?from=9999-12-31")).Says("Choose a first day");
     }

@@ -14,13 +14,13 @@ public sealed class OfficeTests(LendingHouse house) : IClassFixture<LendingHouse
         var key = await house.AppliedAsync(borrower, person);
         await house.PaidOutAsync(borrower, key);
         var (loan, one, other) = ($"office/loans/{key}", PageClient.Of(house.Admin), PageClient.Of(house.SecondAdmin));
-        (await one.PostAsync(loan, "plan", "duration=0", "tryOut=yes")).Says("The loan cannot have this plan.");
+        (await one.PostAsync(loan, "plan", "duration=0", "tryOut=yes")).Says("The loan cannot have this schedule.");
         var tried = await one.PostAsync(loan, "plan", "duration=12", "tryOut=yes");
         await one.PostAsync(loan, "plan", "duration=12", "reason=Drought");
         (await other.GetAsync("office")).Says("A change to the loan of Some One is proposed");
         var proposed = await other.GetAsync(loan);
         await other.PostAsync(loan, proposed.Form("accept"));
-        (await one.GetAsync(loan)).Says("It counts if the borrower signs it by");
+        (await one.GetAsync(loan)).Says("It applies if the borrower signs it by");
         var (own, plan) = (PageClient.Of(borrower), $"my/plan/{key}");
         (await own.GetAsync("my")).Says("it counts only if you sign it");
         var offered = await own.GetAsync(plan);
@@ -42,7 +42,7 @@ public sealed class OfficeTests(LendingHouse house) : IClassFixture<LendingHouse
             $$"""{ loan(key: "{{key}}") { rescheduledCount outstandingAmount { amount } } }""")).GetProperty("loan");
         Assert.Equal(1, after.GetProperty("rescheduledCount").GetInt32());
         var left = decimal.Parse(LendingHouse.TextOf(after, "outstandingAmount", "amount"));
-        Assert.All([tried, proposed, offered], page => page.Says($"With the new plan KES {left:N2} are left to pay"));
+        Assert.All([tried, proposed, offered], page => page.Says($"KES {left:N2} are left to pay"));
     }
 
     [Fact]

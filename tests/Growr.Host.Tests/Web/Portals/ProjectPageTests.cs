@@ -132,7 +132,7 @@ public sealed class ProjectPageTests(LendingHouse house)
         await office.DoAsync(page, "fund", "amount=9000", "proof=OWN 1");
         (await office.DoAsync(page, "fund", "amount=500", "proof=GIFT 1", "donation=yes"))
             .Says("Junior capital: KES 9,000.00 of");
-        (await office.DoAsync(page, "fund", "amount=900000", "proof=OWN 2")).Says("but does not count yet");
+        (await office.DoAsync(page, "fund", "amount=900000", "proof=OWN 2")).Says("but is not posted yet");
 
         (await office.SendAsync(page, "address", [.. Senior, "fundingAddress=bc1cut"])).Says("not a Bitcoin address");
         await office.DoAsync(

@@ -48,7 +48,7 @@ internal sealed class ChangeForms(Visit visit, LoanView loan, SentForm form)
     private async Task ChangeAsync(Command<LoanView> change) => visit.Done(said: await visit.DoAsync(change) switch
     {
         { Proposal: not null } => T["It is proposed. Nothing changes until another admin confirms it."],
-        { PlanOffer: not null } => T["The new plan now waits for the borrower's signature."],
+        { PlanOffer: not null } => T["The new schedule now waits for the borrower's signature."],
         { Status: LoanStatus.Cancelled } => T["The loan is cancelled."],
         var changed => T["The change is made. The borrower owes {0} in all.", changed.OutstandingAmount],
     });
@@ -61,7 +61,7 @@ internal sealed class ChangeForms(Visit visit, LoanView loan, SentForm form)
             terms = terms with { InterestRate = form.Percent("interestRate") };
         if (form["tryOut"] == "yes")
             Tried = await visit.AskAsync(new PreviewReschedule(Key, duration, terms, firstOn))
-                ?? throw RefusedError.Invalid("duration", T["The loan cannot have this plan."]);
+                ?? throw RefusedError.Invalid("duration", T["The loan cannot have this schedule."]);
         else
             await ChangeAsync(new RescheduleLoan(Key, terms, duration, Reason, firstOn));
     }

@@ -125,7 +125,7 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
             PaymentStatus.Confirmed when facts.Direction == PaymentDirection.Repayment =>
                 $"{T["Booked {0} for {1}.", facts.Amount, row.Borrower]} {DebtWords.Left(T, loan)}",
             PaymentStatus.Confirmed => T["{0} was paid to {1}.", facts.Amount, row.Borrower],
-            PaymentStatus.Reversed => T["The payment of {0} is taken back.", facts.Amount],
+            PaymentStatus.Reversed => T["The payment of {0} is reversed.", facts.Amount],
             _ => T["The payment of {0} is stopped, and nothing is booked.", facts.Amount],
         });
     }

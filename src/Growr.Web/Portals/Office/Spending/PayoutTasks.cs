@@ -48,7 +48,7 @@ internal static class PayoutTasks
         return count == 0 ? [] :
         [
             (List, visit.Words.Count(
-                count, "{0} payment from a wallet needs you", "{0} payments from wallets need you")),
+                count, "{0} payment from a wallet needs review", "{0} payments from wallets need review")),
         ];
     }
 
@@ -64,7 +64,7 @@ internal static class PayoutTasks
         foreach (var spend in (await visit.AskAsync(new ListUnknownSpends { First = 100 })).Items())
             if (spend.DismissedBy is { } by)
                 Add(T["Money that left without a payout"], List, by,
-                    T["One admin says that nothing is missing from our books. A second one must say the same."]);
+                    T["One admin says that nothing is missing from our accounts. A second one must say the same."]);
         return items;
 
         void Add(string title, string path, ActorId by, string what) =>

@@ -47,7 +47,7 @@ public sealed class DirectoryTests(PostgresServer server)
         Assert.Empty(await fund.Public.ListAsync("publicFigures", "key"));
         var page = await pages.GetAsync("impact?network=1");
         page.Says("KES 60,000");
-        page.Says("10 loans, as of Jan 2026; newer sums are kept back");
+        page.Says("10 loans, as of Jan 2026; newer sums are withheld");
         page.Says("Nodes counted: 2. Of these, not heard from for two days: 2.");
         page.Says("seen 3 days ago");
         var file = JsonNode.Parse((await pages.GetAsync("impact.json?network=1")).Html)!;

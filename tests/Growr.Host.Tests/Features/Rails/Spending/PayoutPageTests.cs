@@ -34,7 +34,7 @@ public sealed class PayoutPageTests(Chromium chromium)
         await admin.GoAsync($"office/loans/{waiting.Facts.LoanKey}");
         await admin.SendAsync("send:", "feeRate=3");
         await admin.GoAsync("office");
-        await admin.FollowAsync("{0} payments from wallets need you", 2);
+        await admin.FollowAsync("{0} payments from wallets need review", 2);
         await admin.FollowAsync("Open the payout");
         await admin.SendAsync("unpaid:");
         Assert.Empty(await office.ListedAsync());

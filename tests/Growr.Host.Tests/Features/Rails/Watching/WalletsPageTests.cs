@@ -45,7 +45,7 @@ public sealed class WalletsPageTests(Chromium chromium)
         house.Rails.Chain.Tell(Payment(AddressAt("k", Branch.Loans, 4), 80_000));
         await office.PollAsync();
         await admin.GoAsync("office");
-        await admin.FollowAsync("{0} payment to a wallet needs you", 1);
+        await admin.FollowAsync("{0} payment to a wallet needs review", 1);
         await admin.GoAsync("office/money/wallets?search=Halima");
         await admin.SendAsync("assign:", $"purpose=loan/{loan}");
 

@@ -77,13 +77,13 @@ public sealed class BookingTests(LendingHouse house)
         await desk.Admin.DoAsync(desk.Loan, "reverse", wish);
         (await desk.Second.PostAsync(desk.Loan, "reverse", wish[..2])).Says("disagree on whether the money arrived");
         var card = await desk.Second.GetAsync(desk.Loan);
-        card.Reads("Some Admin asks to take this payment back: KES 700.00", "Her sister paid The money did arrive");
+        card.Reads("Some Admin asks to reverse this payment: KES 700.00", "Her sister paid The money did arrive");
         var twice = await Task.WhenAll(
             Enumerable.Repeat(card.Form("reverse:"), 2).Select(form => desk.Second.PostAsync(desk.Loan, form)));
         Assert.All(twice, one => Assert.True(one.Status == 303, one.Text));
         var after = await desk.Admin.DoAsync(desk.Loan, "transfer", Transfer("70", "BACK-1"));
-        after.Reads("Paid KES 70.00 of", "KES 700.00 taken back", "Some Admin · confirmed by Baraka Her sister paid");
-        after.Omits("asks to take");
+        after.Reads("Paid KES 70.00 of", "KES 700.00 reversed", "Some Admin · confirmed by Baraka Her sister paid");
+        after.Omits("asks to reverse");
         (await desk.Borrower.GetAsync(receipt)).Says("The receipt is not valid.");
     }
 
@@ -94,8 +94,8 @@ public sealed class BookingTests(LendingHouse house)
         string[] wish = [$"key={(await desk.CollectAsync("700")).LinkTo("receipts/")[9..]}", "reason=Wrong"];
         await desk.Second.DoAsync(desk.Loan, "reverse", wish);
         await desk.Sandbox.DoAsync("blockUser", $"userId: \"{await desk.Checker.IdAsync()}\", reason: \"x\"", "{ id }");
-        (await desk.Admin.GetAsync(desk.Loan)).Omits("asks to take");
-        (await desk.Admin.DoAsync(desk.Loan, "reverse", wish)).Reads("Some Admin asks to take", "Paid KES 700.00 of");
+        (await desk.Admin.GetAsync(desk.Loan)).Omits("asks to reverse");
+        (await desk.Admin.DoAsync(desk.Loan, "reverse", wish)).Reads("Some Admin asks to reverse", "Paid KES 700.00 of");
     }
 
     [Fact, Slow]
