@@ -1,8 +1,10 @@
 using Growr.Features.Core.Store;
 using Growr.Node.Hosting;
+using Growr.Node.Telemetry;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Features.Core;
 
@@ -16,7 +18,7 @@ internal static class FeatureServices
     {
         // As instances, which the container does not dispose.
         services.AddSingleton(node).AddSingleton(node.Features).AddSingleton(node.Settings.Clock)
-            .AddSingleton(node.Actors).AddSingleton(log);
+            .AddSingleton(node.Actors).AddSingleton(log).AddSingleton<ILoggerProvider>(new NodeLog(log));
         foreach (var part in node.Features.All<PartOfNode>())
             services.AddSingleton(part.Type, node.Parts.GetRequiredService(part.Type));
         var fence = node.PersonKeys.Ring is { IsShared: true } ring ? new SealingFence(ring) : null;

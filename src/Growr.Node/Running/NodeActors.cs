@@ -17,7 +17,7 @@ internal static class NodeActors
     {
         var (folder, settings, homes) = (node.Folder, node.Settings, node.Homes);
         var app = Microsoft.Extensions.Hosting.Host.CreateEmptyApplicationBuilder(null);
-        app.Logging.ClearProviders();
+        app.Logging.AddProvider(settings.Log);
         app.Services.AddSingleton<IHostLifetime, CommandLifetime>();
         foreach (var part in node.Features.All<PartOfNode>())
             app.Services.AddSingleton(part.Type, _ => part.Make(node));

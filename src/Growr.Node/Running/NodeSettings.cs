@@ -4,6 +4,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Swarm;
 using Growr.Node.Clustering;
+using Growr.Node.Telemetry;
 
 namespace Growr.Node.Running;
 
@@ -69,6 +70,8 @@ public sealed record NodeSettings
 
     /// <summary>How long the public books of a restored node wait for peers that hold more of them.</summary>
     internal TimeSpan PauseAfterRestore { get; init; } = TimeSpan.FromHours(1);
+
+    internal NodeLog Log { get; init; } = new(Console.Error);
 
     public TimeProvider Clock { get; init; } = TimeProvider.System;
 
