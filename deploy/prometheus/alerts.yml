@@ -9,7 +9,7 @@ groups:
           severity: critical
         annotations:
           summary: "A process does not answer Prometheus."
-          runbook: docs/operations/down.md
+          runbook: docs/operating/alerts/down.md
 
       - alert: GrowrNotReady
         expr: growr_ready == 0
@@ -18,7 +18,7 @@ groups:
           severity: critical
         annotations:
           summary: "A process runs, but cannot do its work."
-          runbook: docs/operations/not-ready.md
+          runbook: docs/operating/alerts/not-ready.md
 
       - alert: GrowrFaults
         # The counter of a code appears with its first error, which increase() does not see.
@@ -30,7 +30,7 @@ groups:
           severity: warning
         annotations:
           summary: "Requests have failed with INTERNAL."
-          runbook: docs/operations/faults.md
+          runbook: docs/operating/alerts/faults.md
 
       - alert: GrowrTimeouts
         expr: >-
@@ -41,7 +41,7 @@ groups:
           severity: critical
         annotations:
           summary: "More than 5 % of requests time out."
-          runbook: docs/operations/timeouts.md
+          runbook: docs/operating/alerts/timeouts.md
 
       - alert: GrowrBooksBehind
         expr: growr_books_lag_seconds > 60
@@ -50,7 +50,7 @@ groups:
           severity: warning
         annotations:
           summary: "Books have not reached the end of the journal for minutes."
-          runbook: docs/operations/books-behind.md
+          runbook: docs/operating/alerts/books-behind.md
 
       - alert: GrowrBookOutOfService
         expr: growr_books_out_of_service > 0
@@ -58,7 +58,7 @@ groups:
           severity: critical
         annotations:
           summary: "A book is damaged, or signed in two ways."
-          runbook: docs/operations/book-out-of-service.md
+          runbook: docs/operating/alerts/book-out-of-service.md
 
       - alert: GrowrDiskFull
         expr: growr_disk_free_bytes < 1e9 or predict_linear(growr_disk_free_bytes[6h], 86400) < 0
@@ -67,7 +67,7 @@ groups:
           severity: warning
         annotations:
           summary: "The disk of the data folder is nearly full."
-          runbook: docs/operations/disk-full.md
+          runbook: docs/operating/alerts/disk-full.md
 
       - alert: GrowrCertificateExpires
         expr: growr_certificate_expiry_seconds - time() < 14 * 86400
@@ -75,7 +75,7 @@ groups:
           severity: warning
         annotations:
           summary: "A certificate in use expires within 14 days."
-          runbook: docs/operations/certificate-expires.md
+          runbook: docs/operating/alerts/certificate-expires.md
 
       - alert: GrowrProviderRefuses
         expr: growr_rails_refusals > 0
@@ -84,7 +84,7 @@ groups:
           severity: warning
         annotations:
           summary: "A provider of mobile money refuses requests."
-          runbook: docs/operations/provider-refuses.md
+          runbook: docs/operating/alerts/provider-refuses.md
 
       - alert: GrowrPayoutNeedsAdmin
         expr: growr_rails_payouts_doubted + growr_rails_payouts_failed + growr_rails_payouts_waiting + growr_rails_paused > 0 or growr_spending_troubled + growr_spending_waiting + growr_spending_unknown > 0
@@ -93,7 +93,7 @@ groups:
           severity: warning
         annotations:
           summary: "A payout waits, is in doubt or has failed unseen, or a restore holds payouts back."
-          runbook: docs/operations/payout-needs-admin.md
+          runbook: docs/operating/alerts/payout-needs-admin.md
 
       - alert: GrowrNostrWaits
         expr: growr_nostr_waiting > 0
@@ -102,7 +102,7 @@ groups:
           severity: warning
         annotations:
           summary: "No Nostr relay takes a profile or post."
-          runbook: docs/operations/nostr-waits.md
+          runbook: docs/operating/alerts/nostr-waits.md
 
       - alert: GrowrEscrowWaits
         expr: growr_escrows_ending + growr_escrows_silent > 0
@@ -111,7 +111,7 @@ groups:
           severity: warning
         annotations:
           summary: "An escrow must be claimed soon, or is not being read."
-          runbook: docs/operations/escrow-waits.md
+          runbook: docs/operating/alerts/escrow-waits.md
 
       - alert: GrowrWalletSilent
         expr: growr_wallets_silent + growr_wallets_delayed > 0
@@ -120,7 +120,7 @@ groups:
           severity: warning
         annotations:
           summary: "A chain or wallet is not being read, or its money cannot be processed."
-          runbook: docs/operations/wallet-silent.md
+          runbook: docs/operating/alerts/wallet-silent.md
 
       - alert: GrowrWalletMoneyWaits
         expr: growr_wallets_unmatched > 0
@@ -129,7 +129,7 @@ groups:
           severity: warning
         annotations:
           summary: "Money in a wallet has needed an admin for a day."
-          runbook: docs/operations/wallet-money-waits.md
+          runbook: docs/operating/alerts/wallet-money-waits.md
 
       - alert: GrowrWebhookStopped
         expr: growr_webhooks_stopped > 0
@@ -138,7 +138,7 @@ groups:
           severity: warning
         annotations:
           summary: "A webhook has stopped sending."
-          runbook: docs/operations/webhook-stopped.md
+          runbook: docs/operating/alerts/webhook-stopped.md
 
       - alert: GrowrTextsFail
         expr: >-
@@ -149,7 +149,7 @@ groups:
           severity: warning
         annotations:
           summary: "Many text messages are not sent."
-          runbook: docs/operations/texts-fail.md
+          runbook: docs/operating/alerts/texts-fail.md
 
       - alert: GrowrNoMajority
         expr: growr_cluster_majority == 0
@@ -158,7 +158,7 @@ groups:
           severity: critical
         annotations:
           summary: "A member does not reach the majority."
-          runbook: docs/operations/no-majority.md
+          runbook: docs/operating/alerts/no-majority.md
 
       - alert: GrowrMemberUnreachable
         expr: avg_over_time(growr_cluster_unreachable[5m]) > 0.25
@@ -167,7 +167,7 @@ groups:
           severity: warning
         annotations:
           summary: "Members often cannot reach each other."
-          runbook: docs/operations/member-unreachable.md
+          runbook: docs/operating/alerts/member-unreachable.md
 
       - alert: GrowrTooFewMembers
         expr: max by (job) (growr_cluster_members) < 3
@@ -176,7 +176,7 @@ groups:
           severity: warning
         annotations:
           summary: "The cluster has fewer than three members."
-          runbook: docs/operations/too-few-members.md
+          runbook: docs/operating/alerts/too-few-members.md
 
       - alert: GrowrFrequentTakeovers
         expr: sum by (job) (increase(growr_cluster_takeovers_total[10m])) > 0
@@ -185,7 +185,7 @@ groups:
           severity: warning
         annotations:
           summary: "Organizations keep moving between members."
-          runbook: docs/operations/frequent-takeovers.md
+          runbook: docs/operating/alerts/frequent-takeovers.md
 
       - alert: GrowrWriteFenced
         expr: increase(growr_cluster_fences_total[15m]) > 0
@@ -193,7 +193,7 @@ groups:
           severity: warning
         annotations:
           summary: "A member was replaced while it was running."
-          runbook: docs/operations/write-fenced.md
+          runbook: docs/operating/alerts/write-fenced.md
 
       - alert: GrowrDatabaseOlderThanBooks
         expr: growr_cluster_organizations_stopped > 0
@@ -201,7 +201,7 @@ groups:
           severity: critical
         annotations:
           summary: "Organizations are stopped: the database is older than their books."
-          runbook: docs/operations/database-older-than-books.md
+          runbook: docs/operating/alerts/database-older-than-books.md
 
       - alert: GrowrNoNeighbours
         expr: growr_network_neighbours == 0
@@ -210,7 +210,7 @@ groups:
           severity: warning
         annotations:
           summary: "The node reaches no other node of its network."
-          runbook: docs/operations/no-neighbours.md
+          runbook: docs/operating/alerts/no-neighbours.md
 
       - alert: GrowrMirrorFull
         expr: growr_network_mirror_stopped > 0
@@ -219,7 +219,7 @@ groups:
           severity: warning
         annotations:
           summary: "The mirror has no room for some books."
-          runbook: docs/operations/mirror-full.md
+          runbook: docs/operating/alerts/mirror-full.md
 
       - alert: GrowrLenderInConflict
         expr: growr_network_conflicts_recent > 0
@@ -227,7 +227,7 @@ groups:
           severity: warning
         annotations:
           summary: "A watched lender has signed two versions of a book."
-          runbook: docs/operations/lender-in-conflict.md
+          runbook: docs/operating/alerts/lender-in-conflict.md
 
       - alert: GrowrWitnessOverdue
         expr: growr_network_witnesses_overdue > 0
@@ -236,4 +236,4 @@ groups:
           severity: warning
         annotations:
           summary: "A witness has not signed our books for two days."
-          runbook: docs/operations/witness-overdue.md
+          runbook: docs/operating/alerts/witness-overdue.md

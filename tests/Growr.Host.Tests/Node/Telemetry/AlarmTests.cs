@@ -30,15 +30,15 @@ public sealed partial class AlarmTests
             Assert.StartsWith($"# {rule!["alert"]}\n", page.Text, StringComparison.Ordinal);
             foreach (var heading in (string[])["## What it means", "## What to look at", "## What to do"])
                 Assert.NotEmpty(page.Section(heading).Trim());
-            var row = $"| [{rule["alert"]}]({PageOf(rule)["docs/".Length..]}) | {rule["labels"]!["severity"]} |";
-            Assert.Contains(row, new ManualPage("docs/operations.md").Text, StringComparison.Ordinal);
+            var row = $"| [{rule["alert"]}]({PageOf(rule)["docs/operating/".Length..]}) | {rule["labels"]!["severity"]} |";
+            Assert.Contains(row, new ManualPage("docs/operating/monitor.md").Text, StringComparison.Ordinal);
         });
 
     [Fact]
     public void Every_page_has_an_alarm() =>
         Assert.Equal(
             Rules.Select(rule => Path.Combine(Sources.Root, PageOf(rule))).Order(),
-            Directory.GetFiles(Path.Combine(Sources.Root, "docs", "operations")).Order()
+            Directory.GetFiles(Path.Combine(Sources.Root, "docs/operating/alerts")).Order()
         );
 
     private static string PageOf(JsonNode? rule) => (string)rule!["annotations"]!["runbook"]!;
