@@ -5,7 +5,7 @@ using Growr.Hypercore.HyperDht;
 namespace Growr.Actors.Swarm;
 
 /// <summary>
-/// What one swarm measures. Names and units are in docs/operations.md; each swarm has a meter of its own, with the node's key as a tag. Nothing is
+/// What one swarm measures. Names and units are in docs/reference/metrics.md; each swarm has a meter of its own, with the node's key as a tag. Nothing is
 /// counted by the datagram. From any thread.
 /// </summary>
 internal sealed class SwarmMetrics : IDisposable

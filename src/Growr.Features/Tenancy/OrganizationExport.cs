@@ -8,7 +8,7 @@ using Growr.Features.Loans;
 
 namespace Growr.Features.Tenancy;
 
-/// <summary>Everything of one organization that its admins may see, as the files of docs/tenancy.md.</summary>
+/// <summary>Everything of one organization that its admins may see, as the files of docs/reference/files.md.</summary>
 internal sealed class OrganizationExport : IDisposable
 {
     private readonly Gate _gate;

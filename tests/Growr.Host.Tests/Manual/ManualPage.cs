@@ -9,8 +9,8 @@ internal sealed class ManualPage(string path)
 
     public static IEnumerable<string> Paths =>
         Directory
-            .EnumerateFiles(Path.Combine(Sources.Root, "docs"), "*.md")
-            .Select(file => $"docs/{Path.GetFileName(file)}")
+            .EnumerateFiles(Path.Combine(Sources.Root, "docs"), "*.md", SearchOption.AllDirectories)
+            .Select(file => Path.GetRelativePath(Sources.Root, file).Replace('\\', '/'))
             .Append("README.md")
             .Order(StringComparer.Ordinal);
 

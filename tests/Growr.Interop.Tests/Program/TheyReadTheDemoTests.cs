@@ -49,12 +49,12 @@ public sealed class TheyReadTheDemoTests(ServedDemo demo) : IClassFixture<Served
     }
 
     /// <summary>
-    /// What stands between the fences of the first script, or the second, as a reader of docs/books.md would copy it. It may use no more
+    /// What stands between the fences of the first script, or the second, as a reader of docs/reference/books.md would copy it. It may use no more
     /// than the page says to install.
     /// </summary>
     private static string ManualScript(int place)
     {
-        var lines = File.ReadAllLines(Path.Combine(Repository.Root, "docs/books.md"));
+        var lines = File.ReadAllLines(Path.Combine(Repository.Root, "docs/reference/books.md"));
         var start = 0;
         for (; place > 0; place--)
         {

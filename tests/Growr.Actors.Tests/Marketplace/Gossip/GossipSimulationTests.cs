@@ -1,6 +1,6 @@
 namespace Growr.Actors.Tests.Marketplace.Gossip;
 
-/// <summary>With -showLiveOutput it prints the table of docs/performance.md.</summary>
+/// <summary>With -showLiveOutput it prints the table of docs/reference/performance.md.</summary>
 public sealed class GossipSimulationTests
 {
     [Theory]

@@ -4,7 +4,7 @@ namespace Growr.Chaos.Tests.Cluster;
 
 /// <summary>
 /// The database is lost after a payout and a repayment that its newest backup lacks. The cluster is restored as
-/// docs/backup.md says, and an admin wrongly lets the payout leave again.
+/// docs/operating/restore.md says, and an admin wrongly lets the payout leave again.
 /// </summary>
 internal sealed class LostDatabase(ClusterUnderTest cluster, Workload load, Report report)
 {

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Growr.Chaos.Tests.Cluster;
 
-/// <summary>The kinds of faults; docs/testing.md describes them.</summary>
+/// <summary>The kinds of faults; docs/internals/testing.md describes them.</summary>
 internal enum FaultKind
 {
     Kill, KillInPayout, Stop, Pause, Freeze, FreezeInWrite, Cut, OneWayCut, OneLinkCut, Unplug, Flap,

@@ -32,7 +32,7 @@ public sealed class ApiKeyTests(LendingHouse house) : IClassFixture<LendingHouse
     [Fact]
     public void Each_right_opens_exactly_the_fields_that_the_manual_names()
     {
-        var manual = File.ReadAllText(Path.Combine(Sources.Root, "docs/integrations.md"));
+        var manual = File.ReadAllText(Path.Combine(Sources.Root, "docs/reference/webhooks.md"));
         foreach (var right in Enum.GetValues<ApiRight>())
         {
             var key = new KeyGrant(new("key"), new("owner"), [right]);

@@ -11,7 +11,7 @@ public sealed class FailedCheckTests(LendingHouse house)
     [Fact]
     public void The_manual_has_the_table_of_the_code()
     {
-        var rows = File.ReadLines(Path.Combine(Sources.Root, "docs/lending.md"))
+        var rows = File.ReadLines(Path.Combine(Sources.Root, "docs/reference/criteria.md"))
             .SkipWhile(line => line != "| # | check | code |").Skip(2).TakeWhile(line => line.StartsWith('|'));
         Assert.Equal(Enumerable.Range(1, 16), Checks.All.Select(check => check.Number));
         Assert.Equal(
