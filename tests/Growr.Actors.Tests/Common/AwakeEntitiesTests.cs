@@ -21,7 +21,7 @@ public sealed class AwakeEntitiesTests : IDisposable
         using (other.BeginTransaction())
         {
             node.Router.Tell(Add(A, "c2"));
-            await UntilAsync(() => awake.Answer(get) is null);
+            await Wait.UntilAsync(() => awake.Answer(get) is null);
             during = node.Ask<TallyQueries.Counted>(get);
         }
         Assert.Equal(2, (await during).Count);
@@ -54,16 +54,10 @@ public sealed class AwakeEntitiesTests : IDisposable
                 Assert.Equal(version,
                     (await node.Ask<Replies.Done>(Add(A with { Key = $"k{number}" }, $"c{version}"))).Version);
         }));
-        await UntilAsync(() => AwakeEntities.In(node.System).Count <= 2);
+        await Wait.UntilAsync(() => AwakeEntities.In(node.System).Count <= 2);
     }
 
     public void Dispose() => _folder.Dispose();
-
-    private static async Task UntilAsync(Func<bool> holds)
-    {
-        using var late = new CancellationTokenSource(Answers.Within);
-        while (!holds()) await Task.Delay(10, late.Token);
-    }
 
     private static TallyCommands.Add Add(EntityId id, string command) => new(id, new(command), ActorId.System, 1);
 

@@ -18,7 +18,7 @@ public sealed class PushTests
 
         await server.Append(written, "two", "three");
         server.Swarm.Tell(new SwarmCommands.PushBlocks(written.Key, 2, 4));
-        await UntilAsync(() => taken.HasBlock(2) && taken.HasBlock(3));
+        await Wait.UntilAsync(() => taken.HasBlock(2) && taken.HasBlock(3));
         Assert.Equal("three", taken.Block(3));
         Assert.False(taken.HasBlock(1));
 
@@ -31,13 +31,7 @@ public sealed class PushTests
     {
         var copy = await reader.Follow(written.Key, isSparse: true);
         reader.Dial(server.Endpoint);
-        await UntilAsync(() => copy.Head.LengthBlocks == 2);
+        await Wait.UntilAsync(() => copy.Head.LengthBlocks == 2);
         return copy;
-    }
-
-    private static async Task UntilAsync(Func<bool> isSo)
-    {
-        using var patience = new CancellationTokenSource(SwarmNode.Within);
-        while (!isSo()) await Task.Delay(10, patience.Token);
     }
 }

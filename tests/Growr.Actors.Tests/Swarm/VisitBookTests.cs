@@ -90,7 +90,7 @@ public sealed class VisitBookTests : Visiting
         Assert.Null(await reader.Copies.OpenAsync(Key));
         await Host.Copies.ServeAsync(Key);
         using (var read = await line.OpenAsync(Key, Stop)) await read!.CopyAllAsync(21, Stop);
-        await UntilAsync(() => Host.Copies.Storage.OpenCount == 0);
+        await Wait.UntilAsync(() => Host.Copies.Storage.OpenCount == 0);
 
         using var following = await line.OpenAsync(Key, Stop);
         await Host.Copies.DeleteAsync(Key);
@@ -108,7 +108,7 @@ public sealed class VisitBookTests : Visiting
         using var line = await Guest.Peers.DialAsync(nosy.Endpoint, Stop);
         await nosy.Hear<SwarmEvents.CoreClosed>();
         using var opened = await line.OpenAsync(Key, Stop);
-        await UntilAsync(() => stolen.Head.LengthBlocks == 6);
+        await Wait.UntilAsync(() => stolen.Head.LengthBlocks == 6);
         await Task.Delay(300, Stop);
         Assert.Equal(0, Held(stolen));
     }

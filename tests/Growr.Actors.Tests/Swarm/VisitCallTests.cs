@@ -115,7 +115,7 @@ public sealed class VisitCallTests : Visiting
         {
             to.AnswerWith(new Methods());
             to.Announce(Key);
-            while (await from.FindAsync(Key, Stop) is []) await Task.Delay(50, Stop);
+            await Wait.UntilAsync(async () => await from.FindAsync(Key, Stop) is not []);
             Assert.Equal([to.OwnKey], await from.FindAsync(Key, Stop));
         }
         Assert.Empty((await one.Swarm.Ask<SwarmReplies.Peers>(new SwarmCommands.GetPeers(), Stop)).Endpoints);

@@ -81,11 +81,6 @@ public abstract class Visiting : IAsyncLifetime
         return book;
     }
 
-    protected async Task UntilAsync(Func<bool> holds)
-    {
-        while (!holds()) await Task.Delay(5, Stop);
-    }
-
     protected async Task EchoAsync(IPeerLine line, string text = "{}") => Assert.Equal(
         Bytes(text), Assert.IsType<CallAnswer.Value>(await line.CallAsync("echo", Bytes(text), Stop)).Json.ToArray());
 

@@ -109,7 +109,6 @@ public sealed class RestoredBooksTests : IDisposable
     /// <summary>Runs a node on which nobody does anything, until its public books have grown.</summary>
     private static async Task WaitAsync(string folder, Dictionary<CoreKey, (ulong Length, Hash TreeHash)> signed)
     {
-        using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(30));
         var clock = new DemoClock(new DateTimeOffset(2026, 1, 12, 9, 0, 0, TimeSpan.Zero));
         var pause = TimeSpan.FromSeconds(3);
         var settings = new NodeSettings
@@ -120,8 +119,7 @@ public sealed class RestoredBooksTests : IDisposable
         };
         await using var node = await OwnNode.StartAsync(settings);
         var books = node.BooksOf(node.Organizations.Single().Id).Handles.Where(book => book.Kind.IsPublic).ToList();
-        while (books.All(book => book.Core.Head.LengthBlocks == signed[book.Key].Length))
-            await Task.Delay(100, deadline.Token);
+        await Wait.UntilAsync(() => books.Any(book => book.Core.Head.LengthBlocks != signed[book.Key].Length));
     }
 
     /// <summary>Runs a node for some of its days. When a month is over, its figures are published.</summary>
@@ -141,20 +139,11 @@ public sealed class RestoredBooksTests : IDisposable
         during?.Invoke(node);
         var today = (await node.Dates.OfAsync(tenant))!.Value;
         clock.GoTo(today.AddDays(days));
-        using var late = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        while (true)
-        {
-            try
-            {
-                await new EndOfDay(node, tenant).CloseAsync(today.AddDays(days - 1));
-                return;
-            }
-            // A round of the books fails if one of them is stopped in its middle. The node's own job asks again, too.
-            catch (AskTimeoutException) when (!late.IsCancellationRequested)
-            {
-                await Task.Delay(100);
-            }
-        }
+        // A round of the books fails if one of them is stopped in its middle. The node's own job asks again, too.
+        Assert.Null(await Wait.ForAsync(
+            async () => await Record.ExceptionAsync(
+                () => new EndOfDay(node, tenant).CloseAsync(today.AddDays(days - 1))),
+            fault => fault is not AskTimeoutException));
     }
 
     private static Dictionary<CoreKey, (ulong Length, Hash TreeHash)> Public(string folder)

@@ -166,18 +166,7 @@ public sealed class RunningNodeTests(PostgresServer server) : IDisposable
         ).GetRawText();
 
     /// <summary>The books are written again while the node answers.</summary>
-    private static async Task EventuallyAsync(Func<Task> check)
-    {
-        for (var tries = 0; tries < 300; tries++)
-        {
-            try
-            {
-                await check();
-                return;
-            }
-            catch (Exception fault) when (fault is Xunit.Sdk.XunitException or InvalidOperationException) { }
-            await Task.Delay(200, TestContext.Current.CancellationToken);
-        }
-        await check();
-    }
+    private static async Task EventuallyAsync(Func<Task> check) => Assert.Null(await Wait.ForAsync(
+        async () => await Record.ExceptionAsync(check),
+        fault => fault is not (Xunit.Sdk.XunitException or InvalidOperationException)));
 }

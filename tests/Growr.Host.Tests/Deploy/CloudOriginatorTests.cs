@@ -123,7 +123,7 @@ public sealed class CloudOriginatorTests(ITestOutputHelper output) : IAsyncDispo
                 Environment = { ["GROWR_HOST"] = at, ["XDG_DATA_HOME"] = home, ["XDG_CONFIG_HOME"] = home },
             }
         )!;
-        await Eventually.Async(() => DeployedNode.AskAsync(new Uri($"{at}/health/ready")));
+        await Wait.UntilPassesAsync(() => DeployedNode.AskAsync(new Uri($"{at}/health/ready")));
         return new Uri($"{at}/graphql");
 
         void Replace(string old, string by)

@@ -43,7 +43,7 @@ internal sealed partial class DeployedMachine : IAsyncDisposable
 
     /// <summary>Asks until a path is answered with success, as a probe does.</summary>
     public Task AnswersAsync(string path) =>
-        Eventually.Async(async () => Assert.NotEmpty(await DeployedNode.AskAsync(new Uri(Api, path))));
+        Wait.UntilPassesAsync(async () => Assert.NotEmpty(await DeployedNode.AskAsync(new Uri(Api, path))));
 
     /// <summary>Stops it as a supervisor does, and checks that it has understood every setting.</summary>
     public async Task<GrowrResult> StopAsync()

@@ -34,13 +34,9 @@ internal static partial class DeployedNode
         handler.ServerCertificateCustomValidationCallback = (_, _, _, _) => place.IsLoopback;
         using var client = new HttpClient(handler);
         // On a busy machine a node is not ready at the first look.
-        for (var asked = 1; ; asked++)
-        {
-            using var answer = await client.GetAsync(place, TestContext.Current.CancellationToken);
-            if (answer.StatusCode != System.Net.HttpStatusCode.ServiceUnavailable || asked == 10)
-                return await answer.EnsureSuccessStatusCode().Content.ReadAsStringAsync();
-            await Task.Delay(TimeSpan.FromSeconds(1));
-        }
+        using var answer = await Wait.ForAsync(
+            () => client.GetAsync(place), one => one.StatusCode != System.Net.HttpStatusCode.ServiceUnavailable);
+        return await answer.EnsureSuccessStatusCode().Content.ReadAsStringAsync();
     }
 
     [GeneratedRegex(@"^(\d+\.){3}\d+:\d+$")]

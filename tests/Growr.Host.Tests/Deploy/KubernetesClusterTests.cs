@@ -28,7 +28,7 @@ public sealed class KubernetesClusterTests(PostgresServer server)
         await first.KillAsync();
         await StartAsync(first, "growr-0");
         foreach (var pod in (DeployedMachine[])[first, second])
-            await Eventually.Async(async () =>
+            await Wait.UntilPassesAsync(async () =>
             {
                 var seen = await Scrape.OfAsync(pod.Metrics);
                 Assert.Equal((1, 2), (seen["growr_ready"], seen["growr_cluster_members"]));

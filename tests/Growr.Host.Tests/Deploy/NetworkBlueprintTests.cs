@@ -24,7 +24,7 @@ public sealed class NetworkBlueprintTests(PostgresServer server) : IDisposable
         await LoanStory.TellAsync(originator.Api, originator.SetupCode);
 
         var fund = new ApiClient(investor.Api);
-        await Eventually.Async(async () =>
+        await Wait.UntilPassesAsync(async () =>
         {
             Assert.Equal(["Dairy goats"], await fund.ListAsync("networkProjects", "name"));
             var did = Assert.Single(await fund.ListAsync("networkOrganizations", "did"));

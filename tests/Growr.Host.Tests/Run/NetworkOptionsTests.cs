@@ -3,7 +3,6 @@ using Growr.Actors.Common;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Swarm;
 using Growr.Host.Tests.Features.Network.Gossip;
-using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Node.Telemetry;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
@@ -76,7 +75,7 @@ public sealed class NetworkOptionsTests(ApiNode plain) : IDisposable
         Assert.Equal((did, did, "Lakeside", true, "localhost:7"),
             (ready.Text("nodeDid"), told.Did, told.Name, told.Mirror, Assert.Single(told.Peers).Tcp));
         Assert.NotEmpty(AlarmTests.OfNetwork);
-        await TestCluster.UntilAsync(async () =>
+        await Wait.UntilAsync(async () =>
             !AlarmTests.OfNetwork.Except((await Scrape.OfAsync(new Uri(ready.Text("metrics")!))).Names).Any());
     }
 

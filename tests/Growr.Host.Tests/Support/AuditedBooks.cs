@@ -22,10 +22,7 @@ internal static class AuditedBooks
         var settings = new NodeSettings { DataFolder = folder, Database = database };
         await using var node = await OwnNode.StartAsync(settings);
         var written = node.BooksOf(node.Organizations.Single().Id).Handles;
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        patience.CancelAfter(TimeSpan.FromSeconds(90));
-        while (written.Any(book => book.Core.Head.LengthBlocks < books[book.Key.ToId()].Length))
-            await Task.Delay(20, patience.Token);
+        await Wait.UntilAsync(() => written.All(book => book.Core.Head.LengthBlocks >= books[book.Key.ToId()].Length));
     }
 
     private static (ulong Length, string TreeHash) Head(JsonElement book) =>

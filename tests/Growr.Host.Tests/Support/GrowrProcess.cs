@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Text.Json;
 using System.Threading.Channels;
@@ -13,6 +14,7 @@ public sealed class GrowrProcess : IAsyncDisposable
     private readonly Process _process;
     private readonly Channel<string> _output = Channel.CreateUnbounded<string>();
     private readonly Channel<string> _errors = Channel.CreateUnbounded<string>();
+    private readonly ConcurrentQueue<string?> _log = [];
     private readonly string _line;
 
     private GrowrProcess(string? tempFolder, string[] arguments)
@@ -27,10 +29,14 @@ public sealed class GrowrProcess : IAsyncDisposable
         };
         if (tempFolder is not null) (_process.StartInfo.Environment["TMPDIR"], _process.StartInfo.WorkingDirectory) = (tempFolder, tempFolder);
         _process.OutputDataReceived += (_, line) => Take(_output, line.Data);
+        _process.ErrorDataReceived += (_, line) => _log.Enqueue(line.Data);
         _process.ErrorDataReceived += (_, line) => Take(_errors, line.Data);
     }
 
     public int Id => _process.Id;
+
+    /// <summary>The last lines of stderr, for the message of a wait that fails.</summary>
+    public string Log() => string.Join('\n', _log.TakeLast(50));
 
     public static GrowrProcess Start(params string[] arguments) => StartIn(tempFolder: null, arguments);
 
@@ -110,7 +116,10 @@ public sealed class GrowrProcess : IAsyncDisposable
     {
         using var deadline = new CancellationTokenSource(AnswerTime);
         try { await _process.WaitForExitAsync(deadline.Token); }
-        catch (OperationCanceledException) { throw new TimeoutException($"{_line}: still running after {AnswerTime}."); }
+        catch (OperationCanceledException)
+        {
+            throw new TimeoutException($"{_line}: still running after {AnswerTime}.\n{Log()}");
+        }
         return new GrowrResult(_process.ExitCode, await RestAsync(_output), await RestAsync(_errors));
     }
 
@@ -125,7 +134,10 @@ public sealed class GrowrProcess : IAsyncDisposable
     {
         using var deadline = new CancellationTokenSource(AnswerTime);
         try { return await lines.Reader.ReadAsync(deadline.Token); }
-        catch (OperationCanceledException) { throw new TimeoutException($"{_line}: no line in {AnswerTime}."); }
+        catch (OperationCanceledException)
+        {
+            throw new TimeoutException($"{_line}: no line in {AnswerTime}.\n{Log()}");
+        }
         catch (ChannelClosedException)
         {
             throw new InvalidOperationException($"{_line}: ended before the line. Stderr: {string.Join('\n', await RestAsync(_errors))}");

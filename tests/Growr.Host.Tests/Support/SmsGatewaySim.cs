@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Text;
 using Growr.Features.Accounts.Delivery;
-using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Run;
 using Growr.Node.Running;
 using Microsoft.AspNetCore.Builder;
@@ -49,7 +48,7 @@ internal sealed class SmsGatewaySim(WebApplication app) : IAsyncDisposable
 
     public async Task<string> CodeAsync(string phone)
     {
-        await TestCluster.UntilAsync(() => Got.Any(one => one.To == phone));
+        await Wait.UntilAsync(() => Got.Any(one => one.To == phone));
         return TextInbox.CodeIn(Got.Last(one => one.To == phone).Text);
     }
 

@@ -95,7 +95,7 @@ public sealed class RollingUpgradeTests(PostgresServer server, ITestOutputHelper
             await cluster.StartAsync(name, release);
             foreach (var (tenant, before) in done.ToArray())
             {
-                await MemberGroup.UntilAsync(() => done[tenant] > before + 1);
+                await Wait.UntilAsync(() => done[tenant] > before + 1);
                 signed.Add((tenant, MemberGroup.Projects(await cluster.HomeAsync(tenant), tenant).Core.Head));
             }
             var members =

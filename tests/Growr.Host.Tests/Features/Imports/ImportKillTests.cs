@@ -82,19 +82,12 @@ public sealed class ImportKillTests
     )
     {
         var sending = SendAsync(admin, to, list);
-        while (
-            !isMore(
-                (await admin.DataAsync($"{{ {counted} {{ totalCount }} }}"))
-                    .EnumerateObject()
-                    .Single()
-                    .Value.GetProperty("totalCount")
-                    .GetInt32()
-            )
-        )
+        await Wait.UntilAsync(async () =>
         {
             Assert.False(sending.IsCompleted, "It was over before it could be interrupted.");
-            await Task.Delay(50); // one client may ask only so often
-        }
+            var page = (await admin.DataAsync($"{{ {counted} {{ totalCount }} }}")).EnumerateObject().Single().Value;
+            return isMore(page.GetProperty("totalCount").GetInt32());
+        }, growr.Log);
         await growr.SignalAsync("KILL");
         await growr.EndAsync();
         await Assert.ThrowsAnyAsync<HttpRequestException>(() => sending);

@@ -2,7 +2,6 @@ using System.Text;
 using System.Text.Json;
 using Growr.Host.Tests.Features.Documents;
 using Growr.Host.Tests.Features.Tenancy;
-using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Web.Api;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Node.Documents;
@@ -93,7 +92,7 @@ public sealed class CorrectionApiTests(LendingHouse house)
             (TextOf(now, "loan", "status"), TextOf(Assert.Single(now.GetProperty("loans").Nodes()), "key"),
                 TextOf(now, "getProjectPerformance", "outstandingPrincipal", "amount")));
         Assert.DoesNotContain(wrong, await ExportAsync(house.Admin, "journal"), StringComparison.Ordinal);
-        await TestCluster.UntilAsync(async () =>
+        await Wait.UntilAsync(async () =>
             (await house.Node.Projects.Find(new(house.Organization), new(project)))!.OpenLoans == 1);
 
         async Task<string> LoanAsync(int amount)

@@ -108,7 +108,7 @@ public sealed class NostrRecoveryTests(PostgresServer server) : IDisposable
         var offer = JsonElement.Parse(await GetAsync($".well-known/lnurlp/{project.Name}"));
         var answer = await GetAsync($"{new Uri(offer.Text("callback")!).AbsolutePath}?amount=800000&nostr={request}");
         await project.Wallet.SettleAsync(JsonElement.Parse(answer).Text("pr") ?? answer);
-        await TestCluster.UntilAsync(async () => await project.ReceiptsAsync() is [_]);
+        await Wait.UntilAsync(async () => await project.ReceiptsAsync() is [_]);
         Assert.Contains("First honey", await GetAsync($"give/{project.Key}"));
         Assert.Single((await away.Api.Gate.AskAsync(Caller.Public, new GetZaps(project.Key))).Edges);
 

@@ -11,7 +11,7 @@ internal static class AbruptEnd
     public static async Task OfAsync(GrowrNode member, GrowrNode survivor)
     {
         var cluster = Cluster.Get(survivor.Actors);
-        await TestCluster.UntilAsync(() => cluster.State.Members.Count(one => one.Status == MemberStatus.Up) == 2);
+        await Wait.UntilAsync(() => cluster.State.Members.Count(one => one.Status == MemberStatus.Up) == 2);
         var heard = Inbox.Create(survivor.Actors);
         cluster.Subscribe(heard.Receiver, typeof(ClusterEvent.MemberRemoved));
         Assert.IsType<ClusterEvent.CurrentClusterState>(await heard.ReceiveAsync(TimeSpan.FromMinutes(1)));

@@ -47,8 +47,8 @@ public sealed class BookFollowerTests(PostgresServer server) : IAsyncLifetime
             for (var i = 0; i < 10; i++)
                 Assert.IsType<FeedReplies.Appended>(await _home.AppendInFeedsAsync(written, $"block {i}"));
             _follower.Follower.Tell(BookFollowerActor.ThereIsNews.Instance);
-            await UntilAsync(() => found.Head.IsSameAs(written.Head));
-            await UntilAsync(() => peer.Core.ContiguousLengthBlocks == 10);
+            await Wait.UntilAsync(() => found.Head.IsSameAs(written.Head));
+            await Wait.UntilAsync(() => peer.Core.ContiguousLengthBlocks == 10);
             Assert.Equal(written.Texts(), peer.Core.Texts());
             Assert.Equal(written.Head.Signature.ToArray(), peer.Core.Head.Signature.ToArray());
         }
@@ -64,7 +64,7 @@ public sealed class BookFollowerTests(PostgresServer server) : IAsyncLifetime
         Assert.False(await CatchUpAsync());
         Assert.False(await CatchUpAsync());
         _follower.Disk.IsFull = false;
-        await TestCluster.UntilAsync(CatchUpAsync);
+        await Wait.UntilAsync(CatchUpAsync);
         Assert.Equal(["one"], found.Texts());
 
         Task<bool> CatchUpAsync() => _follower.Follower.Ask<bool>(new BookFollowerActor.CatchUpNow(), Patience * 2);
@@ -76,7 +76,7 @@ public sealed class BookFollowerTests(PostgresServer server) : IAsyncLifetime
         var written = await _home.OpenInFeedsAsync(BookMember.Book);
         var found = await _follower.OpenInFeedsAsync(BookMember.Book);
         await _home.AppendInFeedsAsync(written, "one");
-        await UntilAsync(() => found.Head.LengthBlocks == 1);
+        await Wait.UntilAsync(() => found.Head.LengthBlocks == 1);
     }
 
     [Fact]
@@ -133,7 +133,7 @@ public sealed class BookFollowerTests(PostgresServer server) : IAsyncLifetime
             disk.Wait(Patience * 2);
         };
         var slow = BookCores.OpenAsync(_follower.Feeds, new("kisumu"), [AllBooks.Kinds[^1]]);
-        await UntilAsync(() => isHeld);
+        await Wait.UntilAsync(() => isHeld);
         var again = _follower.OpenInFeedsAsync(BookMember.Book);
         try { Assert.NotEmpty((await BookCores.OpenAsync(_follower.Feeds, new("busia"), AllBooks.Kinds)).Handles); }
         finally { disk.Set(); }
@@ -154,13 +154,6 @@ public sealed class BookFollowerTests(PostgresServer server) : IAsyncLifetime
         await _follower.Feeds.Ask<FeedReplies.CaughtUp>(new FeedCommands.CatchUp(found.Key), Patience);
         Assert.True(found.Head.IsSameAs(written.Head));
         Assert.InRange(megabytes.Max(), 1, 4);
-    }
-
-    private static async Task UntilAsync(Func<bool> isSo)
-    {
-        using var late = new CancellationTokenSource(Patience);
-        while (!isSo())
-            await Task.Delay(20, late.Token);
     }
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);

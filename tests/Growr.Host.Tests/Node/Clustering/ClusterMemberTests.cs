@@ -71,9 +71,7 @@ public sealed class ClusterMemberTests(PostgresServer server)
         var process = busia.Cluster.SelfUniqueAddress.Uid;
         await using var connection = JournalDatabase.PostgreSql(database).OpenForWriting();
         await busia.KillAsync();
-        using var late = new CancellationTokenSource(TimeSpan.FromMinutes(1));
-        while (!MemberRows.IsExpelled(connection, process))
-            await Task.Delay(50, late.Token);
+        await Wait.UntilAsync(() => MemberRows.IsExpelled(connection, process));
         Assert.False(MemberRows.IsExpelled(connection, kisumu.Cluster.SelfUniqueAddress.Uid));
     }
 

@@ -33,8 +33,7 @@ public sealed class FirstMemberTests(PostgresServer server) : IDisposable
             "--http", "127.0.0.1:0", "--database", database, "--cluster", $"127.0.0.1:{FreePort.Find()}",
             "--member", "kisumu", "--key-file", In("data/primary.key")))
         {
-            using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(60));
-            while (!HasKeys(database)) await Task.Delay(20, patience.Token);
+            await Wait.UntilAsync(() => HasKeys(database), growr.Log);
             await growr.SignalAsync("KILL");
         }
         File.Delete(pipe);

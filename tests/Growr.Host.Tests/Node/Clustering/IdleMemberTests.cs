@@ -20,7 +20,7 @@ public sealed class IdleMemberTests(PostgresServer server)
         await Parallel.ForEachAsync(node.Organizations, async (one, _) => await node.Homes!.FindAsync(one.Id));
 
         // Whatever opening has left to do ends; what is repeated for each organization would not.
-        await TestCluster.UntilAsync(async () =>
+        await Wait.UntilAsync(async () =>
         {
             var before = Statements();
             await Task.Delay(TimeSpan.FromSeconds(Seconds));

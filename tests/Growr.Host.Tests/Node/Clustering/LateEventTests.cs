@@ -29,7 +29,7 @@ public sealed class LateEventTests(PostgresServer server)
             await holder.OpenAsync();
             holder.Run("SELECT pg_advisory_lock(1)");
             late = cluster.CreateProjectAsync(slow, "late");
-            await MemberGroup.UntilAsync(() => cluster.Sql(
+            await Wait.UntilAsync(() => cluster.Sql(
                 $"SELECT 1 FROM pg_stat_activity WHERE {holder.ProcessID} = ANY (pg_blocking_pids(pid))") is not null);
             await cluster.CreateProjectAsync(fast, "early");
             await cluster.ShowsAsync(fast, 2);

@@ -79,7 +79,8 @@ internal sealed class MemberGroup : IAsyncDisposable
     public async Task<GrowrNode> HomeAsync(TenantId tenant)
     {
         GrowrNode? home = null;
-        await UntilAsync(() => (home = _nodes.Values.FirstOrDefault(node => node.Homes!.IsHome(tenant))) is not null);
+        await Wait.UntilAsync(
+            () => (home = _nodes.Values.FirstOrDefault(node => node.Homes!.IsHome(tenant))) is not null);
         return home!;
     }
 
@@ -90,26 +91,22 @@ internal sealed class MemberGroup : IAsyncDisposable
             new ActorId("admin"), Offer(key, days)));
 
     /// <summary>Sends the command until it is done, as a client does.</summary>
-    public async Task CreateProjectAsync(TenantId tenant, string key)
+    public Task CreateProjectAsync(TenantId tenant, string key) => Wait.UntilAsync($"{key} is created", async () =>
     {
-        using var late = new CancellationTokenSource(Patience);
-        for (; ; await Task.Delay(50, late.Token))
-        {
-            var sent = TryCreateProjectAsync(tenant, key);
-            // A member that is stopping may never answer.
-            if (await Task.WhenAny(sent, Task.Delay(2_000, late.Token)) != sent
-                || await sent is Replies.Refused { Refusal.Retryable: true })
-                continue;
-            Assert.IsType<Replies.Done>(await sent);
-            return;
-        }
-    }
+        var sent = TryCreateProjectAsync(tenant, key);
+        // A member that is stopping may never answer.
+        if (await Task.WhenAny(sent, Task.Delay(2_000)) != sent
+            || await sent is Replies.Refused { Refusal.Retryable: true })
+            return false;
+        Assert.IsType<Replies.Done>(await sent);
+        return true;
+    });
 
     /// <summary>Waits until the book on each member has so many projects, and checks that all have one head.</summary>
     public async Task ShowsAsync(TenantId tenant, int projects)
     {
         foreach (var node in _nodes.Values)
-            await UntilAsync(() => node.Has(tenant)
+            await Wait.UntilAsync(() => node.Has(tenant)
                 && node.BooksOf(tenant).Read("projects").Rows(BookKeys.AllProjects).Count() == projects);
         Assert.Single(_nodes.Values.Select(node => Projects(node, tenant).Core.Head.TreeHash).Distinct());
     }
@@ -122,13 +119,6 @@ internal sealed class MemberGroup : IAsyncDisposable
     {
         using var connection = JournalDatabase.PostgreSql(Database).OpenForWriting();
         return connection.Rows(statement, row => row.GetValue(0)).FirstOrDefault();
-    }
-
-    public static async Task UntilAsync(Func<bool> isDone)
-    {
-        using var late = new CancellationTokenSource(Patience);
-        while (!isDone())
-            await Task.Delay(20, late.Token);
     }
 
     public async ValueTask DisposeAsync()
@@ -159,5 +149,4 @@ internal sealed class MemberGroup : IAsyncDisposable
     };
 
     private static readonly Currency Kes = Currency.Parse("KES");
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(90);
 }

@@ -14,7 +14,6 @@ using Growr.Host.Tests.Web.OpenId;
 using Growr.Hypercore.Crypto;
 using Growr.Node.Clustering;
 using static Growr.Host.Tests.Features.Loans.LendingHouse;
-using static Growr.Host.Tests.Node.Clustering.TestCluster;
 
 namespace Growr.Host.Tests.Node.Clustering;
 
@@ -37,18 +36,18 @@ public sealed class MemberNewsTests(TwoMembers members) : IClassFixture<TwoMembe
         var (home, away) = await members.PlacesOfAsync(Lender);
         var (_, kyc) = await CheckedBorrowerAsync(isLost ? "+254733000011" : "+254733000012");
         var place = Assert.IsType<IssuerReplies.Issued>(await home.Issuing.SetStateAsync(Revoke(kyc))).Credential;
-        await UntilAsync(() => away.StatusLists.ListOf(Lender)?[place.StatusIndex] == CredentialStatus.Revoked);
+        await Wait.UntilAsync(() => away.StatusLists.ListOf(Lender)?[place.StatusIndex] == CredentialStatus.Revoked);
 
         await home.Issuers.RotateKeyAsync(Lender, new CommandId(House.NewCommand()), Admin);
         var key = home.Identities.IssuerOf(Lender, DateTimeOffset.MaxValue).KeyId;
         Assert.DoesNotContain("#key-1", key);
-        await UntilAsync(() => away.Identities.IssuerOf(Lender, DateTimeOffset.MaxValue).KeyId == key);
+        await Wait.UntilAsync(() => away.Identities.IssuerOf(Lender, DateTimeOffset.MaxValue).KeyId == key);
 
         var did = $"did:web:{House.NewCommand()}.example";
         await House.Admin.DataAsync(
             Change("setTrustedIssuer", $$"""issuer: { did: "{{did}}", categories: ["kyc"], level: LOCAL }""")
         );
-        await UntilAsync(() => away.Verifiers.Of(Lender).Environment.Issuers.Issuers.Any(one => one.Did == did));
+        await Wait.UntilAsync(() => away.Verifiers.Of(Lender).Environment.Issuers.Issuers.Any(one => one.Did == did));
     }
 
     [Theory]
@@ -59,9 +58,9 @@ public sealed class MemberNewsTests(TwoMembers members) : IClassFixture<TwoMembe
         await members.LearnByAsync(news: !isLost, looks: isLost);
         var (one, other, id) = (members.Nodes[0], members.Nodes[1], new TenantId(House.NewCommand()));
         await one.AddOrganizationAsync(other.Organizations[0] with { Id = id, Name = id.Value });
-        await UntilAsync(() => other.Has(id) && other.Verifiers.IssuerHere(one.Identities.WebNameOf(id)!) == id);
+        await Wait.UntilAsync(() => other.Has(id) && other.Verifiers.IssuerHere(one.Identities.WebNameOf(id)!) == id);
         one.ChangeOrganization(id, Suspend());
-        await UntilAsync(() => other.IsSuspended(id));
+        await Wait.UntilAsync(() => other.IsSuspended(id));
     }
 
     [Theory]
@@ -159,7 +158,7 @@ public sealed class MemberNewsTests(TwoMembers members) : IClassFixture<TwoMembe
     public async Task A_forged_entry_is_not_believed_and_the_member_publishes_its_own_again()
     {
         var (owner, other) = (members.Nodes[0], members.Nodes[1]);
-        await UntilAsync(() => other.Gossip!.Directory.Entries.Count == 2);
+        await Wait.UntilAsync(() => other.Gossip!.Directory.Entries.Count == 2);
         var good = other.Gossip!.Directory.Entries[0];
         using var wrong = KeyPair.FromSeed(new byte[KeyPair.SeedBytes]);
         var forged = (good with { Key = wrong.PublicKey.ToHex(), Sequence = long.MaxValue }).Sign(wrong, wrong);
@@ -167,10 +166,10 @@ public sealed class MemberNewsTests(TwoMembers members) : IClassFixture<TwoMembe
         var self = Cluster.Get(other.Actors).SelfUniqueAddress;
         var replaced = (await data.GetAsync(key, ReadLocal.Instance)).Clear(self).Add(self, forged).ResetDelta();
         await data.UpdateAsync(key, replaced, WriteLocal.Instance);
-        await UntilAsync(async () =>
+        await Wait.UntilAsync(async () =>
             await data.GetAsync(key, ReadLocal.Instance) is { Count: 1 } set && !set.Contains(forged)
         );
-        await UntilAsync(() => other.Gossip.Directory.Entries[0].Sequence > good.Sequence);
+        await Wait.UntilAsync(() => other.Gossip.Directory.Entries[0].Sequence > good.Sequence);
         Assert.All(members.Nodes, node => Assert.Equal(good.Key, node.Gossip!.Directory.Entries[0].Key));
     }
 

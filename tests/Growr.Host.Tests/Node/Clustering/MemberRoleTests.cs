@@ -28,7 +28,7 @@ public sealed class MemberRoleTests(PostgresServer server)
 
         var back = await cluster.StartAsync(cluster.Settings("back", MemberRoles.Tenants));
         foreach (var api in (ApiServer[])[front.Api, back.Api])
-            await TestCluster.UntilAsync(async () => await GetAsync(api, "/health/ready") == HttpStatusCode.OK);
+            await Wait.UntilAsync(async () => await GetAsync(api, "/health/ready") == HttpStatusCode.OK);
         Assert.Equal(HttpStatusCode.MisdirectedRequest, await GetAsync(back.Api, "/graphql"));
         var (client, tenant) = await OrganizationAsync(front.Api);
         Assert.Equal(HttpStatusCode.OK, await GetAsync(front.Api, $"/status-lists/{tenant}/1"));
@@ -92,7 +92,7 @@ public sealed class MemberRoleTests(PostgresServer server)
     }
 
     private static Task SeesAsync(EventStream stream, string members) =>
-        TestCluster.UntilAsync(async () => Line(await stream.DataAsync()) == members, members);
+        Wait.UntilAsync(async () => Line(await stream.DataAsync()) == members, what: members);
 
     private static string Line(JsonElement data) =>
         string.Join(

@@ -88,7 +88,7 @@ public sealed class OldDatabaseTests(PostgresServer server)
         var chief = await SignInAsync(member.Api, @operator);
         await chief.SuspendAsync($"{tenant}");
         await chief.DataAsync(TenancyCalls.Delete($"{tenant}", "ahero"));
-        await TestCluster.UntilAsync(() => member.Node.Tenancy.Deletions.IsPurgedHere(tenant));
+        await Wait.UntilAsync(() => member.Node.Tenancy.Deletions.IsPurgedHere(tenant));
         await cluster.EndAsync(member);
         using var left = RocksCoreStorage.Open(Path.Combine(former.DataFolder, NodeFolder.CoresName));
         Assert.Empty(left.Keys);

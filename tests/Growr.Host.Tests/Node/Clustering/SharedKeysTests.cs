@@ -114,8 +114,7 @@ public sealed class SharedKeysTests(PostgresServer server)
             Assert.False(custody.Clean());
         }
         // Others on the same server may be in the middle of something that is older.
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(60));
-        while (!custody.Clean()) await Task.Delay(100, patience.Token);
+        await Wait.UntilAsync(() => custody.Clean());
         Assert.False(await HasInFileAsync(database, box.KeyId));
         Assert.True(custody.Clean());
     }

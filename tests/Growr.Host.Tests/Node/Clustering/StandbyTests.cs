@@ -19,14 +19,14 @@ public sealed class StandbyTests
         var (tenant, admin) = await TestCluster.OrganizationAsync(await TestCluster.OperatorAsync(api), "ahero");
 
         WaitFor("absent");
-        await TestCluster.UntilAsync(() => node.Homes!.Lease.AwaitsStandby);
+        await Wait.UntilAsync(() => node.Homes!.Lease.AwaitsStandby);
         Assert.NotNull(await node.Readiness.FindSilentAsync());
         Assert.False(node.Serves(tenant));
         Assert.Contains(Codes.Timeout, $"{await admin.AskAsync(Create, Goats)}", StringComparison.Ordinal);
         Assert.False(node.Homes!.Lease.IsValid);
 
         WaitFor("");
-        await TestCluster.UntilAsync(async () => node.Serves(tenant) && await node.Readiness.FindSilentAsync() is null);
+        await Wait.UntilAsync(async () => node.Serves(tenant) && await node.Readiness.FindSilentAsync() is null);
         await admin.DataAsync(Create, Goats);
 
         void WaitFor(string standby) => new SharedDatabase(cluster.Database).Read(connection =>

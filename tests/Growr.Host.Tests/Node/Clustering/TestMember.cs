@@ -76,12 +76,8 @@ internal sealed class TestMember : IAsyncDisposable
     }
 
     /// <summary>Waits until it knows so many members, all of which it reaches.</summary>
-    public async Task SeesAsync(int members)
-    {
-        using var late = new CancellationTokenSource(TimeSpan.FromSeconds(60));
-        while (Cluster.State is var state && (state.Members.Count != members || state.Unreachable.Count > 0))
-            await Task.Delay(20, late.Token);
-    }
+    public Task SeesAsync(int members) => Wait.UntilAsync(
+        () => Cluster.State is var state && state.Members.Count == members && state.Unreachable.Count == 0);
 
     public async ValueTask DisposeAsync()
     {

@@ -74,7 +74,7 @@ public sealed class TwoMembers(PostgresServer server) : IAsyncLifetime
         var probe = new MemberNews([EntityId.Parse($"none/projects/{Ids.NewRandom()}")], OfOrganizations: false);
         using var inbox = Inbox.Create(listener.Actors);
         listener.Actors.EventStream.Subscribe(inbox.Receiver, typeof(MemberNews));
-        await TestCluster.UntilAsync(async () =>
+        await Wait.UntilAsync(async () =>
         {
             DistributedPubSub.Get(speaker.Actors).Mediator.Tell(new Publish(MemberNews.Topic, probe));
             inbox.Receiver.Tell("end");

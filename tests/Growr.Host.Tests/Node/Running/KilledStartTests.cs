@@ -116,11 +116,8 @@ public sealed class KilledStartTests(PostgresServer server, ToldFolder told)
         Assert.NotNull(api.SetupCode);
     }
 
-    private static async Task ReachedAsync(string folder)
-    {
-        while (!File.Exists(Path.Combine(folder, "primary.key")))
-            await Task.Delay(5);
-    }
+    private static Task ReachedAsync(string folder) =>
+        Wait.UntilAsync(() => File.Exists(Path.Combine(folder, "primary.key")));
 
     private static string[] Run(string folder) =>
         ["run", "--data", folder, "--listen", "127.0.0.1:0", "--http", "127.0.0.1:0", "--json"];

@@ -24,11 +24,7 @@ public sealed class ReadinessTests
         ]);
         Assert.Equal("the database", await readiness.FindSilentAsync());
         isAway = false;
-        for (var tries = 0; await readiness.FindSilentAsync() is not null; tries++)
-        {
-            Assert.InRange(tries, 0, 100);
-            await Task.Delay(50, TestContext.Current.CancellationToken);
-        }
+        await Wait.UntilAsync(async () => await readiness.FindSilentAsync() is null);
     }
 
     [Fact]

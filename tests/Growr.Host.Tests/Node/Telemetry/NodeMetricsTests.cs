@@ -49,7 +49,7 @@ public sealed class NodeMetricsTests(ToldFolder told)
         await ShowsAsync("growr_ready", 0, 0);
 
         Task ShowsAsync(string metric, double low, double high) =>
-            Eventually.Async(async () => Assert.InRange((await Scrape.OfAsync(node.Metrics))[metric], low, high));
+            Wait.UntilPassesAsync(async () => Assert.InRange((await Scrape.OfAsync(node.Metrics))[metric], low, high));
 
         async Task ChangeAsync(string statement)
         {

@@ -24,7 +24,7 @@ public sealed class TracedClusterTests(TracedClusterTests.Cluster cluster, ITest
     {
         var path = $"/status-lists/{cluster.Organization}/1";
         var traces = await Task.WhenAll(cluster.Members.Select(member => TraceOfAsync(new Uri(member.Api, path))));
-        await Eventually.Async(() =>
+        await Wait.UntilPassesAsync(() =>
         {
             var requests = Seen.Spans.Where(span => traces.Contains(span.Trace) && span.Name == "GET /status-lists");
             var way = Seen.PathTo(Assert.Single(requests, span => span.Parent != ""));
@@ -41,7 +41,7 @@ public sealed class TracedClusterTests(TracedClusterTests.Cluster cluster, ITest
         var api = cluster.Members[0].Api;
         await new ApiClient(api).AskAsync("query Chebet { Chebet: me { id } }");
         var last = await TraceOfAsync(new Uri(api, "/export/Chebet?phone=254711000002"), new HttpMethod("Chebet"));
-        await Eventually.Async(() => Task.FromResult(Assert.Single(Seen.Spans, span => span.Trace == last)));
+        await Wait.UntilPassesAsync(() => Task.FromResult(Assert.Single(Seen.Spans, span => span.Trace == last)));
         Assert.All(Seen.Bodies, body => Assert.DoesNotMatch("(?i)Chebet|Amina|Ahero|254711000|goats|pay-out", body));
         string[] harmless =
         [
@@ -61,7 +61,7 @@ public sealed class TracedClusterTests(TracedClusterTests.Cluster cluster, ITest
     }
 
     private Task HasPathAsync(string pattern) =>
-        Eventually.Async(() =>
+        Wait.UntilPassesAsync(() =>
         {
             var paths = Seen.Spans.Select(span => string.Join(" > ", Seen.PathTo(span).Select(one => one.Name)));
             var found = paths.FirstOrDefault(path => System.Text.RegularExpressions.Regex.IsMatch(path, pattern));

@@ -25,10 +25,9 @@ public sealed class StoredTokenTests : IDisposable
             idle = await anybody.SignedInAsync("loginByEmail", Operator);
             _clock.Advance(TimeSpan.FromMinutes(8));
             Assert.True(await _first.IsInAsync());
-            using var late = new CancellationTokenSource(TimeSpan.FromSeconds(30));
             var id = ResumedSessionStories.TokenOf(_first).Session;
-            while ((await node.Sessions.Stored!.FindAsync(id))!.UsedAt != _clock.GetUtcNow())
-                await Task.Delay(10, late.Token);
+            await Wait.UntilAsync(
+                async () => (await node.Sessions.Stored!.FindAsync(id))!.UsedAt == _clock.GetUtcNow());
         });
         _clock.Advance(TimeSpan.FromMinutes(4));
         await RunAsync("data", async (_, anybody) =>

@@ -77,16 +77,8 @@ public sealed class HealthTests(ApiNode node)
         }
     }
 
-    private static async Task UntilAsync(HttpClient client, (HttpStatusCode, string) wanted)
-    {
-        (HttpStatusCode, string) last = default;
-        for (var tries = 0; tries < 150 && last != wanted; tries++)
-        {
-            last = await AskAsync(client, "/health/ready");
-            await Task.Delay(200, TestContext.Current.CancellationToken);
-        }
-        Assert.Equal(wanted, last);
-    }
+    private static Task UntilAsync(HttpClient client, (HttpStatusCode, string) wanted) =>
+        Wait.ForAsync(() => AskAsync(client, "/health/ready"), answer => answer == wanted);
 
     private static async Task<(HttpStatusCode Status, string Text)> AskAsync(HttpClient client, string path)
     {

@@ -5,7 +5,6 @@ using Growr.Features.Network;
 using Growr.Features.Network.Following;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Features.Network.Guests;
-using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Support;
 using Growr.Hypercore.Crypto;
 using Growr.Node.Running;
@@ -56,11 +55,11 @@ public sealed class FollowingTests(OpenHouse open) : IClassFixture<OpenHouse>
         foreach (var total in (string[])["200", "300"])
         {
             await loan.RepayAsync("100");
-            await TestCluster.UntilAsync(async () => (await investor.HeldAsync())[0].Repaid == Lender.Kes(total));
+            await Wait.UntilAsync(async () => (await investor.HeldAsync())[0].Repaid == Lender.Kes(total));
         }
         Assert.NotEmpty(await House.Node.PeersAsync());
         fund.Gate.Get<LiveLoans>().KeptFor = TimeSpan.Zero;
-        await TestCluster.UntilAsync(async () => await House.Node.PeersAsync() is []);
+        await Wait.UntilAsync(async () => await House.Node.PeersAsync() is []);
     }
 
     private async Task NobodyElseReadsTheCopyAsync(TestNode fund, FundedInvestor investor, FundedInvestor other)
@@ -78,7 +77,7 @@ public sealed class FollowingTests(OpenHouse open) : IClassFixture<OpenHouse>
         for (var more = 0; more < 4; more++) await RunningLoan.InAsync(House, House.Project);
         House.Clock.GoTo(House.Clock.Today.AddDays(3));
         await new EndOfDay(House.Node, new(House.Organization)).CloseAsync(House.Clock.Today.AddDays(-1));
-        await TestCluster.UntilAsync(() =>
+        await Wait.UntilAsync(() =>
             House.Node.BooksOf(new(House.Organization)).Read("loans", isPublic: true).Rows("l/").Any());
         await investor.VisitAsync();
         await investor.UntilAsync(_ => true);

@@ -3,7 +3,6 @@ using Growr.Actors.Marketplace;
 using Growr.Actors.Swarm;
 using Growr.Features.Network;
 using Growr.Node.Running;
-using static Growr.Host.Tests.Node.Clustering.TestCluster;
 
 namespace Growr.Host.Tests.Features.Network.Gossip;
 
@@ -34,7 +33,7 @@ public sealed class ChainTests : IAsyncDisposable
         foreach (var node in _nodes) await node.StartAsync(Usual);
 
         await AgreeAsync();
-        await UntilAsync(async () => await _nodes[0].Gate.Get<KnownNodes>().NeighboursAsync() is [_, ..]);
+        await Wait.UntilAsync(async () => await _nodes[0].Gate.Get<KnownNodes>().NeighboursAsync() is [_, ..]);
         foreach (var node in _nodes) await node.StopAsync();
 
         // The TCP addresses in their manifests are on loopback, so none of them is dialled.
@@ -51,7 +50,7 @@ public sealed class ChainTests : IAsyncDisposable
     {
         foreach (var node in _nodes)
             foreach (var other in _nodes.Except([node]))
-                await UntilAsync(async () => await node.Gate.Get<KnownNodes>().FindAsync(other.Did) is not null);
+                await Wait.UntilAsync(async () => await node.Gate.Get<KnownNodes>().FindAsync(other.Did) is not null);
         var rounds = _nodes[^1].Gate.Get<Rounds>().Count;
         TestContext.Current.TestOutputHelper!.WriteLine($"Five nodes agree in round {rounds}.");
         Assert.InRange(rounds, 0, 10);

@@ -5,7 +5,6 @@ using Growr.Features.Network;
 using Growr.Features.Network.Gossip;
 using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Support;
-using static Growr.Host.Tests.Node.Clustering.TestCluster;
 
 namespace Growr.Host.Tests.Features.Network.Gossip;
 
@@ -18,9 +17,9 @@ public sealed class ClusterAsNodeTests(PostgresServer server)
         await using var cluster = new TestCluster(await server.NewDatabaseAsync());
         var network = TestNetwork.Usual with { Join = [other.Address], Trusted = [other.Did] };
         var home = await cluster.StartAsync(cluster.Settings("a").In(network));
-        await UntilAsync(() => home.Node.Homes!.IsHome(MembershipRules.Node));
+        await Wait.UntilAsync(() => home.Node.Homes!.IsHome(MembershipRules.Node));
         var second = await cluster.StartAsync(cluster.Settings("b").In(network));
-        await UntilAsync(() => Told().Any(manifest => manifest.Peers.Count == 2));
+        await Wait.UntilAsync(() => Told().Any(manifest => manifest.Peers.Count == 2));
 
         var greeted = PlayedNode.Invent(TimeProvider.System.GetUtcNow());
         Assert.True((await other.GreetAsync(second.Node.Endpoint, greeted)).Listed);
@@ -35,7 +34,8 @@ public sealed class ClusterAsNodeTests(PostgresServer server)
         await cluster.EndAsync(home);
         var later = PlayedNode.Invent(TimeProvider.System.GetUtcNow());
         other.List(later, isTrusted: true);
-        await UntilAsync(async () => (await second.Api.Gate.Get<KnownNodes>().FindAsync(later.Did))?.IsWatched == true);
+        await Wait.UntilAsync(
+            async () => (await second.Api.Gate.Get<KnownNodes>().FindAsync(later.Did))?.IsWatched == true);
         Assert.Equal([second.Node.Did()], Told().Select(manifest => manifest.Did).Distinct());
         Assert.All(Told().GroupBy(manifest => manifest.Seq), same => Assert.Single(same.DistinctBy(one => one.Text)));
 

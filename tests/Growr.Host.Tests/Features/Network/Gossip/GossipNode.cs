@@ -5,7 +5,6 @@ using Growr.Features.Network;
 using Growr.Features.Network.Gossip;
 using Growr.Host.Demo;
 using Growr.Node.Running;
-using static Growr.Host.Tests.Node.Clustering.TestCluster;
 
 namespace Growr.Host.Tests.Features.Network.Gossip;
 
@@ -53,11 +52,11 @@ public sealed class GossipNode : IAsyncLifetime
     internal Task VisitAsync(PlayedNode other) => Own.Gate.Get<Rounds>().VisitNowAsync(other.Did);
 
     /// <summary>Visits a node until we have some trust in another.</summary>
-    internal Task LearnAsync(PlayedNode from, string did, NodeTrust trust) => UntilAsync(async () =>
+    internal Task LearnAsync(PlayedNode from, string did, NodeTrust trust) => Wait.UntilAsync(async () =>
     {
         await VisitAsync(from);
         return (await FindAsync(did))?.Trust == trust;
-    }, $"The node is {trust}.");
+    }, what: $"the node is {trust}");
 
     internal async Task<string> WhyNotVisitedAsync(string did) => (await Assert.ThrowsAsync<PeerLostException>(
         () => Own.Gate.Get<Growr.Features.Network.Visits>().RunAsync(did, _ => Task.CompletedTask, default))).Message;

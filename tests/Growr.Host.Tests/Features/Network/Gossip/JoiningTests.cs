@@ -10,7 +10,6 @@ using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
-using static Growr.Host.Tests.Node.Clustering.TestCluster;
 
 namespace Growr.Host.Tests.Features.Network.Gossip;
 
@@ -35,7 +34,7 @@ public sealed class JoiningTests : IAsyncDisposable
         for (var read = 0; read < count; _node.Clock.Advance(TimeSpan.FromDays(1)))
         {
             read = Math.Min(count + 1, read + GossipIntake.EntriesPerDayMax);
-            await UntilAsync(async () => (await _node.FindAsync(flood.Did))?.Row.Cursor == $"0:{read}");
+            await Wait.UntilAsync(async () => (await _node.FindAsync(flood.Did))?.Row.Cursor == $"0:{read}");
         }
 
         Assert.Equal(GossipIntake.StrangersMax, await HeldAsync());
@@ -48,7 +47,7 @@ public sealed class JoiningTests : IAsyncDisposable
         await _node.LearnAsync(honest, newcomer.Did, NodeTrust.Introduced);
 
         _node.Clock.Advance(TimeSpan.FromDays(30));
-        await UntilAsync(async () => await HeldAsync() == 2);
+        await Wait.UntilAsync(async () => await HeldAsync() == 2);
         Assert.Equal(_node.Own.Did, Assert.Single((await _node.DirectoryAsync(honest)).Entries).Id);
     }
 
@@ -59,13 +58,13 @@ public sealed class JoiningTests : IAsyncDisposable
         for (var left = 300; left > 0; left--) other.List(PlayedNode.Invent(_node.Now));
         await _node.Own.StartAsync();
         await other.GreetAsync(_node.At);
-        await UntilAsync(async () => (await _node.FindAsync(other.Did))!.Row.IsRead);
+        await Wait.UntilAsync(async () => (await _node.FindAsync(other.Did))!.Row.IsRead);
         Assert.Equal(251, await HeldAsync());
 
         await _node.Own.StopAsync();
         await _node.Own.StartAsync(TestNetwork.Usual with { Join = [other.Address] });
 
-        await UntilAsync(async () => await HeldAsync() == 301);
+        await Wait.UntilAsync(async () => await HeldAsync() == 301);
     }
 
     [Fact]
@@ -76,11 +75,11 @@ public sealed class JoiningTests : IAsyncDisposable
         hub.List(lender.Sign(own => own with { Organizations = OrganizationSet.Of(["one"]) }), isTrusted: true);
         hub.Instead["hello"] = Task.FromResult<object>(new { });
         await _node.Own.StartAsync(new("test") { Join = [hub.Address], Trusted = [hub.Did] });
-        await UntilAsync(() => _node.Own.Gate.Get<Neighbourhood>().JoinFaults.Count > 0);
+        await Wait.UntilAsync(() => _node.Own.Gate.Get<Neighbourhood>().JoinFaults.Count > 0);
 
         hub.Instead.Clear();
 
-        await UntilAsync(() => lender.Calls.Any(call => call.Method == "organizations"));
+        await Wait.UntilAsync(() => lender.Calls.Any(call => call.Method == "organizations"));
     }
 
     [Fact]
@@ -94,8 +93,8 @@ public sealed class JoiningTests : IAsyncDisposable
         _node.Changed = usual => usual with { AsksLoopback = false };
         await _node.Own.StartAsync(TestNetwork.Usual with { Join = [joined.Address] });
 
-        await UntilAsync(async () => await _node.FindAsync(inward.Did) is not null);
-        await UntilAsync(async () => (await _node.FindAsync(joined.Did))!.Row.NeighbourSince is not null);
+        await Wait.UntilAsync(async () => await _node.FindAsync(inward.Did) is not null);
+        await Wait.UntilAsync(async () => (await _node.FindAsync(joined.Did))!.Row.NeighbourSince is not null);
 
         // Its two addresses are tried in a random order.
         Assert.Matches("^(localhost|127.0.0.1) is not a public address", await _node.WhyNotVisitedAsync(inward.Did));
@@ -112,7 +111,7 @@ public sealed class JoiningTests : IAsyncDisposable
         var trusting = TestNetwork.Trusting(_node.Own.Node);
         await unlisted.StartAsync(trusting with { IsUnlisted = true, Join = [_node.Own.Address, stranger.Address] });
 
-        await UntilAsync(async () => await _node.FindAsync(unlisted.Did) is not null && !stranger.Calls.IsEmpty);
+        await Wait.UntilAsync(async () => await _node.FindAsync(unlisted.Did) is not null && !stranger.Calls.IsEmpty);
 
         foreach (var at in new[] { _node.At, unlisted.Node.Endpoint })
         {
@@ -130,12 +129,13 @@ public sealed class JoiningTests : IAsyncDisposable
         other.Sign(own => own with { Network = "tset" });
         await _node.Own.StartAsync(TestNetwork.Usual with { Join = [other.Address] });
         var pages = PageClient.Of(await _node.Own.OperatorAsync());
-        await UntilAsync(async () => (await pages.GetAsync("node/network")).Text.Contains("in different networks"));
+        await Wait.UntilAsync(
+            async () => (await pages.GetAsync("node/network")).Text.Contains("in different networks"));
 
         var full = new Greeting(other.Sign(own => own with { Network = "test" }).Text, Listed: false);
         other.Instead["hello"] = Task.FromResult<object>(full);
 
-        await UntilAsync(async () => (await pages.GetAsync("node/network")).Text.Contains("to introduce"));
+        await Wait.UntilAsync(async () => (await pages.GetAsync("node/network")).Text.Contains("to introduce"));
     }
 
     [Fact]
@@ -169,7 +169,7 @@ public sealed class JoiningTests : IAsyncDisposable
         var did = await ListAsync("asks");
         await Assert.ThrowsAsync<RefusedError>(() => ListAsync("sandbox"));
 
-        await UntilAsync(async () => (await own.Gate.Get<OwnManifest>().CurrentAsync()).Organizations.Count > 0);
+        await Wait.UntilAsync(async () => (await own.Gate.Get<OwnManifest>().CurrentAsync()).Organizations.Count > 0);
         var page = await other.CallAsync<OrganizationPage>(_node.At, "organizations", new GetOrganizations(own.Did));
         Assert.True(OrganizationManifest.TryRead(Assert.Single(page.Manifests), out var listed));
         Assert.Equal(did, listed.Did);

@@ -13,7 +13,6 @@ using Growr.Features.Network.Gossip;
 using Growr.Hypercore.Crypto;
 using Growr.Hypercore.Log;
 using Growr.Node.Running;
-using static Growr.Host.Tests.Node.Clustering.TestCluster;
 
 namespace Growr.Host.Tests.Features.Network.Gossip;
 
@@ -165,7 +164,7 @@ public sealed class StrangerTests(GossipNode node) : IClassFixture<GossipNode>
         var present = await own.CurrentAsync();
         other.List(present.Sign(node.Own.Gate.Get<OwnNetwork>().Signer, node.Now, present.Seq + 1_000));
 
-        await UntilAsync(async () => (await own.CurrentAsync()).Seq == present.Seq + 1_002);
+        await Wait.UntilAsync(async () => (await own.CurrentAsync()).Seq == present.Seq + 1_002);
     }
 
     [Fact]

@@ -1,7 +1,6 @@
 using Growr.Actors.Marketplace;
 using Growr.Features.Network.Gossip;
 using Growr.Host.Tests.Web.Portals;
-using static Growr.Host.Tests.Node.Clustering.TestCluster;
 
 namespace Growr.Host.Tests.Features.Network.Gossip;
 
@@ -18,8 +17,8 @@ public sealed class TrustTests(GossipNode node) : IClassFixture<GossipNode>
         friend.List(second.Manifest, isTrusted: true);
 
         await node.LearnAsync(friend, second.Did, NodeTrust.Introduced);
-        await UntilAsync(async () => (await node.FindAsync(second.Did))!.IsWatched);
-        await UntilAsync(async () => await node.FindAsync(third.Did) is not null);
+        await Wait.UntilAsync(async () => (await node.FindAsync(second.Did))!.IsWatched);
+        await Wait.UntilAsync(async () => await node.FindAsync(third.Did) is not null);
         Assert.Equal(NodeTrust.Unknown, (await node.FindAsync(third.Did))!.Trust);
         Assert.False((await node.DirectoryAsync(friend)).Entries.Single(entry => entry.Id == second.Did).Trusted);
 
@@ -76,12 +75,12 @@ public sealed class TrustTests(GossipNode node) : IClassFixture<GossipNode>
         await using var copycat = await node.PlayTrustedAsync();
         await copycat.GreetAsync(node.At, copycat.Sign(own => own with { Web = $"did:web:localhost%3A{port}" }));
 
-        await UntilAsync(async () => (await node.FindAsync(copycat.Did))!.Row.DomainCheckedAt is not null);
+        await Wait.UntilAsync(async () => (await node.FindAsync(copycat.Did))!.Row.DomainCheckedAt is not null);
         Assert.Null((await node.FindAsync(copycat.Did))!.Domain);
         Assert.Null((await node.FindAsync(named.Did))?.Row.DomainCheckedAt);
 
         await node.TrustAsync(named.Did, "TRUSTED");
-        await UntilAsync(async () => (await node.FindAsync(named.Did))?.Domain == $"localhost:{port}");
+        await Wait.UntilAsync(async () => (await node.FindAsync(named.Did))?.Domain == $"localhost:{port}");
         Assert.Equal("pages.example/somebody", DomainChecks.DomainOf("did:web:pages.example:somebody"));
     }
 

@@ -34,7 +34,7 @@ public sealed class ClusterGuestTests(PostgresServer server)
         var next = await cluster.StartAsync(Home("second"));
         await cluster.EndAsync(home);
         guest = await OfAsync(house, peer.Peers) with { Key = guest.Key };
-        await TestCluster.UntilAsync(async () => await Record.ExceptionAsync(guest.StatementAsync) is null);
+        await Wait.UntilAsync(async () => await Record.ExceptionAsync(guest.StatementAsync) is null);
         Assert.Single((await guest.AskAsync(house.Project, "ask")).Intents);
         Assert.Equal(book, await guest.FollowAsync(house.Project));
         using var copy = (await guest.Line.OpenAsync(book, Stop))!;

@@ -6,7 +6,6 @@ using Growr.Features.Network;
 using Growr.Features.Network.Guests;
 using Growr.Host.Tests.Features.Investing;
 using Growr.Host.Tests.Features.Loans;
-using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Support;
 using static Growr.Host.Tests.Features.Network.Guests.TestGuest;
 
@@ -99,7 +98,7 @@ public sealed class FollowLoansTests(OpenHouse open) : IClassFixture<OpenHouse>
 
         await House.Operator.DataAsync(Mutation("suspendOrganization", $"id: \"{lender.Id}\", reason: \"Ends\""));
         await House.Operator.DataAsync(Mutation("deleteOrganization", $"id: \"{lender.Id}\", name: \"Gone\""));
-        await TestCluster.UntilAsync(() => House.Node.Tenancy.Deletions.IsPurgedHere(lender.Id));
+        await Wait.UntilAsync(() => House.Node.Tenancy.Deletions.IsPurgedHere(lender.Id));
         Assert.Empty(House.Node.Folder.Cores.Keys.Intersect([first.Key, second.Key]));
         Assert.Null(await guests.FindAsync(guest));
     }
@@ -117,7 +116,7 @@ public sealed class FollowLoansTests(OpenHouse open) : IClassFixture<OpenHouse>
     }
 
     internal static Task ShowsAsync(IVisitedBook copy, RunningLoan loan, string repaid) =>
-        TestCluster.UntilAsync(async () =>
+        Wait.UntilAsync(async () =>
         {
             var length = copy.Core.Head.LengthBlocks;
             await copy.CopyAllAsync(length, Stop);

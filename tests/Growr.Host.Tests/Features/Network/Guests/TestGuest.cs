@@ -8,7 +8,6 @@ using Growr.Actors.Swarm;
 using Growr.Features.Network;
 using Growr.Host.Tests.Features.Investing;
 using Growr.Host.Tests.Features.Loans;
-using Growr.Host.Tests.Node.Clustering;
 using Growr.Hypercore.Crypto;
 using Growr.Node.Running;
 
@@ -26,7 +25,7 @@ internal sealed record TestGuest(LendingHouse House, IPeerLine Line, PublicKey P
     public static async Task<TestGuest> OfAsync(LendingHouse house, IPeerNetwork peers, GrowrNode? at = null)
     {
         var did = house.Node.Verifiers.SignerOf(new(house.Organization)).Did();
-        await TestCluster.UntilAsync(async () => await house.Gate.Get<OwnOrganizations>().FindAsync(did) is not null);
+        await Wait.UntilAsync(async () => await house.Gate.Get<OwnOrganizations>().FindAsync(did) is not null);
         return new(house, await peers.DialAsync((at ?? house.Node).Endpoint, Stop), peers.OwnKey, did);
     }
 

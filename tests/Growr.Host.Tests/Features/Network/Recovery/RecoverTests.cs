@@ -11,7 +11,6 @@ using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Support;
 using Growr.Hypercore.Log;
 using Growr.Node.Running;
-using static Growr.Host.Tests.Node.Clustering.TestCluster;
 
 namespace Growr.Host.Tests.Features.Network.Recovery;
 
@@ -35,7 +34,7 @@ public sealed class RecoverTests : IAsyncDisposable
 
         // The public books are the same, so only the full ones show the loss.
         await _restored.StartAsync(Lending);
-        await UntilAsync(() => $"{_restored.Log}".Contains("growr book recover", StringComparison.Ordinal));
+        await Wait.UntilAsync(() => $"{_restored.Log}".Contains("growr book recover", StringComparison.Ordinal));
         Assert.True(_restored.Node.IsRestored);
         Assert.NotEqual(0, (await RecoverAsync()).ExitCode);
         await _restored.StopAsync();
@@ -117,12 +116,12 @@ public sealed class RecoverTests : IAsyncDisposable
     private async Task PublishesAgainAsync(OrganizationManifest before)
     {
         var node = (await _restored.StartAsync(Lending)).Node;
-        await UntilAsync(() => !node.IsRestored);
+        await Wait.UntilAsync(() => !node.IsRestored);
         await MirroredAsync(node);
-        await UntilAsync(async () => (await _mirror.Gate.Get<Mirror>().LengthsAsync(before.Did)).Count == 8);
+        await Wait.UntilAsync(async () => (await _mirror.Gate.Get<Mirror>().LengthsAsync(before.Did)).Count == 8);
         var known = (await _mirror.Gate.Get<KnownOrganizations>().FindAsync(before.Did))!;
         Assert.False(known.IsInConflict);
-        await UntilAsync(async () => await _mirror.Gate.AskAsync(Caller.Public, new GetReputation(before.Did))
+        await Wait.UntilAsync(async () => await _mirror.Gate.AskAsync(Caller.Public, new GetReputation(before.Did))
             is { Warnings: [LenderWarning.Restarted] });
         Assert.Equal(before.Books, known.Manifest.Books.Where(book => book.ClosedAt is not null));
         Assert.Equal(
@@ -133,7 +132,7 @@ public sealed class RecoverTests : IAsyncDisposable
         await using var reader = await LonePeer.StartAsync();
         using var line = await reader.Peers.DialAsync(node.Endpoint, CancellationToken.None);
         foreach (var closed in before.Books)
-            await UntilAsync(async () =>
+            await Wait.UntilAsync(async () =>
             {
                 using var book = await line.OpenAsync(closed.Key, CancellationToken.None);
                 if (book is not null) await book.CopyAllAsync((ulong)closed.ClosedAt!, CancellationToken.None);
@@ -145,7 +144,7 @@ public sealed class RecoverTests : IAsyncDisposable
     {
         await lender.BooksOf(_tenant).ListedAsync();
         foreach (var book in lender.BooksOf(_tenant).Handles)
-            await UntilAsync(async () =>
+            await Wait.UntilAsync(async () =>
             {
                 using var copy = await _mirror.Node.Copies.OpenAsync(book.Key);
                 return copy?.Core.ContiguousLengthBlocks == book.Core.Head.LengthBlocks;

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using Growr.Actors.Marketplace;
 using Growr.Node.Running;
-using static Growr.Host.Tests.Node.Clustering.TestCluster;
 
 namespace Growr.Host.Tests.Features.Network.Recovery;
 
@@ -17,23 +16,23 @@ public sealed class RestoreCheckTests
         var network = new NetworkSettings("test") { VisitEvery = TimeSpan.FromMilliseconds(100) };
 
         await RestoreAsync(witness, silent);
-        await UntilAsync(() => $"{restored.Log}".Contains("No witness has answered", StringComparison.Ordinal));
+        await Wait.UntilAsync(() => $"{restored.Log}".Contains("No witness has answered", StringComparison.Ordinal));
         Assert.True(restored.Node.IsRestored);
         await witness.StartAsync(network with { IsMirror = true });
-        await UntilAsync(() => !restored.Node.IsRestored);
+        await Wait.UntilAsync(() => !restored.Node.IsRestored);
 
         hour = TimeSpan.FromHours(1);
         await RestoreAsync(witness, silent);
         await Task.Delay(TimeSpan.FromSeconds(1));
         Assert.True(restored.Node.IsRestored);
         await silent.StartAsync(network with { IsMirror = true });
-        await UntilAsync(() => !restored.Node.IsRestored);
+        await Wait.UntilAsync(() => !restored.Node.IsRestored);
 
         // Readers get their 13 rounds, although every witness answers at once.
         network = network with { VisitEvery = TimeSpan.FromMilliseconds(300) };
         var waited = Stopwatch.StartNew();
         await RestoreAsync(witness);
-        await UntilAsync(() => !restored.Node.IsRestored);
+        await Wait.UntilAsync(() => !restored.Node.IsRestored);
         Assert.True(waited.Elapsed >= 13 * network.VisitEvery);
 
         async Task RestoreAsync(params TestNode[] witnesses)

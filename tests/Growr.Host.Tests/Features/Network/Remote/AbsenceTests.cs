@@ -3,7 +3,6 @@ using Growr.Actors.Marketplace.Investing;
 using Growr.Actors.Swarm;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Network;
-using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Features.Network.Remote;
@@ -26,7 +25,7 @@ public sealed class AbsenceTests
         };
         await lost.TakeAsync(Move.Accept);
         await done.TakeAsync(Move.Sign);
-        await TestCluster.UntilAsync(() => done.IsStoredAsync(Move.Sign));
+        await Wait.UntilAsync(() => done.IsStoredAsync(Move.Sign));
 
         await nodes.RestartAsync(nodes.Lender, async () =>
         {
@@ -125,11 +124,11 @@ public sealed class AbsenceTests
         var deal = await nodes.OfferAsync();
 
         var id = (await deal.TakeAsync(Move.Request)).Text("id");
-        await TestCluster.UntilAsync(() => deal.IsStoredAsync(Move.Request));
+        await Wait.UntilAsync(() => deal.IsStoredAsync(Move.Request));
         await deal.ArrivesAsync(Move.Request);
         await deal.TakeAsync(Move.Approve);
 
-        await TestCluster.UntilAsync(async () =>
+        await Wait.UntilAsync(async () =>
             (await deal.Investor.AskAsync($"remoteIntent(id: \"{id}\") {{ status }}")).Text("status") == "INVITED");
     }
 

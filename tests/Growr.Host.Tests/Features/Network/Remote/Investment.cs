@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Host.Tests.Web.Api;
@@ -70,11 +69,8 @@ internal sealed record Investment(Office Office, Account Investor, string Lender
 
     public Task UntilAsync(Func<bool> isSo) => UntilAsync(() => Task.FromResult(isSo()));
 
-    public async Task UntilAsync(Func<Task<bool>> isSo)
-    {
-        for (var time = Stopwatch.StartNew(); !await LookAsync() || !await isSo(); await Task.Delay(50))
-            Assert.True(time.Elapsed < TimeSpan.FromSeconds(60), $"After a minute the investor sees {Seen}");
-    }
+    public Task UntilAsync(Func<Task<bool>> isSo) =>
+        Wait.UntilAsync(async () => await LookAsync() && await isSo(), () => $"The investor sees {Seen}");
 
     public async Task<bool> LookAsync()
     {

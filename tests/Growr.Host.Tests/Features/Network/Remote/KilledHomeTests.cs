@@ -1,7 +1,6 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Host.Commands;
-using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Support;
 using Npgsql;
 
@@ -36,8 +35,8 @@ public sealed class KilledHomeTests(PostgresServer server)
             gateway = Other(home);
             await pair.KillAtAsync(deal, move, home, isDelivered);
             // Nobody asks the fund meanwhile: the new home finds the step by itself.
-            await TestCluster.UntilAsync(() => HomeIn(database) == NameOf(gateway));
-            await TestCluster.UntilAsync(() => deal.IsStoredAsync(move));
+            await Wait.UntilAsync(() => HomeIn(database) == NameOf(gateway));
+            await Wait.UntilAsync(() => deal.IsStoredAsync(move));
             await deal.ArrivesAsync(move);
         }
 

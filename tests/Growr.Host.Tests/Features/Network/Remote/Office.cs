@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Host.Demo;
-using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 
@@ -52,9 +51,9 @@ internal sealed record Office(Account Admin, string Id)
     public async Task<Investment> OfferAsync(Account investor, Func<Task>? hurry = null)
     {
         var (project, found) = (await ProjectAsync(), new List<JsonElement>());
-        await TestCluster.UntilAsync(async () =>
+        await Wait.UntilAsync(async () =>
         {
-            await (hurry?.Invoke() ?? Task.Delay(100));
+            await (hurry?.Invoke() ?? Task.CompletedTask);
             found = await investor.ListAsync($"networkProjects(projectKey: \"{project}\")", "organizationDid");
             return found.Count == 1;
         });

@@ -33,7 +33,7 @@ public sealed class DirectoryTests(PostgresServer server)
             }
         }
         await fund.StartAsync(TestNetwork.Trusting(one.Node, two.Node));
-        await TestCluster.UntilAsync(async () => (await fund.Public.ListAsync("networkProjects", "name")).Count == 4);
+        await Wait.UntilAsync(async () => (await fund.Public.ListAsync("networkProjects", "name")).Count == 4);
         var own = await one.Public.ListAsync("networkProjects", "row");
         Assert.Equal(2, own.Intersect(await fund.Public.ListAsync("networkProjects", "row")).Count());
         Assert.Equal(["Dairy goats"], await FindAsPeerAsync(one, "goats"));

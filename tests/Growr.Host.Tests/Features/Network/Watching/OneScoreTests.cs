@@ -1,7 +1,6 @@
 using System.Text.Json.Nodes;
 using Growr.Host.Demo;
 using Growr.Host.Tests.Support;
-using static Growr.Host.Tests.Node.Clustering.TestCluster;
 
 namespace Growr.Host.Tests.Features.Network.Watching;
 
@@ -69,6 +68,6 @@ public sealed class OneScoreTests
         (await InProcess.RunAsync([.. command, mirror.Did, lender.Did])).Fails("cannot be read");
 
         Task AgreesAsync(TestNode node) =>
-            UntilAsync(async () => await node.Public.RecordAsync(lender, Fields) == expected);
+            Wait.UntilAsync(async () => await node.Public.RecordAsync(lender, Fields) == expected);
     }
 }

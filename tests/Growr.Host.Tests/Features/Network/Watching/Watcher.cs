@@ -2,7 +2,6 @@ using System.Text.Json;
 using Growr.Actors.Marketplace;
 using Growr.Features.Core;
 using Growr.Features.Network;
-using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Web.Api;
 
 namespace Growr.Host.Tests.Features.Network.Watching;
@@ -19,7 +18,7 @@ internal static class Watcher
 
     public static async Task VisitAsync(this Gate watcher, string did)
     {
-        await TestCluster.UntilAsync(async () => await watcher.Get<KnownNodes>().FindAsync(did) is { IsWatched: true });
+        await Wait.UntilAsync(async () => await watcher.Get<KnownNodes>().FindAsync(did) is { IsWatched: true });
         await watcher.Get<Rounds>().VisitNowAsync(did);
     }
 

@@ -8,7 +8,6 @@ using Growr.Features.Network.Witnessing;
 using Growr.Host.Tests.Features.Network.Watching;
 using Growr.Hypercore.Log;
 using Microsoft.EntityFrameworkCore;
-using static Growr.Host.Tests.Node.Clustering.TestCluster;
 
 namespace Growr.Host.Tests.Features.Network.Witnessing;
 
@@ -35,7 +34,7 @@ public sealed class CaughtLenderTests : WitnessedNetwork
         await Reader.StopAsync();
         await Reader.StartAsync(
             Joining(Lender.Back.Seen, Witness, Third) with { Trusted = [Lender.NodeDid, Third.Did] });
-        foreach (var node in (TestNode[])[Reader, Witness, Third]) await UntilAsync(() => IsMarkedAsync(node));
+        foreach (var node in (TestNode[])[Reader, Witness, Third]) await Wait.UntilAsync(() => IsMarkedAsync(node));
         Assert.NotNull(Assert.Single((await HeadsAtAsync(Third))!.Conflicts).Evidence);
         Assert.Contains("CONFLICT", Assert.Single(await Third.Public.ListAsync("networkOrganizations", "warnings")));
         Assert.Equal(139UL, await Witness.Public.ProvenAsync(Lender.Front.Loans, "agg/"));
@@ -48,7 +47,7 @@ public sealed class CaughtLenderTests : WitnessedNetwork
         var signed = await MirrorLoansAsync();
         Lender.Front.CutBack();
         await Witness.Gate.VisitAsync(Lender.NodeDid);
-        await UntilAsync(() => Gauge(Witness.Gate, "conflicts.recent") == 1);
+        await Wait.UntilAsync(() => Gauge(Witness.Gate, "conflicts.recent") == 1);
         await Witness.StopAsync();
         await Witness.StartAsync();
 
@@ -57,7 +56,7 @@ public sealed class CaughtLenderTests : WitnessedNetwork
         Assert.Equal(Codes.Conflict, await RefusalOfAsync(() => Lender.Back.KeepAsync(Witness)));
         // This node sees a book that was never cut, and comes too late for reports.
         await Third.StartAsync(Joining(Lender.Back.Seen, Witness));
-        await UntilAsync(() => IsMarkedAsync(Third));
+        await Wait.UntilAsync(() => IsMarkedAsync(Third));
     }
 
     [Fact]
@@ -82,7 +81,7 @@ public sealed class CaughtLenderTests : WitnessedNetwork
         await Reader.StopAsync();
         await Third.StartAsync();
         await Reader.StartAsync();
-        await UntilAsync(async () => await IsMarkedAsync(Third) && !await WaitsAsync());
+        await Wait.UntilAsync(async () => await IsMarkedAsync(Third) && !await WaitsAsync());
         await Third.StopAsync();
         await ReportAsync(cut);
         Assert.False(await WaitsAsync());
@@ -106,8 +105,8 @@ public sealed class CaughtLenderTests : WitnessedNetwork
         Lender.Cosignatures = ["junk", Cosignature.Sign(invented, Lender.Did, january.Books, january.IssuedAt).Text];
         await Reader.StartAsync(Joining(Lender.Front.Seen, Witness) with { Trusted = [Lender.NodeDid, Witness.Did] });
         await ShowsAsync(Reader, Lender.Front);
-        await UntilAsync(async () => (await CountedAsync()).SequenceEqual([january.Text, february.Text]));
-        await UntilAsync(() => Reader.Gate.Get<NetworkMetrics>().Refusals.ContainsKey("cosignature"));
+        await Wait.UntilAsync(async () => (await CountedAsync()).SequenceEqual([january.Text, february.Text]));
+        await Wait.UntilAsync(() => Reader.Gate.Get<NetworkMetrics>().Refusals.ContainsKey("cosignature"));
         await Reader.Gate.VisitAsync(Lender.NodeDid);
         Assert.Equal([january.Text, february.Text], await CountedAsync());
 
@@ -139,7 +138,7 @@ public sealed class CaughtLenderTests : WitnessedNetwork
             var signed = (await Lender.Front.KeepAsync(Witness)).Books[1];
             Clock.Advance(TimeSpan.FromDays(1));
             using var copy = await Reader.Node.Copies.OpenAsync(signed.Key);
-            await UntilAsync(() => signed.Fits(copy!.Core) == true);
+            await Wait.UntilAsync(() => signed.Fits(copy!.Core) == true);
         }
     }
 
@@ -150,7 +149,7 @@ public sealed class CaughtLenderTests : WitnessedNetwork
         Lender.Front.Lend(1, "late");
         await Witness.StartAsync(Lender.Front.Seen with { IsMirror = true });
         await ShowsAsync(Witness, Lender.Front);
-        await UntilAsync(async () => await Witness.Gate.Get<Cosigning>().LastAsync(Lender.Did) is not null);
+        await Wait.UntilAsync(async () => await Witness.Gate.Get<Cosigning>().LastAsync(Lender.Did) is not null);
         return (await Witness.Gate.Get<Cosigning>().LastAsync(Lender.Did))!.Books[1];
     }
 

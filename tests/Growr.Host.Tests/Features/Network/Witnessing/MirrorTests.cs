@@ -8,7 +8,6 @@ using Growr.Host.Tests.Features.Network.Watching;
 using Growr.Host.Tests.Support;
 using Growr.Hypercore.Log;
 using Microsoft.EntityFrameworkCore;
-using static Growr.Host.Tests.Node.Clustering.TestCluster;
 
 namespace Growr.Host.Tests.Features.Network.Witnessing;
 
@@ -45,7 +44,7 @@ public sealed class MirrorTests(PostgresServer server) : WitnessedNetwork
 
         await (await Witness.OperatorAsync()).DataAsync(
             $$"""mutation { setNodeTrust(commandId: "block", did: "{{Lender.NodeDid}}", trust: BLOCKED) { did } }""");
-        await UntilAsync(() => Gauge(Witness.Gate, "mirror.used") == 0);
+        await Wait.UntilAsync(() => Gauge(Witness.Gate, "mirror.used") == 0);
         Assert.Null(await ServedAsync(loans.Key));
         Assert.Null(await Witness.Node.Copies.OpenAsync(loans.Key));
         Assert.Null(await HeadsAtAsync(Witness));
@@ -61,7 +60,7 @@ public sealed class MirrorTests(PostgresServer server) : WitnessedNetwork
         var first = await KeepAsync();
         Front.Lend(10, new string('x', 1_000));
         Assert.Equal(Codes.LimitExceeded, await RefusalOfAsync(KeepAsync));
-        await UntilAsync(() => Gauge(Witness.Gate, "mirror.stopped") == 1);
+        await Wait.UntilAsync(() => Gauge(Witness.Gate, "mirror.stopped") == 1);
         Assert.Equal([first.Text], (await HeadsAtAsync(Witness))!.Cosignatures);
         using (var copy = await Witness.Node.Copies.OpenAsync(Front.Loans.Core.Key))
             Assert.Equal(2UL, copy!.Core.ContiguousLengthBlocks);
@@ -69,7 +68,7 @@ public sealed class MirrorTests(PostgresServer server) : WitnessedNetwork
         await Witness.StopAsync();
         await Witness.StartAsync(Waiting);
         Assert.Equal(12UL, (await KeepAsync()).Books[1].LengthBlocks);
-        await UntilAsync(() => Gauge(Witness.Gate, "mirror.stopped") == 0);
+        await Wait.UntilAsync(() => Gauge(Witness.Gate, "mirror.stopped") == 0);
     }
 
     [Fact]

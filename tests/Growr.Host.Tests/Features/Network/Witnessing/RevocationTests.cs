@@ -11,7 +11,6 @@ using Growr.Features.Network.Witnessing;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Features.Network.Watching;
 using Growr.Host.Tests.Web.Api;
-using static Growr.Host.Tests.Node.Clustering.TestCluster;
 
 namespace Growr.Host.Tests.Features.Network.Witnessing;
 
@@ -48,8 +47,8 @@ public sealed class RevocationTests : IAsyncDisposable
         await RevokeAsync(credential);
         Assert.Equal(Codes.VcRevoked, await PayOutAsync(loan));
 
-        await UntilAsync(async () => await WitnessAsync() is { SignedAt: null, Refusal: Codes.IllegalState });
-        await UntilAsync(() => WitnessedNetwork.Gauge(_issuer.Gate, "witnesses.overdue") == 1);
+        await Wait.UntilAsync(async () => await WitnessAsync() is { SignedAt: null, Refusal: Codes.IllegalState });
+        await Wait.UntilAsync(() => WitnessedNetwork.Gauge(_issuer.Gate, "witnesses.overdue") == 1);
     }
 
     [Fact]
@@ -58,18 +57,20 @@ public sealed class RevocationTests : IAsyncDisposable
         await using var deaf = await LonePeer.StartAsync(new(IPAddress.Loopback, 0));
         _issuersAddress = new("127.0.0.1", deaf.Endpoint!.Port);
         await _mirror.StartAsync(Open with { IsMirror = true });
-        await UntilAsync(async () => await WitnessAsync() is { SignedAt: not null, IsOverdue: false, Refusal: null });
+        await Wait.UntilAsync(
+            async () => await WitnessAsync() is { SignedAt: not null, IsOverdue: false, Refusal: null });
         var (credential, loan) = await ApprovedElsewhereAsync();
 
         await RevokeAsync(credential);
         var list = await _issuer.Gate.Get<OwnStatusLists>().SignAsync(new(_issuer.Organization), IssuerDid, uri: null);
-        await UntilAsync(async () => await _mirror.Gate.Get<WitnessedLists>().FindAsync(IssuerDid, uri: null) == list);
+        await Wait.UntilAsync(
+            async () => await _mirror.Gate.Get<WitnessedLists>().FindAsync(IssuerDid, uri: null) == list);
         Assert.Equal(Codes.VcRevoked, await PayOutAsync(loan));
 
         var books = _issuer.Node.BooksOf(new TenantId(_issuer.Organization)).Handles.ToLookup(one => one.Kind.IsPublic);
         var full = books[false].First(book => book.Kind.Name == "funding");
         using var copy = await _mirror.Node.Copies.OpenAsync(full.Key);
-        await UntilAsync(() => copy!.Core.ContiguousLengthBlocks == full.Core.Head.LengthBlocks);
+        await Wait.UntilAsync(() => copy!.Core.ContiguousLengthBlocks == full.Core.Head.LengthBlocks);
         var signed = await _mirror.Gate.Get<Cosigning>().LastAsync(IssuerDid);
         Assert.Empty(signed!.Books.Select(book => book.Key).Except(books[true].Select(book => book.Key)));
 
@@ -78,7 +79,7 @@ public sealed class RevocationTests : IAsyncDisposable
         for (var days = 0; days < 3; days++)
         {
             _lender.Clock.Advance(TimeSpan.FromDays(1));
-            await UntilAsync(async () => (await WitnessAsync()).SignedAt == _lender.Clock.GetUtcNow());
+            await Wait.UntilAsync(async () => (await WitnessAsync()).SignedAt == _lender.Clock.GetUtcNow());
         }
         Assert.True(Stopwatch.GetElapsedTime(began) >= 2 * 12 * Open.VisitEvery);
     }
@@ -97,7 +98,8 @@ public sealed class RevocationTests : IAsyncDisposable
         await DoAsync(borrower, "importWallet", $"file: {file.GetRawText()}, {Passphrase}");
         await DoAsync(_lender.Admin, "setTrustedIssuer", $$"""issuer: { did: "{{IssuerDid}}", categories: ["kyc"] }""");
         var project = await _lender.ProjectAsync("Newcomers", criteria: Criteria);
-        await UntilAsync(async () => await _lender.Gate.Get<KnownOrganizations>().FindAsync(IssuerDid) is not null);
+        await Wait.UntilAsync(
+            async () => await _lender.Gate.Get<KnownOrganizations>().FindAsync(IssuerDid) is not null);
         _lender.Clock.Advance(HandedList.FreshFor);
         var application = await _lender.KeptApplicationAsync(borrower, project);
         var applied = await borrower.DataAsync(LendingHouse.Apply, new { id = "apply", application });

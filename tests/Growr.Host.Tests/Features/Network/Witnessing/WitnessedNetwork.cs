@@ -7,7 +7,6 @@ using Growr.Features.Network.Witnessing;
 using Growr.Host.Demo;
 using Growr.Hypercore.Crypto;
 using Growr.Node.Running;
-using static Growr.Host.Tests.Node.Clustering.TestCluster;
 
 namespace Growr.Host.Tests.Features.Network.Witnessing;
 
@@ -47,7 +46,7 @@ public abstract class WitnessedNetwork : IAsyncLifetime
         await node.Gate.Get<KnownOrganizations>().FindAsync(Lender.Did) is { IsInConflict: true };
 
     /// <summary>Waits until a node shows the book of loans as one face has it now.</summary>
-    private protected static Task ShowsAsync(TestNode node, TwoFacedLender.Face face) => UntilAsync(async () =>
+    private protected static Task ShowsAsync(TestNode node, TwoFacedLender.Face face) => Wait.UntilAsync(async () =>
     {
         using var copy = await node.Node.Copies.OpenAsync(face.Loans.Core.Key);
         return copy?.WithRows("agg/")?.Head.IsSameAs(face.Loans.Core.Head) == true;

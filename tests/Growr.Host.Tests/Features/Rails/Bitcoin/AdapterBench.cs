@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Growr.Actors.Common;
 using Growr.Features.Core.Store;
 using Growr.Features.Rails.Providers.Bitcoin;
@@ -83,14 +82,12 @@ public abstract class AdapterBench(RegtestChain regtest, AdapterTables tables) :
     }
 
     /// <summary>For what is read beside the polls.</summary>
-    internal async Task PollUntilAsync(Func<bool> holds)
+    internal Task PollUntilAsync(Func<bool> holds) => Wait.UntilAsync(async () =>
     {
-        for (var began = Stopwatch.StartNew(); !holds(); await Task.Delay(10))
-        {
-            Assert.True(began.Elapsed < TimeSpan.FromSeconds(30), $"Only seen: {string.Join('\n', In.Values)}");
+        if (!holds())
             await PollAsync();
-        }
-    }
+        return holds();
+    }, () => string.Join('\n', In.Values));
 
     internal async Task MineAsync(int blocks = 1)
     {

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Growr.Host.Run;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
@@ -82,7 +81,7 @@ public sealed class BitcoinRunTests
         await journal.OpenAsync();
         await using var count = new SqliteCommand("SELECT count(*) FROM journal WHERE manifest LIKE @name", journal);
         count.Parameters.AddWithValue("name", manifest);
-        for (var began = Stopwatch.StartNew(); (long)(await count.ExecuteScalarAsync())! < times; await Task.Delay(100))
-            Assert.True(began.Elapsed < TimeSpan.FromMinutes(1), $"{manifest} was not stored {times} times.");
+        await Wait.UntilAsync(
+            $"{manifest} is stored {times} times", async () => (long)(await count.ExecuteScalarAsync())! >= times);
     }
 }

@@ -101,19 +101,9 @@ public sealed class RegtestChain : IAsyncLifetime
         "invalidateblock", await AskAsync("getblockhash", (await AskAsync("getblockcount")).GetInt32() - blocks + 1));
 
     /// <summary>Repeats a call until it succeeds.</summary>
-    public async Task WaitForAsync(string method, params object[] arguments)
-    {
-        for (var began = Stopwatch.StartNew(); ; await Task.Delay(50))
-            try
-            {
-                await Rpc.AskAsync(method, arguments, CancellationToken.None);
-                return;
-            }
-            catch (ChainException failed)
-            {
-                Assert.True(began.Elapsed < TimeSpan.FromMinutes(1), $"{method}: {failed.Message}");
-            }
-    }
+    public async Task WaitForAsync(string method, params object[] arguments) => Assert.Null(await Wait.ForAsync(
+        async () => await Record.ExceptionAsync(() => Rpc.AskAsync(method, arguments, CancellationToken.None)),
+        fault => fault is not ChainException));
 
     public async ValueTask DisposeAsync()
     {

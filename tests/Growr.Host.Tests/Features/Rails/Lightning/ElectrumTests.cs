@@ -49,10 +49,6 @@ public sealed class ElectrumTests
 
         async Task<long[]> BalancesAsync() => (await peer.SendAsync("balances")).Deserialize<long[]>()!;
 
-        async Task UntilAsync(Func<Task<bool>> holds)
-        {
-            for (var waited = Stopwatch.StartNew(); !await holds(); await Task.Delay(200))
-                Assert.True(waited.Elapsed < TimeSpan.FromSeconds(90), $"Waited in vain. {portal.Log}");
-        }
+        Task UntilAsync(Func<Task<bool>> holds) => Wait.UntilAsync(holds, () => $"{portal.Log}");
     }
 }

@@ -10,7 +10,6 @@ using Growr.Features.Network.Remote;
 using Growr.Features.Rails.Providers.Lightning;
 using Growr.Host.Tests.Features.Network.Remote;
 using Growr.Host.Tests.Features.Rails.Bitcoin;
-using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Web.Api;
 using Growr.Node.Running;
 
@@ -104,7 +103,7 @@ public sealed partial class PhonePayingTests
     {
         var source = await Office.SourceAsync(network);
         _deal = await house.Nodes.OfferAsync() with { Lender = Signer.Did(), Project = Office.Project.Value };
-        await TestCluster.UntilAsync(async () =>
+        await Wait.UntilAsync(async () =>
             await _deal.Investor.ListAsync($"networkProjects(projectKey: \"{Office.Project}\")", "organizationDid")
                 is [_]);
         return source;

@@ -46,7 +46,7 @@ public sealed class MovedPayoutTests(RegtestChain chain, PostgresServer server) 
         var second = await cluster.StartAsync(chain.WithBothRails(cluster.Settings("two")));
         await AbruptEnd.OfAsync(first.Node, second.Node);
         await ArriveAsync();
-        await TestCluster.UntilAsync(() => second.Node.Serves(_office.Tenant));
+        await Wait.UntilAsync(() => second.Node.Serves(_office.Tenant));
 
         _office = _office.On(second.Api.Gate);
         await AssertOnceAsync(payments);
@@ -157,7 +157,7 @@ public sealed class MovedPayoutTests(RegtestChain chain, PostgresServer server) 
         Assert.Empty(await _office.UnknownAsync());
     }
 
-    private Task UntilAsync(Func<Task<bool>> isSo) => TestCluster.UntilAsync(async () =>
+    private Task UntilAsync(Func<Task<bool>> isSo) => Wait.UntilAsync(async () =>
     {
         await _office.SettleAsync();
         return await isSo();

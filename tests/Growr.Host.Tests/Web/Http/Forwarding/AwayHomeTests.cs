@@ -6,7 +6,6 @@ using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
-using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
 using Growr.Web.Http;
@@ -108,7 +107,7 @@ public sealed class AwayHomeTests(AwayHomeTests.Member member) : IClassFixture<A
         {
             var before = _homes.Forgotten;
             await home.DisposeAsync();
-            await TestCluster.UntilAsync(() => _homes.Forgotten > before);
+            await Wait.UntilAsync(() => _homes.Forgotten > before);
             home = await HomeAsync(EchoAsync, port);
         }
         isOver = true;

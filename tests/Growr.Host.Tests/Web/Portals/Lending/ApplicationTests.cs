@@ -110,7 +110,7 @@ public sealed class ApplicationTests(LendingHouse house)
         var repaid = await admin.DoAsync(loan, "transfer", LoanDesk.Transfer("6300", "SHARED-RISK"));
         repaid.Says("We hold a deposit of KES 300.00.");
         repaid.Omits("returnDeposit");
-        await Node.Clustering.TestCluster.UntilAsync(async () =>
+        await Wait.UntilAsync(async () =>
             (await house.Node.Projects.Find(new(house.Organization), new(project)))!.OpenLoans == 0);
         await CommandAsync("closeProject", "reason: \"Over\", acceptLoss: true");
         await admin.DoAsync(loan, "returnDeposit");
