@@ -23,15 +23,16 @@ internal sealed class Guests(Stage stage, Cast cast, Story story) : IDisposable
     /// <summary>Makes the accounts, and lets their people lend and borrow until the story's year is over.</summary>
     public async Task<ReadyAccounts> MakeAsync()
     {
-        var admin = await JoinAsync("Grace Atieno");
-        (await stage.Get<AdminAccounts>().ConfirmAsync(admin.Id, by: null, new($"confirm:{admin.Id}"))).OrThrow();
+        var (admin, treasurer) = (await JoinAsync("Grace Atieno"), await JoinAsync("David Ouko"));
+        foreach (var one in (User[])[admin, treasurer])
+            (await stage.Get<AdminAccounts>().ConfirmAsync(one.Id, by: null, new($"confirm:{one.Id}"))).OrThrow();
         stage.Admin = stage.Admin with { User = admin.Id };
         var investor = await JoinAsync("Lakeside Fund", UserType.Investor);
         var (borrower, newcomer) =
             (await stage.RegisterAsync("Halima Njeri"), await stage.RegisterAsync("Juma Omondi"));
-        await PlayYearAsync(
+        await PlayYearAsync(stage.Admin with { User = treasurer.Id },
             new Caller(Role.Investor, investor.Id, investor.Tenant, stage.Admin.Session), borrower, newcomer);
-        List<User> people = [admin];
+        List<User> people = [admin, treasurer];
         foreach (var one in (Caller[])[stage.Agent, borrower, newcomer])
             people.Add((await stage.Get<UserAccounts>().FindAsync(one.User))!);
         people.Add(investor);
@@ -47,7 +48,7 @@ internal sealed class Guests(Stage stage, Cast cast, Story story) : IDisposable
 
     public void Dispose() => _turn.Dispose();
 
-    private async Task PlayYearAsync(Caller investor, Caller borrower, Caller newcomer)
+    private async Task PlayYearAsync(Caller treasurer, Caller investor, Caller borrower, Caller newcomer)
     {
         await story.CatchUpAsync();
         var goats = new Visits(stage, story.Project);
@@ -56,7 +57,7 @@ internal sealed class Guests(Stage stage, Cast cast, Story story) : IDisposable
         await stage.DoAsync(stage.Admin, new SetPublicContact("Grace Atieno, invest@ahero.example"));
         var seeds = await SeedProject.OpenAsync(stage, like: story.Project);
         _routine = new Routine(stage, cast, goats, seeds, investment, borrower);
-        _morning = new Morning(stage, _routine, seeds, borrower, newcomer);
+        _morning = new Morning(stage, _routine, seeds, treasurer, borrower, newcomer);
         for (var meetings = 0; meetings < MeetingsOfFirstYear; meetings++)
             await _routine.MeetAsync();
         await stage.Books.CaughtUpAsync();

@@ -1,13 +1,19 @@
+using Growr.Actors.Lending;
+using Growr.Features.Accounting;
 using Growr.Features.Core;
 using Growr.Features.Help;
+using Growr.Features.Loans;
+using Growr.Features.Reports;
 
 namespace Growr.Host.Demo;
 
 /// <summary>
 /// Brings the demo to a morning on which each visitor has something to do: one borrower's payment is due, another can
-/// apply, the agent has cash to bank, and applications and a call wait for the office.
+/// apply, the agent has cash to bank, and applications, a call and a waiver wait for the office. The past months are
+/// closed.
 /// </summary>
-internal sealed class Morning(Stage stage, Routine routine, SeedProject seeds, Caller borrower, Caller newcomer)
+internal sealed class Morning(
+    Stage stage, Routine routine, SeedProject seeds, Caller treasurer, Caller borrower, Caller newcomer)
 {
     public async Task PlayAsync()
     {
@@ -20,6 +26,11 @@ internal sealed class Morning(Stage stage, Routine routine, SeedProject seeds, C
         await ApplyAsync("Tabitha Oloo", 15_000, 6);
         await ApplyAsync("Elijah Koech", 22_000, 9);
         await stage.DoAsync(caller, new AskForHelp(HelpKind.Question));
+        await stage.DoAsync(treasurer, new WaiveCharges(
+            routine.Late!.Key, WaivedCharge.Penalty, Shillings.Of(100), "The borrower was in hospital."));
+        // The first closing includes all earlier months.
+        var closing = await stage.DoAsync(treasurer, new ProposeMonthClosing(stage.Today.AddMonths(-1)));
+        await stage.DoAsync(stage.Admin, new ConfirmMonthClosing(closing.Id));
     }
 
     private async Task<Caller> ApplyAsync(string name, int amount, int duration) =>

@@ -30,13 +30,17 @@ internal sealed class Routine(
     /// <summary>On the day of a meeting.</summary>
     public List<Borrowed> DueToday => _running[stage.Today.Day];
 
+    /// <summary>The loan of the borrower who stayed away last.</summary>
+    public Borrowed? Late { get; private set; }
+
     /// <summary>Goes to the next meeting, and holds it.</summary>
     public async Task MeetAsync()
     {
         await stage.TurnToAsync(NextMeeting);
         // Two loans join the list each month, so it is never the same borrower twice.
-        var absent = stage.Today.Day == AbsenceDay ? DueToday.ElementAtOrDefault(^5) : null;
-        await CollectAsync(DueToday.Where(loan => loan != absent));
+        if (stage.Today.Day == AbsenceDay)
+            Late = DueToday.ElementAtOrDefault(^5);
+        await CollectAsync(DueToday.Where(loan => loan != Late));
         await goats.BankCashAsync();
         if (stage.Today.Day == 1)
             await investment.PayYieldAsync();

@@ -92,6 +92,19 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
     }
 
     [Fact]
+    public async Task Two_admins_have_closed_the_past_months()
+    {
+        var admin = await AsAsync("Grace");
+        (await admin.GetAsync("office/month?month=2027-02")).Says("Closed by David Ouko and Grace Atieno.");
+        Assert.DoesNotContain("only admin", (await admin.GetAsync("office")).Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_request_of_the_other_admin_waits_in_the_inbox() => Assert.All(
+        ["Asked by David Ouko", "The borrower was in hospital."],
+        (await (await AsAsync("Grace")).GetAsync("office/inbox")).Says);
+
+    [Fact]
     public async Task The_borrower_has_an_instalment_to_pay_today() =>
         (await (await AsAsync("Halima")).GetAsync("my")).Says("Due today");
 

@@ -11,7 +11,7 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
 {
     private const string Typed =
         "Achieng Barasa Chebet Dalmas Esther Farida Gitau Otieno Wanjiru Halima Njeri Juma Omondi "
-        + "Pendo Wekesa Grace Atieno Lakeside Fund Kofi Mensah Ahero Growers";
+        + "Pendo Wekesa Grace Atieno Lakeside Fund Kofi Mensah Ahero Growers David Ouko";
 
     private static readonly string[] Unlinked = ["sign-out", "sign-in/back", "sign-in/back?code=c", "forgot/123456"];
 
