@@ -1,0 +1,176 @@
+// What each picture of the manual shows. `make` runs this in an empty folder.
+import { Visitor, browser, save, saveRow, withGrowr } from './visitor.mjs'
+
+const ADDRESS = /http:\/\/127\.0\.0\.1:\d+/
+const PHONE = 360
+const PASSWORD = 'nine goats under the tree'
+const PIN = '739154'
+
+// These are the steps of start.md, so change both together.
+async function start () {
+  const run = 'run --data trial --http 127.0.0.1:0'
+  let admin
+  await withGrowr(run, async printed => {
+    admin = await Visitor.at(`${await printed(ADDRESS)}/setup`)
+    await setUp(admin, await printed(/first operator: (\S+)\s/))
+    const member = await addMember(admin)
+    await openProject(admin)
+    await lend(admin, member)
+  })
+  // The demo offers no wallets.
+  await withGrowr(`${run} --bitcoin-network regtest`, async printed => {
+    await admin.page.goto(await printed(ADDRESS))
+    await admin.press('Money', 'Wallets', 'Connect a wallet')
+    save('wallets', await admin.top(720))
+  })
+}
+
+async function setUp (admin, code) {
+  await admin.fill({
+    'Setup code': code, 'Your name': 'Kofi Mensah', 'E-mail address': 'kofi@ahero.example',
+    'New password': PASSWORD, 'The same again': PASSWORD
+  })
+  await admin.press('Create my account')
+  await admin.setUpAuthenticator()
+  await admin.press('Create the first organization', 'New organization')
+  await admin.fill({
+    Name: 'Ahero Growers', 'Legal name': 'Ahero Growers Ltd', Country: 'Kenya (KES)',
+    'Name of the first admin': 'Grace Atieno', 'E-mail address of the first admin': 'grace@ahero.example'
+  })
+  await admin.press('Create the organization')
+  save('start-invitation', await admin.top(480))
+  const invitation = await admin.read('[role=status] .long')
+  await admin.press('Sign out')
+  await admin.page.goto(invitation)
+  await join(admin, 'grace@ahero.example', PASSWORD)
+  await admin.setUpAuthenticator()
+  save('start-checklist', await admin.top(700))
+}
+
+async function join (visitor, contact, secret) {
+  await visitor.fill({ 'Phone number or e-mail': contact, 'New PIN or password': secret, 'The same again': secret })
+  await visitor.press('Create my account')
+}
+
+async function addMember (admin) {
+  await admin.press('People', 'Invite somebody')
+  await admin.fill({ Name: 'Halima Njeri', 'Phone number': '0712 345678' })
+  await admin.press('Invite')
+  const member = await Visitor.at(await admin.read('[role=status] .long'), PHONE)
+  await join(member, '0712 345678', PIN)
+  await admin.press('People', 'Halima Njeri', 'Enter identity and membership')
+  await admin.fill({
+    'Date of birth': '1990-04-02', 'How thoroughly it was checked': 'Standard', 'Not on a sanctions': 'Yes, on no list',
+    'Member since': '2024-03-11', Standing: 'Good'
+  })
+  save('credentials', await admin.top(800))
+  await admin.press('Issue both')
+  return member
+}
+
+async function openProject (admin) {
+  await admin.press('Projects', 'New project')
+  await admin.fill({
+    Name: 'Dairy goats', 'All loans together': '500000', 'Smallest amount': '1000', 'Largest amount': '12000',
+    'Interest in percent a year': '24', 'Open for applications': true, 'Our own capital': '100000',
+    'Reference of the transfer': 'CAPITAL-1'
+  })
+  await admin.press('See what it costs')
+  save('new-project', await admin.top(900))
+  await admin.press('Save the project')
+}
+
+async function lend (admin, member) {
+  await member.press('Apply', 'See what it costs')
+  await member.fill({ Amount: '12000', 'Number of payments': '3' })
+  await member.press('See what it costs')
+  const cost = await member.top(640)
+  await member.fill({ 'The lender may check': true })
+  await member.press(/Apply for/)
+  await admin.press('Today', /asks for/, 'Approve')
+  await member.press('Loan', 'Read and sign')
+  const agreement = await member.top(640)
+  await member.fill({ 'I have read the agreement': true, PIN })
+  await member.press('Sign the agreement')
+  await admin.page.reload()
+  await admin.press(/Pay out/)
+  await member.press('Loan', 'Or confirm it here')
+  await saveRow('start-borrower', cost, agreement, await member.top(640))
+  await member.press(/in my hand/)
+
+  await admin.page.reload()
+  await admin.press('Take cash')
+  await member.press('Loan')
+  await admin.fill({ 'Code that the borrower says': await member.read('[data-code]') })
+  await saveRow('cash-code', await admin.top(700), await member.top(640))
+  await admin.press('Confirm', 'Print the receipt')
+  save('receipt', await admin.top(640))
+}
+
+async function signIn (address, name, width) {
+  const visitor = await Visitor.at(`${address}/sign-in`, width)
+  await visitor.press(name)
+  return visitor
+}
+
+const office = marketplace => withGrowr('demo --serve', async printed => {
+  const address = await printed(ADDRESS)
+  const admin = await signIn(address, /Grace/)
+  const borrower = await signIn(address, /Halima/, PHONE)
+  await saveRow('overview', await admin.top(900), marketplace, await borrower.top(700))
+  for (const [name, height, ...labels] of [
+    ['inbox', 600, 'Inbox'],
+    ['late-loan', 800, 'Check and decide'],
+    ['people', 620, 'People'],
+    ['application', 760, 'Today', /Tabitha Oloo asks/],
+    ['collection-sheet', 640, 'Collection sheet'],
+    ['reverse', 900, 'Collect', 'Reverse a payment'],
+    ['capital', 760, 'Projects', /Dairy goats/, 'Capital'],
+    ['investors', 760, 'Investors'],
+    ['providers', 720, 'Money', 'Mobile money', 'Connect a provider', 'Enter what the provider gave you']
+  ]) {
+    await admin.press(...labels)
+    save(name, await admin.top(height))
+  }
+  await admin.page.goto(`${address}/office/month?month=2027-01`)
+  save('month-end', await admin.top(860))
+  await sendFiles(admin)
+
+  const investor = await signIn(address, /Lakeside/)
+  await investor.press('Portfolio')
+  save('portfolio', await investor.top(640))
+  await investor.press('Discover')
+  save('discover', await investor.top(700))
+})
+
+async function sendFiles (admin) {
+  await admin.press('People', 'Import')
+  await admin.fill({
+    File: ['Member no,Name,Mobile,Joined', 'M-101,Mary Akoth,0712 345601,14/03/2021',
+      'M-102,John Barasa,0712 345602,22/07/2022', 'M-103,Ruth Chebet,0712 34,30/01/2023']
+  })
+  await admin.press('Check the file')
+  save('import', await admin.top(900))
+  await admin.press('Money', 'Reconcile a statement')
+  await admin.fill({
+    Statement: ['Date,Reference,Details,Amount', '2027-02-04,FT27035K81,Transfer from Halima Njeri,1755.00']
+  })
+  await admin.press('Send the file')
+  save('reconcile', await admin.top(720))
+}
+
+const network = () => withGrowr('demo --network --serve', async printed => {
+  const investor = await signIn(await printed(/Heron Fund +fund +(http:\/\/[\d.:]+)/), /Heron/)
+  const marketplace = await investor.top(800)
+  save('marketplace', marketplace)
+  await investor.press('Other nodes', /Dairy goats/)
+  save('remote-investment', await investor.top(760))
+  return marketplace
+})
+
+const sets = { start, demo: async () => office(await network()) }
+try {
+  for (const name of process.argv.length > 2 ? process.argv.slice(2) : Object.keys(sets)) await sets[name]()
+} finally {
+  await browser.close()
+}
