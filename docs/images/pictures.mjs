@@ -160,7 +160,7 @@ async function sendFiles (admin) {
 }
 
 const network = () => withGrowr('demo --network --serve', async printed => {
-  const investor = await signIn(await printed(/Heron Fund +fund +(http:\/\/[\d.:]+)/), /Heron/)
+  const investor = await signIn(await printed(/Heron Fund\W+fund\W+(http:\/\/[\d.:]+)/), /Heron/)
   const marketplace = await investor.top(800)
   save('marketplace', marketplace)
   await investor.press('Other nodes', /Dairy goats/)
