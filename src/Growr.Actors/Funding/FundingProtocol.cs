@@ -152,10 +152,13 @@ public static class FundingCommands
     public sealed record ConfirmRefund(EntityId EntityId, CommandId CommandId, ActorId By, FundingKey FundingKey)
         : IFundingCommand
     {
+        /// <summary>True if the approval policy lets one admin do both parts.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsAlone { get; init; }
+
         /// <summary>How the project's loans stand.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public LoanSums? Loans { get; init; }
 
-        IEntityCommand IEntityCommand.AsMeant => this with { Loans = null };
+        IEntityCommand IEntityCommand.AsMeant => this with { Loans = null, IsAlone = false };
     }
 
     public sealed record RejectRefund(EntityId EntityId, CommandId CommandId, ActorId By, FundingKey FundingKey)

@@ -51,7 +51,7 @@ internal static class OutOfOrderRefunds
     private static Decision<IFundingEvent> Confirm(FundingAccount account, ConfirmRefund confirm, EventMeta meta)
     {
         if (Open(account, confirm.FundingKey) is not { Row: var row } proposal) return NothingProposed;
-        if (proposal.ProposedBy == confirm.By)
+        if (proposal.ProposedBy == confirm.By && !confirm.IsAlone)
             return Refuse(Codes.Forbidden, "You cannot confirm your own proposal. Another admin has to do it.");
         if (Fault(account, row) is { } fault) return fault;
         var after = account.Apply(new FundingRepaid(meta, account.Key, row));

@@ -154,10 +154,13 @@ public static class LoanCommands
     /// <summary>Second person: the open proposal becomes true. FORBIDDEN for the one who proposed it, CONFLICT when another one is open than was read.</summary>
     public sealed record ConfirmProposal(EntityId EntityId, CommandId CommandId, ActorId By, DateOnly On) : ILoanCommand
     {
+        /// <summary>True if the approval policy lets one admin do both parts.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsAlone { get; init; }
+
         /// <summary>The number of the proposal that was read; null, from nodes of before, for whichever is open.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? Proposal { get; init; }
 
-        IEntityCommand IEntityCommand.AsMeant => this with { On = default };
+        IEntityCommand IEntityCommand.AsMeant => this with { On = default, IsAlone = false };
     }
 
     /// <summary>Ends the open proposal, or withdraws the plan that waits for the borrower's signature.</summary>

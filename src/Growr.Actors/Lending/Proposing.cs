@@ -56,7 +56,7 @@ internal static class Proposing
             return Refuse(Codes.Conflict, $"Proposal {read} is no longer open; the open one is {proposal.Number}. "
                 + $"Read the loan again before you confirm.") with { Field = "proposal" };
         if (confirm.By == ActorId.System) return NoPerson;
-        if (confirm.By == proposal.By)
+        if (confirm.By == proposal.By && !confirm.IsAlone)
             return Refuse(Codes.Forbidden, "You cannot confirm your own proposal. Another admin has to do it.");
         var account = loan.Account!;
         if (confirm.On < account.AsOf)

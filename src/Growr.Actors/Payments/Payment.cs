@@ -96,7 +96,7 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
         : Status != PaymentStatus.Pending || Stage != PaymentStage.Idle ? IllegalIn("confirmed")
         : facts is { Rail: PaymentRail.Cash or PaymentRail.Bank } or { Direction: PaymentDirection.Repayment }
             ? Refuse(Codes.IllegalState, "The node sends only payments that go to a borrower's phone or wallet.")
-        : facts.NeedsChecker && hand.By == facts.By
+        : facts.NeedsChecker && hand.By == facts.By && !hand.IsAlone
             ? Refuse(Codes.Forbidden, "You entered this payment yourself. Another admin has to confirm it.")
         : Accept<IPaymentEvent>(new HandedToRail(meta, Key));
 
@@ -112,7 +112,7 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
     {
         if (Status != PaymentStatus.Confirmed || Stage != PaymentStage.Idle) return IllegalIn("taken back");
         var isByTwo = reverse.ApprovedBy is { } second && second != reverse.By;
-        return isByTwo || reverse.By == ActorId.System
+        return isByTwo || reverse.IsAlone || reverse.By == ActorId.System
             ? Accept<IPaymentEvent>(new ReversalBegun(meta, Key, reverse.ApprovedBy, reverse.Reason))
             : Refuse(Codes.Forbidden, $"Reversing {facts.Amount} needs two admins: one who asks for it, and another "
                 + $"one who confirms it.");

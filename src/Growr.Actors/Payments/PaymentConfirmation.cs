@@ -19,7 +19,7 @@ internal static class PaymentConfirmation
         if (payment.Code is not { } code)
             return Refuse(Codes.Validation, "This payment has no code. Confirm it with its reference at the bank or "
                 + "provider (proof).");
-        if (facts.NeedsChecker && confirm.By == facts.By)
+        if (facts.NeedsChecker && confirm.By == facts.By && !confirm.IsAlone)
             return Refuse(Codes.Forbidden, "You entered this payment yourself. Another admin has to confirm it.");
         // The cash is on the float of who asked for the code: nobody else takes it for him.
         if (facts.Direction == PaymentDirection.Repayment && confirm.Method == ConfirmationMethod.AgentCode && confirm.By != facts.By)
@@ -42,7 +42,7 @@ internal static class PaymentConfirmation
         if (payment.Status != PaymentStatus.Pending || payment.Stage != PaymentStage.Idle) return payment.IllegalIn("confirmed");
         if (payment.Code is not null)
             return Refuse(Codes.Validation, "This payment is in cash. Confirm it with the borrower's code.");
-        if (facts.NeedsChecker && confirm.By == facts.By)
+        if (facts.NeedsChecker && confirm.By == facts.By && !confirm.IsAlone)
             return Refuse(Codes.Forbidden, "You entered this payment yourself. Another admin has to confirm it.");
         if (ProofIds.FaultOf(confirm.Proof) is { } wrong) return wrong;
         if (facts.Proof is { } entered && !Reference.IsSame(entered, confirm.Proof))

@@ -29,8 +29,9 @@ public sealed class PaymentGateway(IEntityRouter router, ITenantKeys keys, TimeS
         DateOnly on, DateOnly? valueDate = null) => SendCode(payment, command, hash =>
             new RequestPaymentCode(payment, command, by, loan, project, PaymentRail.Cash, amount, on, hash) { ValueDate = valueDate });
 
-    public Task<CommandReply> Confirm(EntityId payment, CommandId command, ActorId by, string code, ConfirmationMethod method, DateOnly? on = null) =>
-        Send(new ConfirmByCode(payment, command, by, _codes.Hash(payment, code), method) { On = on });
+    public Task<CommandReply> Confirm(EntityId payment, CommandId command, ActorId by, string code, ConfirmationMethod method,
+        DateOnly? on = null, bool isAlone = false) =>
+        Send(new ConfirmByCode(payment, command, by, _codes.Hash(payment, code), method) { On = on, IsAlone = isAlone });
 
     /// <summary>Voids the payment that a loan waits for if nobody entered its code in time.</summary>
     public async Task Lapse(LoanView loan)

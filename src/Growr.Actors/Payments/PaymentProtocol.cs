@@ -162,10 +162,13 @@ public static class PaymentCommands
     public sealed record ConfirmByCode(EntityId EntityId, CommandId CommandId, ActorId By, string CodeHash, ConfirmationMethod Method)
         : IPaymentCommand
     {
+        /// <summary>True if the approval policy lets one admin do both parts.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsAlone { get; init; }
+
         /// <summary>The tenant's business date. Null from previous nodes: then the payment keeps the day of its order.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? On { get; init; }
 
-        IEntityCommand IEntityCommand.AsMeant => this with { On = null };
+        IEntityCommand IEntityCommand.AsMeant => this with { On = null, IsAlone = false };
     }
 
     /// <summary>A disbursement without code is confirmed by what proves it. DUPLICATE when the proof was used before, VALIDATION for a value date
@@ -173,20 +176,27 @@ public static class PaymentCommands
     public sealed record ConfirmByProof(EntityId EntityId, CommandId CommandId, ActorId By, string Proof, ConfirmationMethod Method)
         : IPaymentCommand
     {
+        /// <summary>True if the approval policy lets one admin do both parts.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsAlone { get; init; }
+
         /// <summary>The tenant's business date. Null from previous nodes: then the payment keeps the day of its order.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? On { get; init; }
 
         /// <summary>The day the money moved, if it is neither <see cref="On"/> nor the day named with the order.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? ValueDate { get; init; }
 
-        IEntityCommand IEntityCommand.AsMeant => this with { On = null };
+        IEntityCommand IEntityCommand.AsMeant => this with { On = null, IsAlone = false };
     }
 
     /// <summary>
     /// A second person lets the node send the money. From then on only the node confirms or ends the payment, because
     /// a payment that people end could be made again while its money is on its way.
     /// </summary>
-    public sealed record HandToRail(EntityId EntityId, CommandId CommandId, ActorId By) : IPaymentCommand;
+    public sealed record HandToRail(EntityId EntityId, CommandId CommandId, ActorId By) : IPaymentCommand
+    {
+        /// <summary>True if the approval policy lets one admin do both parts.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsAlone { get; init; }
+    }
 
     /// <summary>The provider says no.</summary>
     public sealed record FailPayment(EntityId EntityId, CommandId CommandId, ActorId By, string Reason) : IPaymentCommand;
@@ -195,7 +205,13 @@ public static class PaymentCommands
     public sealed record ExpirePayment(EntityId EntityId, CommandId CommandId, ActorId By) : IPaymentCommand;
 
     /// <summary>Takes a confirmed payment back. FORBIDDEN unless two different persons, or the system, want it.</summary>
-    public sealed record ReversePayment(EntityId EntityId, CommandId CommandId, ActorId By, ActorId? ApprovedBy, string Reason) : IPaymentCommand;
+    public sealed record ReversePayment(EntityId EntityId, CommandId CommandId, ActorId By, ActorId? ApprovedBy, string Reason) : IPaymentCommand
+    {
+        /// <summary>True if the approval policy lets one admin do both parts.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsAlone { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with { IsAlone = false };
+    }
 
     /// <summary>
     /// The loan says that the money of this repayment goes elsewhere since another payment came late or was taken back. Retryable

@@ -51,7 +51,7 @@ public sealed record Payout(EntityId Id) : IAggregate<Payout, IPayoutCommand, IP
     {
         { Order: null } or { IsBooked: true } => null,
         { Status: Ordered } => new("take the payment over",
-            new PaymentCommands.HandToRail(Payment, Step, OrderedBy!.By)),
+            new PaymentCommands.HandToRail(Payment, Step, OrderedBy!.By) { IsAlone = Order.IsAlone }),
         { Status: Paid, Receipt: { } paid } => new("confirm the payment",
             new PaymentCommands.ConfirmByProof(Payment, Step, ActorId.System, paid.Proof, ConfirmationMethod.Provider)
             {

@@ -82,6 +82,10 @@ public enum PayoutDoubt
 /// <param name="On">The business date of the order.</param>
 public sealed record PayoutOrder(string Provider, string Account, Money Amount, DateOnly On)
 {
+    /// <summary>True if the approval policy let the admin who entered the payment send it too.</summary>
+    [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsAlone { get; init; }
+
     /// <summary>From it follows the provider's ID of the order. Null where that follows from the payment's key.
     /// </summary>
     [Since(Releases.Third), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

@@ -47,6 +47,9 @@ public static class SightCommands
     public sealed record Book(EntityId EntityId, CommandId CommandId, ActorId By, ArrivalBooking Booking)
         : IArrivalCommand
     {
+        /// <summary>True if the approval policy lets one admin do both parts.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsAlone { get; init; }
+
         /// <summary>True if two admins must ask for it, although it was not dismissed.</summary>
         public bool NeedsSecond { get; init; }
     }

@@ -74,7 +74,7 @@ internal static class SightRules
     {
         var booking = book.Booking;
         // What was dismissed may have been sent back.
-        if ((book.NeedsSecond || money.Status == Dismissed)
+        if ((book.NeedsSecond || money.Status == Dismissed) && !book.IsAlone
             && (money.Wish?.For != booking.For || money.Wish.By == book.By))
             return Then(new BookingWished(meta, booking.For));
         if (money.LastBooking is { } last && last.Value.Amount.Currency == booking.Value.Amount.Currency)

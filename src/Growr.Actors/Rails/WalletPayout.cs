@@ -100,7 +100,7 @@ public sealed record WalletPayout(EntityId Id) : IAggregate<WalletPayout, IWalle
             IntentId = refund.IntentId.Value,
             ValueDate = order.On,
         }, refund.Loans)
-        : new PaymentCommands.HandToRail(Payment, Step, by);
+        : new PaymentCommands.HandToRail(Payment, Step, by) { IsAlone = order.IsAlone };
 
     private IEntityCommand Book(WalletOrder order, PayoutReceipt paid) => order.Refund is { } refund
         ? new FundingCommands.Refund(Funds, Step, Node, Entry, refund.SourceId, order.Amount, refund.Kind,

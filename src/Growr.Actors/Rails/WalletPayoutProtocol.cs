@@ -27,7 +27,12 @@ public enum PayoutManner
 /// <param name="LoanKey">Null for a refund to an investor.</param>
 /// <param name="Refund">Null for money to a borrower.</param>
 public sealed record WalletOrder(
-    string Provider, ProjectKey ProjectKey, Money Amount, DateOnly On, LoanKey? LoanKey, RefundOrder? Refund);
+    string Provider, ProjectKey ProjectKey, Money Amount, DateOnly On, LoanKey? LoanKey, RefundOrder? Refund)
+{
+    /// <summary>True if the approval policy let the admin who entered the payment send it too.</summary>
+    [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsAlone { get; init; }
+}
 
 /// <summary>Whose capital goes back, and how the project's loans stood when that was ordered.</summary>
 public sealed record RefundOrder(IntentId IntentId, string SourceId, FundingKind Kind, LoanSums? Loans);
@@ -98,7 +103,11 @@ public static class WalletPayoutCommands
 
     /// <summary>A second admin sends a refund; or a payout gets another fee or rate.</summary>
     public sealed record Prepare(EntityId EntityId, CommandId CommandId, ActorId By, PayoutDraft Draft)
-        : IWalletPayoutCommand;
+        : IWalletPayoutCommand
+    {
+        /// <summary>True if the approval policy lets one admin do both parts.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsAlone { get; init; }
+    }
 
     /// <summary>Granted before anything leaves. The box has the signed transaction; null for an invoice.</summary>
     public sealed record Release(EntityId EntityId, CommandId CommandId, ActorId By, string? Box)
@@ -116,7 +125,11 @@ public static class WalletPayoutCommands
     /// <summary>An admin says that it is paid, or without a receipt that it is not.</summary>
     public sealed record Judge(
         EntityId EntityId, CommandId CommandId, ActorId By, PayoutReceipt? Receipt, SeenSpend? Spend, bool IsVoid,
-        bool IsProposerGone) : IWalletPayoutCommand;
+        bool IsProposerGone) : IWalletPayoutCommand
+    {
+        /// <summary>True if the approval policy lets one admin do both parts.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsAlone { get; init; }
+    }
 
     /// <summary>An admin has seen its failure, or what was wrong with its payment.</summary>
     public sealed record Acknowledge(EntityId EntityId, CommandId CommandId, ActorId By) : IWalletPayoutCommand;

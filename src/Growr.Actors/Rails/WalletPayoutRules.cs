@@ -16,7 +16,7 @@ internal sealed class WalletPayoutRules(WalletPayoutView payout, EventMeta meta)
 
     public Decision<IWalletPayoutEvent> Decide(IWalletPayoutCommand command) => command switch
     {
-        Prepare prepare => Draft(prepare.Draft),
+        Prepare prepare => Draft(prepare.Draft, prepare.IsAlone),
         Release { Box: null } => payout.Doubt is not null || !payout.MaySendInvoice(meta.At) ? SentAlready
             : payout.IsOut ? Then() : Then(new Released(meta, null)),
         Release signed => Sign(signed),
@@ -34,9 +34,9 @@ internal sealed class WalletPayoutRules(WalletPayoutView payout, EventMeta meta)
         _ => throw new UnreachableException(command.GetType().Name),
     };
 
-    private Decision<IWalletPayoutEvent> Draft(PayoutDraft draft) => payout switch
+    private Decision<IWalletPayoutEvent> Draft(PayoutDraft draft, bool isAlone) => payout switch
     {
-        { Status: ToApprove } => meta.By == payout.OrderedBy.By
+        { Status: ToApprove } => meta.By == payout.OrderedBy.By && !isAlone
             ? Refuse(Codes.Forbidden, "You entered this payment yourself. Another admin has to confirm it.")
             : Then(new PayoutPrepared(meta, draft)),
         _ when !payout.IsOpen() || payout.Doubt is not null || payout.Manner() == PayoutManner.Invoice => NoDecision,
@@ -106,9 +106,10 @@ internal sealed class WalletPayoutRules(WalletPayoutView payout, EventMeta meta)
             return Refuse(Codes.IllegalState, "This payout is on its way and may still be paid. Wait for its outcome.");
         if (judge.Spend is { IsFinal: false } or { IsFree: false })
             return Refuse(Codes.IllegalState, "This transfer is not confirmed yet, or belongs to another payment.");
-        if (payout.Proposal is not { } first || first.Proof != paid?.Proof || judge.IsProposerGone)
+        var first = judge.IsProposerGone ? null : payout.Proposal;
+        if (!judge.IsAlone && (first is null || first.Proof != paid?.Proof))
             return Then(new Proposed(meta, paid?.Proof));
-        return first.By == meta.By
+        return !judge.IsAlone && first?.By == meta.By
             ? Refuse(Codes.Forbidden, "You cannot confirm your own proposal. Another admin has to do it.")
             : paid is null ? Then(new Ended(meta, null))
             : judge.Spend is { } spend ? Then(new Seen(meta, spend.Proof), Settle(paid, spend))

@@ -120,6 +120,10 @@ public sealed record Organization
     [Since(Releases.Third)]
     public ImmutableArray<ClosedBook>? ClosedBooks { get; init; }
 
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    [Since(Releases.Fourth)]
+    public ApprovalPolicy ApprovalPolicy { get; init; }
+
     /// <summary>The edition that is written; null for the first one.</summary>
     [JsonIgnore]
     public string? BookEdition => BookEditions?[^1];

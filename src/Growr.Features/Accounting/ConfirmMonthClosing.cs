@@ -1,5 +1,5 @@
 using Growr.Actors.Tenancy;
-using Growr.Features.Accounts;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
 
@@ -11,18 +11,14 @@ namespace Growr.Features.Accounting;
 /// </summary>
 /// <param name="Id">ID of the proposal.</param>
 [Needs(Act.MoveLoans)]
-internal sealed record ConfirmMonthClosing(string Id) : Command<MonthClosing>
+internal sealed record ConfirmMonthClosing(string Id) : ApprovingCommand<MonthClosing>
 {
     protected override async Task<MonthClosing> RunAsync(Call call)
     {
         var proposal = (await call.Get<Months>().AllAsync(call.OwnTenant)).Find(one => one.Id == Id) ?? throw Gone();
         if (proposal.ClosedBy is not null)
             return proposal;
-        if (proposal.ProposedBy == call.User)
-            throw new RefusedError(Codes.Forbidden, "You proposed to close this month. Another admin must confirm it.");
-        if (!await call.Get<AdminAccounts>().AreApartAsync(proposal.ProposedBy, call.User))
-            throw new RefusedError(Codes.Forbidden, "One person may be behind your account and the one that proposed "
-                + "this. Ask a third admin or an operator to confirm the account that was invited or changed.");
+        await call.Get<Approvals>().RequireAsync(call, ApprovalRule.ClosingMonth, proposal.ProposedBy);
         var now = DateTimeOffset.FromUnixTimeMilliseconds(call.Now.ToUnixTimeMilliseconds());
         return await call.Get<AccountsStore>().DoAsync(async db =>
         {

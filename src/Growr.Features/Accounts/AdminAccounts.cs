@@ -7,8 +7,7 @@ namespace Growr.Features.Accounts;
 /// <summary>Keeps who has set up the accounts of staff, as <see cref="AdminAccount"/> needs it.</summary>
 internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, DoneCommands commands)
 {
-    public Task<bool> AreApartAsync(ActorId one, ActorId other) =>
-        store.DoAsync(async db => (await FindAsync(db, one)).IsApartFrom(await FindAsync(db, other)));
+    public Task<AdminAccount> FindAsync(ActorId id) => store.DoAsync(db => FindAsync(db, id));
 
     /// <summary>From now on the account counts as a person of its own.</summary>
     /// <param name="id">Of an admin.</param>

@@ -91,9 +91,6 @@ internal sealed class UserAccounts(AccountsStore store, AccountKeys keys, Secret
             return new Answer<(User, IReadOnlyList<EntityId>)>.Granted((Shown(row), ended));
         });
 
-    /// <summary>Whether somebody was removed, blocked or erased, so that their word no longer counts.</summary>
-    public async Task<bool> IsGoneAsync(ActorId person) => await FindAsync(person) is { Status: not UserStatus.Active };
-
     /// <summary>Closes an account, as part of a unit of work.</summary>
     internal Task LeaveAsync(AccountsDb db, UserRow row)
     {

@@ -86,6 +86,9 @@ internal sealed class UserRow : ISealedRow
     /// </summary>
     public string? SetUpBy { get; set; }
 
+    /// <summary>True for an admin who is declared to operate the node too. It is never taken back.</summary>
+    public bool IsOperator { get; set; }
+
     /// <summary>Counts changes; a change of a row that has changed meanwhile is not stored.</summary>
     public long Version { get; set; }
 

@@ -38,7 +38,7 @@ internal sealed record Call(Gate Gate, Caller Caller, Scope Scope)
     /// <summary>The client's own ID of a command.</summary>
     public string? ClientId { private get; init; }
 
-    public UseCase? Asked { private get; init; }
+    public UseCase? Asked { get; init; }
 
     /// <summary>
     /// The last writes of a command, which need no commit of their own: if it succeeds, they are stored with its entry

@@ -1,5 +1,6 @@
 using Growr.Actors.Funding;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
 
 namespace Growr.Features.Funding;
 
@@ -7,14 +8,19 @@ namespace Growr.Features.Funding;
 /// <param name="ProjectKey">Key of the project.</param>
 /// <param name="FundingKey">The refund: `key` of its row in `outOfOrderRefunds`.</param>
 [Needs(Act.HandleFunding)]
-internal sealed record ConfirmRefund(ProjectKey ProjectKey, FundingKey FundingKey) : Command<FundingRowView>
+internal sealed record ConfirmRefund(ProjectKey ProjectKey, FundingKey FundingKey) : ApprovingCommand<FundingRowView>
 {
     protected override async Task<FundingRowView> RunAsync(Call call)
     {
         var account = await call.AccountAsync(ProjectKey);
-        var confirm = new FundingCommands.ConfirmRefund(call.FundsOf(ProjectKey), call.Command, call.User, FundingKey);
-        (await call.Node.Funding.Send(confirm with { Loans = await call.UseDepositsAsync(account) })).OrThrow();
         var proposal = (account.OutOfOrder ?? []).FirstOrDefault(one => one.Row.Key == FundingKey);
-        return await call.ShownAsync(ProjectKey, FundingKey, proposal?.Row.IntentId);
+        if (proposal is null)
+            throw RefusedError.NotFound("No such refund waits for a second admin.");
+        var isAlone = proposal.ConfirmedBy is null && await call.Get<Approvals>()
+            .RequireAsync(call, ApprovalRule.RefundingOutOfOrder, proposal.ProposedBy) == Approved.Alone;
+        var confirm = new FundingCommands.ConfirmRefund(call.FundsOf(ProjectKey), call.Command, call.User, FundingKey);
+        confirm = confirm with { IsAlone = isAlone, Loans = await call.UseDepositsAsync(account) };
+        (await call.Node.Funding.Send(confirm)).OrThrow();
+        return await call.ShownAsync(ProjectKey, FundingKey, proposal.Row.IntentId);
     }
 }

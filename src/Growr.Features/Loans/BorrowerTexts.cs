@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
+using Growr.Features.Accounts.Approving;
 
 namespace Growr.Features.Loans;
 
@@ -9,7 +10,7 @@ namespace Growr.Features.Loans;
 /// that people type. They are sealed on their way in; events and books have the box alone, which nothing opens once the
 /// borrower's record is erased.
 /// </summary>
-internal sealed partial class BorrowerTexts(GrowrNode node, AccountKeys keys, LoanLookup lookup)
+internal sealed partial class BorrowerTexts(GrowrNode node, AccountKeys keys, LoanLookup lookup) : ILoanReasons
 {
     public const string Mark = "sealed:";
 
@@ -22,6 +23,8 @@ internal sealed partial class BorrowerTexts(GrowrNode node, AccountKeys keys, Lo
         var whose = keys.SealAlike(place, Borrower, borrower.Value);
         return $"{Mark}{loan}:{whose}:{PersonalText.Seal(names, place, text)}";
     }
+
+    public Task<string> SealAsync(Call call, LoanKey loan, string reason) => call.ReasonAsync(loan, reason);
 
     /// <summary>Null once its borrower's record is erased. A text that is not sealed stays as it is.</summary>
     public async Task<string?> OpenedAsync(TenantId tenant, string text)

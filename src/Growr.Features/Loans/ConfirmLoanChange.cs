@@ -1,6 +1,6 @@
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
-using Growr.Features.Accounts;
+using Growr.Features.Accounts.Approving;
 
 namespace Growr.Features.Loans;
 
@@ -11,16 +11,19 @@ namespace Growr.Features.Loans;
 /// <param name="Key">Key of the loan.</param>
 /// <param name="Proposal">Number of the proposal that you have read.</param>
 [Needs(Act.MoveLoans)]
-internal sealed record ConfirmLoanChange(LoanKey Key, int Proposal) : Command<LoanView>
+internal sealed record ConfirmLoanChange(LoanKey Key, int Proposal) : ApprovingCommand<LoanView>
 {
     protected override async Task<LoanView> RunAsync(Call call)
     {
-        if ((await call.LoanAsync(Key)).Proposal is { } open && open.Number == Proposal
-            && await call.Get<UserAccounts>().IsGoneAsync(open.By))
-            throw new RefusedError(Codes.IllegalState,
-                "The admin who proposed this change has left or is blocked. Reject it, and propose it again.");
+        var open = (await call.LoanAsync(Key)).Proposal;
+        var isAlone = open?.Number == Proposal
+            && await call.Get<Approvals>().RequireAsync(call, ApprovalRule.ChangingLoan, open.By, Key) == Approved.Alone;
         var loan = await call.DecideAsync(Key, (id, today) =>
-            new LoanCommands.ConfirmProposal(id, call.Command, call.User, today) { Proposal = Proposal });
+            new LoanCommands.ConfirmProposal(id, call.Command, call.User, today)
+            {
+                Proposal = Proposal,
+                IsAlone = isAlone,
+            });
         // The corrected list of an import that was taken back must find its number free.
         if (loan.Status == LoanStatus.Cancelled)
             await call.Books.CaughtUpAsync();

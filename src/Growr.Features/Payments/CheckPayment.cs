@@ -1,5 +1,5 @@
 using Growr.Actors.Tenancy;
-using Growr.Features.Accounts;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Loans;
 using Growr.Features.Rails;
 
@@ -22,7 +22,8 @@ internal sealed record CheckPayment(PaymentKey Key) : Query<PaymentCheck>
         var obstacle = await call.Get<PayoutObstacles>().OfPaymentAsync(facts, loan);
         return new(
             phone ?? (facts.Target is { } box ? await call.Get<PayoutTargets>().OpenedAsync(call.Tenant, box) : null),
-            phone is not null && !isOwn, await call.Get<AdminAccounts>().AreApartAsync(facts.By, call.User),
+            phone is not null && !isOwn,
+            await call.Get<Approvals>().RefusalAsync(call, ApprovalRule.SendingPayout, facts.By) is null,
             obstacle is null ? null : call.Caller.Language.Say(obstacle.Message));
     }
 }
@@ -30,8 +31,8 @@ internal sealed record CheckPayment(PaymentKey Key) : Query<PaymentCheck>
 /// <summary>Where the money of a payment goes, and what speaks against sending it.</summary>
 /// <param name="Target">Phone number, account or address, as it will be paid; null if there is none.</param>
 /// <param name="IsOtherPhone">True if the money goes to a phone number that is not the borrower's own.</param>
-/// <param name="IsSecondPerson">False if you entered the payment, or one person may be behind your account and the one
-/// that did: `sendPayout` refuses you then.</param>
+/// <param name="IsSecondPerson">False if the approval policy does not let you confirm this payment: `sendPayout`
+/// refuses you then.</param>
 /// <param name="Obstacle">Why the money must not be sent now, in words; null if nothing speaks against it.</param>
 public sealed record PaymentCheck(string? Target, bool IsOtherPhone, bool IsSecondPerson, string? Obstacle)
 {

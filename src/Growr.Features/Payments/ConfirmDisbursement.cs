@@ -1,5 +1,6 @@
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
 
 namespace Growr.Features.Payments;
 
@@ -13,7 +14,8 @@ namespace Growr.Features.Payments;
 /// the business date. For payments confirmed by a proof. Not in the future, and not before the loan.</param>
 [Needs(Act.CollectCash), Essential]
 internal sealed record ConfirmDisbursement(
-    PaymentKey Key, string? Code = null, string? Proof = null, DateOnly? ValueDate = null) : Command<PaymentView>
+    PaymentKey Key, string? Code = null, string? Proof = null, DateOnly? ValueDate = null)
+    : ApprovingCommand<PaymentView>
 {
     protected override Task<PaymentView> RunAsync(Call call) =>
         new Confirmation(Key, Code, Proof, ValueDate).SendAsync(call, way => way == PaymentDirection.Disbursement);

@@ -1,4 +1,5 @@
 using Growr.Actors.Payments;
+using Growr.Features.Accounts.Approving;
 
 namespace Growr.Features.Payments;
 
@@ -11,7 +12,7 @@ namespace Growr.Features.Payments;
 /// <param name="Proof">Reference of the payment at the provider or the bank, for all other rails.</param>
 [ForRepaying, Essential]
 internal sealed record ConfirmRepayment(PaymentKey Key, string? Code = null, string? Proof = null)
-    : Command<PaymentView>
+    : ApprovingCommand<PaymentView>
 {
     protected override Task<PaymentView> RunAsync(Call call) =>
         new Confirmation(Key, Code, Proof, ValueDate: null).SendAsync(call, way => way == PaymentDirection.Repayment);

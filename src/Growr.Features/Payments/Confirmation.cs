@@ -1,7 +1,7 @@
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
-using Growr.Features.Accounts;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Loans;
 using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
@@ -22,14 +22,11 @@ internal sealed record Confirmation(PaymentKey Key, string? Code, string? Proof,
         if (Code is not null && ValueDate is not null)
             throw RefusedError.Invalid(
                 "valueDate", "Leave this out: cash counts from the day that was named when its code was requested.");
-        // Nothing but the word of two admins says that this money came.
-        if (payment.Facts is { Direction: PaymentDirection.Repayment, NeedsChecker: true }
-            && payment.Status == PaymentStatus.Pending && await call.Get<UserAccounts>().IsGoneAsync(payment.Facts.By))
-            throw new RefusedError(PayoutObstacles.FirstIsGone);
+        var isAlone = await ApproveAsync(call, payment) == Approved.Alone;
         if (payment is { Facts.Direction: PaymentDirection.Repayment, Status: PaymentStatus.Pending, Proof: not null })
             await call.Get<HandEntries>().RequireUnseenAsync(call.Tenant, payment);
         var today = await call.TodayAsync();
-        (await (Code is null ? ByProofAsync(call, today) : ByCodeAsync(call, loan, today))).OrThrow();
+        (await (Code is null ? ByProofAsync(call, today, isAlone) : ByCodeAsync(call, loan, today, isAlone))).OrThrow();
         call.Get<PendingCodes>().Forget(Key.Value);
         // Once: a repeat confirms nothing, and must not give another five codes.
         if (payment is { Facts.Direction: PaymentDirection.Repayment, Status: PaymentStatus.Pending })
@@ -38,13 +35,27 @@ internal sealed record Confirmation(PaymentKey Key, string? Code, string? Proof,
         return await call.ShownAsync(Key);
     }
 
+    public static ApprovalRule RuleOf(PaymentFacts facts) =>
+        facts.Direction == PaymentDirection.Repayment ? ApprovalRule.RecordingRepayment : ApprovalRule.RecordingPayout;
+
     public override string ToString() => $"confirmation of {Key}";
 
-    private Task<CommandReply> ByCodeAsync(Call call, LoanView loan, DateOnly today) => call.Node.Payments.Confirm(
-        call.IdOf(Key), call.Command, call.ActorAs(loan.UserDid), Input.Code(Code!, Codes.CodeInvalid),
-        call.Scope == Scope.Confirming ? ConfirmationMethod.BorrowerCode : ConfirmationMethod.AgentCode, today);
+    // Borrowers and agents confirm cash with the borrower's code, whatever the policy is.
+    private static async Task<Approved?> ApproveAsync(Call call, PaymentView payment)
+    {
+        if (payment is not { Status: PaymentStatus.Pending, Facts: { NeedsChecker: true } facts }
+            || !call.May(Act.MoveLoans))
+            return null;
+        return await call.Get<Approvals>().RequireAsync(call, RuleOf(facts), facts.By, facts.LoanKey);
+    }
 
-    private async Task<CommandReply> ByProofAsync(Call call, DateOnly today)
+    private Task<CommandReply> ByCodeAsync(Call call, LoanView loan, DateOnly today, bool isAlone) =>
+        call.Node.Payments.Confirm(
+            call.IdOf(Key), call.Command, call.ActorAs(loan.UserDid), Input.Code(Code!, Codes.CodeInvalid),
+            call.Scope == Scope.Confirming ? ConfirmationMethod.BorrowerCode : ConfirmationMethod.AgentCode, today,
+            isAlone);
+
+    private async Task<CommandReply> ByProofAsync(Call call, DateOnly today, bool isAlone)
     {
         // Saying that money arrived, without its borrower, is for those who may move loans.
         if (Rights.RefusalOf(call.Caller.Role, Act.MoveLoans) is { } refusal)
@@ -52,6 +63,6 @@ internal sealed record Confirmation(PaymentKey Key, string? Code, string? Proof,
         await call.RequireNoPayoutAsync(call.IdOf(Key), Proof);
         var confirm = new PaymentCommands.ConfirmByProof(
             call.IdOf(Key), call.Command, call.User, Input.Words(Proof!), ConfirmationMethod.Checker);
-        return await call.Node.Payments.Send(confirm with { On = today, ValueDate = ValueDate });
+        return await call.Node.Payments.Send(confirm with { On = today, ValueDate = ValueDate, IsAlone = isAlone });
     }
 }

@@ -2,7 +2,7 @@ using Growr.Actors.Identity;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
-using Growr.Features.Accounts;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Loans;
 
 namespace Growr.Features.Payments;
@@ -12,11 +12,8 @@ namespace Growr.Features.Payments;
 /// step asks.
 /// </summary>
 internal sealed class PayoutObstacles(
-    GrowrNode node, PayoutTargets targets, UserAccounts users, LoanLookup lookup)
+    GrowrNode node, PayoutTargets targets, Approvals approvals, LoanLookup lookup)
 {
-    public static readonly Refusal FirstIsGone = new(Codes.IllegalState,
-        "The admin who ordered this payment has left or is blocked. Stop the payment, and order it again.");
-
     /// <summary>The borrower must still have what the loan was approved for, and the phone it is to go to.</summary>
     public async Task<Refusal?> OfLoanAsync(LoanView loan) =>
         await OfBorrowerAsync(loan) ?? (loan.ResultId is { } result
@@ -28,7 +25,7 @@ internal sealed class PayoutObstacles(
         PaymentFacts payment, LoanView loan) => payment switch
         {
             { Direction: PaymentDirection.Repayment } => null,
-            _ when await users.IsGoneAsync(payment.By) => FirstIsGone,
+            _ when !await approvals.CountsAsync(payment.By) => ApprovalRule.OrdererIsGone,
             { Direction: PaymentDirection.Disbursement } => await OfLoanAsync(loan),
             { Rail: PaymentRail.Cash } => null,
             _ => await OfBorrowerAsync(loan),

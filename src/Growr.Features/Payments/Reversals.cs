@@ -1,11 +1,11 @@
-using Growr.Features.Accounts;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Payments;
 
 /// <summary>Keeps an admin's request to take a payment back, for a day.</summary>
-internal sealed class Reversals(AccountsStore store, UserAccounts users, TimeProvider clock)
+internal sealed class Reversals(AccountsStore store, Approvals approvals, TimeProvider clock)
 {
     /// <summary>The requests that count: not too old, and by an admin who has not left and is not blocked.</summary>
     public async Task<List<ReversalRow>> OpenAsync(TenantId tenant, LoanKey? loan)
@@ -15,7 +15,7 @@ internal sealed class Reversals(AccountsStore store, UserAccounts users, TimePro
             .Where(row => row.TenantId == tenant.Value && row.At > old && (key == null || row.LoanKey == key))
             .ToListAsync());
         foreach (var ofOne in rows.GroupBy(row => row.AskedBy))
-            if (!await users.IsGoneAsync(new(ofOne.Key)))
+            if (await approvals.CountsAsync(new(ofOne.Key)))
                 open.AddRange(ofOne);
         return open;
     }
@@ -27,7 +27,7 @@ internal sealed class Reversals(AccountsStore store, UserAccounts users, TimePro
         await store.ChangeAsync(db =>
             db.Set<ReversalRow>().Where(row => row.TenantId == asked.TenantId && row.At <= old).ExecuteDeleteAsync());
         var other = await KeepAsync(asked, replaced: asked.AskedBy);
-        return other is not null && await users.IsGoneAsync(new(other.AskedBy))
+        return other is not null && !await approvals.CountsAsync(new(other.AskedBy))
             ? await KeepAsync(asked, replaced: other.AskedBy)
             : other;
     }

@@ -1,5 +1,6 @@
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Loans;
 using Growr.Features.Rails.Spending;
 
@@ -15,7 +16,7 @@ namespace Growr.Features.Payments;
 /// then be used again. False for money that bounced.</param>
 [Needs(Act.MoveLoans), Essential]
 internal sealed record ReversePayment(PaymentKey Key, string Reason, bool EnteredWrongly = false)
-    : Command<ReversalView>
+    : ApprovingCommand<ReversalView>
 {
     protected override async Task<ReversalView> RunAsync(Call call)
     {
@@ -26,15 +27,18 @@ internal sealed record ReversePayment(PaymentKey Key, string Reason, bool Entere
         if (counts)
             await call.RequireNotSentAsync(Key);
         var first = counts ? await call.Get<Reversals>().MatchAsync(RowOf(call, loan.Key, reason)) : null;
-        if (counts && first is null)
+        ActorId? other = first is null ? null : new(first.AskedBy);
+        var approved = counts
+            ? await call.Get<Approvals>().AgreeAsync(call, ApprovalRule.ReversingPayment, other, loan.Key)
+            : Approved.NotYet;
+        if (counts && approved == Approved.NotYet)
             return new ReversalView(payment, WaitsForSecondPerson: true);
         if (first is not null && first.EnteredWrongly != EnteredWrongly)
             throw new RefusedError(Codes.Conflict, "You and the other admin disagree on whether the money arrived. "
                 + "Confirm their request as it is, or reject it first.", "enteredWrongly");
-        ActorId? other = first is null ? null : new(first.AskedBy);
+        var reverse = new PaymentCommands.ReversePayment(id, call.Command, call.User, other, reason);
         if (payment.Status != PaymentStatus.Reversed)
-            (await call.Node.Payments.Send(
-                new PaymentCommands.ReversePayment(id, call.Command, call.User, other, reason))).OrThrow();
+            (await call.Node.Payments.Send(reverse with { IsAlone = approved == Approved.Alone })).OrThrow();
         if (EnteredWrongly)
             await call.ReleaseProofAsync($"{payment.Facts.Rail}", payment.Proof, $"{id}");
         return new ReversalView(await call.ShownAsync(Key), WaitsForSecondPerson: false);

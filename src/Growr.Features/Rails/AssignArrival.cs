@@ -1,5 +1,6 @@
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Rails.Watching;
@@ -23,7 +24,7 @@ namespace Growr.Features.Rails;
 internal sealed record AssignArrival(
     [property: Id] string Key, LoanKey? LoanKey = null, DateOnly? ValueDate = null, IntentId? IntentId = null,
     string? SourceId = null, ProjectKey? ProjectKey = null, bool IsGift = false, bool IsSeparate = false)
-    : Command<ArrivedMoney>
+    : ApprovingCommand<ArrivedMoney>
 {
     protected override async Task<ArrivedMoney> RunAsync(Call call)
     {

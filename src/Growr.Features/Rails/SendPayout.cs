@@ -1,6 +1,7 @@
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Payments;
 using Growr.Features.Rails.Providers;
 using Growr.Features.Rails.Spending;
@@ -18,7 +19,7 @@ namespace Growr.Features.Rails;
 /// <param name="FeeRate">For a PSBT, in sat/vB; by default the chain node's estimate.</param>
 [Needs(Act.MoveLoans)]
 internal sealed record SendPayout(PaymentKey Key, string? Provider = null, string? Token = null, int? FeeRate = null)
-    : Command<SentMoney>
+    : ApprovingCommand<SentMoney>
 {
     protected override async Task<SentMoney> RunAsync(Call call)
     {
@@ -29,8 +30,8 @@ internal sealed record SendPayout(PaymentKey Key, string? Provider = null, strin
             return await new WalletSending(call, this).OfPaymentAsync(payment, loan);
         if (await call.Node.Entities.HasDone(id, call.Command) && await call.FindPayoutAsync(Key) is { } known)
             return known;
-        if (payment.Facts.By != call.User)
-            await call.RequireApartAsync(payment.Facts.By);
+        var approved = await call.Get<Approvals>()
+            .RequireAsync(call, ApprovalRule.SendingPayout, payment.Facts.By, loan.Key);
         await call.RequireNotPaidAsync(loan.Key);
         var rail = await call.PayingRailAsync(Provider, OrderKind.Payout);
         if (payment.Facts.Rail == PaymentRail.MobileMoney && payment.Facts.Direction != PaymentDirection.Repayment)
@@ -43,6 +44,7 @@ internal sealed record SendPayout(PaymentKey Key, string? Provider = null, strin
                 throw new RefusedError(obstacle);
         }
         var order = await new PayoutAttempts(call.Node).OrderAsync(rail, payment, await call.TodayAsync());
+        order = order with { IsAlone = approved == Approved.Alone };
         (await call.Node.Entities.Send(new PayoutCommands.OrderPayout(id, call.Command, call.User, order))).OrThrow();
         return (await call.FindPayoutAsync(Key))!;
     }

@@ -1,5 +1,6 @@
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Payments;
 using Growr.Features.Rails.Spending;
 
@@ -15,7 +16,7 @@ namespace Growr.Features.Rails;
 /// <param name="ValueDate">The day the money moved; by default the day of the order.</param>
 [Needs(Act.MoveLoans), Essential]
 internal sealed record SettlePayout(PaymentKey Key, string? Proof = null, DateOnly? ValueDate = null)
-    : Command<SentMoney>
+    : ApprovingCommand<SentMoney>
 {
     protected override async Task<SentMoney> RunAsync(Call call)
     {

@@ -1,5 +1,6 @@
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Core.Store;
 
 namespace Growr.Features.Rates;
@@ -15,7 +16,7 @@ namespace Growr.Features.Rates;
 /// sources say; without sources, of the last rate that was set.</param>
 [Needs(Act.MoveLoans), Essential]
 internal sealed record SetExchangeRate(string Token, Currency Currency, string Value, bool IsUnusual = false)
-    : Command<RateStanding>
+    : ApprovingCommand<RateStanding>
 {
     protected override async Task<RateStanding> RunAsync(Call call)
     {
@@ -25,9 +26,12 @@ internal sealed record SetExchangeRate(string Token, Currency Currency, string V
         var known = await call.Get<PriceCache>().RatesAsync(Token, Currency);
         if (known is [] && before?.Last() is { } last)
             known.Add(last);
-        var first = before?.Proposal(call.Now)?.By;
-        var apart = first is { } one && await call.Get<AdminAccounts>().AreApartAsync(one, call.User) ? first : null;
-        var isGone = first is { } proposer && await call.Get<UserAccounts>().IsGoneAsync(proposer);
+        var first = ProposerOf(before, typed);
+        var isRepeat = await call.Get<AccountsStore>()
+            .DoAsync(async db => await db.Commands.FindAsync(call.Command.Value) is not null);
+        var approved = isRepeat
+            ? Approved.NotYet
+            : await call.Get<Approvals>().AgreeAsync(call, ApprovalRule.SettingRate, first);
         await call.Get<AccountsStore>().DoAsync(async db =>
         {
             if ((await call.Get<DoneCommands>()
@@ -38,9 +42,12 @@ internal sealed record SetExchangeRate(string Token, Currency Currency, string V
                     + "If it is right, mark it as unusual.");
             var row = await db.FindAsync<RateRow>(tenant.Value, typed.Token, Currency.Code) ?? db.Add(
                 new RateRow { TenantId = tenant.Value, Token = typed.Token, CurrencyCode = Currency.Code }).Entity;
-            if (isGone)
-                row.ProposedValue = null;
-            Enter(row, typed, call.User, apart);
+            // Another admin may have replaced the proposal since it was approved.
+            if (approved == Approved.Alone || (approved == Approved.ByTwo && ProposerOf(row, typed) == first))
+                (row.Value, row.SetAt, row.ProposedValue, row.ProposedBy) = (typed.Value, typed.At, null, null);
+            else
+                (row.ProposedValue, row.ProposedBy, row.ProposedAt) = (typed.Value, call.User.Value, typed.At);
+            row.Version++;
             return true;
         });
         return await rates.StandingAsync(tenant, typed.Token, Currency);
@@ -55,15 +62,6 @@ internal sealed record SetExchangeRate(string Token, Currency Currency, string V
             "Write a price above zero, such as 129.50. After exactly three decimals, add a zero.");
     }
 
-    private static void Enter(RateRow row, ExchangeRate typed, ActorId by, ActorId? apartFrom)
-    {
-        if (row.Proposal(typed.At) is not { } proposal || proposal.Rate.Value != typed.Value || proposal.By == by)
-            (row.ProposedValue, row.ProposedBy, row.ProposedAt) = (typed.Value, by.Value, typed.At);
-        else if (proposal.By == apartFrom)
-            (row.Value, row.SetAt, row.ProposedValue, row.ProposedBy) = (typed.Value, typed.At, null, null);
-        else
-            throw new RefusedError(Codes.Forbidden, "One person may be behind your account and the one that proposed "
-                + "this rate. Ask another admin to enter it.");
-        row.Version++;
-    }
+    private static ActorId? ProposerOf(RateRow? row, ExchangeRate typed) =>
+        row?.Proposal(typed.At) is { } proposal && proposal.Rate.Value == typed.Value ? proposal.By : null;
 }

@@ -1,5 +1,5 @@
 using Growr.Actors.Tenancy;
-using Growr.Features.Accounts;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Core.Store;
 
 namespace Growr.Features.Rails.Spending;
@@ -11,7 +11,7 @@ namespace Growr.Features.Rails.Spending;
 /// <param name="Provider">Name of the rail, such as BITCOIN.</param>
 /// <param name="Proof">As `unknownSpends` lists it.</param>
 [Needs(Act.MoveLoans), Essential]
-internal sealed record DismissSpend(string Provider, string Proof) : Command<bool>
+internal sealed record DismissSpend(string Provider, string Proof) : ApprovingCommand<bool>
 {
     protected override async Task<bool> RunAsync(Call call)
     {
@@ -31,9 +31,8 @@ internal sealed record DismissSpend(string Provider, string Proof) : Command<boo
     private static async Task<bool> DismissAsync(Call call, SpendRow spend)
     {
         var first = new ActorId(spend.DismissedBy ?? call.User.Value);
-        var isSecond = first != call.User && !await call.Get<UserAccounts>().IsGoneAsync(first);
-        if (isSecond)
-            await call.RequireApartAsync(first);
+        var isSecond =
+            await call.Get<Approvals>().AgreeAsync(call, ApprovalRule.DismissingSpend, first) != Approved.NotYet;
         return await call.Get<AccountsStore>().DoAsync(async db =>
         {
             var row = (await db.Spends.FindAsync(spend.TenantId, spend.Provider, spend.Proof))!;

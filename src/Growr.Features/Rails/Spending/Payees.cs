@@ -1,6 +1,7 @@
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Rails;
-using Growr.Features.Accounts;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Investing;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
@@ -10,7 +11,7 @@ namespace Growr.Features.Rails.Spending;
 /// <summary>What differs between a borrower and an investor: where their money goes, and what stops it.</summary>
 internal sealed class Payees(
     GrowrNode node, AccountKeys keys, BorrowerTexts texts, PayoutTargets targets, PayoutObstacles obstacles,
-    LoanLookup lookup, IntentDesk intents, UserAccounts users)
+    LoanLookup lookup, IntentDesk intents, Approvals approvals)
 {
     /// <summary>Null once the borrower is erased.</summary>
     public async Task<string?> TargetAsync(EntityId payout, WalletOrder order) => order.Refund is { } refund
@@ -25,7 +26,7 @@ internal sealed class Payees(
         order.LoanKey is { } loan
             ? await obstacles.OfPaymentAsync((await node.Payments.Find(payout.Tenant, new(payout.Key)))!.Facts,
                 (await node.Lending.Find(payout.Tenant, loan, null))!)
-            : await users.IsGoneAsync(orderedBy) ? PayoutObstacles.FirstIsGone : null;
+            : await approvals.CountsAsync(orderedBy) ? null : ApprovalRule.OrdererIsGone;
 
     /// <summary>A PSBT or invoice names its target, so that of a borrower is erased with them.</summary>
     public async Task<string> SealAsync(TenantId tenant, WalletOrder order, string text)

@@ -1,5 +1,4 @@
 using Growr.Actors.Rails;
-using Growr.Features.Accounts;
 using Growr.Features.Payments;
 using Growr.Features.Rails.Watching;
 
@@ -88,17 +87,6 @@ internal static class SpendingAccess
         return await sender.ObstacleAsync(rail, payout) is { } obstacle
             ? throw new RefusedError(obstacle)
             : await sender.WalletAsync(rail, payout.View) ?? throw NoWallet;
-    }
-
-    /// <exception cref="RefusedError">FORBIDDEN: the caller may be the same person as the first admin.</exception>
-    public static async Task RequireApartAsync(this Call call, ActorId first)
-    {
-        if (first == call.User)
-            throw new RefusedError(
-                Codes.Forbidden, "You entered this payment yourself. Another admin has to confirm it.");
-        if (!await call.Get<AdminAccounts>().AreApartAsync(first, call.User))
-            throw new RefusedError(Codes.Forbidden, "One person may be behind your account and the one that entered "
-                + "this payment. Ask a third admin or an operator to confirm the account that was invited or changed.");
     }
 
     public static async Task<SentMoney> ShowAsync(this Call call, KnownPayout payout)

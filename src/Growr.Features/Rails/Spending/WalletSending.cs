@@ -1,6 +1,8 @@
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Rails.Spending;
@@ -19,7 +21,8 @@ internal sealed class WalletSending(Call call, SendPayout asked)
         var row = await call.NewRowAsync(wallet, id, order, $"{loan.Key} {facts.Direction}");
         await AskAboutEarlierAsync(new(call.Tenant, wallet.Kind), row);
         return await call.InTurnAsync(new(call.Tenant, wallet.Kind), row, async () => new WalletPayoutCommands.Order(
-            id, call.Command, call.User, order, await DraftAsync(wallet, row, order, facts.By)));
+            id, call.Command, call.User, order with { IsAlone = facts.By == call.User },
+            await DraftAsync(wallet, row, order, facts.By)));
     }
 
     /// <summary>A refund that waits for its second admin, or a repeat.</summary>
@@ -30,12 +33,15 @@ internal sealed class WalletSending(Call call, SendPayout asked)
             payout.View is { Status: PayoutStatus.ToApprove } view
                 ? new WalletPayoutCommands.Prepare(payout.Id, call.Command, call.User,
                     await DraftAsync(await WalletAsync(rail.Kind), payout.Row, view.Order, view.OrderedBy.By))
+                {
+                    IsAlone = view.OrderedBy.By == call.User,
+                }
                 : throw new RefusedError(Codes.IllegalState, "This was sent already."));
     }
 
     private async Task<PayoutDraft> DraftAsync(Wallet wallet, PayoutRow row, WalletOrder order, ActorId first)
     {
-        await call.RequireApartAsync(first);
+        await call.Get<Approvals>().RequireAsync(call, ApprovalRule.SendingPayout, first, order.LoanKey);
         return (await call.Get<SpendingHolds>().OfAsync(new(call.Tenant, wallet.Kind))
             ?? await call.Get<Payees>().ObstacleAsync(row.Entity(), order, first)) is { } obstacle
             ? throw new RefusedError(obstacle)

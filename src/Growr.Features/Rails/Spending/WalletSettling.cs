@@ -1,5 +1,6 @@
 using Growr.Actors.Rails;
-using Growr.Features.Accounts;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
 
 namespace Growr.Features.Rails.Spending;
 
@@ -13,12 +14,13 @@ internal static class WalletSettling
             var spend = spends.Where(one => IsNamed(one.Proof) || IsNamed(SpendMatching.TransactionOf(one.Proof)))
                 .MaxBy(one => (one.IsToTarget, one.IsFree));
             var paid = spend is null ? receipt : receipt! with { Proof = spend.Proof };
-            var first = payout.View.Proposal;
-            var isGone = first is not null && await call.Get<UserAccounts>().IsGoneAsync(first.By);
-            if (first is not null && !isGone && first.Proof == paid?.Proof && first.By != call.User)
-                await call.RequireApartAsync(first.By);
-            return new WalletPayoutCommands.Judge(payout.Id, call.Command, call.User, paid, spend,
+            var first = payout.View.Proposal is { } said && said.Proof == paid?.Proof ? said.By : (ActorId?)null;
+            var approved = await call.Get<Approvals>()
+                .AgreeAsync(call, ApprovalRule.SettlingPayout, first, payout.View.Order.LoanKey);
+            var isGone = approved == Approved.NotYet && first is not null && first != call.User;
+            var judge = new WalletPayoutCommands.Judge(payout.Id, call.Command, call.User, paid, spend,
                 SpendMatching.Find(payout.View, spends).IsVoid, isGone);
+            return judge with { IsAlone = approved == Approved.Alone };
 
             bool IsNamed(string proof) => proof.Equals(receipt?.Proof, StringComparison.OrdinalIgnoreCase);
         });

@@ -2,6 +2,8 @@ using Growr.Actors.Books;
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 using Growr.Actors.Rails;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Core.Store;
 using Growr.Features.Escrow;
 using Growr.Features.Funding;
@@ -59,13 +61,14 @@ internal sealed class Bookings(
                 is { Wallet: 0 });
         (await hand.InTurnAsync(purpose, async () =>
         {
-            if ((await node.Entities.Query<ArrivalView>(new GetArrival(id)))!.Wish is { } wish && wish.For == purpose)
-                await call.RequireSecondAsync(wish.By);
+            var wish = (await node.Entities.Query<ArrivalView>(new GetArrival(id)))!.Wish;
+            var isAlone = wish is not null && wish.For == purpose && await call.Get<Approvals>()
+                .RequireAsync(call, ApprovalRule.AssigningArrival, wish.By, purpose.LoanKey) == Approved.Alone;
+            var book = new SightCommands.Book(id, call.Command, call.User, booking);
             return !isSeparate && await hand.DoubtAsync(row, booking) is not null
                 ? throw new RefusedError(Codes.Duplicate, "Somebody may have entered this money by hand. Take that "
                     + "entry back first, or say that this is a separate payment.", "isSeparate")
-                : await node.Entities.Send(
-                    new SightCommands.Book(id, call.Command, call.User, booking) { NeedsSecond = needsSecond });
+                : await node.Entities.Send(book with { NeedsSecond = needsSecond, IsAlone = isAlone });
         })).OrThrow();
     }
 

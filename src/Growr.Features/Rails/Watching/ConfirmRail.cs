@@ -1,4 +1,5 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
 
 namespace Growr.Features.Rails.Watching;
 
@@ -14,7 +15,7 @@ namespace Growr.Features.Rails.Watching;
 [Needs(Act.ManageOrganization)]
 internal sealed record ConfirmRail(
     string Provider, string ProposalId, string? FirstAddress = null, string? FirstLoansAddress = null)
-    : Command<RailView>
+    : ApprovingCommand<RailView>
 {
     protected override async Task<RailView> RunAsync(Call call)
     {

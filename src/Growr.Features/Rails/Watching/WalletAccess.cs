@@ -29,18 +29,6 @@ internal static class WalletAccess
             ? amount - (intent.Capital?.Funded ?? Money.Zero(amount.Currency))
             : null;
 
-    /// <exception cref="RefusedError">FORBIDDEN unless the caller is surely another person, and both are admins.
-    /// </exception>
-    public static async Task RequireSecondAsync(this Call call, ActorId first)
-    {
-        if (first == call.User || !await call.Get<AdminAccounts>().AreApartAsync(first, call.User))
-            throw new RefusedError(Codes.Forbidden,
-                "Another admin must confirm this, with an account that the first one has not set up.");
-        if (await call.Get<UserAccounts>().IsGoneAsync(first))
-            throw new RefusedError(Codes.Forbidden,
-                "The admin who proposed this has left or is blocked. Reject it, and propose it again.");
-    }
-
     /// <summary>Has a changed rail watched at once, and shows it.</summary>
     public static Task<RailView> ShownAsync(this Call call, IWatchedRail kind)
     {

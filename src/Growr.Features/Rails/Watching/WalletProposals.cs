@@ -1,3 +1,5 @@
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
@@ -47,7 +49,7 @@ internal sealed class WalletProposals(Wallets wallets, AccountsStore store, Acco
         if (proposal?.Id != seen.ProposalId || proposal.ConfirmedBy != call.User.Value)
         {
             proposal = Waiting(proposal, seen.ProposalId);
-            await call.RequireSecondAsync(new(proposal.ProposedBy));
+            await call.Get<Approvals>().RequireAsync(call, ApprovalRule.ConnectingWallet, new(proposal.ProposedBy));
             var setup = wallets.Opened(tenant.Value, kind.Name, proposal.Setup!);
             await CompareAsync(new(tenant, kind, int.MaxValue, setup.Settings), setup, seen, call.Node.Stopping);
             var restoredFrom = await wallets.RestoredFromAsync(tenant);

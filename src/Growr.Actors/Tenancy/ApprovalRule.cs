@@ -1,0 +1,56 @@
+using System.Runtime.CompilerServices;
+using Growr.Actors.Common;
+
+namespace Growr.Actors.Tenancy;
+
+/// <summary>Who must agree to a decision.</summary>
+public enum Approvers { OneAdmin, TwoAccounts, TwoPersons }
+
+/// <summary>The table of decisions that need approval. A new decision is one more line of it.</summary>
+/// <param name="UnderBasic">Who must agree under BASIC. The other policies treat all decisions alike.</param>
+/// <param name="Name">Stored with each approval that one admin gives alone, so it must not change.</param>
+public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] string Name = "")
+{
+    public static readonly ApprovalRule
+        SendingPayout = new(Approvers.TwoPersons) { IfGone = OrdererIsGone },
+        // The money has left already, so it must be recorded whatever has become of the first admin.
+        RecordingPayout = new(Approvers.TwoAccounts) { IfGone = null },
+        SettlingPayout = new(Approvers.TwoPersons),
+        DismissingSpend = new(Approvers.TwoPersons),
+        ConnectingWallet = new(Approvers.TwoPersons) { IfGone = ProposerIsGone with { Code = Codes.Forbidden } },
+        AssigningArrival = new(Approvers.TwoPersons) { IfGone = ProposerIsGone with { Code = Codes.Forbidden } },
+        SettingRate = new(Approvers.TwoPersons),
+        ClosingMonth = new(Approvers.TwoPersons),
+        RecordingRepayment = new(Approvers.TwoAccounts) { IfGone = OrdererIsGone },
+        ReversingPayment = new(Approvers.TwoAccounts),
+        ChangingLoan = new(Approvers.TwoAccounts),
+        RefundingOutOfOrder = new(Approvers.TwoAccounts);
+
+    public static Refusal OrdererIsGone => new(Codes.IllegalState,
+        "The admin who ordered this payment has left or is blocked. Stop the payment, and order it again.");
+
+    public static Refusal ProposerIsGone => new(Codes.IllegalState,
+        "The admin who proposed this has left or is blocked. Reject it, and propose it again.");
+
+    /// <summary>The answer when the first admin has left or is blocked; null if the proposal still counts.</summary>
+    public Refusal? IfGone { get; private init; } = ProposerIsGone;
+
+    public Approvers Under(ApprovalPolicy policy) => policy switch
+    {
+        ApprovalPolicy.Sole => Approvers.OneAdmin,
+        ApprovalPolicy.Basic => UnderBasic,
+        _ => Approvers.TwoPersons,
+    };
+
+    /// <summary>Why the second account cannot confirm what the first has proposed; null if it can.</summary>
+    public static Refusal? RefusalOf(Approvers needed, AdminAccount first, AdminAccount second) => needed switch
+    {
+        Approvers.OneAdmin => null,
+        _ when first.Id == second.Id =>
+            new(Codes.Forbidden, "You cannot confirm your own proposal. Another admin has to do it."),
+        Approvers.TwoPersons when !first.IsApartFrom(second) =>
+            new(Codes.Forbidden, "One person may be behind your account and the one that proposed this. Ask a third "
+                + "admin or an operator to confirm the account that was invited or changed."),
+        _ => null,
+    };
+}

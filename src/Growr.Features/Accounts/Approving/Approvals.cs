@@ -1,0 +1,68 @@
+using Growr.Actors.Tenancy;
+
+namespace Growr.Features.Accounts.Approving;
+
+/// <summary>
+/// Checks that a decision has the approval that its rule and the organization's policy demand. Each feature stores its
+/// own proposals, and asks here only while one is open, so that a repeated command still gets its first answer.
+/// </summary>
+internal sealed class Approvals(UserAccounts users, AdminAccounts admins, Logins logins, SoleDecisions decisions)
+{
+    /// <summary>For a command that confirms a proposal.</summary>
+    /// <param name="call">The call of the person who confirms.</param>
+    /// <param name="rule">The decision.</param>
+    /// <param name="first">The admin who proposed it.</param>
+    /// <param name="loan">The loan that it is about, if any.</param>
+    /// <exception cref="RefusedError">The caller cannot confirm it.</exception>
+    public async Task<Approved> RequireAsync(Call call, ApprovalRule rule, ActorId first, LoanKey? loan = null)
+    {
+        if (await RefusalAsync(call, rule, first) is { } refusal)
+            throw new RefusedError(refusal);
+        if (rule.IfGone is { } gone && !await CountsAsync(first))
+            throw new RefusedError(gone);
+        if (call.Organization.ApprovalPolicy == ApprovalPolicy.Sole)
+            await ProveAsync(call, rule, loan);
+        return first == call.User ? Approved.Alone : Approved.ByTwo;
+    }
+
+    /// <summary>
+    /// For a command that both admins send. Without another admin's proposal that counts, the caller's request becomes
+    /// the proposal, unless the caller decides alone.
+    /// </summary>
+    /// <exception cref="RefusedError">The caller cannot confirm it.</exception>
+    public async Task<Approved> AgreeAsync(Call call, ApprovalRule rule, ActorId? first, LoanKey? loan = null)
+    {
+        if (first is { } other && other != call.User && await CountsAsync(other))
+            return await RequireAsync(call, rule, other, loan);
+        var policy = call.Organization.ApprovalPolicy;
+        var isAlone = policy == ApprovalPolicy.Sole
+            ? call.Asked is IApproving { Approval: not null }
+            : rule.Under(policy) == Approvers.OneAdmin;
+        return isAlone ? await RequireAsync(call, rule, call.User, loan) : Approved.NotYet;
+    }
+
+    /// <summary>Why the caller's account cannot confirm what another has proposed; null if it can.</summary>
+    public async Task<Refusal?> RefusalAsync(Call call, ApprovalRule rule, ActorId first)
+    {
+        var needed = rule.Under(call.Organization.ApprovalPolicy);
+        return ApprovalRule.RefusalOf(needed, await AccountAsync(first), await AccountAsync(call.User));
+
+        async Task<AdminAccount> AccountAsync(ActorId id) =>
+            needed == Approvers.TwoPersons ? await admins.FindAsync(id) : new(id, []);
+    }
+
+    /// <summary>An admin's word no longer counts once they were removed, blocked or erased.</summary>
+    public async Task<bool> CountsAsync(ActorId admin) =>
+        await users.FindAsync(admin) is not { Status: not UserStatus.Active };
+
+    private async Task ProveAsync(Call call, ApprovalRule rule, LoanKey? loan)
+    {
+        if (call.Asked is not IApproving { Approval: { } approval })
+            throw RefusedError.Invalid("approval", "To decide alone, give your password and a reason.");
+        var reason = Input.Words(approval.Reason, "approval.reason");
+        (await logins.ProveAsync(call.User, approval.Password)).OrThrow();
+        await decisions.KeepAsync(call, rule, reason, loan);
+    }
+}
+
+internal enum Approved { NotYet, ByTwo, Alone }
