@@ -186,8 +186,7 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     private void AnswerReaders(OpenBooks open, Drained drained)
     {
         if (open.Fault is { } fault && !_isUnstored)
-            _log.Error(fault, "The checkpoints of {Tenant} could not be written and will be tried again: {Cause}",
-                _tenant, fault.Message);
+            _log.Error(fault, "The checkpoints of {Tenant} could not be written and will be tried again", _tenant);
         _isUnstored = open.Fault is not null;
         _readers.EndRead(_isUnstored && _memory.Tables is not null ? null : open.Fold, drained.HasMore);
     }
@@ -253,8 +252,7 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
     private void TryAgain(Exception cause)
     {
         if (!IsFailing)
-            _log.Error(cause, "The books of {Tenant} could not be written and will be tried again: "
-                + "{Cause}", _tenant, cause.Message);
+            _log.Error(cause, "The books of {Tenant} could not be written and will be tried again", _tenant);
         Timers.StartSingleTimer(nameof(Poll), new Poll(),
             TimeSpan.FromTicks(Math.Min(BackoffMax.Ticks, BackoffMin.Ticks << Math.Min(_failedTries++, 10))));
         AnswerWaiting();
@@ -270,7 +268,7 @@ public sealed class BooksActor : ReceiveActor, IWithTimers
         if (reply is FeedReplies.InQuarantine
             or FeedReplies.AppendRefused { Reason: AppendRefusal.InConflict or AppendRefusal.AnotherHeadExists })
             return handle.Key;
-        if (reply is not FeedReplies.Appended) throw new InvalidOperationException($"book {handle.Kind.Name}: {reply}");
+        if (reply is not FeedReplies.Appended) throw new IOException($"book {handle.Kind.Name}: {reply}");
         writer.Committed();
         return null;
     }

@@ -151,7 +151,7 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
     /// <summary>Hands all over to the next actor of this entity, so that callers notice only the delay.</summary>
     private void BeginAgain(CheckpointException fault)
     {
-        Log.Warning("{Entity}: {Fault} The entity is read again.", PersistenceId, fault.Message);
+        Log.Warning(fault, "{Entity} is read again from the journal", PersistenceId);
         _checkpoint!.GiveUp(fault);
         Passivate();
         _waiting.PassOn(Context.Parent);
@@ -269,7 +269,7 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
         Stash.UnstashAll();
         if (failure?.Cause is CheckpointException gone) BeginAgain(gone);
         else if (failure is not null)
-            Log.Error("{Entity}: the checkpoint was not stored: {Cause}", PersistenceId, failure.Cause.Message);
+            Log.Error(failure.Cause, "{Entity}: the checkpoint was not stored", PersistenceId);
     }
 
     private EntityState<TState, TCommand, TEvent> Ahead => _unstored is [.., var last] ? last.After : _stored;
@@ -299,7 +299,7 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
         Tracing.Attach(step.Message, _cause);
         _ = _settings.Router.Ask(step.Message, _settings.StepDeadline).PipeTo(Self,
             success: reply => new StepAnswered(step, reply),
-            failure: cause => new StepFailed(step, cause.Message));
+            failure: cause => new StepFailed(step, cause.GetType().Name));
     }
 
     private void OnStepAnswered(StepAnswered answered)
@@ -309,7 +309,7 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
         if (Decide(Ahead, answered.Reply, state => state.Settle(answered.Reply, meta), out var applied)
             is not Decision<TEvent>.Accepted { Events.IsEmpty: false })
         {
-            TryLater(answered.Reply.ToString() ?? "no answer");
+            TryLater(answered.Reply is Replies.Refused no ? no.Refusal.Code : answered.Reply.GetType().Name);
             return;
         }
         (_failedTries, _unstored) = (0, _unstored.AddRange(applied));

@@ -45,7 +45,7 @@ internal sealed class JournalWatch : ReceiveActor, IWithTimers
         });
         Receive<Status.Failure>(failure =>
         {
-            _log.Warning("The journal could not be read: {0}", failure.Cause.Message);
+            _log.Warning(failure.Cause, "The journal could not be read");
             LookLater();
         });
     }

@@ -33,8 +33,11 @@ public static class ProcessResumer
                 isResumed = true;
             }
             catch (OperationCanceledException) when (stop.IsCancellationRequested) { return; }
-            catch (DbException away) { system.Log.Warning("Open steps could not be read. Next try in "
-                + "{0}: {1}", BetweenTries, away.Message); }
+            catch (DbException away)
+            {
+                Logging.GetLogger(system, typeof(ProcessResumer))
+                    .Warning(away, "Open steps could not be read, and are tried again in {Wait}", BetweenTries);
+            }
             var pause = Task.Delay(isResumed ? BetweenLooks : BetweenTries, stop);
             if (await Task.WhenAny(pause, arrival) == arrival) isResumed = false;
         }

@@ -53,7 +53,7 @@ public sealed class BookFollowerActor : ReceiveActor, IWithTimers
         catch (IOException cause)
         {
             if (!_isAway)
-                _log.Warning("What other members write is not seen at the moment: {0}", cause.Message);
+                _log.Warning(cause, "What other members write is not seen at the moment");
             _isAway = true;
             return;
         }

@@ -288,7 +288,7 @@ internal sealed class FeedActor : ReceiveActor
         try { _guard.Condemn(found); }
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
         {
-            _log.Error("The quarantine of core {CoreKey} could not be stored: {Message}", Key, cause.Message);
+            _log.Error(cause, "The quarantine of core {CoreKey} could not be stored", Key);
         }
         Context.Parent.Tell(new FeedCatalogActor.Condemned(Key, found));
         var quarantined = new FeedEvents.FeedQuarantined(Key, _guard.Explanation);

@@ -172,7 +172,7 @@ public sealed class FeedCatalogActor : ReceiveActor
     }
 
     private void NotWrittenDown(CoreKey key, Exception cause) =>
-        _log.Error("The quarantine of core {CoreKey} could not be stored: {Message}", key, cause.Message);
+        _log.Error(cause, "The quarantine of core {CoreKey} could not be stored", key);
 
     private void Forget(IActorRef actor)
     {

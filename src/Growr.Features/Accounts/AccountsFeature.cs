@@ -20,12 +20,11 @@ internal sealed class AccountsFeature : IFeature
         .Service<PhoneCodes>(on => [CodesOf(on, "sign-in")])
         .Service<Identities>().Service<Subjects>().Service<DataKeys>(on => [on.PersonKeys])
         .Service<Operators>().Made(RecoveryOf)
-        .Made(services => SetupCodeOf(services.Get<GrowrNode>()))
+        .Made(SetupCodeOf)
         .Service<SecondFactors>().Service<DialIns>()
         .Service<Logins>(on => [(TenantId id) => on.Gossip?.IsSuspendedNow(id) ?? on.IsSuspended(id)])
         .Service<Retention>(on => [() => on.Gossip?.IsOldest != false]).Hosted<Retention>()
-        .BeforeServing(services =>
-            services.Get<GrowrNode>().Release.AllowsFirst ? services.Get<Subjects>().ClearAsync() : Task.CompletedTask)
+        .BeforeServing(on => on.Release.AllowsFirst ? on.Get<Subjects>().ClearAsync() : Task.CompletedTask)
         .StoredByName<UserType>().StoredByName<UserStatus>().StoredByName<SessionEnd>()
         .Table<UserRow>("users", TableOwner.Organization, user =>
         {
@@ -87,12 +86,12 @@ internal sealed class AccountsFeature : IFeature
 
     private static SetupCode SetupCodeOf(GrowrNode node) => new(node.PersonKeys.Ring.IsShared ? node.Keys : null);
 
-    private static IRecoveryCode RecoveryOf(IServiceProvider services)
+    private static IRecoveryCode RecoveryOf(GrowrNode node)
     {
-        var (node, store) = (services.Get<GrowrNode>(), services.Get<AccountsStore>());
+        var store = node.Get<AccountsStore>();
         return store.IsShared
             ? new SharedRecoveryCode(node.Keys, store, node.Settings.Clock)
-            : new RecoveryCode(node.Settings.DataFolder, node.Settings.Clock, services.Get<TextWriter>());
+            : new RecoveryCode(node.Settings.DataFolder, node.Settings.Clock, node.Settings.Log);
     }
 }
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using Growr.Actors.Feeds;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Features.Accounts;
 
@@ -9,7 +10,7 @@ namespace Growr.Features.Accounts;
 /// By which whoever has the data folder comes back as an operator: a file beside the keys with the hash of a code, good once and for an hour. The node looks at it when
 /// somebody shows one, so it need not be stopped.
 /// </summary>
-internal sealed class RecoveryCode(string folder, TimeProvider clock, TextWriter? log = null) : IRecoveryCode
+internal sealed class RecoveryCode(string folder, TimeProvider clock, ILogger? log = null) : IRecoveryCode
 {
     public const string FileName = "operator.recovery";
 
@@ -59,8 +60,8 @@ internal sealed class RecoveryCode(string folder, TimeProvider clock, TextWriter
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException)
         {
             // Invitations come by here, too, and are not to fail for it.
-            log?.WriteLine($"growr: {_file} cannot be read, so its recovery code does not work; run growr operator "
-                + $"recover as the user that runs the node ({fault.GetType().Name})");
+            log?.LogError(fault, "{File} cannot be read, so its recovery code does not work; run growr operator "
+                + "recover as the user that runs the node", _file);
             return null;
         }
     }

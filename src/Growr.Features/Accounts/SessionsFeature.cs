@@ -9,9 +9,9 @@ internal sealed class SessionsFeature : IFeature
         .Service<StoredSessions>().BeforeServing(AttachAsync)
         .AfterRestore("refresh_tokens", (tables, _) => StoredSessions.ForgetAll(tables));
 
-    private static Task AttachAsync(IServiceProvider services)
+    private static Task AttachAsync(GrowrNode node)
     {
-        services.Get<GrowrNode>().Sessions.Stored = services.Get<StoredSessions>();
+        node.Sessions.Stored = node.Get<StoredSessions>();
         return Task.CompletedTask;
     }
 }

@@ -8,21 +8,30 @@ namespace Growr.Features.Core;
 internal sealed class CoreFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
+        .Made(StoreOf).Preparing(on => on.Get<AccountsStore>().MigrateAsync())
         .Service<Gate>()
-        .Made(services => new SignInLimit(services.Get<RequestRates>().OfAddress))
+        .Made(on => new SignInLimit(on.Get<RequestRates>().OfAddress))
         .Made(_ => new FileTurns(readWithin: TimeSpan.FromSeconds(60)))
         .Service<KeptFiles>(on => [new Func<TenantId, bool>(on.Has)])
         .Service<ApiMetrics>()
         .Service<AccountKeys>(on => [on.Keys, on.PersonKeys.Ring])
         .Service<AuditLog>()
-        // An HTTP server adds its own in place of these two.
-        .Made(_ => new OwnAddress(() => null)).Made(_ => new RequestRates(0, 0))
+        .Service<OwnAddress>()
+        // The feature of HTTP adds its own rates in place of these.
+        .Made(_ => new RequestRates(0, 0))
         .Table<AuditRow>("audit", Entries, entry => entry.HasKey(row => new { row.TenantId, row.Seq }))
         .Table<FollowerRow>("followers", TableOwner.Organization, follower =>
         {
             follower.HasKey(row => new { row.TenantId, row.Name });
             follower.Property(row => row.Offset).IsConcurrencyToken();
         });
+
+    private static AccountsStore StoreOf(GrowrNode node)
+    {
+        var fence = node.PersonKeys.Ring is { IsShared: true } ring ? new SealingFence(ring) : null;
+        return AccountsStore.Of(
+            node.Features, node.Settings.DataFolder, node.Settings.Database, node.DatabaseHolder, fence);
+    }
 
     // Entries of all organizations are stored together, so a refusal would fail the requests of others.
     private static TableOwner Entries => TableOwner.Organization with

@@ -1,5 +1,8 @@
 namespace Growr.Features.Core;
 
 /// <summary>Where this process takes requests.</summary>
-/// <param name="Find">Gives null without HTTP.</param>
-internal sealed record OwnAddress(Func<Uri?> Find);
+internal sealed class OwnAddress
+{
+    /// <summary>Gives null until an HTTP server listens.</summary>
+    public Func<Uri?> Find { get; set; } = () => null;
+}

@@ -7,13 +7,13 @@ using Growr.Actors.Swarm;
 using Growr.Actors.Tenancy;
 using Growr.Features.Network.Gossip;
 using Growr.Node.Storage;
-using Growr.Node.Telemetry;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Features.Network;
 
 /// <summary>The way in for other nodes: it turns a call into a <see cref="PeerCall{TAnswer}"/> for the gate.</summary>
-internal sealed class PeerCalls(Gate gate, OwnNetwork network, NetworkMetrics metrics, TextWriter log)
+internal sealed class PeerCalls(Gate gate, OwnNetwork network, NetworkMetrics metrics, ILogger<PeerCalls> log)
     : IPeerCalls, IHostedService, IDisposable
 {
     public const int CallsPerSecondMax = 20;
@@ -62,7 +62,7 @@ internal sealed class PeerCalls(Gate gate, OwnNetwork network, NetworkMetrics me
         }
         catch (Exception fault)     // the edge: a fault of ours costs this call, and tells the peer nothing
         {
-            LogLine.Warning($"The call {method} of another node failed ({fault.GetType().Name}).").WriteTo(log);
+            log.LogWarning(fault, "The call {Method} of another node failed", method);
             return new CallAnswer.Refused(NotNow with { Code = Codes.Internal });
         }
     }

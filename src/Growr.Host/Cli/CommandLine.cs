@@ -9,6 +9,8 @@ using Growr.Host.Dht;
 using Growr.Host.Run;
 using Growr.Hypercore.Log;
 using Growr.Node.Running;
+using Growr.Node.Telemetry;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Host.Cli;
 
@@ -17,19 +19,20 @@ public static class CommandLine
 {
     public static async Task<int> RunAsync(string[] args, TextWriter output, TextWriter errors)
     {
+        var log = new NodeLog(errors);
         try
         {
             var parsed = Root(output, errors).Parse(args);
             var isRun = parsed.CommandResult.Command.Name == RunCommand.Name;
-            if (isRun && parsed.Action is not HelpAction) (output, errors) = LogFormat.Apply(parsed, output, errors);
+            if (isRun && parsed.Action is not HelpAction) log = LogFormat.Open(parsed, errors);
             if (parsed.Errors.Count == 0 && isRun)
             {
                 var variables = Environment.GetEnvironmentVariables();
-                parsed = Root(output, errors).Parse([.. args, .. OptionVariables.Read(parsed, variables, errors)]);
+                parsed = Root(output, errors).Parse([.. args, .. OptionVariables.Read(parsed, variables, log)]);
             }
             if (parsed.Errors.Count > 0)
             {
-                await errors.WriteLineAsync($"growr: {Misunderstood(parsed)} See {Path(parsed)} --help.");
+                log.LogError("{Mistake} See {Command} --help.", Misunderstood(parsed), Path(parsed));
                 return UserError.Usage;
             }
             // Ctrl-C and SIGTERM cancel the token; a command drains and ends by itself.
@@ -43,17 +46,18 @@ public static class CommandLine
         }
         catch (UserError error)
         {
-            await errors.WriteLineAsync($"growr: {error.Message}");
+            log.LogError("{Reason}", error.Message);
             return error.ExitCode;
         }
         catch (Exception fault) when (fault is IOException or UnauthorizedAccessException or CoreDamagedException)
         {
-            await errors.WriteLineAsync($"growr: {OneLine(fault.Message)}");
+            log.LogError("{Reason}", fault.Message);
             return UserError.Failure;
         }
         catch (Exception fault)     // the edge: whatever else went wrong is told in one line, too
         {
-            await errors.WriteLineAsync($"growr: {OneLine(fault.Message)} This should not happen; please report it ({fault.GetType().Name}).");
+            log.LogError("{Reason} This should not happen; please report it ({Fault}).",
+                fault.Message, fault.GetType().Name);
             return UserError.Failure;
         }
     }
@@ -67,7 +71,7 @@ public static class CommandLine
                 : $"Unknown option or argument \"{parsed.UnmatchedTokens[0]}\".";
         return command.Subcommands.Count > 0 && command.Action is null
             ? $"A command is missing. Commands: {Names(command)}."
-            : OneLine(parsed.Errors[0].Message);
+            : parsed.Errors[0].Message;
     }
 
     private static string Names(Command command) => string.Join(", ", command.Subcommands.Select(known => known.Name));
@@ -80,8 +84,6 @@ public static class CommandLine
             names.Insert(0, command is RootCommand ? "growr" : command.Name);
         return string.Join(' ', names);
     }
-
-    private static string OneLine(string text) => text.ReplaceLineEndings(" ");
 
     internal static RootCommand Root(TextWriter output, TextWriter errors) =>
         new("Growr runs a decentralized marketplace for small loans, with signed books that anyone can verify.")

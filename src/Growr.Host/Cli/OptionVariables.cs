@@ -3,7 +3,7 @@ using System.CommandLine;
 using Growr.Host.Books;
 using Growr.Host.Run;
 using Growr.Node.Running;
-using Growr.Node.Telemetry;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Host.Cli;
 
@@ -17,9 +17,9 @@ internal static class OptionVariables
     /// <summary>The arguments that the environment adds to what was typed.</summary>
     /// <param name="typed">Understood, and of <c>growr run</c>.</param>
     /// <param name="variables">The environment.</param>
-    /// <param name="errors">Hears of variables that look like settings and are none.</param>
+    /// <param name="log">Hears of variables that look like settings and are none.</param>
     /// <exception cref="UserError">A switch is neither on nor off.</exception>
-    public static IReadOnlyList<string> Read(ParseResult typed, IDictionary variables, TextWriter errors)
+    public static IReadOnlyList<string> Read(ParseResult typed, IDictionary variables, ILogger log)
     {
         var options = typed.CommandResult.Command.Options.ToDictionary(NameOf);
         var added = new List<string>();
@@ -28,7 +28,7 @@ internal static class OptionVariables
             if (variables[name] is not string { Length: > 0 } value)
                 continue;
             if (!options.TryGetValue(name, out var option))
-                LogLine.Warning($"{name} is not a setting of growr run and is ignored.").WriteTo(errors);
+                log.LogWarning("{Variable} is not a setting of growr run and is ignored.", name);
             else if (typed.GetResult(option) is null or { Implicit: true })
                 added.AddRange(Values(option, name, value).Select(one => $"{option.Name}={one}"));
         }

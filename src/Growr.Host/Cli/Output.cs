@@ -1,6 +1,6 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
-using Growr.Host.Run;
+using Microsoft.Extensions.Logging;
 using Spectre.Console;
 
 namespace Growr.Host.Cli;
@@ -10,17 +10,17 @@ public sealed class Output(TextWriter output, TextWriter errors, bool json)
 {
     public bool IsJson { get; } = json;
 
+    /// <summary>Takes all lines for people, where everything must have the format of the log.</summary>
+    internal ILogger? Log { get; init; }
+
     /// <summary>One line of progress; silent for programs.</summary>
-    public void Progress(string line)
-    {
-        if (!IsJson) errors.WriteLine(line);
-    }
+    public void Progress(string line) => Print(errors, LogLevel.Information, line);
+
+    /// <summary>One line about something that needs attention; silent for programs.</summary>
+    public void Warn(string line) => Print(errors, LogLevel.Warning, line);
 
     /// <summary>One line for people; silent for programs.</summary>
-    public void Say(string line)
-    {
-        if (!IsJson) output.WriteLine(line);
-    }
+    public void Say(string line) => Print(output, LogLevel.Information, line);
 
     /// <summary>One JSON value on one line.</summary>
     public void Json<T>(T value)
@@ -34,7 +34,7 @@ public sealed class Output(TextWriter output, TextWriter errors, bool json)
         int widthMin = WidthMin)
     {
         if (IsJson) return;
-        if (output is JsonLog)
+        if (Log is not null)
         {
             foreach (var row in rows)
                 Say($"{title}: {string.Join(", ", columns.Zip(row, (name, cell) => $"{name.TrimStart('>')} {cell}"))}");
@@ -54,6 +54,13 @@ public sealed class Output(TextWriter output, TextWriter errors, bool json)
         var console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(output), ColorSystem = ColorSystemSupport.NoColors });
         console.Profile.Width = Math.Max(console.Profile.Width, widthMin);
         console.Write(table);
+    }
+
+    private void Print(TextWriter to, LogLevel level, string line)
+    {
+        if (IsJson) return;
+        if (Log is null) to.WriteLine(line);
+        else Log.Log(level, "{Line}", line.Trim());
     }
 
     // Keys have 52 characters and must stay in one piece.

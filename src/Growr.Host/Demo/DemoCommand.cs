@@ -127,8 +127,8 @@ public static class DemoCommand
         var tenant = new TenantId(Ids.NewOrdered());
         await node.AddOrganizationAsync(Cooperative(tenant, node.Organizations.Count));
         using var cast = new Cast(node.Verifiers.SignerOf(tenant), clock.GetUtcNow());
-        await using var api = settings.Http is { } at ? await ApiServer.StartAsync(node, at, Console.Error) : null;
-        await using var stage = await Stage.OpenAsync(node, clock, tenant, api?.Gate);
+        await using var api = settings.Http is { } at ? await ApiServer.StartAsync(node, at) : null;
+        var stage = await Stage.OpenAsync(node, clock, tenant);
         stage.Stop = stop;
         var story = new Story(stage, cast, print);
         await story.TellAsync();

@@ -12,17 +12,15 @@ namespace Growr.Host.Demo;
 /// Where the story plays: one organization on one node, with a calendar of its own. Whatever its people do goes through
 /// the gate, as it does for every other client.
 /// </summary>
-internal sealed class Stage : IAsyncDisposable
+internal sealed class Stage
 {
     private DemoClock _clock;
     private EndOfDay _endOfDay;
     private Gate _gate;
-    private readonly LocalServices? _own;
     private int _phones;
 
-    private Stage(Gate gate, LocalServices? own, DemoClock clock, TenantId tenant)
+    private Stage(Gate gate, DemoClock clock, TenantId tenant)
     {
-        _own = own;
         (_gate, _clock, Tenant, _endOfDay) = (gate, clock, tenant, new EndOfDay(gate.Node, tenant));
         Admin = new Caller(Role.OriginatorAdmin, new ActorId("admin"), tenant, Session);
     }
@@ -50,26 +48,17 @@ internal sealed class Stage : IAsyncDisposable
     /// <param name="node">With sessions.</param>
     /// <param name="clock">The calendar.</param>
     /// <param name="tenant">An organization of the node. Its first business day is opened, unless it has one.</param>
-    /// <param name="served">That of the node's API, if it has one.</param>
-    public static async Task<Stage> OpenAsync(GrowrNode node, DemoClock clock, TenantId tenant, Gate? served = null)
+    public static async Task<Stage> OpenAsync(GrowrNode node, DemoClock clock, TenantId tenant)
     {
-        var own = served is null ? await LocalServices.StartAsync(node, Console.Error) : null;
-        var stage = new Stage(served ?? own!.Gate, own, clock, tenant);
-        try
-        {
-            if (await node.Dates.OfAsync(tenant) is null)
-                (await node.Dates.OpenAsync(node.FindOrganization(tenant)!, new("first-day"), ActorId.System))
-                    .OrThrow();
-            var (phone, code) = await stage.InviteAsync(UserType.OriginatorAgent, "Wanjiru Kamau");
-            var agent = await stage.DoAsync(Caller.Public, new RegisterOriginator(code, Phone: phone, Pin: stage.Pin));
-            stage.Agent = new Caller(Role.OriginatorAgent, agent.User.Id, tenant, Session);
-            return stage;
-        }
-        catch
-        {
-            await stage.DisposeAsync();
-            throw;
-        }
+        await node.ServeAsync();
+        var stage = new Stage(node.Get<Gate>(), clock, tenant);
+        if (await node.Dates.OfAsync(tenant) is null)
+            (await node.Dates.OpenAsync(node.FindOrganization(tenant)!, new("first-day"), ActorId.System))
+                .OrThrow();
+        var (phone, code) = await stage.InviteAsync(UserType.OriginatorAgent, "Wanjiru Kamau");
+        var agent = await stage.DoAsync(Caller.Public, new RegisterOriginator(code, Phone: phone, Pin: stage.Pin));
+        stage.Agent = new Caller(Role.OriginatorAgent, agent.User.Id, tenant, Session);
+        return stage;
     }
 
     /// <summary>Goes on with the same people, on a node that was started again.</summary>
@@ -104,8 +93,6 @@ internal sealed class Stage : IAsyncDisposable
         if (_endOfDay.Late.Count > 0)
             throw new InvalidOperationException($"The story went wrong: {_endOfDay.Late.First().Value.Message}");
     }
-
-    public ValueTask DisposeAsync() => _own?.DisposeAsync() ?? default;
 
     private async Task<(string Phone, string Code)> InviteAsync(UserType type, string name)
     {

@@ -53,7 +53,7 @@ internal static class AnnouncementReport
         void Warn(string line)
         {
             if (print.IsJson) print.Json(new { warning = line });
-            print.Progress(line);
+            print.Warn(line);
         }
     }
 }

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Growr.Host.Cli;
 using Growr.Node.Running;
+using Growr.Node.Telemetry;
 
 namespace Growr.Host.Run;
 
@@ -19,22 +20,14 @@ internal static class LogFormat
             }
         );
 
-    /// <summary>Where <c>growr run</c> writes from now on.</summary>
+    /// <summary>The log of <c>growr run</c>.</summary>
     /// <exception cref="UserError">There is no such format.</exception>
-    public static (TextWriter Output, TextWriter Errors) Apply(ParseResult typed, TextWriter output, TextWriter errors)
+    public static NodeLog Open(ParseResult typed, TextWriter errors) => OptionVariables.ValueOf(typed, Name) switch
     {
-        var format = OptionVariables.ValueOf(typed, Name);
-        if (format is null or "text")
-            return (output, errors);
-        if (format != "json")
-            throw new UserError($"{Name} is \"{Printable.Text(format)}\". Write text or json.", UserError.Usage);
-        var log = new JsonLog(errors, OptionVariables.ValueOf(typed, "--member"), TimeProvider.System);
-        // Actors and servers write there.
-        if (errors == Console.Error)
-            Console.SetError(log);
-        var isForPrograms = bool.TryParse(OptionVariables.ValueOf(typed, "--json"), out var isOn) && isOn;
-        return (isForPrograms ? output : log, log);
-    }
+        null or "text" => new(errors),
+        "json" => new(errors) { IsJson = true, Member = OptionVariables.ValueOf(typed, "--member") },
+        var text => throw new UserError($"{Name} is \"{Printable.Text(text)}\". Write text or json.", UserError.Usage),
+    };
 
     private const string Name = "--log-format";
 }

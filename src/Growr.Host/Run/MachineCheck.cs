@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
 using Growr.Node.Running;
-using Growr.Node.Telemetry;
 using Growr.Web.Http;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Host.Run;
 
@@ -47,10 +47,10 @@ internal static class MachineCheck
     }
 
     /// <summary>The node starts all the same, because it takes a renewed file while it runs.</summary>
-    public static void WarnOfCertificate(HttpSettings http, DateTimeOffset now, TextWriter errors)
+    public static void WarnOfCertificate(HttpSettings http, DateTimeOffset now, ILogger log)
     {
         if (http.Tls?.Read().TargetCertificate.NotAfter.ToUniversalTime() is { } end && end < now.UtcDateTime)
-            LogLine.Warning($"The certificate in {http.Tls.Certificate} expired on {DateOnly.FromDateTime(end):O}, so "
-                + "browsers and providers refuse it. Renew it.").WriteTo(errors);
+            log.LogWarning("The certificate in {File} expired on {Day:O}, so browsers and providers refuse it. "
+                + "Renew it.", http.Tls.Certificate, DateOnly.FromDateTime(end));
     }
 }

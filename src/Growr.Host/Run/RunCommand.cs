@@ -2,7 +2,6 @@ using System.CommandLine;
 using Growr.Actors.Feeds;
 using Growr.Actors.Marketplace;
 using Growr.Features.Accounts.Social;
-using Growr.Features.Core;
 using Growr.Features.Network;
 using Growr.Host.Cli;
 using Growr.Node.Clustering;
@@ -11,6 +10,7 @@ using Growr.Node.Telemetry;
 using Growr.Web.Http;
 using Growr.Web.Http.Forwarding;
 using Growr.Web.Ussd;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Host.Run;
 
@@ -93,13 +93,14 @@ public static class RunCommand
         command.Options.Add(shareFull);
         command.SetAction(async (arguments, stop) =>
         {
-            var print = new Output(output, errors, arguments.GetValue(json));
+            var log = LogFormat.Open(arguments, errors);
+            var print = new Output(output, errors, arguments.GetValue(json)) { Log = log.IsJson ? log : null };
             var (at, offered) = http.Read(arguments);
             var member = cluster.Read(arguments, database.Read(arguments), at);
             var posts = delivery.Read(arguments);
             foreach (var warning in SmsOptions.Warnings(posts.Sms, arguments.GetValue(publicUrl)!))
-                LogLine.Warning(warning).WriteTo(errors);
-            MachineCheck.WarnOfCertificate(offered, TimeProvider.System.GetUtcNow(), errors);
+                log.LogWarning("{Advice}", warning);
+            MachineCheck.WarnOfCertificate(offered, TimeProvider.System.GetUtcNow(), log);
             member = member is null ? null : member with
             {
                 Common = [(publicUrl.Name, arguments.GetValue(publicUrl)!), ("--sms", $"{posts.Sms?.Url}")],
@@ -119,6 +120,7 @@ public static class RunCommand
                     PublicUrl = arguments.GetValue(publicUrl)!,
                     AsksLoopback = arguments.GetValue(loopback),
                     Http = at,
+                    Log = log,
                 }
                 .With(offered)
                 .With(ExplorerOption.Read(arguments))
@@ -143,22 +145,20 @@ public static class RunCommand
     {
         var preloading = Preload.RunAsync(settings);
         // Bad files are refused before anything is written.
-        if (settings.MemberTls is { } files) _ = new MemberTls(files, settings.Clock, TextWriter.Null);
+        if (settings.MemberTls is { } files) _ = new MemberTls(files, settings.Clock, settings.Log);
         MachineCheck.RequireOwnFiles(settings.DataFolder);
         if (settings.Member is { } member)
         {
             await new StartCheck(settings.Database!, TimeProvider.System, print.Progress).RequireAsync(member, stop);
             await MachineCheck.RequireFreeAsync(member.Address, stop);
         }
-        using var traces = TraceExport.Start(settings.Member?.Name, Console.Error);
+        using var traces = TraceExport.Start(settings.Member?.Name, settings.Log);
         await using var metrics = metricsAt is null ? null : await MetricsServer.StartAsync(metricsAt);     // before what is measured
         await using var node = await GrowrNode.StartAsync(settings, Composition.Features);
-        await using var days = EndOfDayScheduler.Start(node, Console.Error, stop);
-        await using var api = settings.Http is { } at ? await ApiServer.StartAsync(node, at, Console.Error, await MemberHttp.OfAsync(node)) : null;
+        await using var days = EndOfDayScheduler.Start(node, node.Get<TextWriter>(), stop);
+        await using var api = settings.Http is { } at ? await ApiServer.StartAsync(node, at, await MemberHttp.OfAsync(node)) : null;
         // A mirror needs no HTTP, but it needs the services that visit and answer other nodes.
-        await using var services = api is null && settings.Find<NetworkSettings>() is not null
-            ? await LocalServices.StartAsync(node, Console.Error)
-            : null;
+        if (settings.Find<NetworkSettings>() is not null) await node.ServeAsync();
         if (api?.MemberAddress is { } door) node.Homes!.TakeRequestsAt(door);
         metrics?.Node.Watch(node, settings.Find<HttpSettings>()?.Tls);
         Introduce(node, api, metrics, print);
@@ -211,7 +211,7 @@ public static class RunCommand
             swarm = SwarmView.Of(node),
             nodeDid = network.IsOn ? network.Did : null,
         });
-        foreach (var book in outOfService) print.Progress($"The {(book.@public ? "public" : "full")} book {book.name} of {book.organization} is out of service. {book.message}");
+        foreach (var book in outOfService) print.Warn($"The {(book.@public ? "public" : "full")} book {book.name} of {book.organization} is out of service. {book.message}");
         if (node.IsRestored && network is { IsOn: true, Settings.Witnesses.Count: > 0 })
             print.Progress("This node was restored. Nothing new is added to its public books until its witnesses have "
                 + "shown what they hold.");

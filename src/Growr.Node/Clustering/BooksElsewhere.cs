@@ -77,7 +77,7 @@ internal sealed class BooksElsewhere
                 }
                 catch (Exception late) when (late is AskTimeoutException or KeyNotFoundException)
                 {
-                    log.Warning("The books do not show {0} yet: {1}", show.Entity, late.Message);
+                    log.Warning(late, "The books do not show {0} yet", show.Entity);
                 }
             }
         }

@@ -1,9 +1,9 @@
 using Akka.Cluster;
-using Akka.Event;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Schemas;
 using Growr.Node.Running;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Node.Clustering;
 
@@ -36,7 +36,7 @@ internal sealed class HomeRehearsal(GrowrNode node)
         // Whatever is wrong with one organization must not end the members that stand by.
         catch (Exception fault)
         {
-            node.Actors.Log.Warning("A take-over could not be prepared, and may be slower: {0}", fault.Message);
+            node.Settings.Log.LogWarning(fault, "A take-over could not be prepared, and may be slower");
             return false;
         }
     }

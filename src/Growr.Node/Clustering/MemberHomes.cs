@@ -5,6 +5,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Tenancy;
 using Growr.Node.Running;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Node.Clustering;
 
@@ -251,7 +252,7 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
             }
             catch (AskTimeoutException late)
             {
-                _system.Log.Warning("{0} is not open yet, and is tried again: {1}", tenant, late.Message);
+                _node.Settings.Log.LogWarning(late, "{Tenant} is not open yet, and is tried again", tenant);
             }
         if (opened >= OpenedBeforeCollecting)
             SpareMemory.GiveBack();

@@ -47,7 +47,7 @@ internal sealed class MemberNewsActor : ReceiveActor, IWithTimers
             if (learned.Fault is { } fault)
                 _log.Log(
                     fault is StorageException ? LogLevel.WarningLevel : LogLevel.ErrorLevel,
-                    $"Changes of other members cannot be read at the moment: {fault.Message}"
+                    fault, "Changes of other members cannot be read at the moment"
                 );
             _isLearning = false;
             Learn();

@@ -4,6 +4,7 @@ using System.Security.Cryptography.X509Certificates;
 using Akka.Event;
 using Akka.Remote.Hosting;
 using Growr.Node.Running;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Node.Clustering;
 
@@ -17,7 +18,7 @@ public sealed record MemberTlsFiles(TlsFiles Own, string Authority);
 /// certificate counts without a restart, another authority after one.
 /// </summary>
 /// <exception cref="UserError">A file cannot be used.</exception>
-internal sealed class MemberTls(MemberTlsFiles files, TimeProvider clock, TextWriter log)
+internal sealed class MemberTls(MemberTlsFiles files, TimeProvider clock, ILogger log)
 {
     private readonly RenewedCertificate _own = new(files.Own, clock, log);
     private readonly X509Certificate2Collection _authority = Read(files.Authority);

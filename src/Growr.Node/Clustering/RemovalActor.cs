@@ -31,7 +31,7 @@ internal sealed class RemovalActor : ReceiveActor, IWithTimers
             }
             catch (StorageException away)
             {
-                _log.Warning("The removal of {0} is not stored yet: {1}", removed.Member.Address, away.Message);
+                _log.Warning(away, "The removal of {0} is not stored yet", removed.Member.Address);
                 Timers!.StartSingleTimer(other, removed, TimeSpan.FromMilliseconds(200));
             }
         });

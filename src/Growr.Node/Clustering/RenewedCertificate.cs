@@ -1,5 +1,6 @@
 using System.Net.Security;
 using Growr.Node.Running;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Node.Clustering;
 
@@ -11,7 +12,7 @@ namespace Growr.Node.Clustering;
 /// <param name="clock">For the minute.</param>
 /// <param name="log">Hears of files that cannot be used.</param>
 /// <exception cref="UserError">The files are no certificate and its key.</exception>
-internal sealed class RenewedCertificate(TlsFiles files, TimeProvider clock, TextWriter log)
+internal sealed class RenewedCertificate(TlsFiles files, TimeProvider clock, ILogger log)
 {
     private readonly Lock _turn = new();
     private (byte[] Certificate, byte[] Key)? _seen = Contents(files);
@@ -40,7 +41,7 @@ internal sealed class RenewedCertificate(TlsFiles files, TimeProvider clock, Tex
                 }
                 catch (UserError wrong)
                 {
-                    log.WriteLine($"growr: {wrong.Message} The previous certificate stays in use.");
+                    log.LogWarning("{Reason} The previous certificate stays in use.", wrong.Message);
                 }
                 return _current;
             }

@@ -1,7 +1,7 @@
 using Akka.Actor;
-using Akka.Event;
 using Growr.Actors.Common;
 using Growr.Node.Running;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Node.Clustering;
 
@@ -72,7 +72,7 @@ internal sealed class SlotHome(GrowrNode node, Action opened)
         catch (Exception fault) when (fault is not AskTimeoutException)
         {
             if (!node.Stopping.IsCancellationRequested)
-                node.Actors.Log.Error("Organization {0} cannot be opened yet: {1}", tenant, fault.Message);
+                node.Settings.Log.LogError(fault, "Organization {Tenant} cannot be opened yet", tenant);
             throw new AskTimeoutException($"{tenant} cannot be opened at the moment.");
         }
     }

@@ -26,7 +26,7 @@ internal sealed class SlotHomeActor : ReceiveActor, IWithStash, IWithTimers
         });
         Receive<Status.Failure>(failure =>
         {
-            _log.Warning("Slot {0} cannot be taken yet: {1}", _slot, failure.Cause.Message);
+            _log.Warning(failure.Cause, "Slot {0} cannot be taken yet", _slot);
             Timers.StartSingleTimer(nameof(Again), new Again(), BetweenTries);
         });
         Receive<Again>(_ => Take());

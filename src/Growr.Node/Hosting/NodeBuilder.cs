@@ -8,8 +8,8 @@ using Microsoft.Extensions.Hosting;
 namespace Growr.Node.Hosting;
 
 /// <summary>
-/// Collects what features add. There are two containers of .NET: parts live as long as the node, and services as long
-/// as it serves people. Each is made once, from the parameters of its constructor or by a function.
+/// Collects what features add. All services live in the one container of the node. Each is made when it is first
+/// needed, from the parameters of its constructor or by a function.
 /// </summary>
 internal sealed class NodeBuilder
 {
@@ -43,35 +43,33 @@ internal sealed class NodeBuilder
     /// </summary>
     public NodeBuilder Messages(IEnumerable<WireType> types) => Add(types);
 
-    /// <summary>Something that the node and its actors use, and services too.</summary>
-    public NodeBuilder Part<T>(Func<GrowrNode, T> make) where T : class =>
-        Add(new PartOfNode(typeof(T), make));
-
     public NodeBuilder Service<T>() where T : class => Add(ServiceDescriptor.Singleton<T, T>());
 
     /// <summary>A service whose constructor also takes something that is no service.</summary>
     /// <param name="given">Makes those arguments.</param>
     public NodeBuilder Service<T>(Func<GrowrNode, object[]> given) where T : class =>
-        Made(services => ActivatorUtilities.CreateInstance<T>(services, given(services.Get<GrowrNode>())));
+        Made(node => ActivatorUtilities.CreateInstance<T>(node.Services, given(node)));
 
     /// <summary>A service that a function makes.</summary>
-    public NodeBuilder Made<T>(Func<IServiceProvider, T> make) where T : class =>
-        Add(ServiceDescriptor.Singleton(make));
+    public NodeBuilder Made<T>(Func<GrowrNode, T> make) where T : class =>
+        Add(ServiceDescriptor.Singleton(services => make(services.Get<GrowrNode>())));
 
     /// <summary>The settings of a feature as a service: those of <see cref="NodeSettings.With"/>, or these.</summary>
-    public NodeBuilder Settings<T>(T usual) where T : class =>
-        Made(services => services.Get<GrowrNode>().Settings.Find<T>() ?? usual);
+    public NodeBuilder Settings<T>(T usual) where T : class => Made(node => node.Settings.Find<T>() ?? usual);
 
     /// <summary>Starts and stops a service, which was added before, with the others.</summary>
-    public NodeBuilder Hosted<T>() where T : class, IHostedService =>
-        Add(ServiceDescriptor.Singleton<IHostedService>(services => services.Get<T>()));
+    public NodeBuilder Hosted<T>() where T : class, IHostedService => Add(new HostedEntry(node => node.Get<T>()));
 
     /// <summary>A service that works in the background.</summary>
     public NodeBuilder Worker<T>() where T : class, IHostedService => Service<T>().Hosted<T>();
 
     /// <summary>Work that is done when the tables are ready, before the first request is taken.</summary>
-    public NodeBuilder BeforeServing(Func<IServiceProvider, Task> work) =>
-        Add(ServiceDescriptor.Singleton<IHostedService>(services => new StartStep(() => work(services))));
+    public NodeBuilder BeforeServing(Func<GrowrNode, Task> work) =>
+        Add(new HostedEntry(node => new StartStep(() => work(node))));
+
+    /// <summary>Work that makes the tables ready, and is therefore done before any hosted service starts.</summary>
+    public NodeBuilder Preparing(Func<GrowrNode, Task> work) =>
+        Add(new HostedEntry(node => new StartStep(() => work(node)), IsFirst: true));
 
     /// <inheritdoc cref="RestoreStep"/>
     public NodeBuilder AfterRestore(string table, Action<DbConnection, long> prepare) =>
@@ -80,4 +78,4 @@ internal sealed class NodeBuilder
 
 internal sealed record EntityKind(Action<EntityActors, GrowrNode> AddTo);
 
-internal sealed record PartOfNode(Type Type, Func<GrowrNode, object> Make);
+internal sealed record HostedEntry(Func<GrowrNode, IHostedService> Find, bool IsFirst = false);

@@ -150,6 +150,6 @@ public sealed class ListTables(CheckpointDatabase database, TenantId tenant, Own
 internal sealed class ListsFeature : IFeature
 {
     public void AddTo(NodeBuilder node) =>
-        node.Part<Func<TenantId, IJournalTables>>(on =>
+        node.Made<Func<TenantId, IJournalTables>>(on =>
             tenant => new ListTables(on.Checkpoints, tenant, OwnerKey.Of(on, tenant)));
 }

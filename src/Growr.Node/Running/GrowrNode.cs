@@ -34,7 +34,7 @@ namespace Growr.Node.Running;
 
 /// <summary>
 /// One running node: the entities of its organizations, their books, and the peers that replicate the public ones. Its
-/// features say which entities and parts it has; what it can do is in the gateways.
+/// features say which entities and services it has; what it can do is in the gateways.
 /// </summary>
 public sealed class GrowrNode : IAsyncDisposable
 {
@@ -46,6 +46,7 @@ public sealed class GrowrNode : IAsyncDisposable
 
     private readonly NodeFolder _folder;
     private readonly IHost _host;
+    private readonly HostedServices _hosted;
     private readonly BookCopies _copies;
     private readonly ConcurrentDictionary<TenantId, TenantBooks> _books = [];
     private IActorRef _feeds = ActorRefs.Nobody;
@@ -57,13 +58,13 @@ public sealed class GrowrNode : IAsyncDisposable
     {
         (_folder, Settings, Features, ProofGuard) = (folder, settings, features, new(folder.Journal));
         _copies = new(Path.Combine(folder.Path, BookCopies.FolderName), found => Actors.Log.Error("{Found}", found));
-        _host = NodeActors.Build(this);
+        (_host, _hosted) = (NodeActors.Build(this), new HostedServices(this));
     }
 
-    /// <summary>A part that a feature has added with <see cref="NodeBuilder.Part"/>.</summary>
-    internal T Get<T>() where T : notnull => Parts.Get<T>();
+    /// <summary>A service that a feature has added.</summary>
+    internal T Get<T>() where T : notnull => Services.Get<T>();
 
-    internal IServiceProvider Parts => _host.Services;
+    internal IServiceProvider Services => _host.Services;
     public NodeFeatures Features { get; }
     internal DateTimeOffset Now => Settings.Clock.GetUtcNow();
     public NodeSettings Settings { get; }
@@ -217,6 +218,7 @@ public sealed class GrowrNode : IAsyncDisposable
     public static async Task<GrowrNode> StartAsync(NodeSettings settings, NodeFeatures features)
     {
         var folder = new NodeFolder(settings.DataFolder, settings.Database, settings.Member, settings.KeysDatabase);
+        folder.Release.Log = settings.Log;
         var newest = folder.Journal.NewestOffset();
         var homes = folder.Homes;
         var node = new GrowrNode(folder, settings, features);
@@ -266,6 +268,11 @@ public sealed class GrowrNode : IAsyncDisposable
         }
     }
 
+    /// <summary>Prepares the tables and starts the hosted services, unless that is done. They end with the node.
+    /// </summary>
+    /// <param name="listen">Opens a server when the services are ready, before work in the background begins.</param>
+    internal Task ServeAsync(Func<Task>? listen = null) => _hosted.StartAsync(listen);
+
     /// <summary>Whether the node was restored, and its public books wait for what peers have of them.</summary>
     internal bool IsRestored => _folder.Pause is not null;
 
@@ -304,7 +311,7 @@ public sealed class GrowrNode : IAsyncDisposable
 
     private TenantBooks Write(TenantId tenant, TenantBooks books) =>
         books.Write(
-            Actors, _feeds, Journal, Parts.GetService<Func<TenantId, IJournalTables>>()?.Invoke(tenant), _folder.Pause);
+            Actors, _feeds, Journal, Services.GetService<Func<TenantId, IJournalTables>>()?.Invoke(tenant), _folder.Pause);
 
     /// <summary>Makes the books of an organization what they are in the cluster.</summary>
     internal Task CatchUpBooksAsync(TenantId tenant) => BookCores.CatchUpAsync(_feeds, _books[tenant].Handles);
@@ -351,11 +358,18 @@ public sealed class GrowrNode : IAsyncDisposable
     /// <summary>Ends what is running: no new work, what was begun is stored, the folder is free again.</summary>
     public async ValueTask DisposeAsync()
     {
+        // Workers end first, because they need the actors to finish what they have begun.
+        try { await _hosted.StopAsync(); }
+        finally { await CloseAsync(); }
+    }
+
+    private async Task CloseAsync()
+    {
         await _host.StopAsync();
         await _resuming;
         await _publishing;
         await Tenancy.Deletions.Running;
-        _host.Dispose();
+        await ((IAsyncDisposable)_host).DisposeAsync();
         _copies.Dispose();
         JournalPool.Clear(_folder.Journal, Settings.Database);
         if (Homes is not null) await Homes.DisposeAsync();

@@ -18,30 +18,30 @@ internal sealed class IdentityEntities : IFeature
     public void AddTo(NodeBuilder node) => node
         .Entity<Issuer, IIssuerCommand, IIssuerEvent>(EntityKinds.Issuers).Messages(IssuerWire.Types)
         .Entity<TrustList, ITrustCommand, ITrustEvent>(EntityKinds.Trust).Messages(TrustWire.Types)
-        .Part(on => new IssuerIdentities(on.Keys, on.Settings.PublicUrl))
-        .Part(on => new NodeIssuers(on, on.Folder.Journal))
-        .Part(on => new IssuersWeb(new OutsideWeb(on.Settings.AsksLoopback)))
-        .Part(on => new NodeVerifiers(
+        .Made(on => new IssuerIdentities(on.Keys, on.Settings.PublicUrl))
+        .Made(on => new NodeIssuers(on, on.Folder.Journal))
+        .Made(on => new IssuersWeb(new OutsideWeb(on.Settings.AsksLoopback)))
+        .Made(on => new NodeVerifiers(
             on.Identities, new ForeignIssuers(on.Get<IssuersWeb>().Web, on.Settings.Clock), on.IsSandbox))
-        .Part(on => new StatusListKeeper(
+        .Made(on => new StatusListKeeper(
             on.Router, on.Issuers.StatusPlaces, on.StatusBook, on.Settings.Clock, GrowrNode.Deadline)
         {
             IsWithheld = tenant => on.WhyStopped(tenant) is not null,
         })
-        .Part(on => new IssuingGateway(
+        .Made(on => new IssuingGateway(
             on.Router, on.Verifiers, new TenantKeys(on.Keys), on.StatusLists, GrowrNode.Deadline))
         .Entity<PresentationSession, IPresentationCommand, IPresentationEvent>(EntityKinds.Sessions)
         .Messages(PresentationWire.Types)
-        .Part(on => new PresentationGateway(on.Router, on.Settings.Clock, on.Verifiers, GrowrNode.Deadline))
+        .Made(on => new PresentationGateway(on.Router, on.Settings.Clock, on.Verifiers, GrowrNode.Deadline))
         .Entity<CreditRecord, ICreditRecordCommand, ICreditRecordEvent>(EntityKinds.Records)
         .Entity<HolderClaim, IHolderCommand, IHolderEvent>(EntityKinds.Holders).Messages(CreditRecordWire.Types)
-        .Part(on => new WalletGateway(
+        .Made(on => new WalletGateway(
             on.Router, on.UnlockedKeys, on.Settings.Clock, GrowrNode.Deadline, user => FormerNames.Of(on.Keys, user)))
-        .Part(on => new HolderGateway(on.Router, new TenantKeys(on.Keys), GrowrNode.Deadline))
-        .Part(on => new WalletMoves(on.Wallets, on.Holders, on.UnlockedKeys))
+        .Made(on => new HolderGateway(on.Router, new TenantKeys(on.Keys), GrowrNode.Deadline))
+        .Made(on => new WalletMoves(on.Wallets, on.Holders, on.UnlockedKeys))
         .Actor(EntityKinds.Logins, SessionOf, when: on => on.Settings.Http is not null || on.Settings.HasSessions)
         .Messages(IdentitySessionWire.Types)
-        .Part(on => new SessionGateway(on.Router, GrowrNode.Deadline));
+        .Made(on => new SessionGateway(on.Router, GrowrNode.Deadline));
 
     private static Props SessionOf(GrowrNode node, EntityId id)
     {

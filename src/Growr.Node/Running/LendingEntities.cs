@@ -15,22 +15,21 @@ internal sealed class LendingEntities : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Entity<BusinessDay, IBusinessDayCommand, IBusinessDayEvent>(EntityKinds.Days).Messages(BusinessDayWire.Types)
-        .Part(on => new BusinessDates(on.Entities, on.Settings.Clock))
-        .Part(on => new SandboxDays(on))
+        .Service<BusinessDates>().Service<SandboxDays>()
         .Entity<Project, IProjectCommand, IProjectEvent>(EntityKinds.Projects).Messages(ProjectWire.Types)
-        .Part(on => new ProjectGateway(on.Router, CriteriaProblems.Of, GrowrNode.Deadline))
+        .Made(on => new ProjectGateway(on.Router, CriteriaProblems.Of, GrowrNode.Deadline))
         .Entity<Loan, ILoanCommand, ILoanEvent>(EntityKinds.Loans).Messages(LoanWire.Types)
-        .Part(on => new LendingGateway(on.Router, new TenantKeys(on.Keys), GrowrNode.Deadline))
+        .Made(on => new LendingGateway(on.Router, new TenantKeys(on.Keys), GrowrNode.Deadline))
         .Entity<Behalf, IBehalfCommand, IBehalfEvent>(EntityKinds.Behalf).Messages(BehalfWire.Types)
-        .Part(on => new BehalfGateway(on.Router, new TenantKeys(on.Keys), GrowrNode.Deadline))
+        .Made(on => new BehalfGateway(on.Router, new TenantKeys(on.Keys), GrowrNode.Deadline))
         .Entity<FundingAccount, IFundingCommand, IFundingEvent>(EntityKinds.Funding).Messages(FundingWire.Types)
-        .Part(on => new FundingGateway(
+        .Made(on => new FundingGateway(
             on.Router, tenant => new ReceiptSigner(on.Verifiers.SignerOf(tenant), on.IsSandbox(tenant)),
             GrowrNode.Deadline))
         .Entity<ProjectInvestor, IIntentCommand, IIntentEvent>(EntityKinds.Intents).Messages(IntentWire.Types)
-        .Part(on => new IntentGateway(on.Router, GrowrNode.Deadline))
+        .Made(on => new IntentGateway(on.Router, GrowrNode.Deadline))
         .Entity<Payment, IPaymentCommand, IPaymentEvent>(EntityKinds.Payments).Messages(PaymentWire.Types)
         .Entity<Proof, IProofCommand, IProofEvent>(EntityKinds.Proofs).Messages(ProofWire.Types)
         .Entity<CashFloat, ICashFloatCommand, ICashFloatEvent>(EntityKinds.Floats).Messages(CashFloatWire.Types)
-        .Part(on => new PaymentGateway(on.Router, new TenantKeys(on.Keys), GrowrNode.Deadline));
+        .Made(on => new PaymentGateway(on.Router, new TenantKeys(on.Keys), GrowrNode.Deadline));
 }

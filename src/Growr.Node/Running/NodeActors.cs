@@ -4,23 +4,26 @@ using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Node.Clustering;
 using Growr.Node.Hosting;
+using Growr.Node.Telemetry;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
 namespace Growr.Node.Running;
 
-/// <summary>The actor system of a node: its entities, their journal, and what they say to one another.</summary>
+/// <summary>The one host of a node: its services, its log, and the actors with their entities and journal.</summary>
 internal static class NodeActors
 {
     public static IHost Build(GrowrNode node)
     {
         var (folder, settings, homes) = (node.Folder, node.Settings, node.Homes);
         var app = Microsoft.Extensions.Hosting.Host.CreateEmptyApplicationBuilder(null);
-        app.Logging.AddProvider(settings.Log);
+        app.Logging.AddProvider(new OwnLoggers(settings.Log));
         app.Services.AddSingleton<IHostLifetime, CommandLifetime>();
-        foreach (var part in node.Features.All<PartOfNode>())
-            app.Services.AddSingleton(part.Type, _ => part.Make(node));
+        app.Services.AddSingleton(node).AddSingleton(node.Features).AddSingleton(settings.Clock)
+            .Add(node.Features.All<ServiceDescriptor>());
+        app.Services.AddSingleton<TextWriter>(new LogWriter(settings.Log));
         var entities = new EntityActors { Admit = folder.Release.Admit, Steps = node.ProofGuard.Around };
         foreach (var kind in node.Features.All<EntityKind>())
             kind.AddTo(entities, node);
@@ -33,19 +36,19 @@ internal static class NodeActors
                 .WithCheckpoints(folder.Checkpoints)
                 .WithEntities(entities, homes is null ? null : homes.IsReady)
                 .AddHocon(FeedDispatcher.Hocon, HoconAddMode.Append)
-                .AddHocon(settings.IsSilent ? $"{Quiet}\nakka.loglevel = OFF" : Quiet, HoconAddMode.Prepend)
+                .AddHocon(Quiet, HoconAddMode.Prepend)
         );
         return app.Build();
     }
 
-    // What a person must know is in answers and exit codes; the actors end when the command says so, not with the first signal.
+    // Standard output belongs to what commands print. The actors end when the command says so, not with a signal.
     private static readonly string Quiet = $$"""
         akka {
-          loglevel = ERROR, stdout-loglevel = OFF, loggers = ["{{typeof(ErrorLog).AssemblyQualifiedName}}"]
+          loglevel = WARNING, stdout-loglevel = OFF, loggers = ["{{typeof(ActorLog).AssemblyQualifiedName}}"]
           coordinated-shutdown.run-by-clr-shutdown-hook = off
         }
         """;
 
     private static SslOptions? TlsOf(NodeSettings settings) =>
-        settings.MemberTls is { } files ? new MemberTls(files, settings.Clock, Console.Error).AsActors() : null;
+        settings.MemberTls is { } files ? new MemberTls(files, settings.Clock, settings.Log).AsActors() : null;
 }

@@ -13,11 +13,11 @@ internal sealed class NodeBasics : IFeature
     public void AddTo(NodeBuilder node) => node
         .Messages(CommonWire.Types).Messages(MemberWire.Types)
         .Actor(EntityKinds.Homes, (on, id) => HomeOf(id, on.Homes!), when: on => on.Homes is not null)
-        .Part(on => new EntityGateway(on.Router, GrowrNode.Deadline))
-        .Part(on => new JournalReader(on.Actors, on.Folder.Journal))
-        .Part(on => new OutsideWeb(on.Settings.AsksLoopback))
-        .Part(on => new NodeTenancy(on, on.Folder, on.Journal))
-        .Part(ReadinessOf);
+        .Made(on => new EntityGateway(on.Router, GrowrNode.Deadline))
+        .Made(on => new JournalReader(on.Actors, on.Folder.Journal))
+        .Made(on => new OutsideWeb(on.Settings.AsksLoopback))
+        .Made(on => new NodeTenancy(on, on.Folder, on.Journal))
+        .Made(ReadinessOf);
 
     private static Props HomeOf(EntityId slot, MemberHomes homes) => Props.Create(() => new SlotHomeActor(slot, homes));
 

@@ -5,6 +5,7 @@ using Growr.Actors.Feeds;
 using Growr.Actors.Swarm;
 using Growr.Node.Clustering;
 using Growr.Node.Telemetry;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Node.Running;
 
@@ -65,13 +66,11 @@ public sealed record NodeSettings
     /// <summary>Whether a command that could not be stored is sent again by the node, for as long as minutes: where people do not do so themselves.</summary>
     internal bool SendsAgain { get; init; }
 
-    /// <summary>Keeps the errors of actors off the log, for a node of the demo that goes wrong on purpose.</summary>
-    internal bool IsSilent { get; init; }
-
     /// <summary>How long the public books of a restored node wait for peers that hold more of them.</summary>
     internal TimeSpan PauseAfterRestore { get; init; } = TimeSpan.FromHours(1);
 
-    internal NodeLog Log { get; init; } = new(Console.Error);
+    /// <summary>Gets everything that services and actors log.</summary>
+    public ILogger Log { get; init; } = new NodeLog(Console.Error);
 
     public TimeProvider Clock { get; init; } = TimeProvider.System;
 

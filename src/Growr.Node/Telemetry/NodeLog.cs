@@ -1,18 +1,21 @@
+using System.Diagnostics;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using Akka.Actor;
+using Growr.Actors.Common;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Growr.Node.Telemetry;
 
 /// <summary>
 /// The log of a node: one line for each entry, as text or as JSON. Every <see cref="ILogger{T}"/> of the node writes
-/// here, from any thread. The message of an exception may hold personal data, so it is never printed.
+/// here, from any thread. An exception is printed by its <see cref="FaultName"/>.
 /// </summary>
-internal sealed class NodeLog(TextWriter target, TimeProvider clock) : ILogger, ILoggerProvider
+internal sealed class NodeLog(TextWriter target, TimeProvider clock) : ILogger
 {
+    /// <summary>The field of an entry by which warnings of one kind are recognized.</summary>
+    public const string Template = "{OriginalFormat}";
+
     private readonly RepeatLimit _warnings = new(clock);
 
     public NodeLog(TextWriter target) : this(target, TimeProvider.System) { }
@@ -22,11 +25,9 @@ internal sealed class NodeLog(TextWriter target, TimeProvider clock) : ILogger, 
     /// <summary>The name of this process in its cluster, which JSON lines contain.</summary>
     public string? Member { get; init; }
 
-    /// <summary>Libraries get no logger, because they print addresses and values of requests.</summary>
-    public ILogger CreateLogger(string categoryName) =>
-        categoryName.StartsWith("Growr.", StringComparison.Ordinal) || categoryName == typeof(ActorSystem).FullName
-            ? this
-            : NullLogger.Instance;
+    /// <summary>The ID of the current trace in the form that clients get, a UUID; null outside of one.</summary>
+    public static string? CurrentTraceId =>
+        Tracing.IsOn && Activity.Current is { IsStopped: false } span ? $"{Guid.Parse($"{span.TraceId}")}" : null;
 
     public bool IsEnabled(LogLevel logLevel) => logLevel is >= LogLevel.Information and not LogLevel.None;
 
@@ -39,18 +40,15 @@ internal sealed class NodeLog(TextWriter target, TimeProvider clock) : ILogger, 
         if (!IsEnabled(logLevel))
             return;
         var note = "";
-        if (logLevel == LogLevel.Warning && !_warnings.TryPass(FieldOf(state, "{OriginalFormat}") ?? "", out note))
+        if (logLevel == LogLevel.Warning && !_warnings.TryPass(FieldOf(state, Template) ?? "", out note))
             return;
         var message = formatter(state, exception) + (exception is null ? "" : $" ({FaultName.Of(exception)})") + note;
         var line = IsJson
-            ? JsonOf(logLevel, FieldOf(state, "RequestId") ?? LogLine.CurrentTraceId, message)
+            ? JsonOf(logLevel, FieldOf(state, "RequestId") ?? CurrentTraceId, message)
             : $"growr: {message.ReplaceLineEndings(" ")}";
         lock (target)
             target.WriteLine(line);
     }
-
-    /// <summary>The writer belongs to the caller, and stays open.</summary>
-    public void Dispose() { }
 
     private string JsonOf(LogLevel logLevel, string? traceId, string message)
     {

@@ -3,6 +3,7 @@ using System.Security.Cryptography.X509Certificates;
 using Growr.Actors.Feeds;
 using Growr.Node.Clustering;
 using Growr.Node.Running;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Growr.Node.Telemetry;
 
@@ -53,7 +54,7 @@ internal sealed class NodeMetrics : IDisposable
         if (ofApi is { } files)
         {
             // The API logs files that cannot be used.
-            var api = new RenewedCertificate(files, settings.Clock, TextWriter.Null);
+            var api = new RenewedCertificate(files, settings.Clock, NullLogger.Instance);
             yield return () => Expiry("api", api.Current.TargetCertificate);
         }
         if (settings.MemberTls is not { } members)

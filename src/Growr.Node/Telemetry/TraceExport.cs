@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Growr.Actors.Common;
 using Growr.Node.Running;
+using Microsoft.Extensions.Logging;
 using OpenTelemetry;
 using OpenTelemetry.Exporter;
 using OpenTelemetry.Resources;
@@ -13,10 +14,10 @@ internal static class TraceExport
 {
     /// <summary>Null unless the environment names a collector. Disposing sends what is left.</summary>
     /// <exception cref="UserError">A variable cannot be used.</exception>
-    public static IDisposable? Start(string? member, TextWriter log) =>
+    public static IDisposable? Start(string? member, ILogger log) =>
         TraceTarget.Read(Environment.GetEnvironmentVariable) is { } target ? Start(target, member, log) : null;
 
-    private static IDisposable Start(TraceTarget target, string? member, TextWriter log)
+    private static IDisposable Start(TraceTarget target, string? member, ILogger log)
     {
         var release = typeof(TraceExport).Assembly.GetName().Version!.ToString(3);
         var resource = ResourceBuilder
@@ -39,7 +40,7 @@ internal static class TraceExport
             .Build();
     }
 
-    private static Exporter ExporterOf(TraceTarget target, TextWriter log)
+    private static Exporter ExporterOf(TraceTarget target, ILogger log)
     {
         var headers = TraceTarget.NameOf("HEADERS", Environment.GetEnvironmentVariable);
         var options = new OtlpExporterOptions
@@ -59,7 +60,7 @@ internal static class TraceExport
     }
 
     /// <summary>Logs once when sending fails, and once when it works again. The library itself is silent.</summary>
-    private sealed class Exporter(OtlpExporterOptions options, string place, TextWriter log)
+    private sealed class Exporter(OtlpExporterOptions options, string place, ILogger log)
         : OtlpTraceExporter(options)
     {
         private ExportResult _last = ExportResult.Success;
@@ -67,15 +68,13 @@ internal static class TraceExport
         public override ExportResult Export(in Batch<Activity> activityBatch)
         {
             var result = base.Export(activityBatch);
-            if (result != _last)
-                log.WriteLine(
-                    result == ExportResult.Success
-                        ? LogLine.Info($"traces reach {place} again.")
-                        : LogLine.Warning(
-                            $"traces cannot be sent to {place} and are dropped. Check that the collector runs, and "
-                                + "that OTEL_EXPORTER_OTLP_PROTOCOL fits its port."
-                        )
-                );
+            if (result == _last)
+                return result;
+            if (result == ExportResult.Success)
+                log.LogInformation("traces reach {Place} again.", place);
+            else
+                log.LogWarning("traces cannot be sent to {Place} and are dropped. Check that the collector runs, and "
+                    + "that OTEL_EXPORTER_OTLP_PROTOCOL fits its port.", place);
             return _last = result;
         }
     }

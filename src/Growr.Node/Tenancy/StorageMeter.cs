@@ -60,7 +60,8 @@ internal sealed class StorageMeter(TenantId tenant, TenantTables tables, IDocume
         }
         catch (Exception fault) when (fault is DbException or CheckpointException)
         {
-            system.Log.Warning("The size of {0} is measured again after the next start: {1}", tenant, fault.Message);
+            Logging.GetLogger(system, typeof(StorageMeter))
+                .Warning(fault, "The size of {0} is measured again after the next start", tenant);
         }
     }
 

@@ -4,6 +4,8 @@ using Growr.Actors.Payments;
 using Growr.Node.Clustering;
 using Growr.Node.Running;
 using Growr.Node.Storage;
+using Growr.Node.Telemetry;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Node.Upgrades;
 
@@ -35,6 +37,9 @@ internal sealed class DataRelease
         if (member is not null)
             JoiningRules.RequireRelease(member, members.Where(other => other.Name != member.Name));
     }
+
+    /// <summary>Hears when the release is raised, or cannot be. A running node sets its own log.</summary>
+    public ILogger Log { get; set; } = new NodeLog(Console.Error);
 
     /// <summary>Whether the first release may still run on the data, and so may have since the last start.</summary>
     public bool AllowsFirst => _oldest == Releases.First;
@@ -80,14 +85,16 @@ internal sealed class DataRelease
             return null;
         try
         {
-            Tell(Raise(needed, waitsForMembers: _member is not null) is { } behind
-                ? $"A change needs release {needed} on all members, and {behind.Name} has {behind.Release}. Upgrade "
-                    + $"that member, or remove it with growr cluster leave {behind.Name}."
-                : $"From now on the data needs release {needed} or newer.");
+            if (Raise(needed, waitsForMembers: _member is not null) is { } behind)
+                Tell(LogLevel.Warning, $"A change needs release {needed} on all members, and {behind.Name} has "
+                    + $"{behind.Release}. Upgrade that member, or remove it with growr cluster leave {behind.Name}.");
+            else
+                Tell(LogLevel.Information, $"From now on the data needs release {needed} or newer.");
         }
         catch (Exception fault) when (fault is StorageException or IOException)
         {
-            Tell($"A change has to wait, because the data cannot be marked with release {needed}: {fault.Message}");
+            Tell(LogLevel.Error, $"A change has to wait, because the data cannot be marked with release {needed}: "
+                + FaultName.Of(fault));
         }
         return needed <= _oldest ? null : NotYet;
     }
@@ -115,10 +122,10 @@ internal sealed class DataRelease
                 + "or restore a backup from before the upgrade.");
     }
 
-    private void Tell(string line)
+    private void Tell(LogLevel level, string line)
     {
         if (Interlocked.Exchange(ref _told, line) != line)
-            Console.Error.WriteLine($"growr: {line}");
+            Log.Log(level, "{Change}", line);
     }
 
     private static Version Max(Version one, Version other) => one > other ? one : other;

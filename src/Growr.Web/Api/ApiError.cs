@@ -8,6 +8,7 @@ using Growr.Features.Credentials;
 using Growr.Node.Storage;
 using Growr.Node.Telemetry;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Web.Api;
 
@@ -38,14 +39,14 @@ internal sealed class ApiError : ExecutionError
 
     public IReadOnlyList<ExplainedCheck> Checks { get; }
 
-    public static ExecutionErrors Of(ExecutionErrors errors, string traceId, Translation language, TextWriter log)
+    public static ExecutionErrors Of(ExecutionErrors errors, string traceId, Translation language, ILogger log)
     {
         var told = new ExecutionErrors();
         foreach (var error in errors)
         {
             var refusal = RefusalOf(error);
             if (refusal.Code == Codes.Internal)
-                LogLine.Failed(traceId, CauseOf(error.InnerException ?? error)).WriteTo(log);
+                log.RequestFailed(traceId, error.InnerException ?? error);
             Activity.Current?.Refused(refusal.Code);
             told.Add(new ApiError(error, refusal, traceId, language));
         }
@@ -66,9 +67,6 @@ internal sealed class ApiError : ExecutionError
         { InnerException: AskTimeoutException } => TooLate,
         _ => new Refusal(Codes.Internal, "Something went wrong. Send this trace ID to the operator of the node."),
     };
-
-    private static string CauseOf(Exception cause) =>
-        $"{cause.GetType().Name} {cause.StackTrace?.Split('\n')[0].Trim()}";
 }
 
 /// <summary>Writes <see cref="ApiError"/>s.</summary>

@@ -4,7 +4,6 @@ using Growr.Node.Tenancy;
 using Growr.Web.Api.GraphiQL;
 using Growr.Web.Api.Live;
 using Growr.Web.Http;
-using Microsoft.Extensions.Hosting;
 
 namespace Growr.Web.Api;
 
@@ -12,19 +11,16 @@ namespace Growr.Web.Api;
 internal sealed class ApiFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Made(services => RunnerOf(GrowrSchema.Of(services.Get<NodeFeatures>()), services))
-        // Streams end first when the node stops: an open one would hold the end up.
-        .Made(services => new EventStreams(
-            services.Get<GraphQLRunner>(), services.Get<CallerReader>(), services.Get<LiveNews>().Sessions,
-            services.Get<IHostApplicationLifetime>().ApplicationStopping))
+        .Made(on => RunnerOf(GrowrSchema.Of(on.Features), on))
+        .Service<EventStreams>(on => [on.Get<LiveNews>().Sessions])
         .Endpoint<GraphQLEndpoint>()
         .Endpoint<GraphiQLPage>();
 
-    private static GraphQLRunner RunnerOf(GrowrSchema schema, IServiceProvider services) => new(
-        schema, services.Get<HttpSettings>(), services.Get<ApiMetrics>(), services.Get<TextWriter>())
+    private static GraphQLRunner RunnerOf(GrowrSchema schema, GrowrNode node) => new(
+        schema, node.Get<HttpSettings>(), node.Get<ApiMetrics>(), node.Settings.Log)
     {
-        Services = services,
-        Quotas = services.Get<NodeTenancy>().Quotas,
+        Services = node.Services,
+        Quotas = node.Get<NodeTenancy>().Quotas,
         Essential = schema.Essential,
     };
 }

@@ -15,13 +15,14 @@ using Growr.Features.Live;
 using Growr.Features.Tenancy;
 using Growr.Node.Tenancy;
 using Growr.Web.Http;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Web.Api;
 
 /// <summary>
 /// Runs documents, within what they may cost and how long they may take, and tells errors as clients hear them.
 /// </summary>
-internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMetrics metrics, TextWriter log)
+internal sealed class GraphQLRunner(ISchema schema, HttpSettings offered, ApiMetrics metrics, ILogger log)
 {
     private readonly DocumentExecuter _executer = new();
     private readonly GraphQLSerializer _serializer =

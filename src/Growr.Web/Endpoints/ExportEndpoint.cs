@@ -15,7 +15,7 @@ internal sealed class ExportEndpoint(CallerReader callers, Gate gate) : IEndpoin
 {
     private const string Path = "/export";
     private readonly SemaphoreSlim _atOnce = new(AtOnceMax);
-    private readonly OrganizationDownload _whole = new(gate);
+    private readonly OrganizationDownload _whole = new(gate, gate.Node.Settings.Log);
 
     public IEnumerable<HttpRoute> Routes => [new($"{Path}/{{*file}}", HandleAsync) { Name = Path }];
 

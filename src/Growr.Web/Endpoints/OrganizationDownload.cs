@@ -3,6 +3,7 @@ using Growr.Features.Tenancy;
 using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Web.Endpoints;
 
@@ -10,7 +11,7 @@ namespace Growr.Web.Endpoints;
 /// <c>/export/organization.zip</c>: the whole organization, for its admins. Operators may see neither its people nor
 /// its loans, so they cannot have it. It is in the audit log before its first byte leaves.
 /// </summary>
-internal sealed class OrganizationDownload(Gate gate)
+internal sealed class OrganizationDownload(Gate gate, ILogger log)
 {
     public const string FileName = "organization.zip";
 
@@ -46,7 +47,7 @@ internal sealed class OrganizationDownload(Gate gate)
             "Another export is being written. Try again in a minute.");
     }
 
-    private static async Task SendAsync(HttpContext http, OrganizationExport export)
+    private async Task SendAsync(HttpContext http, OrganizationExport export)
     {
         http.Response.ContentType = "application/zip";
         http.Response.Headers.ContentDisposition = $"attachment; filename=\"{FileName}\"";
@@ -59,8 +60,7 @@ internal sealed class OrganizationDownload(Gate gate)
         catch (Exception fault) when (!http.RequestAborted.IsCancellationRequested)
         {
             // The status has left: only a broken connection shows the client that the file is not whole.
-            await Console.Error.WriteLineAsync(
-                $"growr: the export of request {http.TraceIdentifier} was cut short: {fault.GetType().Name}");
+            log.LogError(fault, "the export of request {RequestId} was cut short", http.TraceIdentifier);
             http.Abort();
         }
     }

@@ -20,14 +20,22 @@ using Microsoft.Extensions.Hosting;
 
 namespace Growr.Web.Http;
 
-/// <summary>The services of a node behind its HTTP server. They end before the node does.</summary>
+/// <summary>
+/// The HTTP server of a node. It ends before the node does. Its own container holds only Kestrel and the routing.
+/// </summary>
 internal sealed class ApiServer : IAsyncDisposable
 {
+    private readonly GrowrNode _node;
     private readonly WebApplication _app;
     private readonly HomeForwarder? _homes;
+    private readonly IServerAddressesFeature _addresses;
     private ClusterListener? _listener;
 
-    private ApiServer(WebApplication app, HomeForwarder? homes) => (_app, _homes) = (app, homes);
+    private ApiServer(GrowrNode node, WebApplication app, HomeForwarder? homes)
+    {
+        (_node, _app, _homes) = (node, app, homes);
+        _addresses = app.Services.Get<IServer>().Features.GetRequiredFeature<IServerAddressesFeature>();
+    }
 
     /// <summary>Where GraphQL requests go.</summary>
     public Uri Endpoint => new(Pages, GraphQLEndpoint.Path);
@@ -36,41 +44,35 @@ internal sealed class ApiServer : IAsyncDisposable
     public Uri? MemberAddress => _listener?.Address;
 
     /// <summary>The same use cases, for clients in this process.</summary>
-    public Gate Gate => field ??= _app.Services.Get<Gate>();
+    public Gate Gate => field ??= _node.Get<Gate>();
 
     /// <summary>For whoever becomes the node's first operator; null when there is one.</summary>
     public string? SetupCode { get; private set; }
 
     /// <summary>Where people open the portals.</summary>
-    public Uri Pages => field ??= AddressOf(_app.Services)!;
+    public Uri Pages => field ??= Address!;
 
     /// <param name="node">Started with sessions; see <see cref="NodeSettings.Http"/>.</param>
     /// <param name="at">A loopback address; port 0 takes any free one.</param>
-    /// <param name="log">Hears of faults.</param>
     /// <param name="member">How requests are passed on in a cluster; null without one.</param>
     /// <exception cref="IOException">The port is taken.</exception>
-    public static async Task<ApiServer> StartAsync(GrowrNode node, IPEndPoint at, TextWriter log, MemberHttp? member = null)
+    public static async Task<ApiServer> StartAsync(GrowrNode node, IPEndPoint at, MemberHttp? member = null)
     {
+        var log = node.Settings.Log;
         var membersTls = member?.Tls is { } shown ? new MemberTls(shown, node.Settings.Clock, log) : null;
         var offered = node.Settings.Find<HttpSettings>() ?? HttpSettings.Plain;
         var tls = offered.Tls is { } files ? new RenewedCertificate(files, node.Settings.Clock, log) : null;
         var builder = Listening(at, offered, tls);
         var homes = member is null ? null : new HomeForwarder(member, membersTls, log);
-        ApiServer? server = null;
-        builder.Services.AddRoutingCore().AddFeatures(node, log)
-            .AddSingleton(services => new OwnAddress(() => AddressOf(services)))
-            .AddSingleton(services => new HttpFront(
-                services.Get<AddressLimit>(), services.Get<ApiMetrics>(), log, homes)
-            {
-                TakesClients = node.Settings.Has(MemberRoles.Gateway),
-                ShowAsync = services.Get<PortalFront>().ShowAsync,
-            })
-            .AddSingleton<IHostedService>(new StartStep(
-                () => server!.JoinAsync(member, membersTls), () => server!.LeaveAsync()));
-        server = new ApiServer(builder.Build(), homes);
+        builder.Services.AddSingleton<IHostLifetime, CommandLifetime>().AddRoutingCore();
+        var server = new ApiServer(node, builder.Build(), homes);
         try
         {
-            await server.ServeAsync(offered);
+            await node.ServeAsync(async () =>
+            {
+                await server.JoinAsync(member, membersTls);
+                await server.ListenAsync(offered);
+            });
             return server;
         }
         catch
@@ -81,9 +83,16 @@ internal sealed class ApiServer : IAsyncDisposable
     }
 
     private IReadOnlyList<HttpRoute> Routes =>
-        field ??= [.. Gate.Get<IEnumerable<IEndpoint>>().SelectMany(endpoint => endpoint.Routes)];
+        field ??= [.. _node.Get<IEnumerable<IEndpoint>>().SelectMany(endpoint => endpoint.Routes)];
 
-    private async Task ServeAsync(HttpSettings offered)
+    private HttpFront Front =>
+        field ??= new(_node.Get<AddressLimit>(), _node.Get<ApiMetrics>(), _node.Settings.Log, _homes)
+        {
+            TakesClients = _node.Settings.Has(MemberRoles.Gateway),
+            ShowAsync = _node.Get<PortalFront>().ShowAsync,
+        };
+
+    private async Task ListenAsync(HttpSettings offered)
     {
         if (offered.Proxies.Count > 0)
         {
@@ -97,29 +106,22 @@ internal sealed class ApiServer : IAsyncDisposable
             foreach (var proxy in offered.Proxies) known.KnownIPNetworks.Add(proxy);
             _app.UseForwardedHeaders(known);
         }
-        _app.Serve(Routes, Gate.Get<HttpFront>().ForClients);
+        _app.Serve(Routes, Front.ForClients);
+        _node.Get<OwnAddress>().Find = () => Address;
         await _app.StartAsync();
-        SetupCode = await Gate.Get<Operators>().AnyAsync() ? null : Gate.Get<SetupCode>().Reveal();
+        SetupCode = await _node.Get<Operators>().AnyAsync() ? null : _node.Get<SetupCode>().Reveal();
     }
 
     /// <summary>Prepares a member of a cluster, when the tables are ready and before it takes clients.</summary>
     private async Task JoinAsync(MemberHttp? member, MemberTls? tls)
     {
-        if (Gate.Node.Homes is not null)
-            await WarmUp.RunAsync(Gate.Node.Actors, Gate.Get<AccountsStore>());
+        if (_node.Homes is not null)
+            await WarmUp.RunAsync(_node.Actors, _node.Get<AccountsStore>());
         if (member is not null)
-            _listener = await ClusterListener.OpenAsync(
-                member.At, tls, app => app.Serve(Routes, Gate.Get<HttpFront>().ForMembers));
+            _listener = await ClusterListener.OpenAsync(member.At, tls, app => app.Serve(Routes, Front.ForMembers));
     }
 
-    private async Task LeaveAsync()
-    {
-        if (_listener is not null) await _listener.DisposeAsync();
-    }
-
-    private static Uri? AddressOf(IServiceProvider services) =>
-        services.Get<IServer>().Features.GetRequiredFeature<IServerAddressesFeature>().Addresses
-            .Select(address => new Uri(address)).FirstOrDefault();
+    private Uri? Address => _addresses.Addresses.Select(address => new Uri(address)).FirstOrDefault();
 
     /// <summary>A plain connection would show passwords and tokens to everybody on the way.</summary>
     /// <exception cref="UserError">Not an address of this machine alone.</exception>
@@ -134,6 +136,7 @@ internal sealed class ApiServer : IAsyncDisposable
         // Open streams end first, because they would hold the end up.
         _homes?.EndStreams();
         using (_homes)
+        await using (_listener)
         await using (_app)
             await _app.StopAsync();
     }

@@ -1,5 +1,5 @@
-using Growr.Node.Telemetry;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Web.Http;
 
@@ -7,7 +7,7 @@ namespace Growr.Web.Http;
 /// Tells whoever runs the node whether it must be restarted (live) and whether it can take requests (ready). A database
 /// that is away makes it unready and not dead: a restart would not bring the database back.
 /// </summary>
-internal sealed class HealthEndpoint(Readiness readiness, TextWriter log) : IEndpoint
+internal sealed class HealthEndpoint(Readiness readiness, ILogger<HealthEndpoint> log) : IEndpoint
 {
     private string? _told;
 
@@ -28,7 +28,7 @@ internal sealed class HealthEndpoint(Readiness readiness, TextWriter log) : IEnd
         var state = silent is null ? "ready" : $"not ready: no answer from {silent}";
         // Those who ask look at the status only, so the log says why, once.
         if (Interlocked.Exchange(ref _told, silent) != silent)
-            (silent is null ? LogLine.Info($"{state}.") : LogLine.Warning($"{state}.")).WriteTo(log);
+            log.Log(silent is null ? LogLevel.Information : LogLevel.Warning, "{State}.", state);
         if (silent is not null)
             http.Response.StatusCode = StatusCodes.Status503ServiceUnavailable;
         await http.Response.WriteAsync($"{state}\n");

@@ -8,8 +8,8 @@ internal sealed class HttpFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Settings(HttpSettings.Plain)
-        .Made(services => new AddressLimit(services.Get<HttpSettings>().RequestsPerSecond))
-        .Made(services => RatesOf(services.Get<HttpSettings>()))
+        .Made(on => new AddressLimit(on.Get<HttpSettings>().RequestsPerSecond))
+        .Made(on => RatesOf(on.Get<HttpSettings>()))
         .Made(CallersOf)
         .Service<SessionEndpoint>(on => [on.Settings.PublicUrl]).Routes<SessionEndpoint>()
         .Endpoint<HealthEndpoint>();
@@ -17,16 +17,16 @@ internal sealed class HttpFeature : IFeature
     private static RequestRates RatesOf(HttpSettings offered) =>
         new(offered.RequestsPerSecond, offered.RequestsPerSecondOfUser);
 
-    private static CallerReader CallersOf(IServiceProvider services)
+    private static CallerReader CallersOf(GrowrNode node)
     {
-        var (node, rate) = (services.Get<GrowrNode>(), services.Get<HttpSettings>().RequestsPerSecondOfUser);
+        var rate = node.Get<HttpSettings>().RequestsPerSecondOfUser;
         var limit = new RequestLimit(rate, "You send too many requests. Wait a second.");
         return new(node.Sessions, node.IsSuspended, limit, node.Settings.PublicUrl)
         {
             IsDeleted = node.Tenancy.Deletions.Has,
             WhyStopped = node.WhyStopped,
             Gossip = node.Gossip,
-            Keys = services.Get<ApiKeys>(),
+            Keys = node.Get<ApiKeys>(),
         };
     }
 }

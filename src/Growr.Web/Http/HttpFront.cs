@@ -4,6 +4,7 @@ using Growr.Node.Telemetry;
 using Growr.Web.Api;
 using Growr.Web.Http.Forwarding;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Web.Http;
 
@@ -11,7 +12,7 @@ namespace Growr.Web.Http;
 /// Every request comes by here once its route is known. It gets an ID, is counted and perhaps passed on to another
 /// member, and its answer gets the headers that protect browsers.
 /// </summary>
-internal sealed class HttpFront(AddressLimit addresses, ApiMetrics metrics, TextWriter log, HomeForwarder? homes = null)
+internal sealed class HttpFront(AddressLimit addresses, ApiMetrics metrics, ILogger log, HomeForwarder? homes = null)
 {
     /// <summary>False for a member without the role gateway.</summary>
     public bool TakesClients { get; init; } = true;
@@ -21,7 +22,7 @@ internal sealed class HttpFront(AddressLimit addresses, ApiMetrics metrics, Text
 
     /// <summary>Answers a client, or has it answered by the home of the organization it asks for.</summary>
     public Task ForClients(HttpContext http, RequestDelegate answer) => RequestSpan.OfClient(http, () =>
-        AnswerAsync(http, LogLine.CurrentTraceId ?? Ids.NewRandom(), async route =>
+        AnswerAsync(http, NodeLog.CurrentTraceId ?? Ids.NewRandom(), async route =>
         {
             if (!TakesClients && route.AnsweredBy != AnsweredBy.AnyMember)
                 throw new HttpProblem(StatusCodes.Status421MisdirectedRequest, Codes.NotFound,
@@ -77,7 +78,7 @@ internal sealed class HttpFront(AddressLimit addresses, ApiMetrics metrics, Text
         catch (StorageException) { await TellAsync(http, new HttpProblem(StatusCodes.Status503ServiceUnavailable, StorageException.Told.Code, StorageException.Told.Message)); }
         catch (Exception fault) when (!http.RequestAborted.IsCancellationRequested)    // the edge: whatever else went wrong is ours
         {
-            LogLine.Failed(traceId, $"{fault.GetType().Name} {fault.StackTrace?.Split('\n')[0].Trim()}").WriteTo(log);
+            log.RequestFailed(traceId, fault);
             await TellAsync(http, new HttpProblem(StatusCodes.Status500InternalServerError, Codes.Internal,
                 "Something went wrong. Send this trace ID to the operator of the node."));
         }

@@ -9,6 +9,7 @@ using Growr.Node.Storage;
 using Growr.Node.Telemetry;
 using Growr.Web.Ussd.Gateways;
 using Growr.Web.Ussd.Menu;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Web.Ussd;
 
@@ -16,7 +17,7 @@ namespace Growr.Web.Ussd;
 /// One person's way through the menu. The menu's steps ask it for texts and use cases; it sees to what is the same on
 /// every screen: answers that are not understood, refusals, and the time.
 /// </summary>
-internal sealed class Dialogue(Switchboard board, Gate gate, TextWriter log, Dial first) : IDisposable
+internal sealed class Dialogue(Switchboard board, Gate gate, ILogger log, Dial first) : IDisposable
 {
     private readonly ActorId _user = first.User;
     private readonly TenantId _tenant = first.EntityId.Tenant;
@@ -147,7 +148,7 @@ internal sealed class Dialogue(Switchboard board, Gate gate, TextWriter log, Dia
         catch (Exception fault)
         {
             if (fault is not (RefusedError or StorageException or AskTimeoutException or OperationCanceledException))
-                LogLine.Failed(_id, $"{fault.GetType().Name} {fault.StackTrace?.Split('\n')[0].Trim()}").WriteTo(log);
+                log.RequestFailed(_id, fault);
             return End(_mayHaveChanged ? "unsure" : "err");
         }
     }
@@ -179,7 +180,7 @@ internal sealed class Dialogue(Switchboard board, Gate gate, TextWriter log, Dia
         }
         catch (StorageException)
         {
-            await log.WriteLineAsync($"growr: a message to user {_user} could not be stored");
+            log.LogError("a message to user {User} could not be stored", _user);
         }
     }
 

@@ -1,26 +1,27 @@
 using System.Collections.Concurrent;
 using Growr.Actors.Identity.Custody;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Web.Ussd;
 
 /// <summary>What the dialogues of one process share: the use cases, and the forms that people have left unfinished.
 /// </summary>
-internal sealed class Switchboard(UnlockedKeys keys, TimeProvider clock)
+internal sealed class Switchboard(UnlockedKeys keys, TimeProvider clock, ILogger<Dialogue> log)
 {
     public static readonly TimeSpan ResumedWithin = TimeSpan.FromMinutes(10);
 
     private readonly ConcurrentDictionary<ActorId, (DateTimeOffset Until, Func<Dialogue, Task<Step>> Resume)> _left =
         [];
     private DateTimeOffset _sweptAt;
-    private (Gate Gate, TextWriter Log)? _served;
+    private Gate? _gate;
 
     public UnlockedKeys Keys => keys;
 
     /// <summary>Dialogues are taken from now on.</summary>
-    public void Serve(Gate gate, TextWriter log) => _served = (gate, log);
+    public void Serve(Gate gate) => _gate = gate;
 
     /// <returns>Null while the node is starting.</returns>
-    public Dialogue? Open(Dial dial) => _served is var (gate, log) ? new(this, gate, log, dial) : null;
+    public Dialogue? Open(Dial dial) => _gate is { } gate ? new(this, gate, log, dial) : null;
 
     /// <summary>Notes where somebody goes on who dials again soon. It holds no PIN and no code.</summary>
     public void Leave(ActorId user, Func<Dialogue, Task<Step>> resume)

@@ -9,11 +9,11 @@ internal sealed class UssdFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Settings(UssdSettings.None)
-        .Part(on => new Switchboard(on.UnlockedKeys, on.Settings.Clock))
+        .Service<Switchboard>(on => [on.UnlockedKeys])
         .Actor(EntityKinds.Dialogues, (on, _) => DialogueAt(on.Get<Switchboard>())).Messages(UssdWire.Types)
-        .BeforeServing(services =>
+        .BeforeServing(on =>
         {
-            services.Get<Switchboard>().Serve(services.Get<Gate>(), services.Get<TextWriter>());
+            on.Get<Switchboard>().Serve(on.Get<Gate>());
             return Task.CompletedTask;
         })
         .Endpoint<UssdEndpoint>();

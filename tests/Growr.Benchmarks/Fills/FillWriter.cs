@@ -29,10 +29,10 @@ internal static class FillWriter
         int serializer;
         await using (var node = await Nodes.StartAsync(new NodeSettings { DataFolder = folder, HasSessions = true }))
         {
-            await using var services = await LocalServices.StartAsync(node, Console.Error);
+            await node.ServeAsync();
             await JournalWriter.StartAsync(node.Actors);
             serializer = WireSerializer.In(node.Actors).Identifier;
-            foreach (var lender in lenders) await AddAsync(services.Gate, fill, lender, events, stop);
+            foreach (var lender in lenders) await AddAsync(node.Get<Gate>(), fill, lender, events, stop);
         }
         WriteJournal(folder, events, serializer);
         ForgetBooks(folder);

@@ -48,11 +48,11 @@ internal static class BlockRows
         await using var node = await Nodes.StartAsync(
             new NodeSettings { DataFolder = bench.Site.NewFolder(), Http = new(System.Net.IPAddress.Loopback, 0) }
                 .With(new BitcoinSettings(chain.Url, BitcoinNetwork.Regtest)));
-        await using var services = await LocalServices.StartAsync(node, Console.Error);
-        var lender = await Lender.FoundAsync(services.Gate);
+        await node.ServeAsync();
+        var lender = await Lender.FoundAsync(node.Get<Gate>());
         var wallet = await ConnectAsync(lender);
         var addresses = Enumerable.Range(0, count).Select(_ => PlayedChain.NewAddress()).ToList();
-        await services.Gate.Get<AccountsStore>().DoAsync(async db =>
+        await node.Get<AccountsStore>().DoAsync(async db =>
         {
             var line = await db.ChangePlacesAsync(wallet.Tenant, wallet.Kind, wallet.Number, node.Now);
             foreach (var (at, address) in addresses.Index())
@@ -63,7 +63,7 @@ internal static class BlockRows
             }
             return true;
         });
-        await services.Gate.Get<WalletWatcher>().PollAsync(lender.Tenant);
+        await node.Get<WalletWatcher>().PollAsync(lender.Tenant);
         await work(new(lender, chain, addresses));
     }
 

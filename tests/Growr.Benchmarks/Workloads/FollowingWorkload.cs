@@ -32,7 +32,7 @@ internal static class FollowingWorkload
     {
         var (at, network) = (new IPEndPoint(IPAddress.Loopback, 0), new NetworkSettings("benchmark"));
         await using var lending = await StartAsync("lender", network);
-        await using var office = await ApiServer.StartAsync(lending, at, Console.Error);
+        await using var office = await ApiServer.StartAsync(lending, at);
         var (lender, loans) = (await Lender.FoundAsync(office.Gate), new List<LoanKey>());
         await lender.DoAsync(new ListOrganization());
         while (loans.Count < Loans) loans.Add(await lender.LendAsync(await lender.BorrowerAsync()));
@@ -41,7 +41,7 @@ internal static class FollowingWorkload
             Join = [new("127.0.0.1", lending.Endpoint.Port)],
             Trusted = [office.Gate.Get<OwnNetwork>().Did],
         });
-        await using var fund = await ApiServer.StartAsync(investing, at, Console.Error);
+        await using var fund = await ApiServer.StartAsync(investing, at);
         var investor = await FundedInvestor.InAsync(fund.Gate, lender, lender.Project);
         using var browser = new HttpClient(new SocketsHttpHandler { UseCookies = false });
         browser.DefaultRequestHeaders.Add("Cookie", $"__Host-growr={investor.Session.AccessToken}");

@@ -27,9 +27,9 @@ internal static class GossipWorkloads
             var settings = new NodeSettings { DataFolder = folder.FullName, HasSessions = true }
                 .With(new NetworkSettings("test") { Join = [joined.Address] });
             await using var node = await GrowrNode.StartAsync(settings, Composition.Features);
-            await using var services = await LocalServices.StartAsync(node, Console.Error);
+            await node.ServeAsync();
             using var late = new CancellationTokenSource(TimeSpan.FromMinutes(5));
-            while (await services.Gate.Get<KnownNodes>().FindAsync(all[^1].Did) is null)
+            while (await node.Get<KnownNodes>().FindAsync(all[^1].Did) is null)
                 await Task.Delay(50, late.Token);
             yield return new Measurement("network-manifests", watch.Elapsed.TotalSeconds, "s");
         }

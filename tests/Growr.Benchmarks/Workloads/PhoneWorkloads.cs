@@ -48,7 +48,7 @@ internal static class PhoneWorkloads
             Doors = [("africastalking", Handset.Secret)],
             AnswerWithin = TimeSpan.FromMinutes(1),
         }));
-        await using var api = await ApiServer.StartAsync(node, at, Console.Error);
+        await using var api = await ApiServer.StartAsync(node, at);
         var lender = await Lender.FoundAsync(api.Gate);
         var rail = await lender.ConnectAsync(Daraja.Kind, sim.Url, MomoSim.MpesaSettings);
         var members = new Member[Borrowers];

@@ -45,7 +45,7 @@ internal static class WatchWorkloads
         foreach (var peer in peers) peer.Show();
         await using var node = await Nodes.StartAsync(
             new NodeSettings { DataFolder = folder, Http = at, AsksLoopback = true }.With(network));
-        await using var api = await ApiServer.StartAsync(node, at, Console.Error);
+        await using var api = await ApiServer.StartAsync(node, at);
         using var late = new CancellationTokenSource(TimeSpan.FromMinutes(1));
         while ((await api.Gate.Get<KnownNodes>().WatchedAsync()).Count < Peers) await Task.Delay(100, late.Token);
         await SearchAsync(api.Endpoint);

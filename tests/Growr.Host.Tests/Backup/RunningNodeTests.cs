@@ -44,7 +44,7 @@ public sealed class RunningNodeTests(PostgresServer server) : IDisposable
             Clock = house.Clock,
         };
         await using var node = await OwnNode.StartAsync(settings);
-        await using var api = await ApiServer.StartAsync(node, at, TextWriter.Null);
+        await using var api = await ApiServer.StartAsync(node, at);
         var way = $"""phone: "{Phone}", pin: "{ApiClient.Pin}" """;
         var again = await new ApiClient(api.Endpoint).SignedInAsync("loginByPhone", way);
         await EventuallyAsync(async () => Assert.Equal(before, await ShownAsync(again, loan)));

@@ -7,7 +7,7 @@ namespace Growr.Host.Tests.Cli;
 
 public sealed class OptionVariablesTests
 {
-    private readonly StringWriter _errors = new();
+    private readonly TestLog _errors = new();
 
     [Fact]
     public void What_is_not_typed_comes_from_the_environment() =>

@@ -1,10 +1,11 @@
 using System.Text.Json.Nodes;
 using GraphQL.Execution;
 using Growr.Features.Core.Wording;
-using Growr.Host.Run;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
+using Growr.Node.Telemetry;
 using Growr.Web.Api;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Growr.Host.Tests.Run;
@@ -15,7 +16,7 @@ public sealed class JsonLogTests(ToldFolder told)
     public void A_fault_of_a_request_has_time_level_member_and_trace_id()
     {
         using var text = new StringWriter();
-        using var log = TextWriter.Synchronized(new JsonLog(text, "node-1", new FakeTimeProvider()));
+        var log = new NodeLog(text, new FakeTimeProvider()) { IsJson = true, Member = "node-1" };
         ApiError.Of([new UnhandledError("failed", new InvalidOperationException())], "t-1",
             Translation.English, log);
         Assert.StartsWith(
@@ -29,9 +30,9 @@ public sealed class JsonLogTests(ToldFolder told)
     public async Task Each_message_is_one_line_whatever_it_contains_and_whoever_writes_meanwhile()
     {
         await using var text = new StringWriter();
-        await using var log = new JsonLog(text, null, TimeProvider.System);
+        var log = new NodeLog(text) { IsJson = true };
         var messages = Enumerable.Range(100, 900).Select(number => $"{number} \"a\"\nb").ToList();
-        await Task.WhenAll(messages.Select(message => Task.Run(() => log.WriteLineAsync(message))));
+        await Task.WhenAll(messages.Select(message => Task.Run(() => log.LogInformation("{Text}", message))));
         Assert.Equal(messages, $"{text}".TrimEnd().Split('\n').Select(line => Read(line).Message).Order());
     }
 

@@ -30,7 +30,7 @@ public sealed class IdentitySessionActor : ReceiveActor
         ReceiveAsync<SessionCommands.Use>(_ => stored is not null && _session is IdentitySession.Absent, ResumeAsync);
         Receive<ISessionMessage>(Answer);
         Receive<Akka.Actor.Status.Failure>(lost =>
-            _log.Warning("The use of {0} is not stored: {1}", _id, lost.Cause.Message));
+            _log.Warning(lost.Cause, "The use of {0} is not stored", _id));
         Receive<ReceiveTimeout>(_ =>
         {
             if (_session.MayBeForgotten(clock.GetUtcNow())) Context.Parent.Tell(new Passivate(Stop.Instance));
@@ -55,7 +55,7 @@ public sealed class IdentitySessionActor : ReceiveActor
         catch (Exception fault)
         {
             // Without an answer the client is told to ask again. A refusal would sign it out.
-            _log.Error("{0} cannot be read: {1}", use.EntityId, fault.Message);
+            _log.Error(fault, "{0} cannot be read", use.EntityId);
             return;
         }
         Answer(use);

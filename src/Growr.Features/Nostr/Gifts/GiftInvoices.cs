@@ -6,6 +6,7 @@ using Growr.Features.Core.Store;
 using Growr.Features.Projects;
 using Growr.Features.Rails.Watching;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Features.Nostr.Gifts;
 
@@ -15,7 +16,7 @@ namespace Growr.Features.Nostr.Gifts;
 /// </summary>
 internal sealed class GiftInvoices(
     GrowrNode node, AccountsStore store, AccountKeys keys, ProjectIdentities identities, Wallets wallets,
-    GiftPlaces places, TextWriter log) : IDisposable
+    GiftPlaces places, ILogger<GiftInvoices> log) : IDisposable
 {
     public const string Terms = "Zaps and payments to this project are gifts. They are not repaid.";
 
@@ -122,7 +123,7 @@ internal sealed class GiftInvoices(
         catch (Exception fault) when (fault is RailTroubleException or RefusedError)
         {
             if (Interlocked.Exchange(ref _logged, fault.Message) != fault.Message)
-                await log.WriteLineAsync($"growr: {wallet} has made no invoice for a gift: {fault.Message}");
+                log.LogWarning("{Wallet} has made no invoice for a gift: {Reason}", wallet, fault.Message);
             return null;
         }
     }

@@ -35,7 +35,7 @@ internal sealed class DemoLender(DemoNode node, Stage stage, ProjectKey project)
         var tenant = new TenantId(Ids.NewOrdered());
         await node.Gate.Node.AddOrganizationAsync(
             DemoCommand.Cooperative(tenant, 0) with { Name = node.Name, LegalName = $"{node.Name} Cooperative Ltd" });
-        var stage = await Stage.OpenAsync(node.Gate.Node, clock, tenant, node.Gate);
+        var stage = await Stage.OpenAsync(node.Gate.Node, clock, tenant);
         var lender = new DemoLender(node, stage, await Story.OpenProjectAsync(stage, offer));
         await lender.BookAsync("own", Shillings.Of(capital), intent: null);
         return lender;

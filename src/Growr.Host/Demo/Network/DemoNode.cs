@@ -10,6 +10,7 @@ using Growr.Host.Run;
 using Growr.Node.Running;
 using Growr.Web.Http;
 using Growr.Web.Portals;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Growr.Host.Demo.Network;
 
@@ -19,7 +20,6 @@ internal sealed class DemoNode(string role, string name, string folder, bool has
     private readonly List<User> _people = [];
     private GrowrNode? _node;
     private ApiServer? _api;
-    private LocalServices? _services;
 
     public string Role => role;
 
@@ -31,10 +31,10 @@ internal sealed class DemoNode(string role, string name, string folder, bool has
 
     public string Password { get; } = Guests.NewPassword();
 
-    /// <inheritdoc cref="NodeSettings.IsSilent"/>
+    /// <summary>Turns the log off, for a node that goes wrong on purpose.</summary>
     public bool IsSilent { get; set; }
 
-    public Gate Gate => _api?.Gate ?? _services!.Gate;
+    public Gate Gate => _node!.Get<Gate>();
 
     public Uri? Api => _api?.Endpoint;
 
@@ -50,14 +50,14 @@ internal sealed class DemoNode(string role, string name, string folder, bool has
             Clock = clock,
             HasSessions = true,
             SendsAgain = true,
-            IsSilent = IsSilent,
             AsksLoopback = true,
             Http = hasPages && network is not null ? new IPEndPoint(IPAddress.Loopback, 0) : null,
         };
+        if (IsSilent) settings = settings with { Log = NullLogger.Instance };
         _node = await GrowrNode.StartAsync(
             network is null ? settings : settings.With(network with { NodeName = name }), Composition.Features);
-        if (settings.Http is { } at) _api = await ApiServer.StartAsync(_node, at, Console.Error);
-        else _services = await LocalServices.StartAsync(_node, Console.Error);
+        if (settings.Http is { } at) _api = await ApiServer.StartAsync(_node, at);
+        else await _node.ServeAsync();
     }
 
     /// <summary>Makes the visit that would come in a later round, because months pass in seconds here.</summary>
@@ -93,9 +93,8 @@ internal sealed class DemoNode(string role, string name, string folder, bool has
     public async Task StopAsync()
     {
         if (_api is not null) await _api.DisposeAsync();
-        if (_services is not null) await _services.DisposeAsync();
         if (_node is not null) await _node.DisposeAsync();
-        (_api, _services, _node) = (null, null, null);
+        (_api, _node) = (null, null);
     }
 
     public async ValueTask DisposeAsync() => await StopAsync();

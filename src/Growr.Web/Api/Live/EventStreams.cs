@@ -1,7 +1,9 @@
 using GraphQL;
 using Growr.Features.Live;
+using Growr.Node.Hosting;
 using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Hosting;
 
 namespace Growr.Web.Api.Live;
 
@@ -10,7 +12,7 @@ namespace Growr.Web.Api.Live;
 /// PUT reserves a stream, GET opens it, POST with its token adds an operation, DELETE takes one away. A reserved stream belongs to the
 /// session that reserved it: the token alone opens nothing.
 /// </summary>
-internal sealed class EventStreams(GraphQLRunner runner, CallerReader callers, LiveSessions sessions, CancellationToken stopping)
+internal sealed class EventStreams(GraphQLRunner runner, CallerReader callers, LiveSessions sessions)
 {
     public const string TokenHeader = "X-GraphQL-Event-Stream-Token";
 
@@ -25,7 +27,7 @@ internal sealed class EventStreams(GraphQLRunner runner, CallerReader callers, L
     /// <summary>Answers a document with a stream of its own.</summary>
     public async Task DistinctAsync(HttpContext http, GraphQLRequest asked, Caller caller)
     {
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted, stopping);
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted, StoppingOf(http));
         using var place = EnterOrProblem(caller);
         var events = new EventWriter(http, runner, stop.Token);
         await events.StartAsync();
@@ -44,7 +46,7 @@ internal sealed class EventStreams(GraphQLRunner runner, CallerReader callers, L
         {
             http.Response.StatusCode = StatusCodes.Status201Created;
             http.Response.ContentType = "text/plain; charset=utf-8";
-            await http.Response.WriteAsync(Reserve(caller, session).Token, http.RequestAborted);
+            await http.Response.WriteAsync(Reserve(caller, session, StoppingOf(http)).Token, http.RequestAborted);
             return;
         }
         var stream = Find(http.Request, session);
@@ -77,7 +79,11 @@ internal sealed class EventStreams(GraphQLRunner runner, CallerReader callers, L
         finally { stream.Dispose(); }
     }
 
-    private ReservedStream Reserve(Caller caller, EntityId session)
+    /// <summary>A stream ends as soon as its server begins to stop, because the server would wait for it.</summary>
+    private static CancellationToken StoppingOf(HttpContext http) =>
+        http.RequestServices.Get<IHostApplicationLifetime>().ApplicationStopping;
+
+    private ReservedStream Reserve(Caller caller, EntityId session, CancellationToken stopping)
     {
         var place = EnterOrProblem(caller);
         var stream = new ReservedStream(session, place, stopping, Forget);

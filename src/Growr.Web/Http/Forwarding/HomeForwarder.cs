@@ -3,10 +3,12 @@ using System.Diagnostics;
 using System.Net;
 using Akka.Actor;
 using Growr.Node.Clustering;
+using Growr.Node.Telemetry;
 using Growr.Web.Api;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 using Yarp.ReverseProxy.Forwarder;
 
 namespace Growr.Web.Http.Forwarding;
@@ -19,7 +21,7 @@ namespace Growr.Web.Http.Forwarding;
 internal sealed class HomeForwarder : IDisposable
 {
     private readonly MemberHttp _member;
-    private readonly TextWriter _log;
+    private readonly ILogger _log;
     private readonly ServiceProvider _services = new ServiceCollection()
         .AddLogging()
         .AddHttpForwarder()
@@ -34,7 +36,7 @@ internal sealed class HomeForwarder : IDisposable
     /// <param name="member">How this member passes requests on.</param>
     /// <param name="tls">How it speaks with others; null for plain connections.</param>
     /// <param name="log">Hears why a member cannot be asked.</param>
-    public HomeForwarder(MemberHttp member, MemberTls? tls, TextWriter log)
+    public HomeForwarder(MemberHttp member, MemberTls? tls, ILogger log)
     {
         (_member, _log, _searching) = (member, log, new SemaphoreSlim(member.WaitingMax));
         _forwarder = _services.GetRequiredService<IHttpForwarder>();
@@ -152,7 +154,7 @@ internal sealed class HomeForwarder : IDisposable
         if (causes.OfType<BadHttpRequestException>().FirstOrDefault() is { } bad)
             throw bad;
         if (fault is not null)
-            Tell(home, fault.GetBaseException().Message);
+            Tell(home, FaultName.Of(fault));
         // It can be changed until the first byte of the body was asked for.
         if (body.IsReadOnly)
             throw new AskTimeoutException($"{home} has not answered.");
@@ -166,7 +168,7 @@ internal sealed class HomeForwarder : IDisposable
         if (_faults.TryGetValue(home, out var told) && told == reason)
             return;
         _faults[home] = reason;
-        _log.WriteLine($"growr: the member at {home} cannot be asked: {reason}");
+        _log.LogWarning("the member at {Home} cannot be asked: {Fault}", home, reason);
     }
 
     private static readonly TimeSpan PauseMin = TimeSpan.FromMilliseconds(50);

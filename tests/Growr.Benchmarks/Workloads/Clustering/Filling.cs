@@ -53,8 +53,8 @@ internal sealed record Filling(bool IsMember, int Organizations, int Admins)
         });
         // It is the only member, so nothing is passed on to it.
         node.Homes?.TakeRequestsAt(new Uri("http://127.0.0.1:0"));
-        await using var services = await LocalServices.StartAsync(node, Console.Error);
-        var gate = services.Gate;
+        await node.ServeAsync();
+        var gate = node.Get<Gate>();
         var tokens = new string[Admins];
         var some = new ParallelOptions { MaxDegreeOfParallelism = 4, CancellationToken = stop };
         await Parallel.ForAsync(0, Organizations, some, async (number, _) =>

@@ -46,7 +46,7 @@ internal sealed class Cooperative(GrowrNode node, TenantId tenant)
     public async Task<ActorId> LendAsync(int loans)
     {
         var clock = new DemoClock(TimeProvider.System.GetUtcNow());
-        await using var stage = await Stage.OpenAsync(node, clock, tenant);
+        var stage = await Stage.OpenAsync(node, clock, tenant);
         using var cast = new Cast(node.Verifiers.SignerOf(tenant), clock.GetUtcNow());
         await cast.BeTrustedAsync(stage);
         for (var made = 0; made < loans; made += LoansOfProject)

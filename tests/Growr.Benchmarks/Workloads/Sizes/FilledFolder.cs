@@ -25,8 +25,8 @@ internal static class FilledFolder
         var cooperative = new Cooperative(node, tenant);
         var agent = await cooperative.LendAsync(loans);
         await File.WriteAllTextAsync(Path.Combine(folder, CodeName), cooperative.AdminsCode);
-        await using var services = await LocalServices.StartAsync(node, Console.Error);
-        var gate = services.Gate;
+        await node.ServeAsync();
+        var gate = node.Get<Gate>();
         var session = (await gate.Get<Logins>().BeginAsync(agent, Proof.Secret, Attempt.New())).OrThrow();
         await File.WriteAllTextAsync(Path.Combine(folder, TokenName), session.Refresh.Reveal());
     }

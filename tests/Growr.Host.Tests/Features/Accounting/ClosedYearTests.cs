@@ -128,7 +128,7 @@ public sealed class ClosedYearTests(PostgresServer server) : IAsyncDisposable
         var address = new IPEndPoint(IPAddress.Loopback, 0);
         _node = await OwnNode.StartAsync(
             new() { DataFolder = _folder.Path, Http = address, Clock = _clock, Database = database });
-        _api = await ApiServer.StartAsync(_node, address, TextWriter.Null);
+        _api = await ApiServer.StartAsync(_node, address);
     }
 
     private async Task RestartWithoutCheckpointsAsync(string? database)

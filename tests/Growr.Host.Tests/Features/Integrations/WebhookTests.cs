@@ -87,7 +87,7 @@ public sealed class WebhookTests : IAsyncLifetime
         var (loan, _) = await LoanAsync();
         var (id, _) = await _house.WebhookAsync(_inbox.Url);
         _inbox.AnswerWith(_ => 410);
-        await _house.RestartApiAsync(meanwhile: () => _house.Node.Lending.Send(new LoanCommands.Approve(
+        await _house.RestartAsync(meanwhile: () => _house.Node.Lending.Send(new LoanCommands.Approve(
             LendingGateway.IdOf(new(_house.Organization), new(loan)), new("unheard"), new("admin"),
                 _house.Clock.Today)));
         Assert.Equal("loan.approved", (await _inbox.NextAsync()).Type);

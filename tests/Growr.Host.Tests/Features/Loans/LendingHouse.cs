@@ -45,7 +45,7 @@ public sealed class LendingHouse : IAsyncLifetime
     internal Gate Gate { get { _shared.Wait(); return _api.Gate; } }
     internal ApiMetrics Metrics { get { _shared.Wait(); return _api.Gate.Get<ApiMetrics>(); } }
     internal string DataFolder => Node.Settings.DataFolder;
-    internal StringWriter Log { get; } = new();
+    internal TestLog Log { get; } = new();
 
     /// <summary>A PostgreSQL for events and accounts; null for files.</summary>
     internal string? Database { get; init; }
@@ -64,8 +64,8 @@ public sealed class LendingHouse : IAsyncLifetime
     private async Task StartAsync()
     {
         var at = new IPEndPoint(IPAddress.Loopback, 0);
-        _node = await OwnNode.StartAsync(Changed(new NodeSettings { DataFolder = Path.Combine(_folder.Path, "data"), Http = at, Clock = Clock, Database = Database }.With(new DeliverySettings(Mail?.Settings, Inbox is null ? null : new SmsSettings(Inbox.Url, null)))));
-        _api = await ApiServer.StartAsync(_node, at, Log, await MemberHttp.OfAsync(_node));
+        _node = await OwnNode.StartAsync(Changed(new NodeSettings { DataFolder = Path.Combine(_folder.Path, "data"), Http = at, Clock = Clock, Log = Log, Database = Database }.With(new DeliverySettings(Mail?.Settings, Inbox is null ? null : new SmsSettings(Inbox.Url, null)))));
+        _api = await ApiServer.StartAsync(_node, at, await MemberHttp.OfAsync(_node));
         if (_api.MemberAddress is { } door) _node.Homes!.TakeRequestsAt(door);
         Public = new ApiClient(_api.Endpoint);
         Operator = await Public.SignedInAsync("registerOperator", $"""setupCode: "{_api.SetupCode}", name: "Operator", email: "operator@node.example", password: "{ApiClient.Password}" """);
@@ -92,13 +92,19 @@ public sealed class LendingHouse : IAsyncLifetime
         _folder.Dispose();
     }
 
-    /// <summary>Ends the API with everything that it keeps in memory, and starts it again at the same address.</summary>
-    internal async Task RestartApiAsync(Func<Task> meanwhile)
+    /// <summary>Ends the node, and starts it again at the same address.</summary>
+    /// <param name="meanwhile">Runs when the entities are back, before the workers and the API are.</param>
+    internal async Task RestartAsync(Func<Task> meanwhile)
     {
         var at = new IPEndPoint(IPAddress.Loopback, Public.Endpoint.Port);
         await _api.DisposeAsync();
+        await _node.DisposeAsync();
+        _node = await OwnNode.StartAsync(_node.Settings, _node.Features);
+        _cast.Dispose();
+        _cast = new Cast(_node.Verifiers.SignerOf(new TenantId(Organization)), Clock.GetUtcNow());
+        Trust(_cast.Cooperative, "community-membership", IssuerLevel.Self);
         await meanwhile();
-        _api = await ApiServer.StartAsync(_node, at, Log);
+        _api = await ApiServer.StartAsync(_node, at);
     }
 
     internal string NewCommand() => $"c-{Interlocked.Increment(ref _commands)}";

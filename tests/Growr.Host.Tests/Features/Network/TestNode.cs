@@ -27,7 +27,7 @@ internal sealed class TestNode(TimeProvider clock) : IAsyncDisposable
 
     public Func<NodeSettings, NodeSettings> Changed { get; init; } = usual => usual;
 
-    public StringWriter Log { get; } = new();
+    public TestLog Log { get; } = new();
 
     public GrowrNode Node { get; private set; } = null!;
 
@@ -44,10 +44,11 @@ internal sealed class TestNode(TimeProvider clock) : IAsyncDisposable
             Listen = new IPEndPoint(IPAddress.Loopback, Address.Port),
             Http = new IPEndPoint(IPAddress.Loopback, 0),
             Clock = clock,
+            Log = Log,
         }.In(_network = network ?? _network)));
         try
         {
-            _api = await ApiServer.StartAsync(Node, Node.Settings.Http!, TextWriter.Synchronized(Log));
+            _api = await ApiServer.StartAsync(Node, Node.Settings.Http!);
             return this;
         }
         catch

@@ -140,7 +140,7 @@ public sealed class KilledTests
     internal static async Task<T> WithAsync<T>(NodeSettings settings, Func<ApiServer, Task<T>> work)
     {
         await using var node = await OwnNode.StartAsync(settings);
-        await using var api = await ApiServer.StartAsync(node, settings.Http!, TextWriter.Null);
+        await using var api = await ApiServer.StartAsync(node, settings.Http!);
         return await work(api);
     }
 

@@ -31,7 +31,7 @@ public sealed class SampleRailTests(PostgresServer server)
         var at = new IPEndPoint(IPAddress.Loopback, 0);
         await using var node =
             await OwnNode.StartAsync(new() { DataFolder = folder.Path, Http = at, Database = database }, WithRail);
-        await using var api = await ApiServer.StartAsync(node, at, TextWriter.Null);
+        await using var api = await ApiServer.StartAsync(node, at);
         var store = api.Gate.Get<AccountsStore>();
         var boss = await TenancyCalls.OperatorAsync(api.Endpoint, api.SetupCode);
         var (leaving, admin) = await boss.OrganizationAsync("Kisumu");

@@ -100,7 +100,7 @@ public sealed class ClusterTenancyTests(PostgresServer server) : IAsyncDisposabl
             Http = at,
             Member = isMember ? TestMember.Settings(name) with { KeyFile = key } : null,
         });
-        var api = await ApiServer.StartAsync(node, at, TextWriter.Null, await MemberHttp.OfAsync(node));
+        var api = await ApiServer.StartAsync(node, at, await MemberHttp.OfAsync(node));
         node.Homes?.TakeRequestsAt(api.MemberAddress!);
         return _members[name] = (node, api);
     }

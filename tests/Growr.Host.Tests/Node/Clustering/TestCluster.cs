@@ -41,7 +41,7 @@ internal sealed class TestCluster : IAsyncDisposable
     public async Task<(GrowrNode Node, ApiServer Api)> StartAsync(NodeSettings settings)
     {
         var node = await OwnNode.StartAsync(settings);
-        var api = await ApiServer.StartAsync(node, settings.Http!, Console.Error, await MemberHttp.OfAsync(node));
+        var api = await ApiServer.StartAsync(node, settings.Http!, await MemberHttp.OfAsync(node));
         node.Homes!.TakeRequestsAt(api.MemberAddress!);
         _members.Add((node, api));
         return (node, api);

@@ -7,6 +7,7 @@ using Growr.Node.Clustering;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Growr.Host.Tests.Node.Clustering;
 
@@ -54,7 +55,7 @@ internal sealed class TestMember : IAsyncDisposable
         MemberTlsFiles? tls = null
     )
     {
-        var shown = tls is null ? null : new MemberTls(tls, TimeProvider.System, TextWriter.Null).AsActors();
+        var shown = tls is null ? null : new MemberTls(tls, TimeProvider.System, NullLogger.Instance).AsActors();
         var app = Microsoft.Extensions.Hosting.Host.CreateEmptyApplicationBuilder(null);
         app.Logging.ClearProviders();
         app.Services.AddAkka(

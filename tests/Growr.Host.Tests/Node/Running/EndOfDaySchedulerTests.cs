@@ -117,7 +117,7 @@ public sealed class EndOfDaySchedulerTests(ToldFolder told)
 
     private static async Task<LoanView> BorrowAsync(GrowrNode node, DemoClock clock, TenantId tenant)
     {
-        await using var stage = await Stage.OpenAsync(node, clock, tenant);
+        var stage = await Stage.OpenAsync(node, clock, tenant);
         using var cast = new Cast(node.Verifiers.SignerOf(tenant), stage.Now);
         await cast.BeTrustedAsync(stage);
         var project = stage.Books.Read("projects").Rows(BookKeys.AllProjects).Single().Key[BookKeys.AllProjects.Length..];

@@ -112,7 +112,7 @@ public sealed class KilledStartTests(PostgresServer server, ToldFolder told)
                 Http = http,
             }
         );
-        await using var api = await ApiServer.StartAsync(node, http, TextWriter.Null);
+        await using var api = await ApiServer.StartAsync(node, http);
         Assert.NotNull(api.SetupCode);
     }
 

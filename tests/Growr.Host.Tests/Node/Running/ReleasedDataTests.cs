@@ -32,7 +32,7 @@ public sealed class ReleasedDataTests
                 Http = at,
             }
         );
-        await using var api = await ApiServer.StartAsync(node, at, TextWriter.Null);
+        await using var api = await ApiServer.StartAsync(node, at);
         Assert.Null(api.SetupCode);
         await AccountsAgreeAsync(new(api.Gate, node.Organizations[0].Id));
         var borrower = await new ApiClient(api.Endpoint).SignedInAsync(
@@ -56,7 +56,7 @@ public sealed class ReleasedDataTests
         var at = new IPEndPoint(IPAddress.Loopback, 0);
         await using var node = await OwnNode.StartAsync(
             Settings(folder, told.GetProperty("at").GetDateTimeOffset().AddMinutes(1)) with { Http = at });
-        await using var api = await ApiServer.StartAsync(node, at, TextWriter.Null);
+        await using var api = await ApiServer.StartAsync(node, at);
         var lender = new Lender(api.Gate, node.Organizations.Single().Id);
         var loans = told.GetProperty("loans").EnumerateObject().ToList();
         Assert.Equal(loans.Select(one => one.Value.GetProperty("owed").GetString()), await OwedAsync());

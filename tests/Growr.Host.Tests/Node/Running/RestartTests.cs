@@ -39,7 +39,7 @@ public sealed class RestartTests : IDisposable
 
         // The demo's operator does not take the place of the first one.
         await using var node = await OwnNode.StartAsync(new() { DataFolder = _folder.Path, Http = AnyPort });
-        await using var api = await ApiServer.StartAsync(node, AnyPort, TextWriter.Null);
+        await using var api = await ApiServer.StartAsync(node, AnyPort);
         await new ApiClient(api.Endpoint).SignedInAsync("registerOperator",
             $"""setupCode: "{api.SetupCode}", name: "A", email: "a@b.example", password: "{ApiClient.Password}" """);
     }

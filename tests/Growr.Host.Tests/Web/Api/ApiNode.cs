@@ -38,13 +38,13 @@ public class ApiNode : IAsyncLifetime
     internal string StrangeOrganization { get { _shared.Wait(); return field; } private set; } = null!;
 
     /// <summary>The line of stderr about each fault.</summary>
-    internal StringWriter Log { get; } = new();
+    internal TestLog Log { get; } = new();
 
     public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
     private async Task StartAsync()
     {
-        _node = await OwnNode.StartAsync(Changed(new NodeSettings { DataFolder = Path.Combine(_folder.Path, "data"), Http = new IPEndPoint(IPAddress.Loopback, 0), Clock = Clock, Database = await DatabaseAsync() }.With(Patient)));
+        _node = await OwnNode.StartAsync(Changed(new NodeSettings { DataFolder = Path.Combine(_folder.Path, "data"), Http = new IPEndPoint(IPAddress.Loopback, 0), Clock = Clock, Log = Log, Database = await DatabaseAsync() }.With(Patient)));
         _api = await StartApiAsync(_node);
         Public = new ApiClient(_api.Endpoint);
         Operator = await Public.SignedInAsync("registerOperator",
@@ -85,7 +85,7 @@ public class ApiNode : IAsyncLifetime
     private static readonly HttpSettings Patient = HttpSettings.Plain with { AnswerWithin = TimeSpan.FromSeconds(90) };
 
     /// <summary>The server that clients ask.</summary>
-    private protected virtual Task<ApiServer> StartApiAsync(GrowrNode node) => ApiServer.StartAsync(node, node.Settings.Http!, Log);
+    private protected virtual Task<ApiServer> StartApiAsync(GrowrNode node) => ApiServer.StartAsync(node, node.Settings.Http!);
 
     private protected virtual NodeSettings Changed(NodeSettings usual) => usual;
 

@@ -4,6 +4,7 @@ using Growr.Actors.Common;
 using Growr.Features.Core;
 using Growr.Web.Api;
 using Growr.Web.Http;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Growr.Host.Tests.Web.Api;
 
@@ -22,7 +23,7 @@ public sealed class GraphQLRunnerTests
         using var schema = new Schema { Query = query };
         using var metrics = new ApiMetrics();
         var runner = new GraphQLRunner(schema, HttpSettings.Plain with { AnswerWithin = TimeSpan.FromMilliseconds(1) },
-            metrics, TextWriter.Null);
+            metrics, NullLogger.Instance);
         var result = await runner.OneAsync(new GraphQLRequest("{ slow }", null, null, null), Caller.Public, "trace",
             TestContext.Current.CancellationToken);
         var told = Assert.IsType<ApiError>(Assert.Single(result.Errors!));

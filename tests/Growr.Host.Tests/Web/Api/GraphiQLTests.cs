@@ -17,7 +17,7 @@ public sealed partial class GraphiQLTests(ApiNode node)
         using var folder = new TestFolder();
         var at = new IPEndPoint(IPAddress.Loopback, 0);
         await using var own = await OwnNode.StartAsync(new NodeSettings { DataFolder = Path.Combine(folder.Path, "data"), Http = at }.With(HttpSettings.Plain with { HasPage = true }));
-        await using var api = await ApiServer.StartAsync(own, at, TextWriter.Null);
+        await using var api = await ApiServer.StartAsync(own, at);
         var client = new ApiClient(api.Endpoint);
         using var page = await client.SendAsync(null, Browser, HttpMethod.Get);
         Assert.Equal((HttpStatusCode.OK, "text/html"), (page.StatusCode, page.Content.Headers.ContentType?.MediaType));

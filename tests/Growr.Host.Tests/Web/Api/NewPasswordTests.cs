@@ -21,7 +21,7 @@ public sealed partial class NewPasswordTests
         await using var inbox = new MailInbox();
         var (at, clock) = (new IPEndPoint(IPAddress.Loopback, 0), new DemoClock(new DateTimeOffset(2026, 1, 12, 9, 0, 0, TimeSpan.Zero)));
         await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Http = at, Clock = clock }.With(new DeliverySettings(inbox.Settings, null)));
-        await using var api = await ApiServer.StartAsync(node, at, TextWriter.Null);
+        await using var api = await ApiServer.StartAsync(node, at);
         var anybody = new ApiClient(api.Endpoint);
         var (before, secret, _) = await (await anybody.SignedInAsync("registerOperator", $"""setupCode: "{api.SetupCode}", name: "Operator", email: "{Email}", password: "{ApiClient.Password}" """)).WithSecondFactorAsync(clock);
         for (var i = 0; i < LockPolicy.Password.TriesMax; i++) await anybody.CodeAsync(Login("seven goats under a tree"));

@@ -19,7 +19,7 @@ public sealed class OperatorTests : IAsyncLifetime
     {
         var at = new IPEndPoint(IPAddress.Loopback, 0);
         _node = await OwnNode.StartAsync(new NodeSettings { DataFolder = _folder.Path, Http = at });
-        _api = await ApiServer.StartAsync(_node, at, TextWriter.Null);
+        _api = await ApiServer.StartAsync(_node, at);
         _public = new ApiClient(_api.Endpoint);
         _first = await _public.SignedInAsync("registerOperator", With(_api.SetupCode!, "first@node.example"));
     }

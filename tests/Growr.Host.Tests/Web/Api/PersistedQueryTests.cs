@@ -107,7 +107,7 @@ public sealed class PersistedQueryTests(ApiNode node)
         {
             DataFolder = Path.Combine(folder.Path, "data"), Http = at,
         }.With(HttpSettings.Plain with { IsSchemaTold = false }));
-        await using var api = await ApiServer.StartAsync(quiet, at, TextWriter.Null);
+        await using var api = await ApiServer.StartAsync(quiet, at);
         var client = new ApiClient(api.Endpoint);
         foreach (var asks in (string[])["{ __schema { queryType { name } } }", "{ __type(name: \"Query\") { name } }"]) Assert.Equal("VALIDATION", await client.CodeAsync(asks));
         Assert.Equal("FORBIDDEN", await client.CodeAsync("{ _service { sdl } }"));

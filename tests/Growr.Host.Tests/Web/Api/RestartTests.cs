@@ -76,7 +76,7 @@ public sealed class RestartTests
     private static async Task WithNodeAsync(TestFolder folder, DemoClock clock, Func<ApiClient, string?, Task> story)
     {
         await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Http = At, Clock = clock });
-        await using var api = await ApiServer.StartAsync(node, At, TextWriter.Null);
+        await using var api = await ApiServer.StartAsync(node, At);
         await story(new ApiClient(api.Endpoint), api.SetupCode);
     }
 }

@@ -28,7 +28,7 @@ public abstract class SecondFactorStories(Func<Task<string?>> database) : IAsync
     {
         var at = new IPEndPoint(IPAddress.Loopback, 0);
         _node = await OwnNode.StartAsync(new NodeSettings { DataFolder = _folder.Path, Http = at, Clock = _clock, Database = await database() });
-        _api = await ApiServer.StartAsync(_node, at, TextWriter.Null);
+        _api = await ApiServer.StartAsync(_node, at);
         _public = new ApiClient(_api.Endpoint);
         _registration = $"""commandId: "first", setupCode: "{_api.SetupCode}", name: "Operator", email: "{Email}", password: "{ApiClient.Password}" """;
         _registered = await _public.SignedInAsync("registerOperator", _registration);

@@ -60,7 +60,7 @@ public sealed class StoredTokenTests : IDisposable
     {
         var at = new IPEndPoint(IPAddress.Loopback, 0);
         await using var node = await OwnNode.StartAsync(new() { DataFolder = At(folder), Http = at, Clock = _clock });
-        await using var api = await ApiServer.StartAsync(node, at, TextWriter.Null);
+        await using var api = await ApiServer.StartAsync(node, at);
         var anybody = new ApiClient(api.Endpoint);
         if (api.SetupCode is { } code)
             _first = await anybody.SignedInAsync("registerOperator", $"""setupCode: "{code}", name: "O", {Operator}""");

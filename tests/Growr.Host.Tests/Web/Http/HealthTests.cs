@@ -4,6 +4,7 @@ using Growr.Host.Tests.Web.Api;
 using Growr.Node.Running;
 using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Growr.Host.Tests.Web.Http;
 
@@ -66,7 +67,7 @@ public sealed class HealthTests(ApiNode node)
     public async Task Who_asks_often_is_still_answered()
     {
         using var addresses = new AddressLimit(1);
-        var health = new HealthEndpoint(new Readiness([]), TextWriter.Null);
+        var health = new HealthEndpoint(new Readiness([]), NullLogger<HealthEndpoint>.Instance);
         var front = Routed.To(health, addresses);
         for (var i = 0; i < 20; i++)
         {

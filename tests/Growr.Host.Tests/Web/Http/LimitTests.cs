@@ -18,7 +18,7 @@ public sealed class LimitTests : IDisposable
     public async Task Behind_a_proxy_that_is_known_each_client_has_a_limit_of_his_own()
     {
         await using var node = await StartAsync(HttpSettings.Plain with { RequestsPerSecond = 1, Proxies = [KnownProxies.Parse("127.0.0.1")] });
-        await using var api = await ApiServer.StartAsync(node, At, TextWriter.Null);
+        await using var api = await ApiServer.StartAsync(node, At);
         Assert.Contains(HttpStatusCode.TooManyRequests, await FromAsync(api, "192.0.2.1", 40));
         Assert.Equal(HttpStatusCode.OK, Assert.Single(await FromAsync(api, "192.0.2.2", 1)));
     }
@@ -27,7 +27,7 @@ public sealed class LimitTests : IDisposable
     public async Task Clients_behind_two_proxies_are_told_apart_when_both_are_known()
     {
         await using var node = await StartAsync(HttpSettings.Plain with { RequestsPerSecond = 1, Proxies = [KnownProxies.Parse("127.0.0.1"), KnownProxies.Parse("198.51.100.7")] });
-        await using var api = await ApiServer.StartAsync(node, At, TextWriter.Null);
+        await using var api = await ApiServer.StartAsync(node, At);
         Assert.Contains(HttpStatusCode.TooManyRequests, await FromAsync(api, "192.0.2.1, 198.51.100.7", 40));
         Assert.Equal(HttpStatusCode.OK, Assert.Single(await FromAsync(api, "192.0.2.2, 198.51.100.7", 1)));
     }
@@ -36,7 +36,7 @@ public sealed class LimitTests : IDisposable
     public async Task One_address_keeps_nobody_else_from_signing_in()
     {
         await using var node = await StartAsync(HttpSettings.Plain with { RequestsPerSecond = 20, Proxies = [KnownProxies.Parse("127.0.0.1")] });
-        await using var api = await ApiServer.StartAsync(node, At, TextWriter.Null);
+        await using var api = await ApiServer.StartAsync(node, At);
         var answers = await Task.WhenAll(Enumerable.Range(0, 20).Select(i => LoginAsync(api, "192.0.2.1", i)));
         Assert.Contains("RATE_LIMITED", answers);
         Assert.Equal("UNAUTHENTICATED", await LoginAsync(api, "192.0.2.2", 20));
@@ -46,7 +46,7 @@ public sealed class LimitTests : IDisposable
     public async Task What_anybody_else_says_of_addresses_counts_for_nothing()
     {
         await using var node = await StartAsync(HttpSettings.Plain with { RequestsPerSecond = 1, Proxies = [KnownProxies.Parse("192.0.2.99")] });
-        await using var api = await ApiServer.StartAsync(node, At, TextWriter.Null);
+        await using var api = await ApiServer.StartAsync(node, At);
         var answers = await Task.WhenAll(Enumerable.Range(0, 40).Select(i => FromAsync(api, $"198.51.100.{i}", 1)));
         Assert.Contains(HttpStatusCode.TooManyRequests, answers.SelectMany(one => one));
     }
@@ -55,7 +55,7 @@ public sealed class LimitTests : IDisposable
     public async Task A_user_has_a_limit_wherever_he_sends_from()
     {
         await using var node = await StartAsync(HttpSettings.Plain with { RequestsPerSecondOfUser = 1 });
-        await using var api = await ApiServer.StartAsync(node, At, TextWriter.Null);
+        await using var api = await ApiServer.StartAsync(node, At);
         var anybody = new ApiClient(api.Endpoint);
         var user = await anybody.SignedInAsync("registerOperator", $"""setupCode: "{api.SetupCode}", name: "Operator", email: "operator@node.example", password: "{ApiClient.Password}" """);
         Assert.Contains(HttpStatusCode.TooManyRequests, await AsAsync(user));

@@ -5,6 +5,7 @@ using Growr.Web.Http.Forwarding;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Growr.Host.Tests.Web.Http;
 
@@ -21,7 +22,7 @@ internal static class Routed
     }
 
     public static RequestDelegate To(IEndpoint endpoint, AddressLimit addresses) =>
-        To(endpoint.Routes, new HttpFront(addresses, new ApiMetrics(), TextWriter.Null).ForClients);
+        To(endpoint.Routes, new HttpFront(addresses, new ApiMetrics(), NullLogger.Instance).ForClients);
 
     /// <summary>The organization to whose home the routes of a node would send a request.</summary>
     public static async Task<string?> TenantOfAsync(Gate gate, HttpContext request)

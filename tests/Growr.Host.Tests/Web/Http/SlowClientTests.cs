@@ -23,7 +23,7 @@ public sealed class SlowClientTests
         {
             DataFolder = Path.Combine(folder.Path, "data"), Http = At,
         }.With(HttpSettings.Plain with { HeadWithin = TimeSpan.FromSeconds(1), SlowFor = TimeSpan.FromSeconds(1.5) }));
-        await using var api = await ApiServer.StartAsync(node, At, TextWriter.Null);
+        await using var api = await ApiServer.StartAsync(node, At);
         using var slow = new TcpClient();
         await slow.ConnectAsync(IPAddress.Loopback, api.Endpoint.Port, TestContext.Current.CancellationToken);
         var stream = slow.GetStream();

@@ -24,7 +24,7 @@ public sealed class TlsTests : IDisposable
     public async Task With_a_certificate_the_api_answers_over_tls_alone(string version)
     {
         await using var node = await StartAsync(0);
-        await using var api = await ApiServer.StartAsync(node, At, TextWriter.Null);
+        await using var api = await ApiServer.StartAsync(node, At);
         Assert.Equal("https", api.Endpoint.Scheme);
         using var client = Client(SslProtocols.None);
         using var request = new HttpRequestMessage(HttpMethod.Post, api.Endpoint) { Content = JsonContent.Create(new { query = "{ __typename }" }), Version = new Version(version), VersionPolicy = HttpVersionPolicy.RequestVersionExact };
@@ -41,7 +41,7 @@ public sealed class TlsTests : IDisposable
     public async Task More_requests_from_an_address_than_it_may_send_are_put_off()
     {
         await using var node = await StartAsync(1);
-        await using var api = await ApiServer.StartAsync(node, At, TextWriter.Null);
+        await using var api = await ApiServer.StartAsync(node, At);
         using var client = Client(SslProtocols.None);
         var answers = await Task.WhenAll(Enumerable.Range(0, 40).Select(_ => client.GetAsync(new Uri(api.Endpoint, "/health"), TestContext.Current.CancellationToken)));
         Assert.InRange(answers.Count(answer => answer.IsSuccessStatusCode), 4, 39);
@@ -53,7 +53,7 @@ public sealed class TlsTests : IDisposable
     [Fact]
     public void A_renewed_certificate_counts_without_a_restart_once_its_files_fit_together()
     {
-        var (clock, log, files) = (new SetClock(), new StringWriter(), new TlsFiles(Path.Combine(_folder.Path, "certificate.pem"), Path.Combine(_folder.Path, "key.pem")));
+        var (clock, log, files) = (new SetClock(), new TestLog(), new TlsFiles(Path.Combine(_folder.Path, "certificate.pem"), Path.Combine(_folder.Path, "key.pem")));
         Assert.Throws<UserError>(() => new RenewedCertificate(files, clock, log));
         Write(_certificate, isWhole: true);
         var certificate = new RenewedCertificate(files, clock, log);

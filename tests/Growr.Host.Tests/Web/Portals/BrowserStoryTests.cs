@@ -47,7 +47,7 @@ public sealed class BrowserStoryTests(Chromium chromium) : IAsyncLifetime
         await RepayAsync();
         await PayInvestorAsync();
         await SignInAgainAsync();
-        Assert.Equal("", _node.Log.ToString());
+        Assert.Equal("", _node.Log.Faults);
         inspector?.Report("story");
 
         Task<Visitor> ComeAsync() => Visitor.ComeAsync(chromium, _node, language, inspector, hasScripts);

@@ -27,7 +27,7 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
             foreach (var place in name == "Juma" ? Unlinked : [])
                 Assert.Equal(200, await visitor.GoAsync(place));
         }
-        Assert.Equal("", demo.Node.Log.ToString());
+        Assert.Equal("", demo.Node.Log.Faults);
         inspector.Report("demo ");
         // Files and redirects, and what only the story comes to.
         string[] elsewhere =

@@ -97,7 +97,7 @@ public sealed class MobileMoneyPageTests(Chromium chromium)
         await house.ArrivalAsync(
             await house.PayAsync(new { @ref = await borrower.ReadAsync(".card b"), amount = 300, msisdn = "2547" }),
             ArrivalStatus.Booked);
-        Assert.Equal($"growr: MPESA refuses for {lender.Tenant}: Payout, Funds 1", $"{house.Portal.Log}".Trim());
+        Assert.Equal($"growr: MPESA refuses for {lender.Tenant}: Payout, Funds 1", house.Portal.Log.Faults.Trim());
         inspector.Report("rails");
     }
 }

@@ -59,7 +59,7 @@ public sealed class OfficeMonthTests(Chromium chromium) : IAsyncLifetime
         TestContext.Current.TestOutputHelper!.WriteLine($"portals: {forms} forms by {people} people to the first loan, "
             + $"{_all.Sum(one => one.FormsSent)} to a closed month");
         Assert.InRange(forms, 1, 19);
-        Assert.Equal("", _node.Log.ToString());
+        Assert.Equal("", _node.Log.Faults);
         inspector?.Report("month");
     }
 

@@ -45,7 +45,7 @@ public sealed class PageAccessTests(LendingHouse house) : IClassFixture<LendingH
         using var cut = new StringContent("a",
             new MediaTypeHeaderValue("multipart/form-data") { Parameters = { new("boundary", "x") } });
         (await PageClient.Of(house.Public).SendAsync("sign-in", cut)).Says("This form could not be read.");
-        Assert.Equal("", house.Log.ToString());
+        Assert.Equal("", house.Log.Errors);
     }
 
     [Fact]

@@ -27,7 +27,7 @@ internal sealed class PortalNode : IAsyncDisposable
     public Uri Pages { get; private set; } = null!;
 
     /// <summary>Has a line for each fault.</summary>
-    public StringWriter Log { get; } = new();
+    public TestLog Log { get; } = new();
 
     public static async Task<PortalNode> StartAsync(
         Func<NodeSettings, NodeSettings>? changed = null, NodeFeatures? features = null)
@@ -38,9 +38,10 @@ internal sealed class PortalNode : IAsyncDisposable
             DataFolder = made._folder.Path,
             Http = new IPEndPoint(IPAddress.Loopback, 0),
             Clock = made.Clock,
+            Log = made.Log,
         };
         made.Node = await OwnNode.StartAsync(changed?.Invoke(settings) ?? settings, features);
-        made.Api = await ApiServer.StartAsync(made.Node, made.Node.Settings.Http!, made.Log);
+        made.Api = await ApiServer.StartAsync(made.Node, made.Node.Settings.Http!);
         made.Pages = made.Api.Pages;
         return made;
     }
@@ -51,7 +52,7 @@ internal sealed class PortalNode : IAsyncDisposable
         var tenant = new TenantId(Ids.NewOrdered());
         await Node.AddOrganizationAsync(DemoCommand.Cooperative(tenant, 0));
         _cast = new Cast(Node.Verifiers.SignerOf(tenant), Clock.GetUtcNow());
-        await using var stage = await Stage.OpenAsync(Node, Clock, tenant, Api.Gate);
+        var stage = await Stage.OpenAsync(Node, Clock, tenant);
         var story = new Story(stage, _cast, new Output(TextWriter.Null, TextWriter.Null, false));
         await story.TellAsync();
         _guests = new Guests(stage, _cast, story);
@@ -75,6 +76,16 @@ internal sealed class PortalNode : IAsyncDisposable
         if (_isServing)
             await Api.DisposeAsync();
         _isServing = false;
+    }
+
+    public async Task RestartAsync(Action meanwhile)
+    {
+        await Api.DisposeAsync();
+        await Node.DisposeAsync();
+        meanwhile();
+        Node = await OwnNode.StartAsync(Node.Settings, Node.Features);
+        Api = await ApiServer.StartAsync(Node, Node.Settings.Http!);
+        Pages = Api.Pages;
     }
 
     public async ValueTask DisposeAsync()

@@ -28,7 +28,7 @@ public sealed class CashStoryTests(CashPhoneHouse house) : IClassFixture<CashPho
         await SeesAsync("END Received KES 6,000.00. Your loan is repaid.", member, await CodeAsync("PAID 6000.00 KES"));
         await SeesAsync("CON You have no open loan.", member, "1");
         Assert.Equal(LoanStatus.Repaid, (await lender.LoanAsync(loan)).Status);
-        Assert.Equal("", house.Portal.Log.ToString());
+        Assert.Equal("", house.Portal.Log.Errors);
 
         async Task<string> CodeAsync(string words) => TextInbox.CodeIn(await house.TextAsync(member, words));
     }

@@ -50,7 +50,7 @@ public sealed partial class PhoneStoryTests(PhoneHouse house) : IClassFixture<Ph
         var repaid = await lender.LoanAsync(loan);
         Assert.Equal((LoanStatus.Repaid, 3), (repaid.Status, repaid.Payments.Length));
         Assert.DoesNotContain($"> {Pin}", _told.ToString());
-        Assert.Equal("", house.Portal.Log.ToString());
+        Assert.Equal("", house.Portal.Log.Errors);
         if (Environment.GetEnvironmentVariable("SCREENSHOTS") is { Length: > 0 } folder)
             await File.WriteAllTextAsync(Path.Combine(folder, "ussd-story.txt"), _told.ToString());
     }

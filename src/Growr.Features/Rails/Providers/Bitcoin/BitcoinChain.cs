@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Features.Rails.Providers.Bitcoin;
 
@@ -6,7 +7,7 @@ namespace Growr.Features.Rails.Providers.Bitcoin;
 /// The chain as the operator's Bitcoin node has it, shared by all organizations of a process. It keeps the last parsed
 /// blocks and nothing that must survive a restart. Thread-safe. Its methods throw <see cref="ChainException"/>.
 /// </summary>
-internal sealed class BitcoinChain(BitcoinRpc rpc, BitcoinNetwork network, TimeProvider clock, TextWriter log)
+internal sealed class BitcoinChain(BitcoinRpc rpc, BitcoinNetwork network, TimeProvider clock, ILogger log)
     : IDisposable
 {
     private readonly OrderedDictionary<string, Task<ChainBlock>> _blocks = [];

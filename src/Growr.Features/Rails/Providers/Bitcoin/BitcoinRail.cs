@@ -1,12 +1,13 @@
 using Growr.Features.Core.Store;
 using Growr.Features.Rails.Watching;
 using Growr.Node.Hosting;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Features.Rails.Providers.Bitcoin;
 
 /// <summary>What the rail is called, what it asks for, and its adapters.</summary>
 internal sealed class BitcoinRail(
-    BitcoinSettings options, GrowrNode node, AccountsStore store, IServiceProvider services, TextWriter log)
+    BitcoinSettings options, GrowrNode node, AccountsStore store, IServiceProvider services, ILogger<BitcoinRail> log)
     : IWatchedRail, IDisposable
 {
     private readonly Lazy<BitcoinChain> _chain =

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Features.Rails.Providers.Bitcoin;
 
@@ -7,7 +8,7 @@ namespace Growr.Features.Rails.Providers.Bitcoin;
 /// Finds the coins that a wallet had before it was watched. On the main network that takes minutes, and the Bitcoin
 /// node does one search at a time. Thread-safe.
 /// </summary>
-internal sealed partial class CoinScan(BitcoinRpc rpc, BitcoinNetwork network, TextWriter log)
+internal sealed partial class CoinScan(BitcoinRpc rpc, BitcoinNetwork network, ILogger log)
 {
     private int _isRunning;
     private ChainFault? _fault;
@@ -31,7 +32,7 @@ internal sealed partial class CoinScan(BitcoinRpc rpc, BitcoinNetwork network, T
         catch (ChainException failed)
         {
             if (_fault != failed.Fault)
-                await log.WriteLineAsync($"growr: The search for older Bitcoin coins is repeated: {failed.Message}");
+                log.LogWarning("The search for older Bitcoin coins is repeated: {Reason}", failed.Message);
             _fault = failed.Fault;
             return null;
         }

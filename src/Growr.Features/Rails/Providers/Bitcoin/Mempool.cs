@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.Json;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Features.Rails.Providers.Bitcoin;
 
@@ -7,7 +8,7 @@ namespace Growr.Features.Rails.Providers.Bitcoin;
 /// Reads each waiting transaction once for the whole process, beside the polls: blocks never wait long for it. Nothing
 /// counts from here, so a transaction that is missed is only shown later, with its block. Thread-safe.
 /// </summary>
-internal sealed class Mempool(BitcoinRpc rpc, BitcoinNetwork network, TextWriter log)
+internal sealed class Mempool(BitcoinRpc rpc, BitcoinNetwork network, ILogger log)
 {
     private readonly Lock _gate = new();
     private readonly Queue<WaitingTransaction> _recent = [];
@@ -77,7 +78,7 @@ internal sealed class Mempool(BitcoinRpc rpc, BitcoinNetwork network, TextWriter
         catch (ChainException failed)
         {
             if (_fault != failed.Fault)
-                await log.WriteLineAsync($"growr: Bitcoin's mempool was not read: {failed.Message}");
+                log.LogWarning("Bitcoin's mempool was not read: {Reason}", failed.Message);
             _fault = failed.Fault;
         }
         // However many organizations poll, a long list is fetched only every few seconds.

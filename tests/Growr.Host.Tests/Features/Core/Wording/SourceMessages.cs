@@ -97,7 +97,7 @@ internal static partial class SourceMessages
         + "|^(Checkpoint|DbUpdate)Exception$|^UserError$")]
     private static partial Regex Fault();
 
-    [GeneratedRegex(@"[lL]og\.\w+$|LogLine\.")]
+    [GeneratedRegex(@"([lL]og|GetLogger\(.*\)\s*)\.\w+$|^\.Log\w+$|LogLine\.")]
     private static partial Regex Logging();
 
     private static readonly string[] Rooms =

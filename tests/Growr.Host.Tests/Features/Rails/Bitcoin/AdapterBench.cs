@@ -5,6 +5,7 @@ using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Growr.Host.Tests.Features.Rails.Bitcoin;
 
@@ -36,7 +37,7 @@ public abstract class AdapterBench(RegtestChain regtest, AdapterTables tables) :
     internal string Seed { get; } = $"bench{Interlocked.Increment(ref _count)}";
     internal RpcTap Tap { get; } = new();
     internal BitcoinChain Chain =>
-        field ??= new(new(regtest.Settings, Tap), BitcoinNetwork.Regtest, TimeProvider.System, TextWriter.Null);
+        field ??= new(new(regtest.Settings, Tap), BitcoinNetwork.Regtest, TimeProvider.System, NullLogger.Instance);
     internal BitcoinWallet Wallet => new(Chain, Store, _connected, _ => Task.FromResult<WatchedPlace?>(null));
     internal BitcoinWatcher Watcher { get; set; } = null!;
     internal Dictionary<string, WatchedPlace> Places { get; } = [];

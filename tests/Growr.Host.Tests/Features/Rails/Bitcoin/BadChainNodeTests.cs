@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Growr.Features.Rails.Providers.Bitcoin;
 using Growr.Features.Rails.Watching;
+using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 using NBitcoin;
 
@@ -71,7 +72,7 @@ public sealed class BadChainNodeTests(RegtestChain regtest, AdapterTables tables
     public async Task The_main_network_is_known_by_its_first_block_and_must_have_recent_ones()
     {
         var clock = new FakeTimeProvider(TimeProvider.System.GetUtcNow().AddHours(7));
-        var main = new BitcoinChain(Chain.Rpc, BitcoinNetwork.Main, clock, TextWriter.Null);
+        var main = new BitcoinChain(Chain.Rpc, BitcoinNetwork.Main, clock, NullLogger.Instance);
         Tap.Changes[Info] = answer => answer["result"]!["chain"] = "main";
         Assert.Equal(ChainFault.OtherNetwork, await FaultAsync(() => main.TipAsync(default)));
         Tap.Changes["getblockhash"] = answer => answer["result"] = $"{NBitcoin.Network.Main.GenesisHash}";

@@ -18,14 +18,14 @@ public sealed class BitcoinHouse(RegtestChain regtest) : IAsyncDisposable
 
     internal string Folder => _folder.Path;
 
-    internal StringWriter Log { get; } = new();
+    internal TestLog Log { get; } = new();
 
     internal async Task<ApiServer> StartAsync()
     {
         _node ??= await OwnNode.StartAsync(
-            new NodeSettings { DataFolder = Folder, Http = new(System.Net.IPAddress.Loopback, 0) }
+            new NodeSettings { DataFolder = Folder, Http = new(System.Net.IPAddress.Loopback, 0), Log = Log }
                 .With(regtest.Settings));
-        return _api ??= await ApiServer.StartAsync(_node, _node.Settings.Http!, TextWriter.Synchronized(Log));
+        return _api ??= await ApiServer.StartAsync(_node, _node.Settings.Http!);
     }
 
     /// <summary>A new organization with a project in SAT. Its ID is the seed of its wallet.</summary>

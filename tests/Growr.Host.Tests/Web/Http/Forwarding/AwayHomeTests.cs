@@ -327,7 +327,7 @@ public sealed class AwayHomeTests(AwayHomeTests.Member member) : IClassFixture<A
             Patience = patience ?? TimeSpan.FromSeconds(15),
             WaitingMax = waitingMax,
         };
-        return ApiServer.StartAsync(member.Node, Any, TextWriter.Null, settings);
+        return ApiServer.StartAsync(member.Node, Any, settings);
     }
 
     private static HttpRequestMessage Request(ApiServer api, string path, HttpContent content) =>

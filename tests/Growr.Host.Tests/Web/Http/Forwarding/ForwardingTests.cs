@@ -113,6 +113,6 @@ public sealed class ForwardingTests(PassedOnApiNode node)
     private Task<ApiServer> StartAsync(SetHomes homes)
     {
         var any = new IPEndPoint(IPAddress.Loopback, 0);
-        return ApiServer.StartAsync(node.Node, any, TextWriter.Null, new MemberHttp(homes, any));
+        return ApiServer.StartAsync(node.Node, any, new MemberHttp(homes, any));
     }
 }

@@ -9,6 +9,7 @@ using Growr.Web.Http;
 using Growr.Web.Http.Forwarding;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Growr.Host.Tests.Web.Http.Forwarding;
 
@@ -24,17 +25,17 @@ public sealed class MemberTlsTests : IDisposable
         var (ours, others) = (Authority("ours"), Authority("others"));
         await using var home = await ClusterListener.OpenAsync(
             Any,
-            new MemberTls(Member(ours, "home"), TimeProvider.System, TextWriter.Null),
+            new MemberTls(Member(ours, "home"), TimeProvider.System, NullLogger.Instance),
             app => app.Run(http => http.Response.WriteAsync(http.Request.Protocol))
         );
         Assert.Equal("https", home.Address.Scheme);
+        var log = new TestLog();
         await using var node = await OwnNode.StartAsync(
-            new NodeSettings { DataFolder = Path.Combine(_folder.Path, "data"), Http = Any }
+            new NodeSettings { DataFolder = Path.Combine(_folder.Path, "data"), Http = Any, Log = log }
         );
-        Assert.Equal("HTTP/2", await AskAsync(node, home.Address, Member(ours, "first"), TextWriter.Null));
-        var log = new StringWriter();
+        Assert.Equal("HTTP/2", await AskAsync(node, home.Address, Member(ours, "first")));
         foreach (var tls in (MemberTlsFiles?[])[Member(others, "stranger"), null])
-            Assert.Contains("TIMEOUT", await AskAsync(node, home.Address, tls, log), StringComparison.Ordinal);
+            Assert.Contains("TIMEOUT", await AskAsync(node, home.Address, tls), StringComparison.Ordinal);
         Assert.Contains($"growr: the member at {home.Address} cannot be asked: ", log.ToString(), StringComparison.Ordinal);
         using var client = new HttpClient(
             new SocketsHttpHandler { SslOptions = { RemoteCertificateValidationCallback = (_, _, _, _) => true } }
@@ -56,16 +57,16 @@ public sealed class MemberTlsTests : IDisposable
     public void A_file_without_an_authority_is_told()
     {
         var files = Member(Authority("ours"), "one") with { Authority = Path.Combine(_folder.Path, "one.key") };
-        var refused = Assert.Throws<UserError>(() => new MemberTls(files, TimeProvider.System, TextWriter.Null));
+        var refused = Assert.Throws<UserError>(() => new MemberTls(files, TimeProvider.System, NullLogger.Instance));
         Assert.Contains("members-ca.pem", refused.Message, StringComparison.Ordinal);
     }
 
     public void Dispose() => _folder.Dispose();
 
-    private static async Task<string> AskAsync(GrowrNode node, Uri home, MemberTlsFiles? tls, TextWriter log)
+    private static async Task<string> AskAsync(GrowrNode node, Uri home, MemberTlsFiles? tls)
     {
         var member = new MemberHttp(new SetHomes { Home = home }, Any) { Tls = tls, Patience = TimeSpan.Zero };
-        await using var api = await ApiServer.StartAsync(node, Any, log, member);
+        await using var api = await ApiServer.StartAsync(node, Any, member);
         using var client = new HttpClient();
         client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", RequestTenantTests.Token);
         using var answer = await client.PostAsync(api.Endpoint, new StringContent("{}"));

@@ -23,9 +23,9 @@ public sealed class PassedOnApiNode : ApiNode
 
     private protected override async Task<ApiServer> StartApiAsync(GrowrNode node)
     {
-        _home = await ApiServer.StartAsync(node, Any, Log, new MemberHttp(HomesAtHome, Any));
+        _home = await ApiServer.StartAsync(node, Any, new MemberHttp(HomesAtHome, Any));
         var homes = new SetHomes { Home = _home.MemberAddress };
-        return await ApiServer.StartAsync(node, node.Settings.Http!, Log, new MemberHttp(homes, Any));
+        return await ApiServer.StartAsync(node, node.Settings.Http!, new MemberHttp(homes, Any));
     }
 
     public override async ValueTask DisposeAsync()

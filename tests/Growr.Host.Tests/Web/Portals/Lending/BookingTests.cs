@@ -106,7 +106,7 @@ public sealed class BookingTests(LendingHouse house)
         var loan = await lender.LendAsync(await lender.BorrowerAsync());
         var wish = new ReversePayment((await lender.LoanAsync(loan)).Disbursement!.PaymentKey, "Never sent");
         await lender.DoAsync(wish);
-        await own.RestartApiAsync(() => Task.CompletedTask);
+        await own.RestartAsync(() => Task.CompletedTask);
         lender = new(own.Gate, lender.Tenant);
         var kept = Assert.Single((await lender.AskAsync(new ListReversalRequests())).Edges).Node;
         Assert.Equal("Never sent", kept.Reason);
