@@ -15,6 +15,7 @@
 //   refuse?: {END_OF_PATH: a name in REFUSALS, or a code of MoMo}; result?, status?: M-Pesa's code for payouts, and for
 //   status queries (0 for none); credential?: the one that sim-initiator has now.
 // POST /sim/revive pays MoMo's failed transfers after all, without a callback.
+// POST /sim/finish waits for the callbacks that were begun since its last call, and answers whether there were any.
 // POST /sim/reverse {id}; POST /sim/expire ends all tokens; GET /sim/state
 import { createHash, randomUUID } from 'node:crypto';
 import http from 'node:http';
@@ -43,7 +44,10 @@ const receipt = () => 'SL' + String(++serial).padStart(8, '0');
 const base64 = text => Buffer.from(text).toString('base64');
 const kenyanTime = () => new Date(Date.now() + 3 * 3600_000).toISOString().replace(/\D/g, '').slice(0, 14);
 const written = (time, form) => time.replace(/(....)(..)(..)(..)(..)(..)/, form);
-const later = work => void wait(mode.delayMs).then(work).catch(console.error);
+let underWay = null;
+const later = (work, delayMs = mode.delayMs) => {
+  underWay = Promise.all([underWay, wait(delayMs).then(work).catch(console.error)]);
+};
 const isLoopback = url => URL.canParse(url) && /^http:\/\/127\.0\.0\.1(:\d+)?$/.test(new URL(url).origin);
 const CALLBACK = { test: url => isLoopback(url) && !FORBIDDEN.test(url) };
 const paymentOf = id => payments.find(payment => payment.id === id);
@@ -300,7 +304,7 @@ async function pay({ ref = '', amount, msisdn = '', times = 1, delayMs, lose, ha
   const confirm = async () => {
     for (let sent = 0; !lose && sent < times; sent++) await call(confirmationUrl, confirmation(payment));
   };
-  if (delayMs) void wait(delayMs).then(confirm);
+  if (delayMs) later(confirm, delayMs);
   else await confirm();
   return [200, { accepted: true, id: payment.id }];
 }
@@ -308,6 +312,11 @@ async function pay({ ref = '', amount, msisdn = '', times = 1, delayMs, lose, ha
 const controls = {
   'POST /sim/pay': pay,
   'POST /sim/mode': body => [200, Object.assign(mode, body)],
+  'POST /sim/finish': async () => {
+    const begun = underWay;
+    underWay = null;
+    return [200, await begun !== null];
+  },
   'POST /sim/expire': () => (tokens.clear(), [200, {}]),
   'POST /sim/revive': () => {
     for (const order of orders.values())

@@ -72,6 +72,13 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
         base.PostStop();
     }
 
+    protected override bool AroundReceive(Receive receive, object message)
+    {
+        var isHandled = base.AroundReceive(receive, message);
+        _awake.SetBusy(_window, !_isLeaving && (_window.Shown is null || _inFlight is not null));
+        return isHandled;
+    }
+
     protected override void OnRecover(object message)
     {
         if (_isLeaving) return;

@@ -11,6 +11,9 @@ public sealed class AwakeEntities : IExtension
     private readonly Stored?[] _recent = new Stored?[4096];
     private int _count;
     private long _messages;
+    private readonly Lock _working = new();
+    private int _busy;
+    private TaskCompletionSource? _idle;
 
     /// <summary>How many messages the entities have handled.</summary>
     public long Messages => Interlocked.Read(ref _messages);
@@ -26,6 +29,28 @@ public sealed class AwakeEntities : IExtension
             if (EntityExtractor.ShardOf(id.Tenant) == slot) _windows.TryRemove(KeyValuePair.Create(id, window));
     }
 
+    /// <summary>Ends when no entity is loading, storing, or waiting for the answer to a step.</summary>
+    public Task IdleAsync()
+    {
+        lock (_working)
+            return _busy == 0
+                ? Task.CompletedTask
+                : (_idle ??= new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
+    }
+
+    internal void SetBusy(Window window, bool isBusy)
+    {
+        if (window.IsBusy == isBusy) return;
+        window.IsBusy = isBusy;
+        lock (_working)
+        {
+            _busy += isBusy ? 1 : -1;
+            if (_busy > 0) return;
+            _idle?.SetResult();
+            _idle = null;
+        }
+    }
+
     internal void CountMessage() => Interlocked.Increment(ref _messages);
 
     internal void Open(EntityId id, Window window)
@@ -38,6 +63,7 @@ public sealed class AwakeEntities : IExtension
     {
         _windows.TryRemove(KeyValuePair.Create(id, window));
         Interlocked.Decrement(ref _count);
+        SetBusy(window, false);
     }
 
     /// <returns>Null if the entity itself must be asked.</returns>
@@ -86,6 +112,7 @@ public sealed class AwakeEntities : IExtension
         /// </summary>
         public IEntityState? Shown { get => _shown; set => _shown = value; }
 
+        public bool IsBusy { get; set; }
         public bool WasRead { get; set; }
         public bool IsAsStored { get; set; } = true;
     }

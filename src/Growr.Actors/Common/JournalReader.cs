@@ -29,6 +29,9 @@ public sealed class JournalReader
     /// <summary>Takes <see cref="JournalWatch.Follow"/>.</summary>
     internal IActorRef Watch { get; }
 
+    /// <summary>Tells followers now of the events that are being gathered for a moment.</summary>
+    public Task AnnounceAsync() => Watch.Ask(new JournalWatch.AnnounceNow());
+
     /// <summary>The next events of an organization, oldest first.</summary>
     /// <param name="tenant">Whose.</param>
     /// <param name="after">The offset of the last one that is known; 0 to begin with.</param>

@@ -29,11 +29,11 @@ internal sealed class JournalWatch : ReceiveActor, IWithTimers
             if (_grown.Count == 0) _ = Task.Delay(Moment).PipeTo(Self, success: () => new Gathered());
             _grown.Add(grew.Entity);
         });
-        Receive<Gathered>(_ =>
+        Receive<Gathered>(_ => Announce());
+        Receive<AnnounceNow>(now =>
         {
-            Context.System.EventStream.Publish(new EntitiesGrew([.. _grown]));
-            foreach (var tenant in _grown.Select(id => id.Tenant).Distinct()) Tell(tenant);
-            _grown.Clear();
+            Announce();
+            Sender.Tell(now);
         });
         Receive<Look>(_ => LookAt(journal));
         Receive<Looked>(looked =>
@@ -60,6 +60,14 @@ internal sealed class JournalWatch : ReceiveActor, IWithTimers
 
     protected override void PostStop() => Context.System.EventStream.Unsubscribe(Self);
 
+    private void Announce()
+    {
+        if (_grown.Count == 0) return;
+        Context.System.EventStream.Publish(new EntitiesGrew([.. _grown]));
+        foreach (var tenant in _grown.Select(id => id.Tenant).Distinct()) Tell(tenant);
+        _grown.Clear();
+    }
+
     private void LookAt(JournalReader journal)
     {
         var seen = _seen;
@@ -82,6 +90,8 @@ internal sealed class JournalWatch : ReceiveActor, IWithTimers
     {
         public static readonly Grew Instance = new();
     }
+
+    internal sealed record AnnounceNow : INoSerializationVerificationNeeded;
 
     private sealed record Left(TenantId Tenant, IActorRef Follower) : INoSerializationVerificationNeeded;
 

@@ -23,7 +23,7 @@ internal sealed class AccountsFeature : IFeature
         .Made(SetupCodeOf)
         .Service<SecondFactors>().Service<DialIns>()
         .Service<Logins>(on => [(TenantId id) => on.Gossip?.IsSuspendedNow(id) ?? on.IsSuspended(id)])
-        .Service<Retention>(on => [() => on.Gossip?.IsOldest != false]).Hosted<Retention>()
+        .Service<Retention>(on => [() => on.Gossip?.IsOldest != false]).Scheduled<Retention>()
         .BeforeServing(on => on.Release.AllowsFirst ? on.Get<Subjects>().ClearAsync() : Task.CompletedTask)
         .StoredByName<UserType>().StoredByName<UserStatus>().StoredByName<SessionEnd>()
         .Table<UserRow>("users", TableOwner.Organization, user =>

@@ -60,7 +60,7 @@ internal sealed class EscrowExits(
             if (await rail.Chain.BroadcastAsync(whole, call.Node.Stopping) is not null)
                 throw new RefusedError(Codes.IllegalState,
                     "The Bitcoin node did not take this. If the money has not left, prepare it with a higher fee.");
-            watcher.Wake(tenant.Value);
+            watcher.Wake(tenant);
         });
 
     private async Task<IntentView> StepAsync(

@@ -12,7 +12,7 @@ internal sealed class EscrowFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Service<EscrowKeys>().Service<Escrows>().Service<EscrowExits>().Service<EscrowClaims>()
-        .Service<EscrowMetrics>().Worker<EscrowWatcher>()
+        .Service<EscrowMetrics>().Job<EscrowWatcher>()
         .Table<EscrowRow>("escrows", TableOwner.Organization, table =>
         {
             table.HasKey(row => new { row.TenantId, row.IntentId });

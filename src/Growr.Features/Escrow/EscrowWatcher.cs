@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Growr.Features.Core.Store;
-using Growr.Features.Core.Work;
 using Growr.Features.Rails.Providers.Bitcoin;
 using Microsoft.EntityFrameworkCore;
 
@@ -12,32 +11,27 @@ namespace Growr.Features.Escrow;
 /// </summary>
 internal sealed class EscrowWatcher(
     GrowrNode node, BitcoinRail rail, Escrows escrows, EscrowClaims claims, AccountsStore store, EscrowMetrics metrics)
-    : Worker(node, "Escrows of")
+    : Job<TenantId>("escrows")
 {
     public const string Follower = "escrow";
 
-    private readonly GrowrNode _node = node;
     private readonly ConcurrentDictionary<TenantId, ChainFollower> _followers = [];
 
-    public override Task StartedAsync(CancellationToken cancellationToken) =>
-        rail.IsOffered ? base.StartedAsync(cancellationToken) : Task.CompletedTask;
+    public override bool IsOn => rail.IsOffered;
 
-    public override async Task<WorkerActor.Wake[]> FindAsync() =>
-    [
-        .. from tenant in await store.DoAsync(db => db.EscrowLines.Select(row => row.TenantId).ToListAsync())
-           where _node.Serves(new TenantId(tenant))
-           select new WorkerActor.Wake(tenant),
-    ];
+    public override async Task<IEnumerable<TenantId>> FindAsync() =>
+        await store.DoAsync(db => db.EscrowLines.Select(row => new TenantId(row.TenantId)).ToListAsync());
 
-    protected override async Task<TimeSpan?> RunAsync(string line, CancellationToken stop)
+    protected override void Forget(TenantId tenant)
     {
-        var tenant = new TenantId(line);
-        if (!_node.Serves(tenant) || await store.DoAsync(db => db.EscrowLines.FindAsync(line).AsTask()) is not { } read)
-        {
-            _followers.TryRemove(tenant, out _);
-            metrics.Alarms.TryRemove(tenant, out _);
-            return null;
-        }
+        _followers.TryRemove(tenant, out _);
+        metrics.Alarms.TryRemove(tenant, out _);
+    }
+
+    public override async Task<Next> RunAsync(TenantId tenant, CancellationToken stop)
+    {
+        if (await store.DoAsync(db => db.EscrowLines.FindAsync(tenant.Value).AsTask()) is not { } read)
+            return Next.Done;
         var (isDone, isSilent) = (true, false);
         try
         {
@@ -51,7 +45,7 @@ internal sealed class EscrowWatcher(
             isSilent = true;
             await store.DoAsync(async db =>
             {
-                var row = (await db.EscrowLines.FindAsync(line))!;
+                var row = (await db.EscrowLines.FindAsync(tenant.Value))!;
                 // Nothing is booked here, so no person needs to accept a deep reorganization.
                 row.Cursor = failed.Fault == ChainFault.TooDeep ? null : row.Cursor;
                 return row.Trouble = failed.Message;
@@ -61,7 +55,7 @@ internal sealed class EscrowWatcher(
         {
             metrics.Alarms[tenant] = ((await escrows.EndingAsync(tenant)).Count, isSilent);
         }
-        return isDone ? PollEvery : TimeSpan.Zero;
+        return isDone ? Next.After(PollEvery) : Next.Now;
     }
 
     // For each escrow the newest transaction that the Bitcoin node takes. What it refuses is shown as not sent.
@@ -70,7 +64,7 @@ internal sealed class EscrowWatcher(
         foreach (var (id, escrow) in await escrows.WithUnsentAsync(tenant))
             foreach (var exit in escrow.Unsent())
             {
-                var mayGo = exit.Value is null || (await _node.Intents.Find(tenant, id) is { } intent
+                var mayGo = exit.Value is null || (await node.Intents.Find(tenant, id) is { } intent
                     && await claims.RefusalAsync(tenant, intent, escrow, tip, exit.Value.Amount) is null);
                 if (mayGo && await rail.Chain.BroadcastAsync(exit.Hex, stop) is null)
                     break;
@@ -85,8 +79,8 @@ internal sealed class EscrowWatcher(
             _followers[tenant] = follower = new(rail.Chain, store, tenant, Follower);
         // Only a follower with a position passes over blocks that the Bitcoin node has deleted.
         if (line.Cursor is null && await follower.Records.PositionAsync() is null)
-            await follower.PollAsync(null, _node.Now, watched.Contains, stop);
-        return await follower.PollAsync(line.Cursor, line.Since ?? _node.Now, watched.Contains, stop);
+            await follower.PollAsync(null, node.Now, watched.Contains, stop);
+        return await follower.PollAsync(line.Cursor, line.Since ?? node.Now, watched.Contains, stop);
     }
 
     /// <returns>False if an escrow was opened during the poll, or another process was quicker.</returns>

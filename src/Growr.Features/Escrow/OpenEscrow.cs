@@ -35,7 +35,7 @@ internal sealed record OpenEscrow(IntentId IntentId, string InvestorKey, string?
         var since = backup is not { } from ? call.Now : Address is not null && from < signedAt ? from : signedAt;
         call.Node.Release.Require(Releases.Third);
         await call.Get<Escrows>().AddAsync(tenant, IntentId, escrow, since);
-        call.Get<EscrowWatcher>().Wake(tenant.Value);
+        call.Get<EscrowWatcher>().Wake(tenant);
         return await desk.ShownAsync(call, tenant, intent);
     }
 }

@@ -41,13 +41,15 @@ internal sealed partial record LoanHeading(string? Column, int Rank = 0)
     }
 
     private static LoanHeading DayOf(string column, LoanWord words) =>
-        words.HasAny(Paid | Forgiven | Earlier | Final | Other | (column == "nextDueOn" ? Lent : Payment | Due | Next))
+        words.HasAny(Paid | Forgiven | Earlier | Final | Other
+            | (column == "nextDueOn" ? Lent : Payment | Due | LoanWord.Next))
             ? Unused
-            : new(column, words == Date ? 0 : 1 + (words.HasAny(Date) ? 1 : 0) + (words.HasAny(Next) ? 1 : 0));
+            : new(column, words == Date ? 0
+                : 1 + (words.HasAny(Date) ? 1 : 0) + (words.HasAny(LoanWord.Next) ? 1 : 0));
 
     private static LoanHeading Figure(ListHeading found, LoanWord words)
     {
-        if (words.HasAny(Other | Date | Next))
+        if (words.HasAny(Other | Date | LoanWord.Next))
             return Unused;
         if (words.HasAny(Frequency))
             return words.HasAny(Rate) ? new("rateUnit") : words.HasAny(Parts) ? Unused : new("termUnit");

@@ -9,7 +9,7 @@ internal sealed class IntegrationsFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Service<ApiKeys>().Service<WebhookMetrics>()
-        .Worker<Webhooks>()
+        .Service<Webhooks>().Job<WebhookCourier>()
         .Table<ApiKeyRow>("api_keys", TableOwner.Organization, key => key.HasIndex(row => row.TenantId))
         .Table<WebhookRow>("webhooks", TableOwner.Organization, webhook =>
         {

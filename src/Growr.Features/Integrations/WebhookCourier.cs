@@ -1,53 +1,65 @@
 using Growr.Actors.Payments;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
+using Growr.Node.Outbound;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Integrations;
 
 /// <summary>
-/// One round for one webhook: new events of the journal become messages, and those that are due are sent. Messages are
+/// The queue of each webhook: new events of the journal become messages, and those that are due are sent. Messages are
 /// stored together with the offset they came from, and deleted after their delivery, so none is lost; after a crash one
 /// may come twice.
 /// </summary>
-internal sealed class WebhookCourier(GrowrNode node, AccountsStore store, AccountKeys keys, WebhookPost post)
+internal sealed class WebhookCourier(GrowrNode node, AccountsStore store, AccountKeys keys, WebhookMetrics metrics)
+    : DueQueue<WebhookKey, WebhookMessageRow>("webhooks", AtOnceMax, store, node.Settings.Clock), IDisposable
 {
     /// <summary>Without any delivery; a receiver may be away for a long weekend.</summary>
     public static readonly TimeSpan StoppedAfter = TimeSpan.FromDays(5);
 
-    private DateTimeOffset Now => node.Settings.Clock.GetUtcNow();
+    // It has connections of its own, so that slow receivers do not hold up issuers and wallets. Each webhook limits
+    // itself: a limit for a server would let one hold up others at the same provider.
+    private readonly OutsideWeb _web = new(node.Settings.AsksLoopback, atOnceMax: int.MaxValue);
 
-    /// <returns>How long until the next round, unless something happens; null if the webhook needs no more.</returns>
-    public async Task<TimeSpan?> RunAsync(string id, CancellationToken stop)
+    public WebhookPost Post => field ??= new(_web, keys, node.Settings.Clock);
+
+    public override IReadOnlyCollection<string> Kinds { get; } = [EntityKinds.Loans, EntityKinds.Payments];
+
+    public override async Task<IEnumerable<WebhookKey>> FindAsync()
     {
-        var webhook = await store.DoAsync(db =>
-            db.Webhooks.AsNoTracking().SingleOrDefaultAsync(row => row.Id == id, stop));
-        if (webhook is not { IsStopped: false } || !IsHere(new TenantId(webhook.TenantId)))
-            return null;
-        if (webhook.PausedUntil is { } pausedUntil && pausedUntil > Now)
-            return Until(pausedUntil);
-        var hasMore = await CollectAsync(webhook);
-        var next = await store.DoAsync(db => db.WebhookMessages.AsNoTracking()
-            .Where(row => row.WebhookId == id && !db.Set<WebhookMessageRow>().Any(older =>
-                older.WebhookId == id && older.LoanKey == row.LoanKey && older.Offset < row.Offset))
-            .OrderBy(row => row.DueAt).ThenBy(row => row.Offset).Take(AtOnceMax).ToListAsync(stop));
-        var due = next.FindAll(message => message.DueAt <= Now);
-        if (due.Count == 0)
-            return hasMore ? TimeSpan.Zero : next.Count == 0 ? Timeout.InfiniteTimeSpan : Until(next[0].DueAt);
-        var answers = await Task.WhenAll(due.Select(one => post.SendAsync(webhook, one.MessageId, one.Body, stop)));
-        await NoteAsync(id, due, answers);
-        return TimeSpan.Zero;
+        var byStopped = (await Store.DoAsync(db => db.Webhooks.AsNoTracking().ToListAsync()))
+            .ToLookup(row => row.IsStopped, row => new WebhookKey(new(row.TenantId), row.Id));
+        metrics.Stopped = byStopped[true].Count(key => node.Serves(key.Tenant) && !node.IsSuspended(key.Tenant));
+        return byStopped[false];
     }
 
-    /// <summary>In a cluster an organization's home sends; nobody does while it is suspended.</summary>
-    public bool IsHere(TenantId tenant) => node.Serves(tenant) && !node.IsSuspended(tenant);
+    public override async Task<Next> RunAsync(WebhookKey key, CancellationToken stop) =>
+        node.IsSuspended(key.Tenant) || await ReadAsync(key) is not { } webhook ? Next.Done
+        : webhook.PausedUntil is { } until && until > Now ? Next.At(until)
+        : await base.RunAsync(key, stop);
 
-    /// <returns>Whether the journal may have more.</returns>
-    private async Task<bool> CollectAsync(WebhookRow webhook)
+    public void Dispose() => _web.Dispose();
+
+    // The messages of one loan keep their order.
+    protected override IOrderedQueryable<WebhookMessageRow> Rows(AccountsDb db, WebhookKey key) => db.WebhookMessages
+        .Where(row => row.WebhookId == key.Id && !db.Set<WebhookMessageRow>().Any(older =>
+            older.WebhookId == key.Id && older.LoanKey == row.LoanKey && older.Offset < row.Offset))
+        .OrderBy(row => row.DueAt).ThenBy(row => row.Offset);
+
+    protected override async Task WorkAsync(WebhookKey key, List<WebhookMessageRow> due, CancellationToken stop)
     {
+        if (await ReadAsync(key) is { } webhook)
+            await NoteAsync(key.Id, due,
+                await Task.WhenAll(due.Select(one => Post.SendAsync(webhook, one.MessageId, one.Body, stop))));
+    }
+
+    protected override async Task<bool> CollectAsync(WebhookKey key, CancellationToken stop)
+    {
+        if (await ReadAsync(key) is not { } webhook)
+            return false;
         var (tenant, topics) = (new TenantId(webhook.TenantId), NameList.Read<WebhookTopic>(webhook.Topics));
         // The rest waits in the journal.
-        var waiting = await store.DoAsync(db =>
+        var waiting = await Store.DoAsync(db =>
             db.WebhookMessages.CountAsync(row => row.WebhookId == webhook.Id));
         if (waiting >= WaitingMax || node.Journal.Read(tenant, webhook.Offset, EventsPerRead) is not [_, ..] events)
             return false;
@@ -55,7 +67,7 @@ internal sealed class WebhookCourier(GrowrNode node, AccountsStore store, Accoun
         foreach (var stored in events)
             if (WebhookEvents.Kinds.TryGetValue(stored.Event.GetType(), out var kind) && topics.Contains(kind.Topic))
                 messages.Add(await MessageOfAsync(webhook, stored, kind.Type));
-        await store.DoAsync(async db =>
+        await Store.DoAsync(async db =>
         {
             // A former home in a cluster may have been quicker.
             if (await db.Webhooks.FindAsync(webhook.Id) is not { } row || row.Offset != webhook.Offset)
@@ -94,7 +106,7 @@ internal sealed class WebhookCourier(GrowrNode node, AccountsStore store, Accoun
     }
 
     private Task<bool> NoteAsync(string id, List<WebhookMessageRow> sent, WebhookAnswer[] answers) =>
-        store.DoAsync(async db =>
+        Store.DoAsync(async db =>
         {
             if (await db.Webhooks.FindAsync(id) is not { } webhook)
                 return false;
@@ -120,9 +132,12 @@ internal sealed class WebhookCourier(GrowrNode node, AccountsStore store, Accoun
             return true;
         });
 
-    private TimeSpan Until(DateTimeOffset due) => Worker.Until(due, Now);
+    private Task<WebhookRow?> ReadAsync(WebhookKey key) => Store.DoAsync(db =>
+        db.Webhooks.AsNoTracking().SingleOrDefaultAsync(row => row.Id == key.Id && !row.IsStopped));
 
     private const int AtOnceMax = 8;
     private const int EventsPerRead = 500;
     private const int WaitingMax = 5_000;
 }
+
+internal sealed record WebhookKey(TenantId Tenant, string Id) : ITenantKey;

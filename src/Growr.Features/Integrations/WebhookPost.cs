@@ -63,9 +63,7 @@ internal sealed record WebhookAnswer(int? Status, TimeSpan? RetryAfter)
 
     /// <summary>The pause before the next try.</summary>
     /// <param name="tries">Made so far, all in vain.</param>
-    public TimeSpan PauseAfter(int tries) => TimeSpan.FromSeconds(Math.Max(
-        PauseSeconds[Math.Min(tries, PauseSeconds.Length) - 1],
-        Math.Min(RetryAfter?.TotalSeconds ?? 0, TimeSpan.SecondsPerDay)));
+    public TimeSpan PauseAfter(int tries) => Pauses.PauseAfter(tries, RetryAfter);
 
-    private static readonly int[] PauseSeconds = [5, 30, 2 * 60, 10 * 60, 30 * 60, 3600, 2 * 3600, 4 * 3600];
+    private static readonly Backoff Pauses = Backoff.OfSeconds(5, 30, 120, 600, 1800, 3600, 2 * 3600, 4 * 3600);
 }

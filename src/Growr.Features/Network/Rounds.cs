@@ -1,27 +1,22 @@
-using System.Diagnostics;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Gossip;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
-using Growr.Features.Core.Work;
 using Growr.Features.Network.Gossip;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Network;
 
-/// <summary>
-/// The pace of the network. One line of work plans, and each visit is a line of its own, so a slow node delays no
-/// other. After a restart every node is due, the longest unseen first.
-/// </summary>
-internal sealed class Rounds(GrowrNode node, OwnNetwork network, Gate gate, AccountsStore store)
-    : NetworkWorker(node, network, "Visit")
+/// <summary>The pace of the network. After a restart every node is due, the longest unseen first.</summary>
+internal sealed class Rounds(
+    GrowrNode node, OwnNetwork network, AccountsStore store, OwnManifest manifest, OwnOrganizations organizations,
+    NodeStandings standings, Neighbourhood neighbourhood, RegularVisit visit, NetworkMetrics metrics)
+    : NetworkJob<RoundKey>(node, network, "network-rounds")
 {
-    private const string Planning = "plan ";
-    private const string Regular = "visit ";
-
     private readonly VisitPlan _plan = new();
     private long _beganAt;
     private long _toldSeq;
+    private bool _hasPlanned;
 
     /// <summary>The number of rounds that this process has begun.</summary>
     public long Count { get; private set; }
@@ -29,69 +24,65 @@ internal sealed class Rounds(GrowrNode node, OwnNetwork network, Gate gate, Acco
     /// <summary>A first public project lists its organization.</summary>
     public override IReadOnlyCollection<string> Kinds { get; } = [EntityKinds.Projects];
 
-    public override bool IsForEveryOrganization => true;
-
     /// <summary>Makes a regular visit now, whatever the node's pause.</summary>
-    public void VisitSoon(string did) => Wake(Regular + did);
+    public void VisitSoon(string did) => Wake(new RoundKey.Visit(did));
 
     /// <summary>The same, and returns when it is over.</summary>
-    public Task VisitNowAsync(string did) => RestAsync(Regular + did);
+    public Task VisitNowAsync(string did) => RunNowAsync(new RoundKey.Visit(did));
 
     /// <summary>Our manifest, or whom we watch, may have changed.</summary>
-    public void PlanSoon() => Wake(Planning);
+    public void PlanSoon() => Wake(new RoundKey.Plan());
 
-    public override Task StartedAsync(CancellationToken cancellationToken)
-    {
-        if (Network.IsOn) gate.Get<NodeStandings>().Changed += PlanSoon;
-        return base.StartedAsync(cancellationToken);
-    }
+    protected override IEnumerable<RoundKey> WokenBy(TenantId tenant, IEnumerable<RoundKey> waiting) =>
+        [new RoundKey.Listing(tenant)];
 
-    public override async Task<WorkerActor.Wake[]> FindAsync()
+    public override async Task<IEnumerable<RoundKey>> FindAsync()
     {
         // A slot gets a home only when somebody asks for it.
         if (Node.Homes is { } homes) await homes.FindAsync(MembershipRules.Node);
-        return [new(Planning)];
+        return [new RoundKey.Plan()];
     }
 
-    protected override async Task<TimeSpan?> RunAsync(string line, CancellationToken stop)
+    public override async Task<Next> RunAsync(RoundKey key, CancellationToken stop)
     {
-        if (line == Planning) return Network.VisitsHere ? await PlanAsync() : Network.Settings.VisitEvery;
+        if (key is RoundKey.Plan) return Network.VisitsHere ? Next.After(await PlanAsync()) : NextRound;
+        if (key is RoundKey.Listing listing) return await LookAtAsync(listing.Organization);
 
         using var deadline = CancellationTokenSource.CreateLinkedTokenSource(stop);
         deadline.CancelAfter(VisitTimeMax);
         try
         {
-            if (line.StartsWith(Regular, StringComparison.Ordinal))
-                await VisitAsync(line[Regular.Length..], deadline.Token);
-            else if (Ids.IsValid(line)) await LookAtAsync(new TenantId(line), stop);
-            else if (Network.VisitsHere) await gate.Get<Neighbourhood>().RunAsync(line, deadline.Token);
+            if (key is RoundKey.Visit(var did)) await VisitAsync(did, deadline.Token);
+            else if (Network.VisitsHere) return await neighbourhood.RunAsync(key, deadline.Token);
         }
         catch (OperationCanceledException) when (deadline.IsCancellationRequested)
         {
-            if (!stop.IsCancellationRequested) gate.Get<NetworkMetrics>().Refused("slowness");
+            if (!stop.IsCancellationRequested) metrics.Refused("slowness");
         }
-        return null;
+        return Next.Done;
     }
 
     private async Task<TimeSpan> PlanAsync()
     {
+        if (!Interlocked.Exchange(ref _hasPlanned, true)) standings.Changed += PlanSoon;
         var every = Network.Settings.VisitEvery;
-        var isNewRound = Count == 0 || Stopwatch.GetElapsedTime(_beganAt) >= every;
-        var seq = (await gate.Get<OwnManifest>().RenewAsync()).Seq;
-        await gate.Get<NodeStandings>().ReviewAsync();
+        var isNewRound = Count == 0 || Clock.GetElapsedTime(_beganAt) >= every;
+        var seq = (await manifest.RenewAsync()).Seq;
+        await standings.ReviewAsync();
         var (wanted, hasChanged) = (await WantedAsync(), seq != _toldSeq);
-        foreach (var line in await gate.Get<Neighbourhood>().PlanAsync(isNewRound, hasChanged)) Wake(line);
+        foreach (var key in await neighbourhood.PlanAsync(isNewRound, hasChanged)) Wake(key);
         if (hasChanged)
             foreach (var witness in Network.Settings.Witnesses) VisitSoon(witness);
 
         _toldSeq = seq;
-        if (isNewRound) (_beganAt, Count) = (Stopwatch.GetTimestamp(), Count + 1);
+        if (isNewRound) (_beganAt, Count) = (Clock.GetTimestamp(), Count + 1);
         lock (_plan)
         {
             if (isNewRound) _plan.NextRound();
             foreach (var did in _plan.Take(wanted)) VisitSoon(did);
         }
-        return TimeSpan.FromTicks(Math.Max(1, (every - Stopwatch.GetElapsedTime(_beganAt)).Ticks));
+        return TimeSpan.FromTicks(
+            Math.Max(TimeSpan.TicksPerMillisecond, (every - Clock.GetElapsedTime(_beganAt)).Ticks));
     }
 
     private Task<List<(string Did, long Seq)>> WantedAsync() => store.DoAsync(async db =>
@@ -108,17 +99,18 @@ internal sealed class Rounds(GrowrNode node, OwnNetwork network, Gate gate, Acco
     private async Task VisitAsync(string did, CancellationToken stop)
     {
         var hasNews = false;
-        try { hasNews = Network.VisitsHere && await gate.Get<RegularVisit>().RunAsync(did, stop); }
+        try { hasNews = Network.VisitsHere && await visit.RunAsync(did, stop); }
         finally { lock (_plan) _plan.Visited(did, hasNews); }
     }
 
-    private async Task LookAtAsync(TenantId tenant, CancellationToken stop)
+    private async Task<Next> LookAtAsync(TenantId tenant)
     {
-        var organizations = gate.Get<OwnOrganizations>();
-        if (!Network.VisitsHere || organizations.IsKnownToBeListed(tenant)) return;
-        // The books write the row meanwhile. If they are later than that, the next plan finds it.
-        await Task.Delay(TimeSpan.FromSeconds(1), stop);
+        if (!Network.VisitsHere || organizations.IsKnownToBeListed(tenant)
+            || !Node.Books.TryGetValue(tenant, out var books)) return Next.Done;
+        // If the books are far behind, the next plan finds the project.
+        await books.StatesAsync();
         if (organizations.IsNew(tenant)) PlanSoon();
+        return Next.Rest(TimeSpan.FromSeconds(1));
     }
 
     // A long copy goes on at the next visit.

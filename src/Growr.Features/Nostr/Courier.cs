@@ -1,4 +1,3 @@
-using System.Diagnostics.Metrics;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
 using Growr.Features.Relays;
@@ -7,63 +6,44 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Features.Nostr;
 
 /// <summary>
-/// Brings waiting events to relays. Each organization has two lines, so that the relays which givers name do not delay
+/// Brings waiting events to relays. Each organization has two queues, so that the relays which givers name do not delay
 /// its posts. Sending an event twice does no harm.
 /// </summary>
-internal sealed class Courier(GrowrNode node, AccountsStore store, NostrSettings settings, RelayDialer relays)
-    : Worker(node, "Nostr events of")
+internal sealed class Courier(
+    GrowrNode node, AccountsStore store, NostrSettings settings, RelayDialer relays, NostrMetrics metrics)
+    : DueQueue<CourierKey, EventRow>("nostr-events", EventsPerRound, store, node.Settings.Clock)
 {
-    private readonly GrowrNode _node = node;
-    private int _waiting;
+    public override bool IsOn => settings.IsOn;
 
-    public Meter Meter { get; } = new("Growr.Nostr");
-
-    public static string LineOf(TenantId tenant, bool isForGivers) => $"{tenant}{(isForGivers ? ForGivers : "")}";
-
-    public override Task StartedAsync(CancellationToken cancellationToken)
+    public override async Task<IEnumerable<CourierKey>> FindAsync()
     {
-        Meter.CreateObservableGauge("growr.nostr.waiting", () => _waiting, null, "Events that no relay has taken.");
-        return settings.IsOn ? base.StartedAsync(cancellationToken) : Task.CompletedTask;
-    }
-
-    public override async Task<WorkerActor.Wake[]> FindAsync()
-    {
-        var open = await store.DoAsync(db => db.NostrEvents.Where(row => row.DueAt != null)
+        var open = await Store.DoAsync(db => db.NostrEvents.Where(row => row.DueAt != null)
             .Select(row => new { row.TenantId, IsForGivers = row.Relays != null, row.Problem }).ToListAsync());
-        open.RemoveAll(row => !_node.Serves(new(row.TenantId)));
-        _waiting = open.Count(row => !row.IsForGivers && row.Problem is not null);
-        return [.. open.Select(row => new WorkerActor.Wake(LineOf(new(row.TenantId), row.IsForGivers))).Distinct()];
+        open.RemoveAll(row => !node.Serves(new(row.TenantId)));
+        metrics.Waiting = open.Count(row => !row.IsForGivers && row.Problem is not null);
+        return open.Select(row => new CourierKey(new(row.TenantId), row.IsForGivers));
     }
 
-    public override void Dispose()
-    {
-        Meter.Dispose();
-        base.Dispose();
-    }
+    protected override IOrderedQueryable<EventRow> Rows(AccountsDb db, CourierKey key) => db.NostrEvents
+        .Where(row => row.TenantId == key.Tenant.Value && (row.Relays != null) == key.IsForGivers)
+        .OrderBy(row => row.DueAt).ThenBy(row => row.At);
 
-    protected override async Task<TimeSpan?> RunAsync(string line, CancellationToken stop)
+    protected override async Task WorkAsync(CourierKey key, List<EventRow> due, CancellationToken stop)
     {
-        var (tenant, isForGivers) = (line.Split(' ')[0], line.EndsWith(ForGivers, StringComparison.Ordinal));
-        if (!_node.Serves(new(tenant))) return null;
-        var open = await store.DoAsync(db => db.NostrEvents.AsNoTracking()
-            .Where(row => row.DueAt != null && row.TenantId == tenant && (row.Relays != null) == isForGivers)
-            .OrderBy(row => row.DueAt).ThenBy(row => row.At).Take(EventsPerRound).ToListAsync(stop));
-        if (open.FindAll(row => row.DueAt <= _node.Now) is not [_, ..] due)
-            return open is [] ? null : Until(open[0].DueAt!.Value, _node.Now);
         var parcels = await Task.WhenAll(due.Select(row => AddressAsync(row, stop)));
         var sent = await Task.WhenAll(parcels.SelectMany(some => some).GroupBy(parcel => parcel.Relay)
             .Select(some => SendAsync(some, stop)));
         var tried = sent.SelectMany(some => some).ToLookup(one => one.RowId, one => one.Delivery);
         var ids = due.ConvertAll(row => row.Id);
-        return await store.DoAsync(async db =>
+        await Store.DoAsync(async db =>
         {
             foreach (var row in await db.NostrEvents.Where(row => ids.Contains(row.Id) && row.DueAt != null)
                 .ToListAsync(CancellationToken.None))
             {
-                row.Note([.. tried[row.Id]], _node.Now);
+                row.Note([.. tried[row.Id]], Now);
                 if (row is { DueAt: null, Kind: not EventKinds.Post }) db.Remove(row);
             }
-            return TimeSpan.Zero;
+            return true;
         });
     }
 
@@ -105,8 +85,8 @@ internal sealed class Courier(GrowrNode node, AccountsStore store, NostrSettings
 
     private sealed record Parcel(string RowId, NostrEvent Event, Uri Relay);
 
-    private const string ForGivers = " for givers";
-
     /// <summary>Each is read back by a subscription, of which relays allow ten or twenty at a time.</summary>
     private const int EventsPerRound = 8;
 }
+
+internal sealed record CourierKey(TenantId Tenant, bool IsForGivers) : ITenantKey;

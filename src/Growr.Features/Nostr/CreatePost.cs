@@ -29,7 +29,7 @@ internal sealed record CreatePost(ProjectKey ProjectKey, string Text, bool Names
             row = await store.DoAsync(db => StoreAsync(call, db, id, text)) ?? throw new RefusedError(
                 Codes.LimitExceeded, $"A project can publish {PerDayMax} posts a day. Try again tomorrow.");
         }
-        call.Get<Courier>().Wake(Courier.LineOf(call.Tenant, isForGivers: false));
+        call.Get<Courier>().Wake(new(call.Tenant, IsForGivers: false));
         return row.ProjectKey == ProjectKey.Value && row.Text("content") == text
             ? NostrPost.Of(row)
             : throw RefusedError.CommandReused;

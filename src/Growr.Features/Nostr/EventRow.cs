@@ -64,7 +64,7 @@ internal sealed class EventRow
         if (Reached.Length > 0 && SentAt is null) (SentAt, EndsAt) = (now, EndsAt ?? now + TriedFor);
         var worst = tried.MaxBy(one => one.Problem);
         (Problem, Reason) = SentAt is null ? (worst?.Problem, worst?.Reason) : (null, null);
-        DueAt = worst?.Problem is null || now >= EndsAt ? null : now.AddSeconds(5 << Math.Min(Tries++, DoublingsMax));
+        DueAt = worst?.Problem is null || now >= EndsAt ? null : now + Pauses.PauseAfter(++Tries);
     }
 
     public void SendAgain(DateTimeOffset now) =>
@@ -72,9 +72,7 @@ internal sealed class EventRow
 
     private static string Joined(IEnumerable<Uri> relays) => string.Join(' ', relays.Select(one => one.AbsoluteUri));
 
-    /// <summary>The longest pause is 21 minutes.</summary>
-    private const int DoublingsMax = 8;
-
+    private static readonly Backoff Pauses = Backoff.Doubling(TimeSpan.FromSeconds(5), TimeSpan.FromSeconds(1280));
     private static readonly TimeSpan TriedFor = TimeSpan.FromDays(1);
 }
 

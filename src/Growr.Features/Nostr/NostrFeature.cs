@@ -16,7 +16,7 @@ internal sealed class NostrFeature : IFeature
     public void AddTo(NodeBuilder node) => node
         .Settings(new NostrSettings([]))
         .Service<ProjectIdentities>().Service<RelayDialer>().Service<Profiles>().Service<GiftInvoices>()
-        .Worker<Courier>().Worker<ProfileWorker>().Worker<ReplyCache>()
+        .Job<Courier>().Job<ProfileWorker>().Job<ReplyCache>().Service<NostrMetrics>()
         .SightingListener<GiftPlaces>().CapitalListener<GiftReceipts>()
         .StoredByName<NostrProblem>()
         .Table<ProfileRow>("nostr_profiles", TableOwner.Organization, profile =>

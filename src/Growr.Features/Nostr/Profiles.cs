@@ -70,7 +70,7 @@ internal sealed class Profiles(
                     post.SendAgain(node.Now);
             return row;
         });
-        courier.Wake(Courier.LineOf(tenant, isForGivers: false));
+        courier.Wake(new(tenant, IsForGivers: false));
         return stored;
     }
 

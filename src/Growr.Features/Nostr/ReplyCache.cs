@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using Growr.Features.Core.Store;
-using Growr.Features.Core.Work;
 using Growr.Features.Relays;
 using Microsoft.EntityFrameworkCore;
 
@@ -11,39 +10,36 @@ namespace Growr.Features.Nostr;
 /// write there, and what relays delete disappears.
 /// </summary>
 internal sealed class ReplyCache(GrowrNode node, AccountsStore store, NostrSettings settings, RelayDialer relays)
-    : Worker(node.Actors, "Nostr replies of")
+    : Job<FeedKey>("nostr-replies")
 {
-    private readonly ConcurrentDictionary<string, (DateTimeOffset At, ILookup<string, NostrReply> ByPost)> _known = [];
+    private readonly ConcurrentDictionary<FeedKey, (DateTimeOffset At, ILookup<string, NostrReply> ByPost)> _known = [];
 
-    public static string LineOf(TenantId tenant, ProjectKey project) => $"{tenant} {project}";
+    public override bool IsOn => settings.IsOn;
 
     /// <summary>What is known now, by the IDs of posts. It never waits for a relay.</summary>
     public ILookup<string, NostrReply> Of(TenantId tenant, ProjectKey project)
     {
-        var line = LineOf(tenant, project);
-        if (!IsFresh(line)) Wake(line);
-        return Known(line);
+        var key = new FeedKey(tenant, project);
+        if (!IsFresh(key)) Wake(key);
+        return Known(key);
     }
 
-    public override Task StartedAsync(CancellationToken cancellationToken) =>
-        settings.IsOn ? base.StartedAsync(cancellationToken) : Task.CompletedTask;
-
-    public override Task<WorkerActor.Wake[]> FindAsync()
+    public override Task<IEnumerable<FeedKey>> FindAsync()
     {
         foreach (var old in _known.Where(one => one.Value.At < node.Now - KeptFor)) _known.TryRemove(old);
-        return Task.FromResult<WorkerActor.Wake[]>([]);
+        return Found([]);
     }
 
-    protected override async Task<TimeSpan?> RunAsync(string line, CancellationToken stop)
+    public override async Task<Next> RunAsync(FeedKey key, CancellationToken stop)
     {
-        if (IsFresh(line) || line.Split(' ') is not [var tenant, var project]) return null;
-        var rows = await store.DoAsync(db => db.PostsOf(new(tenant), new(project)).AsNoTracking()
+        if (IsFresh(key)) return Next.Done;
+        var rows = await store.DoAsync(db => db.PostsOf(key.Organization, key.Project).AsNoTracking()
             .Where(row => row.SentAt != null).Take(PostsMax).ToListAsync(stop));
-        if (rows.ConvertAll(row => row.Text("id")) is not [_, ..] posts) return null;
+        if (rows.ConvertAll(row => row.Text("id")) is not [_, ..] posts) return Next.Done;
         var found = await relays.FindAsync(
             settings.Relays, new NostrFilter(EventKinds.Post) { RefersTo = posts, Limit = RepliesMax }, stop);
-        _known[line] = (node.Now, found is null ? Known(line) : ByPost(found, posts));
-        return null;
+        _known[key] = (node.Now, found is null ? Known(key) : ByPost(found, posts));
+        return Next.Done;
     }
 
     private ILookup<string, NostrReply> ByPost(List<NostrEvent> newestFirst, List<string> posts) => (
@@ -56,9 +52,9 @@ internal sealed class ReplyCache(GrowrNode node, AccountsStore store, NostrSetti
             Nip19.Npub(one.reply.Author), StrangerText.Shown(one.reply.Content), one.at)))
         .ToLookup(one => one.Key, one => one.Reply);
 
-    private bool IsFresh(string line) => _known.TryGetValue(line, out var known) && known.At > node.Now - FreshFor;
+    private bool IsFresh(FeedKey key) => _known.TryGetValue(key, out var known) && known.At > node.Now - FreshFor;
 
-    private ILookup<string, NostrReply> Known(string line) => _known.GetValueOrDefault(line).ByPost ?? ByPost([], []);
+    private ILookup<string, NostrReply> Known(FeedKey key) => _known.GetValueOrDefault(key).ByPost ?? ByPost([], []);
 
     private const int PostsMax = 20, PerPostMax = 10, RepliesMax = 100;
 
@@ -67,3 +63,6 @@ internal sealed class ReplyCache(GrowrNode node, AccountsStore store, NostrSetti
     private static readonly TimeSpan FreshFor = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan KeptFor = TimeSpan.FromDays(7);
 }
+
+/// <summary>Every cluster member has a cache of its own, so this key has no home.</summary>
+internal sealed record FeedKey(TenantId Organization, ProjectKey Project);

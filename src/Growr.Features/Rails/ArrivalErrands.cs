@@ -41,7 +41,7 @@ internal sealed class ArrivalErrands(GrowrNode node, AccountsStore store, RailRe
             case ArrivalStatus.Booked when arrival.PaymentKey is { } key
                 && await node.Payments.Find(errand.Id.Tenant, key) is { Status: PaymentStatus.Reversed }:
                 await reports.SendAsync((command, by) => new ArrivalCommands.Unbook(errand.Id, command, by, key));
-                errand.DueAt = errand.Now + RailRounds.AfterFault;
+                errand.DueAt = errand.Now + MobileMoney.RetryAfter;
                 break;
             case not (ArrivalStatus.Unchecked or ArrivalStatus.Returning or ArrivalStatus.Booking):
                 await WatchAsync(errand, arrival, stop);
@@ -67,7 +67,7 @@ internal sealed class ArrivalErrands(GrowrNode node, AccountsStore store, RailRe
         await reports.SendAsync((command, by) => doubt is { } why
             ? new ArrivalCommands.LeaveUnmatched(id, command, by, why, loan?.Key)
             : new ArrivalCommands.Assign(id, command, by, new(loan!.Key, loan.ProjectKey, today, day)));
-        errand.DueAt = errand.Now + RailRounds.AfterFault;
+        errand.DueAt = errand.Now + MobileMoney.RetryAfter;
     }
 
     private async Task WatchAsync(Errand errand, ArrivalView arrival, CancellationToken stop)
@@ -127,7 +127,7 @@ internal sealed class ArrivalErrands(GrowrNode node, AccountsStore store, RailRe
     {
         await reports.SendAsync((command, by) =>
             new ArrivalCommands.HearOfCheck(errand.Id, command, by, RailOutcome.NotFound, null));
-        errand.DueAt = errand.Now + RailRounds.AfterFault;
+        errand.DueAt = errand.Now + MobileMoney.RetryAfter;
     }
 
     private static bool IsStopped(Errand errand, ArrivalView arrival) =>

@@ -8,7 +8,7 @@ namespace Growr.Features.Rails;
 /// <param name="isHurried">Whether a callback or an admin wants the provider asked now.</param>
 internal sealed class Errand(RailItemRow row, List<Rail> rails, RefusalNotes notes, DateTimeOffset now, bool isHurried)
 {
-    public static readonly TimeSpan PauseMax = TimeSpan.FromHours(1);
+    public static readonly TimeSpan PauseMin = TimeSpan.FromSeconds(30), PauseMax = TimeSpan.FromHours(1);
 
     public RefusalNotes Notes => notes;
     public RailItemRow Row => row;
@@ -36,7 +36,7 @@ internal sealed class Errand(RailItemRow row, List<Rail> rails, RefusalNotes not
     public void PutOff(TimeSpan time) => (TriedAt, DueAt) = (row.TriedAt, now + time);
 
     /// <summary>
-    /// Whether the provider is spoken to now. Pauses grow with the time that was waited: from 30 seconds to an hour.
+    /// Whether the provider is spoken to now.
     /// </summary>
     /// <param name="since">When the waiting began.</param>
     public bool TakeTurn(DateTimeOffset since)
@@ -47,7 +47,10 @@ internal sealed class Errand(RailItemRow row, List<Rail> rails, RefusalNotes not
         (TriedAt, DueAt) = (now, After(now));
         return true;
 
-        DateTimeOffset After(DateTimeOffset tried) =>
-            tried.AddSeconds(Math.Clamp((tried - since).TotalSeconds / 2, 30, PauseMax.TotalSeconds));
+        DateTimeOffset After(DateTimeOffset tried) => tried + PauseAfter(tried - since);
     }
+
+    /// <summary>Pauses between questions to a provider grow with the time that was waited.</summary>
+    public static TimeSpan PauseAfter(TimeSpan waited) =>
+        TimeSpan.FromTicks(Math.Clamp(waited.Ticks / 2, PauseMin.Ticks, PauseMax.Ticks));
 }

@@ -1,48 +1,153 @@
+using System.Collections.Concurrent;
+using Growr.Actors.Payments;
+using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
+using Growr.Features.Rails.Providers;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Features.Rails;
 
-/// <summary>Asks the providers of mobile money about what is open, in one line for each organization.</summary>
-internal sealed class MobileMoney(GrowrNode node, AccountsStore store, RailRounds rounds, RailMetrics metrics)
-    : Worker(node, "Mobile money of")
+/// <summary>
+/// The queue of mobile money for each organization: new events make their entities due, those that are due are looked
+/// at, and the provider's list is read for payments whose callbacks were lost.
+/// </summary>
+internal sealed class MobileMoney(
+    GrowrNode node, AccountsStore store, RailAccounts accounts, RailReports reports, ArrivalErrands arrivals,
+    PayoutErrands payouts, PromptErrands prompts, RailRefusals refusals, ILogger<MobileMoney> log)
+    : DueQueue<TenantId, RailItemRow>("mobile-money", AtOnceMax, store, node.Settings.Clock)
 {
-    /// <summary>The line that measures. No organization has such an ID.</summary>
-    private const string Measuring = "all organizations";
+    public const string Follower = "rails";
+    public static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(10);
 
-    private readonly GrowrNode _node = node;
-    private volatile TenantId[] _tenants = [];
+    private readonly JournalFollower _journal = new(node, store, Follower);
+    private readonly ConcurrentDictionary<EntityId, bool> _hurried = [];
+    private readonly ConcurrentDictionary<(TenantId, string), (DateTimeOffset Tried, DateTimeOffset Until)> _listed =
+        [];
 
     public override IReadOnlyCollection<string> Kinds { get; } =
         [EntityKinds.Arrivals, EntityKinds.Expected, EntityKinds.Payouts, EntityKinds.Payments];
 
-    public void Wake(TenantId tenant) => Wake(tenant.Value, tenant);
-
     /// <summary>Has the provider asked about an arrival, a prompt or a payout now.</summary>
     public async Task HurryAsync(EntityId id)
     {
-        await rounds.HurryAsync(id);
+        _hurried[id] = true;
+        await Store.DoAsync(db => MakeDueAsync(db, id));
         Wake(id.Tenant);
     }
 
     /// <summary>What the office's list of one kind shows, as of the last look at each.</summary>
-    public Task<List<RailItemRow>> ListedAsync(TenantId tenant, string kind) => store.DoAsync(db =>
+    public Task<List<RailItemRow>> ListedAsync(TenantId tenant, string kind) => Store.DoAsync(db =>
         db.RailItems.AsNoTracking().Where(row => row.TenantId == tenant.Value && row.IsListed && row.Kind == kind)
             .ToListAsync());
 
-    protected override async Task<TimeSpan?> RunAsync(string line, CancellationToken stop)
+    public override async Task<IEnumerable<TenantId>> FindAsync() =>
+        await Store.DoAsync(db => db.Rails.Select(row => new TenantId(row.TenantId)).ToListAsync());
+
+    public override async Task<Next> RunAsync(TenantId tenant, CancellationToken stop)
     {
-        if (line != Measuring)
-            return await rounds.RunAsync(line, stop);
-        await metrics.MeasureAsync(_tenants);
-        return null;
+        var next = await base.RunAsync(tenant, stop);
+        foreach (var rail in (await accounts.OfAsync(tenant)).Where(rail => rail.IsWorking))
+            await FetchAsync(rail, stop);
+        return next;
     }
 
-    public override async Task<WorkerActor.Wake[]> FindAsync()
+    protected override Task<bool> CollectAsync(TenantId tenant, CancellationToken stop) =>
+        _journal.NextAsync(tenant, events => Task.FromResult(ChangeFor(events)));
+
+    // What is new goes first, and questions about old arrivals last: a silent provider makes them many.
+    protected override IOrderedQueryable<RailItemRow> Rows(AccountsDb db, TenantId tenant) =>
+        db.RailItems.Where(row => row.TenantId == tenant.Value)
+            .OrderBy(row => row.Kind == EntityKinds.Arrivals && row.DueAt != AtOnce).ThenBy(row => row.DueAt);
+
+    protected override async Task WorkAsync(TenantId tenant, List<RailItemRow> due, CancellationToken stop)
     {
-        var ids = await store.DoAsync(db => db.Rails.Select(row => row.TenantId).Distinct().ToListAsync());
-        _tenants = [.. ids.Select(id => new TenantId(id)).Where(_node.Serves)];
-        return [.. _tenants.Select(tenant => new WorkerActor.Wake(tenant.Value, tenant)), new(Measuring)];
+        var (rails, notes, now) = (await accounts.OfAsync(tenant), await refusals.OfAsync(tenant), Now);
+        await Task.WhenAll(due.Select(row =>
+            LookAsync(new Errand(row, rails, notes, now, _hurried.TryRemove(row.Entity(), out _)), stop)));
     }
+
+    private Func<AccountsDb, Task>? ChangeFor(IReadOnlyList<StoredEvent> events)
+    {
+        var changed = events.Select(stored => stored.Event switch
+        {
+            ExpectedEvents.Announced { Facts.WantsPrompt: false } => null,
+            IArrivalEvent or IExpectedEvent or IPayoutEvent => stored.Entity,
+            PaymentEvents.PaymentReversed => Arrival.Behind(stored.Entity),
+            _ => null,
+        }).OfType<EntityId>().Distinct().ToList();
+        return changed.Count == 0 ? null : async db =>
+        {
+            foreach (var id in changed)
+                (await MakeDueAsync(db, id)).IsKnown = true;
+        };
+    }
+
+    private async Task<RailItemRow> MakeDueAsync(AccountsDb db, EntityId id)
+    {
+        var row = await db.RailItems.FindAsync(id.Tenant.Value, id.Kind, id.Key)
+            ?? db.RailItems.Add(RailItemRow.New(id, Now)).Entity;
+        (row.DueAt, row.Version) = (AtOnce, row.Version + 1);
+        return row;
+    }
+
+    private async Task LookAsync(Errand errand, CancellationToken stop)
+    {
+        try
+        {
+            await (errand.Id.Kind switch
+            {
+                EntityKinds.Arrivals => arrivals.RunAsync(errand, stop),
+                EntityKinds.Payouts => payouts.RunAsync(errand, stop),
+                _ => prompts.RunAsync(errand, stop),
+            });
+        }
+        // One that cannot be looked at must not hold up the others.
+        catch (Exception fault) when (!stop.IsCancellationRequested)
+        {
+            (errand.DueAt, errand.NeedsPayer, errand.IsKnown) = (Now + RetryAfter, true, true);
+            errand.IsListed |= errand.Row.IsListed;
+            log.LogWarning(fault, "{Entity} waits and is tried again", errand.Id);
+        }
+        await StoreNextAsync(errand.Row, (db, row) =>
+        {
+            (row.DueAt, row.Payer) = (errand.DueAt, errand.NeedsPayer ? row.Payer : null);
+            if (!errand.IsKnown)
+                db.RailItems.Remove(row);
+        }, anyway: row => (row.TriedAt, row.IsListed) = (errand.TriedAt, errand.IsListed));
+    }
+
+    private async Task FetchAsync(Rail rail, CancellationToken stop)
+    {
+        var (name, now) = ((rail.Tenant, rail.Kind.Name), Now);
+        var (tried, until) = _listed.GetValueOrDefault(name);
+        if (now < tried + FetchedEvery)
+            return;
+        _listed[name] = (now, until);
+        var from = new[] { rail.Row.ConnectedAt, now - ListedFor, until == default ? until : until - Overlap }.Max();
+        if (await rail.Provider.ListAsync(from, now, stop) is not { } payments)
+        {
+            await refusals.NoteAsync(rail, RefusalNote.Pull, RefusalCause.NoList);
+            return;
+        }
+        await refusals.ClearAsync(rail, RefusalNote.Pull);
+        foreach (var paid in payments)
+        {
+            var id = Arrival.IdOf(rail.Tenant, rail.Kind.Name, paid.Proof);
+            if (await Store.DoAsync(db => db.RailItems.FindAsync(id.Tenant.Value, id.Kind, id.Key).AsTask())
+                    is not { IsKnown: true, IsListed: false }
+                && await reports.ReportAsync(rail, paid, isProven: true) is Replies.Refused)
+                return;
+        }
+        _listed[name] = (now, now);
+    }
+
+    private static readonly DateTimeOffset AtOnce = DateTimeOffset.UnixEpoch;
+    private const int AtOnceMax = 16;
+    private static readonly TimeSpan FetchedEvery = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan Overlap = TimeSpan.FromHours(1);
+
+    // As far back as M-Pesa lists.
+    private static readonly TimeSpan ListedFor = TimeSpan.FromHours(47);
 }

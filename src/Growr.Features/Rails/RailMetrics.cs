@@ -6,29 +6,30 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Features.Rails;
 
 /// <summary>What mobile money needs people for, in the organizations that live here.</summary>
-internal sealed class RailMetrics : IDisposable
+internal sealed class RailMetrics : Job<WholeNode>
 {
     private readonly GrowrNode _node;
     private readonly AccountsStore _store;
     private readonly RailRefusals _refusals;
     private volatile int _refused, _doubted, _failed, _waiting, _paused;
 
-    public RailMetrics(GrowrNode node, AccountsStore store, RailRefusals refusals)
+    public RailMetrics(GrowrNode node, AccountsStore store, RailRefusals refusals, IMeterFactory meters)
+        : base("mobile-money-metrics")
     {
+        var meter = meters.Create("Growr.Rails");
         (_node, _store, _refusals) = (node, store, refusals);
-        Meter.CreateObservableGauge("growr.rails.refusals", () => _refused, null, "Refusals of providers that stand.");
-        Meter.CreateObservableGauge("growr.rails.payouts.doubted", () => _doubted, null, "Payouts with a doubt.");
-        Meter.CreateObservableGauge("growr.rails.payouts.failed", () => _failed, null, "Failed payouts not yet seen.");
-        Meter.CreateObservableGauge("growr.rails.payouts.waiting", () => _waiting, null, "Payouts open for an hour.");
-        Meter.CreateObservableGauge("growr.rails.paused", () => _paused, null, "Providers that a restore holds back.");
+        meter.CreateObservableGauge("growr.rails.refusals", () => _refused, null, "Refusals of providers that stand.");
+        meter.CreateObservableGauge("growr.rails.payouts.doubted", () => _doubted, null, "Payouts with a doubt.");
+        meter.CreateObservableGauge("growr.rails.payouts.failed", () => _failed, null, "Failed payouts not yet seen.");
+        meter.CreateObservableGauge("growr.rails.payouts.waiting", () => _waiting, null, "Payouts open for an hour.");
+        meter.CreateObservableGauge("growr.rails.paused", () => _paused, null, "Providers that a restore holds back.");
     }
 
-    public Meter Meter { get; } = new("Growr.Rails");
-
-    public async Task MeasureAsync(IEnumerable<TenantId> tenants)
+    public override async Task<Next> RunAsync(WholeNode key, CancellationToken stop)
     {
+        var tenants = await _store.DoAsync(db => db.Rails.Select(row => new TenantId(row.TenantId)).ToHashSetAsync());
         var (refused, doubted, failed, waiting, paused) = (0, 0, 0, 0, 0);
-        foreach (var tenant in tenants)
+        foreach (var tenant in tenants.Where(_node.Serves))
         {
             foreach (var rail in await _store.DoAsync(db => db.Rails.AsNoTracking()
                 .Where(row => row.TenantId == tenant.Value && row.Setup != null).ToListAsync()))
@@ -48,7 +49,6 @@ internal sealed class RailMetrics : IDisposable
             }
         }
         (_refused, _doubted, _failed, _waiting, _paused) = (refused, doubted, failed, waiting, paused);
+        return Next.Done;
     }
-
-    public void Dispose() => Meter.Dispose();
 }

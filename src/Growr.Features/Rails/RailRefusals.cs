@@ -3,6 +3,7 @@ using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
 using Growr.Features.Rails.Providers;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Features.Rails;
 
@@ -10,7 +11,7 @@ namespace Growr.Features.Rails;
 /// Keeps what providers refuse, until the same kind of request works or an admin has seen to it. As with
 /// <see cref="RestoreHolds"/>, each note is a row among the followers, which older releases pass over.
 /// </summary>
-internal sealed class RailRefusals(GrowrNode node, AccountsStore store, TextWriter log)
+internal sealed class RailRefusals(GrowrNode node, AccountsStore store, ILogger<RailRefusals> log)
 {
     /// <summary>The key of the orders with which a new connection is tried.</summary>
     public const string Trial = "trial";
@@ -56,7 +57,8 @@ internal sealed class RailRefusals(GrowrNode node, AccountsStore store, TextWrit
     public async Task NoteAsync(Rail rail, string subject, RefusalCause cause, string? code = null)
     {
         if (await PutAsync(rail.Tenant, $"{NameOf(rail.Kind.Name, subject)}{cause}|", code))
-            await log.WriteLineAsync($"growr: {rail.Kind.Name} refuses for {rail.Tenant}: {subject}, {cause} {code}");
+            log.LogWarning("{Provider} refuses for {Organization}: {Subject}, {Cause} {Code}",
+                rail.Kind.Name, rail.Tenant, subject, cause, code);
     }
 
     /// <summary>Such a request has worked. It may be older than a refused password, which therefore stays.</summary>

@@ -1,3 +1,5 @@
+using Growr.Features.Core.Work;
+
 namespace Growr.Features.Rails;
 
 /// <summary>An organization's account with a provider. The row stays when it is disconnected.</summary>
@@ -24,7 +26,7 @@ internal sealed class RailRow
 }
 
 /// <summary>When an arrival, a prompt or a payout is looked at again. What it is stands in its events.</summary>
-internal sealed class RailItemRow
+internal sealed class RailItemRow : IVersionedRow
 {
     public required string TenantId { get; init; }
     public required string Kind { get; init; }
@@ -51,6 +53,8 @@ internal sealed class RailItemRow
 
     public static RailItemRow New(EntityId id, DateTimeOffset at) =>
         new() { TenantId = id.Tenant.Value, Kind = id.Kind, Key = id.Key, At = at };
+
+    public object[] PrimaryKey() => [TenantId, Kind, Key];
 }
 
 /// <summary>Who has sent money, as far as the provider says.</summary>

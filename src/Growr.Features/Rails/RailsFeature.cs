@@ -13,11 +13,11 @@ internal sealed class RailsFeature : IFeature
         .Entity<Expected, IExpectedCommand, IExpectedEvent>(EntityKinds.Expected)
         .Entity<Payout, IPayoutCommand, IPayoutEvent>(EntityKinds.Payouts)
         .Messages(RailWire.Types)
-        .Service<RailAccounts>().Service<RailReports>().Service<RestoreHolds>().Service<RailRounds>()
+        .Service<RailAccounts>().Service<RailReports>().Service<RestoreHolds>()
         .Service<ArrivalErrands>().Service<PromptErrands>().Service<PayoutErrands>()
         .Service<LoanFinder>().Service<ErasedPayers>()
-        .Service<RailRefusals>().Service<RailMetrics>().Service<RefusedPrompts>()
-        .Worker<MobileMoney>()
+        .Service<RailRefusals>().Service<RefusedPrompts>()
+        .Job<MobileMoney>().Job<RailMetrics>()
         .Table<RailRow>("rails", TableOwner.Organization, rail =>
         {
             rail.HasKey(row => new { row.TenantId, row.Provider });

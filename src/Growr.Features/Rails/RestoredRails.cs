@@ -20,7 +20,7 @@ internal static class RestoredRails
             UPDATE rails SET "IsPaused" = true;
             UPDATE rail_items SET "DueAt" = 0 WHERE "At" > (SELECT max("At") - {Recent} FROM rail_items);
             UPDATE followers SET "Offset" = {events}
-            WHERE "Name" = '{RailRounds.Follower}' AND "Offset" > {events};
+            WHERE "Name" = '{MobileMoney.Follower}' AND "Offset" > {events};
             """);
         command.ExecuteNonQuery();
         HoldPayouts(tables);

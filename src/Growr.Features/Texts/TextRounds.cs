@@ -5,38 +5,31 @@ using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Features.Texts;
 
 /// <summary>
-/// The text messages about loans. In each round of an organization its new events and, once a day, its reminders become
+/// The text messages about loans. In each run for an organization its new events and, once a day, its reminders become
 /// messages that wait, and those that are due are sent. After a crash one may come twice, with the same key.
 /// Where the gateway has no such key, one may be lost instead: a second receipt would look like a second payment.
 /// </summary>
 internal sealed class TextRounds(
     GrowrNode node, TextMessages messages, AccountKeys keys, UserAccounts users,
-    AccountsStore store, BorrowerNews news, DeliverySettings delivery, TextWriter log)
-    : Worker(node, "Text messages of")
+    AccountsStore store, BorrowerNews news, DeliverySettings delivery, ILogger<TextRounds> log)
+    : DueQueue<TenantId, TextRow>("texts", AtOnceMax, store, node.Settings.Clock)
 {
     public const string Follower = "texts";
 
-    private readonly GrowrNode _node = node;
     private readonly JournalFollower _journal = new(node, store, Follower);
     private readonly ConcurrentDictionary<TenantId, DateOnly> _reminded = [];
 
     public override IReadOnlyCollection<string> Kinds { get; } = [EntityKinds.Loans, EntityKinds.Expected];
 
-    public override bool IsForEveryOrganization => true;
+    public override bool IsOn => AreSent;
 
     /// <summary>Whether this node sends more than codes.</summary>
     public bool AreSent => delivery.Sms?.SendsNews == true;
-
-    private AccountsStore Store { get; } = store;
-
-    public override Task StartedAsync(CancellationToken cancellationToken) =>
-        AreSent ? base.StartedAsync(cancellationToken) : Task.CompletedTask;
-
-    public void Wake(TenantId tenant) => Wake(tenant.Value, tenant);
 
     /// <summary>Has a message sent that no event leads to; one with the same ID is sent once.</summary>
     public async Task AddAsync(User to, string id, MessageKind kind, string text)
@@ -54,33 +47,34 @@ internal sealed class TextRounds(
         Wake(to.Tenant);
     }
 
-    protected override async Task<TimeSpan?> RunAsync(string line, CancellationToken stop)
+    protected override IEnumerable<TenantId> WokenBy(TenantId tenant, IEnumerable<TenantId> waiting) => [tenant];
+
+    protected override async Task<bool> CollectAsync(TenantId tenant, CancellationToken stop)
     {
-        var tenant = new TenantId(line);
-        if (!_node.Serves(tenant) || _node.FindOrganization(tenant) is not { } organization)
-            return null;
         var hasMore = await _journal.NextAsync(tenant, NewsAsync);
-        await RemindAsync(organization, stop);
-        var next = await Store.DoAsync(db => db.Texts.AsNoTracking().Where(row => row.TenantId == line)
-            .OrderBy(row => row.DueAt).ThenBy(row => row.Order).Take(AtOnceMax).ToListAsync(stop));
-        var due = next.FindAll(row => row.DueAt <= _node.Now);
-        // One person's messages keep their order.
-        await Task.WhenAll(due.DistinctBy(row => row.UserId).Select(row => SendAsync(organization, row)));
-        return hasMore || due.Count > 0 ? TimeSpan.Zero : next is [var first, ..] ? Until(first.DueAt, _node.Now)
-            : null;
+        if (node.FindOrganization(tenant) is { } organization)
+            await RemindAsync(organization, stop);
+        return hasMore;
     }
+
+    protected override IOrderedQueryable<TextRow> Rows(AccountsDb db, TenantId tenant) =>
+        db.Texts.Where(row => row.TenantId == tenant.Value).OrderBy(row => row.DueAt).ThenBy(row => row.Order);
+
+    // One person's messages keep their order.
+    protected override Task WorkAsync(TenantId tenant, List<TextRow> due, CancellationToken stop) =>
+        Task.WhenAll(due.DistinctBy(row => row.UserId).Select(SendAsync));
 
     private async Task<Func<AccountsDb, Task>?> NewsAsync(IReadOnlyList<StoredEvent> events)
     {
         var rows = new List<TextRow>();
         foreach (var stored in events)
-            if (BorrowerNews.IsTold(stored.Event) && _node.Now < stored.Event.Meta.At + NewsFor
+            if (BorrowerNews.IsTold(stored.Event) && Now < stored.Event.Meta.At + NewsFor
                 && await news.OfAsync(stored) is var (to, text, id))
             {
                 rows.Add(RowOf(to, id, MessageKind.News, text));
                 rows[^1].Order = stored.Offset;
                 if (!BorrowerNews.IsAwaited(stored.Event))
-                    rows[^1].DueAt = Reminders.NextDecent(_node.Now, _node.FindOrganization(to.Tenant)!.TimeZone);
+                    rows[^1].DueAt = Reminders.NextDecent(Now, node.FindOrganization(to.Tenant)!.TimeZone);
             }
         var told = rows.ConvertAll(row => row.UserId);
         return rows.Count == 0 ? null : async db =>
@@ -96,9 +90,9 @@ internal sealed class TextRounds(
 
     private async Task RemindAsync(Organization organization, CancellationToken stop)
     {
-        var (tenant, today) = (organization.Id, _node.Dates.DayAt(organization));
+        var (tenant, today) = (organization.Id, node.Dates.DayAt(organization));
         // Not before yesterday is closed: until then nobody is late by it.
-        if (!IsTimeToRemind(organization) || await _node.Dates.OfAsync(tenant) != today)
+        if (!IsTimeToRemind(organization) || await node.Dates.OfAsync(tenant) != today)
             return;
         var last = await Store.DoAsync(db => FollowerRow.ReadAsync(db, tenant, RemindedOn));
         if (last < today.DayNumber)
@@ -107,7 +101,7 @@ internal sealed class TextRounds(
                 (last == 0 ? today.AddDays(-1) : DateOnly.FromDayNumber((int)last), new List<TextRow>());
             var due = new LoanFilter { DueUntil = today.AddDays(Reminders.DaysBefore) };
             // All keys first: a payment moves its loan in this order.
-            var loans = (await _node.ListsAsync(tenant)).Loans(due, LoanOrder.NextDueOn).Select(loan => loan.Key);
+            var loans = (await node.ListsAsync(tenant)).Loans(due, LoanOrder.NextDueOn).Select(loan => loan.Key);
             foreach (var loan in loans.ToHashSet())
             {
                 stop.ThrowIfCancellationRequested();
@@ -125,12 +119,12 @@ internal sealed class TextRounds(
     }
 
     private bool IsTimeToRemind(Organization organization) =>
-        !organization.IsSandbox && _reminded.GetValueOrDefault(organization.Id) < _node.Dates.DayAt(organization)
-        && Reminders.NextDecent(_node.Now, organization.TimeZone) <= _node.Now;
+        !organization.IsSandbox && _reminded.GetValueOrDefault(organization.Id) < node.Dates.DayAt(organization)
+        && Reminders.NextDecent(Now, organization.TimeZone) <= Now;
 
     private TextRow RowOf(User to, string id, MessageKind kind, string text)
     {
-        var (key, now) = (keys.MadeBy("text", to.Id, new(id)), _node.Now);
+        var (key, now) = (keys.MadeBy("text", to.Id, new(id)), Now);
         return new()
         {
             Id = key,
@@ -141,18 +135,18 @@ internal sealed class TextRounds(
             DueAt = now,
             // A reminder speaks of today.
             EndsAt = now + (kind != MessageKind.Reminder ? NewsFor : Reminders.Evening
-                - Reminders.TimeAt(now, _node.FindOrganization(to.Tenant)!.TimeZone)),
+                - Reminders.TimeAt(now, node.FindOrganization(to.Tenant)!.TimeZone)),
         };
     }
 
-    private async Task SendAsync(Organization organization, TextRow row)
+    private async Task SendAsync(TextRow row)
     {
-        var (now, isOptional) = (_node.Now, row.Kind is MessageKind.Reminder or MessageKind.NewCredential);
+        var (now, isOptional) = (Now, row.Kind is MessageKind.Reminder or MessageKind.NewCredential);
         // At night only the answer to what somebody has just done goes out.
         var isAwaited = !isOptional && now < row.EndsAt - NewsFor + AwaitedFor;
         DateTimeOffset? again = null;
         if (now < row.EndsAt && await users.FindAsync(new ActorId(row.UserId)) is { Phone: not null } to
-            && (to.WantsReminders || !isOptional))
+            && (to.WantsReminders || !isOptional) && node.FindOrganization(to.Tenant) is { } organization)
             again = !isAwaited && Reminders.NextDecent(now, organization.TimeZone) is var morning && morning > now
                 ? morning
                 : now + await TryAsync(to, row);
@@ -167,9 +161,9 @@ internal sealed class TextRounds(
     private async Task<TimeSpan?> TryAsync(User to, TextRow row)
     {
         // First: with a disk that takes no change the message would go out again and again.
-        var claimed = _node.Now + Outbox.NowWithin + Outbox.ClaimedFor;
+        var claimed = Now + Outbox.NowWithin + Outbox.ClaimedFor;
         // Without a key it counts as over, unless this try finds that it was not taken.
-        var ends = messages.SendsRepeats ? _node.Now : row.EndsAt;
+        var ends = messages.SendsRepeats ? Now : row.EndsAt;
         await Store.ChangeAsync(db => db.Texts.Where(one => one.Id == row.Id).ExecuteUpdateAsync(set =>
             set.SetProperty(one => one.DueAt, claimed).SetProperty(one => one.EndsAt, ends)));
         try
@@ -182,20 +176,16 @@ internal sealed class TextRounds(
         {
             var wait = fault.IsFinal || (fault.MayBeTaken && messages.SendsRepeats)
                 ? null
-                : RetryPlan.After(++row.Tries, fault.NotBefore);
-            await log.WriteLineAsync($"growr: the message to user {row.UserId} was not delivered, {fault.Message}; "
-                + (wait is { } again ? $"trying again in {again.TotalMinutes:0} min" : "given up"));
+                : RetryPlan.Pauses.After(++row.Tries, fault.NotBefore);
+            log.LogUndelivered(row.UserId, fault, wait);
             return wait;
         }
     }
 
-    // Each organization has a round when its day begins, which also finds events that nobody has announced.
-    public override async Task<WorkerActor.Wake[]> FindAsync() =>
-    [
-        .. (await Store.DoAsync(db => db.Texts.Select(row => row.TenantId).Distinct().ToListAsync()))
-            .Union(_node.OrganizationsHere.Where(IsTimeToRemind).Select(one => one.Id.Value))
-            .Select(id => new WorkerActor.Wake(id, new TenantId(id))),
-    ];
+    // Each organization has a run when its day begins, which also finds events that nobody has announced.
+    public override async Task<IEnumerable<TenantId>> FindAsync() =>
+        (await Store.DoAsync(db => db.Texts.Select(row => row.TenantId).Distinct().ToListAsync()))
+        .Select(id => new TenantId(id)).Concat(node.OrganizationsHere.Where(IsTimeToRemind).Select(one => one.Id));
 
     private const string RemindedOn = "reminders";
     private const int AtOnceMax = 8;

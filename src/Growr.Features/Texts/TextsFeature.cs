@@ -9,7 +9,7 @@ internal sealed class TextsFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Service<BorrowerNews>()
-        .Worker<TextRounds>()
+        .Job<TextRounds>()
         .Table<TextRow>("texts", TableOwner.Organization, text =>
         {
             text.HasIndex(row => new { row.TenantId, row.DueAt });

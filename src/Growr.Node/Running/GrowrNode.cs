@@ -24,6 +24,7 @@ using Growr.Node.Clustering;
 using Growr.Node.Custody;
 using Growr.Node.Documents;
 using Growr.Node.Hosting;
+using Growr.Node.Jobs;
 using Growr.Node.Outbound;
 using Growr.Node.Tenancy;
 using Growr.Node.Upgrades;
@@ -258,7 +259,7 @@ public sealed class GrowrNode : IAsyncDisposable
                     () => homes.NextInterruption);
             if (homes is not null) node.Gossip = new MemberGossip(node, folder, newest);
             homes?.Begin(node, (MemberCoreStorage)folder.Cores);
-            node.Tenancy.Deletions.Start();
+            _ = node.Get<Scheduler>().Start(node.Tenancy.Deletions);
             return node;
         }
         catch
@@ -273,12 +274,15 @@ public sealed class GrowrNode : IAsyncDisposable
     /// <param name="listen">Opens a server when the services are ready, before work in the background begins.</param>
     internal Task ServeAsync(Func<Task>? listen = null) => _hosted.StartAsync(listen);
 
+    /// <summary>Ends when the steps that were open at the start have been taken up again.</summary>
+    internal Task Resumed => field ??= ProcessResumer.ResumeAsync(Actors, _folder.Journal, Serves, Stopping);
+
     /// <summary>Whether the node was restored, and its public books wait for what peers have of them.</summary>
     internal bool IsRestored => _folder.Pause is not null;
 
     private async Task PublishAgainAsync()
     {
-        try { await Task.Delay(Settings.PauseAfterRestore, Stopping); }
+        try { await Task.Delay(Settings.PauseAfterRestore, Settings.Clock, Stopping); }
         catch (OperationCanceledException) { return; }
         _folder.EndPause();
     }
@@ -358,17 +362,18 @@ public sealed class GrowrNode : IAsyncDisposable
     /// <summary>Ends what is running: no new work, what was begun is stored, the folder is free again.</summary>
     public async ValueTask DisposeAsync()
     {
-        // Workers end first, because they need the actors to finish what they have begun.
+        // Jobs end first, because they need the actors to finish what they have begun.
         try { await _hosted.StopAsync(); }
         finally { await CloseAsync(); }
     }
 
     private async Task CloseAsync()
     {
+        var deleting = Tenancy.Deletions.StopAsync();
         await _host.StopAsync();
         await _resuming;
         await _publishing;
-        await Tenancy.Deletions.Running;
+        await deleting;
         await ((IAsyncDisposable)_host).DisposeAsync();
         _copies.Dispose();
         JournalPool.Clear(_folder.Journal, Settings.Database);

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
-using System.Threading.Channels;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
+using Growr.Node.Jobs;
 using Growr.Node.Running;
 using Growr.Node.Storage;
 
@@ -13,28 +13,30 @@ namespace Growr.Node.Tenancy;
 /// background. Every process does that work when it hears of a deletion and when it starts, so a deletion ends whoever
 /// is killed, and reaches the folder of a member that was down.
 /// </summary>
-internal sealed class Deletions
+internal sealed class Deletions : Job<TenantId>
 {
     private readonly GrowrNode _node;
     private readonly NodeFolder _folder;
     private readonly JournalReader _journal;
-    private readonly TextWriter _log;
     private readonly DeletionRows _rows;
     private readonly TenantPurge _purge;
     private readonly SqlDatabase _accounts;
     private readonly ConcurrentDictionary<TenantId, bool> _deleted = [];
-    private readonly Channel<TenantId> _due = Channel.CreateUnbounded<TenantId>();
 
-    public Deletions(GrowrNode node, NodeFolder folder, TenantTables tables, JournalReader journal, TextWriter log)
+    public Deletions(GrowrNode node, NodeFolder folder, TenantTables tables, JournalReader journal)
+        : base("deletions")
     {
-        (_node, _folder, _journal, _log, _accounts) = (node, folder, journal, log, tables.Accounts);
+        (_node, _folder, _journal, _accounts) = (node, folder, journal, tables.Accounts);
         (_rows, _purge) = (new DeletionRows(tables.Events), new TenantPurge(node, folder, tables));
         folder.Organizations.WasDeleted = tenant => RowOf(tenant) is not null;
         folder.Organizations.Removed = Note;
     }
 
-    /// <summary>The work in the background; it ends with the node.</summary>
-    public Task Running { get; private set; } = Task.CompletedTask;
+    public override int KeysAtOnceMax => 1;
+
+    public override TimeSpan AfterFault => TimeSpan.FromSeconds(2);
+
+    protected override TimeSpan EndWithin => Timeout.InfiniteTimeSpan;
 
     /// <summary>Whether this process has heard that an organization is deleted.</summary>
     public bool Has(TenantId tenant) => _deleted.ContainsKey(tenant);
@@ -70,11 +72,10 @@ internal sealed class Deletions
             Note(tenant);
     }
 
-    public void Start()
-    {
-        var stop = _node.Stopping;
-        Running = Task.Run(() => RunAsync(stop));
-    }
+    public override Task<IEnumerable<TenantId>> FindAsync() => Found(All.Where(tenant => !IsPurgedHere(tenant)));
+
+    // A deleted organization has no home, and every process has its own part to remove.
+    protected override TenantId? OwnerOf(TenantId key) => null;
 
     /// <summary>Null for an organization that was not deleted.</summary>
     public OrganizationDeletion? Find(TenantId tenant)
@@ -142,39 +143,10 @@ internal sealed class Deletions
             return;
         _node.StatusLists.Forget(tenant);
         _node.Identities.Forget(tenant);
-        _due.Writer.TryWrite(tenant);
+        Wake(tenant);
     }
 
-    private async Task RunAsync(CancellationToken stop)
-    {
-        var told = new HashSet<(TenantId, string)>();
-        try
-        {
-            await foreach (var tenant in _due.Reader.ReadAllAsync(stop))
-                try
-                {
-                    stop.ThrowIfCancellationRequested();
-                    await PurgeAsync(tenant, stop);
-                    _deleted[tenant] = true;
-                }
-                // Whatever it is, the deletion was promised.
-                catch (Exception fault) when (!stop.IsCancellationRequested)
-                {
-                    var why = fault.GetBaseException().Message.ReplaceLineEndings(" ");
-                    if (told.Add((tenant, why)))
-                        await _log.WriteLineAsync($"growr: the data of the deleted organization {tenant} could not "
-                            + $"be removed yet, and the node keeps trying: {why}");
-                    await Task.Delay(BetweenTries, stop);
-                    _due.Writer.TryWrite(tenant);
-                }
-        }
-        catch (Exception) when (stop.IsCancellationRequested)
-        {
-            // The node ends under it; the next start goes on.
-        }
-    }
-
-    private async Task PurgeAsync(TenantId tenant, CancellationToken stop)
+    public override async Task<Next> RunAsync(TenantId tenant, CancellationToken stop)
     {
         // Asked first, because it waits until the organization has left this process's list.
         var deletion = Find(tenant);
@@ -184,6 +156,8 @@ internal sealed class Deletions
             await _purge.ClearSharedAsync(tenant, stop);
         if (isOpen)
             _rows.Finish(tenant, Now);
+        _deleted[tenant] = true;
+        return Next.Done;
     }
 
     private OrganizationDeletion? RowOf(TenantId tenant) => _rows.Read().FirstOrDefault(row => row.Id == tenant);
@@ -191,6 +165,4 @@ internal sealed class Deletions
     private void Refresh() => (_folder.Organizations as OrganizationRows)?.Refresh();
 
     private DateTimeOffset Now => _node.Settings.Clock.GetUtcNow();
-
-    private static readonly TimeSpan BetweenTries = TimeSpan.FromSeconds(2);
 }

@@ -14,7 +14,7 @@ internal sealed class NodeTenancy
     {
         Tables = new TenantTables(folder.Journal, folder.Path, node.Features.All<FeatureTable>());
         Quotas = new Quotas(folder.Organizations, Tables, folder.Documents, node.Settings.Clock, node.Actors);
-        Deletions = new Deletions(node, folder, Tables, journal, Console.Error);
+        Deletions = new Deletions(node, folder, Tables, journal);
         if (folder.Homes is not null)
             node.Actors.ActorOf(TrafficActor.Props(Quotas), TrafficActor.Name);
     }

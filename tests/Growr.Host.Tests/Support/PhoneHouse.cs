@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
@@ -8,9 +7,9 @@ using Growr.Features.Core;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Providers;
-using Growr.Features.Texts;
 using Growr.Host.Tests.Features.Rails;
 using Growr.Host.Tests.Web.Portals;
+using Growr.Node.Jobs;
 using Growr.Node.Running;
 using Growr.Web.Ussd;
 
@@ -65,7 +64,7 @@ public class PhoneHouse : IAsyncLifetime
             .With(new DeliverySettings(null, new(Inbox.Url, null) { SendsNews = true, ReplySecret = Handset.Secret })
             {
                 DialCode = "*384*77#",
-            })));
+            })), clock: new TestClock());
 
     /// <summary>Also of a house that has not come up whole.</summary>
     public async ValueTask DisposeAsync()
@@ -107,17 +106,28 @@ public class PhoneHouse : IAsyncLifetime
     internal async Task<List<JsonElement>> SimsAsync(string list) =>
         [.. (await Sim.StateAsync()).GetProperty(list).EnumerateArray()];
 
-    /// <summary>Reads until something holds; before each further look the clock goes on by some seconds.</summary>
+    /// <summary>Ends when neither the node nor the provider has anything left to do at the present time.</summary>
+    internal async Task IdleAsync()
+    {
+        do
+            await Portal.Node.IdleAsync();
+        while (Provider is not null && await Sim.FinishCallbacksAsync());
+    }
+
+    /// <summary>
+    /// Asserts that something holds when all is idle. With a number of seconds, time goes on in such steps until it
+    /// holds, and the number of steps does not depend on the machine.
+    /// </summary>
     internal async Task<T> UntilAsync<T>(Func<Task<T?>> read, Func<T, bool> holds, int seconds = 0) where T : class
     {
-        for (var began = Stopwatch.GetTimestamp(); ; await Task.Delay(40))
+        for (var steps = 0; ; steps++)
         {
+            await IdleAsync();
             var found = await read();
             if (found is not null && holds(found))
                 return found;
-            Assert.True(Stopwatch.GetElapsedTime(began) < TimeSpan.FromSeconds(60),
-                $"It stays {JsonSerializer.Serialize(found)} {Portal.Log}");
-            Pass(TimeSpan.FromSeconds(seconds));
+            Assert.True(seconds > 0 && steps < 200, $"It stays {JsonSerializer.Serialize(found)} {Portal.Log}");
+            Portal.Clock.Advance(TimeSpan.FromSeconds(seconds));
         }
     }
 
@@ -127,7 +137,7 @@ public class PhoneHouse : IAsyncLifetime
     internal Task<SentMoney> PayoutAsync(PaymentKey key, Func<SentMoney, bool> holds, int seconds = 0) =>
         UntilAsync(() => Lender.AskAsync(new FindPayout(key)), holds, seconds);
 
-    /// <summary>Waits until the node has had a turn with the provider about a payout.</summary>
+    /// <summary>Asserts that the node has had a turn with the provider about a payout.</summary>
     internal Task TriedAsync(PaymentKey key, DateTimeOffset since) => UntilAsync(
         async () => await Gate.Get<MobileMoney>().ListedAsync(Lender.Tenant, EntityKinds.Payouts),
         rows => rows.Exists(row => row.Key == key.Value && row.TriedAt >= since));
@@ -142,11 +152,11 @@ public class PhoneHouse : IAsyncLifetime
         return (await Lender.AskAsync(new FindPayout(key)))!;
     }
 
-    internal void Pass(TimeSpan time)
+    internal async Task PassAsync(TimeSpan time)
     {
+        await IdleAsync();
         Portal.Clock.Advance(time);
-        Gate.Get<MobileMoney>().Wake(Lender.Tenant);
-        Gate.Get<TextRounds>().Wake(Lender.Tenant);
+        await IdleAsync();
     }
 
     /// <summary>The next text message to somebody that has these words; earlier ones are passed over.</summary>

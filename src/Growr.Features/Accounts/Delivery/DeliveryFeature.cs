@@ -9,7 +9,7 @@ internal sealed class DeliveryFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Settings(DeliverySettings.None)
-        .Service<Outbox>(OutboxOf).Hosted<Outbox>()
+        .Service<Outbox>(OutboxOf).Scheduled<Outbox>().BeforeServing(on => on.Get<Outbox>().ResumeAsync())
         .Service<TextMessages>()
         .StoredByName<Notice>().StoredByName<Channel>()
         .Table<DispatchRow>("dispatches", OfLetters, dispatch =>

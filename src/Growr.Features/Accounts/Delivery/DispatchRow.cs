@@ -1,10 +1,12 @@
+using Growr.Features.Core.Work;
+
 namespace Growr.Features.Accounts.Delivery;
 
 /// <summary>
 /// An invitation or a notice that is still to be sent: one a user, the last one. Neither the code nor the contact stands here; both are made from the
 /// user's row and the command when it is sent.
 /// </summary>
-internal sealed class DispatchRow
+internal sealed class DispatchRow : IVersionedRow
 {
     /// <summary>Whose it is; for a code that somebody asked for himself the keyed hash of the contact, and who that is is looked up when it is sent.</summary>
     public required string UserId { get; init; }
@@ -23,4 +25,6 @@ internal sealed class DispatchRow
 
     /// <summary>Counts changes, as in <see cref="UserRow.Version"/>.</summary>
     public long Version { get; set; }
+
+    public object[] PrimaryKey() => [UserId];
 }

@@ -1,10 +1,11 @@
+using System.Collections.Concurrent;
 using System.Data.Common;
-using Akka.Actor;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
 using Growr.Node.Storage;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Features.Accounts.Delivery;
 
@@ -13,25 +14,23 @@ namespace Growr.Features.Accounts.Delivery;
 /// caused it, so neither is there without the other; when a node starts that shares it with nobody, all of it is due at once. Whoever sends a letter claims it before, for
 /// a minute at a time, so that other members of a cluster leave it alone until they must take it over. A letter may be sent twice, with the same code.
 /// </summary>
-internal sealed class Outbox : Worker
+internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
 {
-    private readonly AccountsStore _store;
     private readonly UserAccounts _users;
     private readonly OneTimeCodes _codes;
     private readonly Dictionary<Channel, IPost> _posts;
     private readonly Func<TenantId, Sender> _nameOf;
     private readonly TimeProvider _clock;
-    private readonly TextWriter _log;
+    private readonly ILogger _log;
 
-    // What is being sent by each channel, by user. Only the rounds of that channel touch it.
-    private readonly Dictionary<Channel, Dictionary<string, Task>> _sending =
-        Enum.GetValues<Channel>().ToDictionary(channel => channel, _ => new Dictionary<string, Task>());
+    // The user whose letter each busy lane is sending.
+    private readonly ConcurrentDictionary<OutboxLane, string> _sending = [];
 
-    public Outbox(ActorSystem actors, AccountsStore store, UserAccounts users, OneTimeCodes codes,
-        IEnumerable<IPost> posts, Func<TenantId, Sender> nameOf, TimeProvider clock, TextWriter log)
-        : base(actors, "Letters by")
+    public Outbox(AccountsStore store, UserAccounts users, OneTimeCodes codes,
+        IEnumerable<IPost> posts, Func<TenantId, Sender> nameOf, TimeProvider clock, ILogger<Outbox> log)
+        : base("letters", batchMax: 1, store, clock)
     {
-        (_store, _users, _codes, _nameOf, _clock, _log) = (store, users, codes, nameOf, clock, log);
+        (_users, _codes, _nameOf, _clock, _log) = (users, codes, nameOf, clock, log);
         _posts = posts.ToDictionary(post => post.Channel);
     }
 
@@ -46,21 +45,13 @@ internal sealed class Outbox : Worker
     public Channel? ChannelTo(Contact contact) => _posts.Keys.Cast<Channel?>().FirstOrDefault(channel => channel == (contact.IsPhone ? Channel.Sms : Channel.Email));
 
     /// <summary>Makes all that was left due.</summary>
-    public override async Task StartAsync(CancellationToken cancellationToken)
-    {
-        var now = _clock.GetUtcNow().ToUnixTimeMilliseconds();
-        if (!_store.IsShared)
-            await _store.WriteAsync(new Sql("""UPDATE dispatches SET "DueAt" = @p1 WHERE "DueAt" > @p1""", now));
-    }
+    public Task ResumeAsync() => Store.IsShared ? Task.CompletedTask : Store.WriteAsync(
+        new Sql("""UPDATE dispatches SET "DueAt" = @p1 WHERE "DueAt" > @p1""", Now.ToUnixTimeMilliseconds()));
 
-    public override async Task StartedAsync(CancellationToken cancellationToken)
-    {
-        await base.StartedAsync(cancellationToken);
-        Wake();
-    }
+    // Other members tell nobody of their letters, and may be killed before they send them.
+    public override TimeSpan FindEvery => Store.IsShared ? ClaimedFor : TimeSpan.FromDays(1);
 
-    // Each channel is a line that never ends, so a mail server that hangs holds up no text message.
-    public override Task<WorkerActor.Wake[]> FindAsync() => Task.FromResult<WorkerActor.Wake[]>([]);
+    public override Task<IEnumerable<OutboxLane>> FindAsync() => Found(Enum.GetValues<Channel>().Select(FreeLane));
 
     /// <summary>Notes as part of a unit of work that somebody is to get a code; an earlier one that was not sent yet is not sent any more.</summary>
     public Task AddAsync(AccountsDb db, UserRow user, Channel channel, TenantId from, CommandId command, Notice? notice = null) => AddAsync(db, user.Id, channel, from.Value, command, notice);
@@ -68,7 +59,7 @@ internal sealed class Outbox : Worker
     /// <summary>Notes that somebody asked for a code to come in with. Nobody looks who that is before it is due, so who asks cannot tell.</summary>
     public async Task AskAsync(Contact contact, Channel channel, CommandId command)
     {
-        await _store.DoAsync(async db =>
+        await Store.DoAsync(async db =>
         {
             await AddAsync(db, _users.ContactHash(contact), channel, AskedFrom, command, null);
             return true;
@@ -83,7 +74,7 @@ internal sealed class Outbox : Worker
     /// <param name="command">By which it came to be.</param>
     public async Task TellAsync(Notice notice, ActorId? user, TenantId from, CommandId command)
     {
-        await _store.DoAsync(async db =>
+        await Store.DoAsync(async db =>
         {
             var to = user is { } one
                 ? db.Users.Where(row => row.Id == one.Value && row.Status == (notice == Notice.AccessPaused ? UserStatus.Blocked : UserStatus.Active))
@@ -124,7 +115,7 @@ internal sealed class Outbox : Worker
             Count(channel, fault.Problem);
             // Only the operator can fix these. News is logged where it is tried again.
             if (!letter.IsNews && fault.Problem is MessageProblem.NoCredit or MessageProblem.WrongSettings)
-                await _log.WriteLineAsync($"growr: a code was not delivered, {fault.Message}");
+                _log.LogError("a code was not delivered, {Reason}", fault.Message);
             throw;
         }
     }
@@ -135,19 +126,19 @@ internal sealed class Outbox : Worker
     {
         try
         {
-            await _store.WriteAsync(SentRow.Noting(user, id, kind, _clock.GetUtcNow(), problem, gatewayId, parts));
+            await Store.WriteAsync(SentRow.Noting(user, id, kind, Now, problem, gatewayId, parts));
         }
         catch (Exception fault) when (fault is StorageException or DbException or DbUpdateException)
         {
-            await _log.WriteLineAsync($"growr: a message to user {user} could not be noted ({fault.GetType().Name})");
+            _log.LogWarning(fault, "a message to user {User} could not be noted", user);
         }
     }
 
     /// <summary>Ends the pause of a letter. One that is being sent at this moment may be sent twice.</summary>
     public async Task HurryAsync(DispatchRow row)
     {
-        var now = _clock.GetUtcNow();
-        await _store.ChangeAsync(db =>
+        var now = Now;
+        await Store.ChangeAsync(db =>
             db.Dispatches.Where(one => one.UserId == row.UserId && one.Version == row.Version)
             .ExecuteUpdateAsync(one => one.SetProperty(waiting => waiting.DueAt, now)));
         Wake();
@@ -156,108 +147,48 @@ internal sealed class Outbox : Worker
     /// <summary>There is something new to be sent.</summary>
     public void Wake()
     {
-        foreach (var channel in _sending.Keys) Wake($"{channel}");
+        foreach (var channel in Enum.GetValues<Channel>()) Wake(FreeLane(channel));
     }
 
     protected override TimeSpan EndWithin => Timeout.InfiniteTimeSpan;
 
-    public override async Task StopAsync(CancellationToken cancellationToken)
+    public void Dispose()
     {
-        await base.StopAsync(cancellationToken);
-        // What was cut short is still due, and sent after the next start.
-        await Task.WhenAll(_sending.Values.SelectMany(letters => letters.Values))
-            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-    }
-
-    public override void Dispose()
-    {
-        base.Dispose();
         Metrics.Dispose();
         foreach (var post in _posts.Values) post.Dispose();
     }
 
-    /// <summary>Tries everything once that is due by a channel, one letter after the other.</summary>
-    /// <returns>When the next one is due; null when nothing waits.</returns>
-    internal async Task<DateTimeOffset?> DeliverDueAsync(Channel channel, CancellationToken stop)
-    {
-        while (true)
-        {
-            var sending = new Dictionary<string, Task>();
-            var next = await BeginDueAsync(channel, sending, atOnce: 1, stop);
-            if (sending.Count == 0) return next;
-            await sending.Values.Single();
-        }
-    }
+    // When all lanes are busy, each looks for more as soon as its letter is done.
+    private OutboxLane FreeLane(Channel channel) =>
+        new(channel, Enumerable.Range(0, AtOnceMax).FirstOrDefault(lane => !_sending.ContainsKey(new(channel, lane))));
 
-    /// <summary>Claims what is due by a channel, and begins to send it.</summary>
-    /// <param name="channel">The channel.</param>
-    /// <param name="sending">What is being sent, by user; at most <paramref name="atOnce"/>.</param>
-    /// <param name="atOnce">How many letters.</param>
-    /// <param name="stop">Ends them.</param>
-    /// <returns>When the next one is due; null when nothing else waits.</returns>
-    private async Task<DateTimeOffset?> BeginDueAsync(Channel channel, Dictionary<string, Task> sending, int atOnce, CancellationToken stop)
+    protected override IOrderedQueryable<DispatchRow> Rows(AccountsDb db, OutboxLane key)
     {
-        var (now, busy) = (_clock.GetUtcNow(), sending.Keys.ToList());
-        // When somebody else is quicker, this is done again with what is left.
-        var (claimed, next) = await _store.DoAsync(async db =>
-        {
-            var waiting = await db.Dispatches.Where(row => row.Channel == channel && !busy.Contains(row.UserId)).OrderBy(row => row.DueAt).Take(atOnce + 1).ToListAsync(stop);
-            var due = waiting.Where(row => row.DueAt <= now).Take(atOnce - busy.Count).ToList();
-            var later = waiting.Except(due).Select(row => (DateTimeOffset?)row.DueAt).FirstOrDefault();
-            foreach (var row in due)
-            {
-                row.DueAt = now + ClaimedFor;
-                row.Version++;
-            }
-            return (due, later);
-        });
-        foreach (var row in claimed)
-        {
-            sending.Add(row.UserId, TryAsync(row, stop));
-            // Then there is room for another one.
-            _ = sending[row.UserId].ContinueWith(_ => Wake($"{channel}"), TaskScheduler.Default);
-        }
-        return next;
+        var busy = _sending.Where(one => one.Key.Channel == key.Channel).Select(one => one.Value).ToList();
+        return db.Dispatches.Where(row => row.Channel == key.Channel && !busy.Contains(row.UserId))
+            .OrderBy(row => row.DueAt);
     }
 
     private async Task AddAsync(AccountsDb db, string user, Channel channel, string from, CommandId command, Notice? notice)
     {
-        var now = _clock.GetUtcNow();
+        var now = Now;
         var row = await db.Dispatches.FindAsync(user);
         if (row is null) db.Dispatches.Add(row = new DispatchRow { UserId = user, Command = "", FromTenant = "", Channel = channel, DueAt = now });
         (row.Command, row.Notice, row.FromTenant, row.Channel, row.Tries, row.DueAt) = (command.Value, notice, from, channel, 0, now);
         row.Version++;
     }
 
-    protected override async Task<TimeSpan?> RunAsync(string line, CancellationToken stop)
+    protected override async Task WorkAsync(OutboxLane key, List<DispatchRow> due, CancellationToken stop)
     {
-        var channel = Enum.Parse<Channel>(line);
-        var sending = _sending[channel];
-        try
-        {
-            var done = sending.Where(one => one.Value.IsCompleted).ToList();
-            foreach (var (user, _) in done) sending.Remove(user);
-            await Task.WhenAll(done.Select(one => one.Value));
-            var next = await BeginDueAsync(channel, sending, AtOnceMax, stop);
-            var wait = next is null || sending.Count == AtOnceMax ? LookAgain : Wait(next.Value - _clock.GetUtcNow());
-            return wait < LookAgain ? wait : LookAgain;
-        }
-        // Mostly the database is away, which says so in many ways. The next round comes after a pause.
-        catch (Exception fault) when (fault is not OperationCanceledException || !stop.IsCancellationRequested)
-        {
-            await _log.WriteLineAsync("growr: messages wait and are tried again, probably because the database "
-                + $"cannot be reached ({fault.GetType().Name})");
-            throw;
-        }
-    }
-
-    private async Task TryAsync(DispatchRow row, CancellationToken stop)
-    {
+        if (await StoreNextAsync(due[0], (_, claimed) => claimed.DueAt = Now + ClaimedFor) is not { } row) return;
+        _sending[key] = row.UserId;
+        Wake(FreeLane(key.Channel));
         using var isOver = CancellationTokenSource.CreateLinkedTokenSource(stop);
         var claiming = ClaimFurtherAsync(row, isOver.Token);
         try { await SendAsync(row, stop); }
         finally
         {
+            _sending.TryRemove(key, out _);
             await isOver.CancelAsync();
             await claiming;
         }
@@ -266,13 +197,13 @@ internal sealed class Outbox : Worker
     /// <summary>Some servers take a letter after many minutes only.</summary>
     private async Task ClaimFurtherAsync(DispatchRow row, CancellationToken isOver)
     {
-        using var timer = new PeriodicTimer(ClaimedFor / 3);
+        using var timer = new PeriodicTimer(ClaimedFor / 3, _clock);
         try
         {
             while (await timer.WaitForNextTickAsync(isOver))
             {
-                var until = _clock.GetUtcNow() + ClaimedFor;
-                await _store.ChangeAsync(db => db.Dispatches.Where(one => one.UserId == row.UserId && one.Version == row.Version)
+                var until = Now + ClaimedFor;
+                await Store.ChangeAsync(db => db.Dispatches.Where(one => one.UserId == row.UserId && one.Version == row.Version)
                     .ExecuteUpdateAsync(one => one.SetProperty(sent => sent.DueAt, until)));
             }
         }
@@ -298,21 +229,15 @@ internal sealed class Outbox : Worker
         }
         if (isTried) Count(row.Channel, fault?.Problem);
         var isLast = fault is { MayBeTaken: true } && row.Tries + 1 >= RetryPlan.UnconfirmedTriesMax;
-        var wait = fault is null || fault.IsFinal || isLast ? null : RetryPlan.After(row.Tries + 1, fault.NotBefore);
-        if (fault is not null)
-            await _log.WriteLineAsync($"growr: the message to user {row.UserId} was not delivered, {fault.Message}; "
-                + $"{(wait is { } again ? $"trying again in {again.TotalMinutes:0} min" : "given up")}");
-        await _store.DoAsync(async db =>
+        var wait = fault is null || fault.IsFinal || isLast
+            ? null
+            : RetryPlan.Pauses.After(row.Tries + 1, fault.NotBefore);
+        if (fault is not null) _log.LogUndelivered(row.UserId, fault, wait);
+        // Another invitation of the same person may have taken its place meanwhile.
+        await StoreNextAsync(row, (db, stored) =>
         {
-            // Another invitation of the same person may have taken its place meanwhile.
-            if (await db.Dispatches.FindAsync(row.UserId) is not { } stored || stored.Version != row.Version) return false;
-            if (wait is { } later)
-            {
-                (stored.Tries, stored.DueAt) = (row.Tries + 1, _clock.GetUtcNow() + later);
-                stored.Version++;
-            }
+            if (wait is { } later) (stored.Tries, stored.DueAt) = (row.Tries + 1, Now + later);
             else db.Dispatches.Remove(stored);
-            return true;
         });
         var kind = row.Notice is null ? MessageKind.CodeToComeIn : MessageKind.News;
         if (isTried) await NoteAsync(row.UserId, row.Command, kind, fault?.Problem, gatewayId);
@@ -324,7 +249,7 @@ internal sealed class Outbox : Worker
     }
 
     /// <summary>What is to be sent to whom; null when that code is worth nothing any more, or there is no way there.</summary>
-    private Task<(Contact To, Letter Letter, string Id)?> LetterAsync(DispatchRow row) => _store.DoAsync<(Contact, Letter, string)?>(async db =>
+    private Task<(Contact To, Letter Letter, string Id)?> LetterAsync(DispatchRow row) => Store.DoAsync<(Contact, Letter, string)?>(async db =>
     {
         if (!_posts.ContainsKey(row.Channel)) return null;
         var isAsked = row.FromTenant == AskedFrom;
@@ -347,8 +272,6 @@ internal sealed class Outbox : Worker
         _ => status == UserStatus.Active,
     };
 
-    private static TimeSpan Wait(TimeSpan until) => until < WaitMin ? WaitMin : until;
-
     /// <summary>How long somebody waits for an answer while a letter is handed over.</summary>
     internal static readonly TimeSpan NowWithin = TimeSpan.FromSeconds(20);
 
@@ -358,10 +281,7 @@ internal sealed class Outbox : Worker
 
     /// <summary>Whoever is killed while sending a letter keeps the others waiting for as long.</summary>
     internal static readonly TimeSpan ClaimedFor = TimeSpan.FromSeconds(15);
-
-    // Others tell nobody of their letters, and may be killed before they send them.
-    private TimeSpan LookAgain => _store.IsShared ? ClaimedFor : TimeSpan.FromDays(1);
-
-    // A clock that stands still, or a row that cannot be changed, must not make a busy loop.
-    private static readonly TimeSpan WaitMin = TimeSpan.FromSeconds(5);
 }
+
+/// <summary>Sends one letter at a time. Each channel has its own lanes, so a mail server delays no text.</summary>
+internal sealed record OutboxLane(Channel Channel, int Number);

@@ -7,7 +7,7 @@ namespace Growr.Features.Network.Following;
 internal sealed class FollowingFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<FollowedBooks>().Service<LoanIntake>().VisitStep<LoanFollowing>().Worker<LiveLoans>()
+        .Service<FollowedBooks>().Service<LoanIntake>().VisitStep<LoanFollowing>().Job<LiveLoans>()
         .Table<FollowedBookRow>("followed_books", TableOwner.Nobody, table =>
         {
             table.HasKey(row => new { row.OrganizationDid, row.ProjectKey, row.Number });

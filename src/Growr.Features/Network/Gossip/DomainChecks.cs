@@ -2,7 +2,6 @@ using Growr.Actors.Identity;
 using Growr.Actors.Identity.Dids;
 using Growr.Actors.Marketplace;
 using Growr.Features.Core.Store;
-using Growr.Features.Core.Work;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Network.Gossip;
@@ -10,20 +9,18 @@ namespace Growr.Features.Network.Gossip;
 /// <summary>Checks once a day whether the domain that a node claims publishes the node's key; one a second.</summary>
 internal sealed class DomainChecks(
     GrowrNode node, OwnNetwork network, AccountsStore store, KnownNodes nodes, NodeStandings standings)
-    : NetworkWorker(node, network, "Check of")
+    : NetworkJob<WholeNode>(node, network, "domain-checks")
 {
     /// <summary>The domain of a did:web, with its folders: a folder's owner need not own the domain.</summary>
     public static string? DomainOf(string? web) => web is not null && DidWeb.TryPlace(web, out var place)
         ? string.Join('/', web[DidWeb.Prefix.Length..].Split(':').Skip(1).Prepend(place.Authority))
         : null;
 
-    public override Task<WorkerActor.Wake[]> FindAsync() => Task.FromResult<WorkerActor.Wake[]>([new("domains")]);
-
-    protected override async Task<TimeSpan?> RunAsync(string line, CancellationToken stop)
+    public override async Task<Next> RunAsync(WholeNode key, CancellationToken stop)
     {
         var now = Node.Now;
         if (!Network.VisitsHere || await NextAsync(now.AddDays(-1)) is not { Web: { } web } due)
-            return Network.Settings.VisitEvery;
+            return NextRound;
 
         var published = DidWeb.TryPlace(web, out var place)
             ? await Node.Web.ReadAsync(place, IdentityLimits.DidDocumentBytesMax)
@@ -38,7 +35,7 @@ internal sealed class DomainChecks(
             if (published is not null) row.DomainProvenAt = isProven ? now : null;
         });
         if (counts != due.Domain is not null) standings.Touch();
-        return TimeSpan.FromSeconds(1);
+        return Next.After(TimeSpan.FromSeconds(1));
     }
 
     private Task<NodeRow?> NextAsync(DateTimeOffset before)

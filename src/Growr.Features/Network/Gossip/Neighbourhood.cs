@@ -6,8 +6,8 @@ using Growr.Actors.Marketplace.Gossip;
 using Growr.Actors.Swarm;
 using Growr.Features.Core.Store;
 using Growr.Node.Outbound;
-using Growr.Node.Telemetry;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Features.Network.Gossip;
 
@@ -17,7 +17,7 @@ namespace Growr.Features.Network.Gossip;
 /// </summary>
 internal sealed class Neighbourhood(
     GrowrNode node, OwnNetwork network, AccountsStore store, KnownNodes nodes, Visits visits,
-    DirectoryReading directory, NetworkMetrics metrics, TextWriter log)
+    DirectoryReading directory, NetworkMetrics metrics, ILogger<Neighbourhood> log)
 {
     private readonly ConcurrentDictionary<string, string> _joinFaults = [];
     private readonly Lock _lock = new();
@@ -27,10 +27,10 @@ internal sealed class Neighbourhood(
     /// <summary>Why an address of <c>--join</c> did not lead to a node when it was last tried.</summary>
     public IReadOnlyDictionary<string, string> JoinFaults => _joinFaults;
 
-    /// <summary>The lines of work for <see cref="RunAsync"/>.</summary>
+    /// <summary>The keys for <see cref="RunAsync"/>.</summary>
     /// <param name="isNewRound">False between rounds.</param>
     /// <param name="hasChanged">True if we have a new manifest to tell of.</param>
-    public async Task<List<string>> PlanAsync(bool isNewRound, bool hasChanged)
+    public async Task<List<RoundKey>> PlanAsync(bool isNewRound, bool hasChanged)
     {
         var (neighbours, now, isDue) = (_neighbours ??= await LoadAsync(), node.Now, isNewRound || hasChanged);
         // A new node tries its first neighbours as soon as it has heard of any.
@@ -41,23 +41,23 @@ internal sealed class Neighbourhood(
             .Where(row => row.IsDialable || row.JoinAddress != null).Select(row => row.Did).ToListAsync());
         lock (_lock)
         {
-            var lines = neighbours.All.Select(one => one.Did).Concat(neighbours.Candidates(dialable, Random.Shared))
-                .Select(did => $"gossip {did}").ToList();
-            _hasTried = lines.Count > 0;
+            var keys = neighbours.All.Select(one => one.Did).Concat(neighbours.Candidates(dialable, Random.Shared))
+                .Select(did => new RoundKey.Directory(did)).ToList<RoundKey>();
+            _hasTried = keys.Count > 0;
             var areFew = isDue && neighbours.Missing > 0;
             if (areFew || hasChanged)
-                lines.AddRange(network.Settings.Join.Select(address => $"join {HostAddress.Format(address)}"));
-            if (areFew && node.Settings.Discovery is not null) lines.Add("search dht");
-            return lines;
+                keys.AddRange(network.Settings.Join.Select(address => new RoundKey.Join(address)));
+            if (areFew && node.Settings.Discovery is not null) keys.Add(new RoundKey.Search());
+            return keys;
         }
     }
 
-    public Task RunAsync(string line, CancellationToken stop) => line.Split(' ') switch
+    public async Task<Next> RunAsync(RoundKey key, CancellationToken stop)
     {
-        ["gossip", var did] => GossipAsync(did, stop),
-        ["join", var text] when HostAddress.TryParse(text, out var address) => JoinAsync(address, stop),
-        _ => SearchAsync(stop),
-    };
+        if (key is RoundKey.Join(var address)) return await JoinAsync(address, stop);
+        await (key is RoundKey.Directory(var did) ? GossipAsync(did, stop) : SearchAsync(stop));
+        return Next.Done;
+    }
 
     private async Task GossipAsync(string did, CancellationToken stop)
     {
@@ -79,11 +79,11 @@ internal sealed class Neighbourhood(
     }
 
     // Nodes often start together, and one that knows nobody yet should not wait a whole round.
-    private async Task JoinAsync(DnsEndPoint address, CancellationToken stop)
+    private async Task<Next> JoinAsync(DnsEndPoint address, CancellationToken stop)
     {
-        var pause = TimeSpan.FromSeconds(1);
-        for (; !await TryJoinAsync(address, stop) && !_hasTried && pause < network.Settings.VisitEvery / 4; pause *= 2)
-            await Task.Delay(pause, stop);
+        if (await TryJoinAsync(address, stop) || _hasTried) return Next.Done;
+        var soon = Backoff.Doubling(TimeSpan.FromSeconds(1), network.Settings.VisitEvery / 4);
+        return Next.Retry(soon with { TriesMax = soon.Pauses.Count });
     }
 
     private async Task<bool> TryJoinAsync(DnsEndPoint address, CancellationToken stop)
@@ -91,7 +91,7 @@ internal sealed class Neighbourhood(
         var text = HostAddress.Format(address);
         var fault = await FaultOfAsync(() => visits.JoinAsync(address, ReadAsync, stop));
         if (fault is not null && !_joinFaults.ContainsKey(text))
-            LogLine.Warning($"--join {text} does not lead to a node of the network yet: {fault}").WriteTo(log);
+            log.LogWarning("--join {Address} does not lead to a node of the network yet: {Reason}", text, fault);
         if (fault is null) _joinFaults.TryRemove(text, out _);
         else _joinFaults[text] = fault;
         return fault is null;

@@ -1,6 +1,5 @@
 using Growr.Actors.Books;
 using Growr.Actors.Swarm;
-using Growr.Features.Core.Work;
 using Growr.Hypercore.Crypto;
 
 namespace Growr.Features.Network.Recovery;
@@ -10,17 +9,14 @@ namespace Growr.Features.Network.Recovery;
 /// service. No backup has them and no journal gives them, so a process that lacks one gets it from the witnesses.
 /// </summary>
 internal sealed class ClosedBooks(GrowrNode node, OwnNetwork network, Visits visits)
-    : NetworkWorker(node, network, "Copying of closed books")
+    : NetworkJob<WholeNode>(node, network, "closed-books")
 {
     private const int PauseRounds = 12;
 
-    // Books are closed only while the node is stopped, so one start of the line is enough.
-    private bool _hasBegun;
+    // Books are closed only while the node is stopped, so one search is enough.
+    public override TimeSpan FindEvery => Timeout.InfiniteTimeSpan;
 
-    public override Task<WorkerActor.Wake[]> FindAsync() =>
-        Task.FromResult<WorkerActor.Wake[]>(Interlocked.Exchange(ref _hasBegun, true) ? [] : [new("closed")]);
-
-    protected override async Task<TimeSpan?> RunAsync(string line, CancellationToken stop)
+    public override async Task<Next> RunAsync(WholeNode key, CancellationToken stop)
     {
         var lacking = await ServeAsync();
         foreach (var witness in Network.Settings.Witnesses.TakeWhile(_ => lacking.Count > 0))
@@ -32,7 +28,7 @@ internal sealed class ClosedBooks(GrowrNode node, OwnNetwork network, Visits vis
             }
             lacking = await ServeAsync();
         }
-        return lacking.Count > 0 ? Network.Settings.VisitEvery * PauseRounds : null;
+        return lacking.Count > 0 ? Next.After(Network.Settings.VisitEvery * PauseRounds) : Next.Done;
     }
 
     /// <returns>Those that are not held whole. A mirror would wait in vain for the rest of them.</returns>

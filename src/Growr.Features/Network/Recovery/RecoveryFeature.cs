@@ -5,5 +5,5 @@ namespace Growr.Features.Network.Recovery;
 /// <summary>What a node asks of its witnesses after it was restored from a backup.</summary>
 internal sealed class RecoveryFeature : IFeature
 {
-    public void AddTo(NodeBuilder node) => node.Worker<RestoreCheck>().Worker<ClosedBooks>();
+    public void AddTo(NodeBuilder node) => node.Job<RestoreCheck>().Job<ClosedBooks>();
 }

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Diagnostics;
 using Akka.Actor;
 using Growr.Actors.Books;
 using Growr.Actors.Feeds;
@@ -7,10 +6,9 @@ using Growr.Actors.Identity.Jose;
 using Growr.Actors.Marketplace.Gossip;
 using Growr.Actors.Swarm;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core.Work;
 using Growr.Features.Network.Witnessing;
 using Growr.Node.Clustering;
-using Growr.Node.Telemetry;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Features.Network.Recovery;
 
@@ -18,23 +16,24 @@ namespace Growr.Features.Network.Recovery;
 /// Ends the pause of a restored node's public books: when all witnesses have answered, or one has and the hour is over.
 /// If one holds more than the backup, the pause stays. Each member of a cluster has a pause, and asks for itself.
 /// </summary>
-internal sealed class RestoreCheck(GrowrNode node, OwnNetwork network, Visits visits, Heads heads, TextWriter log)
-    : NetworkWorker(node, network, "Check after a restore")
+internal sealed class RestoreCheck(
+    GrowrNode node, OwnNetwork network, Visits visits, Heads heads, ILogger<RestoreCheck> log)
+    : NetworkJob<string>(node, network, "restore-check")
 {
     private readonly ConcurrentDictionary<string, bool> _answered = [];
-    private readonly long _beganAt = Stopwatch.GetTimestamp();
+    private readonly long _beganAt = node.Settings.Clock.GetTimestamp();
     private volatile string? _loss;
     private long _toldAt;
 
-    public override Task<WorkerActor.Wake[]> FindAsync() => Task.FromResult<WorkerActor.Wake[]>(
-        Node.IsRestored ? [.. Network.Settings.Witnesses.Select(witness => new WorkerActor.Wake(witness))] : []);
+    public override Task<IEnumerable<string>> FindAsync() => Found(Node.IsRestored ? Network.Settings.Witnesses : []);
 
-    protected override async Task<TimeSpan?> RunAsync(string line, CancellationToken stop)
+    public override async Task<Next> RunAsync(string witness, CancellationToken stop)
     {
-        if (!Node.IsRestored) return null;
+        if (!Node.IsRestored) return Next.Done;
         if (Node.Homes is not null) SharedPause.Renew(new SharedDatabase(Node.Settings.Database!));
-        if (_loss is null && !_answered.ContainsKey(line) && await TryAskAsync(line, stop)) _answered[line] = true;
-        var isLate = Stopwatch.GetElapsedTime(_beganAt) >= Node.Settings.PauseAfterRestore;
+        if (_loss is null && !_answered.ContainsKey(witness) && await TryAskAsync(witness, stop))
+            _answered[witness] = true;
+        var isLate = Clock.GetElapsedTime(_beganAt) >= Node.Settings.PauseAfterRestore;
         lock (_answered)
         {
             var isAnswered = Network.Settings.Witnesses.All(_answered.ContainsKey) || (isLate && !_answered.IsEmpty);
@@ -42,13 +41,13 @@ internal sealed class RestoreCheck(GrowrNode node, OwnNetwork network, Visits vi
             else if (isAnswered && HaveReadersCome) Node.Folder.EndPause();
             else if (!isAnswered && isLate) Remind(Silence);
         }
-        return Network.Settings.VisitEvery;
+        return NextRound;
     }
 
     // A reader can hold more than the witnesses, and would take our next row for a second history. Within its longest
     // pause it comes, sees the shorter book, and shows its own.
     private bool HaveReadersCome =>
-        Stopwatch.GetElapsedTime(_beganAt) >= (VisitPlan.PauseRoundsMax + 1) * Network.Settings.VisitEvery;
+        Clock.GetElapsedTime(_beganAt) >= (VisitPlan.PauseRoundsMax + 1) * Network.Settings.VisitEvery;
 
     private async Task<bool> TryAskAsync(string witness, CancellationToken stop)
     {
@@ -108,9 +107,9 @@ internal sealed class RestoreCheck(GrowrNode node, OwnNetwork network, Visits vi
 
     private void Remind(string message)
     {
-        if (_toldAt != 0 && Stopwatch.GetElapsedTime(_toldAt) < TimeSpan.FromHours(1)) return;
-        _toldAt = Stopwatch.GetTimestamp();
-        new LogLine("error", message).WriteTo(log);
+        if (_toldAt != 0 && Clock.GetElapsedTime(_toldAt) < TimeSpan.FromHours(1)) return;
+        _toldAt = Clock.GetTimestamp();
+        log.LogError("{Message}", message);
     }
 
     private const string Silence = "No witness has answered since the restore, so the public books go on waiting. "

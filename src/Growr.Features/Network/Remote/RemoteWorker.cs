@@ -1,56 +1,52 @@
 using System.Collections.Concurrent;
-using System.Diagnostics;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Swarm;
-using Growr.Features.Core.Work;
 
 namespace Growr.Features.Network.Remote;
 
 /// <summary>
 /// Visits a lender outside the rounds: at once for a waiting step or an opened page, and again until the step is
-/// answered. Each investor has a line for each lender.
+/// answered.
 /// </summary>
 internal sealed class RemoteWorker(
     GrowrNode node, OwnNetwork network, Visits visits, LenderVisit lenderVisit, MetLenders lenders,
-    RemoteIntents intents, KnownOrganizations organizations) : NetworkWorker(node, network, "The investment visit")
+    RemoteIntents intents, KnownOrganizations organizations)
+    : NetworkJob<InvestorAtLender>(node, network, "investments")
 {
-    private readonly ConcurrentDictionary<string, long> _lookedAt = [];
-    private readonly ConcurrentDictionary<string, int> _tries = [];
+    private readonly ConcurrentDictionary<InvestorAtLender, long> _lookedAt = [];
 
-    public void VisitNow(string organizationDid, ActorId investor) => Wake(LineOf(organizationDid, investor.Value));
+    public void VisitNow(string organizationDid, ActorId investor) => Wake(new(organizationDid, investor));
 
     /// <summary>An investor looks at an investment. A page that stays open causes a visit every few seconds.</summary>
     public void Look(string organizationDid, ActorId investor)
     {
-        var line = LineOf(organizationDid, investor.Value);
-        if (!Network.IsOn || (_lookedAt.TryGetValue(line, out var last) && Stopwatch.GetElapsedTime(last) < Pause(2)))
+        var key = new InvestorAtLender(organizationDid, investor);
+        if (!IsOn || (_lookedAt.TryGetValue(key, out var last) && Clock.GetElapsedTime(last) < Pauses.PauseAfter(3)))
             return;
-        _lookedAt[line] = Stopwatch.GetTimestamp();
-        Wake(line);
+        _lookedAt[key] = Clock.GetTimestamp();
+        Wake(key);
     }
 
-    public override async Task<WorkerActor.Wake[]> FindAsync()
+    public override async Task<IEnumerable<InvestorAtLender>> FindAsync()
     {
-        var waiting = new List<WorkerActor.Wake>();
+        var waiting = new List<InvestorAtLender>();
         foreach (var met in Network.VisitsHere ? await lenders.AllAsync() : [])
-            if (LineOf(met.OrganizationDid, met.UserId) is var line && !_tries.ContainsKey(line)
-                && await IsWaitingAsync(met))
-                waiting.Add(new(line));
-        return [.. waiting];
+            if (await IsWaitingAsync(met))
+                waiting.Add(new(met.OrganizationDid, new(met.UserId)));
+        return waiting;
     }
 
-    protected override async Task<TimeSpan?> RunAsync(string line, CancellationToken stop)
+    public override async Task<Next> RunAsync(InvestorAtLender key, CancellationToken stop)
     {
-        if (Network.VisitsHere && line.Split('/') is [var organization, var user]
-            && await lenders.FindAsync(organization, new(user)) is { } met
+        var (organization, investor) = key;
+        if (Network.VisitsHere && await lenders.FindAsync(organization, investor) is { } met
             && await organizations.FindAnyAsync(organization) is { Node: { Trust: not NodeTrust.Blocked } at })
         {
             await VisitAsync(at, met, stop);
             if (await IsWaitingAsync(met))
-                return Pause(_tries.AddOrUpdate(line, 0, (_, tries) => tries + 1));
+                return Next.Retry(Pauses);
         }
-        _tries.TryRemove(line, out _);
-        return null;
+        return Next.Done;
     }
 
     private async Task VisitAsync(KnownNode at, MetLenderRow met, CancellationToken stop)
@@ -68,9 +64,7 @@ internal sealed class RemoteWorker(
     private async Task<bool> IsWaitingAsync(MetLenderRow met) =>
         (await intents.OfAsync(met)).Exists(deal => deal.State.Step is not null);
 
-    /// <summary>A second, doubled so many times, and at most a round.</summary>
-    private TimeSpan Pause(int doublings) =>
-        TimeSpan.FromSeconds(Math.Min(Math.Pow(2, doublings), Network.Settings.VisitEvery.TotalSeconds));
-
-    private static string LineOf(string organizationDid, string user) => $"{organizationDid}/{user}";
+    private Backoff Pauses => field ??= Backoff.Doubling(TimeSpan.FromSeconds(1), Network.Settings.VisitEvery);
 }
+
+internal sealed record InvestorAtLender(string OrganizationDid, ActorId Investor);

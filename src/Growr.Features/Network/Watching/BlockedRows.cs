@@ -1,19 +1,16 @@
 using Growr.Actors.Marketplace;
 using Growr.Features.Core.Store;
-using Growr.Features.Core.Work;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Network.Watching;
 
 /// <summary>Frees the disk of the rows and copies of blocked nodes. What was held against them is kept.</summary>
 internal sealed class BlockedRows(GrowrNode node, OwnNetwork network, AccountsStore store)
-    : NetworkWorker(node, network, "Removal of a blocked node's rows")
+    : NetworkJob<WholeNode>(node, network, "blocked-nodes")
 {
-    public override Task<WorkerActor.Wake[]> FindAsync() => Task.FromResult<WorkerActor.Wake[]>([new("all")]);
-
-    protected override async Task<TimeSpan?> RunAsync(string line, CancellationToken stop)
+    public override async Task<Next> RunAsync(WholeNode key, CancellationToken stop)
     {
-        if (!Network.VisitsHere) return null;
+        if (!Network.VisitsHere) return Next.Done;
         var blocked = await store.DoAsync(db => (
             from row in db.KnownOrganizations
             join home in db.Nodes on row.NodeDid equals home.Did
@@ -32,6 +29,6 @@ internal sealed class BlockedRows(GrowrNode node, OwnNetwork network, AccountsSt
                 return true;
             });
         }
-        return null;
+        return Next.Done;
     }
 }

@@ -9,7 +9,7 @@ internal sealed class WatchingFeature : IFeature
     public void AddTo(NodeBuilder node) => node
         .Service<CopySpace>()
         .Service<WatchedRows>().Service<Lenders>().Service<WatchedProjects>().Service<CopiedProofs>()
-        .Service<RowIntake>().VisitStep<WatchStep>().Worker<BlockedRows>()
+        .Service<RowIntake>().VisitStep<WatchStep>().Job<BlockedRows>()
         .Table<ReadingRow>("watched_readings", TableOwner.Nobody, table => table.HasKey(row => row.Did))
         .Table<CopiedRow>("watched_rows", TableOwner.Nobody, table => table.HasKey(row => row.Did))
         .Table<ProofRow>("watched_proofs", TableOwner.Nobody, table =>

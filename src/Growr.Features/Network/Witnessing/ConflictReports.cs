@@ -5,8 +5,10 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Features.Network.Witnessing;
 
 /// <summary>Tells other nodes of conflicts, also after a restart, until each has answered.</summary>
-internal sealed class ConflictReports(Gate gate, KnownOrganizations organizations, AccountsStore store)
-    : VisitingWorker(gate, "Report of a conflict")
+internal sealed class ConflictReports(
+    GrowrNode node, OwnNetwork network, KnownNodes nodes, Visits visits,
+    KnownOrganizations organizations, AccountsStore store)
+    : VisitingJob(node, network, nodes, "conflict-reports")
 {
     protected override Task<IEnumerable<string>> DueAsync() => store.DoAsync(async db =>
     {
@@ -15,7 +17,7 @@ internal sealed class ConflictReports(Gate gate, KnownOrganizations organization
         return ended[false].Select(row => row.Node);
     });
 
-    protected override Task WorkAsync(string did, CancellationToken stop) => Visits.RunAsync(did, async visit =>
+    protected override Task WorkAsync(string did, CancellationToken stop) => visits.RunAsync(did, async visit =>
     {
         foreach (var report in await store.DoAsync(db => db.ConflictReports.Where(to => to.Node == did).ToListAsync()))
         {

@@ -9,8 +9,10 @@ namespace Growr.Features.Network.Witnessing;
 /// Compares cosigned heads with our copies. A cosignature is only a witness's word, so where one does not fit, the book
 /// is opened at that witness: then the lender's own signatures prove the conflict, or there is none.
 /// </summary>
-internal sealed class HeadChecks(Gate gate, KnownOrganizations organizations, Conflicts conflicts)
-    : VisitingWorker(gate, "Check of cosigned heads")
+internal sealed class HeadChecks(
+    GrowrNode node, OwnNetwork network, KnownNodes nodes, Visits visits,
+    KnownOrganizations organizations, Conflicts conflicts)
+    : VisitingJob(node, network, nodes, "head-checks")
 {
     // Not stored: witnesses are asked again after a restart.
     private readonly ConcurrentDictionary<(string Witness, string Organization), Cosignature> _waiting = [];
@@ -81,7 +83,7 @@ internal sealed class HeadChecks(Gate gate, KnownOrganizations organizations, Co
         }
     }
 
-    private Task OpenAtAsync(string did, CosignedHead head, CancellationToken stop) => Visits.RunAsync(did, async at =>
+    private Task OpenAtAsync(string did, CosignedHead head, CancellationToken stop) => visits.RunAsync(did, async at =>
     {
         using var book = await at.Line.OpenAsync(head.Key, stop);
         if (head.LengthBlocks <= book?.Core.Head.LengthBlocks) await book.CopyTreeAsync(head.LengthBlocks, stop);

@@ -11,8 +11,10 @@ namespace Growr.Features.Network.Witnessing;
 /// Asks our witnesses to keep our books: when they have grown, at most every 12 rounds, and on each new day, so that
 /// cosignatures and status lists stay fresh.
 /// </summary>
-internal sealed class Keeping(Gate gate, OwnOrganizations organizations, OwnStatusLists lists, AccountsStore store)
-    : VisitingWorker(gate, "Call at a witness")
+internal sealed class Keeping(
+    GrowrNode node, OwnNetwork network, KnownNodes nodes, Visits visits,
+    OwnOrganizations organizations, OwnStatusLists lists, AccountsStore store)
+    : VisitingJob(node, network, nodes, "witness-requests")
 {
     private readonly ConcurrentDictionary<(string Witness, string Organization), (long, DateTime)> _kept = [];
     private readonly ConcurrentDictionary<string, string?> _refusals = [];
@@ -29,7 +31,7 @@ internal sealed class Keeping(Gate gate, OwnOrganizations organizations, OwnStat
         return Network.Settings.Witnesses.Where(witness => listed.Any(own => IsDue(witness, own)));
     }
 
-    protected override Task WorkAsync(string did, CancellationToken stop) => Visits.RunAsync(did, async visit =>
+    protected override Task WorkAsync(string did, CancellationToken stop) => visits.RunAsync(did, async visit =>
     {
         var (refusal, isAnyKept) = (default(Refusal), false);
         foreach (var own in (await organizations.ListedAsync()).Where(own => IsDue(did, own)))

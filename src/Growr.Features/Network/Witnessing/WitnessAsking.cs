@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Diagnostics;
 
 namespace Growr.Features.Network.Witnessing;
 
@@ -7,8 +6,10 @@ namespace Growr.Features.Network.Witnessing;
 /// Asks the witnesses of watched lenders, and the mirrors that we trust, once a day for what they have signed. While
 /// one call covers all watched organizations, trusted mirrors are asked every 12 rounds.
 /// </summary>
-internal sealed class WitnessAsking(Gate gate, KnownOrganizations organizations, Heads heads)
-    : VisitingWorker(gate, "Question to a witness")
+internal sealed class WitnessAsking(
+    GrowrNode node, OwnNetwork network, KnownNodes nodes, Visits visits,
+    KnownOrganizations organizations, Heads heads)
+    : VisitingJob(node, network, nodes, "witness-questions")
 {
     private readonly ConcurrentDictionary<Question, Asked> _asked = [];
     private volatile ILookup<string, Question>? _due;
@@ -26,10 +27,11 @@ internal sealed class WitnessAsking(Gate gate, KnownOrganizations organizations,
 
         bool IsDue(Question question) => !_asked.TryGetValue(question, out var last)
             || (Node.Now - last.At).Duration() >= TimeSpan.FromDays(1)
-            || (question.IsTrusted && watched.Count <= GetHeads.CountMax && HavePassed(PauseRoundsMax, last.Since));
+            || (question.IsTrusted && watched.Count <= GetHeads.CountMax
+                && Clock.GetElapsedTime(last.Since) >= PauseRoundsMax * Round);
     }
 
-    protected override Task WorkAsync(string did, CancellationToken stop) => Visits.RunAsync(did, async visit =>
+    protected override Task WorkAsync(string did, CancellationToken stop) => visits.RunAsync(did, async visit =>
     {
         foreach (var questions in _due![did].Chunk(GetHeads.CountMax))
         {
@@ -39,7 +41,7 @@ internal sealed class WitnessAsking(Gate gate, KnownOrganizations organizations,
             // The history grows only when the witness has signed in another month.
             var grown = questions.Where(one => MonthOf(one) != _asked.GetValueOrDefault(one).Month);
             await heads.ReadAsync(visit, grown.Select(one => one.Organization), hasHistory: true);
-            foreach (var one in questions) _asked[one] = new(now, Stopwatch.GetTimestamp(), MonthOf(one));
+            foreach (var one in questions) _asked[one] = new(now, Clock.GetTimestamp(), MonthOf(one));
 
             int MonthOf(Question question) => months.GetValueOrDefault(question.Organization);
         }

@@ -11,8 +11,8 @@ internal sealed class WitnessingFeature : IFeature
         .Service<Mirror>().Service<MirrorSpace>().Service<Cosigning>().Service<HandedManifests>()
         .Service<OwnStatusLists>().Service<WitnessedLists>().Service<StatusPeers>()
         .VisitStep<MirrorVisit>()
-        .Worker<Keeping>().Worker<WitnessAsking>().Worker<HeadChecks>().Worker<ConflictReports>()
-        .Worker<WitnessingUpkeep>()
+        .Job<Keeping>().Job<WitnessAsking>().Job<HeadChecks>().Job<ConflictReports>()
+        .Job<WitnessingUpkeep>().Hosted<WitnessingUpkeep>()
         .Table<MirroredBookRow>("network_mirrored_books", TableOwner.Nobody, books =>
         {
             books.HasKey(row => new { row.Organization, row.Key });

@@ -1,23 +1,23 @@
 using System.Diagnostics.Metrics;
-using Growr.Features.Core.Work;
 using Growr.Features.Network.Gossip;
+using Microsoft.Extensions.Hosting;
 
 namespace Growr.Features.Network.Witnessing;
 
 /// <summary>Serves a mirror's books from the start. Each round it drops those of blocked nodes, and measures.</summary>
-internal sealed class WitnessingUpkeep(Gate gate, OwnNetwork network, MirrorSpace space, NodeStandings standings)
-    : NetworkWorker(gate.Node, network, "Upkeep of witnessing")
+internal sealed class WitnessingUpkeep(
+    GrowrNode node, OwnNetwork network, MirrorSpace space, NodeStandings standings, StatusPeers peers,
+    Witnesses witnesses, NetworkMetrics metrics)
+    : NetworkJob<WholeNode>(node, network, "witnessing"), IHostedService
 {
-    private const string Line = "upkeep";
-
     // Null on the members of a cluster that do not visit, so that an alarm is raised once.
     private volatile WitnessingStatus? _status;
 
-    public override async Task StartAsync(CancellationToken cancellationToken)
+    public async Task StartAsync(CancellationToken cancellationToken)
     {
         if (!Network.IsOn) return;
-        Node.Verifiers.Foreign.Peers = gate.Get<StatusPeers>();
-        standings.Changed += () => Wake(Line);
+        Node.Verifiers.Foreign.Peers = peers;
+        standings.Changed += () => Wake(default);
         Gauge("mirror.used", "By", "Space that mirrored books take.", now => now.Mirror?.UsedBytes);
         Gauge("mirror.limit", "By", "Space that mirrored books may take.", now => now.Mirror?.BytesMax);
         Gauge("mirror.stopped", null, "Organizations whose books are not copied for lack of room.",
@@ -29,27 +29,25 @@ internal sealed class WitnessingUpkeep(Gate gate, OwnNetwork network, MirrorSpac
         if (Network.Settings.IsMirror) await space.ServeAllAsync();
     }
 
-    public override Task StopAsync(CancellationToken cancellationToken)
+    public Task StopAsync(CancellationToken cancellationToken)
     {
         Node.Verifiers.Foreign.Peers = null;
-        return base.StopAsync(cancellationToken);
+        return Task.CompletedTask;
     }
 
-    public override Task<WorkerActor.Wake[]> FindAsync() => Task.FromResult<WorkerActor.Wake[]>([new(Line)]);
-
-    protected override async Task<TimeSpan?> RunAsync(string line, CancellationToken stop)
+    public override async Task<Next> RunAsync(WholeNode key, CancellationToken stop)
     {
         if (Network.VisitsHere)
         {
             await standings.ReviewAsync();
             await space.DropBlockedAsync();
         }
-        _status = Network.VisitsHere ? await gate.Get<Witnesses>().StatusAsync() : null;
-        return Network.Settings.VisitEvery;
+        _status = Network.VisitsHere ? await witnesses.StatusAsync() : null;
+        return NextRound;
     }
 
     private void Gauge(string name, string? unit, string description, Func<WitnessingStatus, long?> read) =>
-        gate.Get<NetworkMetrics>().Meter.CreateObservableGauge(
+        metrics.Meter.CreateObservableGauge(
             $"growr.network.{name}",
             IEnumerable<Measurement<long>> () => _status is { } now && read(now) is { } value ? [new(value)] : [],
             unit,

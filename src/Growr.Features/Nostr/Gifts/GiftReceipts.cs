@@ -13,7 +13,7 @@ internal sealed class GiftReceipts(
     public async Task HearAsync(BookedCapital capital, CancellationToken stop)
     {
         if (capital.Entry.Row.Kind == FundingKind.Donation && await store.DoAsync(db => StoreAsync(db, capital)))
-            courier.Wake(Courier.LineOf(capital.Tenant, isForGivers: true));
+            courier.Wake(new(capital.Tenant, IsForGivers: true));
     }
 
     private async Task<bool> StoreAsync(AccountsDb db, BookedCapital capital)

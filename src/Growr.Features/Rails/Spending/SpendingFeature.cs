@@ -15,7 +15,7 @@ internal sealed class SpendingFeature : IFeature
         .Service<SpendingStore>().Service<SpendReconciler>().Service<SpendFees>().Service<SpendingHolds>()
         .Service<Payees>().Service<PayoutDrafts>().Service<PayoutSender>().Service<SpendingMetrics>()
         .Service<WalletTargets>().SightingListener<SpendListener>()
-        .Worker<PayoutWorker>().Exported<SpendsFile>()
+        .Job<PayoutWorker>().Exported<SpendsFile>()
         .Table<PayoutRow>("wallet_payouts", TableOwner.Organization,
             table => table.HasKey(row => new { row.TenantId, row.Key }))
         .Table<SpendRow>("wallet_spends", TableOwner.Organization, table =>

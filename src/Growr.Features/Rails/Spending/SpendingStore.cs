@@ -7,7 +7,10 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Features.Rails.Spending;
 
 /// <summary>One rail of one organization, with all the wallets that it has had there.</summary>
-internal sealed record SpendingRail(TenantId Tenant, IWatchedRail Kind);
+internal sealed record SpendingRail(TenantId Tenant, IWatchedRail Kind) : ITenantKey
+{
+    public override string ToString() => $"{Tenant}/{Kind.Name}";
+}
 
 /// <summary>A payout as its events have it, with its row.</summary>
 internal sealed record KnownPayout(PayoutRow Row, WalletPayoutView View)

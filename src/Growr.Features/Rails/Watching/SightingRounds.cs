@@ -4,44 +4,52 @@ using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Features.Rails.Watching;
 
-/// <summary>One round of an organization's watched money: events make sightings due, and these are looked at.</summary>
+/// <summary>Books what wallets have seen. It speaks to no rail, so a silent rail delays no booking.</summary>
 internal sealed class SightingRounds(
     GrowrNode node, Wallets wallets, AccountsStore store, SightingErrands errands,
-    IEnumerable<ISightingListener> listeners, TextWriter log)
+    IEnumerable<ISightingListener> listeners, ILogger<SightingRounds> log)
+    : DueQueue<TenantId, SightingRow>("wallet-bookings", AtOnceMax, store, node.Settings.Clock)
 {
     public const string Follower = "wallets";
 
     private readonly JournalFollower _journal = new(node, store, Follower);
 
-    public async Task<TimeSpan?> RunAsync(TenantId tenant, CancellationToken stop)
-    {
-        var hasMore = await _journal.NextAsync(tenant, async events =>
+    public override bool IsOn => wallets.Offered is not [];
+
+    public override IReadOnlyCollection<string> Kinds { get; } =
+        [EntityKinds.Arrivals, EntityKinds.Payments, EntityKinds.Funding];
+
+    protected override Task<bool> CollectAsync(TenantId tenant, CancellationToken stop) =>
+        _journal.NextAsync(tenant, async events =>
         {
             foreach (var stored in events)
                 if (await ReversedReferenceAsync(stored) is { } reference)
                     await Task.WhenAll(listeners.Select(one => one.HearOfReversalAsync(tenant, reference)));
             return ChangeFor(events);
         });
-        var (now, offered) = (node.Now, wallets.Offered.Select(kind => kind.Name).ToList());
-        // What is taken back goes first, because it makes room for what replaces it.
-        var next = await store.DoAsync(db => db.SightingsOf(tenant).AsNoTracking()
-            .Where(row => row.DueAt != null && offered.Contains(row.Provider))
-            .OrderBy(row => row.DueAt).ThenBy(row => row.State == SightState.Confirmed).ThenBy(row => row.At)
-            .Take(AtOnceMax).ToListAsync(stop));
-        foreach (var row in next.Where(row => row.DueAt <= now))
+
+    // What is taken back goes first, because it makes room for what replaces it.
+    protected override IOrderedQueryable<SightingRow> Rows(AccountsDb db, TenantId tenant)
+    {
+        var offered = wallets.Offered.Select(kind => kind.Name).ToList();
+        return db.SightingsOf(tenant).Where(row => offered.Contains(row.Provider))
+            .OrderBy(row => row.DueAt).ThenBy(row => row.State == SightState.Confirmed).ThenBy(row => row.At);
+    }
+
+    protected override async Task WorkAsync(TenantId tenant, List<SightingRow> due, CancellationToken stop)
+    {
+        foreach (var row in due)
             await LookAsync(row, stop);
-        return hasMore ? TimeSpan.Zero
-            : next is [{ DueAt: { } due }, ..] ? Worker.Until(due, now)
-            : Timeout.InfiniteTimeSpan;
     }
 
     /// <summary>Does what is open for an arrival now, so that a caller sees its receipt and its list.</summary>
     public async Task LookAsync(EntityId id)
     {
-        if (await store.DoAsync(db => MakeDueAsync(db, id)) is { } row)
+        if (await Store.DoAsync(db => MakeDueAsync(db, id)) is { } row)
             await LookAsync(row, node.Stopping);
     }
 
@@ -56,20 +64,17 @@ internal sealed class SightingRounds(
         catch (Exception fault) when (!stop.IsCancellationRequested)
         {
             if (!read.IsDelayed)
-                await log.WriteLineAsync($"growr: {read.Entity()} waits and is tried again ({fault.GetType().Name})");
+                log.LogWarning(fault, "{Entity} waits and is tried again", read.Entity());
         }
-        await store.DoAsync(async db =>
+        DateTimeOffset? again = arrival is null or { Doubt: ArrivalDoubt.NoRate } ? Now + MobileMoney.RetryAfter : null;
+        await StoreNextAsync(read, (_, row) => row.DueAt = again, anyway: row =>
         {
-            var row = (await db.Sightings.FindAsync(read.TenantId, read.Key))!;
             (row.IsDelayed, row.IsListed) = (arrival is null, arrival is not { Doubt: null, Wish: null });
             if (arrival is not null)
                 (row.ProjectKey, row.LoanKey, row.IntentId) =
                     (purpose?.ProjectKey.Value, purpose?.LoanKey?.Value, purpose?.IntentId?.Value);
-            // If it has changed meanwhile, this look may be the older one.
-            row.DueAt = row.Version++ != read.Version ? DateTimeOffset.UnixEpoch
-                : arrival is null or { Doubt: ArrivalDoubt.NoRate } ? node.Now + RailRounds.AfterFault
-                : null;
-            return row.LookedAt = node.Now;
+            // A row that has changed meanwhile stays due, because this look may be the older one.
+            (row.DueAt, row.LookedAt) = (DateTimeOffset.UnixEpoch, Now);
         });
     }
 

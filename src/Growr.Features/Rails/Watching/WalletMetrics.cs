@@ -5,24 +5,31 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Features.Rails.Watching;
 
 /// <summary>What watched rails need people for, in the organizations that live here.</summary>
-internal sealed class WalletMetrics : IDisposable
+internal sealed class WalletMetrics : Job<WholeNode>
 {
     private readonly GrowrNode _node;
     private readonly AccountsStore _store;
+    private readonly Wallets _wallets;
     private volatile int _silent, _unmatched, _delayed;
 
-    public WalletMetrics(GrowrNode node, AccountsStore store)
+    public WalletMetrics(GrowrNode node, AccountsStore store, Wallets wallets, IMeterFactory meters)
+        : base("wallet-metrics")
     {
-        (_node, _store) = (node, store);
-        Meter.CreateObservableGauge("growr.wallets.silent", () => _silent, null, "Rails that are not being read.");
-        Meter.CreateObservableGauge("growr.wallets.unmatched", () => _unmatched, null, "Payments that need an admin.");
-        Meter.CreateObservableGauge("growr.wallets.delayed", () => _delayed, null, "Payments whose booking fails.");
+        (_node, _store, _wallets) = (node, store, wallets);
+        var meter = meters.Create("Growr.Wallets");
+        meter.CreateObservableGauge("growr.wallets.silent", () => _silent, null, "Rails that are not being read.");
+        meter.CreateObservableGauge("growr.wallets.unmatched", () => _unmatched, null, "Payments that need an admin.");
+        meter.CreateObservableGauge("growr.wallets.delayed", () => _delayed, null, "Payments whose booking fails.");
     }
 
-    public Meter Meter { get; } = new("Growr.Wallets");
+    // Without an offered rail it raises the alarm for wallets that nobody reads. Another member may connect one.
+    public override bool IsOn => _wallets.AreInUse || _node.Settings.Member is not null;
 
-    public async Task MeasureAsync(List<string> offered)
+    public override async Task<Next> RunAsync(WholeNode key, CancellationToken stop)
     {
+        if (!await _wallets.FindUseAsync())
+            return Next.Done;
+        var offered = _wallets.Offered.Select(kind => kind.Name).ToList();
         var here = _node.Organizations.Select(one => one.Id).Where(_node.Serves).Select(id => id.Value).ToList();
         (_silent, _unmatched, _delayed) = await _store.DoAsync(async db =>
         {
@@ -35,7 +42,6 @@ internal sealed class WalletMetrics : IDisposable
             return (silent.DistinctBy(row => (row.TenantId, row.Provider)).Count(),
                 await listed.CountAsync(row => !row.IsDelayed), await listed.CountAsync(row => row.IsDelayed));
         });
+        return Next.Done;
     }
-
-    public void Dispose() => Meter.Dispose();
 }

@@ -1,4 +1,5 @@
 using Growr.Actors.Rails;
+using Growr.Features.Core.Work;
 
 namespace Growr.Features.Rails.Watching;
 
@@ -120,7 +121,7 @@ internal sealed class PlaceCodeRow
 /// The last sighting of one payment, which is stored with the cursor. Its <see cref="Arrival"/> is told from here, so
 /// one that cannot answer loses nothing and holds up no other.
 /// </summary>
-internal sealed class SightingRow
+internal sealed class SightingRow : IVersionedRow
 {
     public required string TenantId { get; init; }
     public required string Key { get; init; }
@@ -169,4 +170,6 @@ internal sealed class SightingRow
     public TokenAmount Tokens() => new(Token, Units, Digits);
 
     public void MakeDue() => (DueAt, Version) = (DateTimeOffset.UnixEpoch, Version + 1);
+
+    public object[] PrimaryKey() => [TenantId, Key];
 }

@@ -15,7 +15,10 @@ internal sealed class Wallets(IEnumerable<IWatchedRail> rails, AccountsStore sto
     public IReadOnlyList<IWatchedRail> Offered { get; } = [.. rails.Where(rail => rail.IsOffered)];
 
     /// <summary>Whether a rail is offered, or was connected while this node or another member offered it.</summary>
-    public bool AreInUse { get => field || Offered is not []; set; }
+    public bool AreInUse { get => field || Offered is not []; private set; }
+
+    /// <summary>Brings <see cref="AreInUse"/> up to date.</summary>
+    public async Task<bool> FindUseAsync() => AreInUse = AreInUse || await store.DoAsync(db => db.Wallets.AnyAsync());
 
     public static RefusedError NoWallet =>
         new(Codes.RailUnavailable, "No wallet is connected for this. Two admins can connect one under Wallets.");

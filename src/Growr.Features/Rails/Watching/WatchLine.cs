@@ -1,5 +1,6 @@
 using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Features.Rails.Watching;
 
@@ -9,7 +10,7 @@ namespace Growr.Features.Rails.Watching;
 /// </summary>
 internal sealed class WatchLine(
     GrowrNode node, Wallets wallets, WalletAddresses addresses, AccountsStore store,
-    IEnumerable<ISightingListener> listeners, TextWriter log)
+    IEnumerable<ISightingListener> listeners, ILogger<WalletPolls> log)
 {
     private readonly Dictionary<string, WatchedPlace> _places = [];
     private readonly PriorityQueue<string, DateTimeOffset> _ending = new();
@@ -125,8 +126,7 @@ internal sealed class WatchLine(
 
     private async Task NoteAsync(WalletRow read, string trouble, Exception fault)
     {
-        await log.WriteLineAsync(
-            $"growr: {read.Provider} of {read.TenantId} waits: {trouble} ({fault.GetType().Name})");
+        log.LogWarning(fault, "{Provider} of {Organization} waits: {Trouble}", read.Provider, read.TenantId, trouble);
         await store.DoAsync(async db =>
         {
             var line = await FindAsync(db, read);

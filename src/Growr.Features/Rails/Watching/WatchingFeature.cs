@@ -14,11 +14,12 @@ internal sealed class WatchingFeature : IFeature
     public void AddTo(NodeBuilder node) => node
         .Entity<AddressCounter, TakeAddress, AddressTaken>(AddressCounter.Kind).Messages(WatchWire.Types)
         .Settings(new Explorers([]))
-        .Service<Wallets>().Service<WalletProposals>().Service<WalletStates>().Service<WalletMetrics>()
+        .Service<Wallets>().Service<WalletProposals>().Service<WalletStates>()
         .Service<PayPlaces>().Service<WalletAddresses>().Service<WatchedSources>()
-        .Service<SightingRounds>().Service<SightingErrands>().Service<Bookings>().Service<HandEntries>()
+        .Service<SightingErrands>().Service<Bookings>().Service<HandEntries>()
         .Service<WatchedMoney>()
-        .Worker<WalletWatcher>().Exported<WalletsFile>()
+        .Job<WalletWatcher>().Job<WalletPolls>().Job<SightingRounds>().Job<WalletMetrics>()
+        .BeforeServing(on => on.Get<Wallets>().FindUseAsync()).Exported<WalletsFile>()
         .Table<WalletRow>("wallets", TableOwner.Organization, table =>
         {
             table.HasKey(row => new { row.TenantId, row.Provider, row.Number });

@@ -13,6 +13,7 @@ using Growr.Node.Custody;
 using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Diagnostics;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Growr.Host.Tests.Features.Accounts;
 
@@ -48,7 +49,7 @@ public sealed class EqualWorkTests : IAsyncLifetime
         var (doors, commands) = (new AttemptLimits(_store, clock), new DoneCommands(keys, clock));
         _hasher = new SecretHasher(keys);
         _users = new UserAccounts(_store, keys, _hasher, doors, codes, commands, _ => false, clock);
-        var outbox = new Outbox(IdleActors.System, _store, _users, codes, [], _ => "", clock, TextWriter.Null);
+        var outbox = new Outbox(_store, _users, codes, [], _ => "", clock, NullLogger<Outbox>.Instance);
         _logins = new Logins(_store, keys, _users, new SecondFactors(_store, keys, _users, doors, commands, clock), new PhoneCodes(_store, _users, doors, outbox, codes, clock), _hasher, doors, null!, _ => false, clock);
         _invitations = new Invitations(_store, keys, _users, doors, outbox, codes, clock);
         foreach (var type in (UserType[])[UserType.Borrower, UserType.OriginatorAdmin])
@@ -116,7 +117,7 @@ public sealed class EqualWorkTests : IAsyncLifetime
     [InlineData(UserType.OriginatorAdmin)]
     public async Task Asking_for_a_code_costs_the_same_whoever_is_there(UserType type)
     {
-        using var outbox = new Outbox(IdleActors.System, _store, _users, _codes, [new FakePost(), new FakePost { Channel = Channel.Email }], _ => "", TimeProvider.System, TextWriter.Null);
+        using var outbox = new Outbox(_store, _users, _codes, [new FakePost(), new FakePost { Channel = Channel.Email }], _ => "", TimeProvider.System, NullLogger<Outbox>.Instance);
         var invitations = new Invitations(_store, _accountKeys, _users, new AttemptLimits(_store, TimeProvider.System), outbox, _codes, TimeProvider.System);
         var nobody = await AskedAsync("nobody");
         foreach (var who in (string[])["invited", "active", "blocked"]) Assert.Equal((who, nobody), (who, await AskedAsync(who)));

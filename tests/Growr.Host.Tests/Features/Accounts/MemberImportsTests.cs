@@ -34,8 +34,7 @@ public sealed class MemberImportsTests
     {
         await using var world = await PostedWorld.OpenAsync();
         var user = (await TakeAsync(world, Member(Phone, "7"), invites: true)).User!;
-        using var retention =
-            new Retention(IdleActors.System, world.Store, world.Members, () => true, world.Clock, TextWriter.Null);
+        var retention = new Retention(world.Store, world.Members, () => true, world.Clock);
         world.Clock.Now += Invitation.Lifetime + Retention.InvitationKept;
         await retention.CleanAsync();
         Assert.Equal(new Membership("7", null, null), (await world.Users.FindAsync(user.Id))!.Membership);
@@ -51,8 +50,7 @@ public sealed class MemberImportsTests
         await using var world = await PostedWorld.OpenAsync();
         var user = (await world.InviteAsync("i1", Phone)).User;
         await new Subjects(world.Store, world.Keys).NoteAsync(PostedWorld.Coop, "did:key:zAmina", user.Id);
-        using var retention =
-            new Retention(IdleActors.System, world.Store, world.Members, () => true, world.Clock, TextWriter.Null);
+        var retention = new Retention(world.Store, world.Members, () => true, world.Clock);
         world.Clock.Now += Invitation.Lifetime + Retention.InvitationKept;
         await retention.CleanAsync();
         var left = (await world.Users.FindAsync(user.Id))!;

@@ -4,6 +4,7 @@ using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core;
 using Growr.Host.Tests.Features.Accounts.Delivery;
+using Growr.Host.Tests.Support;
 using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Features.Accounts;

@@ -3,7 +3,6 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Host.Tests.Features.Accounts.Delivery;
-using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
@@ -18,8 +17,7 @@ public sealed class RetentionTests
         await using var world = await PostedWorld.OpenAsync();
         var (late, came) = ((await world.InviteAsync("i1")).User, (await world.InviteAsync("i2", "+254700000002")).User);
         Assert.IsType<Answer<User>.Granted>(await world.Users.RegisterAsync(Contact.Phone("+254700000002")!, [UserType.Borrower], world.Code(came, "i2"), "4829", Attempt.New()));
-        using var retention =
-            new Retention(IdleActors.System, world.Store, world.Members, () => true, world.Clock, TextWriter.Null);
+        var retention = new Retention(world.Store, world.Members, () => true, world.Clock);
         world.Clock.Now += Invitation.Lifetime + Retention.InvitationKept - TimeSpan.FromSeconds(1);
         await retention.CleanAsync();
         Assert.Equal(UserStatus.Invited, (await world.RowAsync(late)).Status);
@@ -44,15 +42,17 @@ public sealed class RetentionTests
     public async Task A_member_cleans_up_only_once_it_is_in_charge()
     {
         await using var world = await PostedWorld.OpenAsync();
-        var (late, asked, isInCharge) = ((await world.InviteAsync("i1")).User, 0, false);
+        var (late, clock, isInCharge) = ((await world.InviteAsync("i1")).User, new TestClock(), false);
         world.Clock.Now += Invitation.Lifetime + Retention.InvitationKept;
-        using var retention = new Retention(IdleActors.System, world.Store, world.Members, () => ++asked > 0 && isInCharge, world.Clock, TextWriter.Null);
-        await retention.BeginAsync();
-        await TestCluster.UntilAsync(() => asked > 1);
+        var retention = new Retention(world.Store, world.Members, () => isInCharge, world.Clock);
+        var scheduler = BareScheduler.On(clock);
+        await using var running = scheduler.Start(retention);
+        await scheduler.IdleAsync();
         Assert.Equal(UserStatus.Invited, (await world.RowAsync(late)).Status);
         isInCharge = true;
-        await TestCluster.UntilAsync(async () => (await world.RowAsync(late)).Status == UserStatus.Left);
-        await retention.StopAsync(CancellationToken.None);
+        clock.Advance(TimeSpan.FromSeconds(1));
+        await scheduler.IdleAsync();
+        Assert.Equal(UserStatus.Left, (await world.RowAsync(late)).Status);
     }
 
     [Fact]
@@ -68,8 +68,7 @@ public sealed class RetentionTests
             }
             return Task.FromResult(true);
         });
-        using var retention =
-            new Retention(IdleActors.System, world.Store, world.Members, () => true, world.Clock, TextWriter.Null);
+        var retention = new Retention(world.Store, world.Members, () => true, world.Clock);
         await retention.CleanAsync();
         Assert.Equal("open", await world.Store.DoAsync(db => db.Sessions.Select(row => row.Id).SingleAsync()));
         Assert.Equal("of open", await world.Store.DoAsync(db => db.RefreshTokens.Select(row => row.Hash).SingleAsync()));

@@ -70,7 +70,7 @@ internal sealed record EscrowDeal(RegtestChain Chain, WalletOffice Office, Inten
     {
         foreach (var some in Enumerable.Range(0, blocks).Chunk(500))
             await Chain.MineAsync(some.Length);
-        await Office.Gate.Get<EscrowWatcher>().RestAsync(Office.Tenant.Value).WaitAsync(TimeSpan.FromMinutes(2));
+        await Office.Gate.Get<EscrowWatcher>().RunNowAsync(Office.Tenant).WaitAsync(TimeSpan.FromMinutes(2));
         await Office.PollAsync();
         return (await ShownAsync()).Escrow!;
     }

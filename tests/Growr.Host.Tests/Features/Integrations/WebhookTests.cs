@@ -8,7 +8,7 @@ using Growr.Features.Tenancy;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
-using Growr.Node.Storage;
+using Growr.Node.Jobs;
 using Microsoft.AspNetCore.Http;
 using static Growr.Host.Tests.Features.Loans.LendingHouse;
 
@@ -16,7 +16,8 @@ namespace Growr.Host.Tests.Features.Integrations;
 
 public sealed class WebhookTests : IAsyncLifetime
 {
-    private LendingHouse _house = new() { Changed = usual => usual with { AsksLoopback = true } };
+    private LendingHouse _house =
+        new() { Clock = new TestClock(), Changed = usual => usual with { AsksLoopback = true } };
     private WebhookInbox _inbox = null!;
     private int _people;
 
@@ -93,7 +94,7 @@ public sealed class WebhookTests : IAsyncLifetime
         Assert.Equal("loan.approved", (await _inbox.NextAsync()).Type);
         await WaitingAsync(id, waiting => waiting is [{ LastStatus: 410 }]);
         Assert.True((await AskAsync(new ListWebhooks())).Single().IsStopped);
-        await _house.Gate.Get<Webhooks>().FindAsync();
+        await _house.Node.AdvanceAsync(TimeSpan.FromMinutes(1));
         Assert.Equal(1, Gauges.Read(_house.Gate.Get<WebhookMetrics>().Meter, "growr.webhooks.stopped"));
         await CancelAsync(loan);
         _inbox.AnswerWith(_ => 204);
@@ -131,7 +132,8 @@ public sealed class WebhookTests : IAsyncLifetime
         await ApproveAsync(loan);
         await hanging.NextAsync();
         await _inbox.NextAsync();
-        await WaitingAsync(id, waiting => waiting is []);
+        await _house.Gate.Get<WebhookCourier>().RunNowAsync(new(new(_house.Organization), id));
+        Assert.Empty((await AskAsync(new ListWebhookMessages(id))).Edges);
         await WaitingAsync(slow.Id, waiting => waiting is [{ Tries: 1, LastStatus: null }]);
 
         static async Task EndlessAsync(HttpResponse answer) =>
@@ -152,7 +154,7 @@ public sealed class WebhookTests : IAsyncLifetime
         await ApproveAsync(first);
         await WaitingAsync(id, waiting => waiting is [{ Tries: 1 }]);
         await ApproveAsync(second);
-        await RestAsync(id);
+        await _house.Node.IdleAsync();
         Assert.Equal(1, (await AskAsync(new ListWebhookMessages(id))).Edges.Sum(edge => edge.Node.Tries));
         _inbox.AnswerWith(_ => 200);
         await DoAsync("retryWebhook", id, "{ id }");
@@ -188,14 +190,12 @@ public sealed class WebhookTests : IAsyncLifetime
         Assert.Equal(Codes.OrgSuspended, await program.CodeAsync("{ loans { totalCount } }"));
         await _house.Node.Lending.Send(
             new LoanCommands.Cancel(LendingGateway.IdOf(tenant, new(loan)), new("unheard"), new("admin"), "No."));
-        await RestAsync(id);
+        await _house.Node.IdleAsync();
         Assert.Null((await AskAsync(new ListWebhooks())).Single().LastDeliveredAt);
         await _house.Gate.DoAsync(chief, "resume", new ResumeOrganization(tenant, "Paid."));
         await program.DataAsync("{ loans { totalCount } }");
         // Nothing announces a resumption: the regular look finds it, which is a minute away.
-        var webhooks = _house.Gate.Get<Webhooks>();
-        foreach (var due in await webhooks.FindAsync())
-            webhooks.Wake(due.Line, due.Tenant);
+        await _house.Node.AdvanceAsync(TimeSpan.FromMinutes(1));
         Assert.Equal("loan.cancelled", (await _inbox.NextAsync()).Type);
         await WaitingAsync(id, waiting => waiting is []);
     }
@@ -253,7 +253,7 @@ public sealed class WebhookTests : IAsyncLifetime
     {
         await using var server = new PostgresServer();
         await _house.DisposeAsync();
-        _house = new() { Database = await server.NewDatabaseAsync(), Changed = _house.Changed };
+        _house = new() { Database = await server.NewDatabaseAsync(), Changed = _house.Changed, Clock = new TestClock() };
         try
         {
             var (loan, _) = await LoanAsync();
@@ -265,9 +265,9 @@ public sealed class WebhookTests : IAsyncLifetime
             var first = await _inbox.NextAsync();
             await server.StopAsync();
             isAway.SetResult();
-            // Longer than the tables wait for it.
-            await Task.Delay(StorageFaults.GapMax * 1.3, TestContext.Current.CancellationToken);
+            await _house.Node.Get<Scheduler>().IdleAsync();
             await server.ContinueAsync();
+            _house.Clock.Advance(TimeSpan.FromSeconds(5));
             Assert.Equal(first.Id, (await _inbox.NextAsync()).Id);
             await WaitingAsync(id, waiting => waiting is []);
         }
@@ -290,8 +290,6 @@ public sealed class WebhookTests : IAsyncLifetime
         return (await _house.AppliedAsync(borrower, person), borrower);
     }
 
-    private Task RestAsync(string id) => _house.Gate.Get<Webhooks>().RestAsync(id, new(_house.Organization));
-
     private Task<JsonElement> ApproveAsync(string loan) =>
         _house.Admin.DataAsync($$"""mutation { approveLoan(commandId: "a{{loan}}", key: "{{loan}}") { key } }""");
 
@@ -308,13 +306,8 @@ public sealed class WebhookTests : IAsyncLifetime
 
     private async Task WaitingAsync(string id, Func<List<WebhookMessage>, bool> isExpected)
     {
-        for (var looks = 0; ; looks++)
-        {
-            var waiting = (await AskAsync(new ListWebhookMessages(id))).Edges.Select(edge => edge.Node).ToList();
-            if (isExpected(waiting))
-                return;
-            Assert.True(looks < 1_200, $"These wait: {string.Join("; ", waiting)}");
-            await Task.Delay(50, TestContext.Current.CancellationToken);
-        }
+        await _house.Node.IdleAsync();
+        var waiting = (await AskAsync(new ListWebhookMessages(id))).Edges.Select(edge => edge.Node).ToList();
+        Assert.True(isExpected(waiting), $"These wait: {string.Join("; ", waiting)}");
     }
 }

@@ -31,7 +31,7 @@ public sealed class LendingHouse : IAsyncLifetime
 
     public LendingHouse() => _shared = new OnDemand(StartAsync);
 
-    internal DemoClock Clock { get; } = new(new DateTimeOffset(2026, 1, 12, 9, 0, 0, TimeSpan.Zero));
+    internal DemoClock Clock { get; init; } = new(new DateTimeOffset(2026, 1, 12, 9, 0, 0, TimeSpan.Zero));
     internal ApiClient Public { get { _shared.Wait(); return field; } private set; } = null!;
     internal ApiClient Operator { get { _shared.Wait(); return field; } private set; } = null!;
     internal ApiClient Admin { get { _shared.Wait(); return field; } private set; } = null!;

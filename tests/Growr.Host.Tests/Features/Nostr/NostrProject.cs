@@ -87,10 +87,10 @@ internal sealed class NostrProject(NostrHouse house, Lender founded, ProjectKey 
     public async Task RestAsync(int minutes = 0)
     {
         house.Portal.Clock.Advance(TimeSpan.FromMinutes(minutes));
-        await house.Gate.Get<ProfileWorker>().RestAsync(Tenant.Value, Tenant);
+        await house.Gate.Get<ProfileWorker>().RunNowAsync(Tenant);
         await PollAsync();
-        await house.Gate.Get<Courier>().RestAsync(Courier.LineOf(Tenant, isForGivers: false));
-        await house.Gate.Get<Courier>().RestAsync(Courier.LineOf(Tenant, isForGivers: true));
+        await house.Gate.Get<Courier>().RunNowAsync(new(Tenant, IsForGivers: false));
+        await house.Gate.Get<Courier>().RunNowAsync(new(Tenant, IsForGivers: true));
     }
 
     public Task PollAsync() => house.Gate.Get<WalletWatcher>().PollAsync(Tenant);

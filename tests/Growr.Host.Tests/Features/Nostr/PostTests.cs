@@ -1,3 +1,4 @@
+using System.Diagnostics.Metrics;
 using Growr.Actors.Common;
 using Growr.Features.Core;
 using Growr.Features.Nostr;
@@ -113,7 +114,7 @@ public sealed class PostTests(NostrHouse house)
         (await (await project.OfficeAsync()).GetAsync($"office/projects/{project.Key}/posts")).Says(reason);
         Assert.Empty(await project.ListAsync(new GetFeed(project.Key), Caller.Public));
         await courier.FindAsync();
-        Assert.True(Gauges.Read(courier.Meter, "growr.nostr.waiting") > 0);
+        Assert.True(Gauges.Read(house.Gate.Get<IMeterFactory>().Create("Growr.Nostr"), "growr.nostr.waiting") > 0);
 
         await house.Relay.BehaveAsync("honest");
         await project.RestAsync(minutes: 1);

@@ -67,6 +67,10 @@ internal sealed class MomoSim : IAsyncDisposable
 
     public Task ExpireTokensAsync() => SendAsync("expire", new { });
 
+    /// <summary>Waits until every callback that is under way has been answered.</summary>
+    /// <returns>Whether any has ended since the last call.</returns>
+    public async Task<bool> FinishCallbacksAsync() => (await SendAsync("finish", new { })).GetBoolean();
+
     public Task<JsonElement> StateAsync() => SendAsync("state", null);
 
     /// <summary>How many requests were posted to paths with this ending.</summary>

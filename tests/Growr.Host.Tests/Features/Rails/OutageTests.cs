@@ -44,7 +44,7 @@ public sealed class OutageTests(PostgresServer server) : IDisposable
 
         await own.StopAsync();
         var (dialled, reported) = (house.Phone(member).TypeAsync(), ReportAsync(house.Rail.ConfirmationUrl!, member));
-        house.Pass(TimeSpan.FromMinutes(1));
+        house.Portal.Clock.Advance(TimeSpan.FromMinutes(1));
         Assert.StartsWith("END Sorry, this is not possible now. Nothing was changed.", await dialled);
         Assert.Equal(HttpStatusCode.ServiceUnavailable, await reported);
         await own.ContinueAsync();

@@ -94,12 +94,12 @@ public sealed class PayoutGuardTests(PhoneHouse house) : IClassFixture<PhoneHous
         var member = await Lender.BorrowerAsync();
         var payment = await Lender.WaitingPayoutAsync(member);
         await house.Sim.ModeAsync(new { down = true });
-        house.Pass(TimeSpan.FromHours(2));
+        await house.PassAsync(TimeSpan.FromHours(2));
         await Lender.DoAsync(new SendPayout(payment.Key), Lender.SecondAdmin);
         await house.TriedAsync(payment.Key, DateTimeOffset.MinValue);
         await Lender.DoAsync(new BlockUser(member.Id, "The phone was stolen."));
         await house.Sim.ModeAsync(new { down = false });
-        house.Pass(TimeSpan.FromMinutes(10));
+        await house.PassAsync(TimeSpan.FromMinutes(10));
         await house.TriedAsync(payment.Key, house.Portal.Clock.GetUtcNow());
         Assert.Equal(PayoutStatus.Ready, (await Lender.AskAsync(new FindPayout(payment.Key)))!.Status);
 

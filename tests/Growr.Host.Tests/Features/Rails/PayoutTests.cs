@@ -116,7 +116,7 @@ public sealed class PayoutTests
         // This one fetches a token. With it the next order may have arrived; when it has run out, none leaves.
         await house.PayoutAsync((await SendAsync(house)).Item2.Key, IsOver);
         await house.Sim.ModeAsync(new { down = true });
-        house.Pass(TimeSpan.FromHours(hoursDown));
+        await house.PassAsync(TimeSpan.FromHours(hoursDown));
         var (member, payment) = await SendAsync(house);
         await house.UntilAsync(
             async () => await house.Gate.Get<MobileMoney>().ListedAsync(house.Lender.Tenant, EntityKinds.Payouts),

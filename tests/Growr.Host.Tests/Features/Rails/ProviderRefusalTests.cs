@@ -1,3 +1,4 @@
+using System.Diagnostics.Metrics;
 using System.Net.Http.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Rails;
@@ -64,7 +65,7 @@ public sealed class ProviderRefusalTests : IAsyncLifetime
         var asked = await Sim.CountAsync(Questions);
 
         foreach (var days in (int[])[2, 7])
-            await PassAsync(TimeSpan.FromDays(days));
+            await _house.PassAsync(TimeSpan.FromDays(days));
         Assert.Equal(asked, await Sim.CountAsync(Questions));
         await ConnectAsync(("securityCredential", "new"));
 
@@ -96,7 +97,7 @@ public sealed class ProviderRefusalTests : IAsyncLifetime
         var sent = await Sim.CountAsync("paymentrequest");
         PaymentKey[] keys = [first, await SendAsync(), await SendAsync()];
 
-        await PassAsync(TimeSpan.FromMinutes(1));
+        await _house.PassAsync(TimeSpan.FromMinutes(1));
 
         Assert.Equal(sent + 1, await Sim.CountAsync("paymentrequest"));
         foreach (var key in keys)
@@ -153,9 +154,9 @@ public sealed class ProviderRefusalTests : IAsyncLifetime
         var queued = await _house.PayoutAsync(await SendAsync(), one => one.Status == PayoutStatus.Accepted);
         await Sim.ModeAsync(new { payout = "dropped" });
         var dropped = await _house.PayoutAsync(await SendAsync(), one => one.Why == "QUEUE_TIMEOUT");
-        await PassAsync(TimeSpan.Zero);
+        await _house.PassAsync(TimeSpan.Zero);
 
-        await PassAsync(TimeSpan.FromMinutes(16));
+        await _house.PassAsync(TimeSpan.FromMinutes(16));
 
         await _house.PayoutAsync(dropped.Key, one => one.Doubt is not null);
         await _house.UntilAsync(async () => await _house.SimsAsync("callbacks"), calls => calls.Count == 4);
@@ -169,15 +170,15 @@ public sealed class ProviderRefusalTests : IAsyncLifetime
         await UseMomoAsync();
         await Sim.ModeAsync(new { payout = "lost" });
         var lost = await _house.PayoutAsync(await SendAsync(), one => one.Status == PayoutStatus.Accepted);
-        await PassAsync(TimeSpan.FromMinutes(5));
+        await _house.PassAsync(TimeSpan.FromMinutes(5));
         await RefusesAsync(Codes.IllegalState, Lender.DoAsync(new SettlePayout(lost.Key)));
-        await PassAsync(TimeSpan.FromMinutes(11));
+        await _house.PassAsync(TimeSpan.FromMinutes(11));
         Assert.Equal(PayoutDoubt.ProviderSilent, (await Lender.AskAsync(new FindPayout(lost.Key)))!.Doubt);
         Assert.Equal(0, await GaugeAsync("payouts.waiting"));
-        await PassAsync(TimeSpan.FromHours(23));
+        await _house.PassAsync(TimeSpan.FromHours(23));
         await RefusesAsync(Codes.IllegalState, Lender.DoAsync(new SettlePayout(lost.Key)));
         Assert.Equal(1, await GaugeAsync("payouts.waiting"));
-        await PassAsync(TimeSpan.FromHours(1));
+        await _house.PassAsync(TimeSpan.FromHours(1));
         await Lender.DoAsync(new SettlePayout(lost.Key));
 
         await Sim.ModeAsync(new { payout = "ok" });
@@ -203,10 +204,10 @@ public sealed class ProviderRefusalTests : IAsyncLifetime
         var money = await _house.ArrivalAsync(proof, ArrivalStatus.Unmatched);
         await Sim.ModeAsync(new { mute = true });
         await Lender.DoAsync(new ReturnArrival(money.Key));
-        await PassAsync(TimeSpan.Zero);
+        await _house.PassAsync(TimeSpan.Zero);
 
         await Sim.ModeAsync(new { refuse = new { request = "forbidden" } });
-        await PassAsync(TimeSpan.FromMinutes(1));
+        await _house.PassAsync(TimeSpan.FromMinutes(1));
 
         Assert.Equal(ArrivalStatus.Returning, (await Lender.AskAsync(new FindArrival("MPESA", proof)))!.Status);
         await RefusedAsync(RefusalCause.NotAllowed);
@@ -225,7 +226,7 @@ public sealed class ProviderRefusalTests : IAsyncLifetime
         await Lender.DoAsync(new AnnouncePayment(await Lender.LendAsync(member), Kes("60"), Prompt: true));
 
         for (var minute = 0; minute < 3; minute++)
-            await PassAsync(TimeSpan.FromMinutes(1));
+            await _house.PassAsync(TimeSpan.FromMinutes(1));
 
         Assert.Equal(tries, await Sim.CountAsync("processrequest") + await Sim.CountAsync("requesttopay"));
         Assert.Equal(refusals, await GaugeAsync("refusals"));
@@ -269,15 +270,15 @@ public sealed class ProviderRefusalTests : IAsyncLifetime
     [Fact]
     public async Task A_pull_that_fails_is_shown_with_its_first_failure_until_it_works()
     {
-        await PassAsync(TimeSpan.Zero);
+        await _house.PassAsync(TimeSpan.Zero);
         await Sim.ModeAsync(new { refuse = new { query = "internal" } });
-        await PassAsync(TimeSpan.FromMinutes(10));
+        await _house.PassAsync(TimeSpan.FromMinutes(10));
         var first = await RefusedAsync(RefusalCause.NoList);
-        await PassAsync(TimeSpan.FromMinutes(10));
+        await _house.PassAsync(TimeSpan.FromMinutes(10));
         Assert.Equal(first, await RefusedAsync(RefusalCause.NoList));
 
         await Sim.ModeAsync(new { refuse = new { } });
-        await PassAsync(TimeSpan.FromMinutes(10));
+        await _house.PassAsync(TimeSpan.FromMinutes(10));
         Assert.Equal(0, await GaugeAsync("refusals"));
     }
 
@@ -296,23 +297,15 @@ public sealed class ProviderRefusalTests : IAsyncLifetime
         return (await Lender.DoAsync(new SendPayout(payment.Key), Lender.SecondAdmin)).Key;
     }
 
-    private Task PassAsync(TimeSpan time)
-    {
-        _house.Pass(time);
-        return _house.Gate.Get<MobileMoney>().RestAsync(Lender.Tenant.Value, Lender.Tenant);
-    }
-
     private Task<RailRefusal> RefusedAsync(RefusalCause cause) => _house.UntilAsync(
         async () => (await Lender.AskAsync(new ListRails())).SelectMany(rail => rail.Refusals)
             .FirstOrDefault(one => one.Advice == cause.Advice()), _ => true);
 
     private async Task<int?> GaugeAsync(string name)
     {
-        await PassAsync(TimeSpan.Zero);
-        var money = _house.Gate.Get<MobileMoney>();
-        foreach (var line in await money.FindAsync())
-            await money.RestAsync(line.Line, line.Tenant);
-        return Gauges.Read(_house.Gate.Get<RailMetrics>().Meter, $"growr.rails.{name}");
+        await _house.IdleAsync();
+        await _house.Gate.Get<RailMetrics>().RunNowAsync(default);
+        return Gauges.Read(_house.Gate.Get<IMeterFactory>().Create("Growr.Rails"), $"growr.rails.{name}");
     }
 
     private async Task PaidOnceAsync(int payouts) => Assert.Equal(Enumerable.Repeat(1, payouts),

@@ -69,7 +69,7 @@ public sealed class RestoredPayoutTests : IDisposable
             await house.PayAsync(new { amount = 80, msisdn = "254799000001" }), ArrivalStatus.Unmatched);
         // Without a token the order does not leave.
         await house.Sim.ModeAsync(new { down = true });
-        house.Pass(TimeSpan.FromHours(2));
+        await house.PassAsync(TimeSpan.FromHours(2));
         var payment = await house.Lender.DoAsync(new AddDisbursement(unsent));
         await house.Lender.DoAsync(new SendPayout(payment.Key), house.Lender.SecondAdmin);
         await house.TriedAsync(payment.Key, DateTimeOffset.MinValue);
@@ -79,7 +79,7 @@ public sealed class RestoredPayoutTests : IDisposable
         await ToldAsync(house, "received KES 500.00", 1);
         await RestoreAsync(house);
 
-        house.Pass(TimeSpan.FromHours(3));
+        await house.PassAsync(TimeSpan.FromHours(3));
         await house.TriedAsync(payment.Key, house.Portal.Clock.GetUtcNow());
         Assert.Empty(await house.SimsAsync("payouts"));
         await RefusesAsync(Codes.RailUnavailable, house.Lender.DoAsync(new ReturnArrival(stray.Key)));

@@ -4,6 +4,7 @@ using Growr.Features.Core;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
 using Growr.Node.Hosting;
+using Growr.Node.Jobs;
 using Growr.Node.Running;
 using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
@@ -25,7 +26,7 @@ internal sealed class SampleRailFeature : IFeature
         .Messages([new("vouchers.report", typeof(ReportVoucher)), new("vouchers.reported", typeof(VoucherReported))])
         .Table<VoucherRow>("vouchers", TableOwner.Organization,
             row => row.HasKey(one => new { one.TenantId, one.Code }))
-        .Worker<VoucherWorker>()
+        .Job<VoucherJob>()
         .Endpoint<VoucherEndpoint>()
         .Exported<VoucherFile>()
         .AfterRestore("vouchers", (tables, _) => tables.Run("""UPDATE vouchers SET "IsRestored" = true"""));
@@ -81,22 +82,20 @@ internal sealed class VoucherEndpoint(EntityGateway entities) : IEndpoint
     }
 }
 
-internal sealed class VoucherWorker(GrowrNode node, AccountsStore store) : Worker(node, "Vouchers of")
+internal sealed class VoucherJob(GrowrNode node, AccountsStore store) : Job<TenantId>("vouchers")
 {
     private readonly JournalFollower _journal = new(node, store, SampleRailFeature.Kind);
 
     public override IReadOnlyCollection<string> Kinds => [SampleRailFeature.Kind];
 
-    public override bool IsForEveryOrganization => true;
-
-    public override Task<WorkerActor.Wake[]> FindAsync() => Task.FromResult<WorkerActor.Wake[]>([]);
-
-    protected override async Task<TimeSpan?> RunAsync(string line, CancellationToken stop) =>
-        await _journal.NextAsync(new(line), events => Task.FromResult<Func<AccountsDb, Task>?>(db => db.AddRangeAsync(
+    public override async Task<Next> RunAsync(TenantId key, CancellationToken stop) =>
+        await _journal.NextAsync(key, events => Task.FromResult<Func<AccountsDb, Task>?>(db => db.AddRangeAsync(
             events.Where(one => one.Event is VoucherReported)
-                .Select(one => new VoucherRow { TenantId = line, Code = one.Entity.Key }), stop)))
-            ? TimeSpan.Zero
-            : null;
+                .Select(one => new VoucherRow { TenantId = key.Value, Code = one.Entity.Key }), stop)))
+            ? Next.Now
+            : Next.Done;
+
+    protected override IEnumerable<TenantId> WokenBy(TenantId tenant, IEnumerable<TenantId> waiting) => [tenant];
 }
 
 internal sealed class VoucherFile(AccountsStore store) : IExportedFile

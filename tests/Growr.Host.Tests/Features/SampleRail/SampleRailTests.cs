@@ -3,12 +3,13 @@ using System.Net;
 using Growr.Features.Core.Store;
 using Growr.Host.Backup;
 using Growr.Host.Run;
+using Growr.Host.Tests.Features.Tenancy;
 using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
 using Growr.Node.Hosting;
+using Growr.Node.Jobs;
 using Growr.Web.Http;
 using Microsoft.EntityFrameworkCore;
-using Growr.Host.Tests.Features.Tenancy;
-using Growr.Host.Tests.Web.Api;
 using static Growr.Host.Tests.Node.Clustering.TestCluster;
 
 namespace Growr.Host.Tests.Features.SampleRail;
@@ -39,7 +40,8 @@ public sealed class SampleRailTests(PostgresServer server)
 
         foreach (var voucher in (string[])[$"{leaving}/A1", $"{leaving}/A1", $"{leaving}/B2", $"{staying}/C3"])
             (await provider.PostAsync(new Uri(api.Pages, $"vouchers/{voucher}"), null)).EnsureSuccessStatusCode();
-        await UntilAsync(async () => await CountAsync(admin) == 2 && await CountAsync(other) == 1);
+        await api.Gate.Node.IdleAsync();
+        Assert.Equal((2, 1), (await CountAsync(admin), await CountAsync(other)));
 
         using var export = await other.ExportAsync();
         await using var zip = new ZipArchive(new MemoryStream(await export.Content.ReadAsByteArrayAsync()));

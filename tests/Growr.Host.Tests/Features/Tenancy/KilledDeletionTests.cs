@@ -27,7 +27,7 @@ public sealed class KilledDeletionTests : IDisposable
         journal.Run("CREATE TRIGGER stuck BEFORE DELETE ON journal BEGIN SELECT RAISE(ABORT, 'stuck'); END");
         await chief.SuspendAsync(leaves);
         await chief.DataAsync(Delete(leaves, "Leaves"));
-        await first.SaysAsync("could not be removed yet");
+        await first.SaysAsync("The job deletions failed");
         Assert.False(await chief.IsPurgedAsync(leaves));
         await KillAsync(first);
         journal.Run("DROP TRIGGER stuck");

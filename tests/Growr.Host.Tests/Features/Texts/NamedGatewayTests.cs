@@ -224,7 +224,7 @@ public sealed class NamedGatewayTests(PostgresServer server) : IAsyncLifetime
         return RestAsync();
     }
 
-    private Task RestAsync() => _lender.Gate.Get<TextRounds>().RestAsync(_lender.Tenant.Value, _lender.Tenant);
+    private Task RestAsync() => _lender.Gate.Get<TextRounds>().RunNowAsync(_lender.Tenant);
 
     private async Task<User> UserAsync() => (await _lender.Gate.Get<UserAccounts>().FindAsync(_member.Id))!;
 

@@ -104,7 +104,7 @@ public sealed class TextRoundsTests
     /// <summary>What somebody gets once everything is done that is due.</summary>
     private static async Task<List<string>> SentAsync(PhoneHouse house, Member member)
     {
-        await house.Gate.Get<TextRounds>().RestAsync(house.Lender.Tenant.Value, house.Lender.Tenant);
+        await house.Gate.Get<TextRounds>().RunNowAsync(house.Lender.Tenant);
         return house.Inbox.Unread(member.Phone);
     }
 }

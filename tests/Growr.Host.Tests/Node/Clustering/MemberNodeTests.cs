@@ -6,6 +6,7 @@ using Growr.Actors.Tenancy;
 using Growr.Host.Demo;
 using Growr.Host.Tests.Support;
 using Growr.Node.Clustering;
+using Growr.Node.Jobs;
 using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Node.Clustering;
@@ -145,8 +146,8 @@ public sealed class MemberNodeTests(PostgresServer server) : IAsyncDisposable
         var today = home.Dates.DayAt(organization);
         var open = new BusinessDayCommands.OpenDays(BusinessDay.IdOf(tenant), new("first"), Admin, today.AddDays(-3));
         Assert.IsType<Replies.Done>(await home.Entities.Send(open));
-        await using var days = EndOfDayScheduler.Start(next, TextWriter.Null);
-        await days.CaughtUp;
+        await using var days = DayJob.StartAll(next);
+        await next.Get<Scheduler>().IdleAsync();
         Assert.Equal(today.AddDays(-3), await next.Dates.OfAsync(tenant));
         await EndAsync(home);
         await HomeAsync(next, tenant);

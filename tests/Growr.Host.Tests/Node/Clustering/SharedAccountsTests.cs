@@ -69,16 +69,16 @@ public sealed class SharedAccountsTests(PostgresServer server) : IAsyncLifetime
         await _kisumu.Outbox.DeliverDueAsync(Channel.Sms, default);
         (_kisumu.Post.Fault, _kisumu.Post.Hangs) = (null, true);
         await _kisumu.InviteAsync("now", "+254700000002");
-        await _kisumu.Outbox.BeginAsync();
+        await _kisumu.StartOutboxAsync();
         await UntilAsync(() => _kisumu.Post.Tries == 2);
-        await _busia.Outbox.BeginAsync();
+        await _busia.StartOutboxAsync();
         Assert.NotNull(await _busia.Outbox.DeliverDueAsync(Channel.Sms, default));
         Assert.Equal(0, _busia.Post.Tries);
         // It was killed, so to speak.
         _busia.Clock.Now += Outbox.ClaimedFor;
         _busia.Outbox.Wake();
         await UntilAsync(() => _busia.Post.Sent.Count == 1);
-        _busia.Clock.Now += RetryPlan.After(1)!.Value;
+        _busia.Clock.Now += RetryPlan.Pauses.After(1)!.Value;
         _busia.Outbox.Wake();
         await UntilAsync(() => _busia.Post.Sent.Count == 2);
     }

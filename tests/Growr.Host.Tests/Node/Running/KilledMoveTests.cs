@@ -3,6 +3,7 @@ using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Features.Tenancy;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
+using Growr.Node.Jobs;
 using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Node.Running;
@@ -50,8 +51,8 @@ public sealed class KilledMoveTests
         await using var again = await OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path });
         var sandbox = Assert.Single(again.Organizations);
         Assert.InRange((await again.Dates.OfAsync(sandbox.Id))!.Value, first.AddDays(20), to.AddDays(-1));
-        await using var days = EndOfDayScheduler.Start(again, TextWriter.Null);
-        await SandboxDaysTests.ReachedAsync(again, sandbox.Id, to);
+        await using var days = DayJob.StartAll(again);
+        await again.IdleAsync();
         // Opened, moved, and each day closed once.
         Assert.Equal(2 + BusinessDay.CatchUpDaysMax, await SandboxDaysTests.VersionAsync(again, sandbox));
     }

@@ -2,7 +2,9 @@ using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Host.Demo;
 using Growr.Host.Tests.Support;
+using Growr.Node.Jobs;
 using Growr.Node.Running;
+using Growr.Node.Telemetry;
 
 namespace Growr.Host.Tests.Node.Running;
 
@@ -47,8 +49,8 @@ public sealed class SandboxDaysTests
         }
         clock.GoTo(new DateOnly(2028, 3, 5));
         await using var again = await StartAsync(folder, clock);
-        await using var days = EndOfDayScheduler.Start(again, TextWriter.Null);
-        await days.CaughtUp;
+        await using var days = DayJob.StartAll(again);
+        await again.IdleAsync();
         Assert.Equal(new DateOnly(2028, 2, 27), await again.Dates.TodayAsync(still.Id));
         Assert.Equal(
             (new DateOnly(2028, 4, 1), new DateOnly(2028, 3, 5)),
@@ -72,10 +74,11 @@ public sealed class SandboxDaysTests
             await node.DisposeAsync();
             await moving.ContinueWith(_ => { }, TaskScheduler.Default);
         }
-        await using var again = await StartAsync(folder, clock);
+        await using var again = await OwnNode.StartAsync(
+            new NodeSettings { DataFolder = folder.Path, Clock = clock, Log = new NodeLog(log) });
         Assert.True(await again.Dates.OfAsync(sandbox.Id) < to, "It was cut short.");
-        await using var days = EndOfDayScheduler.Start(again, log);
-        await ReachedAsync(again, sandbox.Id, to);
+        await using var days = DayJob.StartAll(again);
+        await again.IdleAsync();
         Assert.Equal(to, await again.Dates.TodayAsync(sandbox.Id));
         Assert.Contains("Trial (sandbox): its date goes on from", log.ToString(), StringComparison.Ordinal);
     }
@@ -144,14 +147,6 @@ public sealed class SandboxDaysTests
             "loans of Trial (sandbox)",
             (await InProcess.RunAsync("book", "key", "loans", "--data", folder.Path)).Output
         );
-    }
-
-    /// <summary>Waits until a date is where it was to go.</summary>
-    internal static async Task ReachedAsync(GrowrNode node, TenantId sandbox, DateOnly to)
-    {
-        using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(60));
-        while (await node.Dates.OfAsync(sandbox) < to)
-            await Task.Delay(10, deadline.Token);
     }
 
     private static Task<GrowrNode> StartAsync(TestFolder folder, TimeProvider clock) =>

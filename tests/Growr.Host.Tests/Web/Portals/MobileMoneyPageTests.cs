@@ -76,7 +76,7 @@ public sealed class MobileMoneyPageTests(Chromium chromium)
             await house.Sim.ModeAsync(new { result });
             await house.PayOutAsync(await lender.SignedAsync());
         }
-        await house.Gate.Get<MobileMoney>().RestAsync(lender.Tenant.Value, lender.Tenant);
+        await house.Gate.Get<MobileMoney>().RunNowAsync(lender.Tenant);
         await admin.GoAsync("office");
         Assert.Contains("M-Pesa: Akaunti inayolipa haina pesa", await admin.TextAsync());
         Assert.Contains("Namba hii haiwezi kupokea", await admin.TextAsync());

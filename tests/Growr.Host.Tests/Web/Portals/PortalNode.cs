@@ -18,7 +18,7 @@ internal sealed class PortalNode : IAsyncDisposable
     private Guests? _guests;
     private bool _isServing = true;
 
-    public DemoClock Clock { get; } = new(new DateTimeOffset(2026, 1, 12, 9, 0, 0, TimeSpan.Zero));
+    public DemoClock Clock { get; private init; } = null!;
 
     public GrowrNode Node { get; private set; } = null!;
 
@@ -30,9 +30,9 @@ internal sealed class PortalNode : IAsyncDisposable
     public TestLog Log { get; } = new();
 
     public static async Task<PortalNode> StartAsync(
-        Func<NodeSettings, NodeSettings>? changed = null, NodeFeatures? features = null)
+        Func<NodeSettings, NodeSettings>? changed = null, NodeFeatures? features = null, DemoClock? clock = null)
     {
-        var made = new PortalNode();
+        var made = new PortalNode { Clock = clock ?? new(new DateTimeOffset(2026, 1, 12, 9, 0, 0, TimeSpan.Zero)) };
         var settings = new NodeSettings
         {
             DataFolder = made._folder.Path,

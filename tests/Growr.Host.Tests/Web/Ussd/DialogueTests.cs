@@ -49,7 +49,7 @@ public sealed class DialogueTests(PhoneHouse house) : IClassFixture<PhoneHouse>
         Assert.StartsWith("CON Your papers", await phone.TypeAsync("7", "1"));
         Assert.Equal("END Not understood. Please dial again.", await phone.TypeAsync("7", "", "1*1"));
         phone = await house.DialAsync(member);
-        house.Pass(TimeSpan.FromSeconds(180));
+        await house.PassAsync(TimeSpan.FromSeconds(180));
         Assert.StartsWith("END This session has ended.", await phone.TypeAsync("1"));
     }
 

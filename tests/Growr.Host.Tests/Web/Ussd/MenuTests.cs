@@ -35,7 +35,7 @@ public sealed class MenuTests(CashPhoneHouse house) : IClassFixture<CashPhoneHou
         Assert.StartsWith("CON The two PINs differ.", await phone.TypeAsync("5938", "5939"));
         Assert.Equal("END Goodbye.", await phone.TypeAsync(Pin, Pin, "2"));
         Assert.Equal(UserStatus.Invited, (await Lender.AskAsync(new GetUser(member.Id)))!.Status);
-        house.Pass(TimeSpan.FromMinutes(11));
+        await house.PassAsync(TimeSpan.FromMinutes(11));
         phone = house.Phone(member);
         Assert.StartsWith("CON Done, Wilhelmina N. You are registered.", await phone.TypeAsync(code, Pin, Pin, "1"));
         Assert.StartsWith("CON Hello Wilhelmina N\n1 My loan", await phone.TypeAsync("1"));

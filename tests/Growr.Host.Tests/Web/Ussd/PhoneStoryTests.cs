@@ -40,7 +40,7 @@ public sealed partial class PhoneStoryTests(PhoneHouse house) : IClassFixture<Ph
         await PayAsync(await DialAsync("paybill", Pin, "1", "1", "0", "0", "2", "1", "1"));
         await PassAsync(31, "is due today");
         await DialAsync("your phone asks you", Pin, "2", "1", "3");
-        house.Pass(TimeSpan.FromSeconds(5));
+        await house.PassAsync(TimeSpan.FromSeconds(5));
         await ReadAsync("received");
         await PassAsync(28, "is due on");
         await PayAsync(await DialAsync("paybill", Pin, "1", "3", "1", "1"));
@@ -84,7 +84,7 @@ public sealed partial class PhoneStoryTests(PhoneHouse house) : IClassFixture<Ph
     private async Task PassAsync(int days, string reminder)
     {
         await house.Portal.PassAsync(days);
-        house.Pass(TimeSpan.Zero);
+        await house.PassAsync(TimeSpan.Zero);
         _told.Append($"\n[{house.Portal.Clock.Today:O}]\n");
         await ReadAsync(reminder);
     }

@@ -26,7 +26,7 @@ public sealed class OutboxTests
             world.Clock.Now = next;
         }
         Assert.Equal([1, 6, 36, 156, 396], dues[..5]);
-        Assert.Equal((5, RetryPlan.TriesMax), ((int)TimeSpan.FromMinutes(dues[^1]).TotalDays, world.Post.Tries));
+        Assert.Equal((5, RetryPlan.Pauses.TriesMax), ((int)TimeSpan.FromMinutes(dues[^1]).TotalDays, world.Post.Tries));
         Assert.Contains("given up", world.Log.ToString(), StringComparison.Ordinal);
         Assert.DoesNotContain("254700000001", world.Log.ToString(), StringComparison.Ordinal);
     }
@@ -147,7 +147,7 @@ public sealed class OutboxTests
     {
         var world = await PostedWorld.OpenAsync();
         world.Post.Hangs = true;
-        await world.Outbox.BeginAsync();
+        await world.StartOutboxAsync();
         await world.InviteAsync("i1");
         await world.Post.Begun.Task.WaitAsync(TimeSpan.FromSeconds(30));
         await world.DisposeAsync();
@@ -159,7 +159,7 @@ public sealed class OutboxTests
     {
         await using var world = await PostedWorld.OpenAsync(sendsMail: true);
         world.Mail.Hangs = true;
-        await world.Outbox.BeginAsync();
+        await world.StartOutboxAsync();
         await world.InviteAsync("i1", "amina@coop.example");
         await world.Mail.Begun.Task.WaitAsync(TimeSpan.FromSeconds(30));
         await world.InviteAsync("i2");
@@ -171,7 +171,7 @@ public sealed class OutboxTests
     {
         await using var world = await PostedWorld.OpenAsync(sendsMail: true);
         world.Mail.Slow = "amina@coop.example";
-        await world.Outbox.BeginAsync();
+        await world.StartOutboxAsync();
         await world.InviteAsync("i1", "amina@coop.example");
         await world.Mail.Begun.Task.WaitAsync(TimeSpan.FromSeconds(30));
         await world.InviteAsync("i2", "bea@coop.example");
@@ -184,7 +184,7 @@ public sealed class OutboxTests
     {
         var away = new Away();
         await using var world = await PostedWorld.OpenAsync(interceptor: away);
-        await world.Outbox.BeginAsync();
+        await world.StartOutboxAsync();
         away.IsAway = true;
         world.Outbox.Wake();
         await away.Met.Task.WaitAsync(TimeSpan.FromSeconds(30));

@@ -35,8 +35,8 @@ internal sealed class PostedWorld : IAsyncDisposable
         var doors = new AttemptLimits(store, Clock);
         var commands = new DoneCommands(keys, Clock);
         Users = new UserAccounts(store, keys, _hasher, doors, _codes, commands, _ => false, Clock);
-        Outbox = new Outbox(IdleActors.System, store, Users, _codes, sendsMail ? [Post, Mail] : [Post],
-            _ => "Ahero", Clock, Log);
+        Outbox = new Outbox(store, Users, _codes, sendsMail ? [Post, Mail] : [Post],
+            _ => "Ahero", Clock, Log.For<Outbox>());
         Phones = new PhoneCodes(store, Users, doors, Outbox, new OneTimeCodes(new TenantKeys(_keys), "sign-in"), Clock);
         Invitations = new Invitations(store, keys, Users, doors, Outbox, _codes, Clock);
         Imports = new MemberImports(store, keys, Users, Outbox, _codes, Clock);
@@ -54,7 +54,7 @@ internal sealed class PostedWorld : IAsyncDisposable
     public SetClock Clock { get; } = new();
     public FakePost Post { get; } = new();
     public FakePost Mail { get; } = new() { Channel = Channel.Email };
-    public StringWriter Log { get; } = new();
+    public TestLog Log { get; } = new();
     public Outbox Outbox { get; }
     public Invitations Invitations { get; }
     public MemberImports Imports { get; }
@@ -95,6 +95,13 @@ internal sealed class PostedWorld : IAsyncDisposable
     public async Task<Invited> InviteAsync(string command, string contact = "+254700000001", string locale = "en") => ((Answer<Invited>.Granted)await Invitations.InviteAsync(
         Contact.Phone(contact) is null ? UserType.OriginatorAdmin : UserType.Borrower, Coop, "Some One", Contact.Phone(contact) ?? Contact.Email(contact)!, locale, new ActorId("admin"), Coop, new CommandId(command))).Value;
 
+    /// <summary>Starts the outbox as a node does.</summary>
+    public async Task StartOutboxAsync()
+    {
+        await Outbox.ResumeAsync();
+        _ = BareScheduler.On(Clock).Start(Outbox);
+    }
+
     public string Code(User user, string command) => _codes.Make(EntityId.Of(Coop, "users", user.Id.Value), new CommandId(command));
 
     /// <summary>As it is stored.</summary>
@@ -102,7 +109,7 @@ internal sealed class PostedWorld : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await Outbox.StopAsync(CancellationToken.None);
+        await Outbox.StopAsync();
         Outbox.Dispose();
         _hasher.Dispose();
         Store.Dispose();

@@ -33,11 +33,11 @@ public sealed class SmsPostTests
         Assert.Equal(
             [TimeSpan.FromMinutes(1), TimeSpan.FromMinutes(1), TimeSpan.FromMinutes(10), TimeSpan.FromDays(1), null],
             [
-                RetryPlan.After(1),
-                RetryPlan.After(1, TimeSpan.FromSeconds(-5)),
-                RetryPlan.After(1, TimeSpan.FromMinutes(10)),
-                RetryPlan.After(1, TimeSpan.FromDays(400)),
-                RetryPlan.After(RetryPlan.TriesMax, TimeSpan.FromMinutes(10)),
+                RetryPlan.Pauses.After(1),
+                RetryPlan.Pauses.After(1, TimeSpan.FromSeconds(-5)),
+                RetryPlan.Pauses.After(1, TimeSpan.FromMinutes(10)),
+                RetryPlan.Pauses.After(1, TimeSpan.FromDays(400)),
+                RetryPlan.Pauses.After(RetryPlan.Pauses.TriesMax, TimeSpan.FromMinutes(10)),
             ]
         );
 

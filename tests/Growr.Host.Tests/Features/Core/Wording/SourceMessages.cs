@@ -127,7 +127,7 @@ internal static partial class SourceMessages
         // Metrics, and the log of the network.
         "CheckpointStore", "NetworkMetrics", "Neighbourhood", "WitnessingUpkeep", "RestoreCheck", "RailMetrics",
         "WebhookMetrics", "WalletMetrics", "SpendingMetrics", "EscrowMetrics",
-        "Nostr/Courier",
+        "NostrMetrics",
         // Between members of a cluster.
         "Common/Reject", "EntityActors", "HomeFence", "WireTypes",
     ];

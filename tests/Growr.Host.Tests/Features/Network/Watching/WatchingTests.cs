@@ -154,7 +154,7 @@ public sealed class WatchingTests(WatchingTests.Pair pair) : IClassFixture<Watch
         Assert.Empty(await FiguresAsync());
         Assert.Empty(await Anybody.ListAsync("networkOrganizations", "did"));
         Assert.Null(await Anybody.ProvenAsync(_lender.Loans, "agg/"));
-        await pair.Reader.Gate.Get<BlockedRows>().RestAsync("all");
+        await pair.Reader.Gate.Get<BlockedRows>().RunNowAsync(default);
         Assert.Null(await pair.Reader.Node.Copies.OpenAsync(_lender.Loans.Core.Key));
 
         await TrustAsync("UNKNOWN");

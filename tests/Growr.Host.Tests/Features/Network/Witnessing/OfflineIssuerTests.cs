@@ -24,7 +24,7 @@ public sealed class OfflineIssuerTests
             """);
         var tenant = issuer.Node.Organizations.Single().Id;
         // The issuer hands nothing over, so the witness has to fetch.
-        await issuer.Gate.Get<Keeping>().StopAsync(TestContext.Current.CancellationToken);
+        await issuer.Gate.Get<Keeping>().StopAsync();
         await issuer.Gate.Get<OwnOrganizations>().TryListAsync(tenant);
         await issuer.Gate.Get<OwnManifest>().RenewAsync();
         var (did, uri) = (issuer.Node.Identities.WebNameOf(tenant)!, issuer.Node.StatusLists.UriOf(tenant));

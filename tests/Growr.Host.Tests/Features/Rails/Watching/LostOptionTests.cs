@@ -1,3 +1,4 @@
+using System.Diagnostics.Metrics;
 using Growr.Actors.Common;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
@@ -43,9 +44,9 @@ public sealed class LostOptionTests : WatchedTests
                 (await Office.AskAsync(new ListRails())).SelectMany(rail => rail.Refusals)).Advice),
             async () =>
             {
-                await Office.Gate.Get<WalletWatcher>().RestAsync(WalletWatcher.Measuring)
+                await Office.Gate.Get<WalletMetrics>().RunNowAsync(default)
                     .WaitAsync(TimeSpan.FromSeconds(30));
-                Assert.Equal(1, Gauges.Read(Office.Gate.Get<WalletMetrics>().Meter, "growr.wallets.silent"));
+                Assert.Equal(1, Gauges.Read(Office.Gate.Get<IMeterFactory>().Create("Growr.Wallets"), "growr.wallets.silent"));
             }], check => check());
 
         static MemoryRail Off(MemoryRail rail) => new(rail.Name, rail.Rail) { IsOffered = false };

@@ -1,3 +1,4 @@
+using System.Diagnostics.Metrics;
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Projects;
@@ -138,7 +139,7 @@ public sealed class WatchLineTests(WalletHouse house) : WatchedTests(house)
 
     private async Task<int?> GaugeAsync(string name)
     {
-        await Office.Gate.Get<WalletWatcher>().RestAsync(WalletWatcher.Measuring);
-        return Gauges.Read(Office.Gate.Get<WalletMetrics>().Meter, $"growr.wallets.{name}");
+        await Office.Gate.Get<WalletMetrics>().RunNowAsync(default);
+        return Gauges.Read(Office.Gate.Get<IMeterFactory>().Create("Growr.Wallets"), $"growr.wallets.{name}");
     }
 }

@@ -4,12 +4,13 @@ using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 using Growr.Host.Demo;
 using Growr.Host.Tests.Support;
+using Growr.Node.Jobs;
 using Growr.Node.Running;
-using Microsoft.Extensions.Time.Testing;
+using Growr.Node.Telemetry;
 
 namespace Growr.Host.Tests.Node.Running;
 
-public sealed class EndOfDaySchedulerTests(ToldFolder told)
+public sealed class EndOfDayJobTests(ToldFolder told)
 {
     private static readonly DateTimeOffset Morning = new(2026, 9, 1, 9, 0, 0, TimeSpan.Zero);
 
@@ -19,15 +20,16 @@ public sealed class EndOfDaySchedulerTests(ToldFolder told)
         using var folder = told.Copy();
         using var log = new StringWriter();
         var clock = new DemoClock(Morning);
-        await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Clock = clock, HasSessions = true });
+        await using var node = await OwnNode.StartAsync(
+            new NodeSettings { DataFolder = folder.Path, Clock = clock, HasSessions = true, Log = new NodeLog(log) });
         var tenant = node.Organizations[0].Id;
-        await (await CaughtUpAsync(node, log)).DisposeAsync();
+        await (await CaughtUpAsync(node)).DisposeAsync();
         Assert.Equal(clock.Today, await node.Dates.OfAsync(tenant));
         var loan = await BorrowAsync(node, clock, tenant);
         Assert.Equal(loan.ContractAmount, await PayoffAsync(node, loan));
 
         clock.GoTo(clock.Today.AddMonths(2));
-        await using var days = await CaughtUpAsync(node, log);
+        await using var days = await CaughtUpAsync(node);
         Assert.Equal(clock.Today, await node.Dates.OfAsync(tenant));
         var (late, payoff) = ((await node.Lending.Find(tenant, loan.Key))!, await PayoffAsync(node, loan));
         Assert.Equal(30, late.DaysPastDue);
@@ -44,7 +46,7 @@ public sealed class EndOfDaySchedulerTests(ToldFolder told)
         await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Clock = clock });
         var tenant = node.Organizations[0].Id;
         Assert.True(await node.Dates.OfAsync(tenant) < clock.Today);
-        await using var days = EndOfDayScheduler.Start(node, TextWriter.Null);
+        await using var days = DayJob.StartAll(node);
         Assert.Equal(clock.Today, await node.Dates.TodayAsync(tenant));
     }
 
@@ -52,18 +54,15 @@ public sealed class EndOfDaySchedulerTests(ToldFolder told)
     public async Task Each_organizations_day_ends_at_its_own_midnight()
     {
         using var folder = new TestFolder();
-        var clock = new FakeTimeProvider(new DateTimeOffset(2026, 1, 12, 20, 59, 0, TimeSpan.Zero));
+        var clock = new TestClock(new DateTimeOffset(2026, 1, 12, 20, 59, 0, TimeSpan.Zero));
         await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Clock = clock });
         var (lima, nairobi) = (Organization("Lima", "America/Lima"), Organization("Nairobi", "Africa/Nairobi"));
         foreach (var organization in (Organization[])[lima, nairobi]) await node.AddOrganizationAsync(organization);
-        await using var days = await CaughtUpAsync(node, TextWriter.Null);
-        await ClosedAsync(node, nairobi, 0);
+        await using var days = await CaughtUpAsync(node);
 
-        clock.Advance(TimeSpan.FromMinutes(1));
-        await ClosedAsync(node, nairobi, 1);
+        await node.AdvanceAsync(TimeSpan.FromMinutes(1));
         Assert.Equal((new DateOnly(2026, 1, 12), new DateOnly(2026, 1, 13)), (await node.Dates.OfAsync(lima.Id), await node.Dates.OfAsync(nairobi.Id)));
-        clock.Advance(TimeSpan.FromHours(8));
-        await ClosedAsync(node, lima, 1);
+        await node.AdvanceAsync(TimeSpan.FromHours(8));
         Assert.Equal((new DateOnly(2026, 1, 13), new DateOnly(2026, 1, 13)), (await node.Dates.OfAsync(lima.Id), await node.Dates.OfAsync(nairobi.Id)));
     }
 
@@ -73,7 +72,8 @@ public sealed class EndOfDaySchedulerTests(ToldFolder told)
         using var folder = told.Copy();
         using var log = new StringWriter();
         var clock = new DemoClock(Morning);
-        await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Clock = clock });
+        await using var node = await OwnNode.StartAsync(
+            new NodeSettings { DataFolder = folder.Path, Clock = clock, Log = new NodeLog(log) });
         var tenant = node.Organizations[0].Id;
         var id = LendingGateway.IdOf(tenant, LoanBook.WithStatus(node.BooksOf(tenant).Read("loans"), LoanStatus.Defaulted).First());
         var (first, before) = ((await node.Dates.OfAsync(tenant))!.Value, (await node.Lending.Find(tenant, new LoanKey(id.Key)))!.DaysPastDue);
@@ -81,7 +81,7 @@ public sealed class EndOfDaySchedulerTests(ToldFolder told)
         Assert.IsType<Replies.Done>(await node.Lending.Send(
             new LoanCommands.PauseDelinquency(id, new CommandId($"end-of-day:{first:yyyy-MM-dd}"), new ActorId("admin"), first.AddDays(-2), first.AddDays(-1), "A funeral.")));
 
-        await using var days = await CaughtUpAsync(node, log);
+        await using var days = await CaughtUpAsync(node);
         Assert.Equal(clock.Today, await node.Dates.OfAsync(tenant));
         Assert.Contains($"{id} could not close its day", log.ToString(), StringComparison.Ordinal);
         Assert.Equal(before + clock.Today.DayNumber - first.DayNumber,
@@ -104,16 +104,12 @@ public sealed class EndOfDaySchedulerTests(ToldFolder told)
         Assert.Equal(aged.Version, (await node.Lending.Find(tenant, new LoanKey(id.Key)))!.Version);
     }
 
-    private static async Task<EndOfDayScheduler> CaughtUpAsync(GrowrNode node, TextWriter log)
+    private static async Task<IAsyncDisposable> CaughtUpAsync(GrowrNode node)
     {
-        var days = EndOfDayScheduler.Start(node, log);
-        await days.CaughtUp;
+        var days = DayJob.StartAll(node);
+        await node.IdleAsync();
         return days;
     }
-
-    /// <summary>Waits until the books know that so many days of an organization are closed.</summary>
-    private static Task ClosedAsync(GrowrNode node, Organization organization, int days) =>
-        node.BooksOf(organization.Id).ShowAsync(BusinessDay.IdOf(organization.Id), 1 + days);
 
     private static async Task<LoanView> BorrowAsync(GrowrNode node, DemoClock clock, TenantId tenant)
     {

@@ -1,0 +1,25 @@
+using Growr.Actors.Common;
+using Growr.Node.Running;
+
+namespace Growr.Node.Jobs;
+
+internal static class Idling
+{
+    /// <summary>
+    /// Ends when no step, book, list or job has anything due. Work that waits for a later time is not due.
+    /// </summary>
+    public static async Task IdleAsync(this GrowrNode node)
+    {
+        var (entities, journal) = (AwakeEntities.In(node.Actors), node.Folder.Journal);
+        await node.Resumed;
+        // Each part can give work to the others, but only through an entity.
+        for (long seen = -1; !entities.IdleAsync().IsCompleted || seen != journal.NewestOffset();)
+        {
+            seen = journal.NewestOffset();
+            await entities.IdleAsync();
+            await node.Journal.AnnounceAsync();
+            await Task.WhenAll(node.Books.Values.Where(books => books.IsWritten).Select(books => books.ListedAsync()));
+            await node.Get<Scheduler>().IdleAsync();
+        }
+    }
+}

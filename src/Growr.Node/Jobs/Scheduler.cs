@@ -1,0 +1,56 @@
+using System.Collections.Concurrent;
+using System.Diagnostics.Metrics;
+using Akka.Actor;
+using Growr.Actors.Common;
+using Growr.Node.Running;
+using Microsoft.Extensions.Logging;
+
+namespace Growr.Node.Jobs;
+
+/// <summary>
+/// Runs all background work of a node, on the node's clock. It stores nothing: after a restart each job finds its keys
+/// in its own tables.
+/// </summary>
+internal sealed class Scheduler
+{
+    private readonly IActorRef _actor;
+
+    public Scheduler(ActorSystem actors, TimeProvider clock, ILogger log, Meter meter, JobPlace place)
+    {
+        var failing = new ConcurrentDictionary<string, int>();
+        _actor = actors.ActorOf(Props.Create(() => new SchedulerActor(clock, log, place, failing)));
+        meter.CreateObservableGauge(
+            "growr.jobs.failing",
+            () => failing.Select(job =>
+                new Measurement<int>(job.Value, new KeyValuePair<string, object?>("name", job.Key))),
+            description: "Keys of a background job whose last run has failed.");
+    }
+
+    /// <summary>Starts those jobs that are on.</summary>
+    /// <returns>Stops them when it is disposed.</returns>
+    public IAsyncDisposable Start(params IReadOnlyList<Job> jobs)
+    {
+        // All can be woken before the first one runs.
+        Job[] on = [.. jobs.Where(job => job.IsOn)];
+        foreach (var job in on)
+            job.Scheduler = _actor;
+        _actor.Tell(new SchedulerActor.Find(on), ActorRefs.NoSender);
+        return new Started(jobs);
+    }
+
+    /// <summary>Ends when no key is running or due.</summary>
+    public Task IdleAsync() => _actor.Ask(new SchedulerActor.AwaitIdle());
+
+    private sealed class Started(IReadOnlyList<Job> jobs) : IAsyncDisposable
+    {
+        public async ValueTask DisposeAsync() => await Task.WhenAll(jobs.Select(job => job.StopAsync()));
+    }
+}
+
+/// <summary>Says which organizations this process works for.</summary>
+/// <param name="Serves">Whether an organization is served here.</param>
+/// <param name="NextArrival">Ends when another organization has moved here.</param>
+internal sealed record JobPlace(Func<TenantId, bool> Serves, Func<Task> NextArrival)
+{
+    public static JobPlace Of(GrowrNode node) => new(node.Serves, () => node.NextArrival);
+}

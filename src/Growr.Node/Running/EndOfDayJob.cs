@@ -1,0 +1,67 @@
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Node.Jobs;
+using Microsoft.Extensions.Logging;
+
+namespace Growr.Node.Running;
+
+/// <summary>
+/// Closes the business days of each organization in order, at its own midnight. A suspended organization is still
+/// repaid, so its days pass too. Organizations take turns, so that one with many open days keeps no other waiting.
+/// </summary>
+internal sealed class EndOfDayJob(GrowrNode node) : DayJob(node, "end-of-day")
+{
+    private readonly Dictionary<TenantId, EndOfDay> _days = [];
+
+    public override int KeysAtOnceMax => 1;
+
+    public override Task<IEnumerable<TenantId>> FindAsync() =>
+        Found(Node.OrganizationsHere.Where(one => !one.IsSandbox).Select(one => one.Id));
+
+    protected override async Task<Next> MoveOnAsync(Organization organization, CancellationToken stop)
+    {
+        var (tenant, next) = (organization.Id, Next.Done);
+        if (!_days.TryGetValue(tenant, out var days))
+            _days[tenant] = days = new EndOfDay(Node, tenant);
+        try
+        {
+            if (!await Node.Dates.IsDueAsync(organization))
+                await days.RetryAsync(stop);
+            else if (await Node.Dates.OfAsync(tenant) is not { } on)
+                await OpenAsync(organization);
+            else if (Node.Dates.DayAt(organization) is var today && on < today)
+                next = await CloseAsync(organization, days, on, today, stop);
+            return next;
+        }
+        finally
+        {
+            if (next == Next.Done)
+                Node.Dates.CaughtUp(tenant);
+        }
+    }
+
+    private async Task<Next> CloseAsync(
+        Organization organization, EndOfDay days, DateOnly first, DateOnly today, CancellationToken stop)
+    {
+        var last = DateOnly.FromDayNumber(Math.Min(today.DayNumber, first.DayNumber + DaysInTurnMax) - 1);
+        var (late, left) = (days.Late.Keys.ToList(), today.DayNumber - last.DayNumber - 1);
+        await days.CloseAsync(first, last, stop);
+        if (last == first)
+            Log.LogInformation("{Organization}: {Day:O} is closed.", organization.Label, first);
+        else
+            Log.LogInformation("{Organization}: {First:O} to {Last:O} are closed; {Count} more days follow.",
+                organization.Label, first, last, left);
+        if (days.Unread.Count > 0)
+            Log.LogError("{Organization}: these days are not closed for what is only in books that are out of service "
+                + "({Books}); that follows once the books are repaired.", organization.Label, days.Unread);
+        LogLate(organization, [.. days.Late.ExceptBy(late, one => one.Key)]);
+        if (left == 0)
+        {
+            Node.Dates.CaughtUp(organization.Id);
+            await days.AgeListsAsync(stop);
+        }
+        return Next.Now;
+    }
+
+    private const int DaysInTurnMax = 31;
+}
