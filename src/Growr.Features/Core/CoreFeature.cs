@@ -20,7 +20,7 @@ internal sealed class CoreFeature : IFeature
         // The feature of HTTP adds its own rates in place of these.
         .Made(_ => new RequestRates(0, 0))
         .Table<AuditRow>("audit", Entries, entry => entry.HasKey(row => new { row.TenantId, row.Seq }))
-        .Table<FollowerRow>("followers", TableOwner.Organization, follower =>
+        .Table<MarkRow>(Mark.Table, TableOwner.Organization, follower =>
         {
             follower.HasKey(row => new { row.TenantId, row.Name });
             follower.Property(row => row.Offset).IsConcurrencyToken();

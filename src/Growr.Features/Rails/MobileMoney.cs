@@ -18,10 +18,10 @@ internal sealed class MobileMoney(
     PayoutErrands payouts, PromptErrands prompts, RailRefusals refusals, ILogger<MobileMoney> log)
     : DueQueue<TenantId, RailItemRow>("mobile-money", AtOnceMax, store, node.Settings.Clock)
 {
-    public const string Follower = "rails";
+    public static readonly Mark<long> Cursor = Mark.Position("rails");
     public static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(10);
 
-    private readonly JournalFollower _journal = new(node, store, Follower);
+    private readonly JournalFollower _journal = new(node, store, Cursor);
     private readonly ConcurrentDictionary<EntityId, bool> _hurried = [];
     private readonly ConcurrentDictionary<(TenantId, string), (DateTimeOffset Tried, DateTimeOffset Until)> _listed =
         [];

@@ -8,8 +8,8 @@ using Microsoft.Extensions.Logging;
 namespace Growr.Features.Rails;
 
 /// <summary>
-/// Keeps what providers refuse, until the same kind of request works or an admin has seen to it. As with
-/// <see cref="RestoreHolds"/>, each note is a row among the followers, which older releases pass over.
+/// Keeps what providers refuse, until the same kind of request works or an admin has seen to it. Each note is a
+/// mark: its name holds the provider, subject, cause and code, and its value is the time of the first such refusal.
 /// </summary>
 internal sealed class RailRefusals(GrowrNode node, AccountsStore store, ILogger<RailRefusals> log)
 {
@@ -18,10 +18,10 @@ internal sealed class RailRefusals(GrowrNode node, AccountsStore store, ILogger<
 
     public Task<RefusalNotes> OfAsync(TenantId tenant) => store.DoAsync(async db =>
     {
-        var rows = await RowsAsync(db, tenant, Prefix);
+        var marks = await Notes.ReadBelowAsync(db, tenant);
         return new RefusalNotes(
-            [.. rows.Where(row => row.Name != Resumed).OrderBy(row => row.Offset).Select(NoteOf)],
-            DateTimeOffset.FromUnixTimeMilliseconds(rows.Find(row => row.Name == Resumed)?.Offset ?? 0));
+            [.. marks.Where(one => one.Key != Resumed).OrderBy(one => one.Value).Select(NoteOf)],
+            marks.GetValueOrDefault(Resumed, DateTimeOffset.UnixEpoch));
     });
 
     /// <summary>Tries a connection that is stored, and so can take callbacks.</summary>
@@ -77,14 +77,14 @@ internal sealed class RailRefusals(GrowrNode node, AccountsStore store, ILogger<
     /// <summary>Drops the notes of an account, and makes due what has waited because of them.</summary>
     public Task ResumeAsync(TenantId tenant, string provider) => store.DoAsync(async db =>
     {
-        if (!await RemoveAsync(db, tenant, $"{Prefix}{provider}|", note => note.IsOfAccount))
+        if (!await RemoveAsync(db, tenant, $"{provider}|", note => note.IsOfAccount))
             return false;
         var (now, soon) = (node.Now, node.Now + Errand.PauseMax);
         db.AtStoring(() => db.RailItems.Where(row => row.TenantId == tenant.Value && row.DueAt <= soon)
             .ExecuteUpdateAsync(set =>
                 set.SetProperty(row => row.DueAt, now).SetProperty(row => row.Version, row => row.Version + 1)));
-        return await FollowerRow.MoveAsync(
-            db, tenant, Resumed, await FollowerRow.ReadAsync(db, tenant, Resumed), now.ToUnixTimeMilliseconds());
+        var resumed = Notes.Below(Resumed);
+        return await resumed.MoveAsync(db, tenant, await resumed.ReadAsync(db, tenant), now);
     });
 
     private async Task HearOfAccountAsync(Rail rail, OrderKind kind, RailNews news)
@@ -113,34 +113,37 @@ internal sealed class RailRefusals(GrowrNode node, AccountsStore store, ILogger<
             : news;
     }
 
-    // Leaves one row whose name has this beginning. The same refusal again keeps its time, and gives false.
+    // Leaves one mark whose name has this beginning. The same refusal again keeps its time, and gives false.
     private Task<bool> PutAsync(TenantId tenant, string beginning, string? rest) => store.DoAsync(async db =>
     {
-        db.Followers.RemoveRange((await RowsAsync(db, tenant, beginning)).Where(row => row.Name != beginning + rest));
-        return await FollowerRow.MoveAsync(db, tenant, beginning + rest, 0, node.Now.ToUnixTimeMilliseconds());
+        foreach (var other in (await NotesAsync(db, tenant, beginning)).Where(one => one.Key != beginning + rest))
+            await Notes.Below(other.Key).ClearAsync(db, tenant);
+        return await Notes.Below(beginning + rest).MoveAsync(db, tenant, null, node.Now);
     });
 
     private static async Task<bool> RemoveAsync(
         AccountsDb db, TenantId tenant, string beginning, Func<RefusalNote, bool> goes)
     {
-        var rows = (await RowsAsync(db, tenant, beginning)).FindAll(row => goes(NoteOf(row)));
-        db.Followers.RemoveRange(rows);
-        return rows.Count > 0;
+        var hasRemoved = false;
+        foreach (var mark in (await NotesAsync(db, tenant, beginning)).Where(one => goes(NoteOf(one))))
+            hasRemoved |= await Notes.Below(mark.Key).ClearAsync(db, tenant);
+        return hasRemoved;
     }
 
-    private static async Task<List<FollowerRow>> RowsAsync(AccountsDb db, TenantId tenant, string beginning) =>
-        (await db.Followers.Where(row => row.TenantId == tenant.Value).ToListAsync())
-            .FindAll(row => row.Name.StartsWith(beginning, StringComparison.Ordinal));
+    private static async Task<IEnumerable<KeyValuePair<string, DateTimeOffset>>> NotesAsync(
+        AccountsDb db, TenantId tenant, string beginning) =>
+        (await Notes.ReadBelowAsync(db, tenant)).Where(one => one.Key.StartsWith(beginning, StringComparison.Ordinal));
 
-    private static string NameOf(string provider, string subject) => $"{Prefix}{provider}|{subject}|";
+    private static string NameOf(string provider, string subject) => $"{provider}|{subject}|";
 
     // A newer release may know more causes.
-    private static RefusalNote NoteOf(FollowerRow row)
+    private static RefusalNote NoteOf(KeyValuePair<string, DateTimeOffset> mark)
     {
-        var parts = row.Name[Prefix.Length..].Split('|');
+        var parts = mark.Key.Split('|');
         return new(parts[0], parts[1], Enum.TryParse(parts[2], out RefusalCause cause) ? cause : RefusalCause.Other,
-            parts[3], DateTimeOffset.FromUnixTimeMilliseconds(row.Offset));
+            parts[3], mark.Value);
     }
 
-    private const string Prefix = "refused:", Resumed = Prefix + "resumed";
+    private static readonly Mark<DateTimeOffset> Notes = Mark.Instant("refused:");
+    private const string Resumed = "resumed";
 }

@@ -1,5 +1,6 @@
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
+using Growr.Features.Core.Work;
 using Growr.Node.Hosting;
 using Microsoft.EntityFrameworkCore;
 
@@ -17,7 +18,7 @@ internal sealed class RailsFeature : IFeature
         .Service<ArrivalErrands>().Service<PromptErrands>().Service<PayoutErrands>()
         .Service<LoanFinder>().Service<ErasedPayers>()
         .Service<RailRefusals>().Service<RefusedPrompts>()
-        .Job<MobileMoney>().Job<RailMetrics>()
+        .Job<MobileMoney>().Cursor(MobileMoney.Cursor).Job<RailMetrics>()
         .Table<RailRow>("rails", TableOwner.Organization, rail =>
         {
             rail.HasKey(row => new { row.TenantId, row.Provider });

@@ -1,6 +1,6 @@
 using System.Data.Common;
+using Growr.Features.Core.Work;
 using Growr.Features.Rails.Providers;
-using Growr.Node.Tenancy;
 
 namespace Growr.Features.Rails;
 
@@ -15,28 +15,11 @@ internal static class RestoredRails
 
     public static void Stop(DbConnection tables, long events)
     {
-        using var command = tables.CreateCommand();
-        command.CommandText = FormattableString.Invariant($"""
-            UPDATE rails SET "IsPaused" = true;
-            UPDATE rail_items SET "DueAt" = 0 WHERE "At" > (SELECT max("At") - {Recent} FROM rail_items);
-            UPDATE followers SET "Offset" = {events}
-            WHERE "Name" = '{MobileMoney.Follower}' AND "Offset" > {events};
-            """);
-        command.ExecuteNonQuery();
-        HoldPayouts(tables);
-    }
-
-    // Also for providers that are not connected: that may have been done after the backup. Whatever is lost came after
-    // the organization's last entry in the audit log. The hold of an earlier restore stays.
-    private static void HoldPayouts(DbConnection tables)
-    {
-        var isOpen = tables.Has(DeletionFence.Names)
-            ? $"\"TenantId\" NOT IN (SELECT name FROM {DeletionFence.Names})"
-            : "true";
+        tables.Run("""UPDATE rails SET "IsPaused" = true""");
+        tables.Run(
+            """UPDATE rail_items SET "DueAt" = 0 WHERE "At" > (SELECT max("At") FROM rail_items) - @p1""", Recent);
+        // Providers that are not connected are held too, because they may have been connected after the backup.
         foreach (var provider in MoneyProviders.All)
-            tables.Run($"""
-                INSERT INTO followers ("TenantId", "Name", "Offset")
-                SELECT "TenantId", @p1, max("At") FROM audit WHERE {isOpen} GROUP BY "TenantId" ON CONFLICT DO NOTHING
-                """, RestoreHolds.NameOf(provider.Name));
+            RestoreHolds.Of(provider.Name).SetToBackupTime(tables, keepsEarlier: true);
     }
 }

@@ -19,9 +19,9 @@ internal sealed class TextRounds(
     AccountsStore store, BorrowerNews news, DeliverySettings delivery, ILogger<TextRounds> log)
     : DueQueue<TenantId, TextRow>("texts", AtOnceMax, store, node.Settings.Clock)
 {
-    public const string Follower = "texts";
+    public static readonly Mark<long> Cursor = Mark.Position("texts");
 
-    private readonly JournalFollower _journal = new(node, store, Follower);
+    private readonly JournalFollower _journal = new(node, store, Cursor);
     private readonly ConcurrentDictionary<TenantId, DateOnly> _reminded = [];
 
     public override IReadOnlyCollection<string> Kinds { get; } = [EntityKinds.Loans, EntityKinds.Expected];
@@ -94,11 +94,10 @@ internal sealed class TextRounds(
         // Not before yesterday is closed: until then nobody is late by it.
         if (!IsTimeToRemind(organization) || await node.Dates.OfAsync(tenant) != today)
             return;
-        var last = await Store.DoAsync(db => FollowerRow.ReadAsync(db, tenant, RemindedOn));
-        if (last < today.DayNumber)
+        var last = await RemindedOn.ReadAsync(Store, tenant);
+        if (last is null || last < today)
         {
-            var (since, rows) =
-                (last == 0 ? today.AddDays(-1) : DateOnly.FromDayNumber((int)last), new List<TextRow>());
+            var (since, rows) = (last ?? today.AddDays(-1), new List<TextRow>());
             var due = new LoanFilter { DueUntil = today.AddDays(Reminders.DaysBefore) };
             // All keys first: a payment moves its loan in this order.
             var loans = (await node.ListsAsync(tenant)).Loans(due, LoanOrder.NextDueOn).Select(loan => loan.Key);
@@ -110,7 +109,7 @@ internal sealed class TextRounds(
             }
             await Store.DoAsync(async db =>
             {
-                if (await FollowerRow.MoveAsync(db, tenant, RemindedOn, last, today.DayNumber))
+                if (await RemindedOn.MoveAsync(db, tenant, last, today))
                     db.Texts.AddRange(rows);
                 return true;
             });
@@ -187,7 +186,7 @@ internal sealed class TextRounds(
         (await Store.DoAsync(db => db.Texts.Select(row => row.TenantId).Distinct().ToListAsync()))
         .Select(id => new TenantId(id)).Concat(node.OrganizationsHere.Where(IsTimeToRemind).Select(one => one.Id));
 
-    private const string RemindedOn = "reminders";
+    private static readonly Mark<DateOnly> RemindedOn = Mark.Day("reminders");
     private const int AtOnceMax = 8;
 
     private static readonly TimeSpan AwaitedFor = TimeSpan.FromMinutes(15);

@@ -1,4 +1,5 @@
 using Growr.Features.Core.Store;
+using Growr.Features.Core.Work;
 using Growr.Node.Hosting;
 using Microsoft.EntityFrameworkCore;
 
@@ -16,11 +17,8 @@ internal sealed class TextsFeature : IFeature
             text.Property(row => row.Kind).HasConversion<string>();
         })
         // Since the backup, the real node has sent what waits here.
-        .AfterRestore("texts", (tables, events) =>
-        {
-            tables.Run("DELETE FROM texts");
-            tables.Run("""UPDATE followers SET "Offset" = @p1 WHERE "Name" = @p2""", events, TextRounds.Follower);
-        });
+        .AfterRestore("texts", (tables, _) => tables.Run("DELETE FROM texts"))
+        .Cursor(TextRounds.Cursor, skipsRestored: true);
 }
 
 internal static class TextsTables

@@ -1,5 +1,4 @@
 using System.Data.Common;
-using Growr.Features.Core.Work;
 using Growr.Node.Hosting;
 using Growr.Node.Storage;
 using Microsoft.EntityFrameworkCore;
@@ -18,7 +17,6 @@ internal sealed class AccountsDb(DbContextOptions<AccountsDb> options) : DbConte
     private readonly List<Func<Task>> _statements = [];
 
     public DbSet<AuditRow> Audit => Set<AuditRow>();
-    public DbSet<FollowerRow> Followers => Set<FollowerRow>();
 
     public static DbContextOptions<AccountsDb> Sqlite(NodeFeatures features, string connectionString) =>
         Options(features, new DbContextOptionsBuilder<AccountsDb>().UseSqlite(connectionString));

@@ -19,14 +19,17 @@ internal sealed class SpendingHolds(GrowrNode node, AccountsStore store, Wallets
     private readonly ConcurrentDictionary<SpendingRail, string?> _noted = [];
 
     // The tables of a backup may be a moment ahead of its events, so the rows of the last days are looked at again.
-    public static void Begin(DbConnection tables) => tables.Run($"""
-        DELETE FROM followers WHERE "Name" LIKE '{Read}%';
-        DELETE FROM wallet_spends WHERE "Proof" LIKE '%{UnknownSpend.OldCoins}';
-        UPDATE wallet_payouts SET "IsListed" = true
-        WHERE "ChangedAt" > (SELECT max("ChangedAt") - {Recent} FROM wallet_payouts);
-        UPDATE wallet_spends SET "IsNew" = true
-        WHERE "ChangedAt" > (SELECT max("ChangedAt") - {Recent} FROM wallet_spends);
-        """);
+    public static void Begin(DbConnection tables)
+    {
+        Mark.Instant(Read).ClearBelow(tables);
+        tables.Run($"""
+            DELETE FROM wallet_spends WHERE "Proof" LIKE '%{UnknownSpend.OldCoins}';
+            UPDATE wallet_payouts SET "IsListed" = true
+            WHERE "ChangedAt" > (SELECT max("ChangedAt") - {Recent} FROM wallet_payouts);
+            UPDATE wallet_spends SET "IsNew" = true
+            WHERE "ChangedAt" > (SELECT max("ChangedAt") - {Recent} FROM wallet_spends);
+            """);
+    }
 
     /// <summary>A wallet, or a whole chain, was read to the present.</summary>
     /// <returns>Whether spends may have changed.</returns>
@@ -42,11 +45,11 @@ internal sealed class SpendingHolds(GrowrNode node, AccountsStore store, Wallets
             return false;
         }
         var standIns = sighted.Height is { } height ? await OldCoinsAsync(rail, height) : [];
-        if (wallet.Kind.HasInvoices && await ReadAtAsync(rail) == 0)
+        if (wallet.Kind.HasInvoices && await ReadAt(rail).ReadAsync(store, rail.Tenant) is null)
             standIns.AddRange((await wallets.OfAsync(rail.Tenant, rail.Kind)).Where(one => one.Number != wallet.Number)
                 .Select(one => StandIn($"{one.Number}-{from.ToUnixTimeSeconds()}")));
         await rows.NoteAsync(rail, standIns);
-        await KeepFirstAsync(rail, "", node.Now.ToUnixTimeMilliseconds());
+        await KeepFirstAsync(rail, ReadAt(rail), node.Now);
         _noted[rail] = wallet.Kind.HasInvoices ? null : sighted.Cursor;
         return standIns is not [];
     }
@@ -56,14 +59,14 @@ internal sealed class SpendingHolds(GrowrNode node, AccountsStore store, Wallets
     {
         if (await wallets.RestoredFromAsync(rail.Tenant) is null)
             return null;
-        var read = await IsReadAgainAsync(rail) ? 0 : await ReadAtAsync(rail);
-        var until = (read == 0 ? node.Now : DateTimeOffset.FromUnixTimeMilliseconds(read)) + Stragglers;
+        var read = await IsReadAgainAsync(rail) ? null : await ReadAt(rail).ReadAsync(store, rail.Tenant);
+        var until = (read ?? node.Now) + Stragglers;
         var open = (await rows.SpendsAsync(
                 rail, row => !row.IsGone && (row.State == SpendState.Unknown || row.State == SpendState.None)))
             .ToLookup(row => row.Proof.EndsWith(UnknownSpend.OldCoins, StringComparison.Ordinal));
         return open[false].Any(row => row.At < until) ? HasUnknownSpends
             : open[true].Any() ? HasOldCoins
-            : read > 0 ? null
+            : read is not null ? null
             : rail.Kind.HasInvoices ? MayPayLate
             : IsUnread;
     }
@@ -71,7 +74,7 @@ internal sealed class SpendingHolds(GrowrNode node, AccountsStore store, Wallets
     // A lost PSBT stays valid until one of its coins is spent, and nobody knows which it has.
     private async Task<List<Sighting>> OldCoinsAsync(SpendingRail rail, long tipHeight)
     {
-        var (found, height) = (new List<Sighting>(), await KeepFirstAsync(rail, ":height", tipHeight));
+        var (found, height) = (new List<Sighting>(), await KeepFirstAsync(rail, HeightOf(rail), tipHeight));
         foreach (var row in await wallets.RowsAsync(rail.Tenant, rail.Kind))
             if (row is { Number: > 0, IsRestored: true } && wallets.Open(wallets.Of(row)) is IPayingBySignature cold)
                 found.Add(StandIn($"{row.Number}{UnknownSpend.OldCoins}") with
@@ -88,14 +91,16 @@ internal sealed class SpendingHolds(GrowrNode node, AccountsStore store, Wallets
     private static Sighting StandIn(string name) => new(Unread + name, "", TokenAmount.Bitcoin, "0", 0);
 
     /// <returns>The first value that was given since the restore.</returns>
-    private Task<long> KeepFirstAsync(SpendingRail rail, string what, long value) => store.DoAsync(async db =>
-    {
-        await FollowerRow.MoveAsync(db, rail.Tenant, Read + rail.Kind.Name + what, 0, value);
-        return await FollowerRow.ReadAsync(db, rail.Tenant, Read + rail.Kind.Name + what);
-    });
+    private Task<T> KeepFirstAsync<T>(SpendingRail rail, Mark<T> mark, T value) where T : struct =>
+        store.DoAsync(async db =>
+        {
+            await mark.MoveAsync(db, rail.Tenant, null, value);
+            return await mark.ReadAsync(db, rail.Tenant) ?? value;
+        });
 
-    private Task<long> ReadAtAsync(SpendingRail rail) =>
-        store.DoAsync(db => FollowerRow.ReadAsync(db, rail.Tenant, Read + rail.Kind.Name));
+    private static Mark<DateTimeOffset> ReadAt(SpendingRail rail) => Mark.Instant(Read + rail.Kind.Name);
+
+    private static Mark<long> HeightOf(SpendingRail rail) => Mark.Position($"{Read}{rail.Kind.Name}:height");
 
     private static Refusal IsUnread => new(Codes.RailUnavailable,
         "The node was restored from a backup. Payouts wait until it has read the wallet again.");

@@ -14,9 +14,9 @@ internal sealed class SightingRounds(
     IEnumerable<ISightingListener> listeners, ILogger<SightingRounds> log)
     : DueQueue<TenantId, SightingRow>("wallet-bookings", AtOnceMax, store, node.Settings.Clock)
 {
-    public const string Follower = "wallets";
+    public static readonly Mark<long> Cursor = Mark.Position("wallets");
 
-    private readonly JournalFollower _journal = new(node, store, Follower);
+    private readonly JournalFollower _journal = new(node, store, Cursor);
 
     public override bool IsOn => wallets.Offered is not [];
 

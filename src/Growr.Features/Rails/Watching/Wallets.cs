@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Growr.Actors.Projects;
 using Growr.Features.Core.Store;
-using Growr.Features.Core.Work;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Rails.Watching;
@@ -58,10 +57,7 @@ internal sealed class Wallets(IEnumerable<IWatchedRail> rails, AccountsStore sto
         store.DoAsync(db => db.WalletsOf(tenant, kind.Name).AsNoTracking().OrderBy(row => row.Number).ToListAsync());
 
     /// <inheritdoc cref="Watch.RestoredFrom"/>
-    public async Task<DateTimeOffset?> RestoredFromAsync(TenantId tenant) =>
-        await store.DoAsync(db => FollowerRow.ReadAsync(db, tenant, RestoredWallets.Marker)) is > 0 and var at
-            ? DateTimeOffset.FromUnixTimeMilliseconds(at)
-            : null;
+    public Task<DateTimeOffset?> RestoredFromAsync(TenantId tenant) => RestoredWallets.From.ReadAsync(store, tenant);
 
     /// <summary>Null for a place that is not the organization's.</summary>
     public async Task<WatchedPlace?> FindPlaceAsync(TenantId tenant, IWatchedRail kind, string place) =>

@@ -1,5 +1,6 @@
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
+using Growr.Features.Core.Work;
 using Growr.Node.Hosting;
 using Microsoft.EntityFrameworkCore;
 
@@ -56,7 +57,8 @@ internal sealed class WatchingFeature : IFeature
             table.HasIndex(row => new { row.TenantId, row.SeenAt });
             table.Property(row => row.Version).IsConcurrencyToken();
         })
-        .AfterRestore("followers", RestoredWallets.Mark)
+        .Cursor(SightingRounds.Cursor)
+        .AfterRestore(Mark.Table, (tables, _) => RestoredWallets.From.SetToBackupTime(tables, keepsEarlier: false))
         .AfterRestore("wallets", RestoredWallets.Stop);
 }
 

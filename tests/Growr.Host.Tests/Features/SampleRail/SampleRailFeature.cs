@@ -26,7 +26,7 @@ internal sealed class SampleRailFeature : IFeature
         .Messages([new("vouchers.report", typeof(ReportVoucher)), new("vouchers.reported", typeof(VoucherReported))])
         .Table<VoucherRow>("vouchers", TableOwner.Organization,
             row => row.HasKey(one => new { one.TenantId, one.Code }))
-        .Job<VoucherJob>()
+        .Job<VoucherJob>().Cursor(VoucherJob.Cursor)
         .Endpoint<VoucherEndpoint>()
         .Exported<VoucherFile>()
         .AfterRestore("vouchers", (tables, _) => tables.Run("""UPDATE vouchers SET "IsRestored" = true"""));
@@ -84,7 +84,9 @@ internal sealed class VoucherEndpoint(EntityGateway entities) : IEndpoint
 
 internal sealed class VoucherJob(GrowrNode node, AccountsStore store) : Job<TenantId>("vouchers")
 {
-    private readonly JournalFollower _journal = new(node, store, SampleRailFeature.Kind);
+    public static readonly Mark<long> Cursor = Mark.Position(SampleRailFeature.Kind);
+
+    private readonly JournalFollower _journal = new(node, store, Cursor);
 
     public override IReadOnlyCollection<string> Kinds => [SampleRailFeature.Kind];
 

@@ -2,7 +2,6 @@ using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Features.Core;
 using Growr.Features.Core.Store;
-using Growr.Features.Core.Work;
 using Growr.Features.Payments;
 using Growr.Features.Rails.Providers.Bitcoin;
 using Growr.Features.Rails.Providers.Lightning;
@@ -44,9 +43,9 @@ internal static class RealRails
     /// <summary>A new organization on the same node, as if restored from a backup that has no wallet.</summary>
     public static async Task<WalletOffice> RestoredNeighbourAsync(this WalletOffice office)
     {
-        var (other, now) = (await WalletOffice.FoundAsync(office.Gate), office.Gate.Node.Now.ToUnixTimeMilliseconds());
+        var (other, now) = (await WalletOffice.FoundAsync(office.Gate), office.Gate.Node.Now);
         await office.Gate.Get<AccountsStore>()
-            .DoAsync(db => FollowerRow.MoveAsync(db, other.Tenant, RestoredWallets.Marker, 0, now));
+            .DoAsync(db => RestoredWallets.From.MoveAsync(db, other.Tenant, null, now));
         return other;
     }
 

@@ -3,7 +3,6 @@ using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
-using Growr.Features.Core.Work;
 using Growr.Features.Rails;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Features.Network;
@@ -39,8 +38,8 @@ internal static class OutsideScenes
         await PayoutsAsync(house, scene);
 
         // As a restore leaves it.
-        await house.Gate.Get<AccountsStore>().DoAsync(db => Task.FromResult(db.Followers.Add(
-            new FollowerRow { TenantId = lender.Tenant.Value, Name = RestoreHolds.NameOf("MPESA"), Offset = 1 })));
+        await house.Gate.Get<AccountsStore>().DoAsync(db =>
+            RestoreHolds.Of("MPESA").MoveAsync(db, lender.Tenant, null, DateTimeOffset.UnixEpoch.AddSeconds(1)));
         await scene.SeeAsync("office/money/held");
 
         house.Inbox.IsAway = true;
