@@ -2,13 +2,12 @@ using System.Runtime.CompilerServices;
 using Growr.Actors.Accounting;
 using Growr.Actors.Tenancy;
 using Growr.Features.Payments;
-using Growr.Features.Rails.Spending;
 
 namespace Growr.Features.Accounting;
 
 /// <summary>The double-entry journal of an organization, made from its events and its closed months.</summary>
 /// <remarks>LIMIT: it replays all loans, however short the period is.</remarks>
-internal sealed class Ledger(GrowrNode node, UnmatchedPostings unmatched, Months months, SpendFees fees)
+internal sealed class Ledger(GrowrNode node, Months months, IEnumerable<ILedgerSource> sources)
 {
     /// <summary>The loans and payments as they are now, however long the reading takes.</summary>
     public async Task<PastLoans> LoansAsync(TenantId tenant) =>
@@ -17,14 +16,15 @@ internal sealed class Ledger(GrowrNode node, UnmatchedPostings unmatched, Months
     public async Task<LedgerReading> OpenAsync(Organization organization)
     {
         var (tenant, loans) = (organization.Id, await LoansAsync(organization.Id));
-        return new(loans, new OtherPostings(loans, await node.Dates.DaysOfAsync(organization))
+        var others = new OtherPostings(loans, await node.Dates.DaysOfAsync(organization))
         {
             Funding = node.BooksOf(tenant).Read("funding"),
             Floats = await CashSlips.AllAsync(node, tenant),
-            Waiting = await unmatched.ReadAsync(tenant),
-            Fees = await fees.PostingsAsync(tenant),
             Closed = await months.PostingsAsync(tenant, loans.Calendar.Closings.Length),
-        });
+        };
+        foreach (var source in sources)
+            await source.AddToAsync(others, tenant);
+        return new(loans, others);
     }
 
     /// <returns>The postings of a period, in the order of their days.</returns>

@@ -26,10 +26,11 @@ internal sealed class OtherPostings(PastLoans loans, Func<DateTimeOffset, DateOn
 
     public required List<CashFloatView> Floats { get; init; }
 
-    public required OrderedDictionary<EntityId, (ArrivalView Arrival, DateOnly On)> Waiting { get; init; }
+    /// <summary>Money that waits for an admin, with the day on which it came.</summary>
+    public OrderedDictionary<EntityId, (ArrivalView Arrival, DateOnly On)> Waiting { get; } = [];
 
     /// <summary>What networks have charged for payouts.</summary>
-    public required List<Posting> Fees { get; init; }
+    public List<Posting> Fees { get; } = [];
 
     /// <summary>Those of closed months.</summary>
     public required List<PlacedPosting> Closed { get; init; }

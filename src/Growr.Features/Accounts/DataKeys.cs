@@ -1,12 +1,12 @@
 using Growr.Features.Core.Store;
-using Growr.Features.Timelines;
 using Growr.Node.Custody;
+using Growr.Node.Hosting;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Accounts;
 
 /// <summary>Gives an organization another data key, under which everything about its people is sealed anew before the old one is destroyed.</summary>
-internal sealed class DataKeys(AccountsStore store, AccountKeys keys, PersonKeyFiles persons)
+internal sealed class DataKeys(AccountsStore store, AccountKeys keys, PersonKeyFiles persons, NodeFeatures features)
 {
     /// <summary>A cut is made good by calling again: until then all old keys are there.</summary>
     public Task RotateAsync(TenantId tenant) => persons.RotateTenantAsync(tenant, async () =>
@@ -24,8 +24,7 @@ internal sealed class DataKeys(AccountsStore store, AccountKeys keys, PersonKeyF
         var rows = await db.Users.Where(row => row.TenantId == tenant.Value && string.Compare(row.Id, after) > 0).OrderBy(row => row.Id).Take(BatchMax).ToListAsync();
         foreach (var row in rows) SealAnew(row);
         var people = rows.ConvertAll(row => row.Id);
-        foreach (var note in await db.Notes.Where(one => people.Contains(one.UserId)).ToListAsync())
-            note.Seal(keys, note.Open(keys));
+        foreach (var encrypt in features.All<DataKeyStep>()) await encrypt(db, keys, people);
         return rows.LastOrDefault()?.Id;
     });
 

@@ -1,7 +1,5 @@
 using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
-using Growr.Features.Integrations;
-using Growr.Features.Rails;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Accounts;
@@ -21,11 +19,7 @@ internal static class Departure
             && one.Status == UserStatus.Invited && one.Type != UserType.Borrower).ToListAsync())
             if (invited.SetUpBy is null || AdminAccounts.SetUpBy(invited).Contains(new(row.Id)))
                 await users.LeaveAsync(db, invited);
-        foreach (var webhook in await db.Webhooks.Where(one => one.TenantId == row.TenantId && one.CreatedBy == row.Id)
-            .ToListAsync())
-            (webhook.IsStopped, webhook.Version) = (true, webhook.Version + 1);
-        // Every admin can learn the address, by having it registered with a server of their own.
-        foreach (var rail in await db.Rails.Where(one => one.TenantId == row.TenantId).ToListAsync())
-            (rail.ExposedAddressId, rail.Version) = (rail.AddressId, rail.Version + 1);
+        foreach (var end in users.DepartureSteps)
+            await end(db, row);
     }
 }

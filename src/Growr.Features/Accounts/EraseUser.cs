@@ -1,12 +1,7 @@
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Tenancy;
 using Growr.Features.Credentials;
-using Growr.Features.Funding;
-using Growr.Features.Investing;
 using Growr.Features.Loans;
-using Growr.Features.OpenId;
-using Growr.Features.Payments;
-using Growr.Features.Rails;
 using Growr.Features.Registers;
 
 namespace Growr.Features.Accounts;
@@ -24,8 +19,8 @@ internal sealed record EraseUser(ActorId? UserId = null, string? Secret = null) 
     protected override async Task<ErasureReceipt> RunAsync(Call call)
     {
         var found = await call.SelfOrAsync(UserId);
-        if (found.Status is UserStatus.Active or UserStatus.Blocked && await BondOfAsync(call, found) is { } bond)
-            throw new RefusedError(Codes.IllegalState, bond);
+        if (found is { Type: not UserType.Borrower, Status: UserStatus.Active or UserStatus.Blocked })
+            await RequireErasableAsync(call, found);
         if (found.Id == call.User && await call.Get<Profiles>().HasSecretAsync(found.Id))
             (await call.Get<Logins>().ProveAsync(found.Id, Secret
                 ?? throw RefusedError.Invalid("secret", "Enter your PIN or password to erase your own account.")))
@@ -39,20 +34,14 @@ internal sealed record EraseUser(ActorId? UserId = null, string? Secret = null) 
         return ErasureReceipt.Of(found, at);
     }
 
-    /// <summary>Why somebody's name is still needed, apart from loans; null when it is not.</summary>
-    private static async Task<string?> BondOfAsync(Call call, User found) => found.Type switch
+    private static async Task RequireErasableAsync(Call call, User person)
     {
-        UserType.OriginatorAdmin => "An admin must leave before being erased. Another admin can do this with "
-            + "`removeMember`, and then erase the account.",
-        UserType.OriginatorAgent
-            when (await (await CashMovements.ReadAsync(call)).OfAsync(found.Id)).Any(cash => !cash.Held.IsZero) =>
-            "This agent still holds cash. Bring it to the bank and enter it with `depositCash`, or have an admin "
-                + "remove the agent with `removeMember`.",
-        UserType.Investor when await call.Get<IntentDesk>().IsInvestedAsync(found.Id)
-            || await call.Get<IHoldingsElsewhere>().BindAsync(found.Id) =>
-            "This investor has a contract or capital in a project. Nothing can be erased until it is settled.",
-        _ => null,
-    };
+        if (person.Type == UserType.OriginatorAdmin)
+            throw new RefusedError(Codes.IllegalState, "An admin must leave before being erased. Another admin can do "
+                + "this with `removeMember`, and then erase the account.");
+        foreach (var guard in call.All<IErasureGuard>())
+            await guard.RequireErasableAsync(call, person);
+    }
 
     /// <summary>First nothing new can begin. Then, if nothing is open, the record goes, and the account.</summary>
     private static async Task<Answer<(DateTimeOffset, IReadOnlyList<EntityId>)>> EraseBorrowerAsync(
@@ -64,6 +53,7 @@ internal sealed record EraseUser(ActorId? UserId = null, string? Secret = null) 
         {
             if (await call.Get<UserAccounts>().FindAsync(borrower.Id) is { IsRestricted: false })
                 throw new RefusedError(Codes.Conflict, "The request to be erased was taken back meanwhile.");
+            await RequireErasableAsync(call, borrower);
             await EraseRecordAsync(call, borrower);
             return await call.Get<Profiles>().EraseAsync(borrower.Id, call.Command);
         });
@@ -71,17 +61,9 @@ internal sealed record EraseUser(ActorId? UserId = null, string? Secret = null) 
 
     private static async Task EraseRecordAsync(Call call, User borrower)
     {
-        var loans = await call.Get<LoanLookup>().LoansOfAsync(borrower.Tenant, borrower.Id);
-        if (loans.Any(LoanLookup.IsOpen))
-            throw new RefusedError(Codes.IllegalState, "This borrower has an open loan. Nothing is erased and no new "
-                + "loan begins until it has ended. Ask again then, or take the request back with `withdrawErasure`.");
-        if (await call.Get<FundedLoans>().IsAnyUnsettledAsync(loans))
-            throw new RefusedError(Codes.IllegalState, "Money is still owed: the rest of a loan that was written off, "
-                + "or credit, cash-back or a deposit that the borrower has not got back. Nothing is erased and no new "
-                + "loan begins until it is paid. Ask again then, or take the request back with `withdrawErasure`.");
-        await call.Get<ErasedPayers>().ForgetAsync(borrower, [.. loans.Select(loan => loan.Key)]);
+        foreach (var data in call.All<IBorrowerData>())
+            await data.EraseAsync(borrower);
         var record = WalletGateway.IdOf(borrower.Tenant, borrower.Id);
-        call.Get<OpenIdDesks>().ForgetPerson(borrower.Tenant, borrower.Id);
         await call.Get<CreditHistories>().EndAsync(record, call.Command, call.User);
         // Also of a record that was erased: a cut may have left its key.
         if (await call.Node.Wallets.Find(record) is not null)

@@ -3,9 +3,7 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Accounts.Social;
 using Growr.Features.Core.Store;
-using Growr.Features.Help;
-using Growr.Features.Texts;
-using Growr.Features.Timelines;
+using Growr.Node.Hosting;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Accounts;
@@ -14,10 +12,14 @@ namespace Growr.Features.Accounts;
 /// Registers people with a code and a secret of their own, blocks them and lets them in again; <see cref="Invitations"/> come before. Who may do so to whom is
 /// decided before; what is possible decides <see cref="UserLifecycle"/>.
 /// </summary>
-internal sealed class UserAccounts(AccountsStore store, AccountKeys keys, SecretHasher hasher, AttemptLimits doors, OneTimeCodes codes, DoneCommands commands, Func<TenantId, bool> isSuspended, TimeProvider clock)
+internal sealed class UserAccounts(
+    AccountsStore store, AccountKeys keys, SecretHasher hasher, AttemptLimits doors, OneTimeCodes codes,
+    DoneCommands commands, Func<TenantId, bool> isSuspended, TimeProvider clock, NodeFeatures features)
 {
     /// <summary>Where users stand who belong to no organization.</summary>
     public static readonly TenantId NodeTenant = MembershipRules.Node;
+
+    internal IEnumerable<DepartureStep> DepartureSteps => features.All<DepartureStep>();
 
     /// <summary>Turns an invitation into an account with a secret. Unknown contacts and wrong codes are told alike.</summary>
     /// <param name="contact">Where the invitation went to.</param>
@@ -113,10 +115,7 @@ internal sealed class UserAccounts(AccountsStore store, AccountKeys keys, Secret
         db.SocialAccounts.RemoveRange(await db.SocialAccounts.Where(one => one.UserId == row.Id).ToListAsync());
         db.Dispatches.RemoveRange(await db.Dispatches.Where(one => one.UserId == row.Id).ToListAsync());
         db.SentMessages.RemoveRange(await db.SentMessages.Where(one => one.UserId == row.Id).ToListAsync());
-        db.Texts.RemoveRange(await db.Texts.Where(one => one.UserId == row.Id).ToListAsync());
-        db.HelpRequests.RemoveRange(await db.HelpRequests.Where(one => one.UserId == row.Id).ToListAsync());
-        db.Notes.RemoveRange(await db.Notes.Where(one => one.UserId == row.Id).ToListAsync());
-        db.RemoveRange(await db.Set<Investing.InviteeRow>().Where(one => one.UserId == row.Id).ToListAsync());
+        foreach (var delete in features.All<ClosingStep>()) await delete(db, row.Id);
         db.Identities.RemoveRange(await db.Identities.Where(one => one.UserId == row.Id).ToListAsync());
     }
 

@@ -5,6 +5,7 @@ using Growr.Actors.Projects;
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
 using Growr.Features.Funding;
+using Growr.Features.Investing;
 using Growr.Features.Rails.Providers.Bitcoin;
 using Growr.Features.Rails.Watching;
 using Microsoft.EntityFrameworkCore;

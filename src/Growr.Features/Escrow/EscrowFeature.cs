@@ -1,4 +1,7 @@
 using Growr.Features.Core.Store;
+using Growr.Features.Investing;
+using Growr.Features.Projects;
+using Growr.Features.Tenancy;
 using Growr.Node.Hosting;
 using Microsoft.EntityFrameworkCore;
 
@@ -11,7 +14,9 @@ namespace Growr.Features.Escrow;
 internal sealed class EscrowFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<EscrowKeys>().Service<Escrows>().Service<EscrowExits>().Service<EscrowClaims>()
+        .Service<IDeletionGuard, EscrowGuard>()
+        .Service<ISourceGuard, EscrowKeys>().Service<IEscrows, Escrows>()
+        .Service<EscrowExits>().Service<EscrowClaims>()
         .Service<EscrowMetrics>().Job<EscrowWatcher>()
         .Table<EscrowRow>("escrows", TableOwner.Organization, table =>
         {

@@ -1,5 +1,6 @@
 using Growr.Actors.Projects;
 using Growr.Features.Core.Store;
+using Growr.Features.Projects;
 using Growr.Features.Rails.Providers.Bitcoin;
 using Growr.Features.Rails.Watching;
 using Microsoft.EntityFrameworkCore;
@@ -8,6 +9,7 @@ namespace Growr.Features.Escrow;
 
 /// <summary>Sees to it that the three keys of an escrow are public, and come from three wallets.</summary>
 internal sealed class EscrowKeys(BitcoinSettings settings, BitcoinRail rail, Wallets wallets, AccountsStore store)
+    : ISourceGuard
 {
     /// <exception cref="RefusedError">VALIDATION, in words that do not repeat the key.</exception>
     public static Descriptor Read(string typed, BitcoinNetwork network, string field) =>

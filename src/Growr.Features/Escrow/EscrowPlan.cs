@@ -1,3 +1,5 @@
+using Growr.Features.Investing;
+
 namespace Growr.Features.Escrow;
 
 /// <summary>Which deposits leave an escrow, and who gets how much. Pure.</summary>

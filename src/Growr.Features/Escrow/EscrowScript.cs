@@ -1,3 +1,4 @@
+using Growr.Features.Investing;
 using Growr.Features.Rails.Providers.Bitcoin;
 using NBitcoin;
 using NBitcoin.WalletPolicies;

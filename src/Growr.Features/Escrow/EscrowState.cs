@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Growr.Actors.Rails;
+using Growr.Features.Investing;
 using Growr.Features.Rails.Providers.Bitcoin;
 
 namespace Growr.Features.Escrow;

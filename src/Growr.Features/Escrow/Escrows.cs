@@ -2,6 +2,7 @@ using System.Text.Json;
 using Growr.Actors.Investing;
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
+using Growr.Features.Investing;
 using Growr.Features.Rails.Providers.Bitcoin;
 using Growr.Features.Rails.Watching;
 using Growr.Features.Rates;
@@ -12,12 +13,16 @@ namespace Growr.Features.Escrow;
 /// <summary>Stores and shows escrows. On a node that has never had wallets it reads nothing.</summary>
 internal sealed class Escrows(
     GrowrNode node, BitcoinRail rail, Wallets wallets, AccountsStore store, AccountKeys keys, ExchangeRates rates)
+    : IEscrows
 {
     public async Task<(EscrowState State, EscrowLineRow Line)?> FindAsync(TenantId tenant, IntentId intent) =>
         !wallets.AreInUse ? null : await store.DoAsync<(EscrowState, EscrowLineRow)?>(async db =>
             await db.Escrows.FindAsync(tenant.Value, intent.Value) is { } row
                 ? (Read(row), (await db.EscrowLines.FindAsync(tenant.Value))!)
                 : null);
+
+    public async Task<bool> HasMoneyAsync(TenantId tenant, IntentId intent) =>
+        (await FindAsync(tenant, intent))?.State.HasMoney() == true;
 
     public async Task<List<EscrowState>> AllAsync(TenantId tenant) =>
         wallets.AreInUse ? (await store.DoAsync(db => db.EscrowsOf(tenant).ToListAsync())).ConvertAll(Read) : [];
@@ -87,8 +92,32 @@ internal sealed class Escrows(
             ? (await rates.FindAsync(tenant, TokenAmount.Bitcoin, left.Currency))
                 ?.TokensRoundingUp(left, TokenAmount.BitcoinDigits)
             : null;
-        var shown = EscrowView.Of(escrow, line, intent.LeftToPay(), owed, node.Now);
+        var shown = ViewOf(escrow, line, intent.LeftToPay(), owed, node.Now);
         return rail.IsOffered ? shown : shown with { Trouble = Wallets.NotOffered(rail).Message };
+    }
+
+    private static EscrowView ViewOf(
+        EscrowState escrow, EscrowLineRow line, Money? left, TokenAmount? owed, DateTimeOffset now)
+    {
+        var deposits =
+            from coin in escrow.Coins
+            orderby coin.Height ?? int.MaxValue, coin.Sat
+            let spend = escrow.SpendOf(coin)
+            let blocks = coin.BlocksToRefund(line.Height)
+            select new EscrowDeposit(coin.Coin, TokenAmount.Satoshis(coin.Sat), coin.Confirmations(line.Height),
+                spend is null ? EscrowFate.Held : spend.Height is null ? EscrowFate.Leaving : spend.Fate, spend?.By,
+                blocks, now.AddMinutes(10 * blocks));
+        var transfers =
+            from draft in escrow.Drafts.Where(escrow.IsOpen)
+            // Nobody is asked to sign a claim that is out of date: its signature would be valid on the chain.
+            where draft.Price is not { } price || price.Holds(left, now) || escrow.IsSent(draft)
+                || (price.Left == left && draft.Signatures.Count >= draft.SignaturesNeeded())
+            orderby draft.Kind
+            select new EscrowTransfer(draft.Kind, draft.Psbt, TokenAmount.Satoshis(draft.ClaimSat),
+                TokenAmount.Satoshis(draft.RefundSat), TokenAmount.Satoshis(draft.FeeSat),
+                [.. draft.Signatures.Keys.Order()], escrow.IsSent(draft));
+        return new(escrow.Descriptor, escrow.Address, escrow.Terms.ClaimTo, escrow.Terms.RefundTo,
+            owed, [.. deposits], [.. transfers], line.Trouble);
     }
 
     private EscrowState Read(EscrowRow row) =>

@@ -1,3 +1,4 @@
+using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Node.Hosting;
 using Microsoft.EntityFrameworkCore;
@@ -8,6 +9,7 @@ namespace Growr.Features.Help;
 internal sealed class HelpFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
+        .DeletedWithAccount((db, user) => db.HelpRequests.Where(row => row.UserId == user))
         .Table<HelpRow>("help_requests", TableOwner.Organization, help =>
         {
             help.HasIndex(row => new { row.TenantId, row.AnsweredAt });

@@ -1,5 +1,3 @@
-using Growr.Features.Network.Watching;
-
 namespace Growr.Features.Impact;
 
 /// <summary>
@@ -19,5 +17,5 @@ internal sealed record GetBookProof(string Book, string Prefix, string? After = 
         call.Get<PublishedProjects>().Books().Select(one => one.Book).FirstOrDefault(one =>
             one.Key.ToId() == Book) is { } book
             ? BookProof.Of(book.Core, Prefix, After, (ulong)Math.Max(0, Since))
-            : await call.Get<CopiedProofs>().FindAsync(Book, Prefix, After ?? "", Math.Max(0, Since));
+            : await call.Get<ICopiedProofs>().FindAsync(Book, Prefix, After ?? "", Math.Max(0, Since));
 }

@@ -1,5 +1,4 @@
 using Growr.Actors.Books;
-using Growr.Features.Network.Watching;
 
 namespace Growr.Features.Impact;
 
@@ -25,8 +24,7 @@ internal sealed record ListPublicFigures(
     protected override async Task<Page<PublishedProject>> RunAsync(Call call)
     {
         var all = Network == true
-            ? (await call.Get<Lenders>().AllAsync(OrganizationDid)).Where(one => one.IsCounted)
-                .SelectMany(one => one.Figures())
+            ? await call.Get<INetworkFigures>().FiguresAsync(OrganizationDid)
             : call.Get<PublishedProjects>().All();
         return IsWhole
             ? this.PageOf(

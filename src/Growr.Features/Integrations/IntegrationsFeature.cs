@@ -1,3 +1,4 @@
+using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Node.Hosting;
 using Microsoft.EntityFrameworkCore;
@@ -21,6 +22,9 @@ internal sealed class IntegrationsFeature : IFeature
             message.HasKey(row => new { row.WebhookId, row.Offset });
             message.HasIndex(row => new { row.WebhookId, row.LoanKey, row.Offset });
         })
+        .OnDeparture((db, admin) => db.Webhooks
+            .Where(row => row.TenantId == admin.TenantId && row.CreatedBy == admin.Id)
+            .ForEachAsync(row => (row.IsStopped, row.Version) = (true, row.Version + 1)))
         .AfterRestore("webhooks", RestoredWebhooks.Stop);
 }
 

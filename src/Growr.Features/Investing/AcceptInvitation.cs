@@ -5,7 +5,7 @@ using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Documents;
 using Growr.Features.Loans;
-using Growr.Features.Rails.Watching;
+using Growr.Features.Projects;
 
 namespace Growr.Features.Investing;
 
@@ -31,7 +31,7 @@ internal sealed record AcceptInvitation(IntentId IntentId, CommitmentForm Commit
             ?? throw new RefusedError(
                 Codes.NotFound, "The project has no open source of capital with this ID.", "commitment.sourceId");
         Check(source);
-        var sources = call.Get<WatchedSources>();
+        var sources = call.Get<IWatchedSources>();
         var address = isRepeat || intent.Status is not (IntentStatus.Invited or IntentStatus.Confirmed)
             ? intent.Contract?.Commitment.FundingAddress
             : await sources.AddressAsync(id.Tenant, project.Key, source, IntentId);
@@ -40,7 +40,7 @@ internal sealed record AcceptInvitation(IntentId IntentId, CommitmentForm Commit
         var did = form.InvestorDid ?? desk.KeptKeyOf(IntentId).Did();
         // A repeat gives the text that was offered, also after an update.
         var text = isRepeat ? intent.Contract?.Commitment.TextVersion
-            : sources.RailOf(source) is null ? PlainInvestorContract.Version
+            : !sources.IsWatched(source) ? PlainInvestorContract.Version
             : PlainInvestorContract.WatchedVersion;
         if (text == PlainInvestorContract.WatchedVersion)
             node.Release.Require(Releases.Third);

@@ -19,8 +19,7 @@ internal sealed record EraseGuest(IntentId IntentId) : Command<IntentView>
             throw RefusedError.NotFound("No such investor.");
         await call.Books.WholeAsync();
         if (await desk.IsInvestedAsync(intent.Investor))
-            throw new RefusedError(Codes.IllegalState,
-                "This investor has a contract or capital in a project. Nothing can be erased until it is settled.");
+            throw InvestmentGuard.StillInvested;
         await guests.EraseAsync(intent.Investor);
         return await desk.ShownAsync(call, call.Tenant, intent);
     }

@@ -3,7 +3,6 @@ using Growr.Actors.Identity.Jose;
 using Growr.Actors.Investing;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Escrow;
 using Growr.Features.Funding;
 
 namespace Growr.Features.Investing;
@@ -11,7 +10,7 @@ namespace Growr.Features.Investing;
 /// <summary>What every field about investment intents needs: which of them the caller reaches, and what people wrote, sealed and opened.</summary>
 internal sealed class IntentDesk(
     GrowrNode node, AccountKeys keys, UserAccounts users, GuestAccounts guests, FundedLoans funded, Invitees invitees,
-    Escrows escrows)
+    IEscrows escrows)
 {
     private const string Said = "message";
 
@@ -55,7 +54,7 @@ internal sealed class IntentDesk(
             foreach (var one in OwnIn(tenant, investor))
                 if (one.Status == IntentStatus.Signed || one.Status == IntentStatus.Funded
                     && await CanPayAsync(tenant, one.Project, one.Id)
-                    || (await escrows.FindAsync(tenant, one.Id))?.State.HasMoney() == true) return true;
+                    || await escrows.HasMoneyAsync(tenant, one.Id)) return true;
         return false;
     }
 

@@ -3,7 +3,6 @@ using System.Text.Json.Serialization;
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 using Growr.Features.Accounts.Delivery;
-using Growr.Features.Escrow;
 
 namespace Growr.Features.Investing;
 

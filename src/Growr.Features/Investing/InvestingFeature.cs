@@ -1,3 +1,4 @@
+using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Node.Hosting;
 
@@ -8,6 +9,8 @@ internal sealed class InvestingFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Service<IntentDesk>().Service<GuestAccounts>().Service<Invitees>().Exported<IntentsFile>()
+        .Service<IErasureGuard, InvestmentGuard>()
+        .DeletedWithAccount((db, user) => db.Set<InviteeRow>().Where(row => row.UserId == user))
         .Table<InviteeRow>("invitees", TableOwner.Organization,
             table => table.HasKey(row => new { row.UserId, row.TenantId }))
         .Table<PublicContactRow>("public_contacts", TableOwner.Organization, table => table.HasKey(row => row.TenantId))

@@ -1,3 +1,4 @@
+using Growr.Features.Accounts;
 using Growr.Features.Accounts.Approving;
 using Growr.Node.Hosting;
 
@@ -7,7 +8,6 @@ namespace Growr.Features.Loans;
 internal sealed class LoansFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Made<ILoanReasons>(services => services.Get<BorrowerTexts>())
         .Service<LoanLookup>().Service<Applications>().Service<ApplicantLocks>().Service<PendingCodes>()
-        .Service<BorrowerTexts>().Service<PayoutTargets>();
+        .Service<ILoanReasons, BorrowerTexts>().Service<PayoutTargets>().Service<IErasureGuard, DebtGuard>();
 }

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using Growr.Actors.Lending;
+using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
-using Growr.Features.Rails.Spending;
 
 namespace Growr.Features.Loans;
 
@@ -11,7 +11,7 @@ namespace Growr.Features.Loans;
 /// Phones, accounts and addresses that borrowers have their money sent to. <see cref="BorrowerTexts"/> seals them.
 /// </summary>
 internal sealed class PayoutTargets(
-    GrowrNode node, BorrowerTexts borrowerTexts, UserAccounts users, LoanLookup lookup, WalletTargets wallets)
+    GrowrNode node, BorrowerTexts borrowerTexts, UserAccounts users, LoanLookup lookup, IPayoutAddresses addresses)
 {
     /// <returns>As <see cref="CanonicalTarget"/> writes it.</returns>
     /// <exception cref="RefusedError">
@@ -22,7 +22,7 @@ internal sealed class PayoutTargets(
     {
         CheckSandbox(borrower.Tenant, to);
         if (PayoutHold.RefusalOf(borrower.PinResetAt, to?.Rail ?? PaymentRail.Cash, node.Now) is { } refusal) throw new RefusedError(refusal);
-        return wallets.Checked(to) ?? CanonicalTarget.Of(to, node.CountryOf(borrower.Tenant));
+        return addresses.Checked(to) ?? CanonicalTarget.Of(to, node.CountryOf(borrower.Tenant));
     }
 
     /// <summary>Her code agrees to an amount, not to where it goes: so it goes into her hands or to her phone, unless that may be the phone of who applies.</summary>
@@ -95,6 +95,12 @@ internal sealed class PayoutTargets(
     public bool IsNumberOf(User borrower, string? written) =>
         written is not null && borrower.Phone is { } own && (written == own
             || Contact.Phone(written, node.CountryOf(borrower.Tenant))?.Value == Contact.Stored(own).Reached);
+
+    /// <summary>Where a payment goes; null if that is no phone number, or its borrower was erased.</summary>
+    public async Task<string?> PhoneOfAsync(TenantId tenant, PaymentView payment) =>
+        payment.Facts.Target is { } box && await OpenedAsync(tenant, box) is { } target
+            ? Contact.Phone(target, node.CountryOf(tenant))?.Value
+            : null;
 
     /// <summary>Null once its borrower's record is erased. Earlier releases took characters that turn digits round.
     /// </summary>

@@ -18,5 +18,5 @@ internal interface IVisitStep
 internal static class VisitSteps
 {
     public static NodeBuilder VisitStep<T>(this NodeBuilder node) where T : class, IVisitStep =>
-        node.Service<T>().Made<IVisitStep>(services => services.Get<T>());
+        node.Service<IVisitStep, T>();
 }

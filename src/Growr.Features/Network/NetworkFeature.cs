@@ -1,6 +1,7 @@
 using Growr.Actors.Marketplace;
 using Growr.Features.Core.Store;
 using Growr.Features.Network.Gossip;
+using Growr.Features.Operating;
 using Growr.Node.Hosting;
 
 namespace Growr.Features.Network;
@@ -9,7 +10,8 @@ namespace Growr.Features.Network;
 internal sealed class NetworkFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<OwnNetwork>().Service<OwnManifest>().Service<OwnOrganizations>().Service<NetworkMetrics>()
+        .Service<INodeIdentity, OwnNetwork>()
+        .Service<OwnManifest>().Service<OwnOrganizations>().Service<NetworkMetrics>()
         .Service<KnownNodes>().Service<KnownOrganizations>().Service<NodeStandings>()
         .Service<ManifestIntake>().Service<DirectoryReading>().Service<OrganizationReading>()
         .Service<Visits>().Service<RegularVisit>().Service<Neighbourhood>()

@@ -1,11 +1,12 @@
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Tenancy;
+using Growr.Features.Operating;
 
 namespace Growr.Features.Network;
 
 /// <summary>Whether this node takes part in a network, and as whom.</summary>
-internal sealed class OwnNetwork(GrowrNode node)
+internal sealed class OwnNetwork(GrowrNode node) : INodeIdentity
 {
     private readonly NetworkSettings? _settings = node.Settings.Find<NetworkSettings>();
 

@@ -5,7 +5,7 @@ using Growr.Features.Credentials;
 namespace Growr.Features.OpenId;
 
 /// <summary>What fields of the API and the places of wallets share.</summary>
-internal sealed class OpenIdDesks(GrowrNode node, Identities identities)
+internal sealed class OpenIdDesks(GrowrNode node, Identities identities) : IBorrowerData
 {
     public WalletDesk Wallets { get; } = new(node, new IdentityNotes(node, identities), node.Settings.PublicUrl);
 
@@ -26,5 +26,11 @@ internal sealed class OpenIdDesks(GrowrNode node, Identities identities)
     {
         Issuance.ForgetPerson(tenant, person);
         Abroad.Forget(WalletGateway.IdOf(tenant, person));
+    }
+
+    public Task EraseAsync(User borrower)
+    {
+        ForgetPerson(borrower.Tenant, borrower.Id);
+        return Task.CompletedTask;
     }
 }

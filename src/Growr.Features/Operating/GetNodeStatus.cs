@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Accounts.Social;
-using Growr.Features.Network;
 
 namespace Growr.Features.Operating;
 
@@ -29,7 +28,7 @@ internal sealed record GetNodeStatus : Query<NodeStatus>
             Member = settings.Member?.Name,
             PublicUrl = settings.PublicUrl == NodeSettings.PublicUrlDefault ? null : settings.PublicUrl,
             PeerAddress = node.PeerAddress,
-            NodeDid = call.Get<OwnNetwork>() is { IsOn: true } network ? network.Did : null,
+            NodeDid = call.Get<INodeIdentity>() is { IsOn: true } network ? network.Did : null,
             AnnouncesBooks = node.Discovery is not null,
             SendsMail = call.Get<DeliverySettings>().Smtp is not null,
             SendsTexts = call.Get<DeliverySettings>().Sms is not null,

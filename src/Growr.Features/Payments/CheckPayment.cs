@@ -1,7 +1,6 @@
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Loans;
-using Growr.Features.Rails;
 
 namespace Growr.Features.Payments;
 
@@ -15,7 +14,7 @@ internal sealed record CheckPayment(PaymentKey Key) : Query<PaymentCheck>
         var (payment, loan) = await call.PaymentAsync(Key);
         var facts = payment.Facts;
         var phone = facts.Rail == PaymentRail.MobileMoney
-            ? await call.Get<PayoutErrands>().PhoneOfAsync(call.Tenant, payment)
+            ? await call.Get<PayoutTargets>().PhoneOfAsync(call.Tenant, payment)
             : null;
         var isOwn = await call.Get<LoanLookup>().BorrowerOfAsync(call.Tenant, loan) is { } borrower
             && call.Get<PayoutTargets>().IsNumberOf(borrower, phone);

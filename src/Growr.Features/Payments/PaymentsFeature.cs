@@ -1,3 +1,4 @@
+using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Node.Hosting;
 
@@ -8,5 +9,6 @@ internal sealed class PaymentsFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Service<CashCodes>().Service<PayoutObstacles>().Service<Reversals>()
+        .Service<IErasureGuard, HeldCashGuard>()
         .Table<ReversalRow>("reversal_requests", TableOwner.Organization, table => table.HasIndex(row => row.TenantId));
 }

@@ -1,6 +1,5 @@
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Projects;
 
@@ -12,10 +11,10 @@ internal sealed record ActivateProject(ProjectKey Key) : Command<ProjectShown>
     protected override async Task<ProjectShown> RunAsync(Call call)
     {
         var today = await call.TodayAsync();
-        await call.Get<WatchedSources>().CheckDraftAsync(call.Tenant, Key);
+        await call.Get<IWatchedSources>().CheckDraftAsync(call.Tenant, Key);
         var project = await call.ChangeAsync(Key,
             id => new ProjectCommands.ActivateProject(id, call.Command, call.User, today));
-        await call.ListenAsync(Key);
+        await call.Get<IWatchedSources>().WatchAsync(call, Key);
         return project;
     }
 }

@@ -1,8 +1,6 @@
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
-using Growr.Features.Escrow;
-using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Projects;
 
@@ -22,11 +20,12 @@ internal sealed record AddProjectFunding(ProjectKey Key, FundingSource Source) :
             throw RefusedError.Invalid("source.networkName",
                 $"{Source.NetworkName.ToString().ToUpperInvariant()} would "
                 + "take real money, and a sandbox has none. Name BANK; what comes in is entered by hand.");
-        await call.Get<WatchedSources>().CheckAsync(call.Tenant, Key, Source);
-        await call.Get<EscrowKeys>().CheckAsync(call.Tenant, Source);
+        await call.Get<IWatchedSources>().CheckAsync(call.Tenant, Key, Source);
+        foreach (var guard in call.All<ISourceGuard>())
+            await guard.CheckAsync(call.Tenant, Source);
         var project = await call.Get<FundingAddresses>().AddAsync(ProjectGateway.IdOf(call.Tenant, Key), Source, () =>
             call.ChangeAsync(Key, id => new ProjectCommands.AddProjectFunding(id, call.Command, call.User, Source)));
-        await call.ListenAsync(Key);
+        await call.Get<IWatchedSources>().WatchAsync(call, Key);
         return project;
     }
 }

@@ -7,13 +7,13 @@ namespace Growr.Features.Rails;
 
 /// <summary>Takes a borrower who is erased out of what is kept about money that has found no loan.</summary>
 internal sealed class ErasedPayers(
-    PayoutTargets targets, AccountsStore accountsStore, LoanLookup lookup, RailReports reports)
+    PayoutTargets targets, AccountsStore accountsStore, LoanLookup lookup, RailReports reports) : IBorrowerData
 {
     /// <summary>The money stays on the list, and can still be given back by its reference.</summary>
-    /// <param name="borrower">Whose account still has its number.</param>
-    /// <param name="loans">Theirs, for old numbers that were typed as the account.</param>
-    public async Task ForgetAsync(User borrower, IReadOnlyCollection<LoanKey> loans)
+    public async Task EraseAsync(User borrower)
     {
+        // A payer may have typed the old number of an imported loan as the account.
+        var loans = (await lookup.LoansOfAsync(borrower.Tenant, borrower.Id)).Select(loan => loan.Key).ToList();
         var (store, tenant) = (accountsStore, borrower.Tenant.Value);
         var rows = await store.DoAsync(db =>
             db.RailItems.AsNoTracking().Where(row => row.TenantId == tenant && row.Payer != null).ToListAsync());

@@ -49,7 +49,7 @@ internal sealed class PayoutErrands(
         var loan = (await node.Lending.Find(id.Tenant, payment.Facts.LoanKey, null))!;
         if (await obstacles.OfPaymentAsync(payment.Facts, loan) is null
             && await AreEarlierUnpaidAsync(errand, payment, stop)
-            && await PhoneOfAsync(id.Tenant, payment) is { } phone
+            && await targets.PhoneOfAsync(id.Tenant, payment) is { } phone
             && await reports.SendAsync((command, by) => new PayoutCommands.BeginSend(id, command, by))
                 is Replies.Done granted)
             await reports.HearAsync(rail, id, OrderKind.Payout,
@@ -58,12 +58,6 @@ internal sealed class PayoutErrands(
 
     public static bool IsOpen(PayoutView payout) =>
         payout.Status is PayoutStatus.Ready or PayoutStatus.Sending or PayoutStatus.Accepted;
-
-    /// <summary>Where a payment goes; null if that is no phone number, or its borrower was erased.</summary>
-    public async Task<string?> PhoneOfAsync(TenantId tenant, PaymentView payment) =>
-        payment.Facts.Target is { } box && await targets.OpenedAsync(tenant, box) is { } target
-            ? Contact.Phone(target, node.CountryOf(tenant))?.Value
-            : null;
 
     // Asks once more about the loan's failed payouts. If one was paid after all, this one is withdrawn.
     private async Task<bool> AreEarlierUnpaidAsync(Errand errand, PaymentView payment, CancellationToken stop)

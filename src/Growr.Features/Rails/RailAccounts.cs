@@ -2,13 +2,15 @@ using System.Collections.Concurrent;
 using System.Text.Json;
 using Growr.Features.Core.Store;
 using Growr.Features.Rails.Providers;
+using Growr.Features.Texts;
 using Growr.Node.Outbound;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Rails;
 
 /// <summary>The providers that organizations have connected. Their credentials are stored sealed.</summary>
-internal sealed class RailAccounts(GrowrNode node, AccountsStore store, AccountKeys keys, OwnAddress own) : IDisposable
+internal sealed class RailAccounts(GrowrNode node, AccountsStore store, AccountKeys keys, OwnAddress own)
+    : IPaybills, IDisposable
 {
     // Adapters are kept for their tokens.
     private readonly ConcurrentDictionary<(string, string), Rail> _open = [];
@@ -25,6 +27,9 @@ internal sealed class RailAccounts(GrowrNode node, AccountsStore store, AccountK
     } = node.Settings.PublicUrl is not NodeSettings.PublicUrlDefault and var url ? url : null;
 
     public bool MayAsk(Uri place) => _web.MayAsk(place);
+
+    public async Task<string?> PaybillAsync(TenantId tenant, string provider) =>
+        (await OfAsync(tenant)).Find(rail => rail.Kind.Name == provider)?.Provider.Paybill;
 
     public async Task<List<Rail>> OfAsync(TenantId tenant) =>
     [

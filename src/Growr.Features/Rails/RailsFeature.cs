@@ -1,6 +1,9 @@
 using Growr.Actors.Rails;
+using Growr.Features.Accounting;
+using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
+using Growr.Features.Texts;
 using Growr.Node.Hosting;
 using Microsoft.EntityFrameworkCore;
 
@@ -14,9 +17,9 @@ internal sealed class RailsFeature : IFeature
         .Entity<Expected, IExpectedCommand, IExpectedEvent>(EntityKinds.Expected)
         .Entity<Payout, IPayoutCommand, IPayoutEvent>(EntityKinds.Payouts)
         .Messages(RailWire.Types)
-        .Service<RailAccounts>().Service<RailReports>().Service<RestoreHolds>()
+        .Service<IPaybills, RailAccounts>().Service<RailReports>().Service<RestoreHolds>()
         .Service<ArrivalErrands>().Service<PromptErrands>().Service<PayoutErrands>()
-        .Service<LoanFinder>().Service<ErasedPayers>()
+        .Service<LoanFinder>().Service<IBorrowerData, ErasedPayers>().Service<ILedgerSource, UnmatchedPostings>()
         .Service<RailRefusals>().Service<RefusedPrompts>()
         .Job<MobileMoney>().Cursor(MobileMoney.Cursor).Job<RailMetrics>()
         .Table<RailRow>("rails", TableOwner.Organization, rail =>
@@ -31,6 +34,9 @@ internal sealed class RailsFeature : IFeature
             item.HasIndex(row => new { row.TenantId, row.IsListed });
             item.Property(row => row.Version).IsConcurrencyToken();
         })
+        // Every admin can learn the address, by having it registered with a server of their own.
+        .OnDeparture((db, admin) => db.Rails.Where(row => row.TenantId == admin.TenantId)
+            .ForEachAsync(row => (row.ExposedAddressId, row.Version) = (row.AddressId, row.Version + 1)))
         .AfterRestore("rails", RestoredRails.Stop);
 }
 

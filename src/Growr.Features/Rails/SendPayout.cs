@@ -2,6 +2,7 @@ using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
+using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Rails.Providers;
 using Growr.Features.Rails.Spending;
@@ -38,7 +39,7 @@ internal sealed record SendPayout(PaymentKey Key, string? Provider = null, strin
         {
             if (rail.Provider.FaultOf(payment.Facts.Amount, OrderKind.Payout) is { } fault)
                 throw new RefusedError(Codes.RailUnavailable, fault);
-            if (await call.Get<PayoutErrands>().PhoneOfAsync(call.Tenant, payment) is null)
+            if (await call.Get<PayoutTargets>().PhoneOfAsync(call.Tenant, payment) is null)
                 throw new RefusedError(Codes.IllegalState, "This payment does not go to a phone number.");
             if (await call.Get<PayoutObstacles>().OfPaymentAsync(payment.Facts, loan) is { } obstacle)
                 throw new RefusedError(obstacle);

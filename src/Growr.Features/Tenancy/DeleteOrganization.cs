@@ -1,5 +1,4 @@
 using Growr.Actors.Tenancy;
-using Growr.Features.Escrow;
 using Growr.Node.Tenancy;
 
 namespace Growr.Features.Tenancy;
@@ -16,11 +15,9 @@ internal sealed record DeleteOrganization(TenantId Id, string Name) : Command<Or
 {
     protected override async Task<OrganizationDeletion> RunAsync(Call call)
     {
-        // Its investor may have no other copy of the descriptor.
-        if (call.Node.Organizations.Any(one => one.Id == Id && !one.IsSandbox)
-            && (await call.Get<Escrows>().AllAsync(Id)).Exists(one => one.HasMoney()))
-            throw new RefusedError(Codes.IllegalState,
-                "An investor still has money in an escrow of this organization. It must go back first.");
+        if (call.Node.Organizations.Any(one => one.Id == Id && !one.IsSandbox))
+            foreach (var guard in call.All<IDeletionGuard>())
+                await guard.RequireDeletableAsync(Id);
         return await Task.Run(() => call.Node.Tenancy.Deletions.Begin(Id, Name).OrThrow());
     }
 }

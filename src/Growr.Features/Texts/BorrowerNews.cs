@@ -4,14 +4,13 @@ using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Documents;
 using Growr.Features.Loans;
-using Growr.Features.Rails;
 using static Growr.Actors.Lending.LoanEvents;
 
 namespace Growr.Features.Texts;
 
 /// <summary>What a borrower is told of their loan: for an event, or as a reminder.</summary>
 internal sealed class BorrowerNews(
-    GrowrNode node, Outbox outbox, LoanLookup lookup, RailAccounts rails, DeliverySettings delivery)
+    GrowrNode node, Outbox outbox, LoanLookup lookup, IPaybills paybills, DeliverySettings delivery)
 {
     public static bool IsTold(IDomainEvent happened) => happened is ApplicationDeclined or LoanApproved
         or LoanCancelled { Cause: CancelCause.Declined } or LoanDisbursed or RepaymentRegistered or RecoveryReceived
@@ -58,8 +57,8 @@ internal sealed class BorrowerNews(
             RepaymentReversed back => Say("sms.reversed", [("inst", back.Amount), ("bal", back.OutstandingAfter)]),
             LoanRepaid repaid => Say(repaid.CashBack.IsPositive ? "sms.repaid.cashback" : "sms.repaid",
                 [("inst", repaid.CashBack), ("hash", await NumberAsync(tenant, loan!))]),
-            ExpectedEvents.Announced e when (await rails.OfAsync(tenant))
-                .Find(rail => rail.Kind.Name == e.Facts.Provider)?.Provider.Paybill is { } paybill => Say("sms.mm.code",
+            ExpectedEvents.Announced e
+                when await paybills.PaybillAsync(tenant, e.Facts.Provider) is { } paybill => Say("sms.mm.code",
                 [
                     ("inst", e.Facts.Amount), ("paybill", paybill), ("code", stored.Entity.Key),
                     ("due", (await node.Dates.DaysOfAsync(node.FindOrganization(tenant)!))(e.Until)),

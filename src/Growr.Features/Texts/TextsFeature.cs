@@ -1,3 +1,4 @@
+using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
 using Growr.Node.Hosting;
@@ -11,6 +12,7 @@ internal sealed class TextsFeature : IFeature
     public void AddTo(NodeBuilder node) => node
         .Service<BorrowerNews>()
         .Job<TextRounds>()
+        .DeletedWithAccount((db, user) => db.Texts.Where(row => row.UserId == user))
         .Table<TextRow>("texts", TableOwner.Organization, text =>
         {
             text.HasIndex(row => new { row.TenantId, row.DueAt });

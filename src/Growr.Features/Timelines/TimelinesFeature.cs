@@ -1,3 +1,4 @@
+using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Node.Hosting;
 using Microsoft.EntityFrameworkCore;
@@ -8,6 +9,12 @@ namespace Growr.Features.Timelines;
 internal sealed class TimelinesFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
+        .DeletedWithAccount((db, user) => db.Notes.Where(row => row.UserId == user))
+        .OnNewDataKey(async (db, keys, users) =>
+        {
+            foreach (var note in await db.Notes.Where(row => users.Contains(row.UserId)).ToListAsync())
+                note.Seal(keys, note.Open(keys));
+        })
         .Table<NoteRow>("notes", TableOwner.Organization, note => note.HasIndex(row => row.UserId))
         .Exported<NotesFile>();
 }

@@ -15,7 +15,7 @@ internal sealed class RemoteFeature : IFeature
         .Messages(RemoteIntentWire.Types)
         .Service<RemoteIntents>().Service<RemotePapers>().Service<RemoteViews>()
         .Service<MetLenders>().Service<LenderCalls>().Service<StatementIntake>().Service<ContractIntake>()
-        .Service<RemoteHoldings>().Made<IHoldingsElsewhere>(services => services.Get<RemoteHoldings>())
+        .Service<IHoldingsElsewhere, RemoteHoldings>()
         .VisitStep<LenderVisit>().VisitStep<RestoreSearch>()
         .Job<RemoteWorker>()
         .Table<MetLenderRow>("remote_lenders", AccountsFeature.OfPeople,

@@ -10,11 +10,11 @@ namespace Growr.Features.Network.Watching;
 
 /// <summary>Proves rows of the public books of watched nodes, also after a conflict.</summary>
 internal sealed class CopiedProofs(GrowrNode node, OwnNetwork network, AccountsStore store, Lenders lenders)
+    : ICopiedProofs
 {
     /// <summary>Of the blocks in one answer, which anybody may ask for.</summary>
     public const long BytesMax = 16L * 1024 * 1024;
 
-    /// <returns>Null if we do not hold all that it takes.</returns>
     public async Task<BookProof?> FindAsync(string book, string prefix, string after, long sinceBlocks)
     {
         if (!network.IsOn || !CoreKey.TryParse(book, out var key) || after.Contains('\0')) return null;

@@ -4,6 +4,7 @@ using Growr.Actors.Feeds;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Watching;
 using Growr.Features.Core.Store;
+using Growr.Features.Impact;
 using Growr.Hypercore.Bee;
 using Microsoft.EntityFrameworkCore;
 
@@ -14,7 +15,7 @@ namespace Growr.Features.Network.Watching;
 /// member of a cluster answers alike. Manifests and rows are parsed again only when they have changed.
 /// </summary>
 internal sealed class Lenders(GrowrNode node, OwnNetwork network, OwnOrganizations own, AccountsStore store)
-    : IDisposable
+    : INetworkFigures, IDisposable
 {
     private readonly ConcurrentDictionary<string, Parsed> _parsed = [];
     private readonly SemaphoreSlim _parsing = new(1);
@@ -23,6 +24,9 @@ internal sealed class Lenders(GrowrNode node, OwnNetwork network, OwnOrganizatio
     public async Task<NetworkLender?> FindAsync(string did) => (await AllAsync(did)).Find(one => one.IsShown);
 
     public async Task<List<NetworkLender>> OwnAsync() => (await own.ListedAsync()).ConvertAll(Own);
+
+    public async Task<IEnumerable<PublishedProject>> FiguresAsync(string? organizationDid) =>
+        (await AllAsync(organizationDid)).Where(one => one.IsCounted).SelectMany(one => one.Figures());
 
     /// <summary>Hidden ones too, without their rows.</summary>
     /// <param name="did">Only this one.</param>

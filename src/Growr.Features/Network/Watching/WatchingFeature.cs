@@ -1,4 +1,5 @@
 using Growr.Features.Core.Store;
+using Growr.Features.Impact;
 using Growr.Node.Hosting;
 
 namespace Growr.Features.Network.Watching;
@@ -7,8 +8,8 @@ namespace Growr.Features.Network.Watching;
 internal sealed class WatchingFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<CopySpace>()
-        .Service<WatchedRows>().Service<Lenders>().Service<WatchedProjects>().Service<CopiedProofs>()
+        .Service<CopySpace>().Service<WatchedRows>().Service<WatchedProjects>()
+        .Service<INetworkFigures, Lenders>().Service<ICopiedProofs, CopiedProofs>()
         .Service<RowIntake>().VisitStep<WatchStep>().Job<BlockedRows>()
         .Table<ReadingRow>("watched_readings", TableOwner.Nobody, table => table.HasKey(row => row.Did))
         .Table<CopiedRow>("watched_rows", TableOwner.Nobody, table => table.HasKey(row => row.Did))

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Growr.Actors.Accounting;
 using Growr.Actors.Rails;
+using Growr.Features.Accounting;
 using Growr.Features.Core.Store;
 using Growr.Features.Rates;
 using Microsoft.EntityFrameworkCore;
@@ -9,6 +10,7 @@ namespace Growr.Features.Rails.Spending;
 
 /// <summary>What miners and routing have cost. The organization bears it, not the project's funds.</summary>
 internal sealed class SpendFees(GrowrNode node, AccountsStore store, ExchangeRates rates, RailReports reports)
+    : ILedgerSource
 {
     public static Money Sat(long count) => new(count, Currency.Parse("SAT"));
 
@@ -29,13 +31,11 @@ internal sealed class SpendFees(GrowrNode node, AccountsStore store, ExchangeRat
     }
 
     /// <summary>One for each transaction, however many it has paid.</summary>
-    public async Task<List<Posting>> PostingsAsync(TenantId tenant) =>
-    [
-        .. from spend in await store.DoAsync(db => db.Spends
-               .Where(row => row.TenantId == tenant.Value && row.Fee != null).OrderBy(row => row.Proof)
-               .Select(row => new { row.Proof, row.Fee }).ToListAsync())
-           group spend.Fee by SpendMatching.TransactionOf(spend.Proof) into same
-           let fee = JsonSerializer.Deserialize<BookedFee>(same.First()!)!
-           select FeePostings.Of(fee.Rail, fee.Amount, fee.On, same.Key) with { ProjectKey = fee.ProjectKey },
-    ];
+    public async Task AddToAsync(OtherPostings postings, TenantId tenant) => postings.Fees.AddRange(
+        from spend in await store.DoAsync(db => db.Spends
+            .Where(row => row.TenantId == tenant.Value && row.Fee != null).OrderBy(row => row.Proof)
+            .Select(row => new { row.Proof, row.Fee }).ToListAsync())
+        group spend.Fee by SpendMatching.TransactionOf(spend.Proof) into same
+        let fee = JsonSerializer.Deserialize<BookedFee>(same.First()!)!
+        select FeePostings.Of(fee.Rail, fee.Amount, fee.On, same.Key) with { ProjectKey = fee.ProjectKey });
 }

@@ -1,5 +1,7 @@
 using Growr.Actors.Rails;
+using Growr.Features.Accounting;
 using Growr.Features.Core.Store;
+using Growr.Features.Loans;
 using Growr.Features.Rails.Watching;
 using Growr.Node.Hosting;
 
@@ -12,9 +14,10 @@ internal sealed class SpendingFeature : IFeature
     public void AddTo(NodeBuilder node) => node
         .Entity<WalletPayout, IWalletPayoutCommand, IWalletPayoutEvent>(WalletPayout.Kind)
         .Messages(WalletPayoutWire.Types)
-        .Service<SpendingStore>().Service<SpendReconciler>().Service<SpendFees>().Service<SpendingHolds>()
+        .Service<SpendingStore>().Service<SpendReconciler>().Service<SpendingHolds>()
         .Service<Payees>().Service<PayoutDrafts>().Service<PayoutSender>().Service<SpendingMetrics>()
-        .Service<WalletTargets>().SightingListener<SpendListener>()
+        .Service<ILedgerSource, SpendFees>().Service<IPayoutAddresses, WalletTargets>()
+        .SightingListener<SpendListener>()
         .Job<PayoutWorker>().Exported<SpendsFile>()
         .Table<PayoutRow>("wallet_payouts", TableOwner.Organization,
             table => table.HasKey(row => new { row.TenantId, row.Key }))

@@ -1,4 +1,5 @@
 using Growr.Actors.Lending;
+using Growr.Features.Loans;
 using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Rails.Spending;
@@ -11,10 +12,8 @@ internal interface IHasTargets
 }
 
 /// <summary>Checks where a borrower wants a loan, by the network that this node would pay on.</summary>
-internal sealed class WalletTargets(Wallets wallets)
+internal sealed class WalletTargets(Wallets wallets) : IPayoutAddresses
 {
-    /// <returns>The checked form; null where the node has no such rail.</returns>
-    /// <exception cref="RefusedError">VALIDATION.</exception>
     public PayoutTo? Checked(PayoutTo? to)
     {
         if (to?.Target is not { } typed || wallets.On(to.Rail) is not { } kind)

@@ -40,15 +40,6 @@ internal static class WalletAccess
     public static Task LookAsync(this Call call, EntityId arrival) =>
         call.Get<Wallets>().Offered is [] ? Task.CompletedTask : call.Get<SightingRounds>().LookAsync(arrival);
 
-    /// <summary>Watches the typed addresses of a project that is open.</summary>
-    public static async Task ListenAsync(this Call call, ProjectKey project)
-    {
-        if (call.Get<Wallets>().Offered is [])
-            return;
-        await call.Get<WatchedSources>().ListenAsync(call.Tenant, project);
-        call.Get<WalletWatcher>().Wake(call.Tenant);
-    }
-
     /// <summary>Gives a place, ten times an hour for each person and purpose.</summary>
     /// <param name="call">Of the payer, or of staff.</param>
     /// <param name="tenant">Who is paid.</param>

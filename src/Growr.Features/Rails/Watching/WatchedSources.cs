@@ -2,6 +2,7 @@ using Growr.Actors.Projects;
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
 using Growr.Features.Loans;
+using Growr.Features.Projects;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Rails.Watching;
@@ -9,6 +10,7 @@ namespace Growr.Features.Rails.Watching;
 /// <summary>Sources of capital on watched rails: with a typed address, or with places from a wallet.</summary>
 internal sealed class WatchedSources(
     GrowrNode node, Wallets wallets, PayPlaces places, AccountsStore store, LoanLookup lookup, TextWriter log)
+    : IWatchedSources
 {
     private const string Field = "source.fundingAddress";
 
@@ -19,8 +21,8 @@ internal sealed class WatchedSources(
             ? kind
             : null;
 
-    /// <exception cref="RefusedError">Money for this source could not be found, or not be told from other money.
-    /// </exception>
+    public bool IsWatched(FundingSource source) => RailOf(source) is not null;
+
     public async Task CheckAsync(TenantId tenant, ProjectKey project, FundingSource source)
     {
         var kind = wallets.On(source.NetworkName);
@@ -36,8 +38,6 @@ internal sealed class WatchedSources(
         await RequireFreeAsync(tenant, PlacePurpose.OfSource(project, source.Id), token, address);
     }
 
-    /// <exception cref="RefusedError">DUPLICATE: a wallet has given a payer an address that this draft names.
-    /// </exception>
     public async Task CheckDraftAsync(TenantId tenant, ProjectKey project)
     {
         if (wallets.Offered is [] || await node.Funding.Find(tenant, project) is not null)
@@ -93,8 +93,14 @@ internal sealed class WatchedSources(
         return isDone;
     }
 
-    /// <summary>The intent's own address, as its contract prints it; null for other kinds of sources.</summary>
-    /// <exception cref="RefusedError">RAIL_UNAVAILABLE.</exception>
+    public async Task WatchAsync(Call call, ProjectKey project)
+    {
+        if (wallets.Offered is [])
+            return;
+        await ListenAsync(call.Tenant, project);
+        call.Get<WalletWatcher>().Wake(call.Tenant);
+    }
+
     public async Task<string?> AddressAsync(TenantId tenant, ProjectKey project, FundingSource source, IntentId intent)
     {
         if (!source.HasPlaces())

@@ -1,6 +1,7 @@
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
+using Growr.Features.Projects;
 using Growr.Node.Hosting;
 using Microsoft.EntityFrameworkCore;
 
@@ -16,7 +17,7 @@ internal sealed class WatchingFeature : IFeature
         .Entity<AddressCounter, TakeAddress, AddressTaken>(AddressCounter.Kind).Messages(WatchWire.Types)
         .Settings(new Explorers([]))
         .Service<Wallets>().Service<WalletProposals>().Service<WalletStates>()
-        .Service<PayPlaces>().Service<WalletAddresses>().Service<WatchedSources>()
+        .Service<PayPlaces>().Service<WalletAddresses>().Service<IWatchedSources, WatchedSources>()
         .Service<SightingErrands>().Service<Bookings>().Service<HandEntries>()
         .Service<WatchedMoney>()
         .Job<WalletWatcher>().Job<WalletPolls>().Job<SightingRounds>().Job<WalletMetrics>()

@@ -1,6 +1,5 @@
 using Growr.Actors.Funding;
 using Growr.Node.Hosting;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Growr.Features.Rails.Watching;
 
@@ -8,16 +7,13 @@ namespace Growr.Features.Rails.Watching;
 internal static class WatchingParts
 {
     public static NodeBuilder WatchedRail<T>(this NodeBuilder node) where T : class, IWatchedRail =>
-        node.As<IWatchedRail, T>();
+        node.Service<IWatchedRail, T>();
 
     public static NodeBuilder SightingListener<T>(this NodeBuilder node) where T : class, ISightingListener =>
-        node.As<ISightingListener, T>();
+        node.Service<ISightingListener, T>();
 
     public static NodeBuilder CapitalListener<T>(this NodeBuilder node) where T : class, ICapitalListener =>
-        node.As<ICapitalListener, T>();
-
-    private static NodeBuilder As<TPart, T>(this NodeBuilder node) where TPart : class where T : class, TPart =>
-        node.Service<T>().Add(ServiceDescriptor.Singleton<TPart>(services => services.Get<T>()));
+        node.Service<ICapitalListener, T>();
 }
 
 /// <summary>Hears each answer of a rail, also an empty one, before its cursor moves.</summary>

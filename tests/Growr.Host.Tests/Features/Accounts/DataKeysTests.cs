@@ -6,6 +6,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core;
+using Growr.Host.Run;
 using Growr.Host.Tests.Features.Accounts.Delivery;
 using Growr.Host.Tests.Support;
 
@@ -133,7 +134,8 @@ public sealed class DataKeysTests(PostgresServer server)
         return user;
     }
 
-    private static Task RotateAsync(PostedWorld world) => new DataKeys(world.Store, world.Keys, world.Persons).RotateAsync(PostedWorld.Coop);
+    private static Task RotateAsync(PostedWorld world) =>
+        new DataKeys(world.Store, world.Keys, world.Persons, Composition.Features).RotateAsync(PostedWorld.Coop);
 
     private static List<byte[]> BoxesOf(UserRow row) => [.. SealedColumns.Select(column => column.GetValue(row)).OfType<byte[]>()];
 

@@ -48,7 +48,8 @@ public sealed class EqualWorkTests : IAsyncLifetime
         var (keys, clock, codes) = (_accountKeys = new AccountKeys(_keys, new KeyRing(_keys, Path.Combine(_folder.Path, "keyring.json"))), TimeProvider.System, _codes = new OneTimeCodes(new TenantKeys(_keys), "invitation"));
         var (doors, commands) = (new AttemptLimits(_store, clock), new DoneCommands(keys, clock));
         _hasher = new SecretHasher(keys);
-        _users = new UserAccounts(_store, keys, _hasher, doors, codes, commands, _ => false, clock);
+        _users = new UserAccounts(
+            _store, keys, _hasher, doors, codes, commands, _ => false, clock, Composition.Features);
         var outbox = new Outbox(_store, _users, codes, [], _ => "", clock, NullLogger<Outbox>.Instance);
         _logins = new Logins(_store, keys, _users, new SecondFactors(_store, keys, _users, doors, commands, clock), new PhoneCodes(_store, _users, doors, outbox, codes, clock), _hasher, doors, null!, _ => false, clock);
         _invitations = new Invitations(_store, keys, _users, doors, outbox, codes, clock);

@@ -1,5 +1,6 @@
 using Growr.Actors.Common;
 using Growr.Features.Escrow;
+using Growr.Features.Investing;
 
 namespace Growr.Host.Tests.Features.Escrow;
 

@@ -8,7 +8,7 @@ using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
 using Growr.Host.Tests.Features.Rails.Bitcoin;
 using Microsoft.EntityFrameworkCore;
-using static Growr.Features.Escrow.EscrowParty;
+using static Growr.Features.Investing.EscrowParty;
 using static Growr.Host.Tests.Features.Escrow.EscrowDeal;
 
 namespace Growr.Host.Tests.Features.Escrow;

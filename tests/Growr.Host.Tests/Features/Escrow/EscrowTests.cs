@@ -11,7 +11,7 @@ using Growr.Host.Tests.Features.Rails.Bitcoin;
 using Growr.Host.Tests.Features.Rails.Watching;
 using NBitcoin;
 using NBitcoin.WalletPolicies;
-using static Growr.Features.Escrow.EscrowParty;
+using static Growr.Features.Investing.EscrowParty;
 using static Growr.Host.Tests.Features.Escrow.EscrowDeal;
 
 namespace Growr.Host.Tests.Features.Escrow;

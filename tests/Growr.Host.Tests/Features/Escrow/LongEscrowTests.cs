@@ -2,6 +2,7 @@ using Growr.Actors.Common;
 using Growr.Features.Core.Store;
 using Growr.Features.Escrow;
 using Growr.Features.Funding;
+using Growr.Features.Investing;
 using Growr.Features.Rails.Providers.Bitcoin;
 using Growr.Features.Tenancy;
 using Growr.Host.Tests.Features.Rails.Bitcoin;
@@ -11,7 +12,7 @@ using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Host.Tests.Web.Portals.Forms;
 using Microsoft.EntityFrameworkCore;
-using static Growr.Features.Escrow.EscrowParty;
+using static Growr.Features.Investing.EscrowParty;
 using static Growr.Host.Tests.Features.Escrow.EscrowDeal;
 
 namespace Growr.Host.Tests.Features.Escrow;

@@ -6,6 +6,7 @@ using Growr.Actors.Identity.Custody;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core;
+using Growr.Host.Run;
 using Growr.Host.Tests.Features.Accounts.Delivery;
 using Growr.Host.Tests.Support;
 using Growr.Node.Clustering;
@@ -41,10 +42,10 @@ public sealed class SharedKeysTests(PostgresServer server)
             }
         });
         for (var i = 0; i < 5; i++)
-            await new DataKeys(kisumu.Store, kisumu.Keys, kisumu.Persons).RotateAsync(Coop);
+            await new DataKeys(kisumu.Store, kisumu.Keys, kisumu.Persons, Composition.Features).RotateAsync(Coop);
         isOver = true;
         await sealing;
-        await new DataKeys(kisumu.Store, kisumu.Keys, kisumu.Persons).RotateAsync(Coop);
+        await new DataKeys(kisumu.Store, kisumu.Keys, kisumu.Persons, Composition.Features).RotateAsync(Coop);
         kisumu.Persons.RotateMaster();
 
         await using var later = await PostedWorld.JoinAsync(database, _nodeKey);
@@ -65,7 +66,7 @@ public sealed class SharedKeysTests(PostgresServer server)
         await using var busia = await PostedWorld.JoinAsync(database, _nodeKey);
         await busia.InviteAsync("first");
         Assert.Equal("dk-1", busia.Persons.Ring.NewestOf(Coop));
-        await new DataKeys(kisumu.Store, kisumu.Keys, kisumu.Persons).RotateAsync(Coop);
+        await new DataKeys(kisumu.Store, kisumu.Keys, kisumu.Persons, Composition.Features).RotateAsync(Coop);
         Assert.Equal("dk-1", busia.Persons.Ring.NewestOf(Coop));
         var invited = await busia.InviteAsync("second", "+254700000002");
         Assert.Equal("dk-2", busia.Persons.Ring.NewestOf(Coop));
@@ -80,7 +81,7 @@ public sealed class SharedKeysTests(PostgresServer server)
         await using var busia = await PostedWorld.JoinAsync(database, _nodeKey);
         var phone = Contact.Phone("+254700000009")!;
         var early = busia.Users.Row("early", UserType.Borrower, Coop, "Early", phone, "en", UserStatus.Invited);
-        await new DataKeys(kisumu.Store, kisumu.Keys, kisumu.Persons).RotateAsync(Coop);
+        await new DataKeys(kisumu.Store, kisumu.Keys, kisumu.Persons, Composition.Features).RotateAsync(Coop);
         await Assert.ThrowsAsync<DbUpdateConcurrencyException>(() =>
             busia.Store.DoAsync(db => Task.FromResult(db.Users.Add(early).Entity)));
         Assert.Null(await kisumu.Users.FindAsync(new ActorId("early")));

@@ -34,7 +34,8 @@ internal sealed class PostedWorld : IAsyncDisposable
         (_hasher, _codes) = (new SecretHasher(keys), new OneTimeCodes(new TenantKeys(_keys), "invitation"));
         var doors = new AttemptLimits(store, Clock);
         var commands = new DoneCommands(keys, Clock);
-        Users = new UserAccounts(store, keys, _hasher, doors, _codes, commands, _ => false, Clock);
+        Users = new UserAccounts(
+            store, keys, _hasher, doors, _codes, commands, _ => false, Clock, Composition.Features);
         Outbox = new Outbox(store, Users, _codes, sendsMail ? [Post, Mail] : [Post],
             _ => "Ahero", Clock, Log.For<Outbox>());
         Phones = new PhoneCodes(store, Users, doors, Outbox, new OneTimeCodes(new TenantKeys(_keys), "sign-in"), Clock);

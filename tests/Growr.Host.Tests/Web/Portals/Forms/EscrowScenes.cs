@@ -1,4 +1,4 @@
-using Growr.Features.Escrow;
+using Growr.Features.Investing;
 using Growr.Host.Tests.Features.Escrow;
 using Growr.Host.Tests.Features.Rails.Bitcoin;
 

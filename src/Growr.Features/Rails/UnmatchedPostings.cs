@@ -1,19 +1,17 @@
 using Growr.Actors.Accounting;
 using Growr.Actors.Rails;
+using Growr.Features.Accounting;
 using Growr.Features.Core.Store;
-using Growr.Features.Rails;
 using Growr.Features.Rails.Watching;
 using Microsoft.EntityFrameworkCore;
 
-namespace Growr.Features.Accounting;
+namespace Growr.Features.Rails;
 
 /// <summary>Money from a provider or wallet that waits for an admin, and is to be posted. No book has it.</summary>
-internal sealed class UnmatchedPostings(GrowrNode node, AccountsStore store, RailReports reports)
+internal sealed class UnmatchedPostings(GrowrNode node, AccountsStore store, RailReports reports) : ILedgerSource
 {
-    /// <returns>Each with the day on which it came.</returns>
-    public async Task<OrderedDictionary<EntityId, (ArrivalView Arrival, DateOnly On)>> ReadAsync(TenantId tenant)
+    public async Task AddToAsync(OtherPostings postings, TenantId tenant)
     {
-        var waiting = new OrderedDictionary<EntityId, (ArrivalView, DateOnly)>();
         var rows = await store.DoAsync(db => db.RailItems.AsNoTracking()
             .Where(row => row.TenantId == tenant.Value && row.IsListed && row.Kind == EntityKinds.Arrivals)
             .ToListAsync());
@@ -21,8 +19,7 @@ internal sealed class UnmatchedPostings(GrowrNode node, AccountsStore store, Rai
         foreach (var id in rows.Select(row => row.Entity()).Concat(watched.Select(row => row.Entity())))
             if (await node.Entities.Query<ArrivalView>(new GetArrival(id)) is { Facts: var facts } arrival
                 && OfficePostings.IsWaiting(arrival) && !await reports.IsEnteredByHandAsync(tenant, facts.Proof))
-                waiting[id] = (arrival, await reports.DayAsync(
+                postings.Waiting[id] = (arrival, await reports.DayAsync(
                     tenant, arrival.Doubt == ArrivalDoubt.CapitalReverted ? arrival.Since : facts.At));
-        return waiting;
     }
 }

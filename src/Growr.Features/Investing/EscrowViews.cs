@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 
-namespace Growr.Features.Escrow;
+namespace Growr.Features.Investing;
 
 /// <summary>Bitcoin that only two of investor, organization and arbiter can move. It is not capital.</summary>
 /// <param name="Descriptor">For the wallets of all three. Keep a copy: it leads to the money without the node.</param>
@@ -17,30 +17,6 @@ public sealed record EscrowView(
     string Descriptor, string Address, string ClaimAddress, string RefundAddress, TokenAmount? Owed,
     ImmutableArray<EscrowDeposit> Deposits, ImmutableArray<EscrowTransfer> Transfers, string? Trouble)
 {
-    internal static EscrowView Of(
-        EscrowState escrow, EscrowLineRow line, Money? left, TokenAmount? owed, DateTimeOffset now)
-    {
-        var deposits =
-            from coin in escrow.Coins
-            orderby coin.Height ?? int.MaxValue, coin.Sat
-            let spend = escrow.SpendOf(coin)
-            let blocks = coin.BlocksToRefund(line.Height)
-            select new EscrowDeposit(coin.Coin, TokenAmount.Satoshis(coin.Sat), coin.Confirmations(line.Height),
-                spend is null ? EscrowFate.Held : spend.Height is null ? EscrowFate.Leaving : spend.Fate, spend?.By,
-                blocks, now.AddMinutes(10 * blocks));
-        var transfers =
-            from draft in escrow.Drafts.Where(escrow.IsOpen)
-            // Nobody is asked to sign a claim that is out of date: its signature would be valid on the chain.
-            where draft.Price is not { } price || price.Holds(left, now) || escrow.IsSent(draft)
-                || (price.Left == left && draft.Signatures.Count >= draft.SignaturesNeeded())
-            orderby draft.Kind
-            select new EscrowTransfer(draft.Kind, draft.Psbt, TokenAmount.Satoshis(draft.ClaimSat),
-                TokenAmount.Satoshis(draft.RefundSat), TokenAmount.Satoshis(draft.FeeSat),
-                [.. draft.Signatures.Keys.Order()], escrow.IsSent(draft));
-        return new(escrow.Descriptor, escrow.Address, escrow.Terms.ClaimTo, escrow.Terms.RefundTo,
-            owed, [.. deposits], [.. transfers], line.Trouble);
-    }
-
     public override string ToString() => "escrow";
 }
 

@@ -1,0 +1,8 @@
+namespace Growr.Features.Accounting;
+
+/// <summary>Knows money that belongs in the ledger, but is in none of the books.</summary>
+internal interface ILedgerSource
+{
+    /// <summary>Adds all of it as it is now. The ledger works out what has changed since a month was closed.</summary>
+    Task AddToAsync(OtherPostings postings, TenantId tenant);
+}
