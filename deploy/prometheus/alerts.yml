@@ -131,6 +131,15 @@ groups:
           summary: "Money in a wallet has needed an admin for a day."
           runbook: docs/operating/alerts/wallet-money-waits.md
 
+      - alert: GrowrJobFails
+        expr: growr_jobs_failing > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A background job fails again and again."
+          runbook: docs/operating/alerts/job-fails.md
+
       - alert: GrowrWebhookStopped
         expr: growr_webhooks_stopped > 0
         for: 15m
