@@ -11,6 +11,7 @@ using Growr.Host.Tests.Features.Investing;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Web.Api;
 using Growr.Host.Tests.Web.Portals;
+using Growr.Node.Jobs;
 using Growr.Web.Portals;
 using Growr.Web.Portals.Impact;
 
@@ -160,9 +161,8 @@ public sealed class PortalQueryTests(LendingHouse house) : IClassFixture<Lending
             health.Says);
         await owner.PostAsync("node/jobs", "send:");
         // This node has no way to send it, so it is dropped when its turn comes.
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(30));
-        while ((await ListAsync(mail.Operator, "outbox(failed: true)", "id")).Count > 0)
-            await Task.Delay(20, patience.Token);
+        await mail.Node.IdleAsync();
+        Assert.Empty(await ListAsync(mail.Operator, "outbox(failed: true)", "id"));
         await owner.PostAsync("node/keys", "rotate");
         Assert.Equal("MASTER 2", (await ListAsync(mail.Operator, "keys", "purpose generation"))[0]);
         Assert.Empty(await ListAsync(mail.Operator, "peers", "address"));

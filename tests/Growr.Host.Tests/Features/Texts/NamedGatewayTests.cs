@@ -11,6 +11,7 @@ using Growr.Features.Texts;
 using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
+using Growr.Node.Jobs;
 using Growr.Node.Running;
 using Growr.Web.Portals;
 using Microsoft.EntityFrameworkCore;
@@ -60,7 +61,8 @@ public sealed class NamedGatewayTests(PostgresServer server) : IAsyncLifetime
         Assert.Equal((false, null, MessageProblem.Unconfirmed), await StatusAsync());
         Assert.Equal(["no_credit", "unconfirmed"], counted);
         await _lender.InviteAsync("Grace Atieno");
-        await TestCluster.UntilAsync(async () => await _lender.AskAsync(new GetMessageProblem()) is null);
+        await _portal.Node.IdleAsync();
+        Assert.Null(await _lender.AskAsync(new GetMessageProblem()));
     }
 
     [Fact]
@@ -198,7 +200,8 @@ public sealed class NamedGatewayTests(PostgresServer server) : IAsyncLifetime
         _node = _portal.Pages;
         _lender = await Lender.FoundAsync(_portal.Api.Gate, _sim.CodeAsync);
         _member = await _lender.BorrowerAsync();
-        await TestCluster.UntilAsync(async () => (await StatusAsync(MessageKind.CodeToComeIn)).IsTaken);
+        await _portal.Node.IdleAsync();
+        Assert.True((await StatusAsync(MessageKind.CodeToComeIn)).IsTaken);
         await PassAsync(minutes: 0);
     }
 

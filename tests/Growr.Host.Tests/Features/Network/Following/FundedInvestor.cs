@@ -48,11 +48,12 @@ internal sealed class FundedInvestor(Gate fund, Lender lender, SignedInView sess
     public Task<List<FundedLoan>> HeldAsync() =>
         fund.Get<FollowedBooks>().LoansAsync(Deal.OrganizationDid, Deal.ProjectKey);
 
-    public async Task VisitUntilAsync(Func<Task<bool>> isSo)
+    public Task VisitUntilAsync(Func<Task<bool>> isSo) => Wait.UntilAsync(async () =>
     {
-        using var late = new CancellationTokenSource(TimeSpan.FromMinutes(1));
-        for (; !await isSo(); await Task.Delay(20, late.Token)) await VisitAsync();
-    }
+        if (await isSo()) return true;
+        await VisitAsync();
+        return false;
+    });
 
     private async Task InvestAsync(ProjectKey project)
     {

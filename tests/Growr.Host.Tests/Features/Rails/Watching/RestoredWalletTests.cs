@@ -3,6 +3,7 @@ using Growr.Actors.Funding;
 using Growr.Actors.Rails;
 using Growr.Features.Rails.Watching;
 using Growr.Host.Tests.Support;
+using Growr.Node.Jobs;
 using Microsoft.Data.Sqlite;
 using static Growr.Host.Tests.Features.Rails.Watching.MemoryRail;
 
@@ -71,8 +72,8 @@ public sealed class RestoredWalletTests : WatchedTests
                 Limit(++room);
                 await RestartAsync();
                 Pass(restarts + 1);
-                for (var looks = 0; looks < 100 && Events("%") < room; looks++, await Task.Delay(50))
-                    Office.Gate.Get<WalletWatcher>().Wake(Office.Tenant);
+                await Office.PollAsync();
+                await Office.Gate.Node.IdleAsync();
             }
         }
         Limit(int.MaxValue);
