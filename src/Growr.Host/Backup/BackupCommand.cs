@@ -29,7 +29,7 @@ internal static class BackupCommand
         };
         var json = Json();
         var (database, keys, passphrase) = (new DatabaseOption(), new KeysDatabaseOption(), new PassphraseOption());
-        var command = new Command("backup", "Copy the data of a node, and its keys into a file of their own.")
+        var command = new Command("backup", "Back up a node's data, with its keys in a separate file.")
         {
             data, to, json, Verify(output, errors),
         };
@@ -51,7 +51,7 @@ internal static class BackupCommand
     internal static string Count(BackupNote note) =>
         note.Events == 1 ? "1 event" : string.Create(CultureInfo.InvariantCulture, $"{note.Events} events");
 
-    internal static Option<bool> Json() => new("--json") { Description = "For programs: one JSON object." };
+    internal static Option<bool> Json() => new("--json") { Description = "Print one JSON object." };
 
     private static Command Verify(TextWriter output, TextWriter errors)
     {

@@ -26,7 +26,7 @@ internal static class RestoreCommand
         };
         var json = BackupCommand.Json();
         var (database, passphrase) = (new DatabaseOption(), new PassphraseOption());
-        var command = new Command("restore", "Make a node of a backup, in an empty folder.") { file, data, keys, json };
+        var command = new Command("restore", "Restore a backup into an empty folder.") { file, data, keys, json };
         database.AddTo(command);
         passphrase.AddTo(command);
         command.SetAction((arguments, stop) =>

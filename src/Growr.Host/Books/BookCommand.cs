@@ -45,7 +45,7 @@ public static class BookCommand
             source.AddTo(command);
             encryptionKey.AddTo(command);
         }
-        return new Command("book", "Read, verify or follow books of other nodes, and look after the books of this one.")
+        return new Command("book", "Read, verify or follow books of other nodes, and maintain those of this one.")
         {
             read, verify, follow, KeyCommand.Build(output, errors), AuditCommand.Build(output, errors), RebuildCommand.Build(output, errors),
             RecoverCommand.Build(output, errors),

@@ -25,7 +25,7 @@ internal static class RecoverCommand
             HelpName = "DIR",
             DefaultValueFactory = _ => "growr-data",
         };
-        var partial = new Option<bool>("--accept-gaps") { Description = "Go on although the peer lacks some blocks." };
+        var partial = new Option<bool>("--accept-gaps") { Description = "Continue even if the peer lacks blocks." };
         var json = new Option<bool>("--json") { Description = "One line of JSON for each organization." };
         var command = new Command(
             "recover", "After a restore, copy newer books back, list what the backup lacks, and begin new books.")

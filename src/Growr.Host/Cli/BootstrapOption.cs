@@ -16,7 +16,7 @@ internal sealed class BootstrapOption
 
     private readonly Option<string[]> _typed = new("--bootstrap")
     {
-        Description = $"A node of the DHT to begin with; can be repeated. By default those in {Variable}, separated by "
+        Description = $"A DHT bootstrap node; can be repeated. By default those in {Variable}, separated by "
             + "commas. No network is built in.",
         HelpName = "HOST:PORT",
     };

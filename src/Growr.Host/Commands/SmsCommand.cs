@@ -38,7 +38,7 @@ internal static class SmsCommand
             await output.WriteLineAsync("Now look at the phone: the mobile network can still drop a message.");
             return 0;
         });
-        return new Command("sms", "Try the gateway for text messages.") { test };
+        return new Command("sms", "Test the SMS gateway.") { test };
     }
 
     private static async Task<string> SendAsync(IPost post, Contact to, bool isNews, CancellationToken stop)

@@ -39,8 +39,8 @@ public static class DhtCommand
         };
         var json = new Option<bool>("--json") { Description = "Print one JSON object when the node is ready, for "
             + "programs." };
-        var command = new Command("bootstrap", "Run a node that others begin with, until stopped. With --bootstrap it "
-            + "joins a network; otherwise it starts a new one.")
+        var command = new Command("bootstrap", "Run a DHT bootstrap node until stopped. With --bootstrap it "
+            + "joins a DHT; otherwise it starts a new one.")
         {
             listen, address, relay, keys, json,
         };
@@ -63,7 +63,7 @@ public static class DhtCommand
             return await RunAsync(at, reached, others, arguments.GetValue(relay) ? store.Writer("relay").KeyPair : null, print, stop);
         });
         return new Command("dht",
-            "Run nodes of the hash table (DHT) in which nodes find each other's books.") { command };
+            "Run nodes of the DHT, in which nodes find each other's books.") { command };
     }
 
     private static async Task<int> RunAsync(

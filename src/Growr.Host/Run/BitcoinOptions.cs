@@ -18,7 +18,7 @@ internal sealed class BitcoinOptions
     };
     private readonly Option<string?> _network = new("--bitcoin-network")
     {
-        Description = "The network of Bitcoin: main (default), test, signet or regtest. Naming it turns Lightning on.",
+        Description = "The Bitcoin chain: main (default), test, signet or regtest. Naming it turns Lightning on.",
         HelpName = "NAME",
     };
 

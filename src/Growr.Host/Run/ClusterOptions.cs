@@ -16,7 +16,7 @@ internal sealed class ClusterOptions
     };
     private readonly Option<string?> _member = new("--member")
     {
-        Description = "With --cluster: the name of this member, which it keeps and no other one has.",
+        Description = "With --cluster: the unique, permanent name of this member.",
         HelpName = "NAME",
     };
     private readonly Option<string?> _keyFile = new("--key-file")
@@ -27,7 +27,7 @@ internal sealed class ClusterOptions
     };
     private readonly Option<string?> _http = new("--cluster-http")
     {
-        Description = "With --cluster: where other members pass requests on to this one; by default a free port "
+        Description = "With --cluster: where other members forward requests to this one; by default a free port "
             + "beside that of --cluster.",
         HelpName = "HOST:PORT",
     };

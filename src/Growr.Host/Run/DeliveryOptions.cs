@@ -19,7 +19,7 @@ internal sealed class DeliveryOptions
     };
     private readonly Option<string?> _from = new("--smtp-from")
     {
-        Description = "With --smtp: the sender address of mails.",
+        Description = "With --smtp: the sender address of e-mails.",
         HelpName = "ADDRESS",
     };
     private readonly Option<string?> _revocation = new("--smtp-revocation")

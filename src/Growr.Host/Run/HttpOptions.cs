@@ -25,7 +25,7 @@ internal sealed class HttpOptions
     private readonly Option<string?> _key = new("--tls-key") { Description = "With --tls-certificate: its private key in PEM, not encrypted.", HelpName = "FILE" };
     private readonly Option<ulong?> _rate = new("--http-rate")
     {
-        Description = "Requests a second from one address, four times as many at once; 0 for no limit. By default "
+        Description = "Rate limit a second for one address, with bursts of four times that; 0 for no limit. By default "
             + $"{HttpSettings.RateDefault} with TLS or --http-proxy, and no limit otherwise, because clients of a "
             + "proxy share its address.",
         HelpName = "N",
@@ -34,7 +34,7 @@ internal sealed class HttpOptions
 
     private readonly Option<ulong?> _userRate = new("--http-user-rate")
     {
-        Description = "Requests a second of one signed-in user, four times as many at once; 0 for no limit. By default "
+        Description = "Rate limit a second for one user, with bursts of four times that; 0 for no limit. By default "
             + $"{HttpSettings.RateDefault}.",
         HelpName = "N",
         CustomParser = Arguments.Count,
@@ -42,8 +42,8 @@ internal sealed class HttpOptions
 
     private readonly Option<string[]> _proxies = new("--http-proxy")
     {
-        Description = "With --http: address or network of a proxy in front of the node, whose X-Forwarded-For is "
-            + "believed; can be repeated.",
+        Description = "With --http: IP address or range of a reverse proxy, whose X-Forwarded-For is "
+            + "trusted; can be repeated.",
         HelpName = "ADDRESS",
     };
     private readonly Option<bool> _noIntrospection = new("--no-introspection")

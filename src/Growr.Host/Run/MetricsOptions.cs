@@ -17,7 +17,7 @@ internal sealed class MetricsOptions
     };
     private readonly Option<string[]> _collectors = new("--metrics-collector")
     {
-        Description = "With --metrics: an address or network that can read them besides this machine; can be repeated.",
+        Description = "With --metrics: another IP address or range that can read them; can be repeated.",
         HelpName = "ADDRESS",
     };
 

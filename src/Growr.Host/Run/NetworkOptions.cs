@@ -13,7 +13,7 @@ internal sealed class NetworkOptions
     private readonly Option<string?> _network = Of<string?>(
         "--network", "NAME", "Take part in the network of nodes with this name. None is built in.");
     private readonly Option<string[]> _join = Of<string[]>(
-        "--join", "HOST:PORT", "A node of the network to begin with. Can be repeated.");
+        "--join", "HOST:PORT", "A node through which to join the network. Can be repeated.");
     private readonly Option<string?> _address = Of<string?>(
         "--network-address", "HOST:PORT", "Where other nodes reach --listen. By default that address, unless it is "
         + "0.0.0.0.");
@@ -31,7 +31,7 @@ internal sealed class NetworkOptions
     private readonly Option<string[]> _witness = Of<string[]>(
         "--witness", "DID", $"A mirror that is asked to keep our books. Up to {NodeManifest.WitnessesMax}.");
     private readonly Option<ulong?> _every = Of<ulong?>(
-        "--visit-every", "SECONDS", "The length of a round of visits to other nodes. By default 300.");
+        "--visit-every", "SECONDS", "The interval between gossip rounds. By default 300.");
 
     private Option[] Details =>
         [_join, _address, _name, _unlisted, _trust, _watch, _mirror, _gigabytes, _witness, _every];

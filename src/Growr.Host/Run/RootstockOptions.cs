@@ -22,7 +22,7 @@ internal sealed class RootstockOptions
     };
     private readonly Option<string[]> _tokens = new("--rootstock-token")
     {
-        Description = "With --rootstock-rpc: a further token of which one counts as a US dollar; can be repeated.",
+        Description = "With --rootstock-rpc: an additional token that is valued at one US dollar; can be repeated.",
         HelpName = "NAME=CONTRACT:DIGITS",
     };
 

@@ -16,7 +16,7 @@ internal sealed class UssdOptions
     };
     private readonly Option<string[]> _callers = new("--ussd-from")
     {
-        Description = "With --ussd: address or network from which the gateway calls; can be repeated. By default any.",
+        Description = "With --ussd: IP address or range from which the gateway calls; can be repeated. By default any.",
         HelpName = "ADDRESS",
     };
     private readonly Option<string?> _code = new("--ussd-code")
