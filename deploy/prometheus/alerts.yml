@@ -92,7 +92,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "A payout waits, is in doubt or has failed unseen, or a restore holds payouts back."
+          summary: "A payout is late, has failed, needs review, or is held after a restore."
           runbook: docs/operating/alerts/payout-needs-admin.md
 
       - alert: GrowrNostrWaits
@@ -128,7 +128,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Money in a wallet has needed an admin for a day."
+          summary: "Money in a wallet has needed review for a day."
           runbook: docs/operating/alerts/wallet-money-waits.md
 
       - alert: GrowrJobFails
@@ -193,7 +193,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Organizations keep moving between members."
+          summary: "Failovers keep moving organizations between members."
           runbook: docs/operating/alerts/frequent-takeovers.md
 
       - alert: GrowrWriteFenced

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text.RegularExpressions;
+using Growr.Actors.Common;
 using Growr.Host.Cli;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
@@ -11,14 +12,16 @@ public sealed partial class ManualTests(ApiNode node)
 {
     [Theory, Requires(Need.Tools)]
     [InlineData("README.md", "accessToken")]
-    [InlineData("docs/api.md", "The loan is repaid.")]
-    [InlineData("docs/books.md", "signed by its writer")]
+    [InlineData("docs/reference/api.md", "The loan is repaid.")]
+    [InlineData("docs/concepts/books.md", "signed by its writer")]
     public async Task The_commands_of_a_page_run_as_printed(string page, string said) =>
         Assert.Contains(said, await ManualShell.RunAsync(new ManualPage(page).Runnable("sh")), StringComparison.Ordinal);
 
     [Fact]
     public void Every_page_with_commands_to_run_is_run() =>
-        Assert.Equal(["README.md", "docs/api.md", "docs/books.md"], ManualPage.Paths.Where(path => new ManualPage(path).Runnable("sh").Any()));
+        Assert.Equal(
+            ["README.md", "docs/concepts/books.md", "docs/reference/api.md"],
+            ManualPage.Paths.Where(path => new ManualPage(path).Runnable("sh").Any()));
 
     [Fact]
     public async Task The_documents_of_the_manual_are_answered()
@@ -31,23 +34,46 @@ public sealed partial class ManualTests(ApiNode node)
     [Fact]
     public void Commands_and_options_are_those_of_the_program()
     {
-        var page = new ManualPage("docs/commands.md");
+        var page = new ManualPage("docs/reference/commands.md");
         var known = Leaves("growr", CommandLine.Root(TextWriter.Null, TextWriter.Null)).ToLookup(leaf => page.Heading(leaf.Path));
         foreach (var section in known)
         {
+            Assert.All(section, leaf => Assert.Contains(leaf.Path, page.Text, StringComparison.Ordinal));
             var told = Option().Matches(page.Section(section.Key)).Select(found => found.Value).ToHashSet();
             Assert.Equal(section.SelectMany(leaf => leaf.Options).Distinct().Order(StringComparer.Ordinal), told.Order(StringComparer.Ordinal));
         }
     }
 
     [Fact]
-    public void Environment_variables_are_those_of_the_program()
-    {
-        var read = Directory.EnumerateFiles(Path.Combine(Sources.Root, "src"), "*.cs", SearchOption.AllDirectories)
-            .SelectMany(file => Variable().Matches(File.ReadAllText(file))).Select(found => found.Groups[1].Value).ToHashSet();
-        var told = VariableRow().Matches(new ManualPage("docs/configuration.md").Text).Select(found => found.Groups[1].Value);
-        Assert.Equal(read.Order(StringComparer.Ordinal), told.Order(StringComparer.Ordinal));
-    }
+    public void Environment_variables_are_those_of_the_program() =>
+        AssertListed("docs/operating/configure.md", "GROWR_", Source().SelectMany(text => Names(Variable(), text)));
+
+    [Fact]
+    public void Error_codes_are_those_of_the_program() =>
+        AssertListed("docs/reference/errors.md", "", typeof(Codes).GetFields()
+            .Where(code => code.IsLiteral).Select(code => (string)code.GetRawConstantValue()!));
+
+    /// <summary>No single node creates all metrics, so their names are read from the source.</summary>
+    [Fact]
+    public void Metrics_are_those_of_the_program() =>
+        AssertListed("docs/reference/metrics.md", "growr.",
+            from text in Source()
+            from name in Names(Instrument(), text)
+            select name.StartsWith("growr.", StringComparison.Ordinal) ? name : Names(Prefix(), text).First() + name);
+
+    /// <summary>Compares names with those in the first column of a page's tables that have the prefix.</summary>
+    private static void AssertListed(string page, string prefix, IEnumerable<string> names) =>
+        Assert.Equal(
+            names.Distinct().Order(StringComparer.Ordinal),
+            Names(Listed(), new ManualPage(page).Text)
+                .Where(name => name.StartsWith(prefix, StringComparison.Ordinal)).Order(StringComparer.Ordinal));
+
+    private static IEnumerable<string> Source() =>
+        Directory.EnumerateFiles(Path.Combine(Sources.Root, "src"), "*.cs", SearchOption.AllDirectories)
+            .Select(File.ReadAllText);
+
+    private static IEnumerable<string> Names(Regex pattern, string text) =>
+        pattern.Matches(text).SelectMany(found => found.Groups[1].Captures).Select(name => name.Value);
 
     /// <summary>Whatever can be run: a group can do something itself, too.</summary>
     private static IEnumerable<(string Path, IEnumerable<string> Options)> Leaves(string path, Command command)
@@ -64,6 +90,13 @@ public sealed partial class ManualTests(ApiNode node)
     [GeneratedRegex("\"(GROWR_[A-Z_]+)\"")]
     private static partial Regex Variable();
 
-    [GeneratedRegex(@"^\| `(GROWR_[A-Z_]+)` \|", RegexOptions.Multiline)]
-    private static partial Regex VariableRow();
+    [GeneratedRegex(@"^\|(?: `([^`]+)`,?)+ \|", RegexOptions.Multiline)]
+    private static partial Regex Listed();
+
+    [GeneratedRegex(@"(?:Gauge|Counter|Histogram)(?:<\w+>)?\(\s*""([a-z._]+)""")]
+    private static partial Regex Instrument();
+
+    /// <summary>What a file puts before the short names of its instruments.</summary>
+    [GeneratedRegex(@"""(growr\.[a-z.]+)\{name\}""")]
+    private static partial Regex Prefix();
 }
