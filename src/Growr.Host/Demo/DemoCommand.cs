@@ -29,7 +29,7 @@ public static class DemoCommand
         var json = new Option<bool>("--json") { Description = "Print one JSON object at the end, for programs." };
         var serve = new Option<bool>("--serve")
         {
-            Description = "Play a whole year with some fifty loans, and go on until Ctrl-C, with the portals and the "
+            Description = "Play a whole year with some fifty loans, and run until Ctrl-C, with the portals and the "
                 + $"public books. A week with two new loans passes every {TimeOfWeek.TotalSeconds:0} s (at most "
                 + $"{WeeksMax}) until somebody signs in.",
         };
@@ -41,7 +41,7 @@ public static class DemoCommand
         var network = new Option<bool>("--network")
         {
             Description = "Show four nodes instead: a fund invests in one lender, and a mirror catches another. With "
-                + "--serve they go on until Ctrl-C.",
+                + "--serve they run until Ctrl-C.",
         };
         var command = new Command("demo", "Show the loans of an invented cooperative, from the first application to "
             + "the last repayment.") { data, json, serve, http, network };

@@ -53,7 +53,7 @@ public static class RunCommand
         var social = new Option<string?>("--social")
         {
             Description = "With --http: a file of OpenID Connect providers "
-                + "whose accounts let invited people sign in.",
+                + "for single sign-on.",
             HelpName = "FILE"
         };
         var shareFull = new Option<bool>("--share-full-books")

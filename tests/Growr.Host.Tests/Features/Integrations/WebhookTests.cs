@@ -281,7 +281,7 @@ public sealed class WebhookTests : IAsyncLifetime
     [Fact]
     public void The_manual_names_every_type_of_message() => Assert.All(
         WebhookEvents.Kinds.Values, kind => Assert.Contains(
-            $"`{kind.Type}`", File.ReadAllText(Path.Combine(Sources.Root, "docs/integrations.md")),
+            $"`{kind.Type}`", File.ReadAllText(Path.Combine(Sources.Root, "docs/reference/webhooks.md")),
             StringComparison.Ordinal));
 
     private async Task<(string Key, ApiClient Borrower)> LoanAsync()
