@@ -3,7 +3,7 @@ using System.Diagnostics.Metrics;
 namespace Growr.Features.Core;
 
 /// <summary>Figures of the API, each with words from short lists beside it: no ids, and nothing that anybody typed.</summary>
-internal sealed class ApiMetrics : IDisposable
+internal sealed class ApiMetrics
 {
     public const string MeterName = "Growr.Api";
 
@@ -11,8 +11,9 @@ internal sealed class ApiMetrics : IDisposable
     private readonly Histogram<double> _seconds;
     private readonly UpDownCounter<long> _open;
 
-    public ApiMetrics()
+    public ApiMetrics(IMeterFactory meters)
     {
+        Meter = meters.Create(MeterName);
         _requests = Meter.CreateCounter<long>("growr.api.requests",
             description: "GraphQL documents that were run or refused.");
         _seconds = Meter.CreateHistogram("growr.api.duration", "s",
@@ -23,7 +24,7 @@ internal sealed class ApiMetrics : IDisposable
         _open = Meter.CreateUpDownCounter<long>("growr.api.subscriptions", description: "Open subscriptions.");
     }
 
-    public Meter Meter { get; } = new(MeterName);
+    public Meter Meter { get; }
 
     /// <param name="operation">query, mutation or subscription; none where a document could not be read.</param>
     /// <param name="took">How long.</param>
@@ -41,8 +42,6 @@ internal sealed class ApiMetrics : IDisposable
 
     /// <summary>A subscription begins, and ends when what is given is disposed.</summary>
     public IDisposable Open() => new Subscription(_open);
-
-    public void Dispose() => Meter.Dispose();
 
     /// <summary>In seconds, as OpenTelemetry's conventions have them for answers over HTTP. Without them the first bucket ends at five.</summary>
     private static readonly double[] Buckets = [0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1, 2.5, 5, 7.5, 10, 30];

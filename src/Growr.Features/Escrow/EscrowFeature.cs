@@ -17,7 +17,7 @@ internal sealed class EscrowFeature : IFeature
         .Service<IDeletionGuard, EscrowGuard>()
         .Service<ISourceGuard, EscrowKeys>().Service<IEscrows, Escrows>()
         .Service<EscrowExits>().Service<EscrowClaims>()
-        .Service<EscrowMetrics>().Job<EscrowWatcher>()
+        .Job<EscrowWatcher>()
         .Table<EscrowRow>("escrows", TableOwner.Organization, table =>
         {
             table.HasKey(row => new { row.TenantId, row.IntentId });

@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
+using System.Diagnostics.Metrics;
 using Growr.Features.Core.Store;
 using Growr.Features.Rails.Providers.Bitcoin;
+using Growr.Node.Telemetry;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Escrow;
@@ -10,12 +12,19 @@ namespace Growr.Features.Escrow;
 /// there a deposit would be capital, and a claim a move of the office's own money.
 /// </summary>
 internal sealed class EscrowWatcher(
-    GrowrNode node, BitcoinRail rail, Escrows escrows, EscrowClaims claims, AccountsStore store, EscrowMetrics metrics)
+    GrowrNode node, BitcoinRail rail, Escrows escrows, EscrowClaims claims, AccountsStore store, IMeterFactory meters)
     : Job<TenantId>("escrows")
 {
     public const string Follower = "escrow";
 
     private readonly ConcurrentDictionary<TenantId, ChainFollower> _followers = [];
+
+    private readonly ConcurrentDictionary<TenantId, (int Ending, bool IsSilent)> _alarms =
+        new ConcurrentDictionary<TenantId, (int Ending, bool IsSilent)>()
+            .WithGauge(meters.Create("Growr.Escrows"), "growr.escrows.ending",
+                all => all.Values.Sum(one => one.Ending), "Escrows to be claimed soon.")
+            .WithGauge(meters.Create("Growr.Escrows"), "growr.escrows.silent",
+                all => all.Values.Count(one => one.IsSilent), "Organizations with unread escrows.");
 
     public override bool IsOn => rail.IsOffered;
 
@@ -25,7 +34,7 @@ internal sealed class EscrowWatcher(
     protected override void Forget(TenantId tenant)
     {
         _followers.TryRemove(tenant, out _);
-        metrics.Alarms.TryRemove(tenant, out _);
+        _alarms.TryRemove(tenant, out _);
     }
 
     public override async Task<Next> RunAsync(TenantId tenant, CancellationToken stop)
@@ -53,7 +62,7 @@ internal sealed class EscrowWatcher(
         }
         finally
         {
-            metrics.Alarms[tenant] = ((await escrows.EndingAsync(tenant)).Count, isSilent);
+            _alarms[tenant] = ((await escrows.EndingAsync(tenant)).Count, isSilent);
         }
         return isDone ? Next.After(PollEvery) : Next.Now;
     }

@@ -9,7 +9,7 @@ namespace Growr.Features.Integrations;
 internal sealed class IntegrationsFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<ApiKeys>().Service<WebhookMetrics>()
+        .Service<ApiKeys>()
         .Service<Webhooks>().Job<WebhookCourier>()
         .Table<ApiKeyRow>("api_keys", TableOwner.Organization, key => key.HasIndex(row => row.TenantId))
         .Table<WebhookRow>("webhooks", TableOwner.Organization, webhook =>

@@ -1,7 +1,10 @@
+using System.Diagnostics.Metrics;
+using System.Runtime.CompilerServices;
 using Growr.Actors.Payments;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
 using Growr.Node.Outbound;
+using Growr.Node.Telemetry;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Integrations;
@@ -11,7 +14,7 @@ namespace Growr.Features.Integrations;
 /// stored together with the offset they came from, and deleted after their delivery, so none is lost; after a crash one
 /// may come twice.
 /// </summary>
-internal sealed class WebhookCourier(GrowrNode node, AccountsStore store, AccountKeys keys, WebhookMetrics metrics)
+internal sealed class WebhookCourier(GrowrNode node, AccountsStore store, AccountKeys keys, IMeterFactory meters)
     : DueQueue<WebhookKey, WebhookMessageRow>("webhooks", AtOnceMax, store, node.Settings.Clock), IDisposable
 {
     /// <summary>Without any delivery; a receiver may be away for a long weekend.</summary>
@@ -21,6 +24,9 @@ internal sealed class WebhookCourier(GrowrNode node, AccountsStore store, Accoun
     // itself: a limit for a server would let one hold up others at the same provider.
     private readonly OutsideWeb _web = new(node.Settings.AsksLoopback, atOnceMax: int.MaxValue);
 
+    private readonly StrongBox<int> _stopped = new StrongBox<int>().WithGauge(
+        meters.Create("Growr.Webhooks"), "growr.webhooks.stopped", box => box.Value, "Webhooks that send nothing.");
+
     public WebhookPost Post => field ??= new(_web, keys, node.Settings.Clock);
 
     public override IReadOnlyCollection<string> Kinds { get; } = [EntityKinds.Loans, EntityKinds.Payments];
@@ -29,7 +35,7 @@ internal sealed class WebhookCourier(GrowrNode node, AccountsStore store, Accoun
     {
         var byStopped = (await Store.DoAsync(db => db.Webhooks.AsNoTracking().ToListAsync()))
             .ToLookup(row => row.IsStopped, row => new WebhookKey(new(row.TenantId), row.Id));
-        metrics.Stopped = byStopped[true].Count(key => node.Serves(key.Tenant) && !node.IsSuspended(key.Tenant));
+        _stopped.Value = byStopped[true].Count(key => node.Serves(key.Tenant) && !node.IsSuspended(key.Tenant));
         return byStopped[false];
     }
 

@@ -4,14 +4,15 @@ using System.Diagnostics.Metrics;
 namespace Growr.Features.Network;
 
 /// <summary>Figures of the network. Their labels are our own words, never a stranger's.</summary>
-internal sealed class NetworkMetrics : IDisposable
+internal sealed class NetworkMetrics
 {
     private readonly Counter<long> _visits, _calls, _refused, _skipped;
     private readonly ConcurrentDictionary<string, long> _refusals = [];
     private long _skips;
 
-    public NetworkMetrics()
+    public NetworkMetrics(IMeterFactory meters)
     {
+        Meter = meters.Create("Growr.Network");
         _visits = Meter.CreateCounter<long>("growr.network.visits", description: "Visits to other nodes, by outcome.");
         _calls = Meter.CreateCounter<long>("growr.network.calls", description: "Calls of other nodes, by method.");
         _refused = Meter.CreateCounter<long>(
@@ -20,7 +21,7 @@ internal sealed class NetworkMetrics : IDisposable
             "growr.network.skipped", description: "Manifests of unknown nodes that were over a limit.");
     }
 
-    public Meter Meter { get; } = new("Growr.Network");
+    public Meter Meter { get; }
 
     /// <summary>What was refused since this process started, by kind.</summary>
     public IReadOnlyDictionary<string, long> Refusals => _refusals;
@@ -43,8 +44,6 @@ internal sealed class NetworkMetrics : IDisposable
         _skipped.Add(count);
         Interlocked.Add(ref _skips, count);
     }
-
-    public void Dispose() => Meter.Dispose();
 
     private static KeyValuePair<string, object?> Label(string name, string value) => new(name, value);
 }

@@ -13,7 +13,9 @@ using Microsoft.Extensions.Logging;
 namespace Growr.Features.Network;
 
 /// <summary>The way in for other nodes: it turns a call into a <see cref="PeerCall{TAnswer}"/> for the gate.</summary>
-internal sealed class PeerCalls(Gate gate, OwnNetwork network, NetworkMetrics metrics, ILogger<PeerCalls> log)
+internal sealed class PeerCalls(
+    Gate gate, OwnNetwork network, OwnManifest manifest, NodeStandings standings, NetworkMetrics metrics,
+    ILogger<PeerCalls> log)
     : IPeerCalls, IHostedService, IDisposable
 {
     public const int CallsPerSecondMax = 20;
@@ -32,8 +34,8 @@ internal sealed class PeerCalls(Gate gate, OwnNetwork network, NetworkMetrics me
         RequireRelease();
         _methods = gate.Node.Features.Types.Where(type => type.IsDefined(typeof(ForPeersAttribute), inherit: true))
             .Select(UseCaseInfo.Of).ToDictionary(method => method.Name);
-        await gate.Get<OwnManifest>().BeginAsync();
-        if (network.VisitsHere) await gate.Get<NodeStandings>().ReviewAsync();
+        await manifest.BeginAsync();
+        if (network.VisitsHere) await standings.ReviewAsync();
         gate.Node.Peers!.AnswerWith(this);
         if (!network.Settings.IsUnlisted) gate.Node.Peers.Announce(NodeManifest.TopicOf(network.Settings.Name));
     }

@@ -1,14 +1,14 @@
 using Growr.Actors.Marketplace;
 using Growr.Actors.Swarm;
 using Growr.Features.Network.Gossip;
-using Growr.Node.Telemetry;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Features.Network;
 
 /// <summary>What is done at a trusted or watched node, or at a witness, when its turn has come.</summary>
 internal sealed class RegularVisit(
     Visits visits, KnownNodes nodes, DirectoryReading directory, OrganizationReading organizations,
-    IEnumerable<IVisitStep> steps, TextWriter log)
+    IEnumerable<IVisitStep> steps, ILogger<RegularVisit> log)
 {
     /// <returns>True if it has brought news.</returns>
     public async Task<bool> RunAsync(string did, CancellationToken stop)
@@ -57,7 +57,7 @@ internal sealed class RegularVisit(
         catch (Exception fault) when (!stop.IsCancellationRequested)
         {
             if (fault is not (PeerLostException or RefusedError))
-                LogLine.Warning($"A part of a visit failed and is tried again ({fault.GetType().Name}).").WriteTo(log);
+                log.LogWarning(fault, "A part of a visit failed and is tried again");
         }
     }
 }

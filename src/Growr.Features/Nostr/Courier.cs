@@ -1,6 +1,9 @@
+using System.Diagnostics.Metrics;
+using System.Runtime.CompilerServices;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
 using Growr.Features.Relays;
+using Growr.Node.Telemetry;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Nostr;
@@ -10,9 +13,12 @@ namespace Growr.Features.Nostr;
 /// its posts. Sending an event twice does no harm.
 /// </summary>
 internal sealed class Courier(
-    GrowrNode node, AccountsStore store, NostrSettings settings, RelayDialer relays, NostrMetrics metrics)
+    GrowrNode node, AccountsStore store, NostrSettings settings, RelayDialer relays, IMeterFactory meters)
     : DueQueue<CourierKey, EventRow>("nostr-events", EventsPerRound, store, node.Settings.Clock)
 {
+    private readonly StrongBox<int> _waiting = new StrongBox<int>().WithGauge(
+        meters.Create("Growr.Nostr"), "growr.nostr.waiting", box => box.Value, "Events that no relay has taken.");
+
     public override bool IsOn => settings.IsOn;
 
     public override async Task<IEnumerable<CourierKey>> FindAsync()
@@ -20,7 +26,7 @@ internal sealed class Courier(
         var open = await Store.DoAsync(db => db.NostrEvents.Where(row => row.DueAt != null)
             .Select(row => new { row.TenantId, IsForGivers = row.Relays != null, row.Problem }).ToListAsync());
         open.RemoveAll(row => !node.Serves(new(row.TenantId)));
-        metrics.Waiting = open.Count(row => !row.IsForGivers && row.Problem is not null);
+        _waiting.Value = open.Count(row => !row.IsForGivers && row.Problem is not null);
         return open.Select(row => new CourierKey(new(row.TenantId), row.IsForGivers));
     }
 

@@ -5,5 +5,5 @@ namespace Growr.Features.Reports;
 /// <summary>Figures about loans, of today and of any day before.</summary>
 internal sealed class ReportsFeature : IFeature
 {
-    public void AddTo(NodeBuilder node) => node.Worker<PeriodCounts>();
+    public void AddTo(NodeBuilder node) => node.Service<PeriodCounts>().Hosted<PeriodCounts>();
 }

@@ -1,58 +1,51 @@
+using Growr.Node.Jobs;
 using Growr.Node.Running;
 using Microsoft.Extensions.Hosting;
 
 namespace Growr.Node.Hosting;
 
 /// <summary>
-/// Starts and stops the hosted services of the features. The host of .NET would start them together with the actors,
-/// but they need open books, and a node that only shares its books runs without them.
+/// Starts and stops the hosted services and jobs of the features. The host of .NET would start them together with the
+/// actors, but they need open books, and a node that only shares its books runs without them.
 /// </summary>
 internal sealed class HostedServices(GrowrNode node)
 {
-    private IHostedService[] _all = [];
-    private Task? _prepared, _begun;
-
-    private IEnumerable<IHostedLifecycleService> WithPhases => _all.OfType<IHostedLifecycleService>();
+    private readonly Stack<IHostedService> _started = [];
+    private Task<Job[]>? _prepared;
+    private IAsyncDisposable? _jobs;
 
     /// <inheritdoc cref="GrowrNode.ServeAsync"/>
     public async Task StartAsync(Func<Task>? listen)
     {
-        await (_prepared ??= PrepareAsync());
+        var jobs = await (_prepared ??= PrepareAsync());
         if (listen is not null) await listen();
-        await (_begun ??= BeginAsync());
+        _jobs ??= node.Get<Scheduler>().Start(jobs);
     }
 
-    /// <summary>Stops all of them, the last one first, also if one fails.</summary>
-    /// <exception cref="AggregateException">Some have failed.</exception>
+    /// <summary>Stops the jobs and then the services, the last one first, even if one fails.</summary>
     public async Task StopAsync()
     {
-        using var late = new CancellationTokenSource(StopWithin);
-        var faults = new List<Exception>();
-        await EachAsync(WithPhases, one => one.StoppingAsync(late.Token));
-        await EachAsync(_all, one => one.StopAsync(late.Token));
-        await EachAsync(WithPhases, one => one.StoppedAsync(late.Token));
-        _all = [];
-        if (faults.Count > 0) throw new AggregateException(faults);
+        try { await (_jobs?.DisposeAsync() ?? default); }
+        finally { await StopServicesAsync(); }
+    }
 
-        async Task EachAsync<T>(IEnumerable<T> services, Func<T, Task> stop)
+    private async Task<Job[]> PrepareAsync()
+    {
+        // Jobs are made first, so that they can subscribe to services before those start.
+        Job[] jobs = [.. node.Get<IEnumerable<Job>>()];
+        foreach (var entry in node.Features.All<HostedEntry>().OrderBy(entry => !entry.IsFirst))
         {
-            foreach (var service in services.Reverse())
-                try { await stop(service); }
-                catch (Exception fault) { faults.Add(fault); }
+            var service = entry.Find(node);
+            _started.Push(service);
+            await service.StartAsync(CancellationToken.None);
         }
+        return jobs;
     }
 
-    private async Task PrepareAsync()
+    private async Task StopServicesAsync()
     {
-        _all = [.. node.Features.All<HostedEntry>().OrderBy(entry => !entry.IsFirst).Select(entry => entry.Find(node))];
-        foreach (var service in WithPhases) await service.StartingAsync(CancellationToken.None);
-        foreach (var service in _all) await service.StartAsync(CancellationToken.None);
+        if (!_started.TryPop(out var last)) return;
+        try { await last.StopAsync(CancellationToken.None); }
+        finally { await StopServicesAsync(); }
     }
-
-    private async Task BeginAsync()
-    {
-        foreach (var service in WithPhases) await service.StartedAsync(CancellationToken.None);
-    }
-
-    private static readonly TimeSpan StopWithin = TimeSpan.FromSeconds(30);
 }

@@ -60,9 +60,6 @@ internal sealed class NodeBuilder
     /// <summary>Starts and stops a service, which was added before, with the others.</summary>
     public NodeBuilder Hosted<T>() where T : class, IHostedService => Add(new HostedEntry(node => node.Get<T>()));
 
-    /// <summary>A service that works in the background.</summary>
-    public NodeBuilder Worker<T>() where T : class, IHostedService => Service<T>().Hosted<T>();
-
     /// <summary>Work that is done when the tables are ready, before the first request is taken.</summary>
     public NodeBuilder BeforeServing(Func<GrowrNode, Task> work) =>
         Add(new HostedEntry(node => new StartStep(() => work(node))));

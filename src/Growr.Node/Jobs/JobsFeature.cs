@@ -1,7 +1,6 @@
 using System.Diagnostics.Metrics;
 using Growr.Node.Hosting;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 
 namespace Growr.Node.Jobs;
 
@@ -10,27 +9,7 @@ internal sealed class JobsFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Made(on => new Scheduler(on.Actors, on.Settings.Clock, on.Settings.Log,
-            on.Get<IMeterFactory>().Create("Growr.Jobs"), JobPlace.Of(on)))
-        .Service<FeatureJobs>().Hosted<FeatureJobs>();
-
-    private sealed class FeatureJobs(Scheduler scheduler, IEnumerable<Job> jobs) : IHostedLifecycleService
-    {
-        private IAsyncDisposable? _started;
-
-        public Task StartedAsync(CancellationToken cancellationToken) =>
-            Task.FromResult(_started = scheduler.Start([.. jobs]));
-
-        public Task StopAsync(CancellationToken cancellationToken) =>
-            _started?.DisposeAsync().AsTask() ?? Task.CompletedTask;
-
-        public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-        public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-        public Task StoppingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-        public Task StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-    }
+            on.Get<IMeterFactory>().Create("Growr.Jobs"), JobPlace.Of(on)));
 }
 
 internal static class JobRegistration

@@ -23,7 +23,6 @@ internal static class NodeActors
         app.Services.AddSingleton<IHostLifetime, CommandLifetime>();
         app.Services.AddSingleton(node).AddSingleton(node.Features).AddSingleton(settings.Clock)
             .Add(node.Features.All<ServiceDescriptor>());
-        app.Services.AddSingleton<TextWriter>(new LogWriter(settings.Log));
         var entities = new EntityActors { Admit = folder.Release.Admit, Steps = node.ProofGuard.Around };
         foreach (var kind in node.Features.All<EntityKind>())
             kind.AddTo(entities, node);

@@ -7,6 +7,7 @@ namespace Growr.Web.Endpoints;
 internal sealed class EndpointsFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
+        .Service<OrganizationDownload>()
         .Endpoint<ExportEndpoint>().Endpoint<ImportEndpoint>().Endpoint<StatementEndpoint>()
         .Endpoint<IssuerEndpoint>().Endpoint<GiftEndpoint>()
         .Endpoint<RailEndpoint>().Endpoint<ReplyEndpoint>();

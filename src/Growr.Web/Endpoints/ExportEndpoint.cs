@@ -11,11 +11,10 @@ namespace Growr.Web.Endpoints;
 /// Files for the accountant: <c>/export/payments.csv?from=2026-01-01&amp;until=2026-01-31</c>, by GET or POST, with the
 /// session of the API. For admins of an organization; each is in the audit log before its first byte leaves.
 /// </summary>
-internal sealed class ExportEndpoint(CallerReader callers, Gate gate) : IEndpoint
+internal sealed class ExportEndpoint(CallerReader callers, Gate gate, OrganizationDownload download) : IEndpoint
 {
     private const string Path = "/export";
     private readonly SemaphoreSlim _atOnce = new(AtOnceMax);
-    private readonly OrganizationDownload _whole = new(gate, gate.Node.Settings.Log);
 
     public IEnumerable<HttpRoute> Routes => [new($"{Path}/{{*file}}", HandleAsync) { Name = Path }];
 
@@ -34,7 +33,7 @@ internal sealed class ExportEndpoint(CallerReader callers, Gate gate) : IEndpoin
         var caller = await callers.ReadAsync(http);
         if (file.Equals(OrganizationDownload.FileName, StringComparison.OrdinalIgnoreCase))
         {
-            await _whole.HandleAsync(http, caller);
+            await download.HandleAsync(http, caller);
             return;
         }
         var name =

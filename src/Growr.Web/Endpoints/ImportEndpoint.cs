@@ -8,7 +8,8 @@ namespace Growr.Web.Endpoints;
 /// POST /imports/members and /imports/loans take what an organization has in a spreadsheet when it begins here, as the
 /// body or as the file of a form. They tell what would become of each row: only dryRun=false takes them.
 /// </summary>
-internal sealed class ImportEndpoint(MemberImport members, LoanImport loans, Gate gate, CallerReader callers)
+internal sealed class ImportEndpoint(
+    MemberImport members, LoanImport loans, Gate gate, CallerReader callers, FileTurns files)
     : IEndpoint
 {
     public IEnumerable<HttpRoute> Routes =>
@@ -40,7 +41,7 @@ internal sealed class ImportEndpoint(MemberImport members, LoanImport loans, Gat
     {
         if (http.Request.ContentLength > BytesMax)
             throw TooLarge;
-        var (files, stop) = (gate.Get<FileTurns>(), http.RequestAborted);
+        var stop = http.RequestAborted;
         try
         {
             return await files.ReceiveAsync(tenant, async () =>

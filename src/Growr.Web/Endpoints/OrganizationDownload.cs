@@ -11,7 +11,7 @@ namespace Growr.Web.Endpoints;
 /// <c>/export/organization.zip</c>: the whole organization, for its admins. Operators may see neither its people nor
 /// its loans, so they cannot have it. It is in the audit log before its first byte leaves.
 /// </summary>
-internal sealed class OrganizationDownload(Gate gate, ILogger log)
+internal sealed class OrganizationDownload(Gate gate, ILogger<OrganizationDownload> log)
 {
     public const string FileName = "organization.zip";
 

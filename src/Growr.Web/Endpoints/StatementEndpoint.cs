@@ -10,7 +10,7 @@ namespace Growr.Web.Endpoints;
 /// <c>reconcile</c>. The file waits in a temporary one that is deleted with the request; the answer is written entry by
 /// entry.
 /// </summary>
-internal sealed class StatementEndpoint(Gate gate, CallerReader callers) : IEndpoint
+internal sealed class StatementEndpoint(Gate gate, CallerReader callers, FileTurns files) : IEndpoint
 {
     public const string Path = "/statements";
 
@@ -32,7 +32,7 @@ internal sealed class StatementEndpoint(Gate gate, CallerReader callers) : IEndp
     {
         if (http.Request.ContentLength > BytesMax)
             throw TooLarge;
-        var (files, stop) = (gate.Get<FileTurns>(), http.RequestAborted);
+        var stop = http.RequestAborted;
         try
         {
             return await files.ReceiveAsync(caller.Tenant, async () =>

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using Growr.Actors.Marketplace;
-using Growr.Features.Core;
 using Growr.Features.Network;
 using Growr.Host.Run;
 using Growr.Host.Tests.Features.Network.Gossip;

@@ -10,7 +10,7 @@ internal sealed class DeliveryFeature : IFeature
     public void AddTo(NodeBuilder node) => node
         .Settings(DeliverySettings.None)
         .Service<Outbox>(OutboxOf).Scheduled<Outbox>().BeforeServing(on => on.Get<Outbox>().ResumeAsync())
-        .Service<TextMessages>()
+        .Service<TextMessages>().Service<SmsMetrics>()
         .StoredByName<Notice>().StoredByName<Channel>()
         .Table<DispatchRow>("dispatches", OfLetters, dispatch =>
         {

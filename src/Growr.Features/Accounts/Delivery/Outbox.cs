@@ -26,15 +26,15 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
     // The user whose letter each busy lane is sending.
     private readonly ConcurrentDictionary<OutboxLane, string> _sending = [];
 
-    public Outbox(AccountsStore store, UserAccounts users, OneTimeCodes codes,
+    public Outbox(AccountsStore store, UserAccounts users, OneTimeCodes codes, SmsMetrics metrics,
         IEnumerable<IPost> posts, Func<TenantId, Sender> nameOf, TimeProvider clock, ILogger<Outbox> log)
         : base("letters", batchMax: 1, store, clock)
     {
-        (_users, _codes, _nameOf, _clock, _log) = (users, codes, nameOf, clock, log);
+        (_users, _codes, _nameOf, _clock, _log, Metrics) = (users, codes, nameOf, clock, log, metrics);
         _posts = posts.ToDictionary(post => post.Channel);
     }
 
-    public SmsMetrics Metrics { get; } = new();
+    public SmsMetrics Metrics { get; }
 
     /// <summary>What an organization is called in letters.</summary>
     public Sender NameOf(TenantId tenant) => _nameOf(tenant);
@@ -154,7 +154,6 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
 
     public void Dispose()
     {
-        Metrics.Dispose();
         foreach (var post in _posts.Values) post.Dispose();
     }
 

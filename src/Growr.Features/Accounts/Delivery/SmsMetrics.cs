@@ -4,12 +4,13 @@ using System.Text.Json;
 namespace Growr.Features.Accounts.Delivery;
 
 /// <summary>Counts what becomes of text messages.</summary>
-internal sealed class SmsMetrics : IDisposable
+internal sealed class SmsMetrics
 {
     private readonly Counter<long> _sent, _failed;
 
-    public SmsMetrics()
+    public SmsMetrics(IMeterFactory meters)
     {
+        Meter = meters.Create("Growr.Sms");
         _sent = Meter.CreateCounter<long>("growr.sms.sent", description: "Text messages that the gateway has taken.");
         _failed = Meter.CreateCounter<long>(
             "growr.sms.failed", description: "Failed tries and failed deliveries of text messages, by reason.");
@@ -19,7 +20,7 @@ internal sealed class SmsMetrics : IDisposable
             _failed.Add(0, Reason(problem));
     }
 
-    public Meter Meter { get; } = new("Growr.Sms");
+    public Meter Meter { get; }
 
     /// <summary>What has kept every message back since the gateway last took one.</summary>
     public MessageProblem? Refusal { get; private set; }
@@ -34,8 +35,6 @@ internal sealed class SmsMetrics : IDisposable
         else
             _sent.Add(1);
     }
-
-    public void Dispose() => Meter.Dispose();
 
     private static KeyValuePair<string, object?> Reason(MessageProblem problem) =>
         new("reason", JsonNamingPolicy.SnakeCaseLower.ConvertName($"{problem}"));

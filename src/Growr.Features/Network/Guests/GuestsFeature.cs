@@ -7,7 +7,7 @@ namespace Growr.Features.Network.Guests;
 internal sealed class GuestsFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Messages(GuestWire.Types).Worker<GuestRelay>()
+        .Messages(GuestWire.Types).Service<GuestRelay>().Hosted<GuestRelay>()
         .Service<GuestDesk>().Service<GuestSteps>().Service<GuestLimits>().Service<GuestStatements>()
         .Service<InvestorsBooks>().Service<BookGrants>()
         .Table<GuestRequestRow>("guest_requests", TableOwner.Organization,

@@ -5,23 +5,25 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Features.Network.Witnessing;
 
 /// <summary>Gathers what the operator's page and the metrics show of mirrors and witnesses.</summary>
-internal sealed class Witnesses(Gate gate, OwnNetwork network, Keeping keeping, AccountsStore store)
+internal sealed class Witnesses(
+    OwnNetwork network, OwnOrganizations organizations, KnownNodes nodes, Keeping keeping, Cosignatures cosignatures,
+    MirrorSpace space, AccountsStore store, TimeProvider clock)
 {
     public async Task<WitnessingStatus> StatusAsync() => !network.IsOn ? new(null, [], []) : new(
-        network.Settings.IsMirror ? await gate.Get<MirrorSpace>().UseAsync() : null,
+        network.Settings.IsMirror ? await space.UseAsync() : null,
         network.Settings.Witnesses is [] ? [] : await OwnAsync(),
         await store.DoAsync(ConflictsAsync));
 
     private async Task<List<OwnWitness>> OwnAsync()
     {
-        var own = (await gate.Get<OwnOrganizations>().ListedAsync()).FindAll(keeping.HasBlocks);
-        var signed = await gate.Get<Cosignatures>().HeldAsync(own.ConvertAll(one => one.Did), hasHistory: false);
+        var own = (await organizations.ListedAsync()).FindAll(keeping.HasBlocks);
+        var signed = await cosignatures.HeldAsync(own.ConvertAll(one => one.Did), hasHistory: false);
         var witnesses = new List<OwnWitness>();
         foreach (var did in network.Settings.Witnesses)
         {
             var times = own.ConvertAll(one => signed[one.Did].FirstOrDefault(by => by.Witness == did)?.IssuedAt);
-            var isOverdue = !times.All(at => gate.Node.Now - at < OverdueAfter);
-            var (known, oldest) = (await gate.Get<KnownNodes>().FindAsync(did), times.Order().FirstOrDefault());
+            var isOverdue = !times.All(at => clock.GetUtcNow() - at < OverdueAfter);
+            var (known, oldest) = (await nodes.FindAsync(did), times.Order().FirstOrDefault());
             witnesses.Add(new(did, known?.Manifest.Name, known?.Domain, oldest, isOverdue, keeping.RefusalOf(did)));
         }
         return witnesses;

@@ -1,7 +1,6 @@
 using Growr.Actors.Funding;
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Growr.Features.Rails.Watching;
 
@@ -11,7 +10,7 @@ namespace Growr.Features.Rails.Watching;
 /// </summary>
 internal sealed class SightingErrands(
     GrowrNode node, Wallets wallets, PayPlaces places, Bookings bookings, RailReports reports,
-    IServiceProvider services)
+    IEnumerable<ICapitalListener> listeners)
 {
     private readonly KeyedLock _turns = new();
 
@@ -73,7 +72,7 @@ internal sealed class SightingErrands(
             reply.OrThrow();
             var capital =
                 new BookedCapital(id.Tenant, project, facts.Place!, facts.At, entry with { Receipt = receipt });
-            foreach (var listener in services.GetServices<ICapitalListener>())
+            foreach (var listener in listeners)
                 await listener.HearAsync(capital, stop);
         }
         return entries.LastOrDefault()?.Row;

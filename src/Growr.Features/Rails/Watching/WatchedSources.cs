@@ -4,12 +4,14 @@ using Growr.Features.Core.Store;
 using Growr.Features.Loans;
 using Growr.Features.Projects;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.Logging;
 
 namespace Growr.Features.Rails.Watching;
 
 /// <summary>Sources of capital on watched rails: with a typed address, or with places from a wallet.</summary>
 internal sealed class WatchedSources(
-    GrowrNode node, Wallets wallets, PayPlaces places, AccountsStore store, LoanLookup lookup, TextWriter log)
+    GrowrNode node, Wallets wallets, PayPlaces places, AccountsStore store, LoanLookup lookup,
+    ILogger<WatchedSources> log)
     : IWatchedSources
 {
     private const string Field = "source.fundingAddress";
@@ -88,7 +90,8 @@ internal sealed class WatchedSources(
                 catch (RefusedError no)
                 {
                     isDone &= !no.Refusal.Retryable;
-                    await log.WriteLineAsync($"growr: source {source.Id} of {project} is not watched: {no.Message}");
+                    log.LogWarning("source {Source} of {Project} is not watched: {Reason}",
+                        source.Id, project, no.Message);
                 }
         return isDone;
     }

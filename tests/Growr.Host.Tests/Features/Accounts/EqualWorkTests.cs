@@ -50,7 +50,8 @@ public sealed class EqualWorkTests : IAsyncLifetime
         _hasher = new SecretHasher(keys);
         _users = new UserAccounts(
             _store, keys, _hasher, doors, codes, commands, _ => false, clock, Composition.Features);
-        var outbox = new Outbox(_store, _users, codes, [], _ => "", clock, NullLogger<Outbox>.Instance);
+        var outbox = new Outbox(_store, _users, codes, new(Gauges.Unread),
+            [], _ => "", clock, NullLogger<Outbox>.Instance);
         _logins = new Logins(_store, keys, _users, new SecondFactors(_store, keys, _users, doors, commands, clock), new PhoneCodes(_store, _users, doors, outbox, codes, clock), _hasher, doors, null!, _ => false, clock);
         _invitations = new Invitations(_store, keys, _users, doors, outbox, codes, clock);
         foreach (var type in (UserType[])[UserType.Borrower, UserType.OriginatorAdmin])
@@ -118,7 +119,9 @@ public sealed class EqualWorkTests : IAsyncLifetime
     [InlineData(UserType.OriginatorAdmin)]
     public async Task Asking_for_a_code_costs_the_same_whoever_is_there(UserType type)
     {
-        using var outbox = new Outbox(_store, _users, _codes, [new FakePost(), new FakePost { Channel = Channel.Email }], _ => "", TimeProvider.System, NullLogger<Outbox>.Instance);
+        using var outbox = new Outbox(_store, _users, _codes, new(Gauges.Unread),
+            [new FakePost(), new FakePost { Channel = Channel.Email }], _ => "", TimeProvider.System,
+            NullLogger<Outbox>.Instance);
         var invitations = new Invitations(_store, _accountKeys, _users, new AttemptLimits(_store, TimeProvider.System), outbox, _codes, TimeProvider.System);
         var nobody = await AskedAsync("nobody");
         foreach (var who in (string[])["invited", "active", "blocked"]) Assert.Equal((who, nobody), (who, await AskedAsync(who)));

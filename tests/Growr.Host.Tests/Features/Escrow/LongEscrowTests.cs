@@ -1,3 +1,4 @@
+using System.Diagnostics.Metrics;
 using Growr.Actors.Common;
 using Growr.Features.Core.Store;
 using Growr.Features.Escrow;
@@ -57,7 +58,8 @@ public sealed class LongEscrowTests(PostgresServer postgres) : IAsyncLifetime
         async Task<int?> AlarmsAsync(int afterBlocks)
         {
             await deal.MineAsync(afterBlocks);
-            return Gauges.Read(node.Api.Gate.Get<EscrowMetrics>().Meter, "growr.escrows.ending");
+            return Gauges.Read(node.Api.Gate.Get<IMeterFactory>().Create("Growr.Escrows"),
+                "growr.escrows.ending");
         }
     }
 

@@ -1,3 +1,4 @@
+using System.Diagnostics.Metrics;
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
@@ -95,7 +96,8 @@ public sealed class WebhookTests : IAsyncLifetime
         await WaitingAsync(id, waiting => waiting is [{ LastStatus: 410 }]);
         Assert.True((await AskAsync(new ListWebhooks())).Single().IsStopped);
         await _house.Node.AdvanceAsync(TimeSpan.FromMinutes(1));
-        Assert.Equal(1, Gauges.Read(_house.Gate.Get<WebhookMetrics>().Meter, "growr.webhooks.stopped"));
+        Assert.Equal(1, Gauges.Read(_house.Gate.Get<IMeterFactory>().Create("Growr.Webhooks"),
+            "growr.webhooks.stopped"));
         await CancelAsync(loan);
         _inbox.AnswerWith(_ => 204);
         await DoAsync("retryWebhook", id, "{ id }");

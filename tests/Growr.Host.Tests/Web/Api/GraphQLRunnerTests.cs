@@ -2,6 +2,7 @@ using GraphQL.Resolvers;
 using GraphQL.Types;
 using Growr.Actors.Common;
 using Growr.Features.Core;
+using Growr.Host.Tests.Support;
 using Growr.Web.Api;
 using Growr.Web.Http;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -21,7 +22,7 @@ public sealed class GraphQLRunnerTests
             return null;
         }) });
         using var schema = new Schema { Query = query };
-        using var metrics = new ApiMetrics();
+        var metrics = new ApiMetrics(Gauges.Unread);
         var runner = new GraphQLRunner(schema, HttpSettings.Plain with { AnswerWithin = TimeSpan.FromMilliseconds(1) },
             metrics, NullLogger.Instance);
         var result = await runner.OneAsync(new GraphQLRequest("{ slow }", null, null, null), Caller.Public, "trace",

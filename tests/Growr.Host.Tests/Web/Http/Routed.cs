@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Growr.Features.Core;
+using Growr.Host.Tests.Support;
 using Growr.Web.Http;
 using Growr.Web.Http.Forwarding;
 using Microsoft.AspNetCore.Builder;
@@ -22,7 +23,7 @@ internal static class Routed
     }
 
     public static RequestDelegate To(IEndpoint endpoint, AddressLimit addresses) =>
-        To(endpoint.Routes, new HttpFront(addresses, new ApiMetrics(), NullLogger.Instance).ForClients);
+        To(endpoint.Routes, new HttpFront(addresses, new ApiMetrics(Gauges.Unread), NullLogger.Instance).ForClients);
 
     /// <summary>The organization to whose home the routes of a node would send a request.</summary>
     public static async Task<string?> TenantOfAsync(Gate gate, HttpContext request)

@@ -36,7 +36,8 @@ internal sealed class PostedWorld : IAsyncDisposable
         var commands = new DoneCommands(keys, Clock);
         Users = new UserAccounts(
             store, keys, _hasher, doors, _codes, commands, _ => false, Clock, Composition.Features);
-        Outbox = new Outbox(store, Users, _codes, sendsMail ? [Post, Mail] : [Post],
+        Outbox = new Outbox(store, Users, _codes, new(Gauges.Unread),
+            sendsMail ? [Post, Mail] : [Post],
             _ => "Ahero", Clock, Log.For<Outbox>());
         Phones = new PhoneCodes(store, Users, doors, Outbox, new OneTimeCodes(new TenantKeys(_keys), "sign-in"), Clock);
         Invitations = new Invitations(store, keys, Users, doors, Outbox, _codes, Clock);

@@ -83,7 +83,7 @@ internal static partial class SourceMessages
     private static partial Regex Words();
 
     // A name in front of a message stays as it is.
-    [GeneratedRegex(@"^\w+: \{0\}$|^growr: ")]
+    [GeneratedRegex(@"^\w+: \{0\}$")]
     private static partial Regex NoWords();
 
     [GeneratedRegex(@"([{}])\1")]
@@ -97,7 +97,7 @@ internal static partial class SourceMessages
         + "|^(Checkpoint|DbUpdate)Exception$|^UserError$")]
     private static partial Regex Fault();
 
-    [GeneratedRegex(@"([lL]og|GetLogger\(.*\)\s*)\.\w+$|^\.Log\w+$|LogLine\.")]
+    [GeneratedRegex(@"([lL]og|GetLogger\(.*\)\s*)\.\w+$|^\.Log\w+$|\.WithGauge$")]
     private static partial Regex Logging();
 
     private static readonly string[] Rooms =
@@ -126,8 +126,7 @@ internal static partial class SourceMessages
         "IssuanceDesk", "KeyProof",
         // Metrics, and the log of the network.
         "CheckpointStore", "NetworkMetrics", "Neighbourhood", "WitnessingUpkeep", "RestoreCheck", "RailMetrics",
-        "WebhookMetrics", "WalletMetrics", "SpendingMetrics", "EscrowMetrics",
-        "NostrMetrics",
+        "WalletMetrics", "SpendingMetrics",
         // Between members of a cluster.
         "Common/Reject", "EntityActors", "HomeFence", "WireTypes",
     ];

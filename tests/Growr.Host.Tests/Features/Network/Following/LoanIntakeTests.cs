@@ -22,7 +22,7 @@ public sealed class LoanIntakeTests(PostgresServer server) : IAsyncLifetime
     private const string Lender = "did:key:lender";
     private static readonly ProjectKey Project = new("goats");
     private readonly TestFolder _folder = new();
-    private readonly NetworkMetrics _metrics = new();
+    private readonly NetworkMetrics _metrics = new(Gauges.Unread);
     private FeedWriter _writer = NewWriter();
     private LonePeer _lender = null!, _fund = null!;
     private AccountsStore _store = null!;
@@ -82,7 +82,6 @@ public sealed class LoanIntakeTests(PostgresServer server) : IAsyncLifetime
         await _fund.DisposeAsync();
         await _lender.DisposeAsync();
         _store.Dispose();
-        _metrics.Dispose();
         _folder.Dispose();
     }
 

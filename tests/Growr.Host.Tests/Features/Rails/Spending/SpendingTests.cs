@@ -1,3 +1,4 @@
+using System.Diagnostics.Metrics;
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Lending;
@@ -164,7 +165,8 @@ public sealed class SpendingTests(PayingHouse house) : IClassFixture<PayingHouse
         await office.SeeAsync(second);
         Assert.Equal(first.Proof, (await office.IsAsync(sent, Paid)).Proof);
         Assert.InRange(
-            Gauges.Read(office.Office.Gate.Get<SpendingMetrics>().Meter, "growr.spending.unknown") ?? 0, 1, 9);
+            Gauges.Read(office.Office.Gate.Get<IMeterFactory>().Create("Growr.Spending"),
+                "growr.spending.unknown") ?? 0, 1, 9);
         await office.FirstAsync(new DismissSpend("CHAIN", second.Proof));
         await office.FirstAsync(new DismissSpend("CHAIN", second.Proof));
         Assert.Equal([second.Proof], await office.UnknownAsync());
