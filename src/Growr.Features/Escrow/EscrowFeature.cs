@@ -1,5 +1,6 @@
 using Growr.Features.Core.Store;
 using Growr.Features.Investing;
+using Growr.Features.Payments;
 using Growr.Features.Projects;
 using Growr.Features.Tenancy;
 using Growr.Node.Hosting;
@@ -14,7 +15,7 @@ namespace Growr.Features.Escrow;
 internal sealed class EscrowFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<IDeletionGuard, EscrowGuard>()
+        .Service<IEntryGuard, EscrowGuard>().Service<IDeletionGuard, EscrowGuard>()
         .Service<ISourceGuard, EscrowKeys>().Service<IEscrows, Escrows>()
         .Service<EscrowExits>().Service<EscrowClaims>()
         .Job<EscrowWatcher>()

@@ -76,14 +76,6 @@ internal sealed class Escrows(
         return [.. intents.OfType<Intent>().Where(one => one.LeftToPay() is { IsPositive: true })];
     }
 
-    /// <exception cref="RefusedError">VALIDATION: a proof that was typed names a deposit.</exception>
-    public async Task RequireNoDepositAsync(TenantId tenant, string proof)
-    {
-        if ((await AllAsync(tenant)).SelectMany(one => one.Coins)
-            .Any(one => proof.Contains(ChainTransaction.Split(one.Coin).Id, StringComparison.OrdinalIgnoreCase)))
-            throw RefusedError.Invalid("proof", "This money went into an escrow. It counts when it has been claimed.");
-    }
-
     public async Task<EscrowView?> ShownAsync(TenantId tenant, Intent intent)
     {
         if (await FindAsync(tenant, intent.Id) is not var (escrow, line))

@@ -1,5 +1,6 @@
 using Growr.Actors.Funding;
 using Growr.Actors.Tenancy;
+using Growr.Features.Payments;
 
 namespace Growr.Features.Funding;
 
@@ -11,6 +12,12 @@ internal sealed record AssignUnmatched(
     protected override async Task<FundingRowView> RunAsync(Call call)
     {
         var account = await call.AccountAsync(ProjectKey);
+        var entry = new HandEntry.FundingConfirmation(call.FundsOf(ProjectKey), FundingKey);
+        return await call.Get<HandEntries>().EnterAsync(call, entry, () => SendAsync(call, account));
+    }
+
+    private async Task<FundingRowView> SendAsync(Call call, FundingView account)
+    {
         var entry = account.Rows.FirstOrDefault(one => one.Row.Key == FundingKey)?.Row
             ?? throw RefusedError.NotFound("No such entry.");
         var intent = await call.IntentOfAsync(account, IntentId?.Value ?? entry.IntentId);

@@ -1,6 +1,7 @@
 using Growr.Actors.Funding;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
+using Growr.Features.Payments;
 
 namespace Growr.Features.Funding;
 
@@ -13,6 +14,12 @@ internal sealed record ConfirmRefund(ProjectKey ProjectKey, FundingKey FundingKe
     protected override async Task<FundingRowView> RunAsync(Call call)
     {
         var account = await call.AccountAsync(ProjectKey);
+        var entry = new HandEntry.FundingConfirmation(call.FundsOf(ProjectKey), FundingKey);
+        return await call.Get<HandEntries>().EnterAsync(call, entry, () => SendAsync(call, account));
+    }
+
+    private async Task<FundingRowView> SendAsync(Call call, FundingView account)
+    {
         var proposal = (account.OutOfOrder ?? []).FirstOrDefault(one => one.Row.Key == FundingKey);
         if (proposal is null)
             throw RefusedError.NotFound("No such refund waits for a second admin.");

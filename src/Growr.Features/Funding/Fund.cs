@@ -1,8 +1,7 @@
 using Growr.Actors.Funding;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
-using Growr.Features.Escrow;
-using Growr.Features.Rails.Watching;
+using Growr.Features.Payments;
 
 namespace Growr.Features.Funding;
 
@@ -19,7 +18,6 @@ internal sealed record Fund(ProjectKey ProjectKey, IncomingFunding Funding) : Co
         var intent = await call.IntentOfAsync(account, Funding.IntentId);
         FundingAccess.CheckInvestor(intent, Funding.InvestorRef, "funding.investorRef");
         await call.CheckValueDateAsync(Funding.ValueDate);
-        await call.Get<Escrows>().RequireNoDepositAsync(call.Tenant, Funding.Proof);
         var entry = new FundingCommands.Fund(
             call.FundsOf(ProjectKey), call.Command, call.User, key, Funding.SourceId, Funding.Amount, Funding.Kind,
             Funding.InvestorRef ?? intent?.Investor.Value, Funding.IntentId, Funding.Proof, Funding.ValueDate,
@@ -29,10 +27,9 @@ internal sealed record Fund(ProjectKey ProjectKey, IncomingFunding Funding) : Co
             Loans = await call.SumsForAsync(account, Funding.SourceId),
         };
         var purpose = new PlacePurpose(ProjectKey, null, Funding.SourceId, intent?.Id, IsGift: false);
-        var funded = await call.Get<HandEntries>().EnterAsync(
-            entry, new(purpose, Funding.Amount, Funding.ValueDate, Funding.Proof, Funding.IsSeparate),
-            () => call.Node.Funding.Fund(entry));
-        funded.Reply.OrThrow();
+        var money = new HandEntry.Incoming(
+            entry.EntityId, purpose, Funding.Amount, Funding.ValueDate, Funding.Proof, Funding.IsSeparate);
+        (await call.Get<HandEntries>().EnterAsync(call, money, () => call.Node.Funding.Fund(entry))).Reply.OrThrow();
         return await call.ShownAsync(ProjectKey, key, Funding.IntentId);
     }
 }

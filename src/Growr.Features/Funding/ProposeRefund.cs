@@ -1,6 +1,6 @@
 using Growr.Actors.Funding;
 using Growr.Actors.Tenancy;
-using Growr.Features.Rails.Spending;
+using Growr.Features.Payments;
 
 namespace Growr.Features.Funding;
 
@@ -21,7 +21,12 @@ internal sealed record ProposeRefund(ProjectKey ProjectKey, OutgoingFunding Fund
         var (account, key) = (await call.AccountAsync(ProjectKey), call.NewEntry());
         await call.IntentOfAsync(account, Funding.IntentId);
         await call.CheckValueDateAsync(Funding.ValueDate);
-        await call.RequireNoPayoutAsync(call.FundsOf(ProjectKey), Funding.Proof);
+        var entry = new HandEntry.Refund(call.FundsOf(ProjectKey), Funding.Proof);
+        return await call.Get<HandEntries>().EnterAsync(call, entry, () => SendAsync(call, account, key));
+    }
+
+    private async Task<OutOfOrderRefund> SendAsync(Call call, FundingView account, FundingKey key)
+    {
         await call.UseDepositsAsync(account);
         var row = new FundingRow
         {

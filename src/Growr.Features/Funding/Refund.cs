@@ -1,6 +1,6 @@
 using Growr.Actors.Funding;
 using Growr.Actors.Tenancy;
-using Growr.Features.Rails.Spending;
+using Growr.Features.Payments;
 
 namespace Growr.Features.Funding;
 
@@ -16,7 +16,12 @@ internal sealed record Refund(ProjectKey ProjectKey, OutgoingFunding Funding) : 
         var (account, key) = (await call.AccountAsync(ProjectKey), call.NewEntry());
         await call.IntentOfAsync(account, Funding.IntentId);
         await call.CheckValueDateAsync(Funding.ValueDate);
-        await call.RequireNoPayoutAsync(call.FundsOf(ProjectKey), Funding.Proof);
+        var entry = new HandEntry.Refund(call.FundsOf(ProjectKey), Funding.Proof);
+        return await call.Get<HandEntries>().EnterAsync(call, entry, () => SendAsync(call, account, key));
+    }
+
+    private async Task<FundingRowView> SendAsync(Call call, FundingView account, FundingKey key)
+    {
         (await call.Node.Funding.Send(new FundingCommands.Refund(
             call.FundsOf(ProjectKey), call.Command, call.User, key, Funding.SourceId, Funding.Amount, Funding.Kind,
             Funding.IntentId, Funding.Proof, Funding.ValueDate)

@@ -1,10 +1,7 @@
 using Growr.Actors.Funding;
 using Growr.Actors.Projects;
-using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Payments;
-using Growr.Features.Rails.Spending;
-using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Funding;
 
@@ -21,8 +18,13 @@ internal sealed record RevertFunding(
     protected override async Task<FundingRowView> RunAsync(Call call)
     {
         var (account, today) = (await call.AccountAsync(ProjectKey), await call.TodayAsync());
+        var entry = new HandEntry.FundingReversal(call.FundsOf(ProjectKey), FundingKey);
+        return await call.Get<HandEntries>().EnterAsync(call, entry, () => SendAsync(call, account, today));
+    }
+
+    private async Task<FundingRowView> SendAsync(Call call, FundingView account, DateOnly today)
+    {
         var (funds, key, reverted) = (call.FundsOf(ProjectKey), call.NewEntry(), RowOf(FundingKey));
-        await call.RequireNotSentAsync(FundingKey);
         // A repeat has the day of the first time.
         (await call.Node.Funding.Send(new FundingCommands.Revert(
             funds, call.Command, call.User, key, FundingKey, Input.Words(Reason), RowOf(key)?.ValueDate ?? today)))
@@ -32,8 +34,6 @@ internal sealed record RevertFunding(
         if (EnteredWrongly)
             foreach (var network in Enum.GetValues<FundingNetwork>())
                 await call.ReleaseProofAsync($"{network}", reverted!.Proof, $"{funds}/{FundingKey}");
-        if (Arrival.Behind(call.Tenant, FundingKey) is { } arrival)
-            await call.LookAsync(arrival);
         return entry;
 
         FundingRow? RowOf(FundingKey wanted) => account.Rows.FirstOrDefault(one => one.Row.Key == wanted)?.Row;

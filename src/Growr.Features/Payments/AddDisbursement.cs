@@ -2,7 +2,6 @@ using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Loans;
-using Growr.Features.Rails;
 
 namespace Growr.Features.Payments;
 
@@ -17,10 +16,17 @@ internal sealed record AddDisbursement(LoanKey LoanKey, DateOnly? ValueDate = nu
 {
     protected override async Task<PaymentView> RunAsync(Call call)
     {
-        var (loan, today) = (await call.LoanAsync(LoanKey), await call.TodayAsync());
-        var (key, payments, to) = (call.NewPayment(), call.Node.Payments, loan.PayoutTo);
-        if (loan.Status == LoanStatus.Approved && await payments.Find(call.Tenant, key) is null)
-            await CheckBorrowerAsync(call, loan);
+        var (loan, today, key) = (await call.LoanAsync(LoanKey), await call.TodayAsync(), call.NewPayment());
+        var entry = new HandEntry.Outgoing(call.IdOf(key), loan, PaymentDirection.Disbursement);
+        return await call.Get<HandEntries>().EnterAsync(call, entry, () => SendAsync(call, key, loan, today));
+    }
+
+    private async Task<PaymentView> SendAsync(Call call, PaymentKey key, LoanView loan, DateOnly today)
+    {
+        var (payments, to) = (call.Node.Payments, loan.PayoutTo);
+        if (loan.Status == LoanStatus.Approved && await payments.Find(call.Tenant, key) is null
+            && await call.Get<PayoutObstacles>().OfLoanAsync(loan) is { } obstacle)
+            throw new RefusedError(obstacle);
         await payments.Lapse(loan);
         if (to.Rail == PaymentRail.Cash)
             return await call.WaitingAsync(loan, key, await payments.AddCashDisbursement(
@@ -31,12 +37,5 @@ internal sealed record AddDisbursement(LoanKey LoanKey, DateOnly? ValueDate = nu
             today, PaymentAccess.NeedsChecker, null);
         (await payments.Send(order with { ValueDate = ValueDate })).OrThrow();
         return await call.ShownAsync(key);
-    }
-
-    private static async Task CheckBorrowerAsync(Call call, LoanView loan)
-    {
-        await call.RequireNotPaidAsync(loan.Key);
-        if (await call.Get<PayoutObstacles>().OfLoanAsync(loan) is { } obstacle)
-            throw new RefusedError(obstacle);
     }
 }

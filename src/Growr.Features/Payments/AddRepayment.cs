@@ -1,11 +1,7 @@
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
-using Growr.Features.Funding;
 using Growr.Features.Loans;
-using Growr.Features.Rails;
-using Growr.Features.Rails.Watching;
-using Growr.Features.Tenancy;
 
 namespace Growr.Features.Payments;
 
@@ -32,19 +28,13 @@ internal sealed record AddRepayment(
         var (loan, today, key) = (await call.LoanAsync(LoanKey), await call.TodayAsync(), call.NewPayment());
         var entry = new PaymentCommands.AddRepayment(
             call.IdOf(key), call.Command, call.User, LoanKey, loan.ProjectKey, Rail, Amount, today, Input.Words(Proof));
-        // Money that a provider has reported is booked by its arrival alone, or it would count twice.
-        if (await call.Get<RailReports>().FindAsync(call.Tenant, entry.Proof) is not null
-            && await call.Node.Payments.Find(call.Tenant, key) is null)
-            throw new RefusedError(Codes.Duplicate,
-                "A provider has reported this payment already. Look for it under mobile money.", "proof");
-        return await call.Get<HandEntries>().EnterAsync(
-            entry,
-            new(PlacePurpose.OfLoan(loan.ProjectKey, LoanKey), Amount, ValueDate ?? today, Proof, IsSeparate, Rail),
-            async () =>
-            {
-                (await call.Node.Payments.Send(entry with { ValueDate = ValueDate })).OrThrow();
-                await call.ShownAsync(LoanKey);
-                return await call.ShownAsync(key);
-            });
+        var money = new HandEntry.Incoming(entry.EntityId, PlacePurpose.OfLoan(loan.ProjectKey, LoanKey), Amount,
+            ValueDate ?? today, entry.Proof, IsSeparate, Rail);
+        return await call.Get<HandEntries>().EnterAsync(call, money, async () =>
+        {
+            (await call.Node.Payments.Send(entry with { ValueDate = ValueDate })).OrThrow();
+            await call.ShownAsync(LoanKey);
+            return await call.ShownAsync(key);
+        });
     }
 }

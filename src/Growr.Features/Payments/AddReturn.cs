@@ -21,8 +21,14 @@ internal sealed record AddReturn(LoanKey LoanKey, PaymentDirection Direction, Mo
 {
     protected override async Task<PaymentView> RunAsync(Call call)
     {
-        var (loan, today) = (await call.LoanAsync(LoanKey), await call.TodayAsync());
-        var (key, payments) = (call.NewPayment(), call.Node.Payments);
+        var (loan, today, key) = (await call.LoanAsync(LoanKey), await call.TodayAsync(), call.NewPayment());
+        var entry = new HandEntry.Outgoing(call.IdOf(key), loan, Direction);
+        return await call.Get<HandEntries>().EnterAsync(call, entry, () => SendAsync(call, key, loan, today));
+    }
+
+    private async Task<PaymentView> SendAsync(Call call, PaymentKey key, LoanView loan, DateOnly today)
+    {
+        var payments = call.Node.Payments;
         if (Direction == PaymentDirection.DepositReturn && await payments.Find(call.Tenant, key) is null)
             await call.CheckDepositReturnAsync(loan, Amount);
         // A repeat says the same, also when the borrower's number has changed since.

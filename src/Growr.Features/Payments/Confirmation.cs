@@ -3,8 +3,6 @@ using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Loans;
-using Growr.Features.Rails.Spending;
-using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Payments;
 
@@ -23,10 +21,13 @@ internal sealed record Confirmation(PaymentKey Key, string? Code, string? Proof,
             throw RefusedError.Invalid(
                 "valueDate", "Leave this out: cash counts from the day that was named when its code was requested.");
         var isAlone = await ApproveAsync(call, payment) == Approved.Alone;
-        if (payment is { Facts.Direction: PaymentDirection.Repayment, Status: PaymentStatus.Pending, Proof: not null })
-            await call.Get<HandEntries>().RequireUnseenAsync(call.Tenant, payment);
+        // Saying that money arrived, without its borrower, is for those who may move loans.
+        if (Code is null && Rights.RefusalOf(call.Caller.Role, Act.MoveLoans) is { } refusal)
+            throw new RefusedError(refusal);
         var today = await call.TodayAsync();
-        (await (Code is null ? ByProofAsync(call, today, isAlone) : ByCodeAsync(call, loan, today, isAlone))).OrThrow();
+        var entry = new HandEntry.PaymentConfirmation(call.IdOf(Key), payment, Proof);
+        (await call.Get<HandEntries>().EnterAsync(call, entry, () =>
+            Code is null ? ByProofAsync(call, today, isAlone) : ByCodeAsync(call, loan, today, isAlone))).OrThrow();
         call.Get<PendingCodes>().Forget(Key.Value);
         // Once: a repeat confirms nothing, and must not give another five codes.
         if (payment is { Facts.Direction: PaymentDirection.Repayment, Status: PaymentStatus.Pending })
@@ -57,10 +58,6 @@ internal sealed record Confirmation(PaymentKey Key, string? Code, string? Proof,
 
     private async Task<CommandReply> ByProofAsync(Call call, DateOnly today, bool isAlone)
     {
-        // Saying that money arrived, without its borrower, is for those who may move loans.
-        if (Rights.RefusalOf(call.Caller.Role, Act.MoveLoans) is { } refusal)
-            throw new RefusedError(refusal);
-        await call.RequireNoPayoutAsync(call.IdOf(Key), Proof);
         var confirm = new PaymentCommands.ConfirmByProof(
             call.IdOf(Key), call.Command, call.User, Input.Words(Proof!), ConfirmationMethod.Checker);
         return await call.Node.Payments.Send(confirm with { On = today, ValueDate = ValueDate, IsAlone = isAlone });

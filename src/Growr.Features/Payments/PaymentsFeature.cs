@@ -9,6 +9,6 @@ internal sealed class PaymentsFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Service<CashCodes>().Service<PayoutObstacles>().Service<Reversals>()
-        .Service<IErasureGuard, HeldCashGuard>()
+        .Service<HandEntries>().Service<IErasureGuard, HeldCashGuard>()
         .Table<ReversalRow>("reversal_requests", TableOwner.Organization, table => table.HasIndex(row => row.TenantId));
 }

@@ -1,8 +1,8 @@
+using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Loans;
-using Growr.Features.Rails.Spending;
 
 namespace Growr.Features.Payments;
 
@@ -20,12 +20,17 @@ internal sealed record ReversePayment(PaymentKey Key, string Reason, bool Entere
 {
     protected override async Task<ReversalView> RunAsync(Call call)
     {
-        var ((payment, loan), id) = (await call.PaymentAsync(Key), call.IdOf(Key));
+        var (payment, loan) = await call.PaymentAsync(Key);
         var reason = await call.ReasonAsync(loan.Key, Reason);
+        var entry = new HandEntry.PaymentReversal(call.IdOf(Key), payment);
+        return await call.Get<HandEntries>().EnterAsync(call, entry, () => SendAsync(call, payment, loan, reason));
+    }
+
+    private async Task<ReversalView> SendAsync(Call call, PaymentView payment, LoanView loan, string reason)
+    {
+        var id = call.IdOf(Key);
         // Only a payment that counts can be wanted back. Of one that was taken back already everybody hears just that.
         var counts = payment.Status == PaymentStatus.Confirmed;
-        if (counts)
-            await call.RequireNotSentAsync(Key);
         var first = counts ? await call.Get<Reversals>().MatchAsync(RowOf(call, loan.Key, reason)) : null;
         ActorId? other = first is null ? null : new(first.AskedBy);
         var approved = counts

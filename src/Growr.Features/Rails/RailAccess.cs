@@ -88,17 +88,6 @@ internal static class RailAccess
             }
             : null;
 
-    /// <exception cref="RefusedError">ILLEGAL_STATE: the provider has paid a payout of this loan that was ended.
-    /// </exception>
-    public static async Task RequireNotPaidAsync(this Call call, LoanKey loan)
-    {
-        foreach (var row in await call.Get<MobileMoney>().ListedAsync(call.OwnTenant, EntityKinds.Payouts))
-            if (await call.FindPayoutAsync(new(row.Key)) is { Doubt: PayoutDoubt.PaidAfterAll } paid
-                && paid.LoanKey == loan)
-                throw new RefusedError(Codes.IllegalState,
-                    "The provider has paid an earlier payout of this loan. Look at it under mobile money first.");
-    }
-
     /// <exception cref="RefusedError">ILLEGAL_STATE: a repayment that people have entered is this money.</exception>
     public static async Task RequireNotEnteredAsync(this Call call, ArrivedMoney money)
     {

@@ -3,6 +3,7 @@ using Growr.Features.Accounting;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
+using Growr.Features.Payments;
 using Growr.Features.Texts;
 using Growr.Node.Hosting;
 using Microsoft.EntityFrameworkCore;
@@ -22,6 +23,7 @@ internal sealed class RailsFeature : IFeature
         .Service<LoanFinder>().Service<IBorrowerData, ErasedPayers>().Service<ILedgerSource, UnmatchedPostings>()
         .Service<RailRefusals>().Service<RefusedPrompts>()
         .Job<MobileMoney>().Cursor(MobileMoney.Cursor).Job<RailMetrics>()
+        .Service<IEntryGuard, MobileMoneyGuard>()
         .Table<RailRow>("rails", TableOwner.Organization, rail =>
         {
             rail.HasKey(row => new { row.TenantId, row.Provider });

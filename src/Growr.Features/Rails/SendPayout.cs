@@ -33,7 +33,8 @@ internal sealed record SendPayout(PaymentKey Key, string? Provider = null, strin
             return known;
         var approved = await call.Get<Approvals>()
             .RequireAsync(call, ApprovalRule.SendingPayout, payment.Facts.By, loan.Key);
-        await call.RequireNotPaidAsync(loan.Key);
+        if (await MobileMoneyGuard.PaidAfterAllAsync(call, loan.Key) is { } paid)
+            throw paid;
         var rail = await call.PayingRailAsync(Provider, OrderKind.Payout);
         if (payment.Facts.Rail == PaymentRail.MobileMoney && payment.Facts.Direction != PaymentDirection.Repayment)
         {

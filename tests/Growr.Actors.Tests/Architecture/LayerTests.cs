@@ -6,38 +6,9 @@ namespace Growr.Actors.Tests.Architecture;
 /// <summary>Which way the four projects of the program point, and which features need each other.</summary>
 public sealed class LayerTests
 {
-    // Features need each other, so these are no tree. An arrow that goes must go from here, too.
-    private static readonly Dictionary<string, string> FeatureArrows = new()
-    {
-        ["Accounting"] = "Accounts Payments Registers",
-        ["Accounts"] = "Credentials Loans Registers Tenancy Texts",
-        ["Credentials"] = "Accounts Funding Loans OpenId Projects Texts",
-        ["Escrow"] = "Funding Investing Projects Rails Rates Tenancy",
-        ["Exports"] = "Accounting Registers",
-        ["Funding"] = "Accounts Documents Escrow Loans Payments Rails Registers",
-        ["Help"] = "Accounts Registers",
-        ["Impact"] = "Registers",
-        ["Imports"] = "Accounts Credentials Loans Registers Statements",
-        ["Integrations"] = "Accounts OpenId",
-        ["Investing"] = "Accounts Documents Funding Loans Projects Registers",
-        ["Live"] = "Loans Projects",
-        ["Loans"] = "Accounting Accounts Credentials Documents Funding OpenId Payments Projects Registers",
-        ["Network"] = "Accounts Funding Impact Investing Loans Operating Rails Rates",
-        ["Nostr"] = "Projects Rails Registers Relays",
-        ["OpenId"] = "Accounts Credentials Loans",
-        ["Operating"] = "Accounts",
-        ["Payments"] = "Accounts Funding Loans Rails Registers",
-        ["Projects"] = "Funding Loans Registers",
-        ["Rails"] = "Accounting Accounts Escrow Funding Investing Loans Payments Projects Rates Registers "
-            + "Relays Statements Texts",
-        ["Rates"] = "Accounts Rails",
-        ["Registers"] = "Accounts Loans",
-        ["Reports"] = "Accounting Accounts Loans Projects Registers",
-        ["Statements"] = "Payments Tenancy",
-        ["Tenancy"] = "Accounts Loans",
-        ["Texts"] = "Accounts Documents Loans",
-        ["Timelines"] = "Accounts Help Loans Payments Registers",
-    };
+    private const int FeaturesInCycleMax = 12;
+
+    private static readonly string[] AddOns = ["Rails", "Escrow", "Rates", "Relays", "Nostr", "Network"];
 
     private static IEnumerable<Assembly> Layers => [.. Composition.Features.Assemblies, typeof(Composition).Assembly];
 
@@ -67,13 +38,44 @@ public sealed class LayerTests
         Assert.Empty(Arrows().Where(arrow => arrow.From == "Core").Select(arrow => arrow.Example));
 
     [Fact]
-    public void Features_need_each_other_only_as_listed()
+    public void No_other_feature_imports_an_add_on()
     {
-        var listed = FeatureArrows.SelectMany(one => one.Value.Split(' ').Select(to => (From: one.Key, To: to)));
-        var found = Arrows().Where(arrow => arrow.To != "Core").ToList();
-        var wrong = found.ExceptBy(listed, arrow => (arrow.From, arrow.To)).Select(arrow => $"not listed: {arrow}")
-            .Concat(listed.Except(found.Select(arrow => (arrow.From, arrow.To))).Select(arrow => $"unused: {arrow}"));
-        Assert.False(wrong.Any(), string.Join('\n', wrong));
+        var toAddOns = Arrows().Where(arrow => AddOns.Contains(arrow.To) && !AddOns.Contains(arrow.From));
+        Assert.Empty(toAddOns.Select(arrow => arrow.Example));
+        // An add-on that was renamed would escape the rule.
+        Assert.Empty(AddOns.Except(Named("Growr.Features").GetTypes().Select(type => FeatureOf(type.Namespace ?? ""))));
+    }
+
+    [Fact]
+    public void No_cycle_has_more_than_twelve_features()
+    {
+        var imports = Arrows().ToLookup(arrow => arrow.From, arrow => arrow.To);
+        var largest = imports
+            .Select(one => Reached(one.Key, []).Where(other => Reached(other, []).Contains(one.Key)).Order().ToList())
+            .MaxBy(cycle => cycle.Count)!;
+        Assert.True(largest.Count <= FeaturesInCycleMax, $"These need each other: {string.Join(", ", largest)}.");
+
+        HashSet<string> Reached(string feature, HashSet<string> found)
+        {
+            foreach (var next in imports[feature].Where(found.Add))
+                Reached(next, found);
+            return found;
+        }
+    }
+
+    [Fact]
+    public void Whatever_enters_money_outside_the_add_ons_goes_past_the_guards()
+    {
+        // These end what has never counted, or move money within a funding account.
+        string[] enterNothing = ["CashCodes", "DepositUse", "PaymentAccess", "RejectRefund"];
+        var unguarded =
+            from pair in References.Of(Named("Growr.Features"))
+            where FeatureOf(pair.User.Namespace) is { } feature && !AddOns.Contains(feature)
+            group pair.Used.Name by pair.User into used
+            where (used.Contains("PaymentCommands") || used.Contains("FundingCommands"))
+                && !used.Contains("HandEntries")
+            select used.Key.Name;
+        Assert.Equal(enterNothing, unguarded.Order(StringComparer.Ordinal));
     }
 
     private static Assembly Named(string layer) => Layers.Single(one => one.GetName().Name == layer);

@@ -2,6 +2,7 @@ using Growr.Actors.Rails;
 using Growr.Features.Accounting;
 using Growr.Features.Core.Store;
 using Growr.Features.Loans;
+using Growr.Features.Payments;
 using Growr.Features.Rails.Watching;
 using Growr.Node.Hosting;
 
@@ -17,7 +18,7 @@ internal sealed class SpendingFeature : IFeature
         .Service<SpendingStore>().Service<SpendReconciler>().Service<SpendingHolds>()
         .Service<Payees>().Service<PayoutDrafts>().Service<PayoutSender>().Service<SpendingMetrics>()
         .Service<ILedgerSource, SpendFees>().Service<IPayoutAddresses, WalletTargets>()
-        .SightingListener<SpendListener>()
+        .Service<IEntryGuard, SpendGuard>().SightingListener<SpendListener>()
         .Job<PayoutWorker>().Exported<SpendsFile>()
         .Table<PayoutRow>("wallet_payouts", TableOwner.Organization,
             table => table.HasKey(row => new { row.TenantId, row.Key }))

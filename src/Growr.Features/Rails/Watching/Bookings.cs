@@ -7,6 +7,7 @@ using Growr.Features.Accounts.Approving;
 using Growr.Features.Core.Store;
 using Growr.Features.Escrow;
 using Growr.Features.Funding;
+using Growr.Features.Payments;
 using Growr.Features.Rates;
 using Microsoft.EntityFrameworkCore;
 
@@ -15,7 +16,7 @@ namespace Growr.Features.Rails.Watching;
 /// <summary>Finds what confirmed money is for and what it is worth, and has it booked or left to an admin.</summary>
 internal sealed class Bookings(
     GrowrNode node, PayPlaces places, ExchangeRates rates, HandEntries hand, FundedLoans funded, RailReports reports,
-    AccountsStore store, Escrows escrows)
+    AccountsStore store, Escrows escrows, SightingGuard guard)
 {
     /// <param name="row">Its sighting.</param>
     /// <param name="arrival">Confirmed, and not left to people.</param>
@@ -31,7 +32,7 @@ internal sealed class Bookings(
             ?? (doubt is not null && arrival.Facts.Amount.IsZero && row.Units.Length <= row.Digits);
         (await hand.InTurnAsync(purpose, async () =>
         {
-            doubt = await hand.DoubtAsync(row, booking) ?? doubt ?? (booking is null ? ArrivalDoubt.NoRate : null);
+            doubt = await guard.DoubtAsync(row, booking) ?? doubt ?? (booking is null ? ArrivalDoubt.NoRate : null);
             return await reports.SendAsync((command, by) =>
                 isWorthless ? new ArrivalCommands.Dismiss(id, command, by, "It is worth nothing.")
                 : doubt is { } why ? new ArrivalCommands.LeaveUnmatched(id, command, by, why, purpose?.LoanKey)
@@ -65,7 +66,7 @@ internal sealed class Bookings(
             var isAlone = wish is not null && wish.For == purpose && await call.Get<Approvals>()
                 .RequireAsync(call, ApprovalRule.AssigningArrival, wish.By, purpose.LoanKey) == Approved.Alone;
             var book = new SightCommands.Book(id, call.Command, call.User, booking);
-            return !isSeparate && await hand.DoubtAsync(row, booking) is not null
+            return !isSeparate && await guard.DoubtAsync(row, booking) is not null
                 ? throw new RefusedError(Codes.Duplicate, "Somebody may have entered this money by hand. Take that "
                     + "entry back first, or say that this is a separate payment.", "isSeparate")
                 : await node.Entities.Send(book with { NeedsSecond = needsSecond, IsAlone = isAlone });

@@ -1,6 +1,7 @@
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
+using Growr.Features.Payments;
 using Growr.Features.Projects;
 using Growr.Node.Hosting;
 using Microsoft.EntityFrameworkCore;
@@ -18,8 +19,8 @@ internal sealed class WatchingFeature : IFeature
         .Settings(new Explorers([]))
         .Service<Wallets>().Service<WalletProposals>().Service<WalletStates>()
         .Service<PayPlaces>().Service<WalletAddresses>().Service<IWatchedSources, WatchedSources>()
-        .Service<SightingErrands>().Service<Bookings>().Service<HandEntries>()
-        .Service<WatchedMoney>()
+        .Service<SightingErrands>().Service<Bookings>()
+        .Service<WatchedMoney>().Service<IEntryGuard, SightingGuard>()
         .Job<WalletWatcher>().Job<WalletPolls>().Job<SightingRounds>().Job<WalletMetrics>()
         .BeforeServing(on => on.Get<Wallets>().FindUseAsync()).Exported<WalletsFile>()
         .Table<WalletRow>("wallets", TableOwner.Organization, table =>

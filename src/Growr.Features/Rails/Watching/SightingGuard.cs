@@ -4,6 +4,7 @@ using Growr.Actors.Funding;
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
+using Growr.Features.Payments;
 using Growr.Features.Registers;
 using Microsoft.EntityFrameworkCore;
 
@@ -13,14 +14,23 @@ namespace Growr.Features.Rails.Watching;
 /// Keeps money from counting once by its arrival and once by an admin's entry, in either order. Where the node
 /// watches, an entry must name its transaction. Of two that only look alike, the second needs an admin's word.
 /// </summary>
-internal sealed class HandEntries(GrowrNode node, Wallets wallets, AccountsStore store)
+internal sealed class SightingGuard(GrowrNode node, Wallets wallets, AccountsStore store) : IEntryGuard
 {
-    private readonly KeyedLock _turns = new();
+    public bool TakesTurns => wallets.AreInUse;
 
-    /// <summary>Looks and enters in one turn for each loan, and for the capital of each project.</summary>
-    public Task<T> InTurnAsync<T>(PlacePurpose? purpose, Func<Task<T>> work) => purpose is null
-        ? work()
-        : _turns.RunAsync([purpose.LoanKey?.Value ?? purpose.ProjectKey.Value], work);
+    public async Task<RefusedError?> RefusalAsync(Call call, HandEntry entry) => !wallets.AreInUse ? null : entry switch
+    {
+        HandEntry.Incoming money => await RefusalAsync(call.Tenant, money),
+        HandEntry.PaymentConfirmation { Payment: var payment } when await IsBookedSinceAsync(call.Tenant, payment) =>
+            Seen,
+        _ => null,
+    };
+
+    /// <summary>Capital from a wallet is listed as unmatched again as soon as its entry is reversed.</summary>
+    public Task EnteredAsync(Call call, HandEntry entry) =>
+        entry is HandEntry.FundingReversal reversal && Arrival.Behind(call.Tenant, reversal.Key) is { } arrival
+            ? call.LookAsync(arrival)
+            : Task.CompletedTask;
 
     /// <summary>Why an arrival may have been entered already; null if nothing looks like it.</summary>
     public async Task<ArrivalDoubt?> DoubtAsync(SightingRow money, ArrivalBooking? booking)
@@ -36,30 +46,20 @@ internal sealed class HandEntries(GrowrNode node, Wallets wallets, AccountsStore
             : null;
     }
 
-    /// <summary>Sends an admin's entry, unless the node has seen that money. A repeat always passes.</summary>
-    /// <exception cref="RefusedError">DUPLICATE; VALIDATION for a reference that could not be recognized.</exception>
-    public Task<T> EnterAsync<T>(IEntityCommand command, HandEntry entry, Func<Task<T>> send) => !wallets.AreInUse
-        ? send()
-        : InTurnAsync(entry.For, async () =>
-        {
-            if (await RefusalAsync(command.EntityId.Tenant, entry) is { } refusal
-                && !await node.Entities.HasDone(command.EntityId, command.CommandId))
-                throw refusal;
-            return await send();
-        });
-
-    /// <exception cref="RefusedError">DUPLICATE: its money was booked while it waited for a second admin.</exception>
-    public async Task RequireUnseenAsync(TenantId tenant, PaymentView waiting)
+    // The money of a repayment can be booked while its entry waits for a second admin.
+    private async Task<bool> IsBookedSinceAsync(TenantId tenant, PaymentView waiting)
     {
-        if (!wallets.AreInUse)
-            return;
-        foreach (var row in (await NamedAsync(tenant, waiting.Proof!)).Where(row => row.SeenAt >= waiting.AddedAt))
+        if (waiting is not { Facts.Direction: PaymentDirection.Repayment, Status: PaymentStatus.Pending }
+            || waiting.Proof is null)
+            return false;
+        foreach (var row in (await NamedAsync(tenant, waiting.Proof)).Where(row => row.SeenAt >= waiting.AddedAt))
             if (await node.Entities.Query<ArrivalView>(new GetArrival(row.Entity()))
                 is { Status: ArrivalStatus.Booking or ArrivalStatus.Booked })
-                throw Seen;
+                return true;
+        return false;
     }
 
-    private async Task<RefusedError?> RefusalAsync(TenantId tenant, HandEntry entry)
+    private async Task<RefusedError?> RefusalAsync(TenantId tenant, HandEntry.Incoming entry)
     {
         var named = await NamedAsync(tenant, entry.Proof);
         if (named.Exists(row => !entry.IsSeparate || Reference.IsSame(row.Proof, entry.Proof)))
@@ -79,7 +79,7 @@ internal sealed class HandEntries(GrowrNode node, Wallets wallets, AccountsStore
     }
 
     // By what is stored: a wallet's places outlast its connection, and are read again when an option comes back.
-    private async Task<bool> IsWatchedAsync(TenantId tenant, HandEntry entry)
+    private async Task<bool> IsWatchedAsync(TenantId tenant, HandEntry.Incoming entry)
     {
         if (entry.For.SourceId is { } source && PayPlaces.OwnersOf(entry.For.ProjectKey, source) is var owners)
             return await store.DoAsync(db =>
@@ -146,7 +146,3 @@ internal sealed class HandEntries(GrowrNode node, Wallets wallets, AccountsStore
 
     private sealed record Entry(string Key, Money Amount, DateOnly On, string? Proof, bool IsMobile);
 }
-
-/// <summary>Money that an admin enters, and whether they have said that it is not one that the node has seen.</summary>
-internal sealed record HandEntry(
-    PlacePurpose For, Money Amount, DateOnly On, string Proof, bool IsSeparate, PaymentRail? Rail = null);

@@ -1,0 +1,52 @@
+using Growr.Actors.Lending;
+using Growr.Actors.Payments;
+using Growr.Actors.Rails;
+
+namespace Growr.Features.Payments;
+
+/// <summary>What a person enters about the money of a loan or a project, as guards see it.</summary>
+/// <param name="Entity">The payment or the funding account that gets the command.</param>
+internal abstract record HandEntry(EntityId Entity)
+{
+    /// <summary>Whether the entity has had this entry, so that sending it again books nothing.</summary>
+    public virtual Task<bool> IsRepeatAsync(Call call) => call.Node.Entities.HasDone(Entity, call.Command);
+
+    /// <summary>A repayment or capital that has arrived. Only a repayment has a loan and a rail.</summary>
+    public sealed record Incoming(
+        EntityId Entity, PlacePurpose For, Money Amount, DateOnly On, string Proof, bool IsSeparate,
+        PaymentRail? Rail = null) : HandEntry(Entity)
+    {
+        public override Task<bool> IsRepeatAsync(Call call) =>
+            For.LoanKey is null ? base.IsRepeatAsync(call) : HasPaymentAsync(call);
+    }
+
+    /// <summary>An order to pay a borrower.</summary>
+    public sealed record Outgoing(EntityId Entity, LoanView Loan, PaymentDirection Direction) : HandEntry(Entity)
+    {
+        public override Task<bool> IsRepeatAsync(Call call) => HasPaymentAsync(call);
+    }
+
+    /// <summary>The confirmation of a payment. The proof is null if the borrower's code confirms it.</summary>
+    public sealed record PaymentConfirmation(EntityId Entity, PaymentView Payment, string? Proof) : HandEntry(Entity);
+
+    /// <summary>Either admin's request to reverse a payment.</summary>
+    public sealed record PaymentReversal(EntityId Entity, PaymentView Payment) : HandEntry(Entity)
+    {
+        // The first request never reaches the payment, so its command ID shows nothing.
+        public override Task<bool> IsRepeatAsync(Call call) =>
+            Task.FromResult(Payment.Status != PaymentStatus.Confirmed);
+    }
+
+    /// <summary>Money that was paid back to an investor, in or out of order.</summary>
+    public sealed record Refund(EntityId Entity, string? Proof) : HandEntry(Entity);
+
+    /// <summary>The decision that a stored row counts: unmatched capital, or a refund out of order.</summary>
+    public sealed record FundingConfirmation(EntityId Entity, FundingKey Key) : HandEntry(Entity);
+
+    /// <summary>The reversal of capital or of a refund.</summary>
+    public sealed record FundingReversal(EntityId Entity, FundingKey Key) : HandEntry(Entity);
+
+    // The key of a new payment is made from the command ID.
+    private async Task<bool> HasPaymentAsync(Call call) =>
+        await call.Node.Payments.Find(Entity.Tenant, new PaymentKey(Entity.Key)) is not null;
+}

@@ -1,0 +1,31 @@
+using Growr.Actors.Lending;
+using Growr.Actors.Payments;
+using Growr.Actors.Rails;
+using Growr.Features.Payments;
+
+namespace Growr.Features.Rails;
+
+/// <summary>Keeps entries by hand from repeating what a provider of mobile money has received or paid.</summary>
+internal sealed class MobileMoneyGuard(RailReports reports) : IEntryGuard
+{
+    public async Task<RefusedError?> RefusalAsync(Call call, HandEntry entry) => entry switch
+    {
+        HandEntry.Incoming { For.LoanKey: not null } money
+            when await reports.FindAsync(call.Tenant, money.Proof) is not null => new RefusedError(Codes.Duplicate,
+                "A provider has reported this payment already. Look for it under mobile money.", "proof"),
+        HandEntry.Outgoing { Direction: PaymentDirection.Disbursement, Loan: { Status: LoanStatus.Approved } loan } =>
+            await PaidAfterAllAsync(call, loan.Key),
+        _ => null,
+    };
+
+    /// <returns>ILLEGAL_STATE if the provider has paid a payout of this loan that was ended; otherwise null.</returns>
+    public static async Task<RefusedError?> PaidAfterAllAsync(Call call, LoanKey loan)
+    {
+        foreach (var row in await call.Get<MobileMoney>().ListedAsync(call.OwnTenant, EntityKinds.Payouts))
+            if (await call.FindPayoutAsync(new(row.Key)) is { Doubt: PayoutDoubt.PaidAfterAll } paid
+                && paid.LoanKey == loan)
+                return new RefusedError(Codes.IllegalState,
+                    "The provider has paid an earlier payout of this loan. Look at it under mobile money first.");
+        return null;
+    }
+}
