@@ -1,5 +1,4 @@
 using Growr.Actors.Tenancy;
-using Growr.Features.Rails.Spending;
 
 namespace Growr.Features.Rails;
 
@@ -8,6 +7,6 @@ namespace Growr.Features.Rails;
 [Named("payout"), Needs(Act.MoveLoans)]
 internal sealed record FindPayout(PaymentKey Key) : Query<SentMoney?>
 {
-    protected override async Task<SentMoney?> RunAsync(Call call) => await call.FindPayoutAsync(Key)
-        ?? (await call.FindWalletPayoutAsync(Key) is { } payout ? await call.ShowAsync(payout) : null);
+    protected override async Task<SentMoney?> RunAsync(Call call) =>
+        await (await call.PayoutMethodAsync(Key)).FindAsync(call, Key);
 }

@@ -23,7 +23,7 @@ internal sealed class RailsFeature : IFeature
         .Service<LoanFinder>().Service<IBorrowerData, ErasedPayers>().Service<ILedgerSource, UnmatchedPostings>()
         .Service<RailRefusals>().Service<RefusedPrompts>()
         .Job<MobileMoney>().Cursor(MobileMoney.Cursor).Job<RailMetrics>()
-        .Service<IEntryGuard, MobileMoneyGuard>()
+        .Service<IEntryGuard, MobileMoneyGuard>().Service<IPayoutMethod, MobilePayoutMethod>()
         .Table<RailRow>("rails", TableOwner.Organization, rail =>
         {
             rail.HasKey(row => new { row.TenantId, row.Provider });

@@ -1,8 +1,6 @@
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
-using Growr.Features.Payments;
-using Growr.Features.Rails.Spending;
 
 namespace Growr.Features.Rails;
 
@@ -24,11 +22,6 @@ internal sealed record SettlePayout(PaymentKey Key, string? Proof = null, DateOn
         var receipt = Proof is null
             ? null
             : new PayoutReceipt(Input.Words(Proof), null, await call.TodayAsync(), ValueDate ?? DateOnly.MinValue);
-        if (await call.FindWalletPayoutAsync(Key) is not null)
-            return await call.JudgeAsync(Key, receipt);
-        (await call.Node.Entities.Send(new PayoutCommands.DecidePayout(
-            Payout.IdOf(call.OwnTenant, Key), call.Command, call.User, receipt))).OrThrow();
-        await call.ShownAsync(Key);
-        return (await call.FindPayoutAsync(Key))!;
+        return await (await call.PayoutMethodAsync(Key)).SettleAsync(call, Key, receipt);
     }
 }

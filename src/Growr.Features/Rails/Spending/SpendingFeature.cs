@@ -18,7 +18,8 @@ internal sealed class SpendingFeature : IFeature
         .Service<SpendingStore>().Service<SpendReconciler>().Service<SpendingHolds>()
         .Service<Payees>().Service<PayoutDrafts>().Service<PayoutSender>().Service<SpendingMetrics>()
         .Service<ILedgerSource, SpendFees>().Service<IPayoutAddresses, WalletTargets>()
-        .Service<IEntryGuard, SpendGuard>().SightingListener<SpendListener>()
+        .Service<IEntryGuard, SpendGuard>().Service<IPayoutMethod, WalletPayoutMethod>()
+        .SightingListener<SpendListener>()
         .Job<PayoutWorker>().Exported<SpendsFile>()
         .Table<PayoutRow>("wallet_payouts", TableOwner.Organization,
             table => table.HasKey(row => new { row.TenantId, row.Key }))

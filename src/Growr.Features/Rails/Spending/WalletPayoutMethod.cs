@@ -1,13 +1,28 @@
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
+using Growr.Features.Payments;
 
 namespace Growr.Features.Rails.Spending;
 
-/// <summary>What <see cref="SettlePayout"/> does where the money leaves a wallet.</summary>
-internal static class WalletSettling
+/// <summary>Sends payments to borrowers, and refunds to investors, from a wallet of the organization.</summary>
+internal sealed class WalletPayoutMethod : IPayoutMethod
 {
-    public static Task<SentMoney> JudgeAsync(this Call call, PaymentKey key, PayoutReceipt? receipt) =>
+    public bool Handles(PaymentRail? rail) => rail is null || SpendingAccess.IsFromWallet(rail);
+
+    public async Task<SentMoney?> FindAsync(Call call, PaymentKey key) =>
+        await call.FindWalletPayoutAsync(key) is { } payout ? await call.ShowAsync(payout) : null;
+
+    public async Task<SentMoney> SendAsync(Call call, SendPayout asked)
+    {
+        var sending = new WalletSending(call, asked);
+        if (await call.FindWalletPayoutAsync(asked.Key) is { } ordered)
+            return await sending.OfKnownAsync(ordered);
+        var (payment, loan) = await call.PaymentAsync(asked.Key);
+        return await sending.OfPaymentAsync(payment, loan);
+    }
+
+    public Task<SentMoney> SettleAsync(Call call, PaymentKey key, PayoutReceipt? receipt) =>
         call.ChangePayoutAsync(key, async (rail, payout) =>
         {
             var spends = payout.Sees(rail.Kind, await call.Get<SpendingStore>().AroundAsync(rail, [payout.Row]));
@@ -24,4 +39,8 @@ internal static class WalletSettling
 
             bool IsNamed(string proof) => proof.Equals(receipt?.Proof, StringComparison.OrdinalIgnoreCase);
         });
+
+    public Task<SentMoney> DismissAsync(Call call, PaymentKey key) =>
+        call.ChangePayoutAsync(key, (_, payout) => Task.FromResult<IWalletPayoutCommand>(
+            new WalletPayoutCommands.Acknowledge(payout.Id, call.Command, call.User)));
 }
