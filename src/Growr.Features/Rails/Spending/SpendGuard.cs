@@ -14,11 +14,11 @@ internal sealed class SpendGuard(Wallets wallets, AccountsStore store) : IEntryG
         HandEntry.PaymentConfirmation confirmation => await OfReferenceAsync(call.Tenant, confirmation.Proof),
         HandEntry.Refund refund => await OfReferenceAsync(call.Tenant, refund.Proof),
         HandEntry.PaymentReversal reversal when await HasLeftAsync(call, reversal.Payment.Key) =>
-            new RefusedError(Codes.IllegalState, "This payment has left the wallet, and cannot be taken back. "
+            new RefusedError(Codes.IllegalState, "This payment has left the wallet, and cannot be reversed. "
                 + "If the money is returned, enter it as a repayment."),
         HandEntry.FundingReversal reversal
             when reversal.Key.Value.Split('.') is [[_, ..] key, _] && await HasLeftAsync(call, new(key)) =>
-            new RefusedError(Codes.IllegalState, "This refund has left the wallet, and cannot be taken back."),
+            new RefusedError(Codes.IllegalState, "This refund has left the wallet, and cannot be reversed."),
         _ => null,
     };
 
