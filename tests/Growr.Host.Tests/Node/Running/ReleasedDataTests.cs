@@ -78,15 +78,15 @@ public sealed class ReleasedDataTests
     [InlineData("format-1/demo", "2026-08-21T09:00:00Z")]
     [InlineData("format-2/demo", "2026-08-21T09:00:00Z")]
     [InlineData("format-2/bad-ends", "2026-12-27T14:03:00Z")]
+    [InlineData("format-3/office", "2026-03-05T08:15:00Z")]
     public async Task Books_that_are_written_again_from_a_journal_are_those_that_were_signed(string name, string now)
     {
         using var folder = Unpacked(name);
-        var (entity, version) = NewestEvent(Path.Combine(folder.Path, "journal.db"));
         await using var node = await OwnNode.StartAsync(
             Settings(folder, DateTimeOffset.Parse(now, CultureInfo.InvariantCulture))
         );
-        var books = node.BooksOf(entity.Tenant);
-        await books.RequireShownAsync(entity, version);
+        var books = node.BooksOf(node.Organizations.Single().Id);
+        await books.WholeAsync();
         foreach (
             var book in JsonDocument
                 .Parse(File.ReadAllText(Path.Combine(Golden, $"{name}-books.json")))
@@ -151,22 +151,11 @@ public sealed class ReleasedDataTests
     private static NodeSettings Settings(TestFolder folder, DateTimeOffset now) =>
         new() { DataFolder = folder.Path, Clock = new DemoClock(now) };
 
-    private static (EntityId Entity, long Version) NewestEvent(string journal)
-    {
-        using var connection = new SqliteConnection($"Data Source={journal};Mode=ReadOnly;Pooling=False");
-        connection.Open();
-        using var command = connection.CreateCommand();
-        command.CommandText = "SELECT persistence_id, sequence_number FROM journal ORDER BY ordering DESC LIMIT 1";
-        using var row = command.ExecuteReader();
-        Assert.True(row.Read());
-        return (EntityId.Parse(row.GetString(0)), row.GetInt64(1));
-    }
-
     private static async Task AccountsAgreeAsync(Lender lender) => Assert.Equal(
         (await lender.AskAsync(new GetLendingFigures()))[0].OutstandingPrincipal,
         await lender.BalanceAsync(LedgerAccount.Loans));
 
-    private static TestFolder Unpacked(string name)
+    internal static TestFolder Unpacked(string name)
     {
         var folder = new TestFolder();
         using var packed = new GZipStream(
