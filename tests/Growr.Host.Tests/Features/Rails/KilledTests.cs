@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Growr.Actors.Lending;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
@@ -11,8 +12,9 @@ using static Growr.Host.Tests.Support.Lender;
 namespace Growr.Host.Tests.Features.Rails;
 
 /// <summary>
-/// A real node is killed between every two commits of a payout and of an arrival: the journal refuses the next one, and
-/// when the node has run into that, it is killed and started again with room for one more.
+/// A node is killed between every two commits of a payout and of an arrival: the journal refuses the next one, and
+/// when the node has run into that, it is killed and started again with room for one more. One kill of each story is a
+/// SIGKILL. For the others the databases refuse every write while a node in this process ends, which is much faster.
 /// </summary>
 public sealed class KilledTests
 {
@@ -31,8 +33,7 @@ public sealed class KilledTests
             Limit(folder, Events(folder).Count + 1);
             _ = lender.DoAsync(new SendPayout(waiting.Key), lender.SecondAdmin)
                 .ContinueWith(ended => ended.Exception, TaskScheduler.Default);
-            while (!Events(folder).Contains("payouts.ordered"))
-                await Task.Delay(50);
+            await Wait.UntilAsync(() => Events(folder).Contains("payouts.ordered"));
             return (borrower, waiting, lender.Tenant);
         });
 
@@ -41,7 +42,7 @@ public sealed class KilledTests
         await sim.ModeAsync(new { down = true });
         var kills = await KillUntilAsync(settings, folder, "payouts.sent");
         await sim.ModeAsync(new { down = false });
-        kills += await KillUntilAsync(settings, folder, "payouts.booked", stride: stride);
+        kills += await KillUntilAsync(settings, folder, "payouts.booked", GrowrProcess.Start, stride);
         await sim.PayAsync(new { amount = 700, msisdn = member.Phone });
         kills += await KillUntilAsync(settings, folder, "arrivals.booked", stride: stride);
 
@@ -69,12 +70,11 @@ public sealed class KilledTests
             Limit(folder, before + 1);
             _ = lender.DoAsync(new ConfirmDisbursement(waiting.Key, Proof: "SLIP 1"), lender.SecondAdmin)
                 .ContinueWith(ended => ended.Exception, TaskScheduler.Default);
-            while (Events(folder).Count == before)
-                await Task.Delay(50);
+            await Wait.UntilAsync(() => Events(folder).Count > before);
             return (waiting, lender.Tenant);
         });
 
-        var kills = await KillUntilAsync(settings, folder, "payments.confirmed");
+        var kills = await KillUntilAsync(settings, folder, "payments.confirmed", GrowrProcess.Start);
 
         Limit(folder, int.MaxValue);
         var loan = await WithAsync(settings, api => new Lender(api.Gate, tenant).LoanAsync(payment.Facts.LoanKey));
@@ -96,6 +96,7 @@ public sealed class KilledTests
         };
     }
 
+    /// <summary>Kills until an event is stored. With <paramref name="start"/>, the first node is a process.</summary>
     internal static async Task<int> KillUntilAsync(
         NodeSettings settings, TestFolder folder, string last, Func<string[], GrowrProcess>? start = null,
         int stride = 1)
@@ -108,22 +109,9 @@ public sealed class KilledTests
             // As if the pauses between questions had passed.
             Run(folder, "accounts.db", """UPDATE rail_items SET "TriedAt" = NULL, "DueAt" = 0 WHERE "DueAt" > 0""");
             Run(folder, "accounts.db", """UPDATE wallet_sightings SET "DueAt" = 0 WHERE "DueAt" > 0""");
-            var isRefused = false;
-            await using (var growr = (start ?? GrowrProcess.Start)([
-                "run", "--data", folder.Path, "--listen", "127.0.0.1:0", "--http", $"{settings.Http}", "--public-url",
-                settings.PublicUrl, "--ask-loopback"]))
-            {
-                var refused = growr.SaysAsync("could not be stored");
-                // An answer of the provider that came before the node listened is asked for by the next start.
-                var silent = SilenceAsync(growr);
-                while (!refused.IsCompleted && !silent.IsCompleted && !Events(folder).Contains(last))
-                    await Task.Delay(100);
-                isRefused = refused.IsCompleted;
-                if (isRefused)
-                    await refused;
-                await growr.SignalAsync("KILL");
-                await refused.ContinueWith(ended => ended.Exception, TaskScheduler.Default);
-            }
+            var isRefused = kills == 0 && start is not null
+                ? await KillProcessAsync(settings, folder, last, start)
+                : await DropNodeAsync(settings, folder, last);
             // Some commits have several events.
             var after = Events(folder);
             (room, before) = (after.Count > before.Count ? stride : isRefused ? room + 1 : room, after);
@@ -131,10 +119,53 @@ public sealed class KilledTests
         return kills;
     }
 
-    private static async Task SilenceAsync(GrowrProcess growr)
+    private static async Task<bool> KillProcessAsync(
+        NodeSettings settings, TestFolder folder, string last, Func<string[], GrowrProcess> start)
     {
+        await using var growr = start([
+            "run", "--data", folder.Path, "--listen", "127.0.0.1:0", "--http", $"{settings.Http}", "--public-url",
+            settings.PublicUrl, "--ask-loopback"]);
         await growr.LineAsync();
-        await Task.Delay(TimeSpan.FromSeconds(20));
+        var isRefused = await RunsIntoLimitAsync(folder, last, growr.Log);
+        await growr.SignalAsync("KILL");
+        return isRefused;
+    }
+
+    private static async Task<bool> DropNodeAsync(NodeSettings settings, TestFolder folder, string last)
+    {
+        var log = new TestLog();
+        var isRefused = await WithAsync(settings with { Log = log }, async _ =>
+        {
+            var isAtLimit = await RunsIntoLimitAsync(folder, last, log.ToString);
+            ForEachWrite(folder, (table, write) =>
+                $"CREATE TRIGGER dead_{table}_{write} BEFORE {write} ON {table} BEGIN SELECT RAISE(ABORT, 'off'); END");
+            return isAtLimit;
+        });
+        ForEachWrite(folder, (table, write) => $"DROP TRIGGER IF EXISTS dead_{table}_{write}");
+        return isRefused;
+    }
+
+    private static async Task<bool> RunsIntoLimitAsync(TestFolder folder, string last, Func<string> log)
+    {
+        // An answer of the provider that came before the node listened is asked for only by the next start.
+        var silence = Stopwatch.StartNew();
+        await Wait.UntilAsync(() => IsRefused() || Events(folder).Contains(last) || silence.Elapsed.TotalSeconds > 20);
+        return IsRefused();
+
+        bool IsRefused() => log().Contains("could not be stored", StringComparison.Ordinal);
+    }
+
+    private static void ForEachWrite(TestFolder folder, Func<string, string, string> statement)
+    {
+        foreach (var file in (string[])["accounts.db", "journal.db"])
+        {
+            var statements =
+                from table in Run(folder, file, "SELECT name FROM pragma_table_list WHERE type = 'table'")
+                where !table.StartsWith("sqlite_", StringComparison.Ordinal)
+                from write in (string[])["INSERT", "UPDATE", "DELETE"]
+                select statement(table, write);
+            Run(folder, file, $"BEGIN IMMEDIATE; {string.Join(';', statements)}; COMMIT");
+        }
     }
 
     internal static async Task<T> WithAsync<T>(NodeSettings settings, Func<ApiServer, Task<T>> work)

@@ -107,15 +107,14 @@ public sealed class KilledWalletTests(RegtestChain chain, ITestOutputHelper outp
         var before = Events(_folder).Count;
         Limit(_folder, before + events);
         var answer = command(office);
-        while (!answer.IsCompleted && Events(_folder).Count == before)
-            await Task.Delay(20);
+        await Wait.UntilAsync(() => answer.IsCompleted || Events(_folder).Count > before);
         Assert.True(Events(_folder).Count > before, $"{answer.Exception}");
         _ = answer.ContinueWith(ended => ended.Exception, TaskScheduler.Default);
         return true;
     });
 
     private async Task KillUntilAsync(string last) => _kills += await KilledTests.KillUntilAsync(
-        SettingsIn(_folder), _folder, last, arguments => GrowrProcess.StartWith(
+        chain.WithBothRails(SettingsIn(_folder)), _folder, last, _kills > 0 ? null : arguments => GrowrProcess.StartWith(
             BitcoinOptions.AuthVariable, $"x:{RegtestChain.Password}",
             [.. arguments, "--bitcoin-rpc", $"{chain.Settings.Rpc}", "--bitcoin-network", "regtest"]));
 }
