@@ -78,9 +78,7 @@ public sealed class DataKeysTests(PostgresServer server)
         });
         mayStore.SetResult();
         await stored;
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        patience.CancelAfter(TimeSpan.FromSeconds(90));
-        while (KeyOf((await world.RowAsync(user)).Name) != "dk-2") await Task.Delay(20, patience.Token);
+        await Wait.UntilAsync(async () => KeyOf((await world.RowAsync(user)).Name) == "dk-2");
         // Takes longer than to destroy a key.
         for (var i = 0; i < 10; i++) await world.InviteAsync($"meanwhile {i}", $"+25470000010{i}");
         Assert.False(rotated.IsCompleted);

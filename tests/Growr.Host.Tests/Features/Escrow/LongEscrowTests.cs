@@ -8,7 +8,6 @@ using Growr.Features.Rails.Providers.Bitcoin;
 using Growr.Features.Tenancy;
 using Growr.Host.Tests.Features.Rails.Bitcoin;
 using Growr.Host.Tests.Features.Rails.Lightning;
-using Growr.Host.Tests.Features.Tenancy;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Host.Tests.Web.Portals.Forms;
@@ -115,7 +114,7 @@ public sealed class LongEscrowTests(PostgresServer postgres) : IAsyncLifetime
             await office.DoAsync(new SignEscrow(deal.Id, await deal.SignedAsync(refund, party)), deal.Investor);
         await deal.MineAsync(1);
         await office.DoAsync(deletion, lender.Operator);
-        await TenancyCalls.UntilAsync(() => office.Gate.Get<AccountsStore>().DoAsync(async db =>
+        await Wait.UntilAsync(() => office.Gate.Get<AccountsStore>().DoAsync(async db =>
             !await db.Escrows.AnyAsync() && !await db.EscrowLines.AnyAsync()
             && !await db.ChainTransactions.AnyAsync()));
     }

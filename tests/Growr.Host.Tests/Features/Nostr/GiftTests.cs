@@ -15,7 +15,6 @@ using Growr.Features.Rates;
 using Growr.Features.Relays;
 using Growr.Features.Tenancy;
 using Growr.Host.Tests.Features.Rails;
-using Growr.Host.Tests.Features.Tenancy;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using Microsoft.EntityFrameworkCore;
@@ -266,7 +265,7 @@ public sealed class GiftTests(NostrHouse house, ITestOutputHelper output)
         Assert.StartsWith("No project takes", (await project.CallBackAsync("21000")).Text("reason"));
         await lender.DoAsync(new DeleteOrganization(tenant, suspended.Name), lender.Operator);
 
-        await TenancyCalls.UntilAsync(async () => await CountAsync(db => db.GiftsOf(tenant, project.Key))
+        await Wait.UntilAsync(async () => await CountAsync(db => db.GiftsOf(tenant, project.Key))
             + await CountAsync(db => db.EventsOf(tenant, project.Key))
             + await CountAsync(db => db.NostrProfiles.Where(row => row.TenantId == tenant.Value)) == 0);
         Assert.Equal("ERROR", (await project.GetAsync($".well-known/lnurlp/{project.Name}")).Text("status"));

@@ -6,7 +6,6 @@ using Growr.Features.Projects;
 using Growr.Features.Relays;
 using Growr.Host.Demo;
 using Growr.Host.Tests.Features.Rails;
-using Growr.Host.Tests.Features.Tenancy;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Node.Running;
@@ -21,7 +20,7 @@ public sealed class PostTests(NostrHouse house)
     {
         var project = await NostrProject.ActivateAsync(house);
         await project.Lender.DoAsync(new UpdateProject(project.Key, new() { Description = "Call 0799000111" }));
-        await TenancyCalls.UntilAsync(async () => (await project.PublishedAsync()).Text("about") == "Call [removed]");
+        await Wait.UntilAsync(async () => (await project.PublishedAsync()).Text("about") == "Call [removed]");
 
         await house.Relay.BehaveAsync("refuse");
         await project.PostAsync("It waits");
@@ -144,7 +143,7 @@ public sealed class PostTests(NostrHouse house)
             NostrEvent.Unsigned(project.Author, 1, 1, reply.Tags, "Pay me") with { Signature = reply.Signature };
         foreach (var one in (NostrEvent[])[reply, forged, stranger.Sign(1, int.MaxValue, reply.Tags, "From 2038")])
             await house.Relay.CallAsync("inject", new { @event = one.ToJson() });
-        await TenancyCalls.UntilAsync(async () =>
+        await Wait.UntilAsync(async () =>
             await project.ListAsync(new GetFeed(project.Key)) is [{ Replies: [_, ..] }]);
 
         await house.Relay.BehaveAsync("stall");

@@ -49,7 +49,7 @@ public sealed class OutageTests(PostgresServer server) : IDisposable
         Assert.Equal(HttpStatusCode.ServiceUnavailable, await reported);
         await own.ContinueAsync();
 
-        await TestCluster.UntilAsync(
+        await Wait.UntilAsync(
             async () => await ReportAsync(house.Rail.ConfirmationUrl!, member) == HttpStatusCode.OK);
         await house.ArrivalAsync(Proof, ArrivalStatus.Booked, seconds: 5);
         await house.PayoutAsync(payout.Key, sent => sent.Status == PayoutStatus.Paid, seconds: 10);
@@ -102,9 +102,9 @@ public sealed class OutageTests(PostgresServer server) : IDisposable
         var payout = await lender.WaitingPayoutAsync(member);
 
         await lender.DoAsync(new SendPayout(payout.Key), lender.SecondAdmin);
-        await TestCluster.UntilAsync(async () => (await lender.LoanAsync(payout.Facts.LoanKey)).NextDue is not null);
+        await Wait.UntilAsync(async () => (await lender.LoanAsync(payout.Facts.LoanKey)).NextDue is not null);
         await sim.PayAsync(new { amount = 6_000, msisdn = member.Phone, times = 2 });
-        await TestCluster.UntilAsync(async () => (await lender.LoanAsync(payout.Facts.LoanKey)).Payments is [_]);
+        await Wait.UntilAsync(async () => (await lender.LoanAsync(payout.Facts.LoanKey)).Payments is [_]);
 
         var phone = new Handset(door.Pages, member.Phone);
         Assert.StartsWith("CON Hello Halima", await phone.TypeAsync(Pin));

@@ -10,7 +10,6 @@ using Growr.Node.Hosting;
 using Growr.Node.Jobs;
 using Growr.Web.Http;
 using Microsoft.EntityFrameworkCore;
-using static Growr.Host.Tests.Node.Clustering.TestCluster;
 
 namespace Growr.Host.Tests.Features.SampleRail;
 

@@ -38,7 +38,7 @@ public sealed class ClusterTenancyTests(PostgresServer server) : IAsyncDisposabl
         foreach (var name in Names)
         {
             var (node, _) = await StartAsync(name);
-            await UntilAsync(() => node.BooksOf(tenant).Read("projects").Rows("p/").Any());
+            await Wait.UntilAsync(() => node.BooksOf(tenant).Read("projects").Rows("p/").Any());
         }
         await StopAsync("first");
         Assert.NotEmpty(CoresOf("first").Intersect(books));
@@ -58,7 +58,7 @@ public sealed class ClusterTenancyTests(PostgresServer server) : IAsyncDisposabl
         await StartAsync("first");
         foreach (var name in Names)
         {
-            await UntilAsync(() => _members[name].Node.Tenancy.Deletions.IsPurgedHere(tenant));
+            await Wait.UntilAsync(() => _members[name].Node.Tenancy.Deletions.IsPurgedHere(tenant));
             Assert.Equal(["Stays"], _members[name].Node.Organizations.Select(one => one.Name));
             await StopAsync(name);
             Assert.Empty(RemainsOf(name).Files(canaries));
@@ -77,7 +77,7 @@ public sealed class ClusterTenancyTests(PostgresServer server) : IAsyncDisposabl
     private async Task AssertLimitedAndExportedAsync(string id, ApiClient chief, ApiClient admin)
     {
         await chief.DataAsync(SetQuota(id, "storedBytes: 1"));
-        await UntilAsync(() => _members.Values.All(one => one.Node.Organizations[0].Quota is not null));
+        await Wait.UntilAsync(() => _members.Values.All(one => one.Node.Organizations[0].Quota is not null));
         var refused = 0;
         foreach (var (_, api) in _members.Values)
         {

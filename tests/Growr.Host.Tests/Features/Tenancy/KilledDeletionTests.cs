@@ -36,7 +36,7 @@ public sealed class KilledDeletionTests : IDisposable
 
         await using var second = Run();
         chief = await InAsync(second, chief);
-        await UntilAsync(() => chief.IsPurgedAsync(leaves));
+        await Wait.UntilAsync(() => chief.IsPurgedAsync(leaves));
         Assert.Empty(remains.Tables("Leaves", $"{leaves}/"));
         await KillAsync(second);
 

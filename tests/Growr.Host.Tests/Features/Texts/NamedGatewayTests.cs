@@ -71,7 +71,7 @@ public sealed class NamedGatewayTests(PostgresServer server) : IAsyncLifetime
         await OpenAsync(Twilio);
         _sim.Instead = http => Task.Delay(Timeout.Infinite, http.RequestAborted);
         await _lender.Gate.Get<TextRounds>().AddAsync(await UserAsync(), "receipt", MessageKind.News, Receipt);
-        await TestCluster.UntilAsync(() => Receipts.Count == 1);
+        await Wait.UntilAsync(() => Receipts.Count == 1);
         await _portal.RestartAsync(meanwhile: () => _sim.Instead = null);
         _lender = new(_portal.Api.Gate, _lender.Tenant);
         await PassAsync(minutes: 5);
@@ -154,7 +154,7 @@ public sealed class NamedGatewayTests(PostgresServer server) : IAsyncLifetime
         _member = await _lender.BorrowerAsync();
         await SendReceiptAsync();
         Assert.Equal((true, true, null), await StatusAsync());
-        await TestCluster.UntilAsync(async () => await StatusAsync(MessageKind.CodeToComeIn) == (true, true, null));
+        await Wait.UntilAsync(async () => await StatusAsync(MessageKind.CodeToComeIn) == (true, true, null));
         Assert.EndsWith($"/sms/{Handset.Secret}", Receipts[0].Form["StatusCallback"]);
         Assert.False(await WantsRemindersAfterAsync($"From={Phone}&Body=STOP&MessageSid=SM1"));
     }

@@ -70,24 +70,17 @@ public sealed class SharedAccountsTests(PostgresServer server) : IAsyncLifetime
         (_kisumu.Post.Fault, _kisumu.Post.Hangs) = (null, true);
         await _kisumu.InviteAsync("now", "+254700000002");
         await _kisumu.StartOutboxAsync();
-        await UntilAsync(() => _kisumu.Post.Tries == 2);
+        await Wait.UntilAsync(() => _kisumu.Post.Tries == 2);
         await _busia.StartOutboxAsync();
         Assert.NotNull(await _busia.Outbox.DeliverDueAsync(Channel.Sms, default));
         Assert.Equal(0, _busia.Post.Tries);
         // It was killed, so to speak.
         _busia.Clock.Now += Outbox.ClaimedFor;
         _busia.Outbox.Wake();
-        await UntilAsync(() => _busia.Post.Sent.Count == 1);
+        await Wait.UntilAsync(() => _busia.Post.Sent.Count == 1);
         _busia.Clock.Now += RetryPlan.Pauses.After(1)!.Value;
         _busia.Outbox.Wake();
-        await UntilAsync(() => _busia.Post.Sent.Count == 2);
-    }
-
-    private static async Task UntilAsync(Func<bool> isSo)
-    {
-        using var patience = new CancellationTokenSource(Patience);
-        while (!isSo())
-            await Task.Delay(20, patience.Token);
+        await Wait.UntilAsync(() => _busia.Post.Sent.Count == 2);
     }
 
     [Fact]

@@ -159,7 +159,7 @@ public sealed class BitcoinRailTests(RegtestChain regtest, BitcoinHouse house)
         var watcher = new BitcoinWatcher(rail.Chain, Office.Gate.Get<AccountsStore>(), new(Ids.NewRandom()),
             () => Office.Gate.Get<Wallets>().OfAsync(Office.Tenant, rail));
         Sighted? read = null;
-        await Node.Clustering.TestCluster.UntilAsync(async () => (read = await watcher.WatchAsync(
+        await Wait.UntilAsync(async () => (read = await watcher.WatchAsync(
             new(read?.Cursor, now, new Dictionary<string, WatchedPlace>()) { RestoredFrom = now }, default))
                 is { HasUnreadSpends: false });
         Assert.EndsWith("/1", read!.Cursor, StringComparison.Ordinal);

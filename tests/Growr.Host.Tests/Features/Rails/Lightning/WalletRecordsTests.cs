@@ -12,7 +12,6 @@ using Growr.Features.Rates;
 using Growr.Features.Tenancy;
 using Growr.Host.Tests.Features.Nostr;
 using Growr.Host.Tests.Features.Rails.Watching;
-using Growr.Host.Tests.Features.Tenancy;
 using Growr.Node.Running;
 using Microsoft.EntityFrameworkCore;
 
@@ -71,7 +70,7 @@ public sealed class WalletRecordsTests(NostrHouse house) : IClassFixture<NostrHo
         var wallet = (await wallets.CurrentAsync(office.Tenant, wallets.Named(LightningOffice.Provider)!))!;
         var adapter = wallets.Open(wallet);
         await office.DoAsync(new DeleteOrganization(office.Tenant, suspended.Name), lender.Operator);
-        await TenancyCalls.UntilAsync(async () => (await RowsAsync(office.Tenant.Value)).Sum() == 0);
+        await Wait.UntilAsync(async () => (await RowsAsync(office.Tenant.Value)).Sum() == 0);
         await office.Gate.Get<WalletWatcher>().FindAsync();
         Assert.NotSame(adapter, wallets.Open(wallet));
         await Assert.ThrowsAsync<RefusedError>(() => adapter.PlaceAsync(

@@ -10,7 +10,6 @@ using Growr.Features.Rails.Watching;
 using Growr.Host.Tests.Features.Rails.Bitcoin;
 using Growr.Host.Tests.Features.Rails.Lightning;
 using Growr.Host.Tests.Features.Rails.Watching;
-using Growr.Host.Tests.Node.Clustering;
 using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Features.Rails.Spending;
@@ -53,7 +52,7 @@ internal static class RealRails
         [.. (await office.AskAsync(new ListUnknownSpends())).Edges.Select(edge => edge.Node.Proof)];
 
     /// <summary>The search for a restored wallet's coins takes several polls.</summary>
-    public static Task ListsOldCoinsAsync(this WalletOffice office) => TestCluster.UntilAsync(async () =>
+    public static Task ListsOldCoinsAsync(this WalletOffice office) => Wait.UntilAsync(async () =>
     {
         await office.PollAsync();
         return (await office.UnknownAsync())
