@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Data.Common;
-using Akka.Actor.Setup;
 
 namespace Growr.Actors.Common;
 
@@ -42,17 +41,16 @@ public sealed class HomeFence(string member, Func<bool> mayTake)
             return;
         using var transaction = connection.BeginTransaction();
         for (var slot = 0; slot < EntityExtractor.ShardsMax; slot++)
-            connection.Run($"SELECT pg_advisory_xact_lock({LockSpace}, {slot})");
+            connection.Run($"SELECT pg_advisory_xact_lock({Locks.Homes}, {slot})");
         connection.Run("UPDATE growr_home SET epoch = epoch + 1, member = ''");
         transaction.Commit();
     }
 
     /// <summary>
-    /// To be called once for a connection that stores something: a member that freezes in the middle of a write keeps
+    /// To be run once for a connection that stores something: a member that freezes in the middle of a write keeps
     /// the next home waiting for this long, and has stored nothing.
     /// </summary>
-    public static void Guard(DbConnection connection) =>
-        connection.Run("SET idle_in_transaction_session_timeout = '2s'");
+    public const string Guard = "SET idle_in_transaction_session_timeout = '2s'";
 
     /// <summary>Whether this member was the home of a slot when it last looked.</summary>
     public bool Holds(int slot) => _epochs.ContainsKey(slot);
@@ -93,7 +91,7 @@ public sealed class HomeFence(string member, Func<bool> mayTake)
         RequireChecked();
         // Statements of their own, because the look must see what was stored while the lock was waited for.
         foreach (var slot in entered)
-            connection.Run($"SELECT pg_advisory_xact_lock_shared({LockSpace}, {slot})");
+            connection.Run($"SELECT pg_advisory_xact_lock_shared({Locks.Homes}, {slot})");
         if (Lost(connection, entered) is [var lost, ..])
             throw new FencedException($"Another member of the cluster is the home of slot {lost} now.");
     }
@@ -103,7 +101,7 @@ public sealed class HomeFence(string member, Func<bool> mayTake)
     /// by zero if one is lost.
     /// </summary>
     internal static readonly string EnterStatements = $"""
-        SELECT pg_advisory_xact_lock_shared({LockSpace}, slot) FROM unnest(@p1) slot;
+        SELECT pg_advisory_xact_lock_shared({Locks.Homes}, slot) FROM unnest(@p1) slot;
         SELECT 1 / (count(*) = cardinality(@p1))::int
         FROM unnest(@p1, @p2) own (slot, epoch) JOIN growr_home USING (slot, epoch);
         """;
@@ -146,7 +144,7 @@ public sealed class HomeFence(string member, Func<bool> mayTake)
                 $"{member} does not reach the majority of the cluster, and leaves slot {slot} to the others."
             );
         using var transaction = connection.BeginTransaction();
-        connection.Run($"SELECT pg_advisory_xact_lock({LockSpace}, {slot})");
+        connection.Run($"SELECT pg_advisory_xact_lock({Locks.Homes}, {slot})");
         var epoch = connection.Rows(
             """
             INSERT INTO growr_home (slot, epoch, member) VALUES (@p1, 1, @p2)
@@ -160,16 +158,7 @@ public sealed class HomeFence(string member, Func<bool> mayTake)
         transaction.Commit();
         _epochs[slot] = epoch;
     }
-
-    // The first half of the locks' numbers; the second is the slot.
-    private const int LockSpace = 7402;
 }
 
 /// <summary>Something was not stored, because the organization lives on another member of the cluster.</summary>
 public sealed class FencedException(string message) : Exception(message);
-
-/// <summary>Hands the fence to the journal.</summary>
-internal sealed class HomeSetup(HomeFence fence) : Setup
-{
-    public HomeFence Fence => fence;
-}

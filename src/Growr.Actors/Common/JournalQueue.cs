@@ -18,7 +18,7 @@ internal sealed class JournalQueue : IDisposable
     private bool _isEnding;
 
     /// <param name="open">Opens a connection to the database of the journal.</param>
-    /// <param name="holder">See <see cref="JournalDatabase.Holder"/>.</param>
+    /// <param name="holder">See <see cref="DatabaseOptions.Holder"/>.</param>
     /// <param name="homes">For a member of a cluster: whose events it may store.</param>
     public JournalQueue(Func<DbConnection> open, string? holder = null, HomeFence? homes = null)
     {

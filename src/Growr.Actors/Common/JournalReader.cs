@@ -10,13 +10,13 @@ namespace Growr.Actors.Common;
 /// </summary>
 public sealed class JournalReader
 {
-    private readonly JournalDatabase _database;
+    private readonly Database _database;
     private readonly WireSerializer _wire;
     private readonly AwakeEntities _awake;
     private readonly Lock _turn = new();
     private volatile bool _isIndexed;
 
-    public JournalReader(ActorSystem system, JournalDatabase database)
+    public JournalReader(ActorSystem system, Database database)
     {
         (_database, _wire, _awake) = (database, WireSerializer.In(system), AwakeEntities.In(system));
         var watch = Props.Create(() => new JournalWatch(this));
@@ -41,9 +41,9 @@ public sealed class JournalReader
     {
         if (!IsThere())
             return [];
-        using var connection = _database.OpenForReading();
+        using var connection = _database.Open();
         return connection.Rows(
-            $"SELECT {Columns} FROM journal WHERE {Organization} = @p1 AND ordering > @p2 "
+            $"SELECT {Columns} FROM journal WHERE {_database.OwnerOf()} = @p1 AND ordering > @p2 "
             + $"ORDER BY ordering LIMIT {max}",
             EventOf, tenant.Value, after);
     }
@@ -54,7 +54,7 @@ public sealed class JournalReader
     {
         string[] names = [.. entities.Select(id => id.ToString())];
         if (names is [] || upTo == 0) return [];
-        using var connection = _database.OpenForReading();
+        using var connection = _database.Open();
         var among = _database.IsFile ? "IN (SELECT value FROM json_each(@p1))" : "= ANY(@p1)";
         // With the sum, no plan goes through the whole journal in its order.
         var events = connection.Rows(
@@ -82,7 +82,7 @@ public sealed class JournalReader
         var newest = _database.NewestOffset();
         if (offset is not { } seen || newest <= seen)
             return ([], newest);
-        using var connection = _database.OpenForReading();
+        using var connection = _database.Open();
         return (
             [
                 .. connection
@@ -108,15 +108,10 @@ public sealed class JournalReader
             if (_isIndexed || _database.NewestOffset() == 0)
                 return _isIndexed;
             using var connection = _database.OpenForWriting();
-            connection.MakeIndex("journal_organization", $"journal (({Organization}), ordering)");
+            connection.MakeIndex("journal_organization", $"journal (({_database.OwnerOf()}), ordering)");
             return _isIndexed = true;
         }
     }
-
-    private string Organization =>
-        _database.IsFile
-            ? "substr(persistence_id, 1, instr(persistence_id, '/') - 1)"
-            : "split_part(persistence_id, '/', 1)";
 }
 
 /// <summary>One event as the journal has it.</summary>

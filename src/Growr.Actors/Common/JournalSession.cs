@@ -18,7 +18,7 @@ internal abstract class JournalSession(DbConnection connection) : IDisposable
     protected DbConnection Connection => connection;
 
     /// <param name="connection">Open.</param>
-    /// <param name="holder">See <see cref="JournalDatabase.Holder"/>.</param>
+    /// <param name="holder">See <see cref="DatabaseOptions.Holder"/>.</param>
     /// <param name="homes">For a member of a cluster: whose events it may store.</param>
     public static JournalSession On(DbConnection connection, string? holder, HomeFence? homes) =>
         connection is SqliteConnection ? new OnFile(connection) : new ServerSession(connection, holder, homes);

@@ -19,15 +19,15 @@ public sealed class JournalWriter : SqlWriteJournal
     private readonly ByteArrayJournalSerializer _rows;
     private readonly JournalQueue _queue;
     private readonly AwakeEntities _awake = AwakeEntities.In(Context.System);
-    private readonly JournalDatabase _database;
+    private readonly Database _database;
 
     public JournalWriter(Config config) : base(config)
     {
         var journal = new JournalConfig(config.WithFallback(SqlPersistence.DefaultJournalConfiguration));
         _rows = new ByteArrayJournalSerializer(journal, Context.System.Serialization, journal.PluginConfig.TagSeparator, Ids.NewRandom());
-        _database = new JournalDatabase(journal.ConnectionString, journal.ProviderName);
-        _queue = new JournalQueue(_database.OpenForWriting, config.GetString(SqlJournal.HolderKey),
-            Context.System.Settings.Setup.Get<HomeSetup>() is { HasValue: true, Value: var setup } ? setup.Fence : null);
+        var setup = Context.System.Settings.Setup.Get<JournalSetup>().Value;
+        _database = setup.Database;
+        _queue = new JournalQueue(_database.OpenForWriting, _database.Holder, setup.Homes);
     }
 
     /// <summary>Starts the journal, which otherwise starts with the first entity.</summary>
@@ -39,13 +39,12 @@ public sealed class JournalWriter : SqlWriteJournal
         Action<IPersistentRepresentation> recoveryCallback)
     {
         var serialization = context.System.Serialization;
-        await using var connection = _database.NewConnection();
+        // SQLite answers on the caller's thread, which may be the journal's.
+        await using var connection = await _database.OpenAsync().ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         await using var command = PlainSql.Command(connection, """
             SELECT message, identifier, manifest, sequence_number FROM journal
             WHERE persistence_id = @p1 AND sequence_number BETWEEN @p2 AND @p3 ORDER BY sequence_number LIMIT @p4
             """, [persistenceId, fromSequenceNr, toSequenceNr, max]);
-        // SQLite answers on the caller's thread, which may be the journal's.
-        await connection.OpenAsync().ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         await using var row = await command.ExecuteReaderAsync();
         while (await row.ReadAsync())
         {

@@ -3,10 +3,10 @@ using System.Data.Common;
 namespace Growr.Actors.Common;
 
 /// <summary>
-/// The connections to a journal's file that are in use. A read can outlive the actor that began it, and must not make
+/// The connections to a file that are in use. A read can outlive the actor that began it, and must not make
 /// files in a folder that its node has left.
 /// </summary>
-public sealed class OpenConnections
+internal sealed class OpenConnections
 {
     private static readonly TimeSpan EndTime = TimeSpan.FromSeconds(10);
     private readonly HashSet<DbConnection> _open = [];

@@ -6,7 +6,7 @@ namespace Growr.Actors.Common;
 /// Knows which entities have a process step open, without reading the whole journal each time: a table beside it has those that were found, and how far it was
 /// read. The newest event of an entity with an open step carries <see cref="EventTagger.OpenStep"/>; any other newest event says that it has none.
 /// </summary>
-internal sealed class OpenSteps(JournalDatabase database)
+internal sealed class OpenSteps(Database database)
 {
     /// <summary>Reads what was stored since the last time.</summary>
     /// <returns>The persistence ids of entities with an open step.</returns>

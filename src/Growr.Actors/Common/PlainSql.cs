@@ -22,6 +22,16 @@ public static class PlainSql
         statement.Command.ExecuteNonQuery();
     }
 
+    /// <summary>The first column of the first row; null if there is no row.</summary>
+    public static object? Scalar(this DbConnection connection, string text) =>
+        connection.Rows(text, row => row.GetValue(0)).FirstOrDefault();
+
+    /// <summary>Takes a lock until the transaction ends. The writer of a file is alone anyway.</summary>
+    public static void Lock(this DbConnection connection, DatabaseLock turn)
+    {
+        if (connection is not SqliteConnection) connection.Run(turn.Statement, turn.Key);
+    }
+
     public static List<T> Rows<T>(
         this DbConnection connection,
         string text,
@@ -51,6 +61,12 @@ public static class PlainSql
     {
         if (!connection.Has(name))
             connection.Run($"CREATE INDEX IF NOT EXISTS {name} ON {on}");
+    }
+
+    internal static async Task ExecuteAsync(this DbConnection connection, string text, CancellationToken stop = default)
+    {
+        await using var command = Command(connection, text, []);
+        await command.ExecuteNonQueryAsync(stop);
     }
 
     internal static DbCommand Command(DbConnection connection, string text, ReadOnlySpan<object> values)

@@ -18,7 +18,7 @@ public static class ProcessResumer
     /// <param name="nextArrival">For a member of a cluster: ends when the next organization has come here.</param>
     public static async Task RunAsync(
         ActorSystem system,
-        JournalDatabase journal,
+        Database journal,
         CancellationToken stop,
         Func<TenantId, bool>? isHere = null,
         Func<Task>? nextArrival = null)
@@ -48,7 +48,7 @@ public static class ProcessResumer
     /// <param name="isHere">Which organizations to look after; null for all.</param>
     /// <param name="stop">Ends it.</param>
     /// <returns>How many entities were woken.</returns>
-    public static async Task<int> ResumeAsync(ActorSystem system, JournalDatabase journal, Func<TenantId, bool>? isHere = null, CancellationToken stop = default)
+    public static async Task<int> ResumeAsync(ActorSystem system, Database journal, Func<TenantId, bool>? isHere = null, CancellationToken stop = default)
     {
         var (router, woken) = (new EntityRouter(system), 0);
         var open = await Task.Run(() => new OpenSteps(journal).Find(stop), stop);

@@ -48,7 +48,7 @@ internal sealed class ServerSession(DbConnection connection, string? holder, Hom
 
     private void GetReady()
     {
-        if (homes is not null) HomeFence.Guard(Connection);
+        if (homes is not null) Connection.Run(HomeFence.Guard);
         // A plan is kept, and one that was made for an empty journal would read all rows.
         Connection.Run("""
             SET enable_seqscan = off; SET enable_sort = off; SET jit = off; SET plan_cache_mode = force_generic_plan
@@ -90,8 +90,8 @@ internal sealed class ServerSession(DbConnection connection, string? holder, Hom
     private string HomeGuard => homes is null ? "" : HomeFence.EnterStatements;
 
     // Only an error keeps the rest of a batch from running.
-    private string HolderGuard =>
-        holder is null ? "" : $"""SELECT 1 / count(*) FROM ({JournalDatabase.HolderQuery}) node WHERE "Value" = @p3;""";
+    private string HolderGuard => holder is null ? ""
+        : $"""SELECT 1 / count(*) FROM ({PostgresDatabase.HolderQuery}) node WHERE "Value" = @p3;""";
 
     private const string DivisionByZero = "22012";
 

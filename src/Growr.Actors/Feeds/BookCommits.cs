@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Data;
 using System.Data.Common;
 using Growr.Actors.Common;
@@ -14,13 +13,16 @@ namespace Growr.Actors.Feeds;
 /// </summary>
 /// <param name="database">The PostgreSQL of the cluster.</param>
 /// <param name="homes">Whose books this member may write.</param>
-public sealed class BookCommits(JournalDatabase database, HomeFence homes) : IDisposable
+public sealed class BookCommits(Database database, HomeFence homes) : IDisposable
 {
-    private readonly ConcurrentBag<DbConnection> _idle = [];
-    private readonly JournalDatabase _database = database with
+    // Feeds wait for it, and whoever waits for them gives up after 30 s. The same few statements come again and again.
+    private readonly Database _database = database.With(new()
     {
-        ConnectionString = $"{database.ConnectionString};{Limits}",
-    };
+        Pooling = Pooling.Own,
+        TimeoutSeconds = 8,
+        Parameters = "Timeout=5;Max Auto Prepare=200",
+        Setup = $"{HomeFence.Guard}; {CompressQuickly}",
+    });
 
     /// <summary>Makes the table where there is none.</summary>
     public static void MakeTable(DbConnection connection)
@@ -144,11 +146,7 @@ public sealed class BookCommits(JournalDatabase database, HomeFence homes) : IDi
     }
 
     /// <summary>Lets go of the connections.</summary>
-    public void Dispose()
-    {
-        while (_idle.TryTake(out var connection))
-            connection.Dispose();
-    }
+    public void Dispose() => _database.Dispose();
 
     private static bool TryAdd(DbConnection connection, CoreKey core, ulong length, Hash hash, AgreedCommit commit) =>
         connection
@@ -199,13 +197,7 @@ public sealed class BookCommits(JournalDatabase database, HomeFence homes) : IDi
     {
         try
         {
-            if (_idle.TryTake(out var idle))
-                try
-                {
-                    return Use(idle, use);
-                }
-                catch (DbException) { } // cut while nobody used it; what it stored all the same is not stored twice
-            return Use(Open(), use);
+            return _database.UseNow(use);
         }
         catch (FencedException cause)
         {
@@ -217,31 +209,6 @@ public sealed class BookCommits(JournalDatabase database, HomeFence homes) : IDi
         }
     }
 
-    private T Use<T>(DbConnection connection, Func<DbConnection, T> use)
-    {
-        try
-        {
-            var result = use(connection);
-            _idle.Add(connection);
-            return result;
-        }
-        catch
-        {
-            // What cut one connection has mostly cut all of them.
-            connection.Dispose();
-            Dispose();
-            throw;
-        }
-    }
-
-    private DbConnection Open()
-    {
-        var connection = _database.OpenForWriting();
-        HomeFence.Guard(connection);
-        connection.Run(CompressQuickly);
-        return connection;
-    }
-
     private const int RowsMax = 64;
     private const int StoredBytesMax = 2 << 20;
     private const string EmptyArray = "{}";
@@ -251,7 +218,4 @@ public sealed class BookCommits(JournalDatabase database, HomeFence homes) : IDi
         SELECT set_config(name, 'lz4', false) FROM pg_settings
         WHERE name = 'default_toast_compression' AND 'lz4' = ANY (enumvals)
         """;
-
-    // Feeds wait for it, and whoever waits for them gives up after 30 s. The same few statements come again and again.
-    private const string Limits = "Pooling=false;Timeout=5;Command Timeout=8;Max Auto Prepare=200";
 }

@@ -8,7 +8,7 @@ namespace Growr.Actors.Payments;
 /// Makes a reference count once on all rails together, because people choose the rail. Claims pass through it one at a
 /// time for each reference, so a process has one guard.
 /// </summary>
-public sealed class ProofGuard(JournalDatabase journal)
+public sealed class ProofGuard(Database journal)
 {
     private readonly ConcurrentDictionary<EntityId, bool> _underWay = [];
 

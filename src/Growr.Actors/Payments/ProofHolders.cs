@@ -4,7 +4,7 @@ using Growr.Actors.Funding;
 namespace Growr.Actors.Payments;
 
 /// <summary>Finds who holds a proof on any rail, and how each of them has it.</summary>
-public sealed class ProofHolders(EntityGateway entities, JournalDatabase journal)
+public sealed class ProofHolders(EntityGateway entities, Database journal)
 {
     /// <summary>The payments, entries of capital and floats in which money with this reference counts.</summary>
     public async Task<List<string>> CountingAsync(TenantId tenant, string reference)

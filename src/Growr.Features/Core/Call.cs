@@ -1,6 +1,5 @@
 using System.Text.Json;
 using Growr.Actors.Tenancy;
-using Growr.Features.Core.Store;
 
 namespace Growr.Features.Core;
 

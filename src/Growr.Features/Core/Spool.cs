@@ -10,13 +10,12 @@ namespace Growr.Features.Core;
 /// </summary>
 internal sealed class Spool : IDisposable
 {
-    private readonly SqliteConnection _rows = new("Data Source=;Pooling=false");
+    private readonly SqliteConnection _rows = new SqliteDatabase("", DatabaseOptions.Unpooled).Open();
     private readonly AesGcm _cipher = new(RandomNumberGenerator.GetBytes(32), TagBytes);
     private long _count;
 
     public Spool()
     {
-        _rows.Open();
         _rows.Run("PRAGMA journal_mode = OFF; CREATE TABLE spool (place TEXT PRIMARY KEY, number INTEGER, box BLOB)");
         _rows.Run("BEGIN");
         _rows.KeepStatements();

@@ -17,7 +17,7 @@ internal sealed record ListClusterMembers : Query<IReadOnlyList<ClusterMemberVie
     {
         if (node.Gossip is not { } gossip)
             return [];
-        var rows = (await Task.Run(() => gossip.Database.Read(ClusterStatus.Read))).Members;
+        var rows = (await Task.Run(() => gossip.Database.Use(ClusterStatus.Read))).Members;
         var cluster = Cluster.Get(node.Actors).State;
         var slots = node.Organizations.ToLookup(one => EntityExtractor.ShardOf(one.Id));
         return

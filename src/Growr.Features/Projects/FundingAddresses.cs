@@ -1,6 +1,5 @@
 using Growr.Actors.Books;
 using Growr.Actors.Projects;
-using Growr.Node.Clustering;
 
 namespace Growr.Features.Projects;
 
@@ -22,7 +21,7 @@ internal sealed class FundingAddresses(GrowrNode node)
         {
             await using var alone = node.Gossip is null
                 ? null
-                : await ClusterLock.TakeAsync(node.Settings.Database!, SharedTurn.FundingAddresses);
+                : await new PostgresDatabase(node.Settings.Database!).HoldBrieflyAsync(Locks.FundingAddresses);
             if (node.Gossip is { } cluster) await cluster.CatchUpAsync();
             if (await IsElsewhereAsync(project, source.FundingAddress))
                 throw new RefusedError(new Refusal(Codes.Duplicate, "Another project already uses this address. Each "

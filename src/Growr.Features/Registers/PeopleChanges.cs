@@ -25,7 +25,8 @@ internal sealed class PeopleChanges(AccountsStore store)
     {
         // Two members must not make the same round: a reader could see the first half, and go on.
         if (db.Database.IsNpgsql())
-            await db.Database.ExecuteSqlAsync($"SELECT pg_advisory_xact_lock({LockSpace}, hashtext({tenant.Value}))");
+            await db.Database.ExecuteSqlAsync(
+                $"SELECT pg_advisory_xact_lock({Locks.People}, hashtext({tenant.Value}))");
         await db.Database.ExecuteSqlRawAsync(Count, tenant.Value);
     });
 
@@ -49,6 +50,4 @@ internal sealed class PeopleChanges(AccountsStore store)
         UPDATE users SET "CountedVersions" = "Version" + 1, "ChangeRound" = {{Newest}} + 1
         WHERE "TenantId" = {0} AND {{IsUncounted}}
         """;
-
-    private const int LockSpace = 7421;
 }

@@ -107,7 +107,7 @@ internal static class NodeBackup
     {
         SqliteCopy.Save([.. Databases.Where(name => File.Exists(Path.Combine(folder, name)))], folder, draft, stop);
         var journal = Path.Combine(draft, NodeFolder.JournalName);
-        return JournalDatabase.Sqlite($"Data Source={journal};Pooling=False").NewestOffset();
+        return new SqliteDatabase(journal, DatabaseOptions.Unpooled).NewestOffset();
     }
 
     private static IEnumerable<(string Name, string Source)> Parts(string folder, string draft) =>

@@ -1,5 +1,6 @@
 using System.Data;
 using System.Globalization;
+using Growr.Actors.Common;
 using Growr.Actors.Common.Checkpoints;
 using Growr.Host.Run;
 using Growr.Node.Clustering;
@@ -35,9 +36,9 @@ internal static class PostgresCopy
             throw new UserError("The database does not contain the data of a node. Name the database that the node "
                 + "uses.");
         using var moment = connection.BeginTransaction(IsolationLevel.RepeatableRead);
-        Do(connection, "SET TRANSACTION READ ONLY");
+        connection.Run("SET TRANSACTION READ ONLY");
         // Before anything is read, so that no upgrade changes a table between its form and its rows.
-        Do(connection, $"LOCK TABLE {string.Join(", ", tables.Select(Quoted))} IN ACCESS SHARE MODE");
+        connection.Run($"LOCK TABLE {string.Join(", ", tables.Select(Quoted))} IN ACCESS SHARE MODE");
         if (!List(connection, Tables).SequenceEqual(tables))
             throw new UserError("The database is being upgraded. Make the backup again in a minute.");
         if (List(connection, "SELECT key FROM growr_node").FirstOrDefault() != node)
@@ -77,18 +78,18 @@ internal static class PostgresCopy
     {
         using var connection = Open(database);
         using var whole = connection.BeginTransaction();
-        Do(connection, File.ReadAllText(Path.Combine(folder, BeforeName)));
+        connection.Run(File.ReadAllText(Path.Combine(folder, BeforeName)));
         foreach (var path in Directory.GetFiles(folder, $"*{RowsSuffix}"))
         {
             var table = Quoted(Path.GetFileName(path)[..^RowsSuffix.Length]);
             using (var file = new StreamReader(path))
             using (var rows = connection.BeginTextImport($"COPY {table} FROM STDIN"))
                 Copy(file, rows, stop);
-            Do(connection, $"ANALYZE {table}");
+            connection.Run($"ANALYZE {table}");
         }
-        Do(connection, File.ReadAllText(Path.Combine(folder, AfterName)));
+        connection.Run(File.ReadAllText(Path.Combine(folder, AfterName)));
         // A release before 1.2.0 copies them, too, but without the order of their texts.
-        foreach (var table in CheckpointDatabase.TablesIn(connection)) Do(connection, $"DROP TABLE {Quoted(table)}");
+        foreach (var table in CheckpointDatabase.TablesIn(connection)) connection.Run($"DROP TABLE {Quoted(table)}");
         RestoredTables.Prepare(Composition.Features, connection, events);
         Directory.Delete(folder, recursive: true);
         whole.Commit();
@@ -112,29 +113,12 @@ internal static class PostgresCopy
         return List(connection, $"SELECT {statement} FROM {sequence}")[0];
     }
 
-    private static NpgsqlConnection Open(string database)
-    {
-        // However long a table takes.
-        var text = new NpgsqlConnectionStringBuilder(database) { Pooling = false, CommandTimeout = 0 };
-        var connection = new NpgsqlConnection(text.ConnectionString);
-        connection.Open();
-        return connection;
-    }
+    // A table may take any time.
+    private static NpgsqlConnection Open(string database) =>
+        new PostgresDatabase(database, DatabaseOptions.Unpooled with { TimeoutSeconds = 0 }).Open();
 
-    private static List<string> List(NpgsqlConnection connection, string text)
-    {
-        using var command = new NpgsqlCommand(text, connection);
-        using var rows = command.ExecuteReader();
-        var found = new List<string>();
-        while (rows.Read()) found.Add(rows.GetString(0));
-        return found;
-    }
-
-    private static void Do(NpgsqlConnection connection, string text)
-    {
-        using var command = new NpgsqlCommand(text, connection);
-        command.ExecuteNonQuery();
-    }
+    private static List<string> List(NpgsqlConnection connection, string text) =>
+        connection.Rows(text, row => row.GetString(0));
 
     private static string Quoted(string name) => $"\"{name.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
 

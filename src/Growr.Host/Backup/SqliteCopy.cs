@@ -1,3 +1,4 @@
+using Growr.Actors.Common;
 using Growr.Host.Run;
 using Growr.Node.Running;
 using Microsoft.Data.Sqlite;
@@ -27,8 +28,8 @@ internal static class SqliteCopy
                 var source = Open(Path.Combine(from, name), SqliteOpenMode.ReadWrite);
                 held.Add(source);
                 // From the first read on it sees what was stored then, and keeps no writer from going on.
-                Ask(source, "BEGIN");
-                Ask(source, "SELECT COUNT(*) FROM sqlite_master");
+                source.Scalar("BEGIN");
+                source.Scalar("SELECT COUNT(*) FROM sqlite_master");
             }
             foreach (var (source, name) in held.Zip(names))
             {
@@ -42,8 +43,8 @@ internal static class SqliteCopy
         {
             stop.ThrowIfCancellationRequested();
             using var copy = Open(Path.Combine(to, name), SqliteOpenMode.ReadWrite);
-            Ask(copy, "PRAGMA journal_mode = DELETE");      // one file, with nothing beside it
-            if (Ask(copy, "PRAGMA quick_check(1)") is not "ok")
+            copy.Scalar("PRAGMA journal_mode = DELETE");      // one file, with nothing beside it
+            if (copy.Scalar("PRAGMA quick_check(1)") is not "ok")
                 throw new UserError($"{Path.Combine(from, name)} is damaged, so there is no new backup. Keep the older "
                     + "backups, and restore the newest one.");
         }
@@ -56,18 +57,6 @@ internal static class SqliteCopy
         RestoredTables.Prepare(Composition.Features, connection, events);
     }
 
-    private static SqliteConnection Open(string path, SqliteOpenMode mode)
-    {
-        var text = new SqliteConnectionStringBuilder { DataSource = path, Mode = mode, Pooling = false };
-        var connection = new SqliteConnection(text.ToString());
-        connection.Open();
-        return connection;
-    }
-
-    private static object? Ask(SqliteConnection connection, string text)
-    {
-        using var command = connection.CreateCommand();
-        command.CommandText = text;
-        return command.ExecuteScalar();
-    }
+    private static SqliteConnection Open(string path, SqliteOpenMode mode) =>
+        new SqliteDatabase(path, DatabaseOptions.Unpooled with { Parameters = $"Mode={mode}" }).Open();
 }

@@ -5,7 +5,6 @@ using System.Globalization;
 using Growr.Actors.Common;
 using Growr.Host.Cli;
 using Growr.Node.Running;
-using Microsoft.Data.Sqlite;
 
 namespace Growr.Host.Books;
 
@@ -55,9 +54,9 @@ internal static class AuditCommand
     {
         var file = Path.Combine(folder, NodeFolder.JournalName);
         if (database is null && !File.Exists(file)) return [];
-        var journal = File.Exists(file)
-            ? JournalDatabase.Sqlite($"{new SqliteConnectionStringBuilder { DataSource = file, Pooling = false }}")
-            : JournalDatabase.PostgreSql(database!);
+        Database journal = File.Exists(file)
+            ? new SqliteDatabase(file, DatabaseOptions.Unpooled)
+            : new PostgresDatabase(database!, new() { TimeoutSeconds = 0 });
         try { return journal.Incomplete(); }
         catch (DbException fault) { throw new UserError($"The events cannot be read: {fault.Message}"); }
     }

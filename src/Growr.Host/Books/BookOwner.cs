@@ -26,7 +26,7 @@ internal sealed record BookOwner(string Folder, string? KeyFile = null, string? 
             throw new UserError("The database does not belong to a cluster. Name the one that the members use.");
         var known = Read(connection => connection.Rows("SELECT key FROM growr_node", row => row.GetString(0)));
         return known.Contains(keys.Writer("identity").KeyPair.PublicKey.ToHex())
-            ? new OrganizationRows(new SharedDatabase(Database)).Read()
+            ? new OrganizationRows(new PostgresDatabase(Database)).Read()
             : throw new UserError("The database belongs to members with another key. Name their file with --key-file.");
     }
 
@@ -35,9 +35,7 @@ internal sealed record BookOwner(string Folder, string? KeyFile = null, string? 
     {
         try
         {
-            using var connection = new NpgsqlConnection(Database);
-            connection.Open();
-            return read(connection);
+            return new PostgresDatabase(Database!).UseNow(read);
         }
         catch (NpgsqlException fault)
         {

@@ -15,7 +15,7 @@ internal sealed class NewEditions(BookOwner owner, StoredBooks books, string? da
 {
     public OrganizationList Organizations { get; } = owner.Database is null
         ? new OrganizationFile(owner.Folder)
-        : new OrganizationRows(new SharedDatabase(owner.Database));
+        : new OrganizationRows(new PostgresDatabase(owner.Database));
 
     public bool HasStoppedBook(Organization organization) =>
         books.Books.Any(book => book.Tenant == organization.Id && books.StandstillOf(book) is not null);

@@ -6,7 +6,6 @@ using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Host.Run;
 using Growr.Node.Running;
-using Npgsql;
 
 namespace Growr.Host.Books;
 
@@ -16,7 +15,7 @@ internal sealed class StoredJournal : IAsyncDisposable
     private const int EventsPerRead = 500;
 
     private readonly ActorSystem _system;
-    private readonly JournalDatabase _journal;
+    private readonly Database _journal;
     private readonly JournalReader _reader;
 
     /// <exception cref="UserError">The events of this node are somewhere else.</exception>
@@ -25,12 +24,12 @@ internal sealed class StoredJournal : IAsyncDisposable
         NodeFolder.RequireWhole(owner.Folder);
         NodeFolder.RequireOneJournal(owner.Folder, database);
         _journal = database is null
-            ? JournalDatabase.Sqlite(SqlJournal.Open(Path.Combine(owner.Folder, NodeFolder.JournalName)))
+            ? SqliteDatabase.Create(Path.Combine(owner.Folder, NodeFolder.JournalName))
             : (owner with { Database = database }).Read(connection =>
             {
                 var key = keys.Writer("identity").KeyPair.PublicKey.ToHex();
-                DatabaseClaim.RequireKey((NpgsqlConnection)connection, key, isMember: owner.Database is not null);
-                return JournalDatabase.PostgreSql(database);
+                DatabaseClaim.RequireKey(connection, key, isMember: owner.Database is not null);
+                return new PostgresDatabase(database);
             });
         var types = WireTypes.Of([.. Composition.Features.All<IEnumerable<WireType>>()]);
         _system = ActorSystem.Create("growr-journal", BootstrapSetup.Create()
@@ -53,7 +52,7 @@ internal sealed class StoredJournal : IAsyncDisposable
     {
         await _system.Terminate();
         _system.Dispose();
-        JournalPool.Clear(_journal, _journal.IsFile ? null : _journal.ConnectionString);
+        _journal.Close();
     }
 
     private IReadOnlyList<StoredEvent> Read(TenantId tenant, long after)

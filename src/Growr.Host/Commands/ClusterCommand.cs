@@ -1,4 +1,6 @@
 using System.CommandLine;
+using System.Data.Common;
+using Growr.Actors.Common;
 using Growr.Host.Cli;
 using Growr.Host.Run;
 using Growr.Node.Clustering;
@@ -67,7 +69,7 @@ internal static class ClusterCommand
         return command;
     }
 
-    private static async Task LeaveAsync(NpgsqlConnection connection, string name, Output print, CancellationToken stop)
+    private static async Task LeaveAsync(DbConnection connection, string name, Output print, CancellationToken stop)
     {
         var members = MemberRows.Read(connection);
         if (members.Find(member => member.Name == name) is not { } leaving)
@@ -133,7 +135,7 @@ internal static class ClusterCommand
 
     private static async Task<int> OnDatabaseAsync(
         string? database,
-        Func<NpgsqlConnection, Task> work,
+        Func<DbConnection, Task> work,
         CancellationToken stop
     )
     {
@@ -143,12 +145,9 @@ internal static class ClusterCommand
                     + "\"Host=127.0.0.1;Database=growr;Username=growr\".",
                 UserError.Usage
             );
-        await using var connection = new NpgsqlConnection(
-            new NpgsqlConnectionStringBuilder(database) { Pooling = false }.ConnectionString
-        );
         try
         {
-            await connection.OpenAsync(stop);
+            await using var connection = await new PostgresDatabase(database, DatabaseOptions.Unpooled).OpenAsync(stop);
             if (!MemberRows.HasTable(connection))
                 throw new UserError(
                     "No cluster has used this database. Start its first member with growr run --cluster HOST:PORT."

@@ -77,7 +77,7 @@ internal sealed class ClusterMember(MemberSettings settings, string database, Ti
             if (found is [])
                 MemberRows.ExpelAll(connection);
             MemberRows.Add(connection, Row(cluster));
-            system.ActorOf(Props.Create<RemovalActor>(new SharedDatabase(database), (Action)Replaced));
+            system.ActorOf(Props.Create<RemovalActor>(new PostgresDatabase(database), (Action)Replaced));
             MemberRows.EndJoining(connection);
         }
         catch (NpgsqlException fault)
@@ -189,15 +189,9 @@ internal sealed class ClusterMember(MemberSettings settings, string database, Ti
 
     private NpgsqlConnection Connect()
     {
-        var text = new NpgsqlConnectionStringBuilder(database) { Pooling = false, KeepAlive = KeepAliveSeconds };
-        var connection = new NpgsqlConnection(text.ConnectionString);
+        var connection = new PostgresDatabase(database, PostgresDatabase.Session).Open();
         try
         {
-            connection.Open();
-            // A computer that lost its power says no goodbye, and by default its connection lasts for two hours.
-            connection.Run("SET tcp_keepalives_idle = 10");
-            connection.Run("SET tcp_keepalives_interval = 5");
-            connection.Run("SET tcp_keepalives_count = 3");
             foreach (var (option, value) in settings.Common)
                 MemberRows.Show(connection, option, value);
             return connection;
@@ -222,7 +216,6 @@ internal sealed class ClusterMember(MemberSettings settings, string database, Ti
 
     private static string Place(Address address) => $"{address.Host}:{address.Port}";
 
-    private const int KeepAliveSeconds = 30;
     private static readonly TimeSpan JoiningTime = TimeSpan.FromMinutes(2);
     internal static readonly TimeSpan NameTime = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan CutTime = TimeSpan.FromSeconds(40);

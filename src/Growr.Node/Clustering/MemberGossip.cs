@@ -20,7 +20,7 @@ internal sealed class MemberGossip
     public MemberGossip(GrowrNode node, NodeFolder folder, long newest)
     {
         (_node, _organizations) = (node, (OrganizationRows)folder.Organizations);
-        Database = new SharedDatabase(folder.Journal.ConnectionString);
+        Database = folder.Journal;
         _reader = new NewsReader(node, folder, new MissedNews(Database, newest, TimeProvider.System));
         var mediator = DistributedPubSub.Get(node.Actors).Mediator;
         _organizations.Stored = () =>
@@ -33,7 +33,7 @@ internal sealed class MemberGossip
         node.Actors.ActorOf(Props.Create(() => new DirectoryActor(Directory, own, identity, nodeKey)), "directory");
     }
 
-    public SharedDatabase Database { get; }
+    public Database Database { get; }
 
     public MemberDirectory Directory { get; }
 

@@ -16,7 +16,7 @@ namespace Growr.Node.Clustering;
 internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
 {
     private readonly MemberSettings _member;
-    private readonly JournalDatabase _journal;
+    private readonly Database _journal;
     private readonly MemberDisk _disk;
     private readonly ClusterMember _cluster;
     private readonly ClusterMetrics _metrics = new();
@@ -35,7 +35,7 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
     private IActorRef _region = ActorRefs.Nobody;
     private ActorSystem _system = null!;
 
-    public MemberHomes(MemberSettings member, JournalDatabase journal, MemberDisk disk)
+    public MemberHomes(MemberSettings member, Database journal, MemberDisk disk)
     {
         (_member, _journal, _disk) = (member, journal, disk);
         _cluster = new ClusterMember(member, journal.ConnectionString);
@@ -48,18 +48,11 @@ internal sealed class MemberHomes : ITenantHomes, IAsyncDisposable
     }
 
     /// <summary>One member at a time: PostgreSQL refuses one of two that make the same table at once.</summary>
-    public static void MakeTables(JournalDatabase journal)
+    public static void MakeTables(Database journal) => journal.Change(Locks.Tables, connection =>
     {
-        new SharedDatabase(journal.ConnectionString).Change(
-            SharedTurn.Tables,
-            connection =>
-            {
-                HomeFence.MakeTable(connection);
-                BookCommits.MakeTable(connection);
-                return true;
-            }
-        );
-    }
+        HomeFence.MakeTable(connection);
+        BookCommits.MakeTable(connection);
+    });
 
     public HomeFence Fence { get; }
 

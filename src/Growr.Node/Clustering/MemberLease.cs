@@ -19,6 +19,12 @@ namespace Growr.Node.Clustering;
 /// <param name="clock">Of this machine.</param>
 internal sealed class MemberLease(string database, HomeFence fence, Func<bool> reachesMajority, TimeProvider clock)
 {
+    private readonly PostgresDatabase _database = new(database, DatabaseOptions.Unpooled with
+    {
+        TimeoutSeconds = 3,
+        Parameters = "Timeout=3;Cancellation Timeout=-1;Max Auto Prepare=8",
+    });
+
     private volatile Confirmation? _last;
     private (long Number, TenantId Owner) _newest;
     private long _since;
@@ -63,8 +69,7 @@ internal sealed class MemberLease(string database, HomeFence fence, Func<bool> r
         while (!stop.IsCancellationRequested)
             try
             {
-                await using var connection = new NpgsqlConnection($"{database};{Limits}");
-                await connection.OpenAsync(stop);
+                await using var connection = (NpgsqlConnection)await _database.OpenAsync(stop);
                 // Nothing notifies this connection: waiting ends early only when it is cut.
                 for (; ; await connection.WaitAsync(BetweenRenewals, stop))
                     Renew(connection);
@@ -165,7 +170,6 @@ internal sealed class MemberLease(string database, HomeFence fence, Func<bool> r
             CASE current_setting('synchronous_commit') WHEN 'off' THEN set_config('synchronous_commit', 'on', true) END
         """;
 
-    private const string Limits = "Pooling=false;Timeout=3;Command Timeout=3;Cancellation Timeout=-1;Max Auto Prepare=8";
     private static readonly TimeSpan ValidFor = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan BetweenRenewals = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan AgainAfter = TimeSpan.FromMilliseconds(100);

@@ -69,7 +69,7 @@ internal static class MemberRows
             $"""
             SELECT name, address, release, oldest, roles, since, seen, unreachable, EXISTS (
                 SELECT FROM pg_locks
-                WHERE locktype = 'advisory' AND granted AND classid::bigint = {NameLock} AND objsubid = 2
+                WHERE locktype = 'advisory' AND granted AND classid::bigint = {Locks.MemberNames} AND objsubid = 2
                 AND objid::bigint = hashtext(name)::bigint & 4294967295
                 AND database = (SELECT oid FROM pg_database WHERE datname = current_database()))
             FROM growr_member ORDER BY name
@@ -138,8 +138,8 @@ internal static class MemberRows
         connection.Run("DELETE FROM growr_member WHERE name = @p1", name);
 
     /// <summary>Takes a member's name for as long as this connection lasts. False while another process has it.</summary>
-    public static bool TryTakeName(DbConnection connection, string name) =>
-        connection.Rows($"SELECT pg_try_advisory_lock({NameLock}, hashtext(@p1))", row => row.GetBoolean(0), name)[0];
+    public static bool TryTakeName(DbConnection connection, string name) => connection.Rows(
+        $"SELECT pg_try_advisory_lock({Locks.MemberNames}, hashtext(@p1))", row => row.GetBoolean(0), name)[0];
 
     /// <summary>Shows the hash of an option's value as a lock, which ends with the member's connection.</summary>
     public static void Show(DbConnection connection, string option, string value) =>
@@ -156,14 +156,10 @@ internal static class MemberRows
 
     /// <summary>Whether this connection is the only one that joins now, until <see cref="EndJoining"/>.</summary>
     public static bool TryBeginJoining(DbConnection connection) =>
-        connection.Rows($"SELECT pg_try_advisory_lock({JoiningLock}, 0)", row => row.GetBoolean(0))[0];
+        connection.Rows($"SELECT pg_try_advisory_lock({Locks.Joining}, 0)", row => row.GetBoolean(0))[0];
 
     public static void EndJoining(DbConnection connection) =>
-        connection.Run($"SELECT pg_advisory_unlock({JoiningLock}, 0)");
+        connection.Run($"SELECT pg_advisory_unlock({Locks.Joining}, 0)");
 
     private static DateTimeOffset Time(IDataRecord row, int column) => new(row.GetDateTime(column), TimeSpan.Zero);
-
-    // First halves of the locks' numbers; HomeFence and SharedDatabase have others.
-    private const int JoiningLock = 7403;
-    private const int NameLock = 7405;
 }

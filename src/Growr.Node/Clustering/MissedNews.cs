@@ -11,7 +11,7 @@ namespace Growr.Node.Clustering;
 /// <param name="database">Has the journal.</param>
 /// <param name="newest">The journal's newest offset before the member read anything.</param>
 /// <param name="clock">Measures the minute.</param>
-internal sealed class MissedNews(SharedDatabase database, long newest, TimeProvider clock)
+internal sealed class MissedNews(Database database, long newest, TimeProvider clock)
 {
     private readonly Queue<(long Offset, long Seen)> _ends = [];
     private long _from = newest - UnderWayMax;
@@ -23,7 +23,7 @@ internal sealed class MissedNews(SharedDatabase database, long newest, TimeProvi
     public List<EntityId> Look()
     {
         var began = clock.GetTimestamp();
-        var rows = database.Read(Read);
+        var rows = database.Use(Read);
         var fresh = rows.Except(_reported).Select(row => row.Entity).OfType<string>().Select(EntityId.Parse).ToList();
         _reported = [.. rows];
         while (_ends.TryPeek(out var end) && clock.GetElapsedTime(end.Seen, began) > LateMax)

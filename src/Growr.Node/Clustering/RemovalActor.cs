@@ -1,6 +1,7 @@
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Event;
+using Growr.Actors.Common;
 using Growr.Node.Storage;
 
 namespace Growr.Node.Clustering;
@@ -16,7 +17,7 @@ internal sealed class RemovalActor : ReceiveActor, IWithTimers
 
     /// <param name="database">Has the members.</param>
     /// <param name="replaced">Called when others have removed this member first.</param>
-    public RemovalActor(SharedDatabase database, Action replaced) =>
+    public RemovalActor(Database database, Action replaced) =>
         ReceiveAsync<ClusterEvent.MemberRemoved>(async removed =>
         {
             // A member that ends is told that all others are removed.
@@ -25,7 +26,7 @@ internal sealed class RemovalActor : ReceiveActor, IWithTimers
             var (own, other) = (_cluster.SelfUniqueAddress.Uid, removed.Member.UniqueAddress.Uid);
             try
             {
-                bool Expel() => database.Change(SharedTurn.Members, to => MemberRows.TryExpel(to, own, other));
+                bool Expel() => database.Change(Locks.Members, to => MemberRows.TryExpel(to, own, other));
                 if (!await Task.Run(Expel))
                     replaced();
             }

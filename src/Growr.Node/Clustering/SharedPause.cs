@@ -9,8 +9,8 @@ internal static class SharedPause
     /// <param name="database">Of the cluster.</param>
     /// <param name="own">The pause of this member's folder, which is passed on to the others.</param>
     /// <returns>A pause if a member with a restored folder has started within the last hour.</returns>
-    public static PublicationPause? Join(SharedDatabase database, PublicationPause? own) =>
-        database.Change(SharedTurn.Tables, connection =>
+    public static PublicationPause? Join(Database database, PublicationPause? own) =>
+        database.Change(Locks.Tables, connection =>
         {
             connection.Run(
                 "CREATE TABLE IF NOT EXISTS growr_restore (events bigint NOT NULL, at timestamptz NOT NULL)");
@@ -22,7 +22,7 @@ internal static class SharedPause
         });
 
     /// <summary>This member still waits for witnesses, so members that start within an hour must wait too.</summary>
-    public static void Renew(SharedDatabase database) => database.Change(SharedTurn.Tables, connection =>
+    public static void Renew(Database database) => database.Change(Locks.Tables, connection =>
     {
         connection.Run("UPDATE growr_restore SET at = now() WHERE at = (SELECT max(at) FROM growr_restore)");
         return true;

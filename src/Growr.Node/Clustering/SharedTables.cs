@@ -18,7 +18,7 @@ internal static class SharedTables
     public const string PairTable = "growr_custody";
 
     /// <summary>Whether a database has them: then the files of a node count no more.</summary>
-    public static bool AreIn(SharedDatabase database) => database.Read(connection => connection.Has(Organizations));
+    public static bool AreIn(Database database) => database.Use(connection => connection.Has(Organizations));
 
     /// <summary>Makes the tables where there are none, and fills them.</summary>
     /// <param name="database">Has organizations, documents and accounts.</param>
@@ -27,10 +27,10 @@ internal static class SharedTables
     /// <param name="moving">Called before the files are brought.</param>
     /// <exception cref="UserError">Something of a former node is missing or damaged, or the keys belong to another
     /// database.</exception>
-    public static void Make(SharedDatabase database, SharedDatabase keys, string folder, Action? moving = null)
+    public static void Make(Database database, Database keys, string folder, Action? moving = null)
     {
         var id = database.Change(
-            SharedTurn.Tables,
+            Locks.Tables,
             connection =>
             {
                 // While there is much to bring, this connection waits for longer than a member usually may.
@@ -63,9 +63,9 @@ internal static class SharedTables
     /// <exception cref="UserError">The keys are in another database.</exception>
     public static CustodyRows? KeysOf(string database, string? keysDatabase)
     {
-        if (new SharedDatabase(database).Read(IdIn) is not { } id)
+        if (new PostgresDatabase(database).Use(IdIn) is not { } id)
             return null;
-        var keys = new SharedDatabase(keysDatabase ?? database);
+        var keys = new PostgresDatabase(keysDatabase ?? database);
         RequirePair(keys, id);
         return new CustodyRows(keys);
     }
@@ -73,7 +73,7 @@ internal static class SharedTables
     private static string? IdIn(DbConnection connection) =>
         connection.Has(PairTable) ? connection.Rows($"SELECT id FROM {PairTable}", row => row.GetString(0))[0] : null;
 
-    private static void RequirePair(SharedDatabase keys, string id) =>
+    private static void RequirePair(Database keys, string id) =>
         keys.Change(connection =>
         {
             if (PairOf(connection) is not { } pair || pair.Id != id)
@@ -91,7 +91,7 @@ internal static class SharedTables
     /// <summary>
     /// Until the other tables are there nobody uses the keys, so what a cut has left of them is made again.
     /// </summary>
-    private static void BringKeys(SharedDatabase keys, string folder, string id) =>
+    private static void BringKeys(Database keys, string folder, string id) =>
         keys.Change(connection =>
         {
             if (PairOf(connection) is { IsUsed: true })

@@ -1,3 +1,4 @@
+using System.Data.Common;
 using System.Diagnostics;
 using System.Net;
 using Growr.Actors.Common;
@@ -19,12 +20,9 @@ internal sealed class StartCheck(string database, TimeProvider clock, Action<str
     /// <exception cref="UserError">The member must not start.</exception>
     public async Task RequireAsync(MemberSettings member, CancellationToken stop)
     {
-        await using var connection = new NpgsqlConnection(
-            new NpgsqlConnectionStringBuilder(database) { Pooling = false }.ConnectionString
-        );
         try
         {
-            await connection.OpenAsync(stop);
+            await using var connection = await new PostgresDatabase(database, DatabaseOptions.Unpooled).OpenAsync(stop);
             var there = connection.Rows("SELECT clock_timestamp()", row => row.GetDateTime(0))[0];
             JoiningRules.RequireClock(clock.GetUtcNow(), new DateTimeOffset(there, TimeSpan.Zero));
             RequireKey(connection, member);
@@ -43,7 +41,7 @@ internal sealed class StartCheck(string database, TimeProvider clock, Action<str
         }
     }
 
-    private static void RequireKey(NpgsqlConnection connection, MemberSettings member)
+    private static void RequireKey(DbConnection connection, MemberSettings member)
     {
         if (!connection.Has("growr_node"))
             return;
@@ -52,7 +50,7 @@ internal sealed class StartCheck(string database, TimeProvider clock, Action<str
     }
 
     // Joining takes the name for good, and decides between two members that start at the same moment.
-    private static async Task RequireNameAsync(NpgsqlConnection connection, MemberSettings own, CancellationToken stop)
+    private static async Task RequireNameAsync(DbConnection connection, MemberSettings own, CancellationToken stop)
     {
         for (var began = Stopwatch.GetTimestamp(); IsTaken(); await Task.Delay(BetweenLooks, stop))
             if (Stopwatch.GetElapsedTime(began) > ClusterMember.NameTime)
@@ -62,7 +60,7 @@ internal sealed class StartCheck(string database, TimeProvider clock, Action<str
     }
 
     // A member with seeds expects a cluster, unless it is one of them. On a wrong database it would begin a second one.
-    private async Task RequireSeedsAsync(NpgsqlConnection connection, MemberSettings member, CancellationToken stop)
+    private async Task RequireSeedsAsync(DbConnection connection, MemberSettings member, CancellationToken stop)
     {
         var seeds = member.Seeds.Select(Place).ToHashSet();
         var mayBegin = seeds.Count == 0 || seeds.Remove(Place(member.Address));
@@ -82,7 +80,7 @@ internal sealed class StartCheck(string database, TimeProvider clock, Action<str
         List<MemberRow> Members() => MembersOf(connection);
     }
 
-    private static List<MemberRow> MembersOf(NpgsqlConnection connection) =>
+    private static List<MemberRow> MembersOf(DbConnection connection) =>
         MemberRows.HasTable(connection) ? MemberRows.Read(connection) : [];
 
     private static string Place(DnsEndPoint at) =>

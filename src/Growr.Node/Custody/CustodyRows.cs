@@ -2,7 +2,6 @@ using System.Data.Common;
 using System.Diagnostics;
 using System.Text.Json;
 using Growr.Actors.Common;
-using Growr.Node.Clustering;
 using Growr.Node.Running;
 using Npgsql;
 
@@ -12,7 +11,7 @@ namespace Growr.Node.Custody;
 /// Wrapped keys in a table, which the members of a cluster share. What files would have is in the rows, so that either
 /// can be made of the other.
 /// </summary>
-internal sealed class CustodyRows(SharedDatabase database) : ICustody
+internal sealed class CustodyRows(Database database) : ICustody
 {
     /// <summary>The one table that backups of data must not contain.</summary>
     public const string TableName = "growr_key";
@@ -35,7 +34,7 @@ internal sealed class CustodyRows(SharedDatabase database) : ICustody
     public Kept<T>? Read<T>(string name, long newerThan)
         where T : class
     {
-        var found = database.Read(connection =>
+        var found = database.Use(connection =>
             connection.Rows(
                 $"SELECT content, version FROM {TableName} WHERE name = @p1 AND version > @p2",
                 row => ((byte[])row.GetValue(0), row.GetInt64(1)),
@@ -63,7 +62,7 @@ internal sealed class CustodyRows(SharedDatabase database) : ICustody
 
     private Dictionary<string, byte[]> Matching(string names) =>
         database
-            .Read(connection =>
+            .Use(connection =>
                 connection.Rows(
                     $"SELECT name, content FROM {TableName} WHERE name LIKE @p1",
                     row => (row.GetString(0), (byte[])row.GetValue(1)),
@@ -75,7 +74,7 @@ internal sealed class CustodyRows(SharedDatabase database) : ICustody
     public T Change<T>(Func<ICustodyChange, T> change)
     {
         lock (_turn)
-            return database.Change(SharedTurn.Keys, connection => change(new RowChange(connection)));
+            return database.Change(Locks.Keys, connection => change(new RowChange(connection)));
     }
 
     /// <summary>
@@ -83,7 +82,7 @@ internal sealed class CustodyRows(SharedDatabase database) : ICustody
     /// </summary>
     /// <returns>False when somebody still reads the table as it was before; to be called again later.</returns>
     public bool Clean() =>
-        database.Read(connection =>
+        database.Use(connection =>
         {
             if (connection.Rows($"SELECT 1 FROM {TableName} WHERE name = @p1", row => 0, Destroyed).Count == 0)
                 return true;

@@ -1,12 +1,11 @@
 using System.Collections.Immutable;
 using System.Data.Common;
 using Growr.Actors.Common;
-using Growr.Node.Clustering;
 
 namespace Growr.Node.Documents;
 
 /// <summary>Documents in a table that the members of a cluster share, a row each under its hash.</summary>
-internal sealed class DocumentRows(SharedDatabase database) : IDocuments
+internal sealed class DocumentRows(Database database) : IDocuments
 {
     /// <summary>Makes the table, and fills it.</summary>
     public static void MakeTable(
@@ -53,7 +52,7 @@ internal sealed class DocumentRows(SharedDatabase database) : IDocuments
 
     public SignedDocument? Find(TenantId tenant, string hash) =>
         database
-            .Read(connection =>
+            .Use(connection =>
                 connection.Rows(
                     "SELECT title, content, signatures FROM growr_document WHERE tenant = @p1 AND hash = @p2",
                     row => new SignedDocument(
@@ -74,7 +73,7 @@ internal sealed class DocumentRows(SharedDatabase database) : IDocuments
         Select("COALESCE(SUM(length(content)), 0)", tenant, row => row.GetInt64(0))[0];
 
     private List<T> Select<T>(string what, TenantId tenant, Func<System.Data.IDataRecord, T> read) =>
-        database.Read(connection =>
+        database.Use(connection =>
             connection.Rows($"SELECT {what} FROM growr_document WHERE tenant = @p1", read, tenant.Value)
         );
 

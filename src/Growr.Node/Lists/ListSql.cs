@@ -19,8 +19,7 @@ public sealed class ListSql(DbConnection connection, TenantId tenant)
     public static void Change(CheckpointDatabase database, TenantId tenant, Action<ListSql> change) =>
         database.Change(tenant, connection =>
         {
-            if (!database.IsFile)
-                connection.Run($"SELECT pg_advisory_xact_lock({LockSpace}, hashtext(@p1))", tenant.Value);
+            connection.Lock(new(Locks.Lists, tenant.Value));
             change(new(connection, tenant));
         });
 
@@ -71,7 +70,6 @@ public sealed class ListSql(DbConnection connection, TenantId tenant)
     internal static string Parameters(int count) =>
         string.Join(", ", Enumerable.Range(1, count + 1).Select(at => $"@p{at}"));
 
-    private const int LockSpace = 7420;
     private const int BatchMax = 2_000;
     private const int PreparedFrom = 8;
 }

@@ -1,6 +1,6 @@
 using System.Data;
+using System.Data.Common;
 using Growr.Actors.Common;
-using Growr.Node.Clustering;
 using Npgsql;
 
 namespace Growr.Node.Running;
@@ -15,11 +15,11 @@ internal sealed class DatabaseClaim : IDisposable
 {
     private readonly CancellationTokenSource _stopping = new();
     private readonly TaskCompletionSource _lost = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly string _database;
+    private readonly PostgresDatabase _database;
     private readonly bool _isMember;
     private NpgsqlConnection _connection;
 
-    private DatabaseClaim(string database, NpgsqlConnection connection, bool isMember) =>
+    private DatabaseClaim(PostgresDatabase database, NpgsqlConnection connection, bool isMember) =>
         (_database, _connection, _isMember, Holder) = (database, connection, isMember, isMember ? Cluster : Ids.NewRandom());
 
     /// <summary>By what the database knows this process; all members of a cluster have the same name.</summary>
@@ -29,9 +29,9 @@ internal sealed class DatabaseClaim : IDisposable
     public Task Lost => _lost.Task;
 
     /// <exception cref="UserError">The database belongs to another node.</exception>
-    public static void RequireKey(NpgsqlConnection connection, string nodeKey, bool isMember)
+    public static void RequireKey(DbConnection connection, string nodeKey, bool isMember)
     {
-        if (Scalar(connection, "SELECT key FROM growr_node") is string known && known != nodeKey)
+        if (connection.Scalar("SELECT key FROM growr_node") is string known && known != nodeKey)
             throw new UserError(isMember
                 ? "The database belongs to members with another key. Name their file with --key-file, or another "
                     + "database."
@@ -43,12 +43,12 @@ internal sealed class DatabaseClaim : IDisposable
     /// mixes sessions.</exception>
     public static DatabaseClaim Take(string database, string nodeKey, bool isMember = false)
     {
-        var text = new NpgsqlConnectionStringBuilder(database) { Pooling = false, KeepAlive = KeepAliveSeconds }.ConnectionString;
-        var connection = new NpgsqlConnection(text);
+        var server = new PostgresDatabase(database, PostgresDatabase.Session);
+        NpgsqlConnection? connection = null;
         try
         {
-            connection.Open();
-            if (!KeepsSessions(connection, text))
+            connection = server.Open();
+            if (!KeepsSessions(connection, server))
                 throw new UserError("The database is behind a connection pool that mixes sessions, such as PgBouncer with pool_mode = transaction. "
                     + "Name PostgreSQL itself, or set pool_mode = session for this database.");
             if (!TryLock(connection, isMember))
@@ -57,33 +57,32 @@ internal sealed class DatabaseClaim : IDisposable
                     : "The database is used by another process of this node. Stop it first. If its "
                         + "computer lost power, try again in half a minute.");
             // The first members may start at the same moment.
-            var turn = $"{SharedDatabase.LockSpace}, {(int)SharedTurn.Tables}";
-            Scalar(connection, "SET lock_timeout = '30s'");
-            Scalar(connection, $"SELECT pg_advisory_lock({turn})");
-            Scalar(connection, "CREATE TABLE IF NOT EXISTS growr_node (id integer PRIMARY KEY CHECK (id = 1), key text NOT NULL)");
+            connection.Run("SET lock_timeout = '30s'");
+            connection.Run($"SELECT pg_advisory_lock({Locks.Tables})");
+            connection.Run("CREATE TABLE IF NOT EXISTS growr_node (id integer PRIMARY KEY CHECK (id = 1), key text NOT NULL)");
             // Only where it is missing: altering waits for everybody who reads the table, such as a backup.
-            if (Scalar(connection, HolderColumn) is null)
-                Scalar(connection, "ALTER TABLE growr_node ADD COLUMN holder text");
-            Scalar(connection, "INSERT INTO growr_node (id, key) SELECT 1, $1 WHERE NOT EXISTS (TABLE growr_node)",
+            if (connection.Scalar(HolderColumn) is null)
+                connection.Run("ALTER TABLE growr_node ADD COLUMN holder text");
+            connection.Run("INSERT INTO growr_node (id, key) SELECT 1, @p1 WHERE NOT EXISTS (TABLE growr_node)",
                 nodeKey);
             RequireKey(connection, nodeKey, isMember);
-            Scalar(connection, $"SELECT pg_advisory_unlock({turn})");
-            var claim = new DatabaseClaim(text, connection, isMember);
-            Scalar(connection, "SET lock_timeout = '10s'");
+            connection.Run($"SELECT pg_advisory_unlock({Locks.Tables})");
+            var claim = new DatabaseClaim(server, connection, isMember);
+            connection.Run("SET lock_timeout = '10s'");
             // Waits for what the former holder is writing; whatever he begins after this is refused.
-            Scalar(connection, "UPDATE growr_node SET holder = $1 WHERE holder IS DISTINCT FROM $1", claim.Holder);
+            connection.Run("UPDATE growr_node SET holder = @p1 WHERE holder IS DISTINCT FROM @p1", claim.Holder);
             if (!isMember) HomeFence.EndAll(connection);
             _ = Task.Run(claim.KeepAsync);
             return claim;
         }
         catch (NpgsqlException fault)
         {
-            connection.Dispose();
+            connection?.Dispose();
             throw Unusable(fault);
         }
         catch
         {
-            connection.Dispose();
+            connection?.Dispose();
             throw;
         }
     }
@@ -97,26 +96,25 @@ internal sealed class DatabaseClaim : IDisposable
     /// Whether a session lasts as long as its connection. A pool tells process numbers of its own, and one that mixes
     /// sessions answers two connections from one process.
     /// </summary>
-    private static bool KeepsSessions(NpgsqlConnection connection, string database)
+    private static bool KeepsSessions(NpgsqlConnection connection, PostgresDatabase database)
     {
         if (Process(connection) == connection.ProcessID) return true;
-        using var other = new NpgsqlConnection(database);
-        other.Open();
+        using var other = database.Open();
         var first = Process(connection);
         for (var i = 0; i < Probes; i++)
             if (Process(other) == first || Process(connection) != first) return false;
         return true;
     }
 
-    private static int Process(NpgsqlConnection connection) => (int)Scalar(connection, "SELECT pg_backend_pid()")!;
+    private static int Process(NpgsqlConnection connection) => (int)connection.Scalar("SELECT pg_backend_pid()")!;
 
     /// <summary>Takes the lock, which a process that was just killed may hold for a moment.</summary>
     private static bool TryLock(NpgsqlConnection connection, bool isMember)
     {
-        foreach (var setting in Settings) Scalar(connection, setting);
+        connection.Run("SET lock_timeout = '3s'");
         try
         {
-            Scalar(connection, $"SELECT {(isMember ? "pg_advisory_lock_shared" : "pg_advisory_lock")}({Lock})");
+            connection.Run($"SELECT {(isMember ? "pg_advisory_lock_shared" : "pg_advisory_lock")}({Locks.Claim})");
             return true;
         }
         catch (PostgresException busy) when (busy.SqlState == PostgresErrorCodes.LockNotAvailable) { return false; }
@@ -143,12 +141,11 @@ internal sealed class DatabaseClaim : IDisposable
     {
         while (_connection.State != ConnectionState.Open)
         {
-            _connection = new NpgsqlConnection(_database);
             try
             {
-                await _connection.OpenAsync(_stopping.Token);
+                _connection = (NpgsqlConnection)await _database.OpenAsync(_stopping.Token);
                 var isLocked = TryLock(_connection, _isMember);
-                if (Scalar(_connection, "SELECT holder FROM growr_node") as string != Holder) return false;
+                if (_connection.Scalar("SELECT holder FROM growr_node") as string != Holder) return false;
                 if (isLocked) break;
             }
             catch (NpgsqlException) { }     // still away; until it is back nobody writes
@@ -158,30 +155,12 @@ internal sealed class DatabaseClaim : IDisposable
         return true;
     }
 
-    private static object? Scalar(NpgsqlConnection connection, string text, params string[] values)
-    {
-        using var command = new NpgsqlCommand(text, connection);
-        foreach (var value in values) command.Parameters.Add(new NpgsqlParameter { Value = value });
-        return command.ExecuteScalar();
-    }
-
-    private static readonly string[] Settings =
-    [
-        "SET lock_timeout = '3s'",
-        // A computer that lost its power says no goodbye, and by default its session lasts for two hours.
-        "SET tcp_keepalives_idle = 10", "SET tcp_keepalives_interval = 5", "SET tcp_keepalives_count = 3",
-    ];
-
     private const string HolderColumn = """
         SELECT attnum FROM pg_attribute
         WHERE attrelid = 'growr_node'::regclass AND attname = 'holder' AND NOT attisdropped
         """;
 
     private const string Cluster = "cluster";
-
-    // Any number nobody else takes: "growr" in ASCII.
-    private const long Lock = 0x67_72_6F_77_72;
-    private const int KeepAliveSeconds = 30;
     private const int Probes = 5;
     private static readonly TimeSpan AgainAfter = TimeSpan.FromMilliseconds(200);
 }

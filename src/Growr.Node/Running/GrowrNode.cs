@@ -376,7 +376,7 @@ public sealed class GrowrNode : IAsyncDisposable
         await deleting;
         await ((IAsyncDisposable)_host).DisposeAsync();
         _copies.Dispose();
-        JournalPool.Clear(_folder.Journal, Settings.Database);
+        _folder.Journal.Close();
         if (Homes is not null) await Homes.DisposeAsync();
         _folder.Dispose();
     }

@@ -1,13 +1,12 @@
 using System.Data.Common;
 using System.Text.Json;
 using Growr.Actors.Common;
-using Growr.Node.Clustering;
 using Growr.Node.Storage;
 
 namespace Growr.Node.Running;
 
 /// <summary>Reads the events behind <see cref="IssuerFacts"/>: one statement for any number of entities.</summary>
-internal sealed class IssuerJournal(JournalDatabase database, WireSerializer wire)
+internal sealed class IssuerJournal(Database database, WireSerializer wire)
 {
     private volatile bool _hasTable;
 
@@ -16,13 +15,8 @@ internal sealed class IssuerJournal(JournalDatabase database, WireSerializer wir
     /// In the order of each entity. Its last row has no event, but the number from which to go on the next time.
     /// </returns>
     /// <exception cref="StorageException">The database is away.</exception>
-    public List<(EntityId Entity, long Seq, object? Event)> Read(Dictionary<string, long> known)
-    {
-        if (!database.IsFile)
-            return new SharedDatabase(database.ConnectionString).Read(connection => Read(connection, known));
-        using var file = database.OpenForWriting();
-        return Read(file, known);
-    }
+    public List<(EntityId Entity, long Seq, object? Event)> Read(Dictionary<string, long> known) =>
+        database.Use(connection => Read(connection, known));
 
     private List<(EntityId, long, object?)> Read(DbConnection connection, Dictionary<string, long> known)
     {

@@ -68,9 +68,7 @@ public sealed class NodeFolder : IDisposable
         if (System.IO.File.Exists(File(RestoredName)))
             Pause = new PublicationPause(
                 long.Parse(System.IO.File.ReadAllText(File(RestoredName)), CultureInfo.InvariantCulture));
-        Journal = database is null
-            ? JournalDatabase.Sqlite(SqlJournal.Open(File(JournalName))) with { InUse = new() }
-            : JournalDatabase.PostgreSql(database);
+        Journal = database is null ? SqliteDatabase.Create(File(JournalName)) : new PostgresDatabase(database);
         Checkpoints = new CheckpointDatabase(Journal);
         try
         {
@@ -79,16 +77,16 @@ public sealed class NodeFolder : IDisposable
             {
                 _claim = DatabaseClaim.Take(database, Keys.Writer("identity").KeyPair.PublicKey.ToHex(), isMember: member is not null);
                 System.IO.File.WriteAllBytes(File(DatabaseMark), []);
+                if (member is null) Journal = Journal.With(new() { Holder = _claim.Holder });
             }
-            if (member is null) Journal = Journal with { Holder = _claim?.Holder };
-            else
+            if (member is not null)
             {
                 // Here every organization is fenced by itself.
                 Homes = new MemberHomes(member, Journal, disk!);
                 var cores = BookCores.OfMember(Cores, Keys, new BookCommits(Journal, Homes.Fence));
                 (Cores, Homes.Fence.WhyNotStored) = (cores, cores.WhyNotWritten);
             }
-            var shared = database is null ? null : new SharedDatabase(database);
+            var shared = database is null ? null : Journal;
             // What was a cluster once goes on with its tables: the files are from before.
             if (shared is null || member is null && !SharedTables.AreIn(shared))
             {
@@ -99,7 +97,7 @@ public sealed class NodeFolder : IDisposable
             }
             else
             {
-                var keys = keysDatabase is null ? shared : new SharedDatabase(keysDatabase);
+                var keys = keysDatabase is null ? shared : new PostgresDatabase(keysDatabase);
                 SharedTables.Make(shared, keys, Path, Release.BeginMember);
                 System.IO.File.WriteAllBytes(File(ClusterMark), []);
                 if (member is not null) Pause = SharedPause.Join(shared, Pause);
@@ -121,7 +119,7 @@ public sealed class NodeFolder : IDisposable
     public ICoreStorage Cores { get; }
     public KeyStore Keys { get; }
 
-    public JournalDatabase Journal { get; }
+    public Database Journal { get; }
     public CheckpointDatabase Checkpoints { get; }
     public FeedQuarantine Quarantine { get; }
     public OrganizationList Organizations { get; }

@@ -11,7 +11,7 @@ namespace Growr.Node.Running;
 /// Keeps the keys, status lists and trust of all organizations in memory, for verifying. They are read from the
 /// journal, so no entity is woken, and it does not matter on which member an organization lives. Safe for many threads.
 /// </summary>
-internal sealed class NodeIssuers(GrowrNode node, JournalDatabase database)
+internal sealed class NodeIssuers(GrowrNode node, Database database)
 {
     private readonly IssuerJournal _journal = new(database, WireSerializer.In(node.Actors));
     private readonly ConcurrentDictionary<TenantId, IssuerFacts> _facts = [];

@@ -2,7 +2,6 @@ using System.Data.Common;
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
-using Growr.Node.Clustering;
 
 namespace Growr.Node.Running;
 
@@ -12,12 +11,12 @@ namespace Growr.Node.Running;
 /// </summary>
 internal sealed class OrganizationRows : OrganizationList
 {
-    private readonly SharedDatabase _database;
+    private readonly Database _database;
     private readonly Lock _turn = new();
     private volatile Known _known = new([], 0);
 
     /// <exception cref="UserError">An organization cannot be read.</exception>
-    public OrganizationRows(SharedDatabase database)
+    public OrganizationRows(Database database)
     {
         _database = database;
         Refresh();
@@ -46,14 +45,14 @@ internal sealed class OrganizationRows : OrganizationList
     public void Refresh()
     {
         lock (_turn)
-            _known = _database.Read(connection => Newest(connection, _known));
+            _known = _database.Use(connection => Newest(connection, _known));
     }
 
     protected override void Store(Func<IReadOnlyList<Organization>, Organization?> rule)
     {
         lock (_turn)
             _known = _database.Change(
-                SharedTurn.Organizations,
+                Locks.Organizations,
                 connection =>
                 {
                     // Also when nothing is stored: a command that is sent again must see what the first one did.
@@ -72,7 +71,7 @@ internal sealed class OrganizationRows : OrganizationList
     {
         lock (_turn)
             _database.Change(
-                SharedTurn.Organizations,
+                Locks.Organizations,
                 connection =>
                 {
                     _known = Newest(connection, _known);

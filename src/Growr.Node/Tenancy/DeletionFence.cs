@@ -18,10 +18,10 @@ internal sealed class DeletionFence(TenantTables tables)
     {
         foreach (var database in tables.All)
         {
-            database.Change(connection =>
+            database.Change(Locks.Deletions, connection =>
                 connection.Run($"CREATE TABLE IF NOT EXISTS {Names} (name text PRIMARY KEY)"));
             foreach (var guard in Guards.Where(guard => database.Has(guard.Table)))
-                database.Change(connection => Install(connection, database.IsFile, guard));
+                database.Change(Locks.Deletions, connection => Install(connection, database.IsFile, guard));
         }
     }
 
@@ -31,10 +31,9 @@ internal sealed class DeletionFence(TenantTables tables)
     {
         foreach (var database in tables.All)
             foreach (var owner in owners)
-                database.Change(connection =>
+                database.Change(Locks.Deletions, connection =>
                 {
-                    if (!database.IsFile)
-                        connection.Run($"SELECT pg_advisory_xact_lock({LockSpace}, hashtext(@p1))", owner);
+                    connection.Lock(new(Locks.Closed, owner));
                     connection.Run($"INSERT INTO {Names} VALUES (@p1) ON CONFLICT DO NOTHING", owner);
                 });
     }
@@ -66,7 +65,7 @@ internal sealed class DeletionFence(TenantTables tables)
         connection.Run("SET LOCAL lock_timeout = '2s'");
         connection.Run($"""
             CREATE OR REPLACE FUNCTION {name}() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
-                PERFORM pg_advisory_xact_lock_shared({LockSpace}, hashtext({guard.Owner}));
+                PERFORM pg_advisory_xact_lock_shared({Locks.Closed}, hashtext({guard.Owner}));
                 IF {isClosed} THEN
                     {guard.Instead ?? $"RAISE check_violation USING MESSAGE = '{Message}'"};
                 END IF;
@@ -83,5 +82,4 @@ internal sealed class DeletionFence(TenantTables tables)
 
     private const string Message = "The organization was deleted.";
     private const string FindTrigger = "SELECT FROM pg_trigger WHERE tgname = @p1 AND tgrelid = to_regclass(@p2)";
-    private const int LockSpace = CheckpointDatabase.ClosedLockSpace;
 }

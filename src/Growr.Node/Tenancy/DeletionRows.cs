@@ -8,7 +8,7 @@ namespace Growr.Node.Tenancy;
 /// The table of deletions, which is made with the first one. A row is written just before its organization leaves the
 /// list of organizations, and counts only once it has.
 /// </summary>
-internal sealed class DeletionRows(SqlDatabase database)
+internal sealed class DeletionRows(Database database)
 {
     public IReadOnlyList<OrganizationDeletion> Read() =>
         database.Has(Table)
@@ -28,7 +28,7 @@ internal sealed class DeletionRows(SqlDatabase database)
         && connection.Rows($"SELECT 1 FROM {Table} WHERE tenant = @p1", _ => true, tenant.Value).Count > 0;
 
     public void Begin(TenantId tenant, IEnumerable<string> editions, DateTimeOffset now) =>
-        database.Change(connection =>
+        database.Change(Locks.Deletions, connection =>
         {
             connection.Run(
                 $"CREATE TABLE IF NOT EXISTS {Table} (tenant text PRIMARY KEY, began bigint NOT NULL, finished bigint)"
@@ -49,7 +49,7 @@ internal sealed class DeletionRows(SqlDatabase database)
         });
 
     public void Finish(TenantId tenant, DateTimeOffset now) =>
-        database.Change(connection => connection.Run(
+        database.Change(Locks.Deletions, connection => connection.Run(
             $"UPDATE {Table} SET finished = @p2 WHERE tenant = @p1 AND finished IS NULL",
             tenant.Value, now.ToUnixTimeMilliseconds()));
 

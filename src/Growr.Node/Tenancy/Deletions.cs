@@ -20,7 +20,7 @@ internal sealed class Deletions : Job<TenantId>
     private readonly JournalReader _journal;
     private readonly DeletionRows _rows;
     private readonly TenantPurge _purge;
-    private readonly SqlDatabase _accounts;
+    private readonly Database _accounts;
     private readonly ConcurrentDictionary<TenantId, bool> _deleted = [];
 
     public Deletions(GrowrNode node, NodeFolder folder, TenantTables tables, JournalReader journal)

@@ -28,7 +28,7 @@ internal sealed class RowPurge(TenantTables tables)
     }
 
     private static async Task DeleteAsync(
-        SqlDatabase database, string table, string condition, object owner, CancellationToken stop)
+        Database database, string table, string condition, object owner, CancellationToken stop)
     {
         if (!database.Has(table))
             return;
@@ -40,7 +40,7 @@ internal sealed class RowPurge(TenantTables tables)
         var some = database.IsFile
             ? $"({key}) IN (SELECT {key} {rows} LIMIT {RowsMax})"
             : $"ctid = ANY(ARRAY(SELECT ctid {rows} LIMIT {RowsMax}))";
-        while (database.Change(connection =>
+        while (database.Change(Locks.Deletions, connection =>
         {
             connection.Run($"DELETE FROM {table} WHERE {some}", owner);
             return connection.Rows($"SELECT 1 {rows} LIMIT 1", _ => true, owner).Count > 0;
@@ -49,7 +49,7 @@ internal sealed class RowPurge(TenantTables tables)
     }
 
     /// <summary>SQLite keeps earlier versions of rows in its log, and in the unused parts of pages.</summary>
-    private static async Task CleanAsync(SqlDatabase file, CancellationToken stop)
+    private static async Task CleanAsync(Database file, CancellationToken stop)
     {
         var bytes = file.Use(connection => Number(connection, "page_count") * Number(connection, "page_size"));
         if (bytes <= VacuumBytesMax)

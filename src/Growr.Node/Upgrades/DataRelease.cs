@@ -17,7 +17,7 @@ namespace Growr.Node.Upgrades;
 internal sealed class DataRelease
 {
     private readonly RocksCoreStorage _folder;
-    private readonly SharedDatabase? _database;
+    private readonly Database? _database;
     private readonly MemberSettings? _member;
     private readonly Lock _turn = new();
     private volatile Version _oldest;
@@ -27,7 +27,7 @@ internal sealed class DataRelease
     /// <exception cref="UserError">This program may not run on the data, or not beside the other members.</exception>
     public DataRelease(RocksCoreStorage folder, string? database, MemberSettings? member)
     {
-        (_folder, _database, _member) = (folder, database is null ? null : new SharedDatabase(database), member);
+        (_folder, _database, _member) = (folder, database is null ? null : new PostgresDatabase(database), member);
         _oldest = folder.OldestRelease ?? Releases.First;
         RequireReadable(_oldest);
         if (database is null)
@@ -106,7 +106,7 @@ internal sealed class DataRelease
         {
             var (oldest, behind) = _database is null
                 ? (Max(_oldest, needed), null)
-                : _database.Change(SharedTurn.Release,
+                : _database.Change(Locks.Release,
                     connection => ReleaseRow.Raise(connection, needed, waitsForMembers));
             _folder.RequireRelease(oldest);
             _oldest = oldest;

@@ -18,8 +18,7 @@ internal static class ReleaseRow
     {
         try
         {
-            using var connection = new NpgsqlConnection($"{database};Pooling=false");
-            connection.Open();
+            using var connection = new PostgresDatabase(database, DatabaseOptions.Unpooled).Open();
             return (Read(connection), Members(connection));
         }
         catch (NpgsqlException fault)

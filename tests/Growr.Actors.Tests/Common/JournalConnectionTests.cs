@@ -11,7 +11,7 @@ public sealed class JournalConnectionTests
     public void Who_reads_in_a_transaction_does_not_wait_for_who_writes()
     {
         using var folder = new TempFolder();
-        var file = SqlJournal.Open(Path.Combine(folder.Path, "journal.db")) + ";Default Timeout=1;Pooling=False";
+        var file = SqliteDatabase.Create(Path.Combine(folder.Path, "journal.db")).ConnectionString + ";Default Timeout=1;Pooling=False";
         using var writer = new SqliteConnection(file);
         writer.Open();
         Execute(writer, "CREATE TABLE events (number INTEGER); INSERT INTO events VALUES (1)");

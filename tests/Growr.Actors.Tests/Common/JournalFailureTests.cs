@@ -71,7 +71,7 @@ public sealed class JournalFailureTests : IDisposable
 
     private void Execute(string sql)
     {
-        using var connection = new SqliteConnection(SqlJournal.Open(_folder.File("journal.db")));
+        using var connection = new SqliteConnection(SqliteDatabase.Create(_folder.File("journal.db")).ConnectionString);
         connection.Open();
         using var command = connection.CreateCommand();
         command.CommandText = sql;

@@ -14,7 +14,7 @@ public sealed class JournalQueueTests : IDisposable
 
     public JournalQueueTests()
     {
-        _file = SqlJournal.Open(_folder.File("journal.db")) + ";Pooling=False";
+        _file = SqliteDatabase.Create(_folder.File("journal.db")).ConnectionString + ";Pooling=False";
         Execute("""
             CREATE TABLE journal (ordering INTEGER PRIMARY KEY AUTOINCREMENT, created INTEGER, deleted INTEGER, persistence_id TEXT, sequence_number INTEGER,
               message BLOB, tags TEXT, manifest TEXT, identifier INTEGER, writer_uuid TEXT, UNIQUE (persistence_id, sequence_number))

@@ -1,7 +1,6 @@
 using Akka.Actor;
 using Akka.Hosting;
 using Growr.Actors.Common;
-using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -12,13 +11,12 @@ namespace Growr.Actors.Tests.Support;
 public sealed class TestNode : IAsyncDisposable
 {
     private readonly IHost _host;
-    private readonly string _journal;
 
-    private TestNode(IHost host, string journal) => (_host, _journal) = (host, journal);
+    private TestNode(IHost host, Database journal) => (_host, Journal) = (host, journal);
 
     public ActorSystem System => _host.Services.GetRequiredService<ActorSystem>();
 
-    public JournalDatabase Journal => JournalDatabase.Sqlite(_journal);
+    public Database Journal { get; }
 
     public IEntityRouter Router => new EntityRouter(System);
 
@@ -27,7 +25,7 @@ public sealed class TestNode : IAsyncDisposable
     /// <param name="entities">The shard regions: <c>node => node.WithEntities&lt;…&gt;(kind, clock)</c>.</param>
     public static async Task<TestNode> StartAsync(TempFolder folder, WireTypes types, Action<AkkaConfigurationBuilder> entities)
     {
-        var journal = SqlJournal.Open(folder.File("journal.db"));
+        var journal = SqliteDatabase.Create(folder.File("journal.db"));
         var app = Microsoft.Extensions.Hosting.Host.CreateEmptyApplicationBuilder(null);
         app.Logging.ClearProviders();
         app.Services.AddAkka(ClusterHosting.SystemName, akka => entities(akka
@@ -42,11 +40,8 @@ public sealed class TestNode : IAsyncDisposable
     /// <summary>Changes the tables of the journal behind its back.</summary>
     public void Change(string statement)
     {
-        using var connection = new SqliteConnection(_journal);
-        connection.Open();
-        using var command = connection.CreateCommand();
-        command.CommandText = statement;
-        command.ExecuteNonQuery();
+        using var connection = Journal.Open();
+        connection.Run(statement);
     }
 
     /// <summary>Sends and waits for the one answer.</summary>
@@ -56,7 +51,6 @@ public sealed class TestNode : IAsyncDisposable
     {
         await _host.StopAsync();
         _host.Dispose();
-        using var connection = new SqliteConnection(_journal);
-        SqliteConnection.ClearPool(connection);
+        Journal.Dispose();
     }
 }

@@ -10,8 +10,8 @@ internal sealed class TestCheckpoints(string? server = null) : IDisposable
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("growr-checkpoints-");
 
     public CheckpointDatabase Database => field ??= new(server is null
-        ? JournalDatabase.Sqlite($"Data Source={Path.Combine(_folder.FullName, "journal.db")}")
-        : JournalDatabase.PostgreSql(server));
+        ? new SqliteDatabase(Path.Combine(_folder.FullName, "journal.db"))
+        : new PostgresDatabase(server));
 
     public void Dispose()
     {

@@ -11,18 +11,18 @@ public sealed record JournalMark(long Offset, string Hash)
     public static readonly JournalMark Start = new(0, "");
 
     /// <summary>The event at an offset; <see cref="Start"/> if there is none.</summary>
-    public static JournalMark At(JournalDatabase journal, long offset) =>
+    public static JournalMark At(Database journal, long offset) =>
         offset == 0 ? Start : Find(journal, "ordering = @p1", offset);
 
     /// <summary>An event of an entity; <see cref="Start"/> if there is none.</summary>
-    public static JournalMark Of(JournalDatabase journal, string entity, long seq) =>
+    public static JournalMark Of(Database journal, string entity, long seq) =>
         Find(journal, "persistence_id = @p1 AND sequence_number = @p2", entity, seq);
 
-    public bool Fits(JournalDatabase journal) => At(journal, Offset) == this;
+    public bool Fits(Database journal) => At(journal, Offset) == this;
 
-    private static JournalMark Find(JournalDatabase journal, string condition, params ReadOnlySpan<object> values)
+    private static JournalMark Find(Database journal, string condition, params ReadOnlySpan<object> values)
     {
-        using var connection = journal.OpenForReading();
+        using var connection = journal.Open();
         return !connection.Has("journal") ? Start : connection.Rows(
             $"SELECT ordering, message FROM journal WHERE {condition}",
             row => new JournalMark(row.GetInt64(0), Convert.ToHexStringLower(SHA256.HashData((byte[])row.GetValue(1)))),

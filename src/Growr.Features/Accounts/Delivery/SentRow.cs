@@ -1,5 +1,4 @@
 using System.Text.Json.Serialization;
-using Growr.Features.Core.Store;
 
 namespace Growr.Features.Accounts.Delivery;
 

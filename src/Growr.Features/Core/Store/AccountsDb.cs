@@ -44,13 +44,13 @@ internal sealed class AccountsDb(DbContextOptions<AccountsDb> options) : DbConte
     }
 
     /// <summary>Stores all changes or none.</summary>
-    /// <param name="holder">The process that may write, as <see cref="JournalDatabase.HolderQuery"/> has it; null where there is one process only.</param>
+    /// <param name="holder">The process that may write, as <see cref="PostgresDatabase.HolderQuery"/> has it; null where there is one process only.</param>
     /// <param name="fence">For a member of a cluster.</param>
     /// <exception cref="StorageException">The commit failed: nobody knows whether they are stored.</exception>
     public async Task StoreAsync(string? holder, SealingFence? fence)
     {
         await using var transaction = await Database.BeginTransactionAsync();
-        if (holder is not null && (await Database.SqlQueryRaw<string>(JournalDatabase.HolderQuery).ToListAsync()).SingleOrDefault() != holder)
+        if (holder is not null && (await Database.SqlQueryRaw<string>(PostgresDatabase.HolderQuery).ToListAsync()).SingleOrDefault() != holder)
             throw new StorageException(new InvalidOperationException("Another process has taken the database."));
         if (fence is not null)
         {

@@ -1,16 +1,12 @@
 using System.Collections.Concurrent;
 using System.Data;
 using System.Data.Common;
-using System.Diagnostics;
 using System.Security.Cryptography;
-using Growr.Node.Clustering;
 using Growr.Node.Hosting;
 using Growr.Node.Storage;
 using Growr.Node.Tenancy;
-using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Infrastructure;
-using Npgsql;
 
 namespace Growr.Features.Core.Store;
 
@@ -21,28 +17,22 @@ namespace Growr.Features.Core.Store;
 /// </summary>
 internal sealed class AccountsStore : IDisposable
 {
-    private readonly string? _file;
-    private readonly string? _holder;
+    private readonly Database _database;
     private readonly SealingFence? _fence;
     private readonly PooledDbContextFactory<AccountsDb> _contexts;
-    private readonly IPlainTables _plain;
     private readonly AccountsWriter _writer;
     private readonly SemaphoreSlim _losers = new(1);
     private readonly ConcurrentDictionary<TaskCompletionSource, bool> _running = new();
 
-    internal AccountsStore(string? file, DbContextOptions<AccountsDb> options, string? holder = null,
-        SealingFence? fence = null, IPlainTables? plain = null)
+    internal AccountsStore(Database database, DbContextOptions<AccountsDb> options, SealingFence? fence = null)
     {
-        (_file, _holder, _fence) = (file, holder, fence);
+        (_database, _fence) = (database, fence);
         _contexts = new PooledDbContextFactory<AccountsDb>(options);
-        _plain = plain ?? new SqliteTables(RelationalOptionsExtension.Extract(options).ConnectionString!);
-        _writer = new AccountsWriter(new AccountsDb(options), _plain);
+        _writer = new AccountsWriter(new AccountsDb(options), database);
     }
 
-    private string? Server { get; init; }
-
     /// <summary>Whether other processes change the same tables.</summary>
-    public bool IsShared => _fence is not null && _holder is null;
+    public bool IsShared => _fence is not null && _database.Holder is null;
 
     /// <summary>The store in a file or a database; <see cref="MigrateAsync"/> comes before its first use.</summary>
     /// <param name="features">Whose tables it has.</param>
@@ -54,10 +44,11 @@ internal sealed class AccountsStore : IDisposable
     public static AccountsStore Of(NodeFeatures features,
         string folder, string? database = null, string? holder = null, SealingFence? fence = null)
     {
-        var file = database is null ? $"{SqlJournal.Open(Path.Combine(folder, TenantTables.AccountsFile))};Default Timeout={BusySecondsMax}" : null;
-        var options = database is null ? AccountsDb.Sqlite(features, file!) : AccountsDb.PostgreSql(features, database);
-        var plain = database is null ? null : new PostgresTables(database, holder);
-        return new AccountsStore(file, options, holder, fence, plain) { Server = database };
+        if (database is not null)
+            return new(new PostgresDatabase(database, new() { Holder = holder }),
+                AccountsDb.PostgreSql(features, database), fence);
+        var file = SqliteDatabase.Create(Path.Combine(folder, TenantTables.AccountsFile), OfFile);
+        return new(file, AccountsDb.Sqlite(features, file.ConnectionString), fence);
     }
 
     /// <summary>Makes the tables, or brings them to the form of this version.</summary>
@@ -67,23 +58,9 @@ internal sealed class AccountsStore : IDisposable
         if (!(await db.Database.GetPendingMigrationsAsync()).Any()) return;
         // EF Core locks a file by a row in this table, waits for it without a limit, and leaves it behind when the
         // process is killed. The data folder has one process, so a lock that is there now belongs to a dead one.
-        if (_file is not null) await db.Database.ExecuteSqlRawAsync("DROP TABLE IF EXISTS \"__EFMigrationsLock\"");
-        await using var turn = Server is null ? null : await TurnAsync(Server);
+        if (_database.IsFile) await db.Database.ExecuteSqlRawAsync("DROP TABLE IF EXISTS \"__EFMigrationsLock\"");
+        await using var turn = _database is PostgresDatabase server ? await server.HoldAsync(Locks.Tables) : null;
         await db.Database.MigrateAsync();
-    }
-
-    /// <summary>Waits until no other process brings the tables to their form.</summary>
-    /// <returns>Ends the turn when it is disposed.</returns>
-    private static async Task<NpgsqlConnection> TurnAsync(string database)
-    {
-        // From a pool it would come back with the lock still taken.
-        var text = new NpgsqlConnectionStringBuilder(database) { Pooling = false };
-        var connection = new NpgsqlConnection(text.ConnectionString);
-        await connection.OpenAsync();
-        var turn = $"SELECT pg_advisory_lock({SharedDatabase.LockSpace}, {(int)SharedTurn.Tables})";
-        await using var command = new NpgsqlCommand(turn, connection) { CommandTimeout = 0 };
-        await command.ExecuteNonQueryAsync();
-        return connection;
     }
 
     /// <summary>
@@ -99,11 +76,12 @@ internal sealed class AccountsStore : IDisposable
     /// <summary>Reads rows by a prepared statement, as a unit of work of its own.</summary>
     /// <exception cref="StorageException">The database cannot be read.</exception>
     public Task<List<T>> ReadAsync<T>(Sql query, Func<IDataRecord, T> read) =>
-        RunAsync(_ => _plain.ReadAsync(query, read));
+        RunAsync(_ => _database.ReadAsync(query, read));
 
     /// <summary>
     /// Stores prepared statements, all or none, in one commit with those of other callers. After a lost connection
-    /// they are sent again, so running them twice must do no harm.
+    /// they are sent again, so running them twice must do no harm. They must not write what a data key has encrypted,
+    /// since <see cref="SealingFence"/> would not see it.
     /// </summary>
     /// <exception cref="StorageException">Nobody knows whether they are stored.</exception>
     /// <exception cref="DbUpdateException">The database refuses a row, and has stored nothing.</exception>
@@ -155,23 +133,21 @@ internal sealed class AccountsStore : IDisposable
         if (_fence is not null) await ChangeAsync(db => SealingFence.RaiseAsync(db, tenant, key));
     }
 
-    private async Task<T> DoAgainAsync<T>(Func<bool, Task<T>> work)
+    private Task<T> DoAgainAsync<T>(Func<bool, Task<T>> work)
     {
-        var (conflicts, began, isReadAgain) = (0, Stopwatch.GetTimestamp(), false);
-        while (true)
+        var (conflicts, isReadAgain) = (0, false);
+        return Database.RetryAsync(async () =>
         {
-            try { return await work(conflicts > 0); }
-            catch (Exception fault) when (StorageFaults.Of(fault) is { } kind)
-            {
-                var isLong = Stopwatch.GetElapsedTime(began) > StorageFaults.GapMax;
-                if (kind == StorageFault.Failure || kind == StorageFault.Gap && isLong) throw new StorageException(fault);
-                if (kind == StorageFault.Conflict && ++conflicts == TriesMax) throw;
-                if (kind == StorageFault.Gap) await Task.Delay(StorageFaults.GapWait);
-            }
-            // Another member has sealed it with a new key since it was read, and destroyed the old one.
-            catch (CryptographicException) when (_fence is not null && !isReadAgain) { isReadAgain = true; }
-        }
+            while (true)
+                try { return await work(conflicts > 0); }
+                catch (Exception fault) when (IsConflict(fault) && conflicts + 1 < TriesMax) { conflicts++; }
+                // Another member has sealed it with a new key since it was read, and destroyed the old one.
+                catch (CryptographicException) when (_fence is not null && !isReadAgain) { isReadAgain = true; }
+        });
     }
+
+    private static bool IsConflict(Exception fault) =>
+        fault is DbUpdateConcurrencyException || StorageFaults.Of(fault) == StorageFault.Conflict;
 
     /// <param name="work">The unit.</param>
     /// <param name="hasLost">Whether others changed the same rows first. Then it takes its turn before it reads, so
@@ -179,7 +155,7 @@ internal sealed class AccountsStore : IDisposable
     private async Task<T> TryAsync<T>(Func<AccountsDb, Task<T>> work, bool hasLost)
     {
         await using var db = Db();
-        if (hasLost && _file is not null)
+        if (hasLost && _database.IsFile)
         {
             var redone = default(T)!;
             await _writer.DoAloneAsync(db, async () => redone = await work(db));
@@ -189,7 +165,8 @@ internal sealed class AccountsStore : IDisposable
         try
         {
             var outcome = await work(db);
-            if (db.HasChanges) await (_file is null ? db.StoreAsync(_holder, _fence) : _writer.StoreAsync(db));
+            if (db.HasChanges)
+                await (_database.IsFile ? _writer.StoreAsync(db) : db.StoreAsync(_database.Holder, _fence));
             return outcome;
         }
         finally
@@ -202,10 +179,7 @@ internal sealed class AccountsStore : IDisposable
     {
         _losers.Dispose();
         _writer.Dispose();
-        _plain.Dispose();
-        if (_file is null) return;
-        using var connection = new SqliteConnection(_file);
-        SqliteConnection.ClearPool(connection);
+        _database.Dispose();
     }
 
     internal AccountsDb Db()
@@ -218,6 +192,7 @@ internal sealed class AccountsStore : IDisposable
     // Each try loses to somebody who succeeded, and who has lost waits for a turn, so a few are enough.
     private const int TriesMax = 8;
 
-    // Another program has the file, such as a backup. As long as the journal waits.
-    private const int BusySecondsMax = 8;
+    // When another program has the file, such as a backup, it waits as long as the journal does.
+    private static readonly DatabaseOptions OfFile =
+        new() { Pooling = Pooling.Own, IdleMax = 2 * Environment.ProcessorCount + 2, TimeoutSeconds = 8 };
 }

@@ -2,6 +2,7 @@ using System.Threading.Channels;
 using Growr.Node.Storage;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Storage;
+using Database = Growr.Actors.Common.Database;
 
 namespace Growr.Features.Core.Store;
 
@@ -12,13 +13,13 @@ namespace Growr.Features.Core.Store;
 internal sealed class AccountsWriter : IDisposable
 {
     private readonly AccountsDb _db;
-    private readonly IPlainTables _plain;
+    private readonly Database _plain;
     private readonly AsyncLocal<bool> _isWriting = new();
     private readonly Channel<Job> _jobs = Channel.CreateBounded<Job>(WaitingMax);
 
     /// <param name="db">Whose connection it writes through; it ends with the writer.</param>
     /// <param name="plain">Takes plain statements.</param>
-    public AccountsWriter(AccountsDb db, IPlainTables plain)
+    public AccountsWriter(AccountsDb db, Database plain)
     {
         (_db, _plain) = (db, plain);
         _ = Task.Run(WriteAsync);

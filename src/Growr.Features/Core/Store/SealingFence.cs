@@ -1,4 +1,3 @@
-using Growr.Node.Clustering;
 using Growr.Node.Custody;
 using Microsoft.EntityFrameworkCore;
 
@@ -46,7 +45,7 @@ internal sealed class SealingFence(KeyRing ring)
     /// <summary>Lets only a key and newer ones count, as part of a unit of work.</summary>
     public static async Task RaiseAsync(AccountsDb db, TenantId tenant, string oldest)
     {
-        await db.Database.ExecuteSqlRawAsync(BeAlone);
+        await db.Database.ExecuteSqlRawAsync(Locks.Sealing.Statement);
         await db.Database.ExecuteSqlAsync(
             $"""
             INSERT INTO growr_sealing (tenant, oldest) VALUES ({tenant.Value}, {KeyRing.NumberOf(oldest)})
@@ -55,9 +54,7 @@ internal sealed class SealingFence(KeyRing ring)
         );
     }
 
-    private static readonly string Turn = $"{SharedDatabase.LockSpace}, {(int)SharedTurn.Sealing}";
-    private static readonly string Share = $"SELECT pg_advisory_xact_lock_shared({Turn})";
-    private static readonly string BeAlone = $"SELECT pg_advisory_xact_lock({Turn})";
+    private static readonly string Share = (Locks.Sealing with { IsShared = true }).Statement;
 
     private sealed record Floor(string Tenant, int Oldest);
 }

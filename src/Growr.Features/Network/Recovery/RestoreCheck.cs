@@ -30,7 +30,7 @@ internal sealed class RestoreCheck(
     public override async Task<Next> RunAsync(string witness, CancellationToken stop)
     {
         if (!Node.IsRestored) return Next.Done;
-        if (Node.Homes is not null) SharedPause.Renew(new SharedDatabase(Node.Settings.Database!));
+        if (Node.Homes is not null) SharedPause.Renew(new PostgresDatabase(Node.Settings.Database!));
         if (_loss is null && !_answered.ContainsKey(witness) && await TryAskAsync(witness, stop))
             _answered[witness] = true;
         var isLate = Clock.GetElapsedTime(_beganAt) >= Node.Settings.PauseAfterRestore;

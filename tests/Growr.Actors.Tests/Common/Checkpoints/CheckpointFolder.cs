@@ -2,7 +2,6 @@ using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Common.Checkpoints;
 using Growr.Actors.Tests.Support;
-using Microsoft.Data.Sqlite;
 
 namespace Growr.Actors.Tests.Common.Checkpoints;
 
@@ -11,7 +10,7 @@ internal sealed class CheckpointFolder : IDisposable
 {
     public CheckpointFolder(IEnumerable<JournalEntry> entries)
     {
-        Journal = JournalDatabase.Sqlite(SqlJournal.Open(Folder.File("journal.db")));
+        Journal = SqliteDatabase.Create(Folder.File("journal.db"));
         Database = new CheckpointDatabase(Journal);
         using var connection = Journal.OpenForWriting();
         using var transaction = connection.BeginTransaction();
@@ -30,7 +29,7 @@ internal sealed class CheckpointFolder : IDisposable
     }
 
     public TempFolder Folder { get; } = new();
-    public JournalDatabase Journal { get; }
+    public Database Journal { get; }
     public CheckpointDatabase Database { get; private set; }
 
     /// <summary>As after a start: with nothing in memory.</summary>
@@ -60,7 +59,7 @@ internal sealed class CheckpointFolder : IDisposable
     public void Dispose()
     {
         Database.Dispose();
-        using (var connection = new SqliteConnection(Journal.ConnectionString)) SqliteConnection.ClearPool(connection);
+        Journal.Dispose();
         Folder.Dispose();
     }
 }

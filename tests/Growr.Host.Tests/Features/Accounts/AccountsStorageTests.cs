@@ -1,7 +1,6 @@
 using System.Data.Common;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
-using Growr.Host.Run;
 using Growr.Host.Tests.Support;
 using Growr.Node.Storage;
 using Microsoft.Data.Sqlite;
@@ -29,12 +28,8 @@ public sealed class AccountsStorageTests(PostgresServer server)
     {
         using var folder = new TestFolder();
         (await TestStore.OpenAsync(folder.Path)).Dispose();
-        var (file, disk) = ($"Data Source={Path.Combine(folder.Path, "accounts.db")}", new Disk());
-        using var store = new AccountsStore(
-            file,
-            new DbContextOptionsBuilder<AccountsDb>(AccountsDb.Sqlite(Composition.Features, file)).AddInterceptors(disk)
-                .Options
-        );
+        var disk = new Disk();
+        using var store = TestStore.OfFile(folder.Path, disk);
         await AddAsync(store);
         disk.IsFull = true;
         var full = await Assert.ThrowsAsync<StorageException>(() =>

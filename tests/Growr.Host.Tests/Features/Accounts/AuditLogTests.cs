@@ -51,9 +51,8 @@ public sealed class AuditLogTests
         using var folder = new TestFolder();
         using var keys = KeyStore.Open(folder.Path, mayCreate: true);
         (await TestStore.OpenAsync(folder.Path)).Dispose();
-        var file = $"Data Source={Path.Combine(folder.Path, "accounts.db")}";
-        var faults = new Faults(new SqliteTables(file));
-        using var store = new AccountsStore(file, AccountsDb.Sqlite(Composition.Features, file), plain: faults);
+        var faults = new Faults(Path.Combine(folder.Path, "accounts.db"));
+        using var store = new AccountsStore(faults, AccountsDb.Sqlite(Composition.Features, faults.ConnectionString));
         await using var log = new AuditLog(store, new AccountKeys(keys, new KeyRing(keys, Path.Combine(folder.Path, "keyring.json"))), TimeProvider.System);
         foreach (var fault in (Exception[])[new TimeoutException(), new IOException(), new OperationCanceledException(), new FormatException()])
         {
@@ -65,20 +64,15 @@ public sealed class AuditLogTests
         Assert.Single(await log.ReadAsync(Coop, 0, 10));
     }
 
-    private sealed class Faults(IPlainTables tables) : IPlainTables
+    private sealed class Faults(string path) : SqliteDatabase(path)
     {
         public Exception? Next { get; set; }
 
-        public Task<List<T>> ReadAsync<T>(Sql query, Func<System.Data.IDataRecord, T> read) =>
-            tables.ReadAsync(query, read);
-
-        public void Dispose() => tables.Dispose();
-
-        public Task WriteAsync(IEnumerable<Sql> statements)
+        public override Task WriteAsync(IEnumerable<Sql> statements)
         {
             var fault = Next;
             Next = null;
-            return fault is null ? tables.WriteAsync(statements) : throw fault;
+            return fault is null ? base.WriteAsync(statements) : throw fault;
         }
     }
 

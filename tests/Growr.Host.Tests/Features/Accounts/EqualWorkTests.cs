@@ -11,7 +11,6 @@ using Growr.Host.Tests.Features.Accounts.Delivery;
 using Growr.Host.Tests.Support;
 using Growr.Node.Custody;
 using Growr.Node.Running;
-using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 using Microsoft.Extensions.Logging.Abstractions;
 
@@ -42,8 +41,7 @@ public sealed class EqualWorkTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         (await TestStore.OpenAsync(_folder.Path)).Dispose();
-        var file = $"Data Source={Path.Combine(_folder.Path, "accounts.db")}";
-        _store = new AccountsStore(file, new DbContextOptionsBuilder<AccountsDb>(AccountsDb.Sqlite(Composition.Features, file)).AddInterceptors(_statements).Options);
+        _store = TestStore.OfFile(_folder.Path, _statements);
         _keys = KeyStore.Open(_folder.Path, mayCreate: true);
         var (keys, clock, codes) = (_accountKeys = new AccountKeys(_keys, new KeyRing(_keys, Path.Combine(_folder.Path, "keyring.json"))), TimeProvider.System, _codes = new OneTimeCodes(new TenantKeys(_keys), "invitation"));
         var (doors, commands) = (new AttemptLimits(_store, clock), new DoneCommands(keys, clock));

@@ -18,7 +18,7 @@ internal sealed class BookMember : IDisposable
     /// <summary>A book of an organization "kisumu" that everybody may read.</summary>
     public static readonly string Book = BookCores.NameOf(new TenantId("kisumu"), AllBooks.Kinds[^1]);
 
-    private readonly JournalDatabase _database;
+    private readonly Database _database;
     private readonly HomeFence _homes;
     private readonly string _folder;
     private ActorSystem? _system;
@@ -29,7 +29,7 @@ internal sealed class BookMember : IDisposable
     public BookMember(string name, string database, string folder)
     {
         _folder = Path.Combine(folder, name);
-        _database = JournalDatabase.PostgreSql(database);
+        _database = new PostgresDatabase(database);
         _homes = new HomeFence(name, () => true);
         using (var connection = _database.OpenForWriting())
         {

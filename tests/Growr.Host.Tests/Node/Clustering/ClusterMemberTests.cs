@@ -40,7 +40,7 @@ public sealed class ClusterMemberTests(PostgresServer server)
                     Task.Run(() =>
                     {
                         using var claim = DatabaseClaim.Take(database, "key", isMember: true);
-                        var journal = JournalDatabase.PostgreSql(database);
+                        var journal = new PostgresDatabase(database);
                         MemberHomes.MakeTables(journal);
                     })
                 )
@@ -54,7 +54,7 @@ public sealed class ClusterMemberTests(PostgresServer server)
         await using var kisumu = await TestMember.StartAsync(database, "kisumu");
         await using var busia = await TestMember.StartAsync(database, "busia");
         var (first, second) = (kisumu.Cluster.SelfUniqueAddress.Uid, busia.Cluster.SelfUniqueAddress.Uid);
-        await using var connection = JournalDatabase.PostgreSql(database).OpenForWriting();
+        await using var connection = new PostgresDatabase(database).OpenForWriting();
         Assert.True(MemberRows.TryExpel(connection, first, second));
         Assert.False(MemberRows.TryExpel(connection, second, first));
         var told = await Assert.ThrowsAsync<UserError>(() => busia.Member.Ended.WaitAsync(TimeSpan.FromMinutes(1)));
@@ -69,7 +69,7 @@ public sealed class ClusterMemberTests(PostgresServer server)
         await using var kisumu = await TestMember.StartAsync(database, "kisumu");
         await using var busia = await TestMember.StartAsync(database, "busia");
         var process = busia.Cluster.SelfUniqueAddress.Uid;
-        await using var connection = JournalDatabase.PostgreSql(database).OpenForWriting();
+        await using var connection = new PostgresDatabase(database).OpenForWriting();
         await busia.KillAsync();
         await Wait.UntilAsync(() => MemberRows.IsExpelled(connection, process));
         Assert.False(MemberRows.IsExpelled(connection, kisumu.Cluster.SelfUniqueAddress.Uid));

@@ -37,7 +37,7 @@ public sealed class FirstMemberTests(PostgresServer server) : IDisposable
             await growr.SignalAsync("KILL");
         }
         File.Delete(pipe);
-        Assert.False(SharedTables.AreIn(new SharedDatabase(database)));
+        Assert.False(SharedTables.AreIn(new PostgresDatabase(database)));
         await using (var node = await StartAsync("data", database))
             AssertWhole(node, box);
         await using (var member = await StartAsync("data", database, "kisumu"))
@@ -104,7 +104,7 @@ public sealed class FirstMemberTests(PostgresServer server) : IDisposable
         Assert.True(key!.TryOpen("place", box, out _));
     }
 
-    private static bool HasKeys(string database) => new SharedDatabase(database).Read(connection =>
+    private static bool HasKeys(string database) => new PostgresDatabase(database).Use(connection =>
         connection.Rows("SELECT to_regclass(@p1) IS NOT NULL", row => row.GetBoolean(0), CustodyRows.TableName)[0]);
 
     private static Organization Ahero() => new()

@@ -107,7 +107,7 @@ public sealed class FormerFilesTests : IAsyncDisposable
         AssertAll(database, keys);
     }
 
-    private void AssertAll(SharedDatabase database, SharedDatabase keys)
+    private void AssertAll(Database database, Database keys)
     {
         Assert.Equal(["Ahero", "Bomet"], new OrganizationRows(database).Read().Select(one => one.Name));
         Assert.Equal(["lender"], new DocumentRows(database).Find(Coop, _document.Hash)!.Signatures);
@@ -115,10 +115,10 @@ public sealed class FormerFilesTests : IAsyncDisposable
         Assert.True(key!.TryOpen("place", _box, out _));
     }
 
-    private async Task<(SharedDatabase Data, SharedDatabase Keys)> NewAsync(bool hasKeysApart)
+    private async Task<(Database Data, Database Keys)> NewAsync(bool hasKeysApart)
     {
-        var database = new SharedDatabase(await _server.NewDatabaseAsync());
-        return (database, hasKeysApart ? new SharedDatabase(await _server.NewDatabaseAsync()) : database);
+        var database = new PostgresDatabase(await _server.NewDatabaseAsync());
+        return (database, hasKeysApart ? new PostgresDatabase(await _server.NewDatabaseAsync()) : database);
     }
 
     private string In(string name) => Path.Combine(_folder.Path, name);

@@ -81,11 +81,11 @@ public sealed class HomeFenceTests(PostgresServer server)
     [Fact]
     public async Task A_member_that_froze_in_the_middle_of_a_write_is_waited_for_two_seconds_and_stores_nothing()
     {
-        var database = JournalDatabase.PostgreSql(await NewDatabaseAsync());
+        var database = new PostgresDatabase(await NewDatabaseAsync());
         await using var former = (NpgsqlConnection)database.OpenForWriting();
         await using var next = await ConnectAsync(database.ConnectionString);
         var (kisumu, busia) = (Member("kisumu"), Member("busia"));
-        HomeFence.Guard(former);
+        former.Run(HomeFence.Guard);
         kisumu.Take(former, [Slot]);
         await using var writing = await former.BeginTransactionAsync();
         kisumu.Enter(former, [Slot]);

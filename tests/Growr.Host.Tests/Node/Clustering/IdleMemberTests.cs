@@ -1,6 +1,5 @@
 using Growr.Actors.Common;
 using Growr.Host.Tests.Support;
-using Growr.Node.Clustering;
 
 namespace Growr.Host.Tests.Node.Clustering;
 
@@ -15,7 +14,7 @@ public sealed class IdleMemberTests(PostgresServer server)
         var (first, count) = (node.Organizations.Single(), Depth.Pick(200, 200, 1_000));
         foreach (var name in Enumerable.Range(1, count - 1).Select(number => $"coop-{number}"))
             await node.AddOrganizationAsync(first with { Id = new TenantId(name), Name = name });
-        var database = new SharedDatabase(cluster.Database);
+        var database = new PostgresDatabase(cluster.Database);
         database.Change(connection => connection.Run("CREATE EXTENSION pg_stat_statements"));
         await Parallel.ForEachAsync(node.Organizations, async (one, _) => await node.Homes!.FindAsync(one.Id));
 
@@ -28,7 +27,7 @@ public sealed class IdleMemberTests(PostgresServer server)
         });
         Assert.Equal(count, node.OrganizationsHere.Count());
 
-        long Statements() => database.Read(connection => connection.Rows(Count, row => row.GetInt64(0))[0]);
+        long Statements() => database.Use(connection => connection.Rows(Count, row => row.GetInt64(0))[0]);
     }
 
     // Longer than the pause between two looks for news.

@@ -117,7 +117,7 @@ internal sealed class MemberGroup : IAsyncDisposable
     /// <returns>The first value of the result; null without one.</returns>
     public object? Sql(string statement)
     {
-        using var connection = JournalDatabase.PostgreSql(Database).OpenForWriting();
+        using var connection = new PostgresDatabase(Database).OpenForWriting();
         return connection.Rows(statement, row => row.GetValue(0)).FirstOrDefault();
     }
 

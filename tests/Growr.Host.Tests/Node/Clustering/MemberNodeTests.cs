@@ -89,7 +89,7 @@ public sealed class MemberNodeTests(PostgresServer server) : IAsyncDisposable
         await CreateProjectAsync(node, tenant);
         Assert.Null(await node.Projects.Find(tenant, new ProjectKey("goats")));
         var moved = node.Homes!.NextMove(tenant);
-        await using (var other = JournalDatabase.PostgreSql(_database).OpenForWriting())
+        await using (var other = new PostgresDatabase(_database).OpenForWriting())
         {
             other.Run(
                 """
@@ -152,7 +152,7 @@ public sealed class MemberNodeTests(PostgresServer server) : IAsyncDisposable
         await EndAsync(home);
         await HomeAsync(next, tenant);
         await TestCluster.UntilAsync(async () => await next.Dates.OfAsync(tenant) >= today);
-        var events = new JournalReader(next.Actors, JournalDatabase.PostgreSql(_database)).Read(tenant, 0, 100);
+        var events = new JournalReader(next.Actors, new PostgresDatabase(_database)).Read(tenant, 0, 100);
         Assert.Equal(1 + 3, events.Count(one => one.Entity == BusinessDay.IdOf(tenant)));
     }
 

@@ -52,7 +52,7 @@ public sealed class MemberRoleTests(PostgresServer server)
             Line(await client.DataAsync("{ clusterMembers { roles peerAddress } }"))
         );
         // A member that announces books must notice, too, that it is to end.
-        new SharedDatabase(cluster.Database).Change(connection => MemberRows.AskToLeave(connection, "peers"));
+        new PostgresDatabase(cluster.Database).Change(connection => MemberRows.AskToLeave(connection, "peers"));
         await AnnouncementReport
             .TellAsync(peers.Node, new Output(TextWriter.Null, TextWriter.Null, false), peers.Node.Stopping)
             .WaitAsync(TimeSpan.FromMinutes(1));

@@ -9,7 +9,7 @@ public sealed class MissedNewsTests(PostgresServer server)
     [Fact, Requires(Need.PostgreSql)]
     public async Task An_event_that_is_committed_after_later_ones_is_found_once()
     {
-        var database = new SharedDatabase(await server.NewDatabaseAsync());
+        var database = new PostgresDatabase(await server.NewDatabaseAsync());
         var missed = new MissedNews(database, newest: 0, TimeProvider.System);
         Assert.Empty(missed.Look());
         Run("CREATE TABLE journal (ordering bigint, persistence_id varchar(255))");

@@ -8,7 +8,6 @@ using Growr.Host.Tests.Features.Tenancy;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using Growr.Hypercore.Crypto;
-using Growr.Node.Clustering;
 using Growr.Node.Running;
 using Growr.Web.Http;
 
@@ -92,7 +91,7 @@ public sealed class OldDatabaseTests(PostgresServer server)
         await cluster.EndAsync(member);
         using var left = RocksCoreStorage.Open(Path.Combine(former.DataFolder, NodeFolder.CoresName));
         Assert.Empty(left.Keys);
-        Assert.Empty(new SharedDatabase(old).Read(connection => connection.Rows("TABLE book_commit", _ => true)));
+        Assert.Empty(new PostgresDatabase(old).Use(connection => connection.Rows("TABLE book_commit", _ => true)));
 
         List<CoreKey> KeysOf(GrowrNode node) => [.. node.BooksOf(tenant).Handles.Select(book => book.Key)];
     }

@@ -1,7 +1,6 @@
 using Growr.Actors.Common;
 using Growr.Host.Tests.Features.Documents;
 using Growr.Host.Tests.Support;
-using Growr.Node.Clustering;
 using Growr.Node.Documents;
 using Npgsql;
 
@@ -18,8 +17,8 @@ public sealed class SharedDocumentTests(PostgresServer server)
     public async Task Every_signature_is_kept_also_when_two_members_add_theirs_at_the_same_moment()
     {
         var database = await NewDatabaseAsync();
-        var kisumu = new DocumentRows(new SharedDatabase(database));
-        var busia = new DocumentRows(new SharedDatabase(database));
+        var kisumu = new DocumentRows(new PostgresDatabase(database));
+        var busia = new DocumentRows(new PostgresDatabase(database));
         busia.Add(Tenant, _document.Hash, "too early");
         Parallel.Invoke(
             () => kisumu.Keep(Tenant, _document, () => ["lender"]),
@@ -38,9 +37,9 @@ public sealed class SharedDocumentTests(PostgresServer server)
     public async Task A_damaged_row_is_not_passed_off_as_what_was_signed()
     {
         var database = await NewDatabaseAsync();
-        var documents = new DocumentRows(new SharedDatabase(database));
+        var documents = new DocumentRows(new PostgresDatabase(database));
         documents.Keep(Tenant, _document, () => []);
-        new SharedDatabase(database).Change(connection =>
+        new PostgresDatabase(database).Change(connection =>
             connection.Run("UPDATE growr_document SET content = '\\x00'"));
         var damaged = Assert.Throws<InvalidDataException>(() => documents.Find(Tenant, _document.Hash));
         Assert.Equal($"The document {_document.Hash} of ahero in the database is damaged.", damaged.Message);

@@ -101,7 +101,7 @@ public sealed class SharedKeysTests(PostgresServer server)
         busia.Persons.Destroy(Coop, Amina, box.KeyId);
         Assert.Null(kisumu.Persons.Find(Coop, Amina, box.KeyId));
         Assert.True(await HasInFileAsync(database, box.KeyId));
-        var custody = new CustodyRows(new SharedDatabase(database));
+        var custody = new CustodyRows(new PostgresDatabase(database));
         await using (var reader = new NpgsqlConnection(database))
         {
             await reader.OpenAsync(TestContext.Current.CancellationToken);

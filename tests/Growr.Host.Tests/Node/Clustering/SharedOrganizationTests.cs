@@ -1,7 +1,6 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Host.Tests.Support;
-using Growr.Node.Clustering;
 using Growr.Node.Running;
 using Npgsql;
 
@@ -56,7 +55,7 @@ public sealed class SharedOrganizationTests(PostgresServer server)
         var (kisumu, busia) = await TwoAsync();
         kisumu.Add(Named("a", "Ahero"));
         _database.Change(
-            SharedTurn.Organizations,
+            Locks.Organizations,
             connection =>
             {
                 connection.Run("UPDATE growr_organization SET version = 9, content = '{\"motto\":1}'");
@@ -68,7 +67,7 @@ public sealed class SharedOrganizationTests(PostgresServer server)
         Assert.Contains("use that release for all members", told.Message, StringComparison.Ordinal);
     }
 
-    private SharedDatabase _database = null!;
+    private Database _database = null!;
 
     private async Task<(OrganizationRows Kisumu, OrganizationRows Busia)> TwoAsync()
     {
@@ -78,8 +77,8 @@ public sealed class SharedOrganizationTests(PostgresServer server)
             await connection.OpenAsync();
             OrganizationRows.MakeTable(connection, []);
         }
-        _database = new SharedDatabase(database);
-        return (new OrganizationRows(_database), new OrganizationRows(new SharedDatabase(database)));
+        _database = new PostgresDatabase(database);
+        return (new OrganizationRows(_database), new OrganizationRows(new PostgresDatabase(database)));
     }
 
     private static bool IsTaken(Action add)

@@ -2,7 +2,6 @@ using Growr.Actors.Common;
 using Growr.Host.Demo;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Support;
-using Growr.Node.Clustering;
 
 namespace Growr.Host.Tests.Node.Clustering;
 
@@ -29,7 +28,7 @@ public sealed class StandbyTests
         await Wait.UntilAsync(async () => node.Serves(tenant) && await node.Readiness.FindSilentAsync() is null);
         await admin.DataAsync(Create, Goats);
 
-        void WaitFor(string standby) => new SharedDatabase(cluster.Database).Read(connection =>
+        void WaitFor(string standby) => new PostgresDatabase(cluster.Database).Use(connection =>
         {
             connection.Run($"ALTER SYSTEM SET synchronous_standby_names = '{standby}'");
             return connection.Rows("SELECT pg_reload_conf()", _ => true);

@@ -25,7 +25,7 @@ public sealed class StartCheckTests(PostgresServer server)
         var wrong = await Assert.ThrowsAsync<UserError>(() => CheckAsync(database, _own, ahead));
         Assert.Contains("ahead of that of the database", wrong.Message);
         const string Tables = "SELECT tablename FROM pg_tables WHERE schemaname = 'public'";
-        Assert.Empty(new SharedDatabase(database).Read(all => all.Rows(Tables, row => row.GetString(0))));
+        Assert.Empty(new PostgresDatabase(database).Use(all => all.Rows(Tables, row => row.GetString(0))));
     }
 
     [Fact]

@@ -150,7 +150,7 @@ public sealed class DatabaseTests(PostgresServer server, ToldFolder told)
         await using var connection = new NpgsqlConnection($"{database};Pooling=False");
         await connection.OpenAsync(TestContext.Current.CancellationToken);
         await using (var tuned = new NpgsqlCommand($"""ALTER DATABASE "{connection.Database}" SET synchronous_commit = off""", connection)) await tuned.ExecuteNonQueryAsync(TestContext.Current.CancellationToken);
-        await using var writer = JournalDatabase.PostgreSql(database).OpenForWriting();
+        await using var writer = new PostgresDatabase(database).OpenForWriting();
         await using var asked = writer.CreateCommand();
         asked.CommandText = "SHOW synchronous_commit";
         Assert.Equal("on", await asked.ExecuteScalarAsync(TestContext.Current.CancellationToken));

@@ -47,5 +47,5 @@ public sealed class ProjectCapitalTests(ToldFolder told)
     }
 
     private static CheckpointDatabase In(TestFolder folder) =>
-        new(JournalDatabase.Sqlite($"Data Source={Path.Combine(folder.Path, "journal.db")}"));
+        new(new SqliteDatabase(Path.Combine(folder.Path, "journal.db")));
 }

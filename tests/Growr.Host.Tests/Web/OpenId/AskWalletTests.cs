@@ -7,11 +7,10 @@ using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.OpenId;
 using Growr.Features.Accounts;
 using Growr.Features.Core;
-using Growr.Features.Core.Store;
 using Growr.Features.Credentials;
 using Growr.Features.Loans;
 using Growr.Features.OpenId;
-using Growr.Host.Run;
+using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using Growr.Node.Storage;
 
@@ -154,8 +153,7 @@ public sealed class AskWalletTests(ApiNode node)
         using var wallet = new TestWallet(node, 20);
         var borrower = await node.MemberAsync("BORROWER", "+254731000021");
         var (tenant, by) = (new TenantId(node.Organization), new ActorId((await borrower.DataAsync("{ me { id } }")).GetProperty("me").GetProperty("id").GetString()!));
-        using var gone =
-            new AccountsStore(null, AccountsDb.Sqlite(Composition.Features, "Data Source=/nowhere/accounts.db"));
+        using var gone = TestStore.OfFile("/nowhere");
         var desk = new WalletDesk(node.Node, new IdentityNotes(node.Node, new Identities(gone, new AccountKeys(node.Node.Keys, node.Node.PersonKeys.Ring))), "https://localhost");
         var project = (await node.Node.Projects.Find(tenant, new ProjectKey(await ProjectAsync())))!;
         var (amount, today) = (Money.Parse("30000", Currency.Parse("KES")), (await node.Node.Dates.OfAsync(tenant))!.Value);

@@ -8,10 +8,8 @@ using Growr.Features.Core.Store;
 using Growr.Host.Backup;
 using Growr.Host.Run;
 using Growr.Host.Tests.Support;
-using Growr.Node.Clustering;
 using Growr.Node.Custody;
 using Growr.Node.Running;
-using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 
 namespace Growr.Host.Tests.Features.Accounts.Delivery;
@@ -79,8 +77,7 @@ internal sealed class PostedWorld : IAsyncDisposable
         var store = await TestStore.OpenAsync(folder.Path, database);
         if (interceptor is null) return new PostedWorld(folder, store, sendsMail);
         store.Dispose();
-        var file = $"Data Source={Path.Combine(folder.Path, "accounts.db")}";
-        return new PostedWorld(folder, new AccountsStore(file, new DbContextOptionsBuilder<AccountsDb>(AccountsDb.Sqlite(Composition.Features, file)).AddInterceptors(interceptor).Options), sendsMail);
+        return new PostedWorld(folder, TestStore.OfFile(folder.Path, interceptor), sendsMail);
     }
 
     /// <summary>One member of a cluster, whose shared tables are there.</summary>
@@ -89,7 +86,7 @@ internal sealed class PostedWorld : IAsyncDisposable
         var folder = new TestFolder();
         await using (var file = PrivateFile.Create(Path.Combine(folder.Path, KeyStore.FileName))) await file.WriteAsync(nodeKey);
         var keys = KeyStore.Open(folder.Path, mayCreate: false);
-        var persons = new PersonKeyFiles(keys, new CustodyRows(new SharedDatabase(database)));
+        var persons = new PersonKeyFiles(keys, new CustodyRows(new PostgresDatabase(database)));
         var store = await TestStore.OpenAsync(folder.Path, database, fence: new SealingFence(persons.Ring));
         return new PostedWorld(folder, store, sendsMail: false, keys, persons);
     }

@@ -104,7 +104,7 @@ internal static partial class SourceMessages
     [
         "Growr.Actors/Common", "Growr.Actors/Funding", "Growr.Actors/Identity", "Growr.Actors/Investing",
         "Growr.Actors/Lending", "Growr.Actors/Payments", "Growr.Actors/Projects", "Growr.Actors/Statements",
-        "Growr.Actors/Tenancy", "Growr.Actors/Rails", "Growr.Node/Storage", "Growr.Node/Tenancy", "Growr.Features",
+        "Growr.Actors/Tenancy", "Growr.Actors/Rails", "Growr.Node/Tenancy", "Growr.Features",
         "Growr.Web/Api", "Growr.Web/Endpoints", "Growr.Web/Http", "Growr.Actors/Marketplace/Remote",
     ];
 

@@ -3,10 +3,10 @@ using Growr.Actors.Common;
 namespace Growr.Node.Storage;
 
 /// <summary>
-/// The accounts' tables cannot be read or written. Nobody knows whether the last unit of work was stored; the same
+/// A database cannot be read or written. Nobody knows whether the last unit of work was stored; the same
 /// command, sent again, finds out.
 /// </summary>
-internal sealed class StorageException(Exception cause) : Exception(Told.Message, cause)
+public sealed class StorageException(Exception cause) : Exception(Told.Message, cause)
 {
     /// <summary>What clients are told.</summary>
     public static Refusal Told { get; } =

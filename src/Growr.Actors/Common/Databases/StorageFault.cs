@@ -1,11 +1,10 @@
 using Microsoft.Data.Sqlite;
-using Microsoft.EntityFrameworkCore;
 using Npgsql;
 
 namespace Growr.Node.Storage;
 
 /// <summary>Why a unit of work came to nothing.</summary>
-internal enum StorageFault
+public enum StorageFault
 {
     /// <summary>Somebody else changed the same rows first. Done again, the unit starts from what they left.</summary>
     Conflict,
@@ -20,7 +19,7 @@ internal enum StorageFault
 /// <summary>
 /// Tells faults of a database from our own, such as a wrong statement. EF Core and Npgsql wrap them in several ways.
 /// </summary>
-internal static class StorageFaults
+public static class StorageFaults
 {
     // A server that is restarted is back within seconds.
     public static readonly TimeSpan GapMax = TimeSpan.FromSeconds(6);
@@ -32,7 +31,6 @@ internal static class StorageFaults
         fault switch
         {
             null or StorageException => null,
-            DbUpdateConcurrencyException => StorageFault.Conflict,
             SqliteException sqlite => Of(sqlite),
             PostgresException refused => Of(refused),
             NpgsqlException => StorageFault.Gap, // the connection was lost, or there is none
