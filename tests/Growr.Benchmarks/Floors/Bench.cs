@@ -13,8 +13,11 @@ namespace Growr.Benchmarks.Floors;
 /// <param name="Ours">The published program that is measured.</param>
 internal sealed record Bench(Site Site, string Ours)
 {
-    /// <summary>Release 1.1.0.</summary>
-    public const string Released = "e318f54f";
+    /// <summary>The published program of another release than 1.1.0 to compare with.</summary>
+    public string? Beside { get; init; }
+
+    /// <summary>What the rows call the release that they compare with.</summary>
+    public string Released => Path.GetFileName(Path.GetDirectoryName(Beside)) ?? "e318f54f";
 
     public Fill Empty => new(0);
 
@@ -35,7 +38,7 @@ internal sealed record Bench(Site Site, string Ours)
     public static Task<string> PublishAsync(string commit, CancellationToken stop) =>
         Shell.RunAsync("tests/build-release $(git rev-parse --short=8 $1) published", [commit], stop);
 
-    public Task<string> ReleasedAsync() => PublishAsync(Released, Stop);
+    public async Task<string> ReleasedAsync() => Beside ?? await PublishAsync(Released, Stop);
 
     public async Task<string> CopyOfRawAsync(Fill fill) => await CopyAsync(await fill.RawAsync(Site.Kept!, Stop));
 

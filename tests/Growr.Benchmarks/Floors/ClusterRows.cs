@@ -61,7 +61,7 @@ internal static class ClusterRows
         var kills = bench.Pick(30, 2);
         var seconds = await KillAsync(bench, sides, kills);
         new Floor(0.6, 0.4).Print(
-            $"silence after kill -9, {kills} in a row, beside {Bench.Released}", seconds[0], seconds[1], "s");
+            $"silence after kill -9, {kills} in a row, beside {bench.Released}", seconds[0], seconds[1], "s");
 
         async Task<Cluster> OpenAsync(string program)
         {

@@ -15,6 +15,7 @@ internal static class FloorTable
         var isSmall = names.Remove("--small");
         var kept = ClusterFigures.TakePath(names, "--keep") ?? Path.Combine(Path.GetTempPath(), "growr-fills");
         var program = ClusterFigures.TakePath(names, "--program");
+        var beside = ClusterFigures.TakePath(names, "--beside");
         if (names.Except(Groups.Keys).FirstOrDefault() is { } unknown)
         {
             await Console.Error.WriteLineAsync(
@@ -28,7 +29,7 @@ internal static class FloorTable
                 if (name != BlockRows.Group) program ??= await Bench.PublishAsync("HEAD", stop);
                 var began = Stopwatch.StartNew();
                 await using var site = new Site { IsSmall = isSmall, Kept = kept, Stop = stop };
-                await Groups[name](new Bench(site, program ?? ""));
+                await Groups[name](new Bench(site, program ?? "") { Beside = beside });
                 Site.Note($"{name} took {began.Elapsed.TotalSeconds:0} s");
             }, stop);
         return _hasFailed || stop.IsCancellationRequested ? 1 : 0;

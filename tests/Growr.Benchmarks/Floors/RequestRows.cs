@@ -36,7 +36,7 @@ internal sealed class RequestRows(Bench bench, Applicants applicants)
     public static async Task BesideReleasedAsync(Bench bench)
     {
         await using var applicants = await Applicants.StartAsync();
-        var (rows, floor, then) = (new RequestRows(bench, applicants), new Floor(0.55, 0.35), Bench.Released);
+        var (rows, floor, then) = (new RequestRows(bench, applicants), new Floor(0.55, 0.35), bench.Released);
         Side<GrowrLender>[] sides =
         [
             await rows.StartAsync("ours", await bench.CopyOfStartedAsync(bench.Small), bench.Ours, Costs.NoPatrol),

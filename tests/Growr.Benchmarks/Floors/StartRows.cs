@@ -26,7 +26,7 @@ internal static class StartRows
         });
         Site.Note($"an admin has signed in and has a list after {Costs.Median(sides[0].Listed):0.00} s, "
             + $"beside {Costs.Median(sides[1].Listed):0.00}");
-        new Floor(0.6, 0.3).Print($"start to the first answer beside {Bench.Released}", seconds[0], seconds[1], "s");
+        new Floor(0.6, 0.3).Print($"start to the first answer beside {bench.Released}", seconds[0], seconds[1], "s");
     }
 
     public static async Task BySizeAsync(Bench bench)
