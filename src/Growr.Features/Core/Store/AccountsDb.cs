@@ -50,14 +50,12 @@ internal sealed class AccountsDb(DbContextOptions<AccountsDb> options) : DbConte
     public async Task StoreAsync(string? holder, SealingFence? fence)
     {
         await using var transaction = await Database.BeginTransactionAsync();
-        if (holder is not null && (await Database.SqlQueryRaw<string>(PostgresDatabase.HolderQuery).ToListAsync()).SingleOrDefault() != holder)
-            throw new StorageException(new InvalidOperationException("Another process has taken the database."));
-        if (fence is not null)
-        {
-            // A member that freezes now keeps others from these rows, and from replacing keys, for as long.
-            await Database.ExecuteSqlRawAsync("SET LOCAL idle_in_transaction_session_timeout = '5s'");
-            await fence.EnterAsync(this);
-        }
+        // A member that freezes now keeps others from these rows, and from replacing keys, for as long.
+        var settings = fence is null ? PostgresDatabase.DurableCommits
+            : $"{PostgresDatabase.DurableCommits}; SET LOCAL idle_in_transaction_session_timeout = '5s'";
+        if (holder is null) await Database.ExecuteSqlRawAsync(settings);
+        else await RequireHolderAsync(holder, settings);
+        if (fence is not null) await fence.EnterAsync(this);
         await SendAsync();
         try { await transaction.CommitAsync(); }
         catch (Exception fault) when (StorageFaults.Of(fault) is not null) { throw new StorageException(fault); }
@@ -78,6 +76,14 @@ internal sealed class AccountsDb(DbContextOptions<AccountsDb> options) : DbConte
             await Database.UseTransactionAsync(null);
             Database.SetDbConnection(own, contextOwnsConnection: true);
         }
+    }
+
+    // The settings share the round trip of the question.
+    private async Task RequireHolderAsync(string holder, string settings)
+    {
+        var query = $"{PostgresDatabase.HolderQuery}; {settings}";
+        if ((await Database.SqlQueryRaw<string>(query).ToListAsync()).SingleOrDefault() != holder)
+            throw new StorageException(new InvalidOperationException("Another process has taken the database."));
     }
 
     private async Task SendAsync()
