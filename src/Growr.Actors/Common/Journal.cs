@@ -95,6 +95,6 @@ public static class JournalHosting
 
     /// <summary>Lets long entities and books go on from checkpoints.</summary>
     public static AkkaConfigurationBuilder WithCheckpoints(
-        this AkkaConfigurationBuilder builder, CheckpointDatabase database) =>
+        this AkkaConfigurationBuilder builder, CheckpointTables database) =>
         builder.AddSetup(new CheckpointStore(database)).AddHocon(CheckpointSnapshots.Hocon, HoconAddMode.Prepend);
 }

@@ -6,7 +6,7 @@ namespace Growr.Features.Registers;
 /// Writes the index of one organization's people. Each transaction compares and replaces a token, so it fails with a
 /// <see cref="CheckpointException"/> if another process has written since. What was cut short can be written again.
 /// </summary>
-internal sealed class PeopleTables(CheckpointDatabase database, TenantId tenant, PeopleKeys keys, OwnerKey owners)
+internal sealed class PeopleTables(CheckpointTables database, TenantId tenant, PeopleKeys keys, OwnerKey owners)
 {
     public const string Terms = "checkpoint_people_terms";
     private const string Marks = "checkpoint_people_marks";
@@ -21,7 +21,7 @@ internal sealed class PeopleTables(CheckpointDatabase database, TenantId tenant,
     /// <summary>The round of changes that they include; null if they have another form or key, or are gone.</summary>
     public long? Round { get; private set; }
 
-    public static void Make(CheckpointDatabase database)
+    public static void Make(CheckpointTables database)
     {
         Tables.Make(database);
         database.Make(Marks, $"CREATE TABLE {Marks} (tenant TEXT PRIMARY KEY, form TEXT, round BIGINT, token TEXT)");

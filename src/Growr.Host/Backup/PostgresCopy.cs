@@ -89,7 +89,7 @@ internal static class PostgresCopy
         }
         connection.Run(File.ReadAllText(Path.Combine(folder, AfterName)));
         // A release before 1.2.0 copies them, too, but without the order of their texts.
-        foreach (var table in CheckpointDatabase.TablesIn(connection)) connection.Run($"DROP TABLE {Quoted(table)}");
+        foreach (var table in CheckpointTables.TablesIn(connection)) connection.Run($"DROP TABLE {Quoted(table)}");
         RestoredTables.Prepare(Composition.Features, connection, events);
         Directory.Delete(folder, recursive: true);
         whole.Commit();
@@ -129,7 +129,7 @@ internal static class PostgresCopy
 
     // Keys have backups of their own, which do not live as long. Checkpoints are made again.
     private const string IsData =
-        $"!~ '^({CustodyRows.TableName}|{SharedTables.PairTable}|{CheckpointDatabase.Prefix}.*)$'";
+        $"!~ '^({CustodyRows.TableName}|{SharedTables.PairTable}|{CheckpointTables.Prefix}.*)$'";
 
     private const string Tables = $"""
         SELECT relname::text FROM pg_class

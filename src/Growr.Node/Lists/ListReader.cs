@@ -8,7 +8,7 @@ using Growr.Node.Storage;
 namespace Growr.Node.Lists;
 
 /// <summary>Reads the lists and sums of one organization. It holds no connection.</summary>
-public class ListReader(CheckpointDatabase database, TenantId tenant)
+public class ListReader(CheckpointTables database, TenantId tenant)
 {
     private readonly int _generation = database.Generation;
 

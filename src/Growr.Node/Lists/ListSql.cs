@@ -12,11 +12,11 @@ public sealed class ListSql(DbConnection connection, TenantId tenant)
 {
     public bool IsFile => connection is SqliteConnection;
 
-    public static T Read<T>(CheckpointDatabase database, TenantId tenant, Func<ListSql, T> read) =>
+    public static T Read<T>(CheckpointTables database, TenantId tenant, Func<ListSql, T> read) =>
         database.Use(connection => read(new(connection, tenant)));
 
     /// <summary>One transaction. Those of an organization run one after the other, in all processes.</summary>
-    public static void Change(CheckpointDatabase database, TenantId tenant, Action<ListSql> change) =>
+    public static void Change(CheckpointTables database, TenantId tenant, Action<ListSql> change) =>
         database.Change(tenant, connection =>
         {
             connection.Lock(new(Locks.Lists, tenant.Value));
@@ -33,7 +33,7 @@ public sealed class ListSql(DbConnection connection, TenantId tenant)
     }
 
     /// <summary>The type of texts that sort byte by byte.</summary>
-    public static string TextIn(CheckpointDatabase database) => database.IsFile ? "TEXT" : "TEXT COLLATE \"C\"";
+    public static string TextIn(CheckpointTables database) => database.IsFile ? "TEXT" : "TEXT COLLATE \"C\"";
 
     public void Run(string text, params ReadOnlySpan<object> values) => connection.Run(text, [tenant.Value, .. values]);
 

@@ -16,7 +16,7 @@ public sealed class ListTable<T>(string name, Column<T>[] columns, Func<string, 
     public SumTable Sums { get; } = new($"{name}_sums");
 
     /// <summary>Makes what is missing, and then empties the table of marks: they no longer hold.</summary>
-    public void Make(CheckpointDatabase database, string marks)
+    public void Make(CheckpointTables database, string marks)
     {
         var text = ListSql.TextIn(database);
         var all = string.Join(", ", columns.Select(column => $"{column.Name} {column.Type ?? text} NOT NULL"));

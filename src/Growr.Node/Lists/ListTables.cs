@@ -13,7 +13,7 @@ namespace Growr.Node.Lists;
 /// Writes the loans, payments and declined applications of one organization into <see cref="Tables"/>, from which
 /// lists and sums are read. Its books call it. All of it can be thrown away, and is then made again from the journal.
 /// </summary>
-public sealed class ListTables(CheckpointDatabase database, TenantId tenant, OwnerKey owners) : IJournalTables
+public sealed class ListTables(CheckpointTables database, TenantId tenant, OwnerKey owners) : IJournalTables
 {
     private const int StatesMax = 1_000;
 

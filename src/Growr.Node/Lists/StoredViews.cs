@@ -42,7 +42,7 @@ internal static class StoredViews
     public static void Clear(ListSql sql) => sql.Run($"DELETE FROM {Table} WHERE tenant = @p1");
 
     /// <summary>Lists from before there was this table have other columns, and show their owners.</summary>
-    public static void Make(CheckpointDatabase database)
+    public static void Make(CheckpointTables database)
     {
         var text = ListSql.TextIn(database);
         database.Make(Table,

@@ -37,7 +37,7 @@ public sealed class SumTable(string name)
         $"SELECT DISTINCT part, currency FROM {name} WHERE tenant = @p1 AND scope = '' AND kind = {SumKind.All:D}",
         row => (new ProjectKey(row.Text()), Currency.Parse(row.Text())));
 
-    internal void Make(CheckpointDatabase database, string marks)
+    internal void Make(CheckpointTables database, string marks)
     {
         var text = ListSql.TextIn(database);
         database.Make(name, $"""

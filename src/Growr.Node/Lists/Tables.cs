@@ -97,7 +97,7 @@ public static class Tables
         OfSubjects);
 
     /// <summary>Makes those that are missing.</summary>
-    public static void Make(CheckpointDatabase database)
+    public static void Make(CheckpointTables database)
     {
         database.Make(Marks, $"""
             CREATE TABLE {Marks} (tenant TEXT PRIMARY KEY, form BIGINT, journal_offset BIGINT, hash TEXT, today TEXT)

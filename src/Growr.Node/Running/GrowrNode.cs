@@ -199,7 +199,7 @@ public sealed class GrowrNode : IAsyncDisposable
     internal IDocuments Documents => _folder.Documents;
 
     internal JournalReader Journal => field ??= Get<JournalReader>();
-    internal CheckpointDatabase Checkpoints => _folder.Checkpoints;
+    internal CheckpointTables Checkpoints => _folder.Checkpoints;
     internal ProofGuard ProofGuard { get; }
     internal ProofHolders ProofHolders => new(Entities, _folder.Journal);
 

@@ -69,7 +69,7 @@ public sealed class NodeFolder : IDisposable
             Pause = new PublicationPause(
                 long.Parse(System.IO.File.ReadAllText(File(RestoredName)), CultureInfo.InvariantCulture));
         Journal = database is null ? SqliteDatabase.Create(File(JournalName)) : new PostgresDatabase(database);
-        Checkpoints = new CheckpointDatabase(Journal);
+        Checkpoints = new CheckpointTables(Journal);
         try
         {
             Release = new DataRelease((RocksCoreStorage)Cores, database, member);
@@ -120,7 +120,7 @@ public sealed class NodeFolder : IDisposable
     public KeyStore Keys { get; }
 
     public Database Journal { get; }
-    public CheckpointDatabase Checkpoints { get; }
+    public CheckpointTables Checkpoints { get; }
     public FeedQuarantine Quarantine { get; }
     public OrganizationList Organizations { get; }
 

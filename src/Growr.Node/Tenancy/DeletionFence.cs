@@ -11,7 +11,7 @@ namespace Growr.Node.Tenancy;
 internal sealed class DeletionFence(TenantTables tables)
 {
     /// <summary>The table of those whose rows are refused.</summary>
-    public const string Names = CheckpointDatabase.ClosedTable;
+    public const string Names = CheckpointTables.ClosedTable;
 
     /// <summary>Makes the triggers that are missing. Backups of PostgreSQL do not contain them.</summary>
     public void Install()

@@ -21,7 +21,7 @@ internal sealed class RowPurge(TenantTables tables)
             await DeleteAsync(tables.Events, table, "tenant = @p1", tenant.Value, stop);
         foreach (var book in books)
             await DeleteAsync(tables.Events, "book_commit", "core = @p1", book.Span.ToArray(), stop);
-        foreach (var table in tables.Checkpoints.Use(CheckpointDatabase.TablesIn))
+        foreach (var table in tables.Checkpoints.Use(CheckpointTables.TablesIn))
             await DeleteAsync(tables.Checkpoints, table, "tenant = @p1", tenant.Value, stop);
         foreach (var file in tables.All.Where(database => database.IsFile))
             await CleanAsync(file, stop);

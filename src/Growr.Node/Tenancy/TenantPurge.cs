@@ -39,7 +39,7 @@ internal sealed class TenantPurge(GrowrNode node, NodeFolder folder, TenantTable
 
     /// <summary>A release before 1.2.0 leaves them behind when it deletes.</summary>
     public bool HasCheckpoints(TenantId tenant) => tables.Checkpoints.Use(connection =>
-        CheckpointDatabase.TablesIn(connection).Exists(table =>
+        CheckpointTables.TablesIn(connection).Exists(table =>
             connection.Rows($"SELECT 1 FROM {table} WHERE tenant = @p1 LIMIT 1", _ => true, tenant.Value) is not []));
 
     /// <summary>Ends event streams, and clears the keys of signed-in people from memory.</summary>

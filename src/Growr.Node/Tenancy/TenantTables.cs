@@ -17,7 +17,7 @@ internal sealed class TenantTables
         var options = DatabaseOptions.Unpooled with { DeletesSecurely = true };
         Events = journal.With(options);
         Accounts = new SqliteDatabase(Path.Combine(folder, AccountsFile), options);
-        Checkpoints = new SqliteDatabase(Path.Combine(folder, CheckpointDatabase.FileName), options);
+        Checkpoints = new SqliteDatabase(Path.Combine(folder, CheckpointTables.FileName), options);
     }
 
     /// <summary>Has the journal.</summary>

@@ -165,7 +165,7 @@ public sealed class ListTablesTests : IDisposable
             connection.Rows($"EXPLAIN QUERY PLAN {text}", row => row.GetString(3), [Tenant.Value, .. values])));
     }
 
-    private static void Play(CheckpointDatabase database, int seed)
+    private static void Play(CheckpointTables database, int seed)
     {
         var (world, random) = (new ListedWorld(database, seed), new Random(seed));
         world.Play(9, () => new PlainScan(world, random).Check());

@@ -11,7 +11,7 @@ using Growr.Node.Lists;
 namespace Growr.Actors.Tests.Lists;
 
 /// <summary>The events of a simulated lender on their way into the tables, with days, agents and crashes.</summary>
-internal sealed class ListedWorld(CheckpointDatabase database, int seed)
+internal sealed class ListedWorld(CheckpointTables database, int seed)
 {
     public static readonly ActorId[] Agents = [new("amy"), new("Bob")];
 

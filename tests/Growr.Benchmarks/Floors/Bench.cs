@@ -103,7 +103,7 @@ internal sealed record Bench(Site Site, string Ours)
         node = await Site.RestartAsync(node);
         await Costs.QuietAsync(() => node.Processor, Stop);
         await node.StopAsync(Stop);
-        using var checkpoints = new CheckpointDatabase(new PostgresDatabase($"{data.Database};Pooling=false"));
+        using var checkpoints = new CheckpointTables(new PostgresDatabase($"{data.Database};Pooling=false"));
         new CheckpointStore(checkpoints).Begin(new(admins[0].Tenant, "none", "none"))
             .Store(JournalMark.Start, new Dictionary<string, object>());
     }

@@ -9,7 +9,7 @@ internal sealed class TestCheckpoints(string? server = null) : IDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("growr-checkpoints-");
 
-    public CheckpointDatabase Database => field ??= new(server is null
+    public CheckpointTables Database => field ??= new(server is null
         ? new SqliteDatabase(Path.Combine(_folder.FullName, "journal.db"))
         : new PostgresDatabase(server));
 

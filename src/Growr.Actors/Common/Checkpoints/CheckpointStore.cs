@@ -11,7 +11,7 @@ namespace Growr.Actors.Common.Checkpoints;
 /// The rows of all checkpoints. It needs no fence: whoever stores one stores what the journal says, and an owner whose
 /// checkpoint was replaced finds that out by the hashes.
 /// </summary>
-public sealed class CheckpointStore(CheckpointDatabase database) : Setup
+public sealed class CheckpointStore(CheckpointTables database) : Setup
 {
     /// <summary>Raise it when the same events give other values in the same fields.</summary>
     private const int Form = 1;
@@ -25,7 +25,7 @@ public sealed class CheckpointStore(CheckpointDatabase database) : Setup
     private readonly Tuple<PageLink, ItemPage>?[] _leaves = new Tuple<PageLink, ItemPage>?[512];
     private readonly Tuple<PageLink, ItemPage>?[] _branches = new Tuple<PageLink, ItemPage>?[1024];
 
-    public CheckpointDatabase Database => database;
+    public CheckpointTables Database => database;
 
     /// <summary>The store of a system; null for one that keeps no checkpoints.</summary>
     public static CheckpointStore? In(ActorSystem system) =>

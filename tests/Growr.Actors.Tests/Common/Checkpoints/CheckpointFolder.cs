@@ -11,7 +11,7 @@ internal sealed class CheckpointFolder : IDisposable
     public CheckpointFolder(IEnumerable<JournalEntry> entries)
     {
         Journal = SqliteDatabase.Create(Folder.File("journal.db"));
-        Database = new CheckpointDatabase(Journal);
+        Database = new CheckpointTables(Journal);
         using var connection = Journal.OpenForWriting();
         using var transaction = connection.BeginTransaction();
         connection.Run("""
@@ -30,7 +30,7 @@ internal sealed class CheckpointFolder : IDisposable
 
     public TempFolder Folder { get; } = new();
     public Database Journal { get; }
-    public CheckpointDatabase Database { get; private set; }
+    public CheckpointTables Database { get; private set; }
 
     /// <summary>As after a start: with nothing in memory.</summary>
     public CheckpointStore NewStore() => new(Database);
@@ -50,10 +50,10 @@ internal sealed class CheckpointFolder : IDisposable
     public void Overwrite(int from)
     {
         Database.Dispose();
-        var bytes = File.ReadAllBytes(Folder.File(CheckpointDatabase.FileName));
+        var bytes = File.ReadAllBytes(Folder.File(CheckpointTables.FileName));
         bytes.AsSpan(from).Fill(7);
-        File.WriteAllBytes(Folder.File(CheckpointDatabase.FileName), bytes);
-        Database = new CheckpointDatabase(Journal);
+        File.WriteAllBytes(Folder.File(CheckpointTables.FileName), bytes);
+        Database = new CheckpointTables(Journal);
     }
 
     public void Dispose()

@@ -90,7 +90,7 @@ public sealed class ItemsTests : IDisposable
     [Fact]
     public void Nothing_is_stored_for_a_deleted_organization()
     {
-        _data.Change($"CREATE TABLE {CheckpointDatabase.ClosedTable} AS SELECT 'coop' AS name");
+        _data.Change($"CREATE TABLE {CheckpointTables.ClosedTable} AS SELECT 'coop' AS name");
         Assert.Throws<CheckpointException>(() => Stored(1));
         Assert.Equal(0, _data.Count("checkpoint_head"));
     }

@@ -116,7 +116,7 @@ public sealed class PeopleTablesTests(PostgresServer server) : IDisposable
         Assert.Null(new PeopleTables(_file.Database, new("t0"), new([2]), Owners).Open().Round);
     }
 
-    private static void Play(CheckpointDatabase database, int seed)
+    private static void Play(CheckpointTables database, int seed)
     {
         var (random, tables, all) = (new Random(seed), Empty(database, seed), new Dictionary<ActorId, PersonEntry>());
         for (var round = 0; round < 6; round++)
@@ -179,7 +179,7 @@ public sealed class PeopleTablesTests(PostgresServer server) : IDisposable
     private static PersonEntry Person(int id, string name, string contact) =>
         new(new($"u{id}"), UserType.Borrower, UserStatus.Active, name, contact, null, new(default, $"u{id}"));
 
-    private static PeopleTables Empty(CheckpointDatabase database, int tenant = 0)
+    private static PeopleTables Empty(CheckpointTables database, int tenant = 0)
     {
         PeopleTables.Make(database);
         var tables = new PeopleTables(database, new($"t{tenant}"), new([1]), Owners).Open();

@@ -129,7 +129,7 @@ public sealed class DeletionTests(LendingHouse shared, PostgresServer server) : 
         var (backup, data) = (Path.Combine(folder.Path, "backup"), Path.Combine(folder.Path, "data"));
         NodeBackup.Make(shared.DataFolder, null, backup, Passphrase, TimeProvider.System, CancellationToken.None);
         NodeRestore.Run(backup, backup + KeysFile.Suffix, Passphrase, data, null, CancellationToken.None);
-        using var left = new CheckpointDatabase(new SqliteDatabase($"{data}/journal.db"));
+        using var left = new CheckpointTables(new SqliteDatabase($"{data}/journal.db"));
         new ListTables(left, new(id), new([])).Open();
 
         await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = data });

@@ -59,7 +59,7 @@ public sealed class FailingListsTests(ToldFolder told) : IAsyncLifetime
     public async Task Books_are_written_while_the_file_cannot_be_opened()
     {
         await _node.DisposeAsync();
-        var file = Path.Combine(_folder.Path, CheckpointDatabase.FileName);
+        var file = Path.Combine(_folder.Path, CheckpointTables.FileName);
         File.Delete(file);
         Directory.CreateDirectory(file);
         _node = await OwnNode.StartAsync(new NodeSettings { DataFolder = _folder.Path });

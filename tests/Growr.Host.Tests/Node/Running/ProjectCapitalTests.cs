@@ -22,7 +22,7 @@ public sealed class ProjectCapitalTests(ToldFolder told)
         var lists = await node.ListsAsync(tenant);
         var (late, on) = (lists.Loans(new() { Status = LoanStatus.Defaulted }).First(), lists.Today()!.Value);
         node.Checkpoints.Use(connection =>
-            connection.Rows("VACUUM INTO @p1", _ => true, Path.Combine(older.Path, CheckpointDatabase.FileName)));
+            connection.Rows("VACUUM INTO @p1", _ => true, Path.Combine(older.Path, CheckpointTables.FileName)));
         var (project, currency) = (late.ProjectKey, late.Outstanding.Currency);
         (await node.Lending.Send(new LoanCommands.RegisterRepayment(LendingGateway.IdOf(tenant, late.Key), new("pay"),
             ActorId.System, new("half"), new(late.Outstanding.MinorUnits / 2, currency), on))).OrThrow();
@@ -31,7 +31,7 @@ public sealed class ProjectCapitalTests(ToldFolder told)
             .Select(loan => node.Lending.Find(tenant, loan.Key)));
         var rows = node.BooksOf(tenant).Read("loans").Rows(BookKeys.Loan(project, ""))
             .Select(row => FundedLoan.Of(row.Value)).OrderBy(loan => loan.LoanRef, StringComparer.Ordinal).ToList();
-        using CheckpointDatabase behind = In(older), empty = In(none);
+        using CheckpointTables behind = In(older), empty = In(none);
         Tables.Make(empty);
         Assert.All([node.Checkpoints, behind, empty], tables =>
         {
@@ -46,6 +46,6 @@ public sealed class ProjectCapitalTests(ToldFolder told)
         });
     }
 
-    private static CheckpointDatabase In(TestFolder folder) =>
+    private static CheckpointTables In(TestFolder folder) =>
         new(new SqliteDatabase(Path.Combine(folder.Path, "journal.db")));
 }

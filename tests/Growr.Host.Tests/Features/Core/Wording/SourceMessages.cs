@@ -128,6 +128,6 @@ internal static partial class SourceMessages
         "CheckpointStore", "NetworkMetrics", "Neighbourhood", "WitnessingUpkeep", "RestoreCheck", "RailMetrics",
         "WalletMetrics", "SpendingMetrics",
         // Between members of a cluster.
-        "Common/Reject", "EntityActors", "HomeFence", "WireTypes",
+        "/RejectJson", "/Rejected.cs", "EntityActors", "HomeFence", "WireTypes",
     ];
 }

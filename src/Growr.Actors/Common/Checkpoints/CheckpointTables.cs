@@ -7,7 +7,7 @@ namespace Growr.Actors.Common.Checkpoints;
 /// Holds what can be made again from the journal: a file beside it, or its PostgreSQL. No commit here waits for the
 /// disk, so a crash can lose the newest ones. Each table begins with <see cref="Prefix"/> and has a column "tenant".
 /// </summary>
-public sealed class CheckpointDatabase(Database journal) : IDisposable
+public sealed class CheckpointTables(Database journal) : IDisposable
 {
     public const string FileName = "checkpoints.db";
     public const string Prefix = "checkpoint_";
