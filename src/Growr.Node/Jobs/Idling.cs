@@ -10,12 +10,11 @@ internal static class Idling
     /// </summary>
     public static async Task IdleAsync(this GrowrNode node)
     {
-        var (entities, journal) = (AwakeEntities.In(node.Actors), node.Folder.Journal);
-        await node.Resumed;
+        var entities = AwakeEntities.In(node.Actors);
         // Each part can give work to the others, but only through an entity.
-        for (long seen = -1; !entities.IdleAsync().IsCompleted || seen != journal.NewestOffset();)
+        for (long seen = -1; seen != entities.Turns;)
         {
-            seen = journal.NewestOffset();
+            seen = entities.Turns;
             await entities.IdleAsync();
             await node.Journal.AnnounceAsync();
             await Task.WhenAll(node.Books.Values.Where(books => books.IsWritten).Select(books => books.ListedAsync()));

@@ -52,7 +52,7 @@ public sealed class GrowrNode : IAsyncDisposable
     private readonly ConcurrentDictionary<TenantId, TenantBooks> _books = [];
     private IActorRef _feeds = ActorRefs.Nobody;
     private NodeSwarm? _swarm;
-    private Task _resuming = Task.CompletedTask;
+    private IAsyncDisposable? _jobs;
     private Task _publishing = Task.CompletedTask;
 
     private GrowrNode(NodeFolder folder, NodeSettings settings, NodeFeatures features)
@@ -253,13 +253,9 @@ public sealed class GrowrNode : IAsyncDisposable
             // With witnesses, their answers end the pause.
             if (node.IsRestored && settings.Find<NetworkSettings>()?.Witnesses is null or [])
                 node._publishing = node.PublishAgainAsync();
-            node._resuming = homes is null
-                ? ProcessResumer.RunAsync(system, folder.Journal, node.Stopping)
-                : ProcessResumer.RunAsync(system, folder.Journal, node.Stopping, homes.HasSlotOf,
-                    () => homes.NextInterruption);
             if (homes is not null) node.Gossip = new MemberGossip(node, folder, newest);
             homes?.Begin(node, (MemberCoreStorage)folder.Cores);
-            _ = node.Get<Scheduler>().Start(node.Tenancy.Deletions);
+            node._jobs = node.Get<Scheduler>().Start(new OpenStepsJob(node), node.Tenancy.Deletions);
             return node;
         }
         catch
@@ -273,9 +269,6 @@ public sealed class GrowrNode : IAsyncDisposable
     /// </summary>
     /// <param name="listen">Opens a server when the services are ready, before work in the background begins.</param>
     internal Task ServeAsync(Func<Task>? listen = null) => _hosted.StartAsync(listen);
-
-    /// <summary>Ends when the steps that were open at the start have been taken up again.</summary>
-    internal Task Resumed => field ??= ProcessResumer.ResumeAsync(Actors, _folder.Journal, Serves, Stopping);
 
     /// <summary>Whether the node was restored, and its public books wait for what peers have of them.</summary>
     internal bool IsRestored => _folder.Pause is not null;
@@ -369,11 +362,10 @@ public sealed class GrowrNode : IAsyncDisposable
 
     private async Task CloseAsync()
     {
-        var deleting = Tenancy.Deletions.StopAsync();
+        var ending = _jobs?.DisposeAsync().AsTask() ?? Task.CompletedTask;
         await _host.StopAsync();
-        await _resuming;
         await _publishing;
-        await deleting;
+        await ending;
         await ((IAsyncDisposable)_host).DisposeAsync();
         _copies.Dispose();
         _folder.Journal.Close();

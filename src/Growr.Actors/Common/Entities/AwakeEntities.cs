@@ -13,10 +13,14 @@ public sealed class AwakeEntities : IExtension
     private long _messages;
     private readonly Lock _working = new();
     private int _busy;
+    private long _turns;
     private TaskCompletionSource? _idle;
 
     /// <summary>How many messages the entities have handled.</summary>
     public long Messages => Interlocked.Read(ref _messages);
+
+    /// <summary>How often an entity has become busy or idle.</summary>
+    public long Turns => Interlocked.Read(ref _turns);
 
     internal int Count => _count;
 
@@ -44,6 +48,7 @@ public sealed class AwakeEntities : IExtension
         window.IsBusy = isBusy;
         lock (_working)
         {
+            _turns++;
             _busy += isBusy ? 1 : -1;
             if (_busy > 0) return;
             _idle?.SetResult();

@@ -1,6 +1,4 @@
-using System.Data.Common;
 using Akka.Actor;
-using Akka.Event;
 
 namespace Growr.Actors.Common;
 
@@ -10,38 +8,8 @@ namespace Growr.Actors.Common;
 /// </summary>
 public static class ProcessResumer
 {
-    /// <summary>Wakes them, then goes on noting who has a step open, so that the next start need not read what is old by then. Ends when told to.</summary>
-    /// <param name="system">Runs the entities.</param>
-    /// <param name="journal">What they stored.</param>
-    /// <param name="stop">Ends it.</param>
-    /// <param name="isHere">For a member of a cluster: whether an organization lives here.</param>
-    /// <param name="nextArrival">For a member of a cluster: ends when the next organization has come here.</param>
-    public static async Task RunAsync(
-        ActorSystem system,
-        Database journal,
-        CancellationToken stop,
-        Func<TenantId, bool>? isHere = null,
-        Func<Task>? nextArrival = null)
-    {
-        for (var isResumed = false; !stop.IsCancellationRequested;)
-        {
-            var arrival = nextArrival?.Invoke() ?? Never.Task;
-            try
-            {
-                if (isResumed) _ = await Task.Run(() => new OpenSteps(journal).Find(stop), stop);
-                else await ResumeAsync(system, journal, isHere, stop);
-                isResumed = true;
-            }
-            catch (OperationCanceledException) when (stop.IsCancellationRequested) { return; }
-            catch (DbException away)
-            {
-                Logging.GetLogger(system, typeof(ProcessResumer))
-                    .Warning(away, "Open steps could not be read, and are tried again in {Wait}", BetweenTries);
-            }
-            var pause = Task.Delay(isResumed ? BetweenLooks : BetweenTries, stop);
-            if (await Task.WhenAny(pause, arrival) == arrival) isResumed = false;
-        }
-    }
+    /// <summary>Notes who has a step open, so that the next start need not read what is old by then.</summary>
+    public static void NoteOpen(Database journal, CancellationToken stop) => new OpenSteps(journal).Find(stop);
 
     /// <param name="system">Runs the entities.</param>
     /// <param name="journal">What they stored.</param>
@@ -64,8 +32,5 @@ public static class ProcessResumer
     }
 
     private const int AtATimeMax = 4;
-    private static readonly TaskCompletionSource Never = new();
     private static readonly TimeSpan AnswerTime = TimeSpan.FromSeconds(15);
-    private static readonly TimeSpan BetweenTries = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan BetweenLooks = TimeSpan.FromHours(1);
 }

@@ -271,7 +271,8 @@ public sealed class WebhookTests : IAsyncLifetime
             await server.ContinueAsync();
             _house.Clock.Advance(TimeSpan.FromSeconds(5));
             Assert.Equal(first.Id, (await _inbox.NextAsync()).Id);
-            await WaitingAsync(id, waiting => waiting is []);
+            await _house.Node.Get<Scheduler>().IdleAsync();
+            Assert.Empty((await AskAsync(new ListWebhookMessages(id))).Edges);
         }
         finally
         {

@@ -11,6 +11,7 @@ using Growr.Features.Texts;
 using Growr.Host.Tests.Node.Clustering;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
+using Growr.Node.Jobs;
 using Growr.Node.Running;
 using Growr.Web.Ussd;
 using Microsoft.EntityFrameworkCore;
@@ -51,8 +52,16 @@ public sealed class OutageTests(PostgresServer server) : IDisposable
 
         await Wait.UntilAsync(
             async () => await ReportAsync(house.Rail.ConfirmationUrl!, member) == HttpStatusCode.OK);
-        await house.ArrivalAsync(Proof, ArrivalStatus.Booked, seconds: 5);
-        await house.PayoutAsync(payout.Key, sent => sent.Status == PayoutStatus.Paid, seconds: 10);
+        // Entities and books reconnect in real time.
+        await Wait.UntilAsync(async () =>
+        {
+            house.Portal.Clock.Advance(TimeSpan.FromSeconds(5));
+            await house.Gate.Get<Scheduler>().IdleAsync();
+            return await house.Lender.AskAsync(new FindArrival("MPESA", Proof)) is { Status: ArrivalStatus.Booked }
+                && await house.Lender.AskAsync(new FindPayout(payout.Key)) is { Status: PayoutStatus.Paid }
+                && await house.Portal.Node.BooksOf(house.Lender.Tenant).StatesAsync() is not null;
+        });
+        await house.PassAsync(TimeSpan.FromSeconds(5));
         Assert.Equal([Kes("700")], (await house.Lender.LoanAsync(loan)).Payments.Select(one => one.Amount));
         Assert.Equal(1, Assert.Single(await house.SimsAsync("payouts")).GetProperty("requests").GetInt32());
         await house.TextAsync(member, "received KES 700.00");

@@ -1,0 +1,34 @@
+using Growr.Actors.Common;
+using Growr.Node.Jobs;
+
+namespace Growr.Node.Running;
+
+/// <summary>
+/// Wakes the entities that have a step open: at the start, and in a cluster whenever their work may have been
+/// interrupted. In between it only keeps their list up to date.
+/// </summary>
+internal sealed class OpenStepsJob(GrowrNode node) : Job<WholeNode>("open-steps")
+{
+    private Task _interrupted = Task.CompletedTask;
+
+    public override TimeSpan FindEvery => TimeSpan.FromHours(1);
+
+    public override TimeSpan AfterFault => TimeSpan.FromSeconds(10);
+
+    protected override TimeSpan EndWithin => Timeout.InfiniteTimeSpan;
+
+    public override async Task<Next> RunAsync(WholeNode key, CancellationToken stop)
+    {
+        if (!_interrupted.IsCompleted)
+        {
+            ProcessResumer.NoteOpen(node.Folder.Journal, stop);
+            return Next.Done;
+        }
+        var next = node.Homes?.NextInterruption ?? NodeFolder.Never.Task;
+        _ = next.ContinueWith(_ => Wake(key), stop, TaskContinuationOptions.None, TaskScheduler.Default);
+        await ProcessResumer.ResumeAsync(
+            node.Actors, node.Folder.Journal, tenant => node.Homes?.HasSlotOf(tenant) != false, stop);
+        _interrupted = next;
+        return Next.Done;
+    }
+}
