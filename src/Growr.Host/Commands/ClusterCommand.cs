@@ -46,7 +46,7 @@ internal static class ClusterCommand
         var (database, json) = (Database(), Json());
         var command = new Command(
             "leave",
-            "Let a member hand its organizations over and end. A member that is not running is forgotten."
+            "Move a member's organizations to the others, stop it, and remove it from the cluster."
         )
         {
             name, json,
