@@ -31,6 +31,11 @@ public static class IntentRows
     /// <summary>The intents of all projects.</summary>
     public static IEnumerable<(IntentId Id, ProjectKey Project, IntentStatus Status)> All(BookReader book) => Read(book, BookKeys.AllIntents);
 
+    /// <summary>The investors who have money in a project, or are on their way to it.</summary>
+    public static IEnumerable<ActorId> Investors(BookReader book) => book.Rows(BookKeys.AllIntents)
+        .Where(row => Intent.MayEnd(Rows.Read<IntentStatus>(row.Value["status"]!)))
+        .Select(row => new ActorId(row.Value["investor"]!.GetValue<string>())).Distinct();
+
     private static IEnumerable<(IntentId Id, ProjectKey Project, IntentStatus Status)> Read(BookReader book, string prefix) => book.Rows(prefix).Select(row => (
         new IntentId(row.Value["intentId"]!.GetValue<string>()), new ProjectKey(row.Value["projectKey"]!.GetValue<string>()), Rows.Read<IntentStatus>(row.Value["status"]!)));
 }

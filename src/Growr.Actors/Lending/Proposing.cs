@@ -7,7 +7,7 @@ using static Growr.Actors.Lending.LoanEvents;
 namespace Growr.Actors.Lending;
 
 /// <summary>Changes that two persons must want: one proposes, another confirms. The node itself is no person.</summary>
-internal static class Proposing
+public static class Proposing
 {
     public static Decision<ILoanEvent> Decide(Loan loan, ILoanCommand command, EventMeta meta) => command switch
     {
@@ -33,6 +33,13 @@ internal static class Proposing
             : null;
     }
 
+    /// <summary>Null if the proposal that an admin has read is the open one.</summary>
+    public static Refusal? NotOpen(LoanProposal? open, int? read) =>
+        open is null ? NothingProposed
+        : read is null || read == open.Number ? null
+        : new Refusal(Codes.Conflict, $"Proposal {read} is no longer open; the open one is {open.Number}. "
+            + $"Read the loan again before you confirm.") with { Field = "proposal" };
+
     /// <summary>A pause needs a second person if it reaches back into days that the loan has counted.</summary>
     private static Decision<ILoanEvent> Pause(Loan loan, PauseDelinquency pause, EventMeta meta)
     {
@@ -51,10 +58,8 @@ internal static class Proposing
 
     private static Decision<ILoanEvent> Confirm(Loan loan, ConfirmProposal confirm, EventMeta meta)
     {
-        if (loan.Proposal is not { } proposal) return NothingProposed;
-        if (confirm.Proposal is { } read && read != proposal.Number)
-            return Refuse(Codes.Conflict, $"Proposal {read} is no longer open; the open one is {proposal.Number}. "
-                + $"Read the loan again before you confirm.") with { Field = "proposal" };
+        if (NotOpen(loan.Proposal, confirm.Proposal) is { } closed) return closed;
+        var proposal = loan.Proposal!;
         if (confirm.By == ActorId.System) return NoPerson;
         if (confirm.By == proposal.By && !confirm.IsAlone)
             return Refuse(Codes.Forbidden, "You cannot confirm your own proposal. Another admin has to do it.");

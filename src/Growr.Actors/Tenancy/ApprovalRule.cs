@@ -24,7 +24,8 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         RecordingRepayment = new(Approvers.TwoAccounts) { IfGone = OrdererIsGone },
         ReversingPayment = new(Approvers.TwoAccounts),
         ChangingLoan = new(Approvers.TwoAccounts),
-        RefundingOutOfOrder = new(Approvers.TwoAccounts);
+        RefundingOutOfOrder = new(Approvers.TwoAccounts),
+        RelaxingPolicy = new(Approvers.TwoPersons);
 
     public static Refusal OrdererIsGone => new(Codes.IllegalState,
         "The admin who ordered this payment has left or is blocked. Stop the payment, and order it again.");

@@ -124,6 +124,16 @@ public sealed record Organization
     [Since(Releases.Fourth)]
     public ApprovalPolicy ApprovalPolicy { get; init; }
 
+    /// <summary>When the approval policy was last relaxed; null if it never was.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Since(Releases.Fourth)]
+    public DateTimeOffset? PolicyRelaxedAt { get; init; }
+
+    /// <summary>At most one about the policy, and one about each admin; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    [Since(Releases.Fourth)]
+    public ImmutableArray<PolicyRequest>? PolicyRequests { get; init; }
+
     /// <summary>The edition that is written; null for the first one.</summary>
     [JsonIgnore]
     public string? BookEdition => BookEditions?[^1];

@@ -29,6 +29,28 @@ public abstract record OrganizationChange
 
         /// <summary>Empty to remove it.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? HelpContact { get; init; }
+
+        /// <summary>A stricter policy counts at once, and a weaker one waits for a second person.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public PolicyRequest? Policy { get; init; }
+    }
+
+    /// <summary>Relaxes the policy as a request says, or begins the notice for that.</summary>
+    public sealed record ConfirmPolicy(string Id) : OrganizationChange
+    {
+        /// <summary>True if the person who asked may be the one who confirms. The digest leaves it out.</summary>
+        [JsonIgnore] public bool IsAlone { get; init; }
+    }
+
+    public sealed record RejectRequest(string Id) : OrganizationChange;
+
+    /// <summary>Begins the notice after which an admin can be confirmed alone.</summary>
+    public sealed record AnnounceAdmin(PolicyRequest Request) : OrganizationChange;
+
+    /// <summary>An admin counts as a person of their own, which ends the notice about them.</summary>
+    public sealed record CountAdmin(ActorId Admin) : OrganizationChange
+    {
+        /// <summary>True if another active admin is a separate person. The digest leaves it out.</summary>
+        [JsonIgnore] public bool IsSecond { get; init; }
     }
 
     /// <summary>It lets whoever runs the node look at its people for a while; no longer when there is no end.</summary>

@@ -29,7 +29,7 @@ public static class OrganizationRules
                 ? null
                 : new Refusal(Codes.Conflict, "This commandId was already used for another request. Send a new one.");
         if (RefusalOf(before, change, now) is { } refusal) return refusal;
-        next = Changed(before, change) with
+        next = Changed(before, change, now) with
         {
             Version = before.Version + 1,
             Done = [.. before.Done.Where(done => now - done.At < Remembered).TakeLast(RememberedMax - 1), new DoneCommand(change.Command, digest, now)],
@@ -55,6 +55,11 @@ public static class OrganizationRules
         (OrganizationChange.RemoveStatementLayout remove, _) when Layouts(before).All(one => one.Name != remove.Name) =>
             new Refusal(Codes.NotFound, $"There is no layout with the "
                 + $"name {Common.TypedText.Quoted(remove.Name)}.") { Field = "name" },
+        (OrganizationChange.ConfirmPolicy confirm, _) => before.Request(confirm.Id) is not { Policy: not null } request
+            ? PolicyRules.NoRequest
+            : confirm.IsAlone ? request.TooEarly(now) : null,
+        (OrganizationChange.RejectRequest reject, _) when before.Request(reject.Id) is null => PolicyRules.NoRequest,
+        (OrganizationChange.AnnounceAdmin announce, _) => before.RequestAbout(announce.Request.AdminId)?.TooEarly(now),
         (OrganizationChange.SetQuota set, _) => set.Quota.Fault(),
         (OrganizationChange.Suspend, OrganizationStatus.Suspended) =>
             new Refusal(Codes.IllegalState, "The organization is already suspended."),
@@ -62,15 +67,20 @@ public static class OrganizationRules
         _ => null,
     };
 
-    private static Organization Changed(Organization before, OrganizationChange change) => change switch
+    private static Organization Changed(
+        Organization before, OrganizationChange change, DateTimeOffset now) => change switch
     {
-        OrganizationChange.Update update => before with
+        OrganizationChange.Update update => before.Asked(update.Policy) with
         {
             Name = update.Name ?? before.Name, LegalName = update.LegalName ?? before.LegalName, Kind = update.Kind ?? before.Kind,
             Country = update.Country ?? before.Country, TimeZone = update.TimeZone ?? before.TimeZone, Locale = update.Locale ?? before.Locale, ProfileForm = update.ProfileForm ?? before.ProfileForm,
             WorkingDays = update.WorkingDays ?? before.WorkingDays,
             HelpContact = update.HelpContact is "" ? null : update.HelpContact ?? before.HelpContact,
         },
+        OrganizationChange.ConfirmPolicy confirm => before.Confirmed(confirm, now),
+        OrganizationChange.RejectRequest reject => before.With(before.Request(reject.Id)!.AdminId, null),
+        OrganizationChange.AnnounceAdmin announce => before.Announced(announce.Request, now),
+        OrganizationChange.CountAdmin count => before.Counted(count),
         OrganizationChange.AllowSupport allow => before with { SupportUntil = allow.Until },
         OrganizationChange.SaveStatementLayout save => before with { StatementLayouts = [.. Others(before, save.Layout.Name), save.Layout] },
         OrganizationChange.RemoveStatementLayout remove => before with { StatementLayouts = Others(before, remove.Name) },

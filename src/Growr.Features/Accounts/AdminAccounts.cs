@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
+using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Accounts;
 
@@ -8,6 +9,25 @@ namespace Growr.Features.Accounts;
 internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, DoneCommands commands)
 {
     public Task<AdminAccount> FindAsync(ActorId id) => store.DoAsync(db => FindAsync(db, id));
+
+    /// <summary>Whether an admin who also operates the node may be behind an account.</summary>
+    public Task<bool> IsOperatorsAsync(TenantId tenant, ActorId id) => store.DoAsync(async db =>
+    {
+        var account = await FindAsync(db, id);
+        return (await OperatorsAsync(db, tenant.Value)).Exists(one => !one.IsApartFrom(account));
+    });
+
+    /// <summary>Whether another active admin is a separate person from this one.</summary>
+    public Task<bool> HasSecondAsync(User admin) => store.DoAsync(async db =>
+        (await AdminsOf(db, admin.Tenant.Value).Where(row => row.Status == UserStatus.Active).ToListAsync())
+        .Exists(row => new AdminAccount(new(row.Id), SetUpBy(row)).IsApartFrom(new(admin.Id, admin.SetUpBy))));
+
+    public Task<User> DeclareOperatorAsync(ActorId id) => store.DoAsync(async db =>
+    {
+        var row = (await db.Users.FindAsync(id.Value))!;
+        (row.IsOperator, row.Version) = (true, row.Version + 1);
+        return users.Shown(row);
+    });
 
     /// <summary>From now on the account counts as a person of its own.</summary>
     /// <param name="id">Of an admin.</param>
@@ -44,11 +64,21 @@ internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, Don
         var account = new AdminAccount(new(row.Id), SetUpBy(row));
         if (by is { } admin)
             account = account.OpenedBy(await FindAsync(db, admin));
+        else if (row.Type == UserType.OriginatorAdmin)
+            account = (await OperatorsAsync(db, row.TenantId)).Aggregate(account, (so, one) => so.OpenedBy(one));
         row.SetUpBy = string.Join(' ', account.SetUpBy.Select(one => one.Value));
     }
 
     public static ImmutableArray<ActorId> SetUpBy(UserRow? row) =>
         row?.SetUpBy is { Length: > 0 } ids ? [.. ids.Split(' ').Select(id => new ActorId(id))] : [];
+
+    // Operators invite each other, so such an admin may be behind every operator's account, also after leaving.
+    private static async Task<List<AdminAccount>> OperatorsAsync(AccountsDb db, string tenant) =>
+        (await AdminsOf(db, tenant).Where(row => row.IsOperator).Select(row => row.Id).ToListAsync())
+        .ConvertAll(id => new AdminAccount(new(id), []));
+
+    private static IQueryable<UserRow> AdminsOf(AccountsDb db, string tenant) =>
+        db.Users.Where(row => row.TenantId == tenant && row.Type == UserType.OriginatorAdmin);
 
     private static async Task<AdminAccount> FindAsync(AccountsDb db, ActorId id) =>
         new(id, SetUpBy(await db.Users.FindAsync(id.Value)));

@@ -1,11 +1,13 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
 
 namespace Growr.Features.Accounts;
 
 /// <summary>
 /// Confirms that an admin's account belongs to the person it names, after another admin has invited, moved or reset it.
 /// Speak to that person first: from then on the two can send payouts together. Operators can do this, and admins for
-/// whom the account is a second person already.
+/// whom the account is a second person already. An operator who may be behind the account (see `declareOperator`) only
+/// gives notice with the first call, and confirms with another after seven days. A second person turns SOLE to STRICT.
 /// </summary>
 /// <param name="UserId">ID of the admin's account.</param>
 [Needs(Act.ManageUsers)]
@@ -13,7 +15,13 @@ internal sealed record ConfirmAdmin(ActorId UserId) : Command<User>
 {
     protected override async Task<User> RunAsync(Call call)
     {
-        await call.OtherAsync(UserId, "You cannot confirm your own account. Ask another admin or an operator.");
-        return (await call.Get<AdminAccounts>().ConfirmAsync(UserId, call.AsAdmin(), call.Command)).OrThrow();
+        var policies = call.Get<PolicyChanges>();
+        var admin =
+            await call.OtherAsync(UserId, "You cannot confirm your own account. Ask another admin or an operator.");
+        if (await policies.GiveNoticeAsync(call, admin))
+            return admin;
+        admin = (await call.Get<AdminAccounts>().ConfirmAsync(UserId, call.AsAdmin(), call.Command)).OrThrow();
+        await policies.CountAsync(admin, call.Command);
+        return admin;
     }
 }

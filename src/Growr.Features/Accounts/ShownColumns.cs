@@ -11,7 +11,7 @@ internal static class ShownColumns
         SELECT "Id", "TenantId", "Type", "Status", "Locale", "Name", "Contact", "ContactHash", "AgentId",
             "IsRestricted", "ProfileVersion", "StatusReason", "CreatedAt", "LastLoginAt", "InvitationExpiresAt",
             "PinResetAt", "ConsentVersion", "ConsentAt", "Membership", "RemindersStoppedAt", "SetUpBy",
-            "InvestorProfile"
+            "InvestorProfile", "IsOperator"
         FROM users WHERE "Id" = @p1
         """, user.Value);
 
@@ -39,5 +39,6 @@ internal static class ShownColumns
         RemindersStoppedAt = row.InstantOrNull(19),
         SetUpBy = row.TextOrNull(20),
         InvestorProfile = row.BytesOrNull(21),
+        IsOperator = row.GetBoolean(22),
     };
 }

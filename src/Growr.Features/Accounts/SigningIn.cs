@@ -1,4 +1,5 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
 
 namespace Growr.Features.Accounts;
 
@@ -17,8 +18,13 @@ internal static class SigningIn
                 .OrThrow());
 
     /// <summary>Begins a session for somebody who has just shown a code.</summary>
-    public static async Task<SignedInView> EnterAsync(this Call call, User user) =>
-        (await call.Get<Logins>().BeginAsync(user.Id, Proof.Registration, call.Attempt)).Shown();
+    public static async Task<SignedInView> EnterAsync(this Call call, User user)
+    {
+        // An admin whom the operator has invited needs no confirmation.
+        if (user.Type == UserType.OriginatorAdmin)
+            await call.Get<PolicyChanges>().CountAsync(user, new(user.Id.Value));
+        return (await call.Get<Logins>().BeginAsync(user.Id, Proof.Registration, call.Attempt)).Shown();
+    }
 
     public static SignedInView Shown(this Answer<SignedIn> answer) => SignedInView.Of(answer.OrThrow());
 

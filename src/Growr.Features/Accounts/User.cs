@@ -72,5 +72,9 @@ public sealed record User(
     /// </summary>
     public ImmutableArray<ActorId> SetUpBy { get; init; } = [];
 
+    /// <summary>True for an admin who also operates the node; see `declareOperator`.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsOperator { get; init; }
+
     public override string ToString() => $"user {Id}";
 }

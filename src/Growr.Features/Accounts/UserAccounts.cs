@@ -159,6 +159,7 @@ internal sealed class UserAccounts(
             PinResetAt = row.PinResetAt, ConsentVersion = row.ConsentVersion, ConsentAt = row.ConsentAt,
             Membership = MembershipOf(row), WantsReminders = row.RemindersStoppedAt is null,
             SetUpBy = row.Type == UserType.OriginatorAdmin ? AdminAccounts.SetUpBy(row) : [],
+            IsOperator = row.IsOperator,
             InvestorProfile = row.InvestorProfile is { } profile ? JsonSerializer.Deserialize<InvestorProfile>(keys.Open(row, "investor", profile)) : null,
         };
     }

@@ -103,6 +103,7 @@ internal sealed class IntentDesk(
             intent.History, Node.IsSandbox(tenant))
         {
             Guest = guest,
+            Approvals = Node.FindOrganization(tenant)?.ForInvestors(),
             ArbiterKey = source?.ArbiterKey,
             Escrow = source?.ArbiterKey is null ? null : await escrows.ShownAsync(tenant, intent),
             InvitedAs = name is null && !isKnown ? await invitees.FindAsync(tenant, intent.Investor) : null,

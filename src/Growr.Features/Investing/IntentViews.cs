@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using Growr.Actors.Investing;
 using Growr.Actors.Projects;
+using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Delivery;
 
 namespace Growr.Features.Investing;
@@ -60,6 +61,10 @@ public sealed record IntentView(IntentId Id, TenantId OrganizationId, string Org
 {
     /// <summary>What is known of an investor on another node; null for one with an account here.</summary>
     public Guest? Guest { get; init; }
+
+    /// <summary>How the lender approves its decisions; null for BASIC with nothing to report.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public LenderApprovals? Approvals { get; init; }
 
     /// <summary>The name that your organization gave with its invitation, while `investor` is null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

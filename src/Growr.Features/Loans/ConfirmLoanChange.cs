@@ -16,6 +16,10 @@ internal sealed record ConfirmLoanChange(LoanKey Key, int Proposal) : ApprovingC
     protected override async Task<LoanView> RunAsync(Call call)
     {
         var open = (await call.LoanAsync(Key)).Proposal;
+        // A proposal that is made after this reading must not be confirmed without its check.
+        if (Proposing.NotOpen(open, Proposal) is { } closed
+            && !await call.Node.Entities.HasDone(call.IdOf(Key), call.Command))
+            throw new RefusedError(closed);
         var isAlone = open?.Number == Proposal
             && await call.Get<Approvals>().RequireAsync(call, ApprovalRule.ChangingLoan, open.By, Key) == Approved.Alone;
         var loan = await call.DecideAsync(Key, (id, today) =>

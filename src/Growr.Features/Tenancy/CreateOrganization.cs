@@ -15,13 +15,18 @@ internal sealed record CreateOrganization(NewOrganization Organization, NewAdmin
         var (wanted, admin) = (Organization.With(new TenantId(call.NewId("organization"))), Admin?.Checked());
         if (admin is not null && await call.Get<Invitations>().IsTakenAsync(admin.Contact, call.User, call.Command))
             throw new RefusedError(Codes.Duplicate, "Another account already uses this e-mail address.", "admin.email");
+        if (admin is { IsOperator: true })
+            call.Node.Release.Require(Releases.Fourth);
         await call.Get<FoundingTurn>().WaitAsync();
         try { await MakeAsync(call, wanted); }
         finally { call.Get<FoundingTurn>().Release(); }
         var made = await call.ShownAsync(call.Node.FindOrganization(wanted.Id)!);
-        return new CreatedOrganization(made, admin is null ? null : (await call.Get<Invitations>().InviteAsync(
+        var invited = admin is null ? null : (await call.Get<Invitations>().InviteAsync(
             UserType.OriginatorAdmin, made.Id, admin.Name, admin.Contact, admin.Locale, call.User, made.Id,
-            call.Command, mayKnowAll: true)).OrThrow());
+            call.Command, mayKnowAll: true)).OrThrow();
+        if (invited is not null && admin!.IsOperator)
+            invited = invited with { User = await call.Get<AdminAccounts>().DeclareOperatorAsync(invited.User.Id) };
+        return new CreatedOrganization(made, invited);
     }
 
     private static async Task MakeAsync(Call call, Organization wanted)

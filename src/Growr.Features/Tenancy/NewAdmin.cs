@@ -15,6 +15,9 @@ internal sealed record NewAdmin
     /// <summary>Language of messages to the person, such as en, fr, sw or es; by default en.</summary>
     public string Locale { get; init; } = NewMember.LocaleDefault;
 
+    /// <summary>True if this person also operates the node; see `declareOperator`.</summary>
+    public bool IsOperator { get; init; }
+
     [JsonIgnore] public Contact Contact => Input.Email(Email, "admin.email");
 
     /// <exception cref="RefusedError">VALIDATION: before anything is made.</exception>

@@ -33,6 +33,9 @@ internal sealed record NewOrganization
     /// </summary>
     public bool IsSandbox { get; init; }
 
+    /// <summary>What a decision that needs approval takes; by default BASIC.</summary>
+    public ApprovalPolicy? ApprovalPolicy { get; init; }
+
     public Organization With(TenantId id)
     {
         OrganizationTexts.Check("organization", Name, LegalName, Country, TimeZone, Locale);
@@ -47,6 +50,7 @@ internal sealed record NewOrganization
             Locale = Locale,
             Currency = Currency,
             IsSandbox = IsSandbox,
+            ApprovalPolicy = ApprovalPolicy.GetValueOrDefault(),
         };
     }
 }

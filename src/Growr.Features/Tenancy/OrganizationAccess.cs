@@ -10,6 +10,17 @@ internal static class OrganizationAccess
     public static Organization? FindOrganization(this Call call, TenantId id) =>
         call.Scope == Scope.Any || id == call.Tenant ? call.Node.FindOrganization(id) : null;
 
+    /// <summary>An admin's own organization, or any for an operator.</summary>
+    /// <exception cref="RefusedError">FORBIDDEN or NOT_FOUND.</exception>
+    public static Organization Governed(this Call call, TenantId id)
+    {
+        call.Needs(Scope.AdminsOfAnyOrganization, Scope.UsersOfOwnOrganization);
+        return call.Node.FindOrganization(id) is { } found
+            && (call.Scope == Scope.AdminsOfAnyOrganization || id == call.Tenant)
+            ? found
+            : throw RefusedError.NotFound("No such organization.");
+    }
+
     public static async Task<OrganizationView> ShownAsync(this Call call, Organization one) =>
         OrganizationView.Of(one, await call.Node.Dates.OfAsync(one.Id), call.Node.Verifiers.SignerOf(one.Id).Did());
 

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 
@@ -27,13 +28,16 @@ namespace Growr.Features.Tenancy;
 /// <param name="HelpContact">Where borrowers and investors ask questions and complain; null if not given.</param>
 /// <param name="IsSandbox">Whether the organization is a sandbox: it moves no real money, and its admins move its
 /// business date.</param>
+/// <param name="ApprovalPolicy">What a decision that needs approval takes.</param>
+/// <param name="PolicyRequests">What waits for a second person, or for the end of a notice.</param>
 internal record OrganizationView(TenantId Id, string Name, string LegalName, OrganizationKind Kind, string Country, string TimeZone, string Locale, Currency Currency,
     OrganizationStatus Status, string? StatusReason, DateOnly? BusinessDate, string Did, ProfileForm? ProfileForm, DateTimeOffset? SupportUntil, long Version, WorkingDays? WorkingDays,
-    string? HelpContact, bool IsSandbox) : IAuditedOrganization
+    string? HelpContact, bool IsSandbox, ApprovalPolicy ApprovalPolicy, ImmutableArray<PolicyRequest> PolicyRequests)
+    : IAuditedOrganization
 {
     public static OrganizationView Of(Organization one, DateOnly? businessDate, string did) =>
         new(one.Id, one.Name, one.LegalName, one.Kind, one.Country, one.TimeZone, one.Locale, one.Currency, one.Status, one.StatusReason, businessDate, did, one.ProfileForm, one.SupportUntil, one.Version, one.WorkingDays,
-            one.HelpContact, one.IsSandbox);
+            one.HelpContact, one.IsSandbox, one.ApprovalPolicy, one.PolicyRequests ?? []);
 }
 
 /// <summary>A new organization, with the invitation of its first admin.</summary>
@@ -78,6 +82,11 @@ internal sealed record OrganizationTexts
     /// in Ahero"; at most 200 characters. Loan agreements and investor contracts contain it. Empty to remove
     /// it.</summary>
     public string? HelpContact { get; init; }
+
+    /// <summary>
+    /// A stricter policy counts at once. A weaker one waits under `policyRequests` for `confirmPolicyRequest`.
+    /// </summary>
+    public ApprovalPolicy? ApprovalPolicy { get; init; }
 
     public OrganizationChange.Update With(CommandId command, long expectedVersion)
     {

@@ -7,5 +7,10 @@ namespace Growr.Features.Tenancy;
 internal sealed record UpdateOrganization(OrganizationTexts Changes, int ExpectedVersion) : Command<OrganizationView>
 {
     protected override Task<OrganizationView> RunAsync(Call call) =>
-        call.ShownAsync(call.Change(call.Tenant, Changes.With(call.Command, ExpectedVersion)));
+        call.ShownAsync(call.Change(call.Tenant, Changes.With(call.Command, ExpectedVersion) with
+        {
+            Policy = Changes.ApprovalPolicy is { } policy
+                ? new(call.NewId("policy request"), call.User, policy, null)
+                : null,
+        }));
 }

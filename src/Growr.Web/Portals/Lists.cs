@@ -21,11 +21,13 @@ internal static class Lists
         AllAsync(after => visit.AskAsync(list with { First = Paging.SizeMax, After = after }));
 
     /// <summary>The active admins of an organization whose accounts wait for a confirmation.</summary>
-    public static async Task<List<User>> UnconfirmedAdminsAsync(this Visit visit, TenantId organization)
+    public static async Task<List<User>> UnconfirmedAdminsAsync(this Visit visit, TenantId organization) =>
+        (await visit.AdminsAsync(organization)).FindAll(admin => !admin.SetUpBy.IsEmpty);
+
+    public static Task<List<User>> AdminsAsync(this Visit visit, TenantId organization)
     {
         var admins = new ListMembers(organization, UserType.OriginatorAdmin, UserStatus.Active) { First = 100 };
-        return (await AllAsync<User>(async after => await visit.AskAsync(admins with { After = after })))
-            .FindAll(admin => !admin.SetUpBy.IsEmpty);
+        return AllAsync<User>(async after => await visit.AskAsync(admins with { After = after }));
     }
 
     /// <summary>All pages, for lists that stay short, such as projects and agents.</summary>

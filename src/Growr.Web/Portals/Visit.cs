@@ -1,5 +1,6 @@
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Accounts.Social;
 using Growr.Features.Core.Wording;
 using Growr.Features.Loans;
@@ -47,6 +48,17 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
 
     /// <summary>Null for people of no organization, and until a second factor is set up.</summary>
     public OrganizationView? Organization { get; private set; }
+
+    /// <summary>True if an admin looks, and the approval policy lets one admin decide alone.</summary>
+    public bool DecidesAlone => Organization?.ApprovalPolicy == ApprovalPolicy.Sole && May(Act.MoveLoans);
+
+    /// <summary>What a page says after a proposal was made.</summary>
+    public string Proposed => DecidesAlone
+        ? Words["It is proposed. Now confirm it with your password."]
+        : Words["It is proposed. Nothing changes until another admin confirms it."];
+
+    /// <summary>What features have added to the node.</summary>
+    public IEnumerable<T> Added<T>() => gate.Node.Features.All<T>();
 
     /// <summary>The organization's business date.</summary>
     public DateOnly Today => Organization?.BusinessDate ?? DateOnly.FromDateTime(Now.UtcDateTime);
@@ -171,7 +183,7 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
     /// <param name="command">What is done.</param>
     /// <param name="row">For a form that does one thing for each of its rows.</param>
     public Task<T> DoAsync<T>(Command<T> command, int? row = null) =>
-        InTimeAsync(gate.DoAsync(Caller, $"{RequireOwnForm()}:{row ?? _steps++}", command, Stop));
+        InTimeAsync(gate.DoAsync(Caller, $"{RequireOwnForm()}:{row ?? _steps++}", WithApproval(command), Stop));
 
     /// <summary>A file with people's names is in the audit log before it leaves.</summary>
     public Task<Download> ExportAsync(string name, Func<Task<Download>> make) =>
@@ -271,6 +283,12 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
 
     /// <summary>The page from which somebody was sent to sign in.</summary>
     public string Wanted => SessionEndpoint.OwnPlace(Asked("to"));
+
+    /// <summary>Adds what was typed into <see cref="Parts.SoleFields"/>.</summary>
+    private Command<T> WithApproval<T>(Command<T> command) =>
+        command is ApprovingCommand<T> approving && Form?.Has("approval.reason") == true
+            ? approving with { Approval = new(Form["password"], Form.Text("approval.reason")) }
+            : command;
 
     private Task<T> InTimeAsync<T>(Task<T> answer) =>
         answer.WaitAsync(gate.Get<HttpSettings>().AnswerWithin, Stop);

@@ -3,6 +3,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Jose;
+using Growr.Actors.Tenancy;
 
 namespace Growr.Actors.Marketplace.Investing;
 
@@ -30,6 +31,10 @@ public sealed record Statement
 
     /// <summary>Null until money has arrived, and from programs that do not state it.</summary>
     public StatedReturns? Returns { get; init; }
+
+    /// <summary>How the lender approves its decisions; null for BASIC with nothing to report.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public LenderApprovals? Approvals { get; init; }
 
     [JsonIgnore] public DateTimeOffset IssuedAt => DateTimeOffset.FromUnixTimeSeconds(IssuedAtSeconds);
 
@@ -70,6 +75,7 @@ public sealed record Statement
         && Intents.Count > 0 && Intents.DistinctBy(intent => intent.Id).Count() == Intents.Count
         && Entries.DistinctBy(entry => entry.Key).Count() == Entries.Count
         && Intents.All(IsWellFormed) && Entries.All(IsWellFormed) && (Returns is null || IsWellFormed(Returns))
+        && (Approvals is null || IsWellFormed(Approvals))
         && Amounts().All(amount => amount.Currency == currency && !amount.IsNegative)
         && Amounts().Sum(amount => (decimal)amount.MinorUnits) <= MinorUnitsMax;
 
@@ -86,6 +92,9 @@ public sealed record Statement
     private static bool IsWellFormed(TokenAmount amount) =>
         amount is { Token.Length: <= 20, Units.Length: > 0 and <= 80, Digits: >= 0 and <= TokenAmount.DigitsMax }
         && amount.Units.All(char.IsAsciiDigit);
+
+    private static bool IsWellFormed(LenderApprovals approvals) => Enum.IsDefined(approvals.Policy)
+        && new[] { approvals.RelaxedAt, approvals.NoticeEndsAt }.All(at => at is null || IsYear(at.Value.Year));
 
     private static bool IsWellFormed(StatedEntry entry) =>
         Enum.IsDefined(entry.PaymentType) && Enum.IsDefined(entry.Kind) && Enum.IsDefined(entry.Status)

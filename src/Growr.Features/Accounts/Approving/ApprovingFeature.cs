@@ -7,7 +7,7 @@ namespace Growr.Features.Accounts.Approving;
 internal sealed class ApprovingFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<Approvals>().Service<SoleDecisions>()
+        .Service<Approvals>().Service<SoleDecisions>().Service<PolicyChanges>()
         .Table<SoleDecisionRow>("sole_decisions", TableOwner.Organization,
             table => table.HasIndex(row => row.TenantId));
 }

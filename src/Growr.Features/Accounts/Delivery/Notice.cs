@@ -35,4 +35,13 @@ internal enum Notice
 
     /// <summary>To an organization's admins: a wallet was connected, changed or disconnected.</summary>
     WalletChanged,
+
+    /// <summary>To an organization's admins and investors: its approval policy is weaker than before.</summary>
+    PolicyRelaxed,
+
+    /// <summary>To the same people: in seven days one person can relax the policy or confirm an admin.</summary>
+    ActingAlone,
+
+    /// <summary>To an investor: a lender on another node has done either.</summary>
+    LenderRelaxes,
 }

@@ -3,6 +3,7 @@ using Growr.Actors.Books;
 using Growr.Actors.Funding;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Marketplace.Investing;
+using Growr.Actors.Tenancy;
 using Growr.Features.Funding;
 using Growr.Features.Investing;
 using Growr.Features.Rails.Paying;
@@ -36,6 +37,7 @@ internal sealed class GuestStatements(GrowrNode node, IntentDesk desk, FundingPr
                 Version = view.Version,
                 Project = JsonSerializer.SerializeToElement(
                     PublicProjectBook.Sanitized(call.Books.Read("projects").Row(BookKeys.Project(project))!)),
+                Approvals = call.Organization.ForInvestors(),
                 Intents = shown,
                 Entries = entries,
                 Returns = returns?.GetValueOrDefault(project),

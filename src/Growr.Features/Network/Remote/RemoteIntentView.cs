@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using Growr.Actors.Investing;
 using Growr.Actors.Marketplace.Investing;
 using Growr.Actors.Marketplace.Remote;
+using Growr.Actors.Tenancy;
 using Growr.Features.Investing;
 using Growr.Features.Rails.Paying;
 
@@ -72,6 +73,9 @@ public sealed record RemoteIntentView(
 
     /// <summary>When the lender last sent a good statement; null before the first.</summary>
     public DateTimeOffset? HeardAt { get; init; }
+
+    /// <summary>How the lender approves its decisions; null for BASIC with nothing to report.</summary>
+    public LenderApprovals? Approvals => Latest?.Approvals;
 
     /// <summary>The currency of the project.</summary>
     public required Currency Currency { get; init; }

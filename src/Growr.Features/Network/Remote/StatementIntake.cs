@@ -1,6 +1,9 @@
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Marketplace.Investing;
 using Growr.Actors.Marketplace.Remote;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
+using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
 
@@ -9,7 +12,7 @@ namespace Growr.Features.Network.Remote;
 /// <summary>Checks the statements of a lender, keeps them, and tells the entities.</summary>
 internal sealed class StatementIntake(
     RemoteIntents intents, RemotePapers papers, ContractIntake contracts, LenderCalls calls, AccountsStore store,
-    NetworkMetrics metrics, TimeProvider clock)
+    NetworkMetrics metrics, TimeProvider clock, Outbox outbox, AttemptLimits limits, AccountKeys keys, GrowrNode node)
 {
     /// <param name="visit">The visit that brought them.</param>
     /// <param name="met">Whose they are.</param>
@@ -50,8 +53,22 @@ internal sealed class StatementIntake(
         if (isNew || deal.Row.HeardAt is not { } heard || (now - heard).Duration() >= HeardStep)
             await store.ChangeAsync(db => db.RemoteIntents.Where(row => row.Id == deal.Id)
                 .ExecuteUpdateAsync(set => set.SetProperty(row => row.HeardAt, now)));
+        if (isNew && await papers.StatementAsync(deal, deal.State.Latest) is { } before
+            && statement.Approvals.IsWarningAfter(before.Approvals))
+            await WarnAsync(deal, facts);
         await intents.SendAsync(Heard(deal, facts) with { Answers = step });
         return isNew ? intake | Intake.News : intake;
+    }
+
+    // The limit keeps a lender that changes its word again and again from filling the investor's mailbox.
+    private async Task WarnAsync(RemoteDeal deal, StatementFacts facts)
+    {
+        node.Release.Require(Releases.Fourth);
+        await limits.CountAsync<bool>(keys.Lookup("lender relaxes", deal.Id), LockPolicy.Resend, async () =>
+        {
+            await outbox.TellAsync(Notice.LenderRelaxes, deal.Investor, MembershipRules.Node, new(facts.Digest));
+            return true;
+        });
     }
 
     private Intake Refused()

@@ -16,4 +16,8 @@ internal sealed record InboxItem(string Title, string Path, ActorId By, bool IsF
 /// <param name="Changes">The amounts that it changes.</param>
 internal sealed record InboxDetails(string What, string? Reason, params IReadOnlyList<AmountChange> Changes);
 
-internal sealed record AmountChange(string Label, Money? Before, Money? After);
+internal sealed record AmountChange(string Label, Money? Before, Money? After)
+{
+    public static AmountChange Less(string label, Money before, Money amount) =>
+        new(label, before, before - Money.Min(before, amount));
+}

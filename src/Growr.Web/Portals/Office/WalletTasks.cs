@@ -1,4 +1,3 @@
-using Growr.Features.Accounts;
 using Growr.Features.Core.Wording;
 using Growr.Features.Escrow;
 using Growr.Features.Rails;
@@ -9,7 +8,7 @@ namespace Growr.Web.Portals.Office;
 /// <summary>What Today and the inbox ask an admin to do about wallets.</summary>
 internal static class WalletTasks
 {
-    private const string Path = "office/money/wallets";
+    public const string Path = "office/money/wallets";
 
     public static async Task<List<(string Path, string Text)>> FindAsync(Visit visit, IEnumerable<RailView> rails)
     {
@@ -23,27 +22,6 @@ internal static class WalletTasks
             tasks.Add(($"office/projects/{intent.ProjectKey}/investors",
                 visit.Words["Claim the escrow of {0}, before the investor can take it back alone", intent.Investor]));
         return tasks;
-    }
-
-    public static async Task<List<InboxItem>> DecisionsAsync(OfficePage page)
-    {
-        var (visit, T, found) = (page.Visit, page.T, new List<InboxItem>());
-        foreach (var rail in visit.Caller.IsSuspended || !visit.OffersWallets ? [] : await visit.AskAsync(new ListRails()))
-            if (rail.Wallet?.Proposal is { } proposal)
-                await AddAsync(
-                    T["A wallet for {0} is proposed", rail.Title], proposal.ProposedBy, EffectOf(T, proposal));
-        foreach (var money in (await visit.AskAsync(new GetPayments(Unmatched: true))).Items())
-            if (money.Wish is { } wish)
-                await AddAsync(
-                    T["{0} now waits for a second person.", money.Amount], wish.By, WalletMoney.StateOf(T, money));
-        return found;
-
-        async Task AddAsync(string title, ActorId by, string what) =>
-            found.Add(
-                new(title, Path, by, await visit.AskAsync(new GetUser(by)) is not { } first || page.IsApart(first))
-                {
-                    Details = () => Task.FromResult(new InboxDetails(what, null)),
-                });
     }
 
     public static IEnumerable<string> WarningsOf(Visit visit, RailView rail)

@@ -22,7 +22,7 @@ public sealed class ForeignIdTests
         "confirmReturn", "depositCash", "setTrustedIssuer", "createPairwiseDid", "requestInvitation",
         "deleteWebhook", "publicFigures", "publicLoans", "sendAgain", "answerHelpRequest",
         "payout", "settlePayout", "dismissPayout", "assignArrival", "checkArrival", "dismissArrival", "returnArrival",
-        "dismissPrompt", "confirmAdmin", "confirmMonthClosing", "rejectMonthClosing",
+        "dismissPrompt", "confirmAdmin", "declareOperator", "confirmMonthClosing", "rejectMonthClosing",
         "reversalRequests", "timeline", "round", "assignBorrowers", "borrowerDebts", "publicContact",
         // These need a wallet, and are asked in ForeignWalletTests.
         "confirmRail", "rejectRail", "orderRefund", "raiseFee", "renewPayout", "submitSigned",

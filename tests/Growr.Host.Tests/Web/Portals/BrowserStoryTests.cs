@@ -249,6 +249,9 @@ public sealed class BrowserStoryTests(Chromium chromium) : IAsyncLifetime
         await _admin.SendAsync("invite", "type=OriginatorAdmin", "name=Baraka", "phone=baraka@ahero.example");
         await JoinAsync(_secondAdmin, _admin, "baraka@ahero.example", Password);
         await _secondAdmin.ProtectAsync(_node.Clock);
+        await _operator.GoAsync("node/organizations");
+        await _operator.FollowAsync("Ahero Growers");
+        await _operator.SendAsync("confirm:", "spoken=yes");
         await _admin.GoAsync(_loan);
         await _admin.SendAsync("plan", "duration=4", "reason=Drought");
         await _secondAdmin.GoAsync(_loan);

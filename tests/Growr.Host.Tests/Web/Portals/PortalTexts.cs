@@ -60,6 +60,7 @@ internal static partial class PortalTexts
         [
             .. shown.SelectMany(Enum.GetNames), .. ExportTables.Names, .. AllBooks.Kinds.Select(kind => kind.Name),
             $"{ArrivalStatus.Unchecked}", $"{ArrivalStatus.Returning}",
+            .. typeof(ApprovalRule).GetFields().Select(rule => rule.Name).Except([ApprovalRule.RelaxingPolicy.Name]),
             .. Enum.GetNames<PayoutStatus>().Select(status => $"Payout{status}"),
             .. MoneyProviders.All.SelectMany(kind => kind.Settings.Select(setting => setting.Name)),
             "capitalDescriptor", "loansDescriptor", "connection", "payoutsUpTo", "payoutsPerDay", "xpub",

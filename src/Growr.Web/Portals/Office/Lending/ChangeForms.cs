@@ -47,7 +47,7 @@ internal sealed class ChangeForms(Visit visit, LoanView loan, SentForm form)
 
     private async Task ChangeAsync(Command<LoanView> change) => visit.Done(said: await visit.DoAsync(change) switch
     {
-        { Proposal: not null } => T["It is proposed. Nothing changes until another admin confirms it."],
+        { Proposal: not null } => visit.Proposed,
         { PlanOffer: not null } => T["The new schedule now waits for the borrower's signature."],
         { Status: LoanStatus.Cancelled } => T["The loan is cancelled."],
         var changed => T["The change is made. The borrower owes {0} in all.", changed.OutstandingAmount],

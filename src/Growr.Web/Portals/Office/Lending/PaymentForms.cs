@@ -100,7 +100,7 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
         var reversal = await Visit.DoAsync(
             new ReversePayment(new(form.Id("key")), form.Text("reason"), form["enteredWrongly"] == "yes"));
         if (reversal.WaitsForSecondPerson)
-            Visit.Done(said: T["It is proposed. Nothing changes until another admin confirms it."]);
+            Visit.Done(said: Visit.Proposed);
         else
             await TellAsync(reversal.Payment);
     }
@@ -120,6 +120,7 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
             Visit.Notes.Leave(ReceiptNote, Visit.Path, payment.Key.Value);
         Visit.Done(said: payment.Status switch
         {
+            PaymentStatus.Pending when facts.NeedsChecker && Visit.DecidesAlone => Visit.Proposed,
             PaymentStatus.Pending when facts.NeedsChecker => T["{0} now waits for a second person.", facts.Amount],
             PaymentStatus.Pending => T["Now ask the borrower for the code."],
             PaymentStatus.Confirmed when facts.Direction == PaymentDirection.Repayment =>

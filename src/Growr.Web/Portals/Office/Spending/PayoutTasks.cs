@@ -10,7 +10,7 @@ namespace Growr.Web.Portals.Office.Spending;
 /// <summary>What Today, the inbox and other pages say of payouts from wallets.</summary>
 internal static class PayoutTasks
 {
-    private const string List = "office/money/payouts";
+    public const string List = "office/money/payouts";
 
     public static string PathOf(SentMoney sent) => $"{List}/{sent.Key}";
 
@@ -50,27 +50,5 @@ internal static class PayoutTasks
             (List, visit.Words.Count(
                 count, "{0} payment from a wallet needs review", "{0} payments from wallets need review")),
         ];
-    }
-
-    public static async Task<List<InboxItem>> ForInboxAsync(Visit visit)
-    {
-        var (T, items) = (visit.Words, new List<InboxItem>());
-        foreach (var sent in await AllAsync(visit))
-            if (sent.FromWallet!.Proposal is { } said)
-                Add(T["A payout of {0} is to be settled", sent.Amount], PathOf(sent), said.By, Said(T, said));
-            else if (sent.Status == PayoutStatus.ToApprove)
-                Add(T["A refund of {0} is to be sent", sent.Amount], PathOf(sent), sent.FromWallet.OrderedBy,
-                    StateOf(T, sent));
-        foreach (var spend in (await visit.AskAsync(new ListUnknownSpends { First = 100 })).Items())
-            if (spend.DismissedBy is { } by)
-                Add(T["Money that left without a payout"], List, by,
-                    T["One admin says that nothing is missing from our accounts. A second one must say the same."]);
-        return items;
-
-        void Add(string title, string path, ActorId by, string what) =>
-            items.Add(new(title, path, by, by != visit.Caller.User)
-            {
-                Details = () => Task.FromResult(new InboxDetails(what, null)),
-            });
     }
 }

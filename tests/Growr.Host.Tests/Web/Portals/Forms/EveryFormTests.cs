@@ -18,6 +18,7 @@ public sealed class EveryFormTests(ITestOutputHelper output)
         await OutsideScenes.NetworkAsync(walk);
         await EscrowScenes.PlayAsync(walk);
         await WalletScenes.PlayAsync(walk);
+        await ApprovalScenes.PlayAsync(walk);
 
         output.WriteLine($"forms: {PageSources.Forms.Count()} in the sources, {walk.Refusals.Count} refusals read");
         var faults = walk.Faults.Concat(walk.Unmet()).ToList();

@@ -1,0 +1,15 @@
+using Growr.Actors.Tenancy;
+
+namespace Growr.Features.Accounts.Approving;
+
+/// <summary>What admins have approved alone under the approval policy SOLE, and why; newest first.</summary>
+[Named("soleDecisions"), Needs(Act.ManageOrganization)]
+internal sealed record ListSoleDecisions : ListQuery<Page<SoleDecision>>
+{
+    protected override async Task<Page<SoleDecision>> RunAsync(Call call)
+    {
+        var decisions = call.Get<SoleDecisions>();
+        return await this.PageOfAsync(await decisions.AllAsync(call.OwnTenant), "sole/",
+            row => $"{long.MaxValue - row.At.UtcTicks:D20}/{row.Id}", decisions.ShownAsync);
+    }
+}

@@ -1,0 +1,35 @@
+using Growr.Actors.Tenancy;
+using Growr.Node.Hosting;
+
+namespace Growr.Web.Portals.Office.Waiting;
+
+/// <summary>Admins who wait to be confirmed, and wishes to relax the approval policy.</summary>
+internal sealed class AdminRequests : IFeature
+{
+    public void AddTo(NodeBuilder node) => node
+        .Add(new InboxSource(FindAdminsAsync))
+        .Add(new InboxSource(FindPolicyAsync));
+
+    private static async Task FindAdminsAsync(InboxItems inbox)
+    {
+        var (visit, T) = (inbox.Visit, inbox.Visit.Words);
+        var why = T["Another admin has invited this admin or changed the account, and could sign in with it."];
+        foreach (var admin in await visit.UnconfirmedAdminsAsync(visit.Caller.Tenant))
+            inbox.Found.Add(new(T["Check who uses the admin account of {0}", admin.Name], $"office/people/{admin.Id}",
+                admin.SetUpBy[0], inbox.IsApart(admin))
+            {
+                Details = () => Task.FromResult(
+                    new InboxDetails($"{why} {T["A third admin or the operator of the node can confirm it."]}", null)),
+            });
+    }
+
+    private static async Task FindPolicyAsync(InboxItems inbox)
+    {
+        var (visit, T) = (inbox.Visit, inbox.Visit.Words);
+        foreach (var request in visit.Organization!.PolicyRequests)
+            await inbox.AddAsync(ApprovalRule.RelaxingPolicy, request.By, T["A change to approvals is requested"],
+                "office/settings/approvals", new InboxDetails(request.Policy is null
+                    ? T["The operator wants to confirm an admin alone."]
+                    : T.Policy(request.Policy), null));
+    }
+}

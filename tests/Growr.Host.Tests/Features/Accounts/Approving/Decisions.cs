@@ -1,0 +1,144 @@
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using Growr.Actors.Payments;
+using Growr.Actors.Rails;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounting;
+using Growr.Features.Accounts.Approving;
+using Growr.Features.Core;
+using Growr.Features.Funding;
+using Growr.Features.Loans;
+using Growr.Features.Payments;
+using Growr.Features.Rails;
+using Growr.Features.Rails.Spending;
+using Growr.Features.Rails.Watching;
+using Growr.Features.Rates;
+using Growr.Features.Reports;
+using Growr.Host.Tests.Features.Rails.Spending;
+using Growr.Host.Tests.Features.Rails.Watching;
+
+namespace Growr.Host.Tests.Features.Accounts.Approving;
+
+/// <summary>Tries to complete a decision, and reports whether it now counts.</summary>
+internal delegate Task<bool> Confirm(Caller by, SoleApproval? approval, string commandId);
+
+/// <summary>A way to a decision, and what release 1.2.0 demanded for it.</summary>
+/// <param name="Rule">The rule that it must be kept under.</param>
+/// <param name="TakesOwnAccount">True if BASIC accepts an account that the first admin has set up.</param>
+/// <param name="ProposeAsync">Lets the first admin propose it.</param>
+internal sealed record Proposed(ApprovalRule Rule, bool TakesOwnAccount, Func<Decisions, Task<Confirm>> ProposeAsync);
+
+/// <summary>Proposes each decision through its use cases.</summary>
+internal sealed class Decisions(PayingOffice paying, Caller first)
+{
+    public static readonly Dictionary<string, Proposed> All = new()
+    {
+        ["send a payout"] = new(ApprovalRule.SendingPayout, false, one => one.PayoutAsync()),
+        ["send a refund"] = new(ApprovalRule.SendingPayout, false, one => one.WalletRefundAsync()),
+        ["record a payout"] = new(ApprovalRule.RecordingPayout, true, one => one.RecordedPayoutAsync()),
+        ["settle a payout"] = new(ApprovalRule.SettlingPayout, false, one => one.SettlementAsync()),
+        ["dismiss a spend"] = new(ApprovalRule.DismissingSpend, false, one => one.SpendAsync()),
+        ["connect a wallet"] = new(ApprovalRule.ConnectingWallet, false, one => one.WalletAsync()),
+        ["assign dismissed money"] = new(ApprovalRule.AssigningArrival, false, one => one.ArrivalAsync()),
+        ["set a rate"] = new(ApprovalRule.SettingRate, false, one => one.RateAsync()),
+        ["close a month"] = new(ApprovalRule.ClosingMonth, false, one => one.MonthAsync()),
+        ["record a repayment"] = new(ApprovalRule.RecordingRepayment, true, one => one.RepaymentAsync()),
+        ["reverse a payment"] = new(ApprovalRule.ReversingPayment, true, one => one.ReversalAsync()),
+        ["change a loan"] = new(ApprovalRule.ChangingLoan, true, one => one.ChangeAsync()),
+        ["refund out of order"] = new(ApprovalRule.RefundingOutOfOrder, true, one => one.RefundAsync()),
+    };
+
+    private WalletOffice Office => paying.Office;
+
+    private async Task<Confirm> PayoutAsync() =>
+        By(new SendPayout(await OrderAsync(new(paying.Rail.Rail, PayingOffice.Target))), IsToSign);
+
+    private async Task<Confirm> WalletRefundAsync()
+    {
+        var order = await DoAsync(new OrderRefund((await paying.InvestedAsync()).Id, Office.Of(900)));
+        return By(new SendPayout(order.Key), IsToSign);
+    }
+
+    private async Task<Confirm> RecordedPayoutAsync() =>
+        By(new ConfirmDisbursement(await OrderAsync(null), Proof: "QK1234"), paid => paid.ConfirmedBy is not null);
+
+    private async Task<Confirm> SettlementAsync() =>
+        await TwiceAsync(new SettlePayout((await paying.SendAsync()).Key), sent => sent.Status == PayoutStatus.Failed);
+
+    private async Task<Confirm> SpendAsync()
+    {
+        var spend = SpendingTests.Made(5_000);
+        await paying.SeeAsync(spend);
+        return await TwiceAsync(new DismissSpend("CHAIN", spend.Proof), isDismissed => isDismissed);
+    }
+
+    private async Task<Confirm> WalletAsync()
+    {
+        var rail = await DoAsync(new ConnectRail("INVOICES", null, [new("connection", Ids.NewRandom())]));
+        return By(new ConfirmRail("INVOICES", rail.Wallet!.Proposal!.Id), now => now.Wallet!.Proposal is null);
+    }
+
+    private async Task<Confirm> ArrivalAsync()
+    {
+        var (loan, _) = await Office.LoanAsync();
+        await paying.SeeAsync(MemoryRail.Payment(PayingOffice.Target, 9_000));
+        var money = Assert.Single(await Office.PaymentsAsync());
+        await DoAsync(new DismissArrival(money.Key, "Sent back."));
+        return await TwiceAsync(new AssignArrival(money.Key, loan), now => now.Status == ArrivalStatus.Booked);
+    }
+
+    private Task<Confirm> RateAsync() =>
+        TwiceAsync(new SetExchangeRate("BTC", Currency.Parse("KES"), "10000000"), now => now.Rate is not null);
+
+    private async Task<Confirm> MonthAsync()
+    {
+        var month = await DoAsync(new ProposeMonthClosing((await Office.TodayAsync()).AddMonths(-1)));
+        return By(new ConfirmMonthClosing(month.Id), now => now.ClosedBy is not null);
+    }
+
+    private async Task<Confirm> RepaymentAsync()
+    {
+        var ((loan, _), proof) = (await Office.LoanAsync(), MemoryRail.NewHash());
+        var payment = await DoAsync(new AddRepayment(loan, Office.Of(900), PaymentRail.Rootstock, proof));
+        return By(new ConfirmRepayment(payment.Key, Proof: proof), paid => paid.ConfirmedBy is not null);
+    }
+
+    private async Task<Confirm> ReversalAsync()
+    {
+        var (loan, _) = await Office.LoanAsync();
+        var payment = await DoAsync(new AddRepayment(loan, Office.Of(900), PaymentRail.Bank, "QK1234"));
+        return await TwiceAsync(
+            new ReversePayment(payment.Key, "Mistyped."), now => now.Payment.Status == PaymentStatus.Reversed);
+    }
+
+    private async Task<Confirm> ChangeAsync()
+    {
+        var loan = await Office.Lender.LoanAsync((await Office.LoanAsync()).Key);
+        var plan = (await DoAsync(new RescheduleLoan(loan.Key, loan.Terms, 6, "Drought."))).Proposal!;
+        return By(new ConfirmLoanChange(loan.Key, plan.Number), now => now.Proposal is null);
+    }
+
+    private async Task<Confirm> RefundAsync()
+    {
+        var (source, today) = ((await Office.AccountAsync()).Sources[0].Source.Id, await Office.TodayAsync());
+        var refund = await DoAsync(new ProposeRefund(Office.Project,
+            new() { SourceId = source, Amount = Office.Of(900), Proof = "QK1234", ValueDate = today }, "Urgent."));
+        return By(new ConfirmRefund(Office.Project, refund.Row.Key), now => now.Row.IsOutOfOrder);
+    }
+
+    private static bool IsToSign(SentMoney sent) => sent.Status == PayoutStatus.ToSign;
+
+    private async Task<PaymentKey> OrderAsync(PayoutTo? to) =>
+        (await DoAsync(new AddDisbursement((await Office.SignedAsync(60_000, to)).Key))).Key;
+
+    private Task<T> DoAsync<T>(Command<T> command) => Office.DoAsync(command, first);
+
+    private async Task<Confirm> TwiceAsync<T>(ApprovingCommand<T> command, Func<T, bool> counts)
+    {
+        Assert.False(counts(await DoAsync(command)));
+        return By(command, counts);
+    }
+
+    private Confirm By<T>(ApprovingCommand<T> command, Func<T, bool> counts) =>
+        async (by, approval, id) => counts(await Office.Gate.DoAsync(by, id, command with { Approval = approval }));
+}

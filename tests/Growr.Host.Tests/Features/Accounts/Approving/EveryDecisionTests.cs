@@ -1,0 +1,112 @@
+using Growr.Actors.Common;
+using Growr.Actors.Rails;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
+using Growr.Features.Accounts.Approving;
+using Growr.Features.Core;
+using Growr.Host.Tests.Features.Rails.Spending;
+using Growr.Host.Tests.Features.Rails.Watching;
+using Growr.Host.Tests.Support;
+using Growr.Node.Running;
+
+namespace Growr.Host.Tests.Features.Accounts.Approving;
+
+public sealed class EveryDecisionTests(PayingHouse house) : IClassFixture<PayingHouse>
+{
+    private const string Counts = "counts", Waits = "waits";
+    private static readonly SoleApproval Right = new(WalletOffice.Password, "I work alone.");
+
+    private Lender _lender = null!;
+    private Caller _first = null!;
+    private Confirm _confirm = null!;
+
+    public static TheoryData<string> Names => [.. Decisions.All.Keys];
+
+    public static MatrixTheoryData<string, ApprovalPolicy> ForTwo =>
+        new(Decisions.All.Keys, [ApprovalPolicy.Basic, ApprovalPolicy.Strict]);
+
+    // PolicyTests has the relaxing, which does not exist under SOLE.
+    [Fact]
+    public void Every_rule_has_a_row() => Assert.Equal(
+        [ApprovalRule.RelaxingPolicy],
+        typeof(ApprovalRule).GetFields().Select(field => (ApprovalRule)field.GetValue(null)!)
+            .Except(Decisions.All.Values.Select(one => one.Rule)));
+
+    [Theory]
+    [MemberData(nameof(ForTwo))]
+    public async Task A_decision_takes_the_two_whom_the_policy_demands(string name, ApprovalPolicy policy)
+    {
+        var decision = await ProposeAsync(name, policy);
+        Assert.Contains(await TryAsync(_first, Right), (string[])[Codes.Forbidden, Waits]);
+        if (decision.Rule != ApprovalRule.RecordingPayout)
+            await BlockedAdminCountsForNothingAsync();
+
+        var isEnough = policy == ApprovalPolicy.Basic && decision.TakesOwnAccount;
+        Assert.Equal(isEnough ? Counts : Codes.Forbidden, await TryAsync(await _lender.AdminAsync(by: _first), Right));
+        if (!isEnough)
+            Assert.Equal(Counts, await TryAsync(_lender.SecondAdmin));
+        Assert.Empty((await _lender.AskAsync(new ListSoleDecisions())).Edges);
+    }
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public async Task Under_SOLE_a_decision_takes_one_admin_her_password_and_a_reason(string name)
+    {
+        var decision = await ProposeAsync(name, ApprovalPolicy.Sole);
+        Assert.Contains(await TryAsync(_first), (string[])[Codes.Validation, Codes.Forbidden, Waits]);
+        Assert.Equal(Codes.Validation, await TryAsync(_lender.SecondAdmin));
+        Assert.Equal(Codes.Validation, await TryAsync(_first, Right with { Reason = " " }));
+        Assert.Equal(Codes.Unauthenticated, await TryAsync(_first, Right with { Password = "ten goats" }));
+
+        Assert.True(await _confirm(_first, Right, "answer-lost"));
+        Assert.True(await _confirm(_first, Right, "answer-lost"));
+
+        var kept = Assert.Single((await _lender.AskAsync(new ListSoleDecisions())).Edges).Node;
+        Assert.Equal(
+            (decision.Rule.Name, _first.User, Right.Reason, true), (kept.Decision, kept.By, kept.Reason, kept.IsDone));
+    }
+
+    [Theory]
+    [InlineData("close a month", Codes.IllegalState)]
+    [InlineData("refund out of order", Codes.IllegalState)]
+    [InlineData("record a payout", Counts)]
+    public async Task Only_a_payout_that_was_made_is_confirmed_after_its_admin_was_removed(string name, string outcome)
+    {
+        await ProposeAsync(name, ApprovalPolicy.Basic);
+        await _lender.DoAsync(new RemoveMember(_first.User), await _lender.AdminAsync(_lender.Operator));
+        Assert.Equal(outcome, await TryAsync(_lender.SecondAdmin));
+    }
+
+    private async Task BlockedAdminCountsForNothingAsync()
+    {
+        await _lender.DoAsync(new BlockUser(_first.User, "Fraud."));
+        var outcome = await TryAsync(_lender.Admin);
+        Assert.Contains(outcome, (string[])[Codes.IllegalState, Codes.Forbidden, Waits]);
+        await _lender.DoAsync(new UnblockUser(_first.User, "Cleared."));
+        // Where both send the same command, this attempt has become the proposal.
+        if (outcome == Waits)
+            _first = _lender.Admin;
+    }
+
+    private async Task<Proposed> ProposeAsync(string name, ApprovalPolicy policy)
+    {
+        var office = await house.OfficeAsync(PayoutManner.Transfer);
+        _lender = office.Office.Lender;
+        _first = await _lender.AdminAsync(by: _lender.Operator);
+        _confirm = await Decisions.All[name].ProposeAsync(new(office, _first));
+        await _lender.ChooseAsync(policy);
+        return Decisions.All[name];
+    }
+
+    private async Task<string> TryAsync(Caller by, SoleApproval? approval = null)
+    {
+        try
+        {
+            return await _confirm(by, approval, Ids.NewRandom()) ? Counts : Waits;
+        }
+        catch (RefusedError refused)
+        {
+            return refused.Refusal.Code;
+        }
+    }
+}

@@ -1,0 +1,187 @@
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
+using Growr.Features.Accounts.Approving;
+using Growr.Features.Accounts.Delivery;
+using Growr.Features.Core;
+using Growr.Features.Investing;
+using Growr.Features.Tenancy;
+using Growr.Host.Tests.Features.Rails.Watching;
+using Growr.Host.Tests.Support;
+using static Growr.Actors.Tenancy.ApprovalPolicy;
+using static Growr.Host.Tests.Features.Rails.ArrivalTests;
+
+namespace Growr.Host.Tests.Features.Accounts.Approving;
+
+public sealed class PolicyTests(WalletHouse house) : IClassFixture<WalletHouse>
+{
+    private Lender _lender = null!;
+    private Caller _admin = null!;
+
+    private ApprovalPolicy Policy => _lender.Stored().ApprovalPolicy;
+
+    [Theory]
+    [InlineData(Sole, Basic, false)]
+    [InlineData(Sole, Strict, false)]
+    [InlineData(Basic, Strict, false)]
+    [InlineData(Basic, Sole, true)]
+    [InlineData(Strict, Basic, true)]
+    [InlineData(Strict, Sole, true)]
+    public async Task One_admin_tightens_and_two_persons_relax(ApprovalPolicy from, ApprovalPolicy to, bool isWeaker)
+    {
+        await FoundAsync(from);
+        var confirm = await _lender.WishAsync(to, _admin);
+        if (isWeaker)
+        {
+            foreach (var by in (Caller[])[_admin, await _lender.AdminAsync(_admin), _admin with { Role = Agent }])
+                await RefusesAsync(Codes.Forbidden, _lender.DoAsync(confirm!, by));
+            await RefusesAsync(Codes.NotFound, _lender.DoAsync(confirm!, _admin with { Tenant = new("other") }));
+            Assert.Equal(from, Policy);
+            await _lender.Gate.DoAsync(_lender.SecondAdmin, "answer-lost", confirm!);
+            await _lender.Gate.DoAsync(_lender.SecondAdmin, "answer-lost", confirm!);
+        }
+        Assert.Equal((to, isWeaker), (Policy, _lender.Stored().PolicyRelaxedAt is not null));
+    }
+
+    [Fact]
+    public async Task Without_the_field_an_organization_is_BASIC_and_is_stored_as_before()
+    {
+        await FoundAsync(null);
+        Assert.Equal((Basic, Releases.First), (Policy, SinceAttribute.Of(_lender.Stored())));
+    }
+
+    [Fact]
+    public async Task Removing_the_other_admin_relaxes_nothing_and_voids_their_request()
+    {
+        await FoundAsync(Strict);
+        var other = await _lender.AdminAsync(_lender.Operator);
+        var confirm = (await _lender.WishAsync(Sole, other))!;
+        await _lender.DoAsync(new RemoveMember(other.User), _admin);
+        await RefusesAsync(Codes.IllegalState, _lender.DoAsync(confirm, _admin));
+        await RefusesAsync(Codes.IllegalState, AsOperatorAsync(confirm));
+
+        var own = (await _lender.WishAsync(Sole, _admin))!;
+        house.Portal.Clock.Advance(Week);
+        await RefusesAsync(Codes.Forbidden, _lender.DoAsync(own, _admin));
+        Assert.Equal(Strict, Policy);
+        Assert.Equal(Sole, (await AsOperatorAsync(own)).ApprovalPolicy);
+    }
+
+    [Fact]
+    public async Task SOLE_becomes_STRICT_when_a_second_admin_is_a_separate_person()
+    {
+        await FoundAsync(Sole);
+        var invited = await _lender.AdminAsync(_admin);
+        await AsOperatorAsync(new ConfirmAdmin(_admin.User));
+        Assert.Equal(Sole, Policy);
+        await AsOperatorAsync(new ConfirmAdmin(invited.User));
+        Assert.Equal(Strict, Policy);
+
+        await FoundAsync(Sole);
+        await _lender.AdminAsync(_lender.Operator);
+        Assert.Equal(Strict, Policy);
+    }
+
+    [Fact]
+    public async Task An_admin_who_is_the_operator_relaxes_alone_only_after_seven_days()
+    {
+        await FoundAsync(Strict, isOperator: true);
+        var confirm = (await _lender.WishAsync(Sole, await _lender.AdminAsync(_lender.Operator)))!;
+        house.Portal.Clock.Advance(Week);
+        await WaitOutAsync(confirm);
+        Assert.Equal(Strict, Policy);
+        Assert.Equal(Sole, (await AsOperatorAsync(confirm)).ApprovalPolicy);
+    }
+
+    [Fact]
+    public async Task She_confirms_a_replacement_alone_only_after_seven_days_and_each_notice_serves_once()
+    {
+        await FoundAsync(Strict);
+        await RefusesAsync(Codes.Forbidden, _lender.DoAsync(new DeclareOperator(_admin.User)));
+        await _lender.DoAsync(new DeclareOperator(_admin.User), _admin);
+        var confirm = new ConfirmAdmin((await _lender.AdminAsync(_lender.Operator)).User);
+        Assert.Equal(_admin.User, Assert.Single((await WaitOutAsync(confirm)).SetUpBy));
+        Assert.Empty((await AsOperatorAsync(confirm)).SetUpBy);
+
+        await AsOperatorAsync(new ResetSecondFactor(confirm.UserId));
+        Assert.NotEmpty((await AsOperatorAsync(confirm)).SetUpBy);
+    }
+
+    [Fact]
+    public async Task A_rejected_or_replaced_request_loses_its_notice()
+    {
+        await FoundAsync(Strict, isOperator: true);
+        var mild = (await _lender.WishAsync(Basic, _admin))!;
+        await WaitOutAsync(mild);
+        var other = (await _lender.WishAsync(Sole, _admin))!;
+        await RefusesAsync(Codes.NotFound, AsOperatorAsync(mild));
+        await WaitOutAsync(other);
+        await _lender.DoAsync(new RejectPolicyRequest(_lender.Tenant, other.RequestId), _lender.SecondAdmin);
+        await RefusesAsync(Codes.NotFound, AsOperatorAsync(other));
+        Assert.Equal(Strict, Policy);
+    }
+
+    [Fact]
+    public async Task Admins_and_investors_get_the_notice_and_are_told_of_the_relaxing()
+    {
+        await using var mail = new MailInbox();
+        await using var own =
+            new WalletHouse { Changed = usual => usual.With(new DeliverySettings(mail.Settings, null)) };
+        var office = await own.OfficeAsync();
+        _lender = office.Lender;
+        string[] people = ["grace@ahero.example", "ines@funds.example"];
+        await _lender.DoAsync(
+            new AddMember(new() { Type = UserType.OriginatorAdmin, Name = "Grace", Email = people[0] }));
+        _admin = _lender.Admin with { User = await JoinAsync(people[0]) };
+        await _lender.DoAsync(new InviteInvestor(office.Project, Email: people[1], Name: "Ines"));
+        await JoinAsync(people[1]);
+        await AsOperatorAsync(new DeclareOperator(_admin.User));
+        var confirm = (await _lender.WishAsync(Sole, _admin))!;
+
+        foreach (var subject in (string[])["Seven days' notice", "now need less approval"])
+        {
+            await AsOperatorAsync(confirm);
+            string[] letters = [await mail.NextAsync(), await mail.NextAsync()];
+            Assert.All(people, one => Assert.Contains(subject, Assert.Single(letters, text => text.Contains(one))));
+            own.Portal.Clock.Advance(Week);
+        }
+
+        async Task<ActorId> JoinAsync(string email) => (await _lender.DoAsync(
+            new RegisterInvited(email, await mail.CodeAsync(), WalletOffice.Password), Caller.Public)).User.Id;
+    }
+
+    /// <returns>The answer to a repeat of the command that gave notice, after the notice has ended.</returns>
+    private async Task<T> WaitOutAsync<T>(Command<T> confirm)
+    {
+        var id = Ids.NewRandom();
+        await _lender.Gate.DoAsync(_lender.Operator, id, confirm);
+        house.Portal.Clock.Advance(Week - TimeSpan.FromHours(1));
+        await RefusesAsync(Codes.IllegalState, AsOperatorAsync(confirm));
+        house.Portal.Clock.Advance(TimeSpan.FromHours(1));
+        return await _lender.Gate.DoAsync(_lender.Operator, id, confirm);
+    }
+
+    private Task<T> AsOperatorAsync<T>(Command<T> command) => _lender.DoAsync(command, _lender.Operator);
+
+    private async Task FoundAsync(ApprovalPolicy? policy, bool isOperator = false)
+    {
+        var (gate, email) = ((await house.StartAsync()).Api.Gate, $"{Ids.NewRandom()}@ahero.example");
+        _lender = new(gate, MembershipRules.Node);
+        var made = await AsOperatorAsync(new CreateOrganization(new()
+        {
+            Name = email,
+            LegalName = "Ahero",
+            Kind = OrganizationKind.Guild,
+            Country = "KE",
+            TimeZone = "Africa/Nairobi",
+            Currency = Currency.Parse("KES"),
+            ApprovalPolicy = policy,
+        }, new() { Name = "Grace", Email = email, IsOperator = isOperator }));
+        _lender = new(gate, made.Id);
+        await _lender.DoAsync(new RegisterInvited(email, made.Admin!.Otp!, WalletOffice.Password), Caller.Public);
+        _admin = _lender.Admin with { User = made.Admin.User.Id };
+    }
+
+    private const Role Agent = Role.OriginatorAgent;
+    private static readonly TimeSpan Week = TimeSpan.FromDays(7);
+}

@@ -1,0 +1,54 @@
+using Growr.Actors.Common;
+using Growr.Actors.Projects;
+using Growr.Actors.Tenancy;
+using Growr.Features.Payments;
+using Growr.Host.Tests.Features.Accounts.Approving;
+using Growr.Host.Tests.Features.Rails.Watching;
+using Growr.Host.Tests.Web.Api;
+
+namespace Growr.Host.Tests.Web.Portals.Forms;
+
+/// <summary>A lender who chooses to work alone, and then corrects a typing error.</summary>
+internal static class ApprovalScenes
+{
+    private const string Settings = "office/settings/approvals", Invitation = "Choose your approval policy";
+
+    public static async Task PlayAsync(FormWalk walk)
+    {
+        await using var house = new WalletHouse();
+        var office = await house.OfficeAsync("KES");
+        var (_, investor) = await office.IntentAsync(await office.SourceAsync(FundingNetwork.Bank, "KES"), 900, "7788");
+        var scene = await new Scene(walk, house.Portal, office.Lender).OpenAsync();
+        var (@operator, place) = (await scene.OperatorAsync(), $"node/organizations/{office.Tenant}");
+        var browser = await scene.BrowserAsync();
+        (await browser.GetAsync("office")).Says(Invitation);
+
+        await office.Lender.WishAsync(ApprovalPolicy.Sole);
+        (await browser.GetAsync("office/inbox")).Says("A change to approvals is requested");
+        await scene.SendAsync(scene.Admin, Settings, "keep");
+        await browser.DoAsync(Settings, "policy", "approvalPolicy=Sole");
+        await scene.SendAsync(@operator, place, "relax");
+        await scene.SendAsync(scene.Admin, Settings, "operates", $"userId={scene.Admin.User}", "sure=yes");
+
+        Assert.DoesNotContain(Invitation, (await browser.GetAsync("office")).Text);
+        var seen = await (await scene.BrowserAsync(investor)).GetAsync($"invest/projects/{office.Project}/intent");
+        Assert.All(["One admin alone", "relaxed its approval policy"], seen.Says);
+        await CorrectAloneAsync(office, browser);
+    }
+
+    private static async Task CorrectAloneAsync(WalletOffice office, PageClient browser)
+    {
+        var (loan, _) = await office.SignedAsync(6_000);
+        var (page, password) = ($"office/loans/{loan}", $"password={ApiClient.Password}");
+        (await browser.DoAsync(page, "payout")).Says("Why you approve it");
+        await browser.DoAsync(page, "confirm:", "proof=QK1234", "approval.reason=Sent by me", password);
+        var wrong = await office.DoAsync(new AddRepayment(loan, office.Of(900), PaymentRail.Bank, "QK1235"));
+
+        (await browser.DoAsync(page, "reverse", $"key={wrong.Key}", "reason=Mistyped")).Says("with your password");
+        Assert.Equal(422, (await browser.PostAsync(page, "reverse:", "approval.reason=No", "password=wrong")).Status);
+        await browser.DoAsync(page, "reverse:", "approval.reason=It was 90", password);
+
+        Assert.True((await office.RepaidAsync(loan)).IsZero);
+        (await browser.GetAsync(Settings)).Says("Reversing a payment It was 90");
+    }
+}
