@@ -38,7 +38,7 @@ internal sealed record IssueVC(NewCredential Credential) : Command<IssuedCredent
         (await call.Node.Entities.Send(new IssuerCommands.AnswerWish(
             call.IssuerId(), new($"{call.Command}:answer"), call.User, Credential.BorrowerId, Credential.Category)))
                 .OrThrow();
-        if (call.Get<TextRounds>().AreSent)
+        if (call.Get<TextQueue>().AreSent)
             await TellAsync(call, issued);
         return issued;
     }
@@ -47,7 +47,7 @@ internal sealed record IssueVC(NewCredential Credential) : Command<IssuedCredent
     {
         var borrower = (await call.Get<UserAccounts>().FindAsync(Credential.BorrowerId))!;
         var texts = PhoneTexts.Of(borrower.Locale);
-        await call.Get<TextRounds>().AddAsync(borrower, issued.Id, MessageKind.NewCredential, texts.Message(
+        await call.Get<TextQueue>().AddAsync(borrower, issued.Id, MessageKind.NewCredential, texts.Message(
             "sms.cred", call.Get<Outbox>().NameOf(call.Tenant),
             [
                 ("cred", texts.Credential(CredentialCategory.VctOf(issued.Category))),

@@ -16,7 +16,7 @@ internal sealed class NostrFeature : IFeature
     public void AddTo(NodeBuilder node) => node
         .Settings(new NostrSettings([]))
         .Service<ProjectIdentities>().Service<RelayDialer>().Service<Profiles>().Service<GiftInvoices>()
-        .Job<Courier>().Job<ProfileWorker>().Job<ReplyCache>()
+        .Job<Courier>().Job<ProfileJob>().Job<ReplyCache>()
         .SightingListener<GiftPlaces>().CapitalListener<GiftReceipts>()
         .StoredByName<NostrProblem>()
         .Table<ProfileRow>("nostr_profiles", TableOwner.Organization, profile =>

@@ -6,7 +6,7 @@ using Growr.Features.Texts;
 namespace Growr.Features.Rails;
 
 /// <summary>Tells a borrower who waits for a prompt that none will come, and how to pay instead.</summary>
-internal sealed class RefusedPrompts(GrowrNode node, Outbox outbox, TextRounds texts)
+internal sealed class RefusedPrompts(GrowrNode node, Outbox outbox, TextQueue texts)
 {
     public async Task TellAsync(User to, ExpectedView expected, string? paybill)
     {

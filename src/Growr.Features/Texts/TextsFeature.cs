@@ -11,7 +11,7 @@ internal sealed class TextsFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Service<BorrowerNews>()
-        .Job<TextRounds>()
+        .Job<TextQueue>()
         .DeletedWithAccount((db, user) => db.Texts.Where(row => row.UserId == user))
         .Table<TextRow>("texts", TableOwner.Organization, text =>
         {
@@ -20,7 +20,7 @@ internal sealed class TextsFeature : IFeature
         })
         // Since the backup, the real node has sent what waits here.
         .AfterRestore("texts", (tables, _) => tables.Run("DELETE FROM texts"))
-        .Cursor(TextRounds.Cursor, skipsRestored: true);
+        .Cursor(TextQueue.Cursor, skipsRestored: true);
 }
 
 internal static class TextsTables

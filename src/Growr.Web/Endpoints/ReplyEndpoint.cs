@@ -14,7 +14,7 @@ namespace Growr.Web.Endpoints;
 /// Other replies are not read or kept.
 /// </summary>
 internal sealed class ReplyEndpoint(
-    Gate gate, DeliverySettings delivery, UserAccounts users, TextRounds messages, TextMessages sent, Outbox outbox)
+    Gate gate, DeliverySettings delivery, UserAccounts users, TextQueue messages, TextMessages sent, Outbox outbox)
     : IEndpoint
 {
     public const string Path = SmsSettings.CallbackPath;

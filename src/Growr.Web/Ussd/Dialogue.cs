@@ -37,7 +37,7 @@ internal sealed class Dialogue(Switchboard board, Gate gate, ILogger log, Dial f
     public bool IsAgent => _caller.Role == Role.OriginatorAgent;
     public PhoneTexts Texts { get; set; } = PhoneTexts.All[0];
     public Organization Organization => gate.Node.FindOrganization(_tenant)!;
-    public bool SendsNews => gate.Get<TextRounds>().AreSent;
+    public bool SendsNews => gate.Get<TextQueue>().AreSent;
     public bool SendsCodes => gate.Get<TextMessages>().SendsSms;
     public bool HasLinks => gate.Get<PayLinks>().Root is not null;
     public bool WantsSame => _step?.WantsSame == true;
@@ -175,7 +175,7 @@ internal sealed class Dialogue(Switchboard board, Gate gate, ILogger log, Dial f
         try
         {
             if (_mayHaveChanged && await gate.Get<UserAccounts>().FindAsync(_user) is { } user)
-                await gate.Get<TextRounds>().AddAsync(user, $"{_id}:late", MessageKind.News,
+                await gate.Get<TextQueue>().AddAsync(user, $"{_id}:late", MessageKind.News,
                     $"{PhoneTexts.NameOf(Sender.Of(Organization))}: {text}");
         }
         catch (StorageException)

@@ -11,7 +11,7 @@ internal sealed record ListRemoteIntents(bool Refresh = false) : ListQuery<Page<
     {
         call.Needs(Scope.Own);
         foreach (var met in Refresh ? await call.Get<MetLenders>().OfAsync(call.User) : [])
-            call.Get<RemoteWorker>().Look(met.OrganizationDid, call.User);
+            call.Get<RemoteJob>().Look(met.OrganizationDid, call.User);
         return await this.PageOfAsync(
             await call.Get<RemoteIntents>().OfAsync(call.User), "remote/",
             deal => $"{deal.Row.CreatedAt.UtcTicks:D20}/{deal.Id}", call.Get<RemoteViews>().OfAsync);

@@ -17,7 +17,7 @@ internal sealed record MeetLender(string OrganizationDid) : Command<string>
         call.Get<OwnNetwork>().Require();
         var lenders = call.Get<MetLenders>();
         await lenders.MeetAsync(call.User, await lenders.LenderAsync(OrganizationDid));
-        call.Get<RemoteWorker>().VisitNow(OrganizationDid, call.User);
+        call.Get<RemoteJob>().VisitNow(OrganizationDid, call.User);
         return call.Get<LenderCalls>().KeyOf(call.User, OrganizationDid).Did();
     }
 }

@@ -17,7 +17,7 @@ internal sealed class RemoteFeature : IFeature
         .Service<MetLenders>().Service<LenderCalls>().Service<StatementIntake>().Service<ContractIntake>()
         .Service<IHoldingsElsewhere, RemoteHoldings>()
         .VisitStep<LenderVisit>().VisitStep<RestoreSearch>()
-        .Job<RemoteWorker>()
+        .Job<RemoteJob>()
         .Table<MetLenderRow>("remote_lenders", AccountsFeature.OfPeople,
             table => table.HasKey(row => new { row.OrganizationDid, row.UserId }))
         .Table<RemoteIntentRow>("remote_intents", AccountsFeature.OfPeople,

@@ -28,7 +28,7 @@ internal static class RemoteSteps
         }
         await intents.SendAsync(step);
         var stored = await call.DealAsync(deal.Id);
-        call.Get<RemoteWorker>().VisitNow(deal.OrganizationDid, deal.Investor);
+        call.Get<RemoteJob>().VisitNow(deal.OrganizationDid, deal.Investor);
         return await call.Get<RemoteViews>().OfAsync(stored);
     }
 }

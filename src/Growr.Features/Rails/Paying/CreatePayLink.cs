@@ -16,7 +16,7 @@ internal sealed record CreatePayLink(LoanKey LoanKey, Money Amount, bool Send = 
 {
     protected override async Task<CreatedPayLink> RunAsync(Call call)
     {
-        var (loan, links, texts) = (await call.LoanAsync(LoanKey), call.Get<PayLinks>(), call.Get<TextRounds>());
+        var (loan, links, texts) = (await call.LoanAsync(LoanKey), call.Get<PayLinks>(), call.Get<TextQueue>());
         var code = await links.CreateAsync(call, loan, Amount);
         var url = links.Root is { } root ? root + code : null;
         if (!Send || url is null || !texts.AreSent

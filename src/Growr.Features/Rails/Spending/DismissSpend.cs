@@ -24,7 +24,7 @@ internal sealed record DismissSpend(string Provider, string Proof) : ApprovingCo
             if (spend.State == SpendState.Unknown)
                 isDismissed = await DismissAsync(call, spend);
         }, call.Stop);
-        call.Get<PayoutWorker>().Wake(rail);
+        call.Get<PayoutJob>().Wake(rail);
         return isDismissed;
     }
 

@@ -4,7 +4,7 @@ using Growr.Features.Rails.Watching;
 namespace Growr.Features.Rails.Spending;
 
 /// <summary>Stores the money that a watcher has seen leaving, before its cursor moves.</summary>
-internal sealed class SpendListener(Wallets wallets, SpendingStore rows, SpendingHolds holds, PayoutWorker worker)
+internal sealed class SpendListener(Wallets wallets, SpendingStore rows, SpendingHolds holds, PayoutJob worker)
     : ISightingListener
 {
     public async Task HearAsync(Wallet wallet, Sighted sighted, CancellationToken stop)

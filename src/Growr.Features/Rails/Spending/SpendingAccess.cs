@@ -60,7 +60,7 @@ internal static class SpendingAccess
                     ?? (command as WalletPayoutCommands.Prepare)?.Draft);
             (await call.Node.Entities.Send(command)).OrThrow();
         }, call.Stop);
-        call.Get<PayoutWorker>().Wake(rail);
+        call.Get<PayoutJob>().Wake(rail);
         var payout = await call.FindWalletPayoutAsync(new(row.Key)) ?? throw NoDecision;
         if (payout.View.Order.LoanKey is not null)
             await call.ShownAsync(payout.View.Key);

@@ -20,7 +20,7 @@ internal sealed class SpendingFeature : IFeature
         .Service<ILedgerSource, SpendFees>().Service<IPayoutAddresses, WalletTargets>()
         .Service<IEntryGuard, SpendGuard>().Service<IPayoutMethod, WalletPayoutMethod>()
         .SightingListener<SpendListener>()
-        .Job<PayoutWorker>().Exported<SpendsFile>()
+        .Job<PayoutJob>().Exported<SpendsFile>()
         .Table<PayoutRow>("wallet_payouts", TableOwner.Organization,
             table => table.HasKey(row => new { row.TenantId, row.Key }))
         .Table<SpendRow>("wallet_spends", TableOwner.Organization, table =>

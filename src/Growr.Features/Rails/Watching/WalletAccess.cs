@@ -36,9 +36,9 @@ internal static class WalletAccess
         return call.Get<WalletStates>().ShownAsync(call.OwnTenant, kind);
     }
 
-    /// <inheritdoc cref="SightingRounds.LookAsync(EntityId)"/>
+    /// <inheritdoc cref="SightingQueue.LookAsync(EntityId)"/>
     public static Task LookAsync(this Call call, EntityId arrival) =>
-        call.Get<Wallets>().Offered is [] ? Task.CompletedTask : call.Get<SightingRounds>().LookAsync(arrival);
+        call.Get<Wallets>().Offered is [] ? Task.CompletedTask : call.Get<SightingQueue>().LookAsync(arrival);
 
     /// <summary>Gives a place, ten times an hour for each person and purpose.</summary>
     /// <param name="call">Of the payer, or of staff.</param>

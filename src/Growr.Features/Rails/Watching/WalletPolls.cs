@@ -6,7 +6,7 @@ namespace Growr.Features.Rails.Watching;
 
 /// <summary>Reads each chain and wallet of each organization at its own pace.</summary>
 internal sealed class WalletPolls(
-    GrowrNode node, Wallets wallets, WalletAddresses addresses, AccountsStore store, SightingRounds bookings,
+    GrowrNode node, Wallets wallets, WalletAddresses addresses, AccountsStore store, SightingQueue bookings,
     IEnumerable<ISightingListener> listeners, ILogger<WalletPolls> log) : Job<PollKey>("wallet-polls")
 {
     private readonly ConcurrentDictionary<PollKey, WatchLine> _lines = [];

@@ -6,7 +6,7 @@ namespace Growr.Features.Rails.Watching;
 
 /// <summary>Starts the polls of an organization's chains and wallets, and the booking of what they see.</summary>
 internal sealed class WalletWatcher(
-    GrowrNode node, Wallets wallets, AccountsStore store, WalletPolls polls, SightingRounds bookings,
+    GrowrNode node, Wallets wallets, AccountsStore store, WalletPolls polls, SightingQueue bookings,
     WatchedSources sources) : Job<TenantId>("wallets")
 {
     private readonly ConcurrentDictionary<TenantId, bool> _listening = [];

@@ -21,7 +21,7 @@ internal sealed class WatchingFeature : IFeature
         .Service<PayPlaces>().Service<WalletAddresses>().Service<IWatchedSources, WatchedSources>()
         .Service<SightingErrands>().Service<Bookings>()
         .Service<WatchedMoney>().Service<IEntryGuard, SightingGuard>()
-        .Job<WalletWatcher>().Job<WalletPolls>().Job<SightingRounds>().Job<WalletMetrics>()
+        .Job<WalletWatcher>().Job<WalletPolls>().Job<SightingQueue>().Job<WalletMetrics>()
         .BeforeServing(on => on.Get<Wallets>().FindUseAsync()).Exported<WalletsFile>()
         .Table<WalletRow>("wallets", TableOwner.Organization, table =>
         {
@@ -59,7 +59,7 @@ internal sealed class WatchingFeature : IFeature
             table.HasIndex(row => new { row.TenantId, row.SeenAt });
             table.Property(row => row.Version).IsConcurrencyToken();
         })
-        .Cursor(SightingRounds.Cursor)
+        .Cursor(SightingQueue.Cursor)
         .AfterRestore(Mark.Table, (tables, _) => RestoredWallets.From.SetToBackupTime(tables, keepsEarlier: false))
         .AfterRestore("wallets", RestoredWallets.Stop);
 }

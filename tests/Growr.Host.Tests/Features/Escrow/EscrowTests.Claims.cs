@@ -85,7 +85,7 @@ public sealed partial class EscrowTests
         var refund = await office.DoAsync(new OrderRefund(junior, office.Of(20_000)));
         await RefusedAsync("junior capital is missing", senior.ClaimAsync());
         await office.DoAsync(new SettlePayout(refund.Key));
-        await office.Gate.Get<PayoutWorker>().RunNowAsync(office.Tenant);
+        await office.Gate.Get<PayoutJob>().RunNowAsync(office.Tenant);
         Assert.NotEmpty(await senior.ClaimAsync());
     }
 

@@ -87,7 +87,7 @@ internal sealed class NostrProject(NostrHouse house, Lender founded, ProjectKey 
     public async Task RestAsync(int minutes = 0)
     {
         house.Portal.Clock.Advance(TimeSpan.FromMinutes(minutes));
-        await house.Gate.Get<ProfileWorker>().RunNowAsync(Tenant);
+        await house.Gate.Get<ProfileJob>().RunNowAsync(Tenant);
         await PollAsync();
         await house.Gate.Get<Courier>().RunNowAsync(new(Tenant, IsForGivers: false));
         await house.Gate.Get<Courier>().RunNowAsync(new(Tenant, IsForGivers: true));

@@ -80,7 +80,7 @@ public sealed class OutageTests(PostgresServer server) : IDisposable
             var member = await house.Lender.BorrowerAsync();
             house.Inbox.IsAway = true;
             (tenant, payout) = (house.Lender.Tenant, (await house.Lender.WaitingPayoutAsync(member)).Key);
-            await house.Gate.Get<TextRounds>()
+            await house.Gate.Get<TextQueue>()
                 .AddAsync((await house.Gate.Get<UserAccounts>().FindAsync(member.Id))!, "waits",
                 MessageKind.News, "Hello");
         }

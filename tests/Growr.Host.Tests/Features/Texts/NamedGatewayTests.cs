@@ -70,7 +70,7 @@ public sealed class NamedGatewayTests(PostgresServer server) : IAsyncLifetime
     {
         await OpenAsync(Twilio);
         _sim.Instead = http => Task.Delay(Timeout.Infinite, http.RequestAborted);
-        await _lender.Gate.Get<TextRounds>().AddAsync(await UserAsync(), "receipt", MessageKind.News, Receipt);
+        await _lender.Gate.Get<TextQueue>().AddAsync(await UserAsync(), "receipt", MessageKind.News, Receipt);
         await Wait.UntilAsync(() => Receipts.Count == 1);
         await _portal.RestartAsync(meanwhile: () => _sim.Instead = null);
         _lender = new(_portal.Api.Gate, _lender.Tenant);
@@ -217,7 +217,7 @@ public sealed class NamedGatewayTests(PostgresServer server) : IAsyncLifetime
 
     private async Task SendReceiptAsync()
     {
-        await _lender.Gate.Get<TextRounds>().AddAsync(await UserAsync(), "receipt", MessageKind.News, Receipt);
+        await _lender.Gate.Get<TextQueue>().AddAsync(await UserAsync(), "receipt", MessageKind.News, Receipt);
         await RestAsync();
     }
 
@@ -227,7 +227,7 @@ public sealed class NamedGatewayTests(PostgresServer server) : IAsyncLifetime
         return RestAsync();
     }
 
-    private Task RestAsync() => _lender.Gate.Get<TextRounds>().RunNowAsync(_lender.Tenant);
+    private Task RestAsync() => _lender.Gate.Get<TextQueue>().RunNowAsync(_lender.Tenant);
 
     private async Task<User> UserAsync() => (await _lender.Gate.Get<UserAccounts>().FindAsync(_member.Id))!;
 

@@ -220,7 +220,7 @@ public sealed class BitcoinRailTests(RegtestChain regtest, BitcoinHouse house)
     private async Task SignAsync(SentMoney payout)
     {
         await Office.DoAsync(new SubmitSigned(payout.Key, await regtest.Wallet.SignAsync(Seed, payout.Psbt!)));
-        await Office.Gate.Get<PayoutWorker>().RunNowAsync(Office.Tenant);
+        await Office.Gate.Get<PayoutJob>().RunNowAsync(Office.Tenant);
         await Office.PollAsync();
     }
 
@@ -241,7 +241,7 @@ public sealed class BitcoinRailTests(RegtestChain regtest, BitcoinHouse house)
     {
         await regtest.MineAsync(blocks);
         await Office.PollAsync();
-        await Office.Gate.Get<PayoutWorker>().RunNowAsync(Office.Tenant);
+        await Office.Gate.Get<PayoutJob>().RunNowAsync(Office.Tenant);
     }
 
     private static void Tell(string what) =>

@@ -56,6 +56,6 @@ internal sealed record LightningOffice(PortalNode Portal, WalletOffice Office, S
     {
         Portal.Clock.Advance(TimeSpan.FromMinutes(minutes));
         await Office.PollAsync();
-        await Office.Gate.Get<PayoutWorker>().RunNowAsync(Office.Tenant).WaitAsync(TimeSpan.FromSeconds(90));
+        await Office.Gate.Get<PayoutJob>().RunNowAsync(Office.Tenant).WaitAsync(TimeSpan.FromSeconds(90));
     }
 }

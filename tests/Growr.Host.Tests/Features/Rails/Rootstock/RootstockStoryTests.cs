@@ -179,7 +179,7 @@ public sealed class RootstockStoryTests(RootstockStoryTests.House house, ITestOu
     {
         await Chain.MineAsync(blocks);
         await Office.PollAsync();
-        await Office.Gate.Get<PayoutWorker>().RunNowAsync(Office.Tenant).WaitAsync(TimeSpan.FromSeconds(90));
+        await Office.Gate.Get<PayoutJob>().RunNowAsync(Office.Tenant).WaitAsync(TimeSpan.FromSeconds(90));
     }
 
     private async Task<List<ArrivedMoney>> AtAsync(string address) =>

@@ -69,6 +69,6 @@ internal static class RealRails
     public static async Task SettleAsync(this WalletOffice office)
     {
         await office.PollAsync();
-        await office.Gate.Get<PayoutWorker>().RunNowAsync(office.Tenant).WaitAsync(TimeSpan.FromSeconds(90));
+        await office.Gate.Get<PayoutJob>().RunNowAsync(office.Tenant).WaitAsync(TimeSpan.FromSeconds(90));
     }
 }

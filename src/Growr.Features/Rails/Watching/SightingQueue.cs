@@ -3,15 +3,14 @@ using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
-using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging;
 
 namespace Growr.Features.Rails.Watching;
 
 /// <summary>Books what wallets have seen. It speaks to no rail, so a silent rail delays no booking.</summary>
-internal sealed class SightingRounds(
+internal sealed class SightingQueue(
     GrowrNode node, Wallets wallets, AccountsStore store, SightingErrands errands,
-    IEnumerable<ISightingListener> listeners, ILogger<SightingRounds> log)
+    IEnumerable<ISightingListener> listeners, ILogger<SightingQueue> log)
     : DueQueue<TenantId, SightingRow>("wallet-bookings", AtOnceMax, store, node.Settings.Clock)
 {
     public static readonly Mark<long> Cursor = Mark.Position("wallets");

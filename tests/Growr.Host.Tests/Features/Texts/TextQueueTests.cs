@@ -17,7 +17,7 @@ namespace Growr.Host.Tests.Features.Texts;
 
 /// <summary>Text messages about loans. The cooperative is in Nairobi, where the clock begins at noon.</summary>
 [Requires(Need.Node)]
-public sealed class TextRoundsTests
+public sealed class TextQueueTests
 {
     private static readonly HttpClient Http = new();
 
@@ -104,7 +104,7 @@ public sealed class TextRoundsTests
     /// <summary>What somebody gets once everything is done that is due.</summary>
     private static async Task<List<string>> SentAsync(PhoneHouse house, Member member)
     {
-        await house.Gate.Get<TextRounds>().RunNowAsync(house.Lender.Tenant);
+        await house.Gate.Get<TextQueue>().RunNowAsync(house.Lender.Tenant);
         return house.Inbox.Unread(member.Phone);
     }
 }

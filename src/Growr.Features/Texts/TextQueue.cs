@@ -14,9 +14,9 @@ namespace Growr.Features.Texts;
 /// messages that wait, and those that are due are sent. After a crash one may come twice, with the same key.
 /// Where the gateway has no such key, one may be lost instead: a second receipt would look like a second payment.
 /// </summary>
-internal sealed class TextRounds(
+internal sealed class TextQueue(
     GrowrNode node, TextMessages messages, AccountKeys keys, UserAccounts users,
-    AccountsStore store, BorrowerNews news, DeliverySettings delivery, ILogger<TextRounds> log)
+    AccountsStore store, BorrowerNews news, DeliverySettings delivery, ILogger<TextQueue> log)
     : DueQueue<TenantId, TextRow>("texts", AtOnceMax, store, node.Settings.Clock)
 {
     public static readonly Mark<long> Cursor = Mark.Position("texts");

@@ -6,7 +6,7 @@ using Growr.Features.Registers;
 namespace Growr.Features.Nostr;
 
 /// <summary>Looks at the profile of each project whose row in the book has changed, and at all after a start.</summary>
-internal sealed class ProfileWorker(GrowrNode node, NostrSettings settings, Profiles profiles, GiftInvoices gifts)
+internal sealed class ProfileJob(GrowrNode node, NostrSettings settings, Profiles profiles, GiftInvoices gifts)
     : Job<TenantId>("nostr-profiles")
 {
     private readonly ConcurrentDictionary<TenantId, HashSet<string>> _seen = [];

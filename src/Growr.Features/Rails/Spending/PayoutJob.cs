@@ -7,7 +7,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Features.Rails.Spending;
 
 /// <summary>Sends and settles payouts from wallets, for each organization and rail.</summary>
-internal sealed class PayoutWorker(
+internal sealed class PayoutJob(
     GrowrNode node, AccountsStore store, Wallets wallets, SpendingStore rows, SpendReconciler reconciler,
     PayoutSender sender, SpendingMetrics metrics) : Job<SpendingRail>("wallet-payouts")
 {

@@ -8,7 +8,7 @@ namespace Growr.Features.Network.Remote;
 /// Visits a lender outside the rounds: at once for a waiting step or an opened page, and again until the step is
 /// answered.
 /// </summary>
-internal sealed class RemoteWorker(
+internal sealed class RemoteJob(
     GrowrNode node, OwnNetwork network, Visits visits, LenderVisit lenderVisit, MetLenders lenders,
     RemoteIntents intents, KnownOrganizations organizations)
     : NetworkJob<InvestorAtLender>(node, network, "investments")
