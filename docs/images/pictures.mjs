@@ -63,7 +63,7 @@ async function addMember (admin) {
     'Date of birth': '1990-04-02', 'How thoroughly it was checked': 'Standard', 'Not on a sanctions': 'Yes, on no list',
     'Member since': '2024-03-11', Standing: 'Good'
   })
-  save('credentials', await admin.top(800))
+  save('credentials', await admin.top(860))
   await admin.press('Issue both')
   return member
 }
@@ -75,7 +75,7 @@ async function openProject (admin) {
     'Interest in percent a year': '24', 'Open for applications': true, 'Our own capital': '100000',
     'Reference of the transfer': 'CAPITAL-1'
   })
-  await admin.press('See what it costs')
+  await admin.page.locator('#preview table').waitFor()
   save('new-project', await admin.top(900))
   await admin.press('Save the project')
 }
@@ -104,7 +104,7 @@ async function lend (admin, member) {
   await admin.fill({ 'Code that the borrower says': await member.read('[data-code]') })
   await saveRow('cash-code', await admin.top(700), await member.top(640))
   await admin.press('Confirm', 'Print the receipt')
-  save('receipt', await admin.top(640))
+  save('receipt', await admin.top(660))
 }
 
 async function signIn (address, name, width) {
@@ -117,16 +117,16 @@ const office = marketplace => withGrowr('demo --serve', async printed => {
   const address = await printed(ADDRESS)
   const admin = await signIn(address, /Grace/)
   const borrower = await signIn(address, /Halima/, PHONE)
-  await saveRow('overview', await admin.top(900), marketplace, await borrower.top(700))
+  await saveRow('overview', marketplace, await admin.top(750, 1120), await borrower.top(680))
   for (const [name, height, ...labels] of [
-    ['inbox', 600, 'Inbox'],
-    ['late-loan', 800, 'Check and decide'],
+    ['inbox', 640, 'Inbox'],
+    ['late-loan', 785, 'Check and decide'],
     ['people', 620, 'People'],
-    ['application', 760, 'Today', /Tabitha Oloo asks/],
+    ['application', 735, 'Today', /Tabitha Oloo asks/],
     ['collection-sheet', 640, 'Collection sheet'],
-    ['reverse', 900, 'Collect', 'Reverse a payment'],
-    ['capital', 760, 'Projects', /Dairy goats/, 'Capital'],
-    ['investors', 760, 'Investors'],
+    ['reverse', 860, 'People', 'Halima Njeri', 'Halima Njeri', 'Reverse a payment'],
+    ['capital', 750, 'Projects', /Dairy goats/, 'Capital'],
+    ['investors', 670, 'Investors'],
     ['providers', 720, 'Money', 'Mobile money', 'Connect a provider', 'Enter what the provider gave you']
   ]) {
     await admin.press(...labels)
@@ -138,9 +138,9 @@ const office = marketplace => withGrowr('demo --serve', async printed => {
 
   const investor = await signIn(address, /Lakeside/)
   await investor.press('Portfolio')
-  save('portfolio', await investor.top(640))
+  save('portfolio', await investor.top(610))
   await investor.press('Discover')
-  save('discover', await investor.top(700))
+  save('discover', await investor.top(540))
 })
 
 async function sendFiles (admin) {
@@ -150,19 +150,20 @@ async function sendFiles (admin) {
       'M-102,John Barasa,0712 345602,22/07/2022', 'M-103,Ruth Chebet,0712 34,30/01/2023']
   })
   await admin.press('Check the file')
-  save('import', await admin.top(900))
+  save('import', await admin.top(950))
   await admin.press('Money', 'Reconcile a statement')
   await admin.fill({
     Statement: ['Date,Reference,Details,Amount', '2027-02-04,FT27035K81,Transfer from Halima Njeri,1755.00']
   })
   await admin.press('Send the file')
-  save('reconcile', await admin.top(720))
+  save('reconcile', await admin.top(660))
 }
 
 const network = () => withGrowr('demo --network --serve', async printed => {
   const investor = await signIn(await printed(/Heron Fund\W+fund\W+(http:\/\/[\d.:]+)/), /Heron/)
-  const marketplace = await investor.top(800)
-  save('marketplace', marketplace)
+  save('marketplace', await investor.top(800))
+  await investor.page.setViewportSize({ width: 460, height: 800 })
+  const marketplace = await investor.page.locator('.cards').last().screenshot()
   await investor.press('Other nodes', /Dairy goats/)
   save('remote-investment', await investor.top(760))
   return marketplace

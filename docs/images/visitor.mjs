@@ -53,6 +53,7 @@ export async function saveRow (name, ...pngs) {
 export class Visitor {
   static async at (address, width = 1280) {
     const visitor = new Visitor()
+    visitor.width = width
     visitor.page = await browser.newPage({ viewport: { width, height: 700 } })
     await visitor.page.goto(address)
     return visitor
@@ -92,11 +93,15 @@ export class Visitor {
     await this.press('Confirm', 'Continue')
   }
 
-  /** Returns a screenshot of the top of the page. */
-  async top (height) {
-    await this.page.setViewportSize({ ...this.page.viewportSize(), height })
+  /** Returns a screenshot of the top of the page, without the footer, in which the demo shows its password. */
+  async top (height, width = this.width) {
+    await this.page.setViewportSize({ width, height })
     await this.page.mouse.move(0, 0)
-    await this.page.evaluate(() => { document.activeElement.blur(); scrollTo(0, 0) })
+    await this.page.evaluate(() => {
+      document.querySelector('footer')?.remove()
+      document.activeElement.blur()
+      scrollTo(0, 0)
+    })
     return this.page.screenshot()
   }
 }
