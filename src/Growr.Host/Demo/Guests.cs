@@ -4,6 +4,7 @@ using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Node.Running;
 using Growr.Features.Investing;
+using Growr.Features.Tenancy;
 using Growr.Web.Portals;
 
 namespace Growr.Host.Demo;
@@ -27,6 +28,8 @@ internal sealed class Guests(Stage stage, Cast cast, Story story) : IDisposable
         foreach (var one in (User[])[admin, treasurer])
             (await stage.Get<AdminAccounts>().ConfirmAsync(one.Id, by: null, new($"confirm:{one.Id}"))).OrThrow();
         stage.Admin = stage.Admin with { User = admin.Id };
+        await stage.DoAsync(stage.Admin, new UpdateOrganization(
+            new() { ApprovalPolicy = ApprovalPolicy.Strict }, (int)stage.Node.FindOrganization(stage.Tenant)!.Version));
         var investor = await JoinAsync("Lakeside Fund", UserType.Investor);
         var (borrower, newcomer) =
             (await stage.RegisterAsync("Halima Njeri"), await stage.RegisterAsync("Juma Omondi"));

@@ -96,7 +96,7 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
     {
         var admin = await AsAsync("Grace");
         (await admin.GetAsync("office/month?month=2027-02")).Says("Closed by David Ouko and Grace Atieno.");
-        Assert.DoesNotContain("only admin", (await admin.GetAsync("office")).Text, StringComparison.Ordinal);
+        Assert.DoesNotMatch("only admin|work alone", (await admin.GetAsync("office")).Text);
     }
 
     [Fact]
