@@ -35,7 +35,8 @@ async function setUp (admin, code) {
   await admin.press('Create the first organization', 'New organization')
   await admin.fill({
     Name: 'Ahero Growers', 'Legal name': 'Ahero Growers Ltd', Country: 'Kenya (KES)',
-    'Name of the first admin': 'Grace Atieno', 'E-mail address of the first admin': 'grace@ahero.example'
+    'Name of the first admin': 'Grace Atieno', 'E-mail address of the first admin': 'grace@ahero.example',
+    'I am this admin myself': true, 'Who approves payouts and corrections': 'One admin alone'
   })
   await admin.press('Create the organization')
   save('start-invitation', await admin.top(480))
