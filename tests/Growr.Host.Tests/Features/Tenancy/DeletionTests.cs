@@ -109,7 +109,7 @@ public sealed class DeletionTests(LendingHouse shared, PostgresServer server) : 
 
         await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = data });
         Assert.DoesNotContain(node.Organizations, one => one.Name == "Restored");
-        await UntilAsync(() => node.Tenancy.Deletions.Find(new TenantId(id))!.FinishedAt is not null);
+        await Wait.UntilAsync(() => node.Tenancy.Deletions.Find(new TenantId(id))!.FinishedAt is not null);
         Assert.Empty(new Remains(data, null).Tables($"{id}/"));
 
         string Backup(string name)
@@ -133,7 +133,7 @@ public sealed class DeletionTests(LendingHouse shared, PostgresServer server) : 
         new ListTables(left, new(id), new([])).Open();
 
         await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = data });
-        await UntilAsync(() => node.Tenancy.Deletions.IsPurgedHere(new TenantId(id)));
+        await Wait.UntilAsync(() => node.Tenancy.Deletions.IsPurgedHere(new TenantId(id)));
         Assert.Null(ListSql.Read(left, new(id), ListTables.MarkIn).Mark);
     }
 

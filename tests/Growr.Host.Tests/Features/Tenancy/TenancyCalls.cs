@@ -54,7 +54,7 @@ internal static class TenancyCalls
     {
         await by.SuspendAsync(id);
         await by.DataAsync(Delete(id, name));
-        await UntilAsync(() => by.IsPurgedAsync(id));
+        await Wait.UntilAsync(() => by.IsPurgedAsync(id));
     }
 
     public static async Task<bool> IsPurgedAsync(this ApiClient by, string id) => LendingHouse.TextOf(
@@ -74,15 +74,6 @@ internal static class TenancyCalls
 
     public static async Task<string> IdAsync(this ApiClient client) =>
         LendingHouse.TextOf(await client.DataAsync("{ me { id } }"), "me", "id");
-
-    public static async Task UntilAsync(Func<Task<bool>> isDone)
-    {
-        using var late = new CancellationTokenSource(TimeSpan.FromSeconds(90));
-        while (!await isDone())
-            await Task.Delay(100, late.Token);
-    }
-
-    public static Task UntilAsync(Func<bool> isDone) => UntilAsync(() => Task.FromResult(isDone()));
 
     /// <summary>With a second factor, without which a session cannot be refreshed.</summary>
     private static async Task<ApiClient> RegisteredAsync(Uri endpoint, string way, string arguments) =>

@@ -127,7 +127,7 @@ public sealed class MemberNodeTests(PostgresServer server) : IAsyncDisposable
         var (one, other) = (await StartAsync("kisumu"), await StartAsync("busia"));
         var tenant = (await AddOrganizationsAsync(1))[0];
         var away = await one.Homes!.FindAsync(tenant) is null ? other : one;
-        await TestCluster.UntilAsync(() => away.Has(tenant));
+        await Wait.UntilAsync(() => away.Has(tenant));
         await CreateProjectAsync(away, tenant);
         var id = ProjectGateway.IdOf(tenant, new ProjectKey("seeds"));
         await Assert.ThrowsAsync<Akka.Actor.AskTimeoutException>(away.BooksOf(tenant).CaughtUpAsync);
@@ -151,7 +151,7 @@ public sealed class MemberNodeTests(PostgresServer server) : IAsyncDisposable
         Assert.Equal(today.AddDays(-3), await next.Dates.OfAsync(tenant));
         await EndAsync(home);
         await HomeAsync(next, tenant);
-        await TestCluster.UntilAsync(async () => await next.Dates.OfAsync(tenant) >= today);
+        await Wait.UntilAsync(async () => await next.Dates.OfAsync(tenant) >= today);
         var events = new JournalReader(next.Actors, new PostgresDatabase(_database)).Read(tenant, 0, 100);
         Assert.Equal(1 + 3, events.Count(one => one.Entity == BusinessDay.IdOf(tenant)));
     }
@@ -225,17 +225,15 @@ public sealed class MemberNodeTests(PostgresServer server) : IAsyncDisposable
     }
 
     /// <summary>Waits until an organization lives on a member.</summary>
-    private static async Task HomeAsync(GrowrNode node, TenantId tenant)
+    private static Task HomeAsync(GrowrNode node, TenantId tenant) => Wait.UntilAsync(async () =>
     {
-        using var late = new CancellationTokenSource(TimeSpan.FromSeconds(60));
-        while (!node.Homes!.IsHome(tenant))
-        {
-            node.Homes.Forget(tenant);
-            try { await node.Homes.FindAsync(tenant); }
-            catch (Akka.Actor.AskTimeoutException) { }
-            await Task.Delay(50, late.Token);
-        }
-    }
+        if (node.Homes!.IsHome(tenant))
+            return true;
+        node.Homes.Forget(tenant);
+        try { await node.Homes.FindAsync(tenant); }
+        catch (Akka.Actor.AskTimeoutException) { return false; }
+        return node.Homes.IsHome(tenant);
+    });
 
     private static async Task CreateProjectAsync(GrowrNode node, TenantId tenant, string key = "seeds")
     {

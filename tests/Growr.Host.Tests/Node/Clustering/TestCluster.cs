@@ -1,5 +1,4 @@
 using System.Net;
-using System.Runtime.CompilerServices;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Host.Tests.Support;
@@ -80,20 +79,6 @@ internal sealed class TestCluster : IAsyncDisposable
             .SignedInAsync("registerOriginator", $"""email: "{email}", otp: "{otp}", {Password}""");
         var (admin, _, _) = await registered.WithSecondFactorAsync(TimeProvider.System);
         return (new TenantId(made.GetProperty("id").GetString()!), admin);
-    }
-
-    public static Task UntilAsync(Func<bool> isSo, [CallerArgumentExpression(nameof(isSo))] string what = "") =>
-        UntilAsync(() => Task.FromResult(isSo()), what);
-
-    public static async Task UntilAsync(
-        Func<Task<bool>> isSo,
-        [CallerArgumentExpression(nameof(isSo))] string what = ""
-    )
-    {
-        using var late = new CancellationTokenSource(TimeSpan.FromSeconds(60));
-        // Asking often takes the processor from what is waited for.
-        for (var pauseMs = 10; !await isSo(); await Task.Delay(pauseMs = Math.Min(pauseMs + 10, 250)))
-            Assert.False(late.IsCancellationRequested, $"Not true after a minute: {what}");
     }
 
     private const string Password = $"password: \"{ApiClient.Password}\"";
