@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Numerics;
 using System.Threading.Channels;
 using Growr.Features.Core.Store;
-using Growr.Node.Storage;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Core;

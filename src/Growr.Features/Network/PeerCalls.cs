@@ -6,7 +6,6 @@ using Growr.Actors.Marketplace;
 using Growr.Actors.Swarm;
 using Growr.Actors.Tenancy;
 using Growr.Features.Network.Gossip;
-using Growr.Node.Storage;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 

@@ -1,7 +1,6 @@
 using System.Data.Common;
 using Growr.Actors.Common.Checkpoints;
 using Growr.Features.Accounts;
-using Growr.Node.Storage;
 
 namespace Growr.Features.Registers;
 

@@ -3,7 +3,6 @@ using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Node.Clustering;
 using Growr.Node.Running;
-using Growr.Node.Storage;
 using Growr.Node.Tenancy;
 using Microsoft.Data.Sqlite;
 using Npgsql;

@@ -3,7 +3,6 @@ using Akka.Cluster;
 using Akka.Cluster.Tools.PublishSubscribe;
 using Growr.Actors.Common;
 using Growr.Node.Running;
-using Growr.Node.Storage;
 
 namespace Growr.Node.Clustering;
 

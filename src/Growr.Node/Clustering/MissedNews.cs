@@ -1,6 +1,5 @@
 using System.Data.Common;
 using Growr.Actors.Common;
-using Growr.Node.Storage;
 
 namespace Growr.Node.Clustering;
 

@@ -2,7 +2,6 @@ using Akka.Actor;
 using Akka.Cluster;
 using Akka.Event;
 using Growr.Actors.Common;
-using Growr.Node.Storage;
 
 namespace Growr.Node.Clustering;
 

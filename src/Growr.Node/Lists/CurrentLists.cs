@@ -4,7 +4,6 @@ using Akka.Actor;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Node.Running;
-using Growr.Node.Storage;
 
 namespace Growr.Node.Lists;
 

@@ -3,7 +3,6 @@ using Akka.Actor;
 using Growr.Actors.Common;
 using Growr.Actors.Common.Checkpoints;
 using Growr.Actors.Lending;
-using Growr.Node.Storage;
 
 namespace Growr.Node.Lists;
 

@@ -1,7 +1,6 @@
 using System.Data.Common;
 using System.Text.Json;
 using Growr.Actors.Common;
-using Growr.Node.Storage;
 
 namespace Growr.Node.Running;
 

@@ -3,7 +3,6 @@ using System.Collections.Immutable;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.Trust;
-using Growr.Node.Storage;
 
 namespace Growr.Node.Running;
 

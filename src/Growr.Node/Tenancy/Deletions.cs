@@ -4,7 +4,6 @@ using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Node.Jobs;
 using Growr.Node.Running;
-using Growr.Node.Storage;
 
 namespace Growr.Node.Tenancy;
 

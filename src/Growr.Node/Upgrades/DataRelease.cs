@@ -3,7 +3,6 @@ using Growr.Actors.Feeds;
 using Growr.Actors.Payments;
 using Growr.Node.Clustering;
 using Growr.Node.Running;
-using Growr.Node.Storage;
 using Growr.Node.Telemetry;
 using Microsoft.Extensions.Logging;
 

@@ -5,7 +5,6 @@ using GraphQL.Execution;
 using GraphQLParser.Exceptions;
 using Growr.Features.Core.Wording;
 using Growr.Features.Credentials;
-using Growr.Node.Storage;
 using Growr.Node.Telemetry;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging;

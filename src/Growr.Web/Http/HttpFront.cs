@@ -1,5 +1,4 @@
 using Akka.Actor;
-using Growr.Node.Storage;
 using Growr.Node.Telemetry;
 using Growr.Web.Api;
 using Growr.Web.Http.Forwarding;

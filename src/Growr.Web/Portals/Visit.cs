@@ -6,7 +6,6 @@ using Growr.Features.Core.Wording;
 using Growr.Features.Loans;
 using Growr.Features.Registers;
 using Growr.Features.Tenancy;
-using Growr.Node.Storage;
 using Growr.Web.Api;
 using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;

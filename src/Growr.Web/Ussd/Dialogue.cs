@@ -5,7 +5,6 @@ using Growr.Features.Accounts.Delivery;
 using Growr.Features.Rails.Paying;
 using Growr.Features.Registers;
 using Growr.Features.Texts;
-using Growr.Node.Storage;
 using Growr.Node.Telemetry;
 using Growr.Web.Ussd.Gateways;
 using Growr.Web.Ussd.Menu;

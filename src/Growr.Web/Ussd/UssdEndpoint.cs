@@ -3,7 +3,6 @@ using Akka.Actor;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Texts;
-using Growr.Node.Storage;
 using Growr.Web.Http;
 using Growr.Web.Ussd.Gateways;
 using Microsoft.AspNetCore.Http;

@@ -1,7 +1,6 @@
 using System.Data;
 using System.Data.Common;
 using System.Diagnostics;
-using Growr.Node.Storage;
 
 namespace Growr.Actors.Common;
 

@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Data;
 using System.Data.Common;
-using Growr.Node.Storage;
 using Npgsql;
 
 namespace Growr.Actors.Common;

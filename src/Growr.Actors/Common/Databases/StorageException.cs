@@ -1,6 +1,4 @@
-using Growr.Actors.Common;
-
-namespace Growr.Node.Storage;
+namespace Growr.Actors.Common;
 
 /// <summary>
 /// A database cannot be read or written. Nobody knows whether the last unit of work was stored; the same

@@ -1,7 +1,7 @@
 using Microsoft.Data.Sqlite;
 using Npgsql;
 
-namespace Growr.Node.Storage;
+namespace Growr.Actors.Common;
 
 /// <summary>Why a unit of work came to nothing.</summary>
 public enum StorageFault

@@ -3,7 +3,6 @@ using System.Data.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
-using Growr.Node.Storage;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging;
 

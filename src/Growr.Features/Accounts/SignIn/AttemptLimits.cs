@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core.Store;
-using Growr.Node.Storage;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Accounts;

@@ -1,6 +1,5 @@
 using System.Data.Common;
 using Growr.Node.Hosting;
-using Growr.Node.Storage;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 using Microsoft.EntityFrameworkCore.Storage.ValueConversion;

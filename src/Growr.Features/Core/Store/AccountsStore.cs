@@ -3,7 +3,6 @@ using System.Data;
 using System.Data.Common;
 using System.Security.Cryptography;
 using Growr.Node.Hosting;
-using Growr.Node.Storage;
 using Growr.Node.Tenancy;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Infrastructure;

@@ -1,5 +1,4 @@
 using System.Threading.Channels;
-using Growr.Node.Storage;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Storage;
 using Database = Growr.Actors.Common.Database;

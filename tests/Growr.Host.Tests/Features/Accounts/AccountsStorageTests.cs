@@ -1,8 +1,8 @@
 using System.Data.Common;
+using Growr.Actors.Common;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Host.Tests.Support;
-using Growr.Node.Storage;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Diagnostics;

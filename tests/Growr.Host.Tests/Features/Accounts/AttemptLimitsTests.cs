@@ -5,7 +5,6 @@ using Growr.Features.Core.Store;
 using Growr.Host.Tests.Features.Accounts.Delivery;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
-using Growr.Node.Storage;
 
 namespace Growr.Host.Tests.Features.Accounts;
 

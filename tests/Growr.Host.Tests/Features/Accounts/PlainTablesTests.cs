@@ -6,7 +6,6 @@ using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core.Store;
 using Growr.Host.Tests.Features.Accounts.Delivery;
 using Growr.Host.Tests.Support;
-using Growr.Node.Storage;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Host.Tests.Features.Accounts;

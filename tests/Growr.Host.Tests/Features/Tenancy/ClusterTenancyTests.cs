@@ -7,7 +7,6 @@ using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using Growr.Node.Documents;
 using Growr.Node.Running;
-using Growr.Node.Storage;
 using Growr.Web.Http;
 using Growr.Web.Http.Forwarding;
 using static Growr.Host.Tests.Features.Tenancy.TenancyCalls;

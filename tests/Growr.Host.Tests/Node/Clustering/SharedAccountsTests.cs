@@ -9,7 +9,6 @@ using Growr.Host.Tests.Features.Accounts.Delivery;
 using Growr.Host.Tests.Support;
 using Growr.Node.Clustering;
 using Growr.Node.Custody;
-using Growr.Node.Storage;
 using Microsoft.EntityFrameworkCore;
 using Npgsql;
 

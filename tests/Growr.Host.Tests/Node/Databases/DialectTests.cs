@@ -1,7 +1,6 @@
 using System.Data.Common;
 using Growr.Actors.Common;
 using Growr.Host.Tests.Support;
-using Growr.Node.Storage;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 

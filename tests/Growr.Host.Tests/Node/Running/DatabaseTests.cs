@@ -6,7 +6,6 @@ using Growr.Features.Core.Store;
 using Growr.Host.Run;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
-using Growr.Node.Storage;
 using Microsoft.Data.Sqlite;
 using Npgsql;
 

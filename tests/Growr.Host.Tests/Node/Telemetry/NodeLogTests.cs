@@ -1,8 +1,8 @@
 using Akka.Actor;
 using Akka.Event;
+using Growr.Actors.Common;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
-using Growr.Node.Storage;
 using Growr.Node.Telemetry;
 using Microsoft.Data.Sqlite;
 using Microsoft.Extensions.Logging;

@@ -12,7 +12,6 @@ using Growr.Features.Loans;
 using Growr.Features.OpenId;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
-using Growr.Node.Storage;
 
 namespace Growr.Host.Tests.Web.OpenId;
 
