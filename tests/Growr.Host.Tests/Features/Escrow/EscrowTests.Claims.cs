@@ -1,5 +1,4 @@
 using Growr.Features.Core.Store;
-using Growr.Features.Escrow;
 using Growr.Features.Funding;
 using Growr.Features.Investing;
 using Growr.Features.Rails;
