@@ -93,7 +93,7 @@ public sealed partial class ManualTests(ApiNode node)
     [GeneratedRegex(@"^\|(?: `([^`]+)`,?)+ \|", RegexOptions.Multiline)]
     private static partial Regex Listed();
 
-    [GeneratedRegex(@"(?:Gauge|Counter|Histogram)(?:<\w+>)?\(\s*""([a-z._]+)""")]
+    [GeneratedRegex(@"(?:Gauge|Counter|Histogram)(?:<\w+>)?\(\s*(?:meter[^,]*,\s*)?""([a-z._]+)""")]
     private static partial Regex Instrument();
 
     /// <summary>What a file puts before the short names of its instruments.</summary>
