@@ -46,6 +46,14 @@ internal sealed class PolicyChanges(GrowrNode node, AdminAccounts admins, Outbox
         return true;
     }
 
+    /// <summary>An admin who has left cannot be confirmed, so investors are no longer warned of it.</summary>
+    public void EndNoticeAbout(User admin, CommandId command)
+    {
+        if (node.FindOrganization(admin.Tenant)?.RequestAbout(admin.Id) is { } request)
+            node.ChangeOrganization(
+                admin.Tenant, new OrganizationChange.RejectRequest(request.Id) { Command = command }).OrThrow();
+    }
+
     /// <summary>Call it when an admin has registered or was confirmed. A second person ends SOLE.</summary>
     public async Task CountAsync(User admin, CommandId command)
     {

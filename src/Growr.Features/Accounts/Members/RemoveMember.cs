@@ -1,4 +1,5 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Registers;
 
 namespace Growr.Features.Accounts;
@@ -20,6 +21,7 @@ internal sealed record RemoveMember(ActorId UserId) : Command<User>
         var removed = await call.EndingSessionsAsync(
             await call.Get<Members>().RemoveAsync(UserId, isInvitationOnly: !mayRemove, call.Command));
         await call.Get<PeopleIndex>().ErasedAsync(found.Tenant, found.Id);
+        call.Get<PolicyChanges>().EndNoticeAbout(found, call.Command);
         return removed;
     }
 }

@@ -108,6 +108,17 @@ public sealed class PolicyTests(WalletHouse house) : IClassFixture<WalletHouse>
     }
 
     [Fact]
+    public async Task The_notice_about_a_new_admin_ends_when_that_admin_is_removed()
+    {
+        await FoundAsync(Strict, isOperator: true);
+        var invited = (await _lender.AdminAsync(_admin)).User;
+        await AsOperatorAsync(new ConfirmAdmin(invited));
+        Assert.NotNull(_lender.Stored().RequestAbout(invited));
+        await _lender.DoAsync(new RemoveMember(invited), _admin);
+        Assert.Null(_lender.Stored().PolicyRequests);
+    }
+
+    [Fact]
     public async Task A_rejected_or_replaced_request_loses_its_notice()
     {
         await FoundAsync(Strict, isOperator: true);
