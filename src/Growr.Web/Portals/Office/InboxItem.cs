@@ -7,6 +7,9 @@ namespace Growr.Web.Portals.Office;
 /// <param name="IsForMe">False if the admin who looks cannot be the second person.</param>
 internal sealed record InboxItem(string Title, string Path, ActorId By, bool IsForMe)
 {
+    /// <summary>Names somebody whom the office cannot look up.</summary>
+    public string? Asker { get; init; }
+
     /// <summary>Loads what only the inbox shows.</summary>
     public required Func<Task<InboxDetails>> Details { get; init; }
 }

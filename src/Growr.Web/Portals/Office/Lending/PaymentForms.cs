@@ -120,7 +120,9 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
             Visit.Notes.Leave(ReceiptNote, Visit.Path, payment.Key.Value);
         Visit.Done(said: payment.Status switch
         {
-            PaymentStatus.Pending when facts.NeedsChecker && Visit.DecidesAlone => Visit.Proposed,
+            PaymentStatus.Pending when facts.NeedsChecker && Visit.DecidesAlone => facts.Rail == PaymentRail.Cash
+                ? T["The borrower confirms it on their phone, or tells you the code."]
+                : Visit.Proposed,
             PaymentStatus.Pending when facts.NeedsChecker => T["{0} now waits for a second person.", facts.Amount],
             PaymentStatus.Pending => T["Now ask the borrower for the code."],
             PaymentStatus.Confirmed when facts.Direction == PaymentDirection.Repayment =>

@@ -50,5 +50,10 @@ internal static class ApprovalScenes
 
         Assert.True((await office.RepaidAsync(loan)).IsZero);
         (await browser.GetAsync(Settings)).Says("Reversing a payment It was 90");
+        Assert.DoesNotContain("you need another admin", (await browser.GetAsync(Settings)).Text);
+        Assert.DoesNotContain("second approval", (await browser.GetAsync("office/inbox")).Text);
+
+        var (inCash, _) = await office.SignedAsync(6_000, new(PaymentRail.Cash, null));
+        (await browser.DoAsync($"office/loans/{inCash}", "payout")).Says("or tells you the code");
     }
 }
