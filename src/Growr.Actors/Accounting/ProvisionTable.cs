@@ -10,7 +10,7 @@ namespace Growr.Actors.Accounting;
 /// <param name="SuspendFromDays">From this many days late, unpaid interest does not count as income.</param>
 public sealed record ProvisionTable(ImmutableArray<ProvisionClass> Classes, int SuspendFromDays)
 {
-    /// <summary>Kenya's Sacco Societies (Deposit-Taking Sacco Business) Regulations of 2010, part VII.</summary>
+    /// <summary>Modelled on Kenya's rules of 2010 for deposit-taking SACCOs, but not compared with them.</summary>
     public static readonly ProvisionTable Kenya = new(
         [
             new(LoanClass.Performing, 0, RateE4.FromPercent(1)),

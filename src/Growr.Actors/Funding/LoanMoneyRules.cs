@@ -106,7 +106,7 @@ internal static class LoanMoneyRules
         if (account.Loans.Payouts.TryGetValue(confirm.PaymentKey, out var known))
             return known == new LoanMoney.Payout(confirm.LoanKey, confirm.Amount, IsReversed: false)
                 ? AlreadyDone<IFundingEvent>()
-                : Refuse(Codes.IllegalState, "This payment was used for something else or was taken back. Make a new "
+                : Refuse(Codes.IllegalState, "This payment was used for something else or was reversed. Make a new "
                     + "payment.");
         return account.Loans.Held.TryGetValue(confirm.LoanKey, out var held) && held == confirm.Amount
             ? Accept<IFundingEvent>(new FundsDisbursed(meta, account.Key, confirm.LoanKey, confirm.PaymentKey, confirm.Amount))
@@ -126,7 +126,7 @@ internal static class LoanMoneyRules
         if (account.Loans.Collections.TryGetValue(register.PaymentKey, out var known))
             return known == new LoanMoney.Collection(register.LoanKey, register.Parts, IsReversed: false)
                 ? AlreadyDone<IFundingEvent>()
-                : Refuse(Codes.IllegalState, "This payment was used for something else or was taken back. Make a new "
+                : Refuse(Codes.IllegalState, "This payment was used for something else or was reversed. Make a new "
                     + "payment.");
         return AreMoneyOf(account, register.Parts)
             ? Accept<IFundingEvent>(new CollectionRegistered(meta, account.Key, register.LoanKey, register.PaymentKey, register.Parts))

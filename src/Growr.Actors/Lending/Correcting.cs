@@ -104,7 +104,7 @@ internal static class Correcting
         return loan.Account!.Pauses.Count < PausesMax
             ? null
             : Refuse(Codes.LimitExceeded, $"This loan has had {PausesMax} pauses, and more are not possible. "
-                + $"Propose a new plan instead (rescheduleLoan).");
+                + $"Reschedule it instead (rescheduleLoan).");
     }
 
     private const int PausesMax = 100;

@@ -36,7 +36,7 @@ internal static class PayingOut
     {
         if (loan.Status != LoanStatus.Approved) return loan.IllegalIn("be paid out");
         if (loan.VoidPayouts.Contains(payment))
-            return Refuse(Codes.IllegalState, $"Payment {payment} has failed or was taken back. Make a new payment.");
+            return Refuse(Codes.IllegalState, $"Payment {payment} has failed or was reversed. Make a new payment.");
         if (loan.Signature is null)
             return Refuse(Codes.IllegalState, "The borrower has not signed the agreement yet. Ask them to read it "
                 + "(loanAgreement) and to sign it (signLoan).");

@@ -89,7 +89,8 @@ public static class Proposing
 
     private static Refusal? OpenFault(Loan loan) =>
         loan.Offer is not null
-            ? Refuse(Codes.IllegalState, "A new plan waits for the borrower's signature. Wait for it, or reject it.")
+            ? Refuse(Codes.IllegalState,
+                "A new schedule waits for the borrower's signature. Wait for it, or reject it.")
         : loan.Proposal is not null
             ? Refuse(Codes.IllegalState, "Another proposal for this loan is open. Confirm or reject it first.")
         : null;

@@ -50,7 +50,7 @@ internal static class Repaying
             return known.Payment is { IsReversed: false } payment && payment.Amount == register.Amount && payment.On == register.On
                 ? AlreadyDone<ILoanEvent>()
                 : Refuse(Codes.Conflict, $"Payment {register.PaymentKey} was registered with another amount or day, "
-                    + $"or was taken back. Use a new payment.");
+                    + $"or was reversed. Use a new payment.");
         if (loan.Account is not { } account || loan.Status == LoanStatus.Cancelled) return loan.IllegalIn("be repaid");
         if (!register.Amount.IsPositive || register.Amount.Currency != account.Currency)
             return Refuse(Codes.Validation, $"{register.Amount} cannot be a repayment. Give an amount above zero "

@@ -34,7 +34,7 @@ internal static class Returning
             return known == new LoanReturn(register.PaymentKey, register.Direction, register.Amount, register.On, IsReversed: false)
                 ? AlreadyDone<ILoanEvent>()
                 : Refuse(Codes.Conflict, $"Payment {register.PaymentKey} was registered with another amount or day, "
-                    + $"or was taken back. Use a new payment.");
+                    + $"or was reversed. Use a new payment.");
         // What is under way was right when it began, and the borrower has the money: what became too much since is owed again.
         if (loan.PayoutUnderWay != register.PaymentKey && Fault(loan, register.PaymentKey, register.Direction, register.Amount, register.On) is { } fault) return fault;
         var after = Returned(loan.Account!, register.Direction, register.PaymentKey, register.Amount, register.On);

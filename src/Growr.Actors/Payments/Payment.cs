@@ -110,7 +110,7 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
 
     private Decision<IPaymentEvent> Reverse(ReversePayment reverse, PaymentFacts facts, EventMeta meta)
     {
-        if (Status != PaymentStatus.Confirmed || Stage != PaymentStage.Idle) return IllegalIn("taken back");
+        if (Status != PaymentStatus.Confirmed || Stage != PaymentStage.Idle) return IllegalIn("reversed");
         var isByTwo = reverse.ApprovedBy is { } second && second != reverse.By;
         return isByTwo || reverse.IsAlone || reverse.By == ActorId.System
             ? Accept<IPaymentEvent>(new ReversalBegun(meta, Key, reverse.ApprovedBy, reverse.Reason))

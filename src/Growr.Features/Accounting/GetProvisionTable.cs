@@ -3,7 +3,7 @@ using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Accounting;
 
-/// <summary>Your organization's classes and provisions; by default those of Kenya's rules for SACCOs.</summary>
+/// <summary>Your organization's classes and provisions; the defaults are not checked against any regulation.</summary>
 [Named("provisionTable"), Needs(Act.MoveLoans)]
 internal sealed record GetProvisionTable : Query<ProvisionTable>
 {

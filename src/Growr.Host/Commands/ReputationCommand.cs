@@ -109,7 +109,7 @@ internal static class ReputationCommand
         print.Say($"Warnings: {string.Join(", ", warnings)}");
         if (record.OutdatedSince is { } month) print.Say($"The score uses figures of {month:yyyy-MM}.");
         if (record.HighestLate is (var from, > 0 and var to))
-            print.Say($"Over 30 days late in one project: {(from == to ? "" : $"{from} to ")}{to} %");
+            print.Say($"Portfolio at risk (PAR 30) in one project: {(from == to ? "" : $"{from} to ")}{to} %");
         if (record.Book is not null) print.Say($"Book of loans: {record.Book}, {record.Length} blocks");
         print.Say("These are the lender's own figures. Witnesses show that they were not changed afterwards, "
             + "not that the loans exist.");
