@@ -99,9 +99,9 @@ internal sealed class Escrows(
             select new EscrowDeposit(coin.Coin, TokenAmount.Satoshis(coin.Sat), coin.Confirmations(line.Height),
                 spend is null ? EscrowFate.Held : spend.Height is null ? EscrowFate.Leaving : spend.Fate, spend?.By,
                 blocks, now.AddMinutes(10 * blocks));
+        // Nobody is asked to sign a claim that is out of date: its signature would be valid on the chain.
         var transfers =
             from draft in escrow.Drafts.Where(escrow.IsOpen)
-            // Nobody is asked to sign a claim that is out of date: its signature would be valid on the chain.
             where draft.Price is not { } price || price.Holds(left, now) || escrow.IsSent(draft)
                 || (price.Left == left && draft.Signatures.Count >= draft.SignaturesNeeded())
             orderby draft.Kind
