@@ -21,7 +21,8 @@ internal sealed record ConfirmLoanChange(LoanKey Key, int Proposal) : ApprovingC
             && !await call.Node.Entities.HasDone(call.IdOf(Key), call.Command))
             throw new RefusedError(closed);
         var isAlone = open?.Number == Proposal
-            && await call.Get<Approvals>().RequireAsync(call, ApprovalRule.ChangingLoan, open.By, Key) == Approved.Alone;
+            && await call.Get<Approvals>().RequireAsync(call, ApprovalRule.ChangingLoan, open.By, Key)
+                == Approved.Alone;
         var loan = await call.DecideAsync(Key, (id, today) =>
             new LoanCommands.ConfirmProposal(id, call.Command, call.User, today)
             {

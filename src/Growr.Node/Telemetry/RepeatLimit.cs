@@ -1,6 +1,6 @@
 namespace Growr.Node.Telemetry;
 
-/// <summary>Lets ten warnings of each kind pass in a minute, so that an outage or a peer cannot flood the log.</summary>
+/// <summary>Lets ten warnings of each kind pass in a minute, so that no outage or peer floods the log.</summary>
 internal sealed class RepeatLimit(TimeProvider clock)
 {
     private readonly Dictionary<string, int> _counts = [];

@@ -255,7 +255,7 @@ public sealed class WebhookTests : IAsyncLifetime
     {
         await using var server = new PostgresServer();
         await _house.DisposeAsync();
-        _house = new() { Database = await server.NewDatabaseAsync(), Changed = _house.Changed, Clock = new TestClock() };
+        _house = new() { Database = await server.NewDatabaseAsync(), Changed = _house.Changed, Clock = _house.Clock };
         try
         {
             var (loan, _) = await LoanAsync();

@@ -2,7 +2,7 @@ using Microsoft.Playwright;
 
 namespace Growr.Host.Tests.Web.Portals;
 
-/// <summary>The browser of this machine. Its tests run one at a time, because two cores have no room for more.</summary>
+/// <summary>The browser of this machine. Its tests run one at a time, because two cores allow no more.</summary>
 public sealed class Chromium : IAsyncLifetime
 {
     private IPlaywright _driver = null!;

@@ -114,7 +114,8 @@ public sealed class KilledWalletTests(RegtestChain chain, ITestOutputHelper outp
     });
 
     private async Task KillUntilAsync(string last) => _kills += await KilledTests.KillUntilAsync(
-        chain.WithBothRails(SettingsIn(_folder)), _folder, last, _kills > 0 ? null : arguments => GrowrProcess.StartWith(
+        chain.WithBothRails(SettingsIn(_folder)), _folder, last,
+        _kills > 0 ? null : arguments => GrowrProcess.StartWith(
             BitcoinOptions.AuthVariable, $"x:{RegtestChain.Password}",
             [.. arguments, "--bitcoin-rpc", $"{chain.Settings.Rpc}", "--bitcoin-network", "regtest"]));
 }

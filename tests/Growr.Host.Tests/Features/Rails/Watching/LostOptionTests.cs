@@ -46,7 +46,8 @@ public sealed class LostOptionTests : WatchedTests
             {
                 await Office.Gate.Get<WalletMetrics>().RunNowAsync(default)
                     .WaitAsync(TimeSpan.FromSeconds(30));
-                Assert.Equal(1, Gauges.Read(Office.Gate.Get<IMeterFactory>().Create("Growr.Wallets"), "growr.wallets.silent"));
+                Assert.Equal(1, Gauges.Read(
+                    Office.Gate.Get<IMeterFactory>().Create("Growr.Wallets"), "growr.wallets.silent"));
             }], check => check());
 
         static MemoryRail Off(MemoryRail rail) => new(rail.Name, rail.Rail) { IsOffered = false };
