@@ -84,7 +84,8 @@ public sealed partial class PhoneStoryTests(PhoneHouse house) : IClassFixture<Ph
     private async Task PassAsync(int days, string reminder)
     {
         await house.Portal.PassAsync(days);
-        await house.PassAsync(TimeSpan.Zero);
+        // Reminders are found in the minute after the previous day has been closed.
+        await house.PassAsync(TimeSpan.FromMinutes(1));
         _told.Append($"\n[{house.Portal.Clock.Today:O}]\n");
         await ReadAsync(reminder);
     }
