@@ -8,7 +8,7 @@ namespace Growr.Node.Tenancy;
 /// What a node does with organizations as a whole: it measures them, limits them and deletes them. Quotas are stored
 /// with each organization, deletions in a table beside the journal; what is counted in memory starts again at zero.
 /// </summary>
-internal sealed class NodeTenancy
+internal sealed class NodeTenancy : IDisposable
 {
     public NodeTenancy(GrowrNode node, NodeFolder folder, JournalReader journal)
     {
@@ -24,4 +24,9 @@ internal sealed class NodeTenancy
     public Quotas Quotas { get; }
 
     public Deletions Deletions { get; }
+
+    public void Dispose()
+    {
+        foreach (var file in Tables.All.Where(database => database.IsFile)) file.Close();
+    }
 }

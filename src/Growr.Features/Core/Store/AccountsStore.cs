@@ -22,6 +22,7 @@ internal sealed class AccountsStore : IDisposable
     private readonly AccountsWriter _writer;
     private readonly SemaphoreSlim _losers = new(1);
     private readonly ConcurrentDictionary<TaskCompletionSource, bool> _running = new();
+    private volatile bool _isDisposed;
 
     internal AccountsStore(Database database, DbContextOptions<AccountsDb> options, SealingFence? fence = null)
     {
@@ -106,7 +107,11 @@ internal sealed class AccountsStore : IDisposable
     {
         var ended = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         _running[ended] = true;
-        try { return await DoAgainAsync(work); }
+        try
+        {
+            ObjectDisposedException.ThrowIf(_isDisposed, this);
+            return await DoAgainAsync(work);
+        }
         finally
         {
             _running.Remove(ended, out _);
@@ -174,8 +179,14 @@ internal sealed class AccountsStore : IDisposable
         }
     }
 
+    /// <summary>
+    /// Refuses new work, and waits for work that uses the file. A request or a job can outlive its node, and must not
+    /// open a file in a folder that the node has left.
+    /// </summary>
     public void Dispose()
     {
+        _isDisposed = true;
+        if (_database.IsFile) SpinWait.SpinUntil(() => _running.IsEmpty, EndWithin);
         _losers.Dispose();
         _writer.Dispose();
         _database.Dispose();
@@ -190,6 +201,8 @@ internal sealed class AccountsStore : IDisposable
 
     // Each try loses to somebody who succeeded, and who has lost waits for a turn, so a few are enough.
     private const int TriesMax = 8;
+
+    private static readonly TimeSpan EndWithin = TimeSpan.FromSeconds(10);
 
     // When another program has the file, such as a backup, it waits as long as the journal does.
     private static readonly DatabaseOptions OfFile =

@@ -30,6 +30,21 @@ public sealed class AccountsStoreTests(PostgresServer server)
         (await TestStore.OpenAsync(folder.Path)).Dispose();
     }
 
+    [Fact]
+    public async Task Work_that_has_begun_is_stored_before_the_file_is_closed()
+    {
+        using var folder = new TestFolder();
+        var store = await TestStore.OpenAsync(folder.Path);
+        var work = store.DoAsync(async db =>
+        {
+            await Wait.UntilAsync(() => store.DoAsync(_ => Task.FromResult(true)).IsFaulted);
+            db.AtStoring(() => db.Users.ExecuteDeleteAsync());
+            return true;
+        });
+        store.Dispose();
+        Assert.True(await work);
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

@@ -1,3 +1,4 @@
+using Growr.Features.Core.Store;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
 
@@ -6,12 +7,14 @@ namespace Growr.Host.Tests.Node.Running;
 public sealed class StoppedNodeTests
 {
     [Fact, Slow]
-    public async Task A_late_read_does_not_open_the_journal_again()
+    public async Task A_late_read_opens_no_database_again()
     {
         using var folder = new TestFolder();
         var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path });
-        var journal = node.Journal;
+        var (journal, tables, accounts) = (node.Journal, node.Tenancy.Tables, node.Get<AccountsStore>());
         await node.DisposeAsync();
         Assert.Throws<ObjectDisposedException>(() => journal.NewestOffset());
+        foreach (var file in tables.All) Assert.Throws<ObjectDisposedException>(() => file.Has("users"));
+        await Assert.ThrowsAsync<ObjectDisposedException>(() => accounts.DoAsync(_ => Task.FromResult(true)));
     }
 }
