@@ -99,8 +99,13 @@ internal sealed class NetworkStory(
 
     private async Task RepayAsync()
     {
+        await _lender.Stage.Books.CaughtUpAsync();
+        await WitnessAsync();
         foreach (var (month, day) in DueDays().Index())
         {
+            // The first cosignature of a month counts, so it must not be left to a round in the middle of the day.
+            _clock.GoTo(day);
+            await WitnessAsync();
             await _lender.CollectAsync(day, _lender.Loans);
             await _cheat.CollectAsync(day, month == 0 ? _cheat.Loans : 2);
             await WitnessAsync();
