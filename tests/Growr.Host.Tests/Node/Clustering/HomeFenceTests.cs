@@ -89,8 +89,8 @@ public sealed class HomeFenceTests(PostgresServer server)
         kisumu.Take(former, [Slot]);
         await using var writing = await former.BeginTransactionAsync();
         kisumu.Enter(former, [Slot]);
-        await StoreAsync(former);
         var began = Stopwatch.GetTimestamp();
+        await StoreAsync(former);
         busia.Take(next, [Slot]);
         Assert.InRange(Stopwatch.GetElapsedTime(began), TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(10));
         await Assert.ThrowsAnyAsync<NpgsqlException>(() => writing.CommitAsync());

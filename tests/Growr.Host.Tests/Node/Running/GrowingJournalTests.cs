@@ -28,10 +28,9 @@ public sealed class GrowingJournalTests(PostgresServer server)
         }
         // A server reports its counts when its connection has ended.
         await AskAsync("""
-            SELECT count(pg_terminate_backend(pid)) FROM pg_stat_activity
+            SELECT count(pg_terminate_backend(pid, 60000)) FROM pg_stat_activity
             WHERE datname = current_database() AND pid <> pg_backend_pid()
             """);
-        await Task.Delay(TimeSpan.FromSeconds(2), TestContext.Current.CancellationToken);
         Assert.InRange(await CountAsync("seq_tup_read"), 0, 3 * Events);
         Assert.InRange(await CountAsync("idx_scan"), 20, long.MaxValue);
 

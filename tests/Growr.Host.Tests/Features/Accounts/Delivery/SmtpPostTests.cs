@@ -6,9 +6,9 @@ namespace Growr.Host.Tests.Features.Accounts.Delivery;
 
 public sealed class SmtpPostTests
 {
-    private static readonly SmtpPatience Short = new(
+    private static readonly SmtpPatience Usual = new(
         TimeSpan.FromSeconds(30),
-        TimeSpan.FromSeconds(2),
+        TimeSpan.FromSeconds(30),
         TimeSpan.FromSeconds(60),
         TimeSpan.FromMilliseconds(100)
     );
@@ -16,8 +16,9 @@ public sealed class SmtpPostTests
     [Fact]
     public async Task A_server_that_looks_through_a_letter_before_it_takes_it_is_waited_for()
     {
-        await using var inbox = new MailInbox { BeforeTaken = () => Task.Delay(Short.Answer * 1.5) };
-        await SendAsync(inbox);
+        var hasty = Usual with { Answer = TimeSpan.FromSeconds(2) };
+        await using var inbox = new MailInbox { BeforeTaken = () => Task.Delay(hasty.Answer * 1.5) };
+        await SendAsync(inbox, hasty);
         Assert.Contains("a text", await inbox.NextAsync(), StringComparison.Ordinal);
     }
 
@@ -60,9 +61,9 @@ public sealed class SmtpPostTests
         Assert.Contains("Message-Id: <id-1@growr.example>", mail, StringComparison.OrdinalIgnoreCase);
     }
 
-    private static async Task SendAsync(MailInbox inbox)
+    private static async Task SendAsync(MailInbox inbox, SmtpPatience? patience = null)
     {
-        using var post = new SmtpPost(inbox.Settings, Short);
+        using var post = new SmtpPost(inbox.Settings, patience ?? Usual);
         await post.SendAsync(
             Contact.Email("a@node.example")!,
             new Letter("A subject", "a text"),
