@@ -57,7 +57,10 @@ public sealed class RunningNodeTests(PostgresServer server) : IDisposable
             return Task.CompletedTask;
         });
         foreach (var ((book, copy), length) in books.Zip(node.BooksOf(tenant).Handles).Zip(signed))
+        {
+            await Wait.UntilAsync(() => copy.Core.Head.LengthBlocks >= length);
             AssertSame(book, copy, length);
+        }
     }
 
     public void Dispose() => _place.Dispose();
