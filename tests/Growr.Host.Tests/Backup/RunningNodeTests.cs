@@ -92,7 +92,7 @@ public sealed class RunningNodeTests(PostgresServer server) : IDisposable
         }
         foreach (var done in await Task.WhenAll(load))
             Assert.InRange(done, 1, int.MaxValue);
-        var result = await GrowrProcess.RunAsync([
+        var result = await InProcess.RunAsync([
             "restore",
             backup,
             "--data",

@@ -11,6 +11,8 @@ namespace Growr.Host.Tests.Features.Network.Remote;
 [Slow]
 public sealed class AbsenceTests
 {
+    private const string Passphrase = "six herons at the lake";
+
     [Fact]
     public async Task After_25_days_a_step_is_not_sent_again_and_the_statement_shows_what_became_of_it()
     {
@@ -132,17 +134,20 @@ public sealed class AbsenceTests
             (await deal.Investor.AskAsync($"remoteIntent(id: \"{id}\") {{ status }}")).Text("status") == "INVITED");
     }
 
-    private static Task RestoreAsync(TwoNodes nodes, TestNode node) => nodes.RestartAsync(node, () =>
+    private static Task RestoreAsync(TwoNodes nodes, TestNode node) => nodes.RestartAsync(node, async () =>
     {
         Directory.Delete(node.DataFolder, recursive: true);
-        return RunAsync("restore", BackupOf(node), "--data", node.DataFolder);
+        using var folder = new TestFolder();
+        var result = await InProcess.RunAsync(
+            "restore", BackupOf(node), "--data", node.DataFolder, "--passphrase-file", folder.Write("key", Passphrase));
+        Assert.True(result.ExitCode == 0, string.Join('\n', result.Errors));
     });
 
     private static string BackupOf(TestNode node) => $"{node.DataFolder}.backup";
 
     private static async Task RunAsync(params string[] arguments)
     {
-        await using var growr = GrowrProcess.StartWith("GROWR_BACKUP_PASSPHRASE", "six herons at the lake", arguments);
+        await using var growr = GrowrProcess.StartWith("GROWR_BACKUP_PASSPHRASE", Passphrase, arguments);
         var result = await growr.EndAsync();
         Assert.True(result.ExitCode == 0, string.Join('\n', result.Errors));
     }
