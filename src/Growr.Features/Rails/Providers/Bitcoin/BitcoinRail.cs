@@ -13,7 +13,7 @@ internal sealed class BitcoinRail(
     private readonly Lazy<BitcoinChain> _chain =
         new(() => new BitcoinChain(new BitcoinRpc(options), options.Network, node.Settings.Clock, log));
 
-    private readonly AwaitedScans _scans = new(TimeSpan.FromSeconds(20));
+    private readonly AwaitedScans _scans = new(options.ScanWithin);
 
     /// <summary>Only where the rail <see cref="IsOffered"/>.</summary>
     public BitcoinChain Chain => _chain.Value;

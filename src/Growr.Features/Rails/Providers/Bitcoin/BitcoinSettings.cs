@@ -6,6 +6,9 @@ namespace Growr.Features.Rails.Providers.Bitcoin;
 /// <param name="Auth">USER:PASSWORD; null if it asks for none.</param>
 internal sealed record BitcoinSettings(Uri? Rpc = null, BitcoinNetwork Network = default, string? Auth = null)
 {
+    /// <summary>How long a request waits for the search for a wallet's coins.</summary>
+    public TimeSpan ScanWithin { get; init; } = TimeSpan.FromSeconds(20);
+
     // The path of a hosted node's address is a secret, too.
     public override string ToString() => $"{Network} at {Rpc?.Host}";
 }

@@ -27,7 +27,10 @@ public sealed class RegtestChain : IAsyncLifetime
 
     /// <summary>For <c>NodeSettings.With</c>.</summary>
     internal BitcoinSettings Settings { get; } =
-        new(new Uri($"http://127.0.0.1:{FreePort.Find()}"), BitcoinNetwork.Regtest, $"x:{Password}");
+        new(new Uri($"http://127.0.0.1:{FreePort.Find()}"), BitcoinNetwork.Regtest, $"x:{Password}")
+        {
+            ScanWithin = Wait.Patience,
+        };
 
     /// <summary>Runs bcoin in place of litecoind.</summary>
     internal bool IsBcoin { get; init; }
