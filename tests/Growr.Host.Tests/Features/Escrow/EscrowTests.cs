@@ -31,7 +31,8 @@ public sealed partial class EscrowTests(RegtestChain regtest, BitcoinHouse house
 
     public ValueTask DisposeAsync()
     {
-        Assert.DoesNotMatch("tpub|tprv|Exception", $"{house.Log}");
+        // A poll in the middle of a reorganization rightly warns that it cannot read the chain.
+        Assert.DoesNotMatch("tpub|tprv|(?<!RailTrouble)Exception", $"{house.Log}");
         return ValueTask.CompletedTask;
     }
 

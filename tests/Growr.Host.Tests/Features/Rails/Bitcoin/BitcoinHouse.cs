@@ -1,9 +1,11 @@
+using Growr.Features.Core.Store;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Watching;
 using Growr.Host.Tests.Features.Rails.Watching;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
 using Growr.Web.Http;
+using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Host.Tests.Features.Rails.Bitcoin;
 
@@ -31,7 +33,11 @@ public sealed class BitcoinHouse(RegtestChain regtest) : IAsyncDisposable
     /// <summary>A new organization with a project in SAT. Its ID is the seed of its wallet.</summary>
     internal async Task<WalletOffice> OfficeAsync()
     {
-        var office = await WalletOffice.FoundAsync((await StartAsync()).Gate);
+        var gate = (await StartAsync()).Gate;
+        // The wallets of earlier tests would go on reading every block and searching for their coins.
+        await gate.Get<AccountsStore>().ChangeAsync(
+            db => db.Wallets.ExecuteUpdateAsync(set => set.SetProperty(row => row.IsPaused, true)));
+        var office = await WalletOffice.FoundAsync(gate);
         var (wallet, seed) = (regtest.Wallet, office.Tenant.Value);
         var proposed = await office.DoAsync(new ConnectRail(
             Rail, null, [.. (await wallet.SettingsAsync(seed)).Select(one => new RailSetting(one.Key, one.Value))]));
