@@ -14,6 +14,7 @@
 //   payout: lost accepts an order and forgets it; dropped also calls M-Pesa's QueueTimeOutURL.
 //   refuse?: {END_OF_PATH: a name in REFUSALS, or a code of MoMo}; result?, status?: M-Pesa's code for payouts, and for
 //   status queries (0 for none); credential?: the one that sim-initiator has now.
+//   patienceMs?: how long a callback waits for its answer.
 // POST /sim/revive pays MoMo's failed transfers after all, without a callback.
 // POST /sim/finish waits for the callbacks that were begun since its last call, and answers whether there were any.
 // POST /sim/reverse {id}; POST /sim/expire ends all tokens; GET /sim/state
@@ -25,7 +26,7 @@ const SHORT_CODE = '600999', PAGE_ROWS = 3, HANG = Symbol('no answer'), CUT = Sy
 const FORBIDDEN = /m-?pesa|safaricom|exe|cmd|sql|query/i, PHONE = /^254\d{9}$/, WHOLE = /^[1-9]\d*$/, ANY = /./;
 const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/;
 const mode = { payout: 'ok', prompt: 'ok', register: 'again', down: false, mute: false, delayMs: 0 };
-Object.assign(mode, { refuse: {}, result: 0, status: 0, credential: 'sim-credential' });
+Object.assign(mode, { refuse: {}, result: 0, status: 0, credential: 'sim-credential', patienceMs: 8000 });
 const B2C_CODE = '600998', requests = {};
 const REFUSALS = {
   product: [401, '401.003.01', 'Error Occurred - Invalid Access Token - Invalid API call as no apiproduct match found'],
@@ -59,7 +60,7 @@ async function call(url, body, method = 'POST') {
   try {
     const answer = await fetch(url, {
       method, headers: { 'content-type': 'application/json' }, body: JSON.stringify(body),
-      redirect: 'manual', signal: AbortSignal.timeout(8000),
+      redirect: 'manual', signal: AbortSignal.timeout(mode.patienceMs),
     });
     status = answer.status;
     return answer.ok ? await answer.json() : null;

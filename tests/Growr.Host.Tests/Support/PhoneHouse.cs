@@ -40,6 +40,8 @@ public class PhoneHouse : IAsyncLifetime
         if (Provider is null)
             return;
         Sim = await MomoSim.StartAsync();
+        // A callback that the simulator has given up would count as finished while the node still handles it.
+        await Sim.ModeAsync(new { patienceMs = Wait.Patience.TotalMilliseconds });
         await ConnectAsync();
     }
 
