@@ -4,6 +4,7 @@ using Growr.Features.Payments;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Providers;
 using Growr.Host.Tests.Support;
+using Growr.Node.Jobs;
 using Growr.Node.Running;
 using Growr.Web.Http;
 using Microsoft.Data.Sqlite;
@@ -30,6 +31,7 @@ public sealed class KilledTests
             await lender.ConnectAsync(Daraja.Kind, sim.Url, MomoSim.MpesaSettings);
             var borrower = await lender.BorrowerAsync();
             var waiting = await lender.WaitingPayoutAsync(borrower);
+            await api.Gate.Node.IdleAsync();
             Limit(folder, Events(folder).Count + 1);
             _ = lender.DoAsync(new SendPayout(waiting.Key), lender.SecondAdmin)
                 .ContinueWith(ended => ended.Exception, TaskScheduler.Default);
@@ -66,6 +68,7 @@ public sealed class KilledTests
         {
             var lender = await FoundAsync(api.Gate);
             var waiting = await lender.WaitingPayoutAsync(await lender.BorrowerAsync());
+            await api.Gate.Node.IdleAsync();
             var before = Events(folder).Count;
             Limit(folder, before + 1);
             _ = lender.DoAsync(new ConfirmDisbursement(waiting.Key, Proof: "SLIP 1"), lender.SecondAdmin)

@@ -164,6 +164,7 @@ public sealed class NamedGatewayTests(PostgresServer server) : IAsyncLifetime
     {
         await OpenAsync(AfricasTalking);
         await _lender.LendAsync(_member);
+        await _portal.Node.IdleAsync();
         await _portal.PassAsync(days: 28);
         await PassAsync(minutes: 0);
         Assert.Contains("Reply LAKESIDE STOP", _sim.Got.Last().Text);

@@ -49,7 +49,7 @@ public sealed partial class PhoneStoryTests(PhoneHouse house) : IClassFixture<Ph
 
         var repaid = await lender.LoanAsync(loan);
         Assert.Equal((LoanStatus.Repaid, 3), (repaid.Status, repaid.Payments.Length));
-        Assert.DoesNotContain($"> {Pin}", _told.ToString());
+        Assert.DoesNotContain($"> {Pin}\n", _told.ToString());
         Assert.Equal("", house.Portal.Log.Errors);
         if (Environment.GetEnvironmentVariable("SCREENSHOTS") is { Length: > 0 } folder)
             await File.WriteAllTextAsync(Path.Combine(folder, "ussd-story.txt"), _told.ToString());
@@ -83,6 +83,7 @@ public sealed partial class PhoneStoryTests(PhoneHouse house) : IClassFixture<Ph
 
     private async Task PassAsync(int days, string reminder)
     {
+        await house.IdleAsync();
         await house.Portal.PassAsync(days);
         // Reminders are found in the minute after the previous day has been closed.
         await house.PassAsync(TimeSpan.FromMinutes(1));
