@@ -110,7 +110,7 @@ public sealed class DialogueTests(PhoneHouse house) : IClassFixture<PhoneHouse>
         using var wrong =
             await Http.PostAsync(new Uri(house.Portal.Pages, "ussd/africastalking/0123456789abcdeF"), null);
         Assert.Equal(HttpStatusCode.NotFound, wrong.StatusCode);
-        await using var guarded = await PhoneHouse.StartAsync(new()
+        await using var guarded = await PhoneHouse.StartAsync(new CashPhoneHouse
         {
             Changed = usual =>
                 usual.With(usual.Find<UssdSettings>()! with { Callers = [IPNetwork.Parse("203.0.113.0/24")] }),
