@@ -45,7 +45,7 @@ public sealed class NodeTests : IDisposable
         var grew = Inbox.Create(again.System);
         again.System.EventStream.Subscribe(grew.Receiver, typeof(JournalGrew));
         Assert.Equal(1, await ProcessResumer.ResumeAsync(again.System, again.Journal));
-        do await grew.ReceiveAsync(TimeSpan.FromSeconds(30));
+        do await grew.ReceiveAsync(Patience.Time);
         while ((await again.Ask<TallyQueries.Counted>(new TallyQueries.Get(elsewhere))).Count < 3);
     }
 

@@ -61,7 +61,7 @@ public sealed class FundingGatewayTests : IAsyncDisposable
 
     public async ValueTask DisposeAsync() => await _entities.DisposeAsync();
 
-    private FundingGateway Gateway => new(_entities, _ => _signer, TimeSpan.FromSeconds(30));
+    private FundingGateway Gateway => new(_entities, _ => _signer, Patience.Time);
 
     private async Task<FundingCommands.Fund> Opened(FundingCommands.Fund fund)
     {

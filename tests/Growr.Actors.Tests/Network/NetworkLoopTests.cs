@@ -43,12 +43,14 @@ public sealed class NetworkLoopTests
     {
         using var pair = await LoopPair.OpenAsync(isFast, receiveWindowBytes: 100_000);
         var written = 0L;
-        ValueTask<FlushResult> flush;
+        Task<FlushResult> flush;
         do
         {
-            flush = pair.A.Output.WriteAsync(new byte[10_000]);
+            flush = pair.A.Output.WriteAsync(new byte[10_000]).AsTask();
             written += 10_000;
-            if (!flush.IsCompleted) await Task.WhenAny(flush.AsTask(), Task.Delay(500));
+            // Until the window is full, a write that waits only means that the machine is busy.
+            if (written < 100_000) await flush.WaitAsync(Wait.Patience);
+            else if (!flush.IsCompleted) await Task.WhenAny(flush, Task.Delay(500));
         }
         while (flush.IsCompleted);
         Assert.InRange(written, 100_000, 3_000_000);

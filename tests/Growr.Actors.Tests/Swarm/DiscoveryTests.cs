@@ -110,7 +110,7 @@ public sealed class DiscoveryTests
         networks.Move();
         await server.Hear<SwarmEvents.Announced>();
         server.System.Stop(server.Swarm);
-        await networks.Unwatched.WaitAsync(TimeSpan.FromSeconds(30), TestContext.Current.CancellationToken);
+        await networks.Unwatched.WaitAsync(SwarmNode.Within, TestContext.Current.CancellationToken);
     }
 
     [Fact]

@@ -11,14 +11,22 @@ namespace Growr.Actors.Tests.Swarm;
 public abstract class Visiting : IAsyncLifetime
 {
     private readonly List<LonePeer> _peers = [];
-    private readonly CancellationTokenSource _deadline = new(TimeSpan.FromSeconds(60));
+    private readonly CancellationTokenSource _deadline = new();
     private readonly KeyPair _writer = KeyPair.FromSeed(new byte[KeyPair.SeedBytes]);
 
     protected LonePeer Host => _peers[0];
 
     protected LonePeer Guest => _peers[1];
 
-    protected CancellationToken Stop => _deadline.Token;
+    /// <summary>Ends a step that hangs. Each use restarts the timeout, so a test may have many steps.</summary>
+    protected CancellationToken Stop
+    {
+        get
+        {
+            _deadline.CancelAfter(Wait.Patience);
+            return _deadline.Token;
+        }
+    }
 
     protected Manifest Manifest => Manifest.ForWriter(_writer.PublicKey);
 

@@ -1,5 +1,6 @@
 namespace Growr.Hypercore.Tests.Fuzz;
 
+[Collection(Alone.Name)]
 public sealed class RpcNodeFuzzTests
 {
     [Fact]
