@@ -66,8 +66,7 @@ public sealed class LoanDaysTests
             }
             skipped += node.Entities.Where(one => one.Value.State is Loan)
                 .Sum(one => SkippedDaysOf(one.Key, one.Value.Events.Cast<ILoanEvent>()));
-        });
-        Assert.InRange(skipped, 100, int.MaxValue);
+        }, until: _ => skipped >= 100, summary: () => $"{skipped} skipped days");
     }
 
     private int SkippedDaysOf(EntityId id, IEnumerable<ILoanEvent> life)

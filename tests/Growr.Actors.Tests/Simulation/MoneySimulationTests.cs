@@ -18,12 +18,10 @@ public sealed class MoneySimulationTests
     public void No_order_of_commands_losses_and_crashes_moves_money_wrongly()
     {
         var (count, happened) = (Depth.Pick(30, 60, 300), new Dictionary<string, int>());
-        var lacking = Enum.GetNames<PaymentDirection>().Concat(Ends)
-            .Where(what => happened.GetValueOrDefault(what) <= count / 30);
-        Worlds.Play(count, seed => Play(seed, happened), lacksCases: lacking.Any);
-        var counted = string.Join(", ", happened.Select(one => $"{one.Value} {one.Key}"));
-        TestContext.Current.TestOutputHelper!.WriteLine($"simulation of money: {count} or more seeds: {counted}");
-        Assert.False(lacking.Any(), $"too little happened: {counted}");
+        var cases = Enum.GetNames<PaymentDirection>().Concat(Ends).ToList();
+        Worlds.Play(count, seed => Play(seed, happened),
+            until: _ => cases.TrueForAll(what => happened.GetValueOrDefault(what) > count / 30),
+            summary: () => string.Join(", ", cases.Select(what => $"{happened.GetValueOrDefault(what)} {what}")));
     }
 
     private static void Play(int seed, Dictionary<string, int> happened)

@@ -27,7 +27,14 @@ public sealed class BeeRangeBlocksTests
     [Fact]
     public void A_changed_tree_is_walked_to_an_end_or_called_corrupt()
     {
-        var random = new SeededRandom((ulong)Depth.Seed);
+        var corrupt = 0;
+        Worlds.Play(1, seed => corrupt += FuzzTree(seed),
+            until: _ => corrupt > 0, summary: () => $"{corrupt} corrupt trees");
+    }
+
+    private static int FuzzTree(int seed)
+    {
+        var random = new SeededRandom((ulong)seed);
         var (sound, corrupt) = (Written(random, 60), 0);
         for (var i = 0; i < Depth.Pick(100, 1000, 100_000); i++)
         {
@@ -37,7 +44,7 @@ public sealed class BeeRangeBlocksTests
             try { Fill(new Held(all), new BeeRange { Gte = random.Bytes(1) }); }
             catch (BeeCorruptException) { corrupt++; }
         }
-        Assert.True(corrupt > 0);
+        return corrupt;
     }
 
     private static int Fill(Held copy, BeeRange range)

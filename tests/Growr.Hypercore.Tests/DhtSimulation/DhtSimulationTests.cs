@@ -1,5 +1,3 @@
-using System.Diagnostics;
-using System.Globalization;
 using Growr.Hypercore.Tests.Simulation;
 
 namespace Growr.Hypercore.Tests.DhtSimulation;
@@ -9,17 +7,17 @@ public sealed class DhtSimulationTests
     [Fact]
     public void Whoever_comes_and_goes_and_lies_what_is_announced_is_found()
     {
-        var (count, tally, watch) = (Depth.Pick(10, 20, 1000), new DhtTally(), Stopwatch.StartNew());
-        Worlds.Play(count, seed =>
-        {
-            if (Failure((ulong)seed, tally, isTraced: false) is { } failure)
-                Assert.Fail(Failure((ulong)seed, new DhtTally(), isTraced: true) ?? failure);
-        });
-        TestContext.Current.TestOutputHelper!.WriteLine(string.Create(CultureInfo.InvariantCulture,
-            $"simulation of the hash table: {count} seeds of 200 nodes, {watch.Elapsed.TotalSeconds:0} s: {tally}"));
-        Assert.True(
-            tally is { NodesMost: >= 190, Liars: > 0, Cuts: > 0, Left: > 0, ReflectedMost: > 0, CameLate: > 0 }
-            && tally.Slept > 0 && tally.LookedUp >= 2 * count, $"too little happened: {tally}");
+        var tally = new DhtTally();
+        Worlds.Play(Depth.Pick(10, 20, 1000), seed => Play((ulong)seed, tally),
+            until: played => tally.Slept > 0 && tally.LookedUp >= 2 * played
+                && tally is { NodesMost: >= 190, Liars: > 0, Cuts: > 0, Left: > 0, ReflectedMost: > 0, CameLate: > 0 },
+            summary: tally.ToString);
+    }
+
+    private static void Play(ulong seed, DhtTally tally)
+    {
+        if (Failure(seed, tally, isTraced: false) is { } failure)
+            Assert.Fail(Failure(seed, new DhtTally(), isTraced: true) ?? failure);
     }
 
     private static string? Failure(ulong seed, DhtTally tally, bool isTraced)

@@ -13,10 +13,9 @@ public sealed class DhtWorldTests
     [Fact]
     public void Whatever_happens_every_attempt_ends_nothing_is_left_behind_and_peers_meet_again()
     {
-        var (count, meetings) = (Depth.Pick(10, 20, 100), 0);
-        Worlds.Play(count, seed => meetings += new World((ulong)seed).Run());
-        TestContext.Current.TestOutputHelper!.WriteLine($"simulation of NATs: {count} worlds, {meetings} connections");
-        Assert.True(meetings > count);
+        var meetings = 0;
+        Worlds.Play(Depth.Pick(10, 20, 100), seed => meetings += new World((ulong)seed).Run(),
+            until: played => meetings > played, summary: () => $"{meetings} connections");
     }
 
     private sealed class World

@@ -75,7 +75,14 @@ public sealed class CallVectorTests
     [InlineData(false)]
     public void Changed_frames_end_the_connection_or_leave_it_working(bool isCaller)
     {
-        var (random, ended) = (new SeededRandom((ulong)Depth.Seed), 0);
+        var ended = 0;
+        Worlds.Play(1, seed => ended += FuzzFrames(seed, isCaller),
+            until: _ => ended > 0, summary: () => $"{ended} connections ended");
+    }
+
+    private static int FuzzFrames(int seed, bool isCaller)
+    {
+        var (random, ended) = (new SeededRandom((ulong)seed), 0);
         var recorded = Cases.SelectMany(one => Frames(one, "caller").Concat(Frames(one, "node"))).ToList();
         for (var connection = 0; connection < Depth.Pick(100, 500, 50_000); connection++)
         {
@@ -94,7 +101,7 @@ public sealed class CallVectorTests
             }
             if (wire.Violation == Violation.MalformedMessage) ended++;
         }
-        Assert.True(ended > 0);
+        return ended;
     }
 
     private static CallError? ErrorOf(string method, string value) => method switch

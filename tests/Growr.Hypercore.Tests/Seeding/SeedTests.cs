@@ -52,6 +52,25 @@ public sealed class SeedTests
         Assert.Contains($"GROWR_SEED={Depth.Seed + 3} ", failed.Message, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(1, 3)]
+    [InlineData(7, 7)]
+    [InlineData(30, 30)]
+    public void Further_worlds_are_played_until_enough_has_happened(int needed, int expected)
+    {
+        var seeds = new List<int>();
+        Worlds.Play(3, seeds.Add, until: played => played >= needed, summary: () => "enough");
+        Assert.Equal(Enumerable.Range(Depth.Seed, expected), seeds);
+    }
+
+    [Fact]
+    public void A_simulation_fails_if_ten_times_its_worlds_are_too_few()
+    {
+        var failed = Assert.ThrowsAny<Exception>(() =>
+            Worlds.Play(3, _ => { }, until: played => played > 30, summary: () => "no refund"));
+        Assert.Contains("Too little happened: no refund.", failed.Message, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void A_mistyped_depth_or_seed_is_refused()
     {

@@ -73,7 +73,15 @@ public sealed class CutJournalTests
     }, count: 4);
 
     [Fact]
-    public void An_issuer_answers_the_same() => Worlds.Play(Depth.Pick(2, 4, 40), seed =>
+    public void An_issuer_answers_the_same()
+    {
+        var (count, longOnes) = (Depth.Pick(2, 4, 40), 0);
+        Worlds.Play(count, seed => longOnes += CompareIssuer(seed) > 50 ? 1 : 0,
+            until: _ => longOnes >= count, summary: () => $"{longOnes} long journals");
+    }
+
+    /// <returns>The number of its events.</returns>
+    private static int CompareIssuer(int seed)
     {
         var (id, random) = (EntityId.Parse("coop/issuers/own"), new Random(seed));
         var (issuer, entries, commands) = (Issuer.Empty(id), new List<JournalEntry>(), new List<IEntityCommand>());
@@ -93,10 +101,10 @@ public sealed class CutJournalTests
                 foreach (var @event in yes.Events)
                     entries.Add(new(id, entries.Count + 1, @event, issuer = issuer.Apply(@event), entries.Count + 1));
         }
-        Assert.True(entries.Count > 50);
         Compare<Issuer, IIssuerCommand, IIssuerEvent>(entries, commands, seed,
             new IssuerQueries.ListIssued(id, "v3", 100), new IssuerQueries.GetStatusEntries(id));
-    });
+        return entries.Count;
+    }
 
     /// <summary>After each event, some commands of the past and of the future are tried on both.</summary>
     private static void Compare<TState, TCommand, TEvent>(

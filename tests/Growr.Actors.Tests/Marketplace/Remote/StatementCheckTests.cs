@@ -92,7 +92,14 @@ public sealed class StatementCheckTests
     [Fact]
     public void No_signed_statement_makes_the_checks_fail_with_an_exception()
     {
-        var (random, taken) = (new Random(Depth.Seed), 0);
+        var taken = 0;
+        Worlds.Play(1, seed => taken += FuzzStatement(seed),
+            until: _ => taken > 0, summary: () => $"{taken} statements accepted");
+    }
+
+    private static int FuzzStatement(int seed)
+    {
+        var (random, taken) = (new Random(seed), 0);
         string[] odd =
             ["null", "0", "-1", "1e400", "\"\"", "\"USD\"", "\"SIGNED\"", "\"9999-12-31\"", "[]", "[null]", "{}"];
         for (var run = 0; run < Depth.Pick(500, 2_000, 50_000); run++)
@@ -106,7 +113,7 @@ public sealed class StatementCheckTests
             Assert.Equal(read.Facts(), Statement.ReadStored(text).Facts());
             taken += read.ExceedsContract() ? 0 : 1;
         }
-        Assert.True(taken > 0);
+        return taken;
     }
 
     private static IEnumerable<(JsonObject, string)> Places(JsonNode? node) => node switch
