@@ -7,6 +7,8 @@ namespace Growr.Actors.Tests.Architecture;
 /// <summary>Everybody reaches a database through <see cref="Database"/>, whose options say how.</summary>
 public sealed class ConnectionTests
 {
+    private static readonly Lazy<HashSet<Call>> Calls = new(ReadCalls);
+
     [Fact]
     public void Only_the_database_opens_a_connection() => Assert.Equal(["Database"], CallersOf(called =>
         called.Name is "OpenConnection" or "OpenConnectionAsync"
@@ -18,25 +20,30 @@ public sealed class ConnectionTests
         ["AccountsDb", "JournalConnection", "PostgresDatabase", "SqliteDatabase"],
         CallersOf(called => called.Name is "UseSqlite" or "UseNpgsql" or "CreateConnection"
             || called.Name is ".ctor" && IsConnection(called.DeclaringType)
-            || called.DeclaringType.Name is "NpgsqlDataSource" or "DbDataSource"));
+            || called.DeclaringType is "NpgsqlDataSource" or "DbDataSource"));
 
-    private static bool IsConnection(TypeReference type) => type.Name
+    private static bool IsConnection(string type) => type
         is "IDbConnection" or "DbConnection" or "SqliteConnection" or "NpgsqlConnection" or "JournalConnection";
 
-    private static SortedSet<string> CallersOf(Func<MethodReference, bool> isSought)
+    private static SortedSet<string> CallersOf(Func<Call, bool> isSought) => new(
+        Calls.Value.Where(isSought).Select(call => call.Caller.Split('/')[0].Split('.')[^1]), StringComparer.Ordinal);
+
+    private static HashSet<Call> ReadCalls()
     {
-        var callers = new SortedSet<string>(StringComparer.Ordinal);
+        var calls = new HashSet<Call>();
         var layers = Composition.Features.Assemblies.Concat([typeof(Database).Assembly, typeof(Composition).Assembly]);
         foreach (var layer in layers)
         {
             using var module = ModuleDefinition.ReadModule(layer.Location);
-            callers.UnionWith(
+            calls.UnionWith(
                 from type in module.GetTypes()
                 from method in type.Methods
                 where method.HasBody
-                where method.Body.Instructions.Select(step => step.Operand).OfType<MethodReference>().Any(isSought)
-                select type.FullName.Split('/')[0].Split('.')[^1]);
+                from called in method.Body.Instructions.Select(step => step.Operand).OfType<MethodReference>()
+                select new Call(type.FullName, called.DeclaringType.Name, called.Name));
         }
-        return callers;
+        return calls;
     }
+
+    private sealed record Call(string Caller, string DeclaringType, string Name);
 }

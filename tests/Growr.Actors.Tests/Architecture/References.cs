@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 
@@ -6,17 +7,21 @@ namespace Growr.Actors.Tests.Architecture;
 /// <summary>Which type uses which, read from compiled assemblies.</summary>
 internal static class References
 {
+    private static readonly ConcurrentDictionary<string, Lazy<HashSet<(TypeName, TypeName)>>> Cache = new();
+
     /// <summary>Pairs (user, used) of outermost types in one assembly, everything a signature or a method body names.</summary>
-    public static IReadOnlyCollection<(TypeReference User, TypeReference Used)> Of(System.Reflection.Assembly assembly)
+    public static IReadOnlyCollection<(TypeName User, TypeName Used)> Of(System.Reflection.Assembly assembly) =>
+        Cache.GetOrAdd(assembly.Location, path => new Lazy<HashSet<(TypeName, TypeName)>>(() => Read(path))).Value;
+
+    private static HashSet<(TypeName, TypeName)> Read(string path)
     {
-        using var module = ModuleDefinition.ReadModule(assembly.Location);
-        var found = new HashSet<(string, string)>();
-        var pairs = new List<(TypeReference, TypeReference)>();
+        using var module = ModuleDefinition.ReadModule(path);
+        var pairs = new HashSet<(TypeName, TypeName)>();
         foreach (var type in module.GetTypes())
         {
             var user = Outermost(type);
-            foreach (var used in UsedBy(type).SelectMany(Parts).Select(Outermost))
-                if (used.FullName != user.FullName && found.Add((user.FullName, used.FullName))) pairs.Add((user, used));
+            foreach (var used in UsedBy(type).Distinct().SelectMany(Parts).Distinct().Select(Outermost))
+                if (used != user) pairs.Add((user, used));
         }
         return pairs;
     }
@@ -55,5 +60,8 @@ internal static class References
         _ => [type],
     };
 
-    private static TypeReference Outermost(TypeReference type) => type.DeclaringType is { } outer ? Outermost(outer) : type;
+    private static TypeName Outermost(TypeReference type) =>
+        type.DeclaringType is { } outer ? Outermost(outer) : new TypeName(type.Namespace, type.Name, type.FullName);
+
+    internal sealed record TypeName(string Namespace, string Name, string FullName);
 }

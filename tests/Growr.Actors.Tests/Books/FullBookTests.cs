@@ -223,10 +223,11 @@ public sealed class FullBookTests
     [Fact]
     public void No_event_writes_a_row_twice()
     {
+        var entries = History.Example().Ledger.Entries;
         foreach (var kind in AllBooks.Kinds)
         {
             var book = kind.Open();
-            foreach (var entry in History.Example().Ledger.Entries)
+            foreach (var entry in entries)
                 Assert.Equal(0, book.Project(entry).GroupBy(row => row.Key).Count(key => key.Count() > 1));
         }
     }

@@ -21,8 +21,9 @@ public sealed partial class LeakTests
     [Fact]
     public void The_example_history_fills_every_public_book()
     {
-        var ledger = History.Example().Ledger;
-        Check(History.Example());
+        var coop = History.Example();
+        var ledger = coop.Ledger;
+        Check(coop);
         var places = Names.SelectMany(name => ledger.Rows(name, isPublic: true).Select(row => $"{name}/{row.Key.Split('/')[0]}")).Distinct();
         Assert.Equal(["funding/f", "loans/agg", "loans/l", "loans/t", "payments/pm", "projects/p"], places.Order(StringComparer.Ordinal));
     }

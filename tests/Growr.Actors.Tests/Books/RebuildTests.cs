@@ -16,14 +16,16 @@ public sealed class RebuildTests
     public void Books_do_not_depend_on_how_events_were_grouped_or_where_a_writer_crashed()
     {
         var entries = History.Example().Ledger.Entries;
-        foreach (var kind in AllBooks.Kinds)
+        var inOneGo = AllBooks.Kinds
+            .Select(kind => (kind, Core: Write(kind, entries, at => at == entries.Count - 1 ? Step.Append : Step.Wait)))
+            .ToList();
+        foreach (var (kind, core) in inOneGo)
         {
             var one = Write(kind, entries, _ => Step.Append);
             Assert.True(one.Head.LengthBlocks > 1, $"{kind.Name} is empty.");
-            AssertSame(one, Write(kind, entries, at => at == entries.Count - 1 ? Step.Append : Step.Wait));
+            AssertSame(one, core);
             AssertUnique(kind, one, entries);
         }
-        var inOneGo = AllBooks.Kinds.Select(kind => (kind, Core: Write(kind, entries, at => at == entries.Count - 1 ? Step.Append : Step.Wait))).ToList();
         Gen.Int[0, 199].Array[211].ForAll(choices =>
         {
             // Some events are appended at once, some wait, some are lost in a crash before they are appended, and read again.

@@ -110,13 +110,15 @@ public sealed class RocksModelTests : IDisposable
         Assert.True(model.ContiguousLengthBlocks == stored.ContiguousLengthBlocks, $"{where}: {model.ContiguousLengthBlocks}, {stored.ContiguousLengthBlocks}");
         for (var index = 0UL; index < model.Head.LengthBlocks + 40; index++)
         {
-            Assert.True(model.HasBlock(index) == stored.HasBlock(index), $"{where}, block {index}");
-            Assert.True(model.Block(index) == stored.Block(index), $"{where}, block {index}: {model.Block(index)}, {stored.Block(index)}");
+            var (isHeld, isStored) = (model.TryGetBlock(index, out var block), stored.TryGetBlock(index, out var read));
+            if (model.HasBlock(index) != stored.HasBlock(index) || isHeld != isStored
+                || isHeld && !block.Span.SequenceEqual(read.Span))
+                Assert.Fail($"{where}, block {index}: {model.Block(index)}, {stored.Block(index)}");
         }
         for (var index = 0UL; index < 4 * model.Head.LengthBlocks + 80; index++)
         {
             var (isHeld, isStored) = (model.TryGetNode(index, out var node), stored.TryGetNode(index, out var other));
-            Assert.True((isHeld, node) == (isStored, other), $"{where}, node {index}");
+            if ((isHeld, node) != (isStored, other)) Assert.Fail($"{where}, node {index}");
         }
         var (words, same) = (new uint[model.Head.LengthBlocks / 32 + 3], new uint[model.Head.LengthBlocks / 32 + 3]);
         model.ReadHeld(0, words);

@@ -181,7 +181,7 @@ internal sealed class MoneyInvariants(SimulatedNode node, SimulatedPeople people
         {
             if (answer is not CommandReply reply || reply is Replies.Refused) continue;
             var events = all[command.EntityId];
-            Assert.True(command switch
+            var hasHappened = command switch
             {
                 LoanCommands.Apply => events.OfType<LoanEvents.LoanApplied>().Any(),
                 LoanCommands.Approve => events.OfType<LoanEvents.LoanApproved>().Any(),
@@ -193,7 +193,8 @@ internal sealed class MoneyInvariants(SimulatedNode node, SimulatedPeople people
                 FundingCommands.Revert revert => events.OfType<FundingEvents.FundingReverted>().Any(one => one.Row.Key == revert.FundingKey),
                 ProjectCommands.CloseProject => Project.Status == ProjectStatus.Closed,
                 _ => true,
-            }, $"{command} was answered with {answer}.");
+            };
+            if (!hasHappened) Assert.Fail($"{command} was answered with {answer}.");
         }
     }
 

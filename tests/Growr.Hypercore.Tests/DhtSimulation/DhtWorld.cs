@@ -27,7 +27,7 @@ internal sealed class DhtWorld
     private readonly DhtTally _tally;
     private readonly Queue<string>? _trace;
     private readonly List<DhtMember> _members = [];
-    private readonly List<(Instant At, Action Do)> _script = [];
+    private readonly PriorityQueue<Action, (Instant At, ulong Order)> _script = new();
     private readonly PriorityQueue<DhtMember, (Instant At, ulong Order)> _due = new();
     private readonly Dictionary<Bytes32, List<DhtMember>> _announcers = [];
     private readonly Dictionary<DhtMember, long> _reflected = [];
@@ -72,19 +72,21 @@ internal sealed class DhtWorld
 
     public void Require(bool condition, string otherwise)
     {
-        if (!condition) throw new SimulationException($"at {(Now - Start).TotalSeconds:0.000} s: {otherwise}");
+        if (!condition) throw Failure(otherwise);
     }
 
     /// <summary>A node sends something.</summary>
     public void Sent(DhtMember member, UdpAddress from, UdpAddress to, ReadOnlySpan<byte> datagram)
     {
-        Require(datagram.Length <= ProtocolLimits.DatagramBytesMax, $"{member} sends {datagram.Length} bytes");
+        if (datagram.Length > ProtocolLimits.DatagramBytesMax) throw Failure($"{member} sends {datagram.Length} bytes");
         if (to.Host == Victim.Host && datagram[0] == RpcReplyMessage.Type) Reflected(member, datagram.Length);
         else _network.Carry(from, to, datagram, Now);
     }
 
     /// <summary>Whom a liar names to lead others to his like.</summary>
     public UdpAddress[] Liars() => [.. _members.Where(member => member.IsLiar).Take(ProtocolLimits.RpcCloserNodesMax).Select(member => member.Server)];
+
+    private SimulationException Failure(string what) => new($"at {(Now - Start).TotalSeconds:0.000} s: {what}");
 
     private void Build()
     {
@@ -316,7 +318,7 @@ internal sealed class DhtWorld
 
     private void At(TimeSpan within, Action action) => AtExactly(Now + within * (Random.Next(10_000) / 10_000.0), action);
 
-    private void AtExactly(Instant at, Action action) => _script.Add((at, action));
+    private void AtExactly(Instant at, Action action) => _script.Enqueue(action, (at, ++_order));
 
     private void RunTo(Instant end)
     {
@@ -330,17 +332,15 @@ internal sealed class DhtWorld
         var next = end;
         if (_network.NextDue is { } due && due < next) next = due;
         if (_due.TryPeek(out _, out var noted) && noted.At < next) next = noted.At;
-        foreach (var (at, _) in _script) if (at < next) next = at;
+        if (_script.TryPeek(out _, out var planned) && planned.At < next) next = planned.At;
         Now = next > Now ? next : new Instant(Now.Milliseconds + 1);
     }
 
     private bool Step()
     {
-        var index = _script.FindIndex(entry => entry.At <= Now);
-        if (index >= 0)
+        if (_script.TryPeek(out var action, out var planned) && planned.At <= Now)
         {
-            var action = _script[index].Do;
-            _script.RemoveAt(index);
+            _script.Dequeue();
             action();
             return true;
         }
@@ -355,7 +355,7 @@ internal sealed class DhtWorld
         member.Noted = null;
         if (member.IsAsleep || !_network.IsTaken(member.Server)) return true;
         member.Node.Advance(Now);
-        Require(member.Node.NextDeadline is not { } deadline || deadline > Now, $"{member} is not done with what was due");
+        if (member.Node.NextDeadline <= Now) throw Failure($"{member} is not done with what was due");
         Note(member);
         return true;
     }

@@ -83,12 +83,16 @@ public sealed class MultiSignatureTests
     }
 
     [Fact]
-    public void Any_bytes_are_refused_and_never_fail() =>
+    public void Any_bytes_are_refused_and_never_fail()
+    {
+        var core = Written(6);
+        var manifests = Array.ConvertAll<ulong, Manifest>([0, 1, 2], one => Quorum(2, 3, one, allowPatch: true));
         Gen.Select(Gen.Byte.Array[0, 300], Gen.ULong[0, 2]).ForAll((bytes, version) =>
         {
             if (bytes.Length > 0) bytes[0] %= 5;
-            Assert.NotNull(Verify(Quorum(2, 3, version, allowPatch: true), 6, bytes));
+            Assert.NotNull(Verify(manifests[version], core, bytes));
         }, count: 5000);
+    }
 
     [Fact]
     public void No_changed_byte_of_a_patched_container_is_accepted()
@@ -189,10 +193,12 @@ public sealed class MultiSignatureTests
         return pair.PublicKey;
     }
 
-    private static Violation? Verify(Manifest manifest, int lengthBlocks, byte[] container)
+    private static Violation? Verify(Manifest manifest, int lengthBlocks, byte[] container) =>
+        Verify(manifest, Written(lengthBlocks), container);
+
+    private static Violation? Verify(Manifest manifest, ICoreStore core, byte[] container)
     {
-        var core = Written(lengthBlocks);
-        Assert.True(MerkleTree.TryReadRoots(core, (ulong)lengthBlocks, out var roots));
+        Assert.True(MerkleTree.TryReadRoots(core, core.Head.LengthBlocks, out var roots));
         return TreeSignature.Verify(manifest, manifest.DeriveKey(), core.Head with { Signature = container }, roots);
     }
 

@@ -35,26 +35,29 @@ public sealed class OutOfOrderPacketsTests
         }
     }
 
-    private static string Ranges(OutOfOrderPackets packets, uint next)
+    private static ulong[] Ranges(OutOfOrderPackets packets, uint next)
     {
         Span<byte> output = stackalloc byte[UdxSacks.RangesMax * UdxSacks.RangeSize];
         ReadOnlySpan<byte> ranges = output[..packets.WriteRanges(next, output)];
-        var told = "";
-        while (UdxSacks.TryRead(ref ranges, out var start, out var end)) told += $"{start}-{end} ";
-        return told;
+        var told = new List<ulong>();
+        while (UdxSacks.TryRead(ref ranges, out var start, out var end)) told.Add(Packed(start, end));
+        return [.. told];
     }
 
-    private static string Ranges(Dictionary<uint, byte[]> plain, uint next)
+    private static ulong[] Ranges(Dictionary<uint, byte[]> plain, uint next)
     {
-        var told = new List<string>();
+        var told = new List<ulong>();
         for (uint seq = next, farthest = next + 500; seq != farthest; seq++)
         {
             if (!plain.ContainsKey(seq)) continue;
             var start = seq;
             while (plain.ContainsKey(seq) && seq != farthest - 1) seq++;
-            told.Add($"{start}-{seq} ");
+            told.Add(Packed(start, seq));
         }
         // The middle is left out.
-        return string.Concat(told.Count <= UdxSacks.RangesMax ? told : [.. told[..34], .. told[^16..]]);
+        if (told.Count > UdxSacks.RangesMax) told = [.. told[..34], .. told[^16..]];
+        return [.. told];
     }
+
+    private static ulong Packed(uint start, uint end) => (ulong)start << 32 | end;
 }
