@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Net.Sockets;
 using Akka.Event;
 using Growr.Actors.Swarm;
+using Growr.Hypercore;
 using Growr.Hypercore.Crypto;
 using Growr.Hypercore.Log;
 using Growr.Hypercore.Replication;
@@ -14,7 +15,8 @@ public sealed class SlowPeerTests
     [Fact]
     public async Task A_peer_that_asks_for_much_and_reads_nothing_is_dropped_when_its_time_is_up()
     {
-        var time = new FakeTimeProvider();
+        Assert.True(TcpLink.WriteTime < ProtocolLimits.SilenceTime);
+        var time = new TimersOnly();
         await using var server = await SwarmNode.StartAsync("server", settings => settings with { Time = time });
         var written = await server.Write("book", isShared: true, [.. Enumerable.Range(0, 40).Select(i => new string('x', 1_000_000))]);
 
@@ -74,5 +76,11 @@ public sealed class SlowPeerTests
             var read = await socket.ReceiveAsync(input);
             peer.Receive(input.AsSpan(0, read), time.Now());
         }
+    }
+
+    /// <summary>Timers fire, but sessions do not age: their timeout for silence cannot overtake a late write.</summary>
+    private sealed class TimersOnly : FakeTimeProvider
+    {
+        public override long GetTimestamp() => Start.UtcTicks;
     }
 }
