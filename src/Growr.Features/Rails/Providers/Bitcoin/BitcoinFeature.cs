@@ -12,6 +12,7 @@ internal sealed class BitcoinFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Settings(new BitcoinSettings())
+        .Made(on => new Lazy<Wallets>(on.Get<Wallets>))
         .WatchedRail<BitcoinRail>()
         .Table<ChainPositionRow>("bitcoin_positions", TableOwner.Organization, position =>
         {

@@ -1,13 +1,12 @@
 using Growr.Features.Core.Store;
 using Growr.Features.Rails.Watching;
-using Growr.Node.Hosting;
 using Microsoft.Extensions.Logging;
 
 namespace Growr.Features.Rails.Providers.Bitcoin;
 
 /// <summary>What the rail is called, what it asks for, and its adapters.</summary>
 internal sealed class BitcoinRail(
-    BitcoinSettings options, GrowrNode node, AccountsStore store, IServiceProvider services, ILogger<BitcoinRail> log)
+    BitcoinSettings options, GrowrNode node, AccountsStore store, Lazy<Wallets> wallets, ILogger<BitcoinRail> log)
     : IWatchedRail, IDisposable
 {
     private readonly Lazy<BitcoinChain> _chain =
@@ -34,8 +33,8 @@ internal sealed class BitcoinRail(
     public IReadOnlyList<RailToken> Tokens { get; } =
         [new(TokenAmount.Bitcoin, TokenAmount.BitcoinDigits) { UnitsMin = 50_000 }];
 
-    // It takes this rail in its constructor.
-    private Wallets Wallets => services.Get<Wallets>();
+    // The wallets take this rail in their constructor, so they are made after it.
+    private Wallets Wallets => wallets.Value;
 
     public string? AddressOf(string typed) => options.Network.Canonical(typed);
 
