@@ -2,61 +2,31 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using Growr.Actors.Tenancy;
-using Growr.Features.Accounts;
-using Growr.Features.Core.Store;
 using Growr.Features.Loans;
 
 namespace Growr.Features.Tenancy;
 
 /// <summary>Everything of one organization that its admins may see, as the files of docs/reference/files.md.</summary>
-internal sealed class OrganizationExport : IDisposable
+internal sealed class OrganizationExport(
+    Organization organization, GrowrNode node, IEnumerable<IExportedFile> files, BorrowerTexts texts, AuditLog audit)
+    : IDisposable
 {
-    private readonly Gate _gate;
-    private readonly Organization _organization;
-    private readonly Spool _people = new(), _boxes = new(), _seenBoxes = new();
-
-    private OrganizationExport(Gate gate, Organization organization) =>
-        (_gate, _organization) = (gate, organization);
+    private readonly Spool _boxes = new(), _seenBoxes = new();
 
     public required DateTimeOffset At { get; init; }
     public required IReadOnlyList<ExportedBook> Books { get; init; }
-    public ExportMoment Moment { get; private set; } = null!;
-    public IReadOnlyList<string> Documents { get; private set; } = [];
+    public Spool People { get; } = new();
+    public ExportMoment Moment { get; set; } = null!;
+    public IReadOnlyList<string> Documents { get; set; } = [];
 
     /// <summary>Files that are left out because they are damaged.</summary>
     public required List<string> Damaged { get; init; }
 
-    private TenantId Tenant => _organization.Id;
-
-    /// <summary>Fixes the moment. What refers to something is looked at before it, so nothing leads nowhere.</summary>
-    public static async Task<OrganizationExport> BeginAsync(Gate gate, TenantId tenant)
-    {
-        var node = gate.Node;
-        var books = node.BooksOf(tenant);
-        await books.CaughtUpAsync();
-        var export = new OrganizationExport(gate, node.Organizations.First(one => one.Id == tenant))
-        {
-            At = node.Settings.Clock.GetUtcNow(),
-            Books = [.. books.Handles.Select(book => new ExportedBook(node, tenant, book.Kind, book.Core.Head))],
-            Damaged = [.. books.OutOfService.Select(book => $"books/{ExportedBook.NameOf(book.Kind)}")],
-        };
-        try
-        {
-            export.Moment = await ExportMoment.ReadAsync(
-                tenant, node.Tenancy.Tables, gate.Get<AccountsStore>(), gate.Get<Profiles>(), export._people);
-            export.Documents = node.Documents.HashesOf(tenant);
-            return export;
-        }
-        catch
-        {
-            export.Dispose();
-            throw;
-        }
-    }
+    private TenantId Tenant => organization.Id;
 
     public void Dispose()
     {
-        _people.Dispose();
+        People.Dispose();
         _boxes.Dispose();
         _seenBoxes.Dispose();
     }
@@ -65,9 +35,9 @@ internal sealed class OrganizationExport : IDisposable
     public async Task WriteAsync(Stream output, CancellationToken stop)
     {
         var zip = new ChecksumZip(output, stop);
-        await zip.AddJsonAsync("organization.json", _organization with { Done = [] });
-        await zip.AddPartsAsync("people.jsonl", _people.Read());
-        foreach (var file in _gate.Get<IEnumerable<IExportedFile>>())
+        await zip.AddJsonAsync("organization.json", organization with { Done = [] });
+        await zip.AddPartsAsync("people.jsonl", People.Read());
+        foreach (var file in files)
             await zip.AddLinesAsync(file.Name, file.LinesAsync(Tenant, Values));
         await zip.AddLinesAsync("events.jsonl", Events());
         await zip.AddLinesAsync("texts.jsonl", TextsAsync());
@@ -82,7 +52,7 @@ internal sealed class OrganizationExport : IDisposable
         }
         await zip.AddJsonAsync("export.json",
             new { Format = 1, Organization = Tenant, At, Moment.LastEvent, Moment.LastAuditEntry, Damaged });
-        if (_gate.Node.Tenancy.Deletions.Find(Tenant) is not null)
+        if (node.Tenancy.Deletions.Find(Tenant) is not null)
             throw new InvalidOperationException("The organization was deleted during its export.");
         await zip.FinishAsync();
     }
@@ -120,7 +90,7 @@ internal sealed class OrganizationExport : IDisposable
     {
         try
         {
-            return await _gate.Get<BorrowerTexts>().OpenedAsync(Tenant, box);
+            return await texts.OpenedAsync(Tenant, box);
         }
         catch (Exception fault) when (fault is CryptographicException or FormatException)
         {
@@ -131,7 +101,7 @@ internal sealed class OrganizationExport : IDisposable
 
     private List<EventLine> EventsAfter(long offset)
     {
-        var tables = _gate.Node.Tenancy.Tables;
+        var tables = node.Tenancy.Tables;
         return tables.Events.Use(connection => connection.Rows(
             $"""
             SELECT ordering, persistence_id, sequence_number, manifest, message FROM journal
@@ -145,7 +115,7 @@ internal sealed class OrganizationExport : IDisposable
     private async IAsyncEnumerable<object> AuditAsync()
     {
         var after = 0L;
-        while (await _gate.Get<AuditLog>().ReadAsync(Tenant, after, RowsPerRead) is [_, ..] entries)
+        while (await audit.ReadAsync(Tenant, after, RowsPerRead) is [_, ..] entries)
             foreach (var (row, isIntact) in entries)
             {
                 if ((after = row.Seq) > Moment.LastAuditEntry)
@@ -174,7 +144,7 @@ internal sealed class OrganizationExport : IDisposable
     {
         try
         {
-            var document = _gate.Node.Documents.Find(Tenant, hash) ?? throw new InvalidDataException();
+            var document = node.Documents.Find(Tenant, hash) ?? throw new InvalidDataException();
             await zip.AddAsync($"documents/{hash}.pdf", document.Content);
             await zip.AddJsonAsync($"documents/{hash}.json", new { document.Title, document.Signatures });
         }

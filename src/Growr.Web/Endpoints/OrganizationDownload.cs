@@ -11,7 +11,7 @@ namespace Growr.Web.Endpoints;
 /// <c>/export/organization.zip</c>: the whole organization, for its admins. Operators may see neither its people nor
 /// its loans, so they cannot have it. It is in the audit log before its first byte leaves.
 /// </summary>
-internal sealed class OrganizationDownload(Gate gate, ILogger<OrganizationDownload> log)
+internal sealed class OrganizationDownload(Gate gate, OrganizationExporter exporter, ILogger<OrganizationDownload> log)
 {
     public const string FileName = "organization.zip";
 
@@ -23,7 +23,7 @@ internal sealed class OrganizationDownload(Gate gate, ILogger<OrganizationDownlo
         try
         {
             await gate.HandleFileAsync(caller, Use, _ => Task.FromResult(hasTurn = TakeTurn(http, caller.Tenant)));
-            using var export = await OrganizationExport.BeginAsync(gate, caller.Tenant);
+            using var export = await exporter.BeginAsync(caller.Tenant);
             await SendAsync(http, export);
         }
         finally

@@ -112,7 +112,7 @@ public sealed class OrganizationExportTests(LendingHouse shared, PostgresServer 
     public void Dispose() => _folder.Dispose();
 
     private Task<OrganizationExport> BeginAsync(string id) =>
-        OrganizationExport.BeginAsync(shared.Gate, new TenantId(id));
+        shared.Gate.Get<OrganizationExporter>().BeginAsync(new TenantId(id));
 
     /// <summary>Hashes the blocks again, and checks the signature over them.</summary>
     private void AssertSigned(string book)

@@ -92,7 +92,7 @@ public sealed class WalletRecordsTests(NostrHouse house) : IClassFixture<NostrHo
 
     internal static async Task<string> ExportAsync(WalletOffice office)
     {
-        using var export = await OrganizationExport.BeginAsync(office.Gate, office.Tenant);
+        using var export = await office.Gate.Get<OrganizationExporter>().BeginAsync(office.Tenant);
         using var bytes = new MemoryStream();
         await export.WriteAsync(bytes, default);
         Assert.Empty(export.Damaged);
