@@ -22,8 +22,6 @@ internal sealed class NodePage : ISpanDeserializer<bool?>
     /// <summary>Enough for every log: its indexes stay below 2^53.</summary>
     public const int Levels = 9;
 
-    public const int BytesMax = HeaderBytes + Nodes * (Bytes32.Size + sizeof(ulong));
-
     private readonly TreeNode[] _nodes = new TreeNode[Nodes];
     private ulong _held;
 
@@ -97,7 +95,7 @@ internal sealed class NodePage : ISpanDeserializer<bool?>
         }
     }
 
-    /// <summary>Bytes of the row; <see cref="BytesMax"/> at most.</summary>
+    /// <summary>Bytes of the row.</summary>
     public int SizeBytes => HeaderBytes + BitOperations.PopCount(_held) * (Bytes32.Size + Width());
 
     /// <summary>Writes the row, of <see cref="SizeBytes"/>.</summary>

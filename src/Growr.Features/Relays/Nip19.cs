@@ -7,8 +7,6 @@ internal static class Nip19
 {
     public static string Npub(string publicKey) => Write("npub", Convert.FromHexString(publicKey));
 
-    public static string Note(string eventId) => Write("note", Convert.FromHexString(eventId));
-
     /// <summary>Bech32 without its limit of length.</summary>
     public static string Write(string prefix, byte[] bytes)
     {

@@ -56,8 +56,6 @@ internal sealed class Puncher
 
     internal bool IsUnstable => PunchPlan.IsUnstable(Nat.Reachability, RemoteReachability);
 
-    internal int SocketsCount => _sockets.Count;
-
     /// <returns>Null when there is no socket for it.</returns>
     internal static Puncher? Start(
         DhtContext context, bool isInitiator, Reachability remote, Action<SocketId, UdpAddress> connected, Action<Instant> failed, Instant now)
