@@ -19,7 +19,7 @@ internal sealed record ListOrganization : Command<string>
         if (!await call.Get<OwnOrganizations>().TryListAsync(call.OwnTenant))
             throw new RefusedError(
                 Codes.LimitExceeded, $"A node can list at most {OrganizationSet.CountMax} organizations.");
-        call.Get<Rounds>().PlanSoon();
+        call.Get<RoundJob>().PlanSoon();
         return call.Node.Identities.KeyOf(call.OwnTenant).Did();
     }
 }

@@ -15,7 +15,7 @@ internal sealed class NetworkFeature : IFeature
         .Service<KnownNodes>().Service<KnownOrganizations>().Service<NodeStandings>()
         .Service<ManifestIntake>().Service<DirectoryReading>().Service<OrganizationReading>()
         .Service<Visits>().Service<RegularVisit>().Service<Neighbourhood>()
-        .Service<PeerCalls>().Hosted<PeerCalls>().Job<Rounds>().Job<DomainChecks>()
+        .Service<PeerCalls>().Hosted<PeerCalls>().Job<RoundJob>().Job<DomainChecks>()
         .StoredByName<NodeTrust>()
         .Table<DirectoryRow>("network_directory", TableOwner.Nobody, directory =>
         {

@@ -20,7 +20,7 @@ internal sealed record SetNodeTrust(string Did, NodeTrust Trust) : Command<Netwo
         await store.DoAsync(async db => (await db.NodeAsync(did)).Choice = Trust);
         standings.Touch();
         await standings.ReviewAsync();
-        if (Trust == NodeTrust.Trusted) call.Get<Rounds>().VisitSoon(did);
+        if (Trust == NodeTrust.Trusted) call.Get<RoundJob>().VisitSoon(did);
         return NetworkNode.Of(await store.DoAsync(db => db.NodeAsync(did)));
     }
 

@@ -51,7 +51,7 @@ internal static class WatchWorkloads
         await SearchAsync(api.Endpoint);
         var (before, began) = (Megabytes(), Stopwatch.GetTimestamp());
         foreach (var (peer, some) in peers.Zip(lenders)) peer.Show(some);
-        await Task.WhenAll(peers.Select(peer => api.Gate.Get<Rounds>().VisitNowAsync(peer.Did)));
+        await Task.WhenAll(peers.Select(peer => api.Gate.Get<RoundJob>().VisitNowAsync(peer.Did)));
         var count = (await api.Gate.Get<Lenders>().AllAsync()).Sum(one => one.Offers().Count());
         if (count != Peers * LendersEach * ProjectsEach) throw new InvalidOperationException($"{count} were copied.");
         await Console.Error.WriteLineAsync($"{count} projects in {Stopwatch.GetElapsedTime(began).TotalSeconds:0} s");

@@ -86,7 +86,7 @@ public sealed class NetworkOptionsTests(ApiNode plain) : IDisposable
 
         await Assert.ThrowsAsync<PeerLostException>(() => other.GreetAsync(plain.Node.Endpoint));
 
-        Assert.Equal(0, plain.Gate.Get<Growr.Features.Network.Rounds>().Count);
+        Assert.Equal(0, plain.Gate.Get<Growr.Features.Network.RoundJob>().Count);
         Assert.Equal("ILLEGAL_STATE", await plain.Admin.CodeAsync("""mutation { listOrganization(commandId: "1") }"""));
     }
 }

@@ -61,7 +61,7 @@ internal sealed class DemoNode(string role, string name, string folder, bool has
     }
 
     /// <summary>Makes the visit that would come in a later round, because months pass in seconds here.</summary>
-    public Task VisitAsync(DemoNode other) => Gate.Get<Rounds>().VisitNowAsync(other.Did);
+    public Task VisitAsync(DemoNode other) => Gate.Get<RoundJob>().VisitNowAsync(other.Did);
 
     /// <summary>The operator invites somebody, who registers.</summary>
     public async Task<Caller> InviteAsync(UserType type, string person, TenantId? organization = null)

@@ -109,7 +109,7 @@ public sealed class CanaryTests
         {
             await investor.VisitUntilAsync(async () =>
             {
-                await node.Gate.Get<Rounds>().VisitNowAsync(house.Node.Did());
+                await node.Gate.Get<RoundJob>().VisitNowAsync(house.Node.Did());
                 using var copy = await node.Node.Copies.OpenAsync(book);
                 var blocks = copy is null ? "" : CanaryPeers.BlocksOf(copy.Core);
                 Search("a copied book", blocks, secrets);

@@ -38,7 +38,7 @@ internal sealed class FundedInvestor(Gate fund, Lender lender, SignedInView sess
     public Task UntilAsync(Func<RemoteIntentView, bool> isSo) => VisitUntilAsync(async () =>
         (await fund.AskAsync(Caller, new ListRemoteIntents())).Edges is [var own] && isSo(Deal = own.Node));
 
-    public Task VisitAsync() => fund.Get<Rounds>().VisitNowAsync(lender.Gate.Get<OwnNetwork>().Did);
+    public Task VisitAsync() => fund.Get<RoundJob>().VisitNowAsync(lender.Gate.Get<OwnNetwork>().Did);
 
     /// <summary>Asks as the open page does.</summary>
     public async Task<List<FundedLoan>> LookAsync() =>

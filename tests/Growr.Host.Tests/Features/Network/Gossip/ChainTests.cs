@@ -51,7 +51,7 @@ public sealed class ChainTests : IAsyncDisposable
         foreach (var node in _nodes)
             foreach (var other in _nodes.Except([node]))
                 await Wait.UntilAsync(async () => await node.Gate.Get<KnownNodes>().FindAsync(other.Did) is not null);
-        var rounds = _nodes[^1].Gate.Get<Rounds>().Count;
+        var rounds = _nodes[^1].Gate.Get<RoundJob>().Count;
         TestContext.Current.TestOutputHelper!.WriteLine($"Five nodes agree in round {rounds}.");
         Assert.InRange(rounds, 0, 10);
     }

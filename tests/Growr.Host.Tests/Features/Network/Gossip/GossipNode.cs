@@ -49,7 +49,7 @@ public sealed class GossipNode : IAsyncLifetime
 
     internal long Refusals(string what) => Own.Gate.Get<NetworkMetrics>().Refusals.GetValueOrDefault(what);
 
-    internal Task VisitAsync(PlayedNode other) => Own.Gate.Get<Rounds>().VisitNowAsync(other.Did);
+    internal Task VisitAsync(PlayedNode other) => Own.Gate.Get<RoundJob>().VisitNowAsync(other.Did);
 
     /// <summary>Visits a node until we have some trust in another.</summary>
     internal Task LearnAsync(PlayedNode from, string did, NodeTrust trust) => Wait.UntilAsync(async () =>

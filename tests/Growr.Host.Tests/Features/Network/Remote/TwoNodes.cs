@@ -55,7 +55,7 @@ public sealed class TwoNodes : IAsyncLifetime, IPeerCalls
     internal async Task<Investment> UpToAsync(Move move) => await (await OfferAsync()).GoAsync(Move.Request, move);
 
     /// <summary>Makes a regular visit, and returns when it is over.</summary>
-    internal Task VisitAsync() => Fund.Gate.Get<Rounds>().VisitNowAsync(Lender.Did);
+    internal Task VisitAsync() => Fund.Gate.Get<RoundJob>().VisitNowAsync(Lender.Did);
 
     /// <summary>Changes every statement for an investor, and signs it again.</summary>
     internal void Lie(Investment to, Func<Statement, Statement> lie, ISigner? signer = null) => Change(to, answer =>

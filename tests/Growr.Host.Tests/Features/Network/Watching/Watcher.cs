@@ -19,7 +19,7 @@ internal static class Watcher
     public static async Task VisitAsync(this Gate watcher, string did)
     {
         await Wait.UntilAsync(async () => await watcher.Get<KnownNodes>().FindAsync(did) is { IsWatched: true });
-        await watcher.Get<Rounds>().VisitNowAsync(did);
+        await watcher.Get<RoundJob>().VisitNowAsync(did);
     }
 
     /// <summary>One field of each item on the first page of a list, sorted.</summary>

@@ -8,7 +8,7 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Features.Network;
 
 /// <summary>The pace of the network. After a restart every node is due, the longest unseen first.</summary>
-internal sealed class Rounds(
+internal sealed class RoundJob(
     GrowrNode node, OwnNetwork network, AccountsStore store, OwnManifest manifest, OwnOrganizations organizations,
     NodeStandings standings, Neighbourhood neighbourhood, RegularVisit visit, NetworkMetrics metrics)
     : NetworkJob<RoundKey>(node, network, "network-rounds")
