@@ -14,8 +14,8 @@ namespace Growr.Features.Rails;
 /// at, and the provider's list is read for payments whose callbacks were lost.
 /// </summary>
 internal sealed class MobileMoney(
-    GrowrNode node, AccountsStore store, RailAccounts accounts, RailReports reports, ArrivalErrands arrivals,
-    PayoutErrands payouts, PromptErrands prompts, RailRefusals refusals, ILogger<MobileMoney> log)
+    GrowrNode node, AccountsStore store, RailAccounts accounts, RailReports reports, ArrivalProcessor arrivals,
+    PayoutProcessor payouts, PromptProcessor prompts, RailRefusals refusals, ILogger<MobileMoney> log)
     : DueQueue<TenantId, RailItemRow>("mobile-money", AtOnceMax, store, node.Settings.Clock)
 {
     public static readonly Mark<long> Cursor = Mark.Position("rails");
@@ -65,7 +65,7 @@ internal sealed class MobileMoney(
     {
         var (rails, notes, now) = (await accounts.OfAsync(tenant), await refusals.OfAsync(tenant), Now);
         await Task.WhenAll(due.Select(row =>
-            LookAsync(new Errand(row, rails, notes, now, _hurried.TryRemove(row.Entity(), out _)), stop)));
+            LookAsync(new RailAttempt(row, rails, notes, now, _hurried.TryRemove(row.Entity(), out _)), stop)));
     }
 
     private Func<AccountsDb, Task>? ChangeFor(IReadOnlyList<StoredEvent> events)
@@ -92,30 +92,30 @@ internal sealed class MobileMoney(
         return row;
     }
 
-    private async Task LookAsync(Errand errand, CancellationToken stop)
+    private async Task LookAsync(RailAttempt attempt, CancellationToken stop)
     {
         try
         {
-            await (errand.Id.Kind switch
+            await (attempt.Id.Kind switch
             {
-                EntityKinds.Arrivals => arrivals.RunAsync(errand, stop),
-                EntityKinds.Payouts => payouts.RunAsync(errand, stop),
-                _ => prompts.RunAsync(errand, stop),
+                EntityKinds.Arrivals => arrivals.RunAsync(attempt, stop),
+                EntityKinds.Payouts => payouts.RunAsync(attempt, stop),
+                _ => prompts.RunAsync(attempt, stop),
             });
         }
         // One that cannot be looked at must not hold up the others.
         catch (Exception fault) when (!stop.IsCancellationRequested)
         {
-            (errand.DueAt, errand.NeedsPayer, errand.IsKnown) = (Now + RetryAfter, true, true);
-            errand.IsListed |= errand.Row.IsListed;
-            log.LogWarning(fault, "{Entity} waits and is tried again", errand.Id);
+            (attempt.DueAt, attempt.NeedsPayer, attempt.IsKnown) = (Now + RetryAfter, true, true);
+            attempt.IsListed |= attempt.Row.IsListed;
+            log.LogWarning(fault, "{Entity} waits and is tried again", attempt.Id);
         }
-        await StoreNextAsync(errand.Row, (db, row) =>
+        await StoreNextAsync(attempt.Row, (db, row) =>
         {
-            (row.DueAt, row.Payer) = (errand.DueAt, errand.NeedsPayer ? row.Payer : null);
-            if (!errand.IsKnown)
+            (row.DueAt, row.Payer) = (attempt.DueAt, attempt.NeedsPayer ? row.Payer : null);
+            if (!attempt.IsKnown)
                 db.RailItems.Remove(row);
-        }, anyway: row => (row.TriedAt, row.IsListed) = (errand.TriedAt, errand.IsListed));
+        }, anyway: row => (row.TriedAt, row.IsListed) = (attempt.TriedAt, attempt.IsListed));
     }
 
     private async Task FetchAsync(Rail rail, CancellationToken stop)

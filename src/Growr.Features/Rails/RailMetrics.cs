@@ -42,7 +42,7 @@ internal sealed class RailMetrics : Job<WholeNode>
                 .ToListAsync()))
             {
                 var payout = await _node.Entities.Query<PayoutView>(new GetPayout(row.Entity()));
-                if (payout is not null && PayoutErrands.IsOpen(payout) && payout.OrderedAt.AddHours(1) <= _node.Now)
+                if (payout is not null && PayoutProcessor.IsOpen(payout) && payout.OrderedAt.AddHours(1) <= _node.Now)
                     waiting++;
                 doubted += payout?.Doubt is null ? 0 : 1;
                 failed += payout is { Status: PayoutStatus.Failed } && notes.Of(payout) is not null ? 1 : 0;

@@ -47,7 +47,7 @@ internal sealed class RailRefusals(GrowrNode node, AccountsStore store, ILogger<
             return news;
         }
         var payout = await node.Entities.Query<PayoutView>(new GetPayout(id));
-        var isOpen = payout is not null && PayoutErrands.IsOpen(payout);
+        var isOpen = payout is not null && PayoutProcessor.IsOpen(payout);
         // Failed payouts are asked about again, and their old reason is no news.
         if (isOpen || news.Outcome != RailOutcome.Failed)
             await HearOfAccountAsync(rail, kind, news);
@@ -79,7 +79,7 @@ internal sealed class RailRefusals(GrowrNode node, AccountsStore store, ILogger<
     {
         if (!await RemoveAsync(db, tenant, $"{provider}|", note => note.IsOfAccount))
             return false;
-        var (now, soon) = (node.Now, node.Now + Errand.PauseMax);
+        var (now, soon) = (node.Now, node.Now + RailAttempt.PauseMax);
         db.AtStoring(() => db.RailItems.Where(row => row.TenantId == tenant.Value && row.DueAt <= soon)
             .ExecuteUpdateAsync(set =>
                 set.SetProperty(row => row.DueAt, now).SetProperty(row => row.Version, row => row.Version + 1)));

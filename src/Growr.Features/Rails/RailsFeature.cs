@@ -19,7 +19,7 @@ internal sealed class RailsFeature : IFeature
         .Entity<Payout, IPayoutCommand, IPayoutEvent>(EntityKinds.Payouts)
         .Messages(RailWire.Types)
         .Service<IPaybills, RailAccounts>().Service<RailReports>().Service<RestoreHolds>()
-        .Service<ArrivalErrands>().Service<PromptErrands>().Service<PayoutErrands>()
+        .Service<ArrivalProcessor>().Service<PromptProcessor>().Service<PayoutProcessor>()
         .Service<LoanFinder>().Service<IBorrowerData, ErasedPayers>().Service<ILedgerSource, UnmatchedPostings>()
         .Service<RailRefusals>().Service<RefusedPrompts>()
         .Job<MobileMoney>().Cursor(MobileMoney.Cursor).Job<RailMetrics>()

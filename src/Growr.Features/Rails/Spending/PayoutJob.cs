@@ -43,9 +43,9 @@ internal sealed class PayoutJob(
         var due = asked.Where(one => turns[TurnOf(one)] <= now).OrderBy(one => turns[TurnOf(one)]).Take(AtOnceMax)
             .ToList();
         foreach (var payout in due)
-            turns[TurnOf(payout)] = now + Errand.PauseAfter(now - payout.View.PreparedAt);
+            turns[TurnOf(payout)] = now + RailAttempt.PauseAfter(now - payout.View.PreparedAt);
         await Task.WhenAll(due.Select(payout => sender.RunAsync(rail, payout, stop)));
-        return due.Count > 0 ? Next.Now : listed.Count + unknown > 0 ? Next.After(Errand.PauseMin) : Next.Done;
+        return due.Count > 0 ? Next.Now : listed.Count + unknown > 0 ? Next.After(RailAttempt.PauseMin) : Next.Done;
     }
 
     private static Turn TurnOf(KnownPayout payout) =>

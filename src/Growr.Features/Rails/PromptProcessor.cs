@@ -7,7 +7,7 @@ using Growr.Features.Rails.Providers;
 namespace Growr.Features.Rails;
 
 /// <summary>Sends a prompt to a borrower's phone, once, and asks what became of it.</summary>
-internal sealed class PromptErrands(GrowrNode node, LoanLookup lookup, RailReports reports, RefusedPrompts refused)
+internal sealed class PromptProcessor(GrowrNode node, LoanLookup lookup, RailReports reports, RefusedPrompts refused)
 {
     /// <summary>A phone shows no prompt while its USSD dialogue is still open.</summary>
     private static readonly TimeSpan SentAfter = TimeSpan.FromSeconds(4);
@@ -21,24 +21,24 @@ internal sealed class PromptErrands(GrowrNode node, LoanLookup lookup, RailRepor
     // When a busy phone is tried once more. A restart drops that try, so it is never made twice.
     private readonly ConcurrentDictionary<EntityId, DateTimeOffset> _busy = [];
 
-    public async Task RunAsync(Errand errand, CancellationToken stop)
+    public async Task RunAsync(RailAttempt attempt, CancellationToken stop)
     {
-        var id = errand.Id;
+        var id = attempt.Id;
         if (await node.Entities.Query<ExpectedView>(new GetExpected(id)) is not { } expected)
             return;
-        (errand.IsKnown, errand.IsListed) = (true, expected.Prompt == PromptStatus.PaidWithoutReceipt);
+        (attempt.IsKnown, attempt.IsListed) = (true, expected.Prompt == PromptStatus.PaidWithoutReceipt);
         var (isDue, isOpen) =
             (expected.Prompt == PromptStatus.Due, expected.Prompt is PromptStatus.Due or PromptStatus.Sent);
-        if (isOpen && errand.Now < _busy.GetValueOrDefault(id))
+        if (isOpen && attempt.Now < _busy.GetValueOrDefault(id))
         {
-            errand.DueAt = _busy[id];
+            attempt.DueAt = _busy[id];
             return;
         }
-        var isSecondTry = _busy.TryRemove(id, out _) && isOpen && errand.Now < expected.At + SentWithin + BusyFor;
-        if (isOpen && errand.Now >= expected.At + (isDue ? SentWithin : FollowedFor) && !errand.IsHurried)
+        var isSecondTry = _busy.TryRemove(id, out _) && isOpen && attempt.Now < expected.At + SentWithin + BusyFor;
+        if (isOpen && attempt.Now >= expected.At + (isDue ? SentWithin : FollowedFor) && !attempt.IsHurried)
             await reports.SendAsync((command, by) => new ExpectedCommands.EndPrompt(id, command, by));
-        else if ((isOpen ? errand.TakeTurn(expected.At + SentAfter) || isSecondTry : errand.IsHurried)
-            && errand.RailOf(expected.Facts.Provider) is { } rail)
+        else if ((isOpen ? attempt.TakeTurn(expected.At + SentAfter) || isSecondTry : attempt.IsHurried)
+            && attempt.RailOf(expected.Facts.Provider) is { } rail)
         {
             var order = rail.OrderOf(OrderKind.Prompt, id.Key, expected.Facts.Amount)
                 with
@@ -51,7 +51,7 @@ internal sealed class PromptErrands(GrowrNode node, LoanLookup lookup, RailRepor
                 var news = await rail.Provider.SendAsync(order with { Phone = reached }, stop);
                 if (news.IsPhoneBusy && !isSecondTry)
                 {
-                    errand.DueAt = _busy[id] = node.Now + BusyFor;
+                    attempt.DueAt = _busy[id] = node.Now + BusyFor;
                     return;
                 }
                 await reports.HearAsync(rail, id, OrderKind.Prompt, news);

@@ -8,30 +8,30 @@ using Growr.Features.Rails.Providers;
 namespace Growr.Features.Rails;
 
 /// <summary>Sends a payout when it allows that, and asks about it until it is settled.</summary>
-internal sealed class PayoutErrands(
+internal sealed class PayoutProcessor(
     GrowrNode node, PayoutTargets targets, PayoutObstacles obstacles, AccountsStore store, RailReports reports,
     RailRefusals refusals)
 {
     private static readonly TimeSpan AskedFor = TimeSpan.FromDays(30);
     private static readonly TimeSpan FailedAskedFor = TimeSpan.FromDays(2);
 
-    public async Task RunAsync(Errand errand, CancellationToken stop)
+    public async Task RunAsync(RailAttempt attempt, CancellationToken stop)
     {
-        var id = errand.Id;
+        var id = attempt.Id;
         if (await node.Entities.Query<PayoutView>(new GetPayout(id)) is not { } payout)
             return;
-        errand.IsKnown = true;
-        errand.IsListed = IsOpen(payout) || payout.Doubt is not null || errand.Notes.Of(payout) is not null;
-        if (errand.Notes.Of(payout) is null && errand.Notes.Of(payout.Key) is not null)
+        attempt.IsKnown = true;
+        attempt.IsListed = IsOpen(payout) || payout.Doubt is not null || attempt.Notes.Of(payout) is not null;
+        if (attempt.Notes.Of(payout) is null && attempt.Notes.Of(payout.Key) is not null)
             await refusals.ForgetAsync(id.Tenant, payout.Order.Provider, payout.Key);
-        var (isOpen, waited) = (IsOpen(payout), errand.Now - payout.OrderedAt);
+        var (isOpen, waited) = (IsOpen(payout), attempt.Now - payout.OrderedAt);
         if (isOpen && payout.Doubt is null && waited >= Payout.LeftToPeopleAfter)
             await reports.SendAsync((command, by) => new PayoutCommands.GiveUpPayout(id, command, by));
         var isAsked = payout.IsAsked
             ? waited < AskedFor
-            : waited < FailedAskedFor && MayBePaid(payout, RailOf(errand, payout));
-        if (!(isAsked ? errand.TakeTurn(errand.Resumed(payout.OrderedAt)) : errand.IsHurried)
-            || RailOf(errand, payout) is not { } rail || errand.Notes.Stops(rail, OrderKind.Payout))
+            : waited < FailedAskedFor && MayBePaid(payout, RailOf(attempt, payout));
+        if (!(isAsked ? attempt.TakeTurn(attempt.Resumed(payout.OrderedAt)) : attempt.IsHurried)
+            || RailOf(attempt, payout) is not { } rail || attempt.Notes.Stops(rail, OrderKind.Payout))
             return;
         var order = rail.OrderOf(payout);
         if (payout.Status != PayoutStatus.Ready || waited >= Payout.SentWithin
@@ -40,15 +40,15 @@ internal sealed class PayoutErrands(
             await reports.HearAsync(rail, id, OrderKind.Payout, await rail.Provider.AskAsync(order, stop));
             return;
         }
-        if (!rail.Pace.TryTake(errand.Now))
+        if (!rail.Pace.TryTake(attempt.Now))
         {
-            errand.PutOff(PayoutPace.Gap);
+            attempt.PutOff(PayoutPace.Gap);
             return;
         }
         var payment = (await node.Payments.Find(id.Tenant, payout.Key))!;
         var loan = (await node.Lending.Find(id.Tenant, payment.Facts.LoanKey, null))!;
         if (await obstacles.OfPaymentAsync(payment.Facts, loan) is null
-            && await AreEarlierUnpaidAsync(errand, payment, stop)
+            && await AreEarlierUnpaidAsync(attempt, payment, stop)
             && await targets.PhoneOfAsync(id.Tenant, payment) is { } phone
             && await reports.SendAsync((command, by) => new PayoutCommands.BeginSend(id, command, by))
                 is Replies.Done granted)
@@ -60,26 +60,27 @@ internal sealed class PayoutErrands(
         payout.Status is PayoutStatus.Ready or PayoutStatus.Sending or PayoutStatus.Accepted;
 
     // Asks once more about the loan's failed payouts. If one was paid after all, this one is withdrawn.
-    private async Task<bool> AreEarlierUnpaidAsync(Errand errand, PaymentView payment, CancellationToken stop)
+    private async Task<bool> AreEarlierUnpaidAsync(RailAttempt attempt, PaymentView payment, CancellationToken stop)
     {
-        foreach (var earlier in await new PayoutAttempts(node).BeforeAsync(errand.Id.Tenant, payment))
+        foreach (var earlier in await new PayoutAttempts(node).BeforeAsync(attempt.Id.Tenant, payment))
         {
             // Whoever pays again has seen the failure.
-            await refusals.ForgetAsync(errand.Id.Tenant, earlier.Order.Provider, earlier.Key);
+            await refusals.ForgetAsync(attempt.Id.Tenant, earlier.Order.Provider, earlier.Key);
             var isPaid = earlier.Doubt == PayoutDoubt.PaidAfterAll;
-            if (RailOf(errand, earlier) is { } rail && MayBePaid(earlier, rail))
+            if (RailOf(attempt, earlier) is { } rail && MayBePaid(earlier, rail))
             {
                 var news = await rail.Provider.AskAsync(rail.OrderOf(earlier), stop);
                 await reports.HearAsync(rail, Payout.IdOf(rail.Tenant, earlier.Key), OrderKind.Payout, news);
                 // One that an admin has ended needs no answer after a day: the provider may stay silent for ever.
                 if (news.Outcome is RailOutcome.Unknown or RailOutcome.Waiting
-                    && (!earlier.IsAsked || errand.Now < earlier.OrderedAt + Payout.LeftToPeopleAfter))
+                    && (!earlier.IsAsked || attempt.Now < earlier.OrderedAt + Payout.LeftToPeopleAfter))
                     return false;
                 isPaid = news.Outcome == RailOutcome.Done;
             }
             if (isPaid)
             {
-                await reports.SendAsync((command, by) => new PayoutCommands.DecidePayout(errand.Id, command, by, null));
+                await reports.SendAsync((command, by) =>
+                    new PayoutCommands.DecidePayout(attempt.Id, command, by, null));
                 return false;
             }
         }
@@ -91,6 +92,6 @@ internal sealed class PayoutErrands(
         payout is { Status: PayoutStatus.Failed, IsUnsent: false, Doubt: null, Proof: null }
         && rail is { Provider.MayPayFailed: true };
 
-    private static Rail? RailOf(Errand errand, PayoutView payout) =>
-        errand.RailOf(payout.Order.Provider) is { } rail && rail.Account == payout.Order.Account ? rail : null;
+    private static Rail? RailOf(RailAttempt attempt, PayoutView payout) =>
+        attempt.RailOf(payout.Order.Provider) is { } rail && rail.Account == payout.Order.Account ? rail : null;
 }

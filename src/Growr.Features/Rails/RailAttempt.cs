@@ -6,7 +6,8 @@ namespace Growr.Features.Rails;
 /// <param name="notes">What they refuse.</param>
 /// <param name="now">When the look began.</param>
 /// <param name="isHurried">Whether a callback or an admin wants the provider asked now.</param>
-internal sealed class Errand(RailItemRow row, List<Rail> rails, RefusalNotes notes, DateTimeOffset now, bool isHurried)
+internal sealed class RailAttempt(
+    RailItemRow row, List<Rail> rails, RefusalNotes notes, DateTimeOffset now, bool isHurried)
 {
     public static readonly TimeSpan PauseMin = TimeSpan.FromSeconds(30), PauseMax = TimeSpan.FromHours(1);
 
