@@ -32,6 +32,7 @@ public sealed class SwarmActor : ReceiveActor
     {
         (_settings, _feeds, _dials, _metrics) = (settings, feeds, new Dials(settings.Time), new SwarmMetrics(settings.Identity.PublicKey));
         _connections = new Connections(_metrics);
+        if (settings.Subscriber is { } first) _subscribers.Add(Context.Watch(first));
         ReceiveCommands();
         ReceiveSockets();
         ReceiveDiscovery();

@@ -1,5 +1,6 @@
 using System.Collections.Frozen;
 using System.Net;
+using Akka.Actor;
 using Growr.Hypercore.Bee;
 using Growr.Hypercore.Crypto;
 using Growr.Hypercore.Replication;
@@ -29,6 +30,12 @@ public sealed record SwarmSettings
     /// sparse bee readers are always answered, and advice for us always reaches the owner: see <see cref="BeeAdvice"/>.
     /// </summary>
     public IReadOnlySet<string> Extensions { get; init; } = FrozenSet<string>.Empty;
+
+    /// <summary>
+    /// Gets every event from the start. <see cref="SwarmCommands.Subscribe"/> can come too late for the first ones of
+    /// discovery, which begins by itself.
+    /// </summary>
+    public IActorRef? Subscriber { get; init; }
 
     public TimeProvider Time { get; init; } = TimeProvider.System;
 

@@ -82,13 +82,12 @@ public sealed class RemoteBook : IAsyncDisposable
         var settings = new SwarmSettings
         {
             Identity = _keys.Writer("identity").KeyPair, Published = shared, ListenOn = null,
+            Subscriber = _system.ActorOf(Props.Create(() => new BookNewsActor(Key, _news.Writer)), "news"),
             Discovery = _source is BookSource.Dht dht
                 ? new DiscoverySettings { Bootstrap = dht.Bootstrap, Listen = BootstrapOption.PlaceFor(dht.Bootstrap), RelayThrough = dht.RelayThrough }
                 : null,
         };
         _swarm = _system.ActorOf(SwarmActor.Props(settings, feeds), "swarm");
-        var news = _system.ActorOf(Props.Create(() => new BookNewsActor(Key, _news.Writer)), "news");
-        _swarm.Tell(new SwarmCommands.Subscribe(), news);
         Core = await _swarm.Ask<object>(new SwarmCommands.Follow(Key, IsShared: false, _isSparse)) switch
         {
             SwarmReplies.Following following => following.Core,

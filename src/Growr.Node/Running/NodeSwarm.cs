@@ -12,20 +12,20 @@ namespace Growr.Node.Running;
 /// <summary>How peers reach a node's books: where it listens, and what it announces in the DHT.</summary>
 internal sealed class NodeSwarm
 {
-    private readonly Channel<object> _announcements = Channel.CreateUnbounded<object>();
     private readonly IActorRef _swarm;
-    private IActorRef _announcer = ActorRefs.Nobody;
+    private readonly IActorRef? _announcer;
 
-    private NodeSwarm(IActorRef swarm, IPEndPoint? endpoint) => (_swarm, Endpoint) = (swarm, endpoint);
+    private NodeSwarm(IActorRef swarm, IActorRef? announcer, ChannelReader<object> announcements) =>
+        (_swarm, _announcer, Announcements) = (swarm, announcer, announcements);
 
     /// <summary>Null for a member of a cluster that only dials.</summary>
-    public IPEndPoint? Endpoint { get; }
+    public IPEndPoint? Endpoint { get; private init; }
 
     /// <summary>Where and as whom the node takes part in the DHT; null when its books are not announced.</summary>
-    public SwarmReplies.DiscoveryStatus? Discovery { get; private set; }
+    public SwarmReplies.DiscoveryStatus? Discovery { get; private init; }
 
     /// <summary>What became of announcements so far: see <see cref="AnnouncementActor"/>.</summary>
-    public ChannelReader<object> Announcements => _announcements.Reader;
+    public ChannelReader<object> Announcements { get; }
 
     /// <summary>Null without a network.</summary>
     public PeerNetwork? Network { get; private init; }
@@ -37,10 +37,15 @@ internal sealed class NodeSwarm
         var (system, given) = (node.Actors, node.Settings);
         var (serves, visits) = (given.Has(MemberRoles.Swarm), given.Find<NetworkSettings>() is not null);
         if (!serves && !visits) return null;
+        var news = Channel.CreateUnbounded<object>();
+        var fault = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var announcer = given.Discovery is null ? null
+            : system.ActorOf(Props.Create(() => new AnnouncementActor(news.Writer, fault)), "announcements");
         var settings = new SwarmSettings
         {
             Identity = node.Keys.Writer(given.Member is { } one ? $"identity/{one.Name}" : "identity").KeyPair,
             Published = shared,
+            Subscriber = announcer,
             // A private address may be a balancer that stands for everybody.
             HostOf = address => visits && PublicAddress.Is(address) ? HostAddress.BlockOf(address, 32) : null,
             ListenOn = serves ? given.Listen : null,
@@ -48,10 +53,12 @@ internal sealed class NodeSwarm
         };
         var network = visits ? new PeerNetwork(system, settings, node.Feeds, copies) : null;
         var actor = network?.Swarm ?? system.ActorOf(SwarmActor.Props(settings, node.Feeds), "swarm");
-        var swarm = new NodeSwarm(actor, serves ? await ListenAsync(actor) : null) { Network = network };
-        if (settings.Discovery is { } discovery)
-            await swarm.JoinDhtAsync(system, discovery);
-        return swarm;
+        return new NodeSwarm(actor, announcer, news.Reader)
+        {
+            Network = network,
+            Endpoint = serves ? await ListenAsync(actor) : null,
+            Discovery = settings.Discovery is { } discovery ? await JoinDhtAsync(actor, discovery, fault.Task) : null,
+        };
     }
 
     public async Task<IReadOnlyList<IPEndPoint>> PeersAsync() =>
@@ -79,18 +86,13 @@ internal sealed class NodeSwarm
             var other => throw new InvalidOperationException($"The endpoint was answered with {other}."),
         };
 
-    private async Task JoinDhtAsync(ActorSystem system, DiscoverySettings discovery)
+    private static async Task<SwarmReplies.DiscoveryStatus> JoinDhtAsync(
+        IActorRef swarm, DiscoverySettings discovery, Task<string> fault)
     {
-        var fault = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
-        _announcer = system.ActorOf(
-            Props.Create(() => new AnnouncementActor(_announcements.Writer, fault)),
-            "announcements"
-        );
-        _swarm.Tell(new SwarmCommands.Subscribe(), _announcer);
-        var asked = _swarm.Ask<object>(new SwarmCommands.GetDiscovery(), Deadline);
-        if (await Task.WhenAny(asked, fault.Task) == fault.Task)
-            throw CannotJoin(await fault.Task);
-        Discovery = await asked switch
+        var asked = swarm.Ask<object>(new SwarmCommands.GetDiscovery(), Deadline);
+        if (await Task.WhenAny(asked, fault) == fault)
+            throw CannotJoin(await fault);
+        return await asked switch
         {
             SwarmReplies.DiscoveryStatus status => status,
             SwarmReplies.NoDiscovery not => throw CannotJoin(not.Message),

@@ -32,18 +32,13 @@ internal sealed class SwarmNode : IAsyncDisposable
         System = ActorSystem.Create(name, FeedDispatcher.Hocon + "\nakka { loglevel = WARNING, stdout-loglevel = OFF, loggers = [] }");
         _keys = KeyStore.Open(_folder.Path, mayCreate: true);
         _identity = KeyPair.FromSeed(Blake2b.Hash256(Bytes(name).Span).Span);
-        var settings = new SwarmSettings { Identity = _identity, Published = _shared };
         Feeds = System.ActorOf(FeedCatalogActor.Props(
             _storage, _keys, _shared, new FeedQuarantine(Path.Combine(_folder.Path, "quarantine")), NoPatrol), "feeds");
         var ear = System.ActorOf(Props.Create(() => new Ear(_heard.Writer)));
         System.EventStream.Subscribe(ear, typeof(Warning));
         System.EventStream.Subscribe(ear, typeof(Error));
-        var swarm = new GatedStart(SwarmActor.Props(change?.Invoke(settings) ?? settings, Feeds));
-        lock (swarm.Gate)
-        {
-            Swarm = System.ActorOf(Props.CreateBy(swarm), "swarm");
-            Swarm.Tell(new SwarmCommands.Subscribe(), ear);
-        }
+        var settings = new SwarmSettings { Identity = _identity, Published = _shared, Subscriber = ear };
+        Swarm = System.ActorOf(SwarmActor.Props(change?.Invoke(settings) ?? settings, Feeds), "swarm");
     }
 
     public ActorSystem System { get; }
@@ -139,21 +134,6 @@ internal sealed class SwarmNode : IAsyncDisposable
         var copy = Path.Combine(to, KeyStore.FileName);
         File.Copy(Path.Combine(from, KeyStore.FileName), copy);
         if (!OperatingSystem.IsWindows()) File.SetUnixFileMode(copy, UnixFileMode.UserRead | UnixFileMode.UserWrite);
-    }
-
-    /// <summary>Holds back an actor's constructor, so that a subscription is queued before its first events.</summary>
-    private sealed class GatedStart(Props props) : IIndirectActorProducer
-    {
-        public Lock Gate { get; } = new();
-
-        public Type ActorType => props.Type;
-
-        public ActorBase Produce()
-        {
-            lock (Gate) return props.NewActor();
-        }
-
-        public void Release(ActorBase actor) { }
     }
 
     private sealed class Ear : UntypedActor

@@ -166,9 +166,8 @@ public sealed class OurNode : IAsyncDisposable
             var noPatrol = new FeedPatrol { BlocksPerSecondMax = 0 };
             Feeds = _system.ActorOf(FeedCatalogActor.Props(_storage, _keys, shared, quarantine, noPatrol), "feeds");
             var settings = new SwarmSettings { Identity = identity, Published = shared, Discovery = discovery, Extensions = new HashSet<string> { "chat" } };
-            Swarm = _system.ActorOf(SwarmActor.Props(settings, Feeds), "swarm");
             Events = Inbox.Create(_system);
-            Swarm.Tell(new SwarmCommands.Subscribe(), Events.Receiver);
+            Swarm = _system.ActorOf(SwarmActor.Props(settings with { Subscriber = Events.Receiver }, Feeds), "swarm");
         }
 
         public IActorRef Feeds { get; }
