@@ -58,7 +58,7 @@ public sealed record Capital(Currency Currency, ImmutableDictionary<string, Capi
     // The strictest promise made to anybody whose money is in place, or is coming, holds for all.
     private Money SeniorMax(Money junior, string? also) => Sources.Values
         .Where(source => source.Terms.Tranche == Tranche.Senior && (source.InPlace.IsPositive || source.Terms.Id == also))
-        .Select(source => source.Terms.LeverageFactor!.Value.TimesRoundingDown(junior))
+        .Select(source => Waterfall.SeniorMax(junior, source.Terms.LeverageFactor!.Value))
         .Min();
 
     // Money that bounced after it was given back leaves less than nothing in place: its investor's debt, and nobody's capital.
