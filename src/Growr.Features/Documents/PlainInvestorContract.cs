@@ -18,7 +18,10 @@ internal static class PlainInvestorContract
     public const int Version = 3;
 
     /// <summary>The same with a section on rates and confirmations, where the node finds the money itself.</summary>
-    public const int WatchedVersion = 4;
+    public const int WatchedVersion = 5;
+
+    /// <summary>Its predecessor, which sets no time by which a payment must be mined.</summary>
+    public const int FirstWatchedVersion = 4;
 
     /// <param name="version">Of the text, as the contract has it.</param>
     /// <param name="contract">Who gives how much.</param>
@@ -29,7 +32,7 @@ internal static class PlainInvestorContract
     public static SignableDocument Of(int version, InvestorContract contract, Organization taker, string takerDid,
         ProjectView project, FundingSource source)
     {
-        if (version is not (Version or WatchedVersion))
+        if (version is not (Version or FirstWatchedVersion or WatchedVersion))
             throw new UnreachableException($"There is no investor contract of version {version}.");
         var names = $"{taker.LegalName}{taker.Name}{taker.HelpContact}{project.Offer.Name}{source.Terms}"
             + $"{source.Bank?.Name}{source.Bank?.Account}{source.FundingAddress}{source.TokenName}";
@@ -46,9 +49,9 @@ internal static class PlainInvestorContract
             "You may not get your money when you need it: nobody has to pay you early or to take over this contract.");
         Facts(pdf, contract.Amount, project.Offer, source);
         Paying(pdf, contract, project.Offer, source);
-        if (version == WatchedVersion)
-            pdf.Section("When and how your payment counts", Counting(contract.Amount.Currency));
-        if (version == WatchedVersion && source.ArbiterKey is { } arbiter) Escrowing(pdf, arbiter);
+        if (version >= FirstWatchedVersion)
+            pdf.Section("When and how your payment counts", Counting(version, contract.Amount.Currency));
+        if (version >= FirstWatchedVersion && source.ArbiterKey is { } arbiter) Escrowing(pdf, arbiter);
         if (Earning(contract.Amount, source) is { Count: > 0 } earning) pdf.Section("What you can earn", earning);
         Ranks(pdf, contract.Amount.Currency, project, source);
         pdf.Section("When and how you get money back", Returning(project.Offer));
@@ -87,7 +90,7 @@ internal static class PlainInvestorContract
     {
         pdf.Keep(lines: 14);
         pdf.Heading("How to pay");
-        var isWatched = contract.TextVersion == WatchedVersion;
+        var isWatched = contract.TextVersion >= FirstWatchedVersion;
         var (amount, smallest, network) = (contract.Amount, source.FundingMinAmount, source.NetworkName);
         pdf.Paragraph($"Pay {LoanInWords.Text(amount)} " + (amount.MinorUnits / 2 < smallest.MinorUnits
             ? "in one payment"
@@ -123,12 +126,15 @@ internal static class PlainInvestorContract
             + "costs nothing.");
     }
 
-    private static IReadOnlyList<string> Counting(Currency currency) =>
+    private static IReadOnlyList<string> Counting(int version, Currency currency) =>
     [
         "Your payment counts when the network has confirmed it, and you get a signed receipt. If the network takes it "
             + "back, it does not count until it is confirmed again.",
         $"We keep this contract in {currency}. If you pay in other money, the rate that we show you holds if we see "
-            + "your payment within 15 minutes. A later payment gets the rate of the time when it is counted.",
+            + "your payment within 15 minutes" + (version == FirstWatchedVersion
+                ? ". A later payment gets the rate of the time when it is counted."
+                : ", and the network first confirms it within 6 more hours. It holds once, for the amount that we "
+                    + "show. Any other money gets the rate of the time when it is counted."),
         $"From then on we carry the risk that the rate changes: what we owe you stays the same in {currency}. So you "
             + "can get back more or fewer coins than you paid.",
     ];

@@ -43,7 +43,7 @@ internal sealed record AcceptInvitation(IntentId IntentId, CommitmentForm Commit
             : !sources.IsWatched(source) ? PlainInvestorContract.Version
             : PlainInvestorContract.WatchedVersion;
         if (text == PlainInvestorContract.WatchedVersion)
-            node.Release.Require(Releases.Third);
+            node.Release.Require(Releases.Fourth);
         var today = await call.Node.TodayAsync(id.Tenant);
         var contract = new InvestorContract(IntentId.Value, did, form.Amount, today) { TextVersion = text }
             .Write(node.FindOrganization(id.Tenant)!, node.Verifiers.SignerOf(id.Tenant).Did(), project, printed);

@@ -47,16 +47,6 @@ public sealed class SightTests
     }
 
     [Theory]
-    [InlineData(4_546, 15, "500.00 KES")]
-    [InlineData(4_545, 0, "499.95 KES")]
-    [InlineData(4_546, 16, "")]
-    public void A_quote_holds_for_fifteen_minutes_and_any_amount(long sat, int minutes, string worth)
-    {
-        var paid = Paid with { Token = TokenAmount.Satoshis(sat), At = Given.At.AddMinutes(minutes) };
-        Assert.Equal(worth, $"{Quotes.ValueOf(paid, Given.Purpose, [Given])?.Amount}");
-    }
-
-    [Theory]
     [InlineData("#", true)]
     [InlineData("0x#:1", true)]
     [InlineData("see https://a.example/tx/#", true)]

@@ -8,14 +8,13 @@ using Growr.Features.Core.Store;
 using Growr.Features.Escrow;
 using Growr.Features.Funding;
 using Growr.Features.Payments;
-using Growr.Features.Rates;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Rails.Watching;
 
 /// <summary>Finds what confirmed money is for and what it is worth, and has it booked or left to an admin.</summary>
 internal sealed class Bookings(
-    GrowrNode node, PayPlaces places, ExchangeRates rates, HandEntries hand, FundedLoans funded, RailReports reports,
+    GrowrNode node, PayPlaces places, QuotedValues values, HandEntries hand, FundedLoans funded, RailReports reports,
     AccountsStore store, Escrows escrows, SightingGuard guard)
 {
     /// <param name="row">Its sighting.</param>
@@ -117,9 +116,7 @@ internal sealed class Bookings(
         var currency = (await node.Projects.Find(tenant, to.ProjectKey))!.Offer.Amount.Currency;
         var earlier = arrival.Booking ?? (await TwinsAsync(row)).Find(twin => twin.Booking is not null)?.Booking;
         var value = earlier?.Value.Amount.Currency == currency ? earlier.Value
-            : await escrows.ValueOfAsync(row, to.IntentId)
-                ?? Quotes.ValueOf(arrival.Facts, to, await places.QuotesAsync(row))
-                ?? Quotes.ValueOf(arrival.Facts.Token!, await rates.FindAsync(tenant, row.Token, currency));
+            : await escrows.ValueOfAsync(row, to.IntentId) ?? await values.OfAsync(row, to, currency);
         var valueDate = day ?? earlier?.ValueDate ?? await reports.DayAsync(tenant, row.At);
         return value is null ? null : new(
             to, value, await reports.TodayAsync(tenant), valueDate,

@@ -89,7 +89,7 @@ internal sealed record Sighting(
     /// <summary>True if the rail is not sure that it is a payment. Only an admin can make it count.</summary>
     public bool IsUnsure { get; init; }
 
-    /// <summary>Of money that left: the coins of the wallet that it spends.</summary>
+    /// <summary>The coins that it spends. Of money that left, only those of the wallet.</summary>
     public IReadOnlyList<string> Inputs { get; init; } = [];
 
     /// <summary>The fee of the whole transaction that left, or what the wallet has kept of units that came.</summary>

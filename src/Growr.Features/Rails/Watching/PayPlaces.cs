@@ -56,12 +56,19 @@ internal sealed class PayPlaces(
             ? await FindAsync(tenant, code)
             : null;
 
-    /// <summary>What was promised for a place when money to it was first seen.</summary>
+    /// <summary>What was promised for a place when money to it, or the payment that it replaces, was first seen.
+    /// </summary>
     public async Task<List<GivenPlace>> QuotesAsync(SightingRow money)
     {
+        List<SightingRow> earlier = money.Inputs is null ? [] : await store.DoAsync(db =>
+            db.SightingsOf(new(money.TenantId))
+                .Where(row => row.Place == money.Place && row.State != SightState.Confirmed)
+                .OrderBy(row => row.At).ToListAsync());
+        var first = earlier.Find(money.SharesCoinWith) ?? money;
         var codes = await store.DoAsync(db => db.PlaceCodes
             .Where(row => row.TenantId == money.TenantId && row.Place == money.Place)
-            .Where(row => row.At <= money.SeenAt && row.Until >= money.At)
+            .Where(row => (row.At <= money.SeenAt && row.Until >= money.At)
+                || (row.At <= first.SeenAt && row.Until >= first.At))
             .OrderBy(row => row.At).Select(row => row.Code).Take(QuotesMax).ToListAsync());
         return [.. (await Task.WhenAll(codes.Select(one => FindAsync(new(money.TenantId), one)))).OfType<GivenPlace>()];
     }

@@ -33,6 +33,10 @@ internal static class Sightings
         }).Entity;
         if (!seen.IsGone && (row.Place, row.Token, row.Units) != (seen.Place, seen.Token, seen.Units))
             Describe(row, kind, seen);
+        if (row.Confirmations == 0 && seen is { IsGone: false, Confirmations: > 0 })
+            row.MinedAt = seen.At < now ? seen.At : now;
+        if (seen.Inputs is not [])
+            row.Inputs = string.Join(' ', seen.Inputs);
         (row.Confirmations, row.IsSought) = (seen.IsGone ? 0 : Math.Min(seen.Confirmations, row.Needed), false);
         (row.IsOwn, row.IsUnsure) = (row.IsOwn || seen.IsOwn, row.IsUnsure || seen.IsUnsure);
         row.State = seen.IsGone ? SightState.Gone

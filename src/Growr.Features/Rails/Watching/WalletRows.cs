@@ -135,6 +135,17 @@ internal sealed class SightingRow : IVersionedRow
     /// <summary>When the node first heard of it.</summary>
     public required DateTimeOffset SeenAt { get; init; }
 
+    /// <summary>When it last got its first confirmation; null before that, or if release 1.2.0 noted it.</summary>
+    public DateTimeOffset? MinedAt { get; set; }
+
+    /// <summary>The coins that it spends, with spaces between them; null if the rail names none.</summary>
+    public string? Inputs { get; set; }
+
+    /// <summary>The <see cref="Quotes.KeyOf"/> of the quote that covers its <see cref="QuotedUnits"/>.</summary>
+    public string? Quote { get; set; }
+
+    public string? QuotedUnits { get; set; }
+
     public string Place { get; set; } = "";
     public string Token { get; set; } = "";
     public string Units { get; set; } = "";
@@ -168,6 +179,10 @@ internal sealed class SightingRow : IVersionedRow
     public EntityId Entity() => new(new(TenantId), EntityKinds.Arrivals, Key);
 
     public TokenAmount Tokens() => new(Token, Units, Digits);
+
+    /// <summary>Whether two transactions spend the same coin, so that only one of them can be mined.</summary>
+    public bool SharesCoinWith(SightingRow other) => Hash != other.Hash && Inputs is not null
+        && other.Inputs is not null && Inputs.Split(' ').Intersect(other.Inputs.Split(' ')).Any();
 
     public void MakeDue() => (DueAt, Version) = (DateTimeOffset.UnixEpoch, Version + 1);
 

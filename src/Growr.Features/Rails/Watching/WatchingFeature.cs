@@ -20,6 +20,7 @@ internal sealed class WatchingFeature : IFeature
         .Service<Wallets>().Service<WalletProposals>().Service<WalletStates>()
         .Service<PayPlaces>().Service<WalletAddresses>().Service<IWatchedSources, WatchedSources>()
         .Service<SightingErrands>().Service<Bookings>()
+        .Service<QuotedValues>()
         .Service<WatchedMoney>().Service<IEntryGuard, SightingGuard>()
         .Job<WalletWatcher>().Job<WalletPolls>().Job<SightingQueue>().Job<WalletMetrics>()
         .BeforeServing(on => on.Get<Wallets>().FindUseAsync()).Exported<WalletsFile>()
@@ -57,6 +58,7 @@ internal sealed class WatchingFeature : IFeature
             table.HasIndex(row => new { row.TenantId, row.LoanKey });
             table.HasIndex(row => new { row.TenantId, row.IntentId });
             table.HasIndex(row => new { row.TenantId, row.SeenAt });
+            table.HasIndex(row => new { row.TenantId, row.Quote });
             table.Property(row => row.Version).IsConcurrencyToken();
         })
         .Cursor(SightingQueue.Cursor)

@@ -89,6 +89,7 @@ internal sealed class BitcoinWatcher(
         new(output.Coin, output.Address ?? "", TokenAmount.Bitcoin, $"{output.Sat}", seen.Confirmations, seen.IsGone)
         {
             At = seen.At,
+            Inputs = Array.ConvertAll(seen.Transaction.Inputs, input => input.Coin),
         };
 
     /// <summary>Has the older coins of each wallet searched for, beside the polls.</summary>

@@ -37,6 +37,7 @@ public sealed class ChainFollowingTests(RegtestChain regtest, AdapterTables tabl
         var second = await Regtest.ReplaceAsync(first, Address(Branch.Loans), 60_000);
         await MineAsync();
         Assert.Equal((true, 1), (In[first].IsGone, In[second].Confirmations));
+        Assert.NotEmpty(In[first].Inputs.Intersect(In[second].Inputs));
     }
 
     [Fact]

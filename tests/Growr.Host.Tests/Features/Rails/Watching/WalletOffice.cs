@@ -1,5 +1,6 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
+using Growr.Actors.Investing;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
@@ -121,7 +122,8 @@ internal sealed record WalletOffice(Lender Lender, Currency Currency)
     }
 
     /// <summary>A new investor with a contract that both have signed.</summary>
-    public async Task<(IntentId Id, Caller Investor)> IntentAsync(string source, long amount, string repaidTo)
+    public async Task<(IntentId Id, Caller Investor)> IntentAsync(
+        string source, long amount, string repaidTo, int? textVersion = null)
     {
         var email = $"{Ids.NewRandom()}@funds.example";
         var invited = await DoAsync(new InviteInvestor(Project, Email: email, Name: "Ines Weber"));
@@ -129,6 +131,8 @@ internal sealed record WalletOffice(Lender Lender, Currency Currency)
         var investor = new Caller(Role.Investor, invited.Intent.InvestorId, MembershipRules.Node, "test");
         var contract = await DoAsync(new AcceptInvitation(
             invited.Intent.Id, new() { Amount = Of(amount), SourceId = source, InvestorAddress = repaidTo }), investor);
+        if (textVersion is not null)
+            await RelabelAsync(invited.Intent.Id, textVersion);
         await DoAsync(new SignContract(invited.Intent.Id, contract.Hash, Password), investor);
         await DoAsync(new CountersignContract(invited.Intent.Id, contract.Hash));
         return (invited.Intent.Id, investor);
@@ -168,4 +172,14 @@ internal sealed record WalletOffice(Lender Lender, Currency Currency)
     /// <summary>The sum of a loan's repayments that count.</summary>
     public async Task<Money> RepaidAsync(LoanKey loan) => (await Lender.LoanAsync(loan)).Payments
         .Where(one => !one.IsReversed).Aggregate(Of(0), (sum, one) => sum + one.Amount);
+
+    // The contract counts as one with the text of an older release.
+    private async Task RelabelAsync(IntentId id, int? textVersion)
+    {
+        var intent = (await Gate.Node.Intents.Find(Tenant, id))!;
+        var terms = intent.Contract!.Commitment with { TextVersion = textVersion };
+        var source = (await AccountAsync()).Sources.Single(one => one.Source.Id == terms.SourceId).Source;
+        Assert.IsType<Replies.Done>(await Gate.Node.Intents.Send(new IntentCommands.AcceptInvitation(
+            IntentGateway.IdOf(Tenant, id), new("relabel"), intent.Investor, id, terms, source)));
+    }
 }

@@ -131,7 +131,7 @@ public sealed class WatchedBookingTests(WalletHouse house) : WatchedTests(house)
         await RateAsync("11000000");
         var (intent, paid) = await CapitalAsync(100_000);
         var (loan, late) = await RepaymentAsync(110_000);
-        await SeeAsync(paid with { Confirmations = 0 });
+        await SeeAsync(paid with { Confirmations = 1 });
         await PassDaysAsync(2);
 
         await SeeAsync(paid);
@@ -141,6 +141,51 @@ public sealed class WatchedBookingTests(WalletHouse house) : WatchedTests(house)
         Pass(1);
         Assert.Equal("9999999.9", (await FindAsync(late)).Rate!.Value);
         Assert.Equal("99999.99 KES", $"{await Office.RepaidAsync(loan)}");
+    }
+
+    [Fact]
+    public async Task A_quote_covers_its_own_amount_once()
+    {
+        Office = await Office.WithProjectAsync("KES");
+        await RateAsync("10000000");
+        var (_, paid) = await RepaymentAsync(5_000);
+        await RateAsync("8000000");
+
+        Assert.Equal(Office.Of(5_000 + 12_000), (await SeeAsync(paid with { Units = "200000" })).Amount);
+        Assert.Equal(Office.Of(4_000), (await SeeAsync(Payment(paid.Place, paid.Units))).Amount);
+    }
+
+    [Fact]
+    public async Task A_quote_passes_to_a_replacement_from_the_same_coins_and_ends_after_six_hours()
+    {
+        Office = await Office.WithProjectAsync("KES");
+        await RateAsync("10000000");
+        var ((_, first), (_, slow)) = (await RepaymentAsync(6_000), await CapitalAsync(5_000));
+        await SeeAsync(first with { Confirmations = 0, Inputs = ["coin:0"] });
+        await SeeAsync(slow with { Confirmations = 0 });
+        Pass(20);
+        await RateAsync("8000000");
+        await SeeAsync(first with { IsGone = true });
+
+        var other = await SeeAsync(Payment(first.Place, first.Units) with { Inputs = ["coin:1"] });
+        var raised = await SeeAsync(Payment(first.Place, first.Units) with { Inputs = ["coin:2", "coin:0"] });
+        Pass(6 * 60);
+        Assert.Equal((Office.Of(4_800), Office.Of(6_000), Office.Of(4_000)),
+            (other.Amount, raised.Amount, (await SeeAsync(slow)).Amount));
+    }
+
+    [Fact]
+    public async Task A_contract_whose_text_has_no_deadline_keeps_its_quote_until_the_money_is_mined()
+    {
+        Office = await Office.WithProjectAsync("KES");
+        await RateAsync("10000000");
+        var source = await Office.SourceAsync(FundingNetwork.Rootstock);
+        var (intent, investor) = await Office.IntentAsync(source, 5_000, NewAddress(), textVersion: 4);
+        var paid = PaymentOf((await Office.DoAsync(new AnnounceFunding(intent), investor)).PayTo);
+        await SeeAsync(paid with { Confirmations = 0 });
+        Pass(7 * 60);
+        await RateAsync("8000000");
+        Assert.Equal(Office.Of(5_000), (await SeeAsync(paid)).Amount);
     }
 
     [Fact]
