@@ -73,6 +73,10 @@ public enum PayoutDoubt
     /// <summary>It is paid, but the office sent it after its exchange rate had run out.</summary>
     [Since(Releases.Third)]
     OldRate,
+
+    /// <summary>The wallet says that it has paid, but shows no proof. It is not sent again.</summary>
+    [Since(Releases.Fourth)]
+    PaidWithoutProof,
 }
 
 /// <summary>What is to be sent. The phone number stays in the payment, where it is sealed.</summary>

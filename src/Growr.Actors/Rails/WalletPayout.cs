@@ -123,6 +123,14 @@ public sealed record WalletPayout(EntityId Id) : IAggregate<WalletPayout, IWalle
             IsOut = true,
             Signed = e.Box is null ? was.Signed : was.Signed.Add(e.Box),
         },
+        Requested e => Moved(was, PayoutStatus.Sending) with
+        {
+            IsOut = true,
+            Request = e.Box,
+            IsRepeated = e.Box == was.Request,
+            Answer = null,
+        },
+        Answered e => was with { Answer = e.Answer, IsOut = true },
         Seen e => was with { Status = AfterSeeing(was, e.Proof), SeenProof = e.Proof, IsOut = true, Proposal = null },
         Settled e =>
             Moved(was, PayoutStatus.Paid) with { Receipt = e.Receipt, PaidTokens = e.Tokens, PaidFeeSat = e.FeeSat },

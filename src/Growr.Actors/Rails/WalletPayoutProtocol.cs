@@ -109,8 +109,16 @@ public static class WalletPayoutCommands
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsAlone { get; init; }
     }
 
-    /// <summary>Granted before anything leaves. The box has the signed transaction; null for an invoice.</summary>
+    /// <summary>Granted before a signed transaction leaves. It is refused without the box that holds it.</summary>
     public sealed record Release(EntityId EntityId, CommandId CommandId, ActorId By, string? Box)
+        : IWalletPayoutCommand;
+
+    /// <summary>Granted each time before a request to pay the invoice leaves. The box has the signed request.</summary>
+    public sealed record Request(EntityId EntityId, CommandId CommandId, ActorId By, string Box) : IWalletPayoutCommand;
+
+    /// <summary>What the hot wallet says of the request in this box; null if none is stored.</summary>
+    public sealed record HearAnswer(
+        EntityId EntityId, CommandId CommandId, ActorId By, string? Box, InvoiceState Answer, string? Why)
         : IWalletPayoutCommand;
 
     /// <summary>What the rail shows, with the business date and the day on which the money moved.</summary>
@@ -157,6 +165,14 @@ public static class WalletPayoutEvents
 
     [Since(Releases.Third)]
     public sealed record Released(EventMeta Meta, string? Box) : IWalletPayoutEvent;
+
+    /// <summary>A signed request may leave. The same box a second time means that it is being repeated.</summary>
+    [Since(Releases.Fourth)]
+    public sealed record Requested(EventMeta Meta, string Box) : IWalletPayoutEvent;
+
+    /// <summary>The outcome of the last request, with the wallet's code for an error.</summary>
+    [Since(Releases.Fourth)]
+    public sealed record Answered(EventMeta Meta, InvoiceState Answer, string? Why) : IWalletPayoutEvent;
 
     /// <summary>Without a proof: what was seen is gone.</summary>
     [Since(Releases.Third)]
@@ -209,6 +225,15 @@ public sealed record WalletPayoutView(PaymentKey Key, WalletOrder Order, EventMe
 
     /// <summary>Whether it was ever signed, sent or seen.</summary>
     public bool IsOut { get; init; }
+
+    /// <summary>The last request to pay its invoice, sealed. Release 1.2.0 did not store its requests.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? Request { get; init; }
+
+    /// <summary>Whether that request may have left more than once.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsRepeated { get; init; }
+
+    /// <summary>The outcome of that request; null while the wallet is silent.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public InvoiceState? Answer { get; init; }
 
     /// <summary>The spend that is its own at present.</summary>
     public string? SeenProof { get; init; }

@@ -17,12 +17,13 @@ internal sealed class WalletPayoutRules(WalletPayoutView payout, EventMeta meta)
     public Decision<IWalletPayoutEvent> Decide(IWalletPayoutCommand command) => command switch
     {
         Prepare prepare => Draft(prepare.Draft, prepare.IsAlone),
-        Release { Box: null } => payout.Doubt is not null || !payout.MaySendInvoice(meta.At) ? SentAlready
-            : payout.IsOut ? Then() : Then(new Released(meta, null)),
+        Request request => Send(request.Box),
+        HearAnswer heard => Outcome(heard) is { } answer ? Then(new Answered(meta, answer, heard.Why)) : Then(),
+        Release { Box: null } => SentAlready,
         Release signed => Sign(signed),
         Observe seen => Then([.. Follow(seen)]),
         // Until the invoice has expired, a request that the wallet has not read yet can still pay it.
-        HearOfFailure heard => payout.IsOpen() && payout.Doubt != ReferenceUsed
+        HearOfFailure heard => payout.IsOpen() && payout.Doubt != ReferenceUsed && !HasSucceeded
             && payout.Drafts is [{ Manner: PayoutManner.Invoice } draft] && heard.AskedAt >= draft.Until
                 ? Then(new Ended(meta, null))
                 : Then(),
@@ -32,6 +33,28 @@ internal sealed class WalletPayoutRules(WalletPayoutView payout, EventMeta meta)
             ? Then(new Acknowledged(meta))
             : NoDecision,
         _ => throw new UnreachableException(command.GetType().Name),
+    };
+
+    private bool HasSucceeded => payout.Answer is InvoiceState.Paid or InvoiceState.PaidWithoutProof;
+
+    private Decision<IWalletPayoutEvent> Send(string box) =>
+        payout.Doubt is not null || payout.SeenProof is not null || !payout.MaySendInvoice(meta.At) ? SentAlready
+        : box == payout.UnansweredRequest() ? payout.IsRepeated ? Then() : Then(new Requested(meta, box))
+        : payout.MayMakeRequest() ? Then(new Requested(meta, box))
+        : SentAlready;
+
+    /// <returns>Null if the answer adds nothing to what is stored.</returns>
+    private InvoiceState? Outcome(HearAnswer heard) => (heard.Answer, payout.Answer) switch
+    {
+        _ when HasSucceeded || !payout.IsOpen() => null,
+        (InvoiceState.Paid or InvoiceState.PaidWithoutProof, _) => heard.Answer,
+        _ when heard.Box is null || heard.Box != payout.Request => null,
+        // A repeat may be refused just because the first copy has used up the balance.
+        (InvoiceState.Refused or InvoiceState.NotSent, null) when !payout.IsRepeated => heard.Answer,
+        (InvoiceState.Refused or InvoiceState.Error, null) => InvoiceState.Error,
+        // Until the wallet has answered this request, a failure may be that of an earlier one.
+        (InvoiceState.Failed, InvoiceState.Error) => heard.Answer,
+        _ => null,
     };
 
     private Decision<IWalletPayoutEvent> Draft(PayoutDraft draft, bool isAlone) => payout switch
@@ -76,6 +99,8 @@ internal sealed class WalletPayoutRules(WalletPayoutView payout, EventMeta meta)
             if (FlawOf(paying) is { } flaw)
                 yield return new Doubted(meta, flaw);
         }
+        else if (payout.Answer == InvoiceState.PaidWithoutProof)
+            doubt = PaidWithoutProof;
         else if (payout.Manner() == PayoutManner.Invoice)
             doubt = payout.MaySendInvoice(meta.At) ? doubt : ProviderSilent;
         else
@@ -102,8 +127,11 @@ internal sealed class WalletPayoutRules(WalletPayoutView payout, EventMeta meta)
             return Then(new Ended(meta, null));
         if (paid is not null && ProofIds.FaultOf(paid.Proof) is { } wrong)
             return wrong;
-        if (payout.Doubt != ReferenceUsed && MayStillPay(judge))
+        if (payout.Doubt is not (ReferenceUsed or PaidWithoutProof) && MayStillPay(judge))
             return Refuse(Codes.IllegalState, "This payout is on its way and may still be paid. Wait for its outcome.");
+        // The wallet may never show the preimage, so the word of the admins takes its place.
+        if (manner == PayoutManner.Invoice && judge.Spend is { IsFinal: false } own && own.Proof == payout.SeenProof)
+            judge = judge with { Spend = null };
         if (judge.Spend is { IsFinal: false } or { IsFree: false })
             return Refuse(Codes.IllegalState, "This transfer is not confirmed yet, or belongs to another payment.");
         var first = judge.IsProposerGone ? null : payout.Proposal;

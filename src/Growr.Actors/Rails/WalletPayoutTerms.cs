@@ -34,6 +34,14 @@ public static class WalletPayoutTerms
         payout is { Status: Ready or Sending or Accepted, Drafts: [{ Manner: PayoutManner.Invoice } draft] }
         && now < draft.Until && now < payout.PreparedAt + InvoiceSentWithin;
 
+    /// <summary>Some wallets pay an invoice once for each request, so a new one needs a certain "not paid".</summary>
+    public static bool MayMakeRequest(this WalletPayoutView payout) =>
+        !payout.IsOut || payout.Answer is InvoiceState.NotSent or InvoiceState.Refused or InvoiceState.Failed;
+
+    /// <summary>The request that may be sent again as it is; null if there is none.</summary>
+    public static string? UnansweredRequest(this WalletPayoutView payout) =>
+        payout.Answer is null ? payout.Request : null;
+
     public static long RoutingFeeMax(long sat) => 10 + sat / 100;
 
     /// <summary>Why a hot wallet may not pay an amount beside its other payouts; null if it may.</summary>

@@ -33,6 +33,8 @@ public sealed class WalletPayoutSamples : IJournalSamples
         new Held(Meta),
         new PayoutPrepared(Meta, Psbt),
         new Released(Meta, "box"),
+        new Requested(Meta, "box"),
+        new Answered(Meta, InvoiceState.Refused, "QUOTA_EXCEEDED"),
         new Seen(Meta, "aa:0"),
         new Settled(Meta, new("aa:0", null, Day, Day), Psbt.Tokens, 141),
         new Ended(Meta, Day),

@@ -21,7 +21,8 @@ public sealed class WalletPayoutTests
     private static readonly PayoutDraft Transfer = Invoice with { Manner = PayoutManner.Transfer, Proof = null };
     private static readonly SeenSpend Own = new("aa:0", Psbt.Tokens, ["coin:0"], 141, Now, true, true, true);
     private static readonly SeenSpend Other = Own with { Proof = "bb:0", IsToTarget = false };
-    private static readonly Release Sign = new(Id, Any, Ann, "signed"), Send = new(Id, Any, Node, null);
+    private static readonly Release Sign = new(Id, Any, Ann, "signed");
+    private static readonly Request Send = new(Id, Any, Node, "first"), SendNew = Send with { Box = "second" };
 
     private static WalletPayout Signed => Of(Psbt).After(Sign);
 
@@ -113,6 +114,56 @@ public sealed class WalletPayoutTests
         Assert.Equal(Failed, proposed.After(Unpaid(Ben), Late).View!.Status);
     }
 
+    [Theory]
+    [InlineData("Unknown", true, false)]
+    [InlineData("Failed", true, false)]
+    [InlineData("repeat NotSent", true, false)]
+    [InlineData("Error", false, false)]
+    [InlineData("repeat Refused", false, false)]
+    [InlineData("Paid", false, false)]
+    [InlineData("PaidWithoutProof Error Failed", false, false)]
+    [InlineData("Refused PaidWithoutProof", false, false)]
+    [InlineData("NotSent", true, true)]
+    [InlineData("Refused", true, true)]
+    [InlineData("Error Failed", true, true)]
+    public void Silence_allows_the_same_request_and_only_a_certain_no_allows_another(string story, bool same, bool next)
+    {
+        var payout = story.Split(' ').Aggregate(Of(Invoice).After(Send), (was, step) =>
+            step == "repeat" ? was.After(Send) : was.After(Heard(Enum.Parse<InvoiceState>(step))));
+        Assert.Equal((same, next), (Allows(Send), Allows(SendNew)));
+
+        bool Allows(Request one) => payout.Decide(one, Meta(one)) is not Decision<IWalletPayoutEvent>.Refused;
+    }
+
+    [Fact]
+    public void The_refusal_of_an_earlier_request_says_nothing_of_the_present_one()
+    {
+        var refused = Heard(InvoiceState.Refused);
+        Refuses(Of(Invoice).After(Send).After(refused).After(SendNew).After(refused), Send with { Box = "third" });
+    }
+
+    [Fact]
+    public void An_invoice_whose_request_was_not_stored_is_not_sent_again_and_still_ends()
+    {
+        var sent = Of(Invoice).Apply(new WalletPayoutEvents.Released(Meta(Send), null));
+        Refuses(sent.After(Heard(InvoiceState.Failed) with { Box = null }), Send);
+        Refuses(sent, Sign with { Box = null });
+        Assert.Equal((Paid, null), State(Seeing(sent, Now, Own)));
+        Assert.Equal(Failed, sent.After(new HearOfFailure(Id, Any, Node, Late), Late).View!.Status);
+    }
+
+    [Fact]
+    public void A_success_without_a_proof_is_ended_by_admins_at_once_or_by_a_proof_but_not_by_a_failure()
+    {
+        var listed = Own with { IsFinal = false };
+        var claimed = Seeing(Of(Invoice).After(Send).After(Heard(InvoiceState.PaidWithoutProof)), Now, listed);
+        Assert.Equal((Accepted, PaidWithoutProof), State(claimed.After(new HearOfFailure(Id, Any, Node, Late), Late)));
+        Assert.Equal((Paid, null), State(Seeing(claimed, Now, Own)));
+        Assert.Equal((Failed, null), State(claimed.After(Unpaid(Ann)).After(Unpaid(Ben))));
+        var said = Unpaid(Ann) with { Receipt = RailSamples.Receipt with { Proof = Own.Proof }, Spend = listed };
+        Assert.Equal((Paid, null), State(Seeing(claimed.After(said).After(said with { By = Ben }).Run(), Now, listed)));
+    }
+
     [Fact]
     public void The_daily_limit_counts_fees_and_what_may_still_be_paid()
     {
@@ -153,6 +204,8 @@ public sealed class WalletPayoutTests
     private static WalletPayout Seeing(WalletPayout payout, DateTimeOffset at, params SeenSpend[] spends) =>
         payout.After(
         new Observe(Id, Any, Node, SpendMatching.Find(payout.View!, spends), ForLoan.On, ForLoan.On), at);
+
+    private static HearAnswer Heard(InvoiceState answer) => new(Id, Any, Node, Send.Box, answer, null);
 
     private static Judge Unpaid(ActorId by) => new(Id, Any, by, null, null, IsVoid: false, IsProposerGone: false);
 

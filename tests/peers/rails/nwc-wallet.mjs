@@ -5,6 +5,8 @@
 //   POST /wallets                  makes a wallet; POST /wallets/ID/ACTION runs one of `actions` below
 //
 // The action `mode` replaces the wallet's faults:
+//   profile     'alby' (the default) | 'primal' | 'coinos': see `profiles`
+//   listed      fields that replace those of each listed entry; `listsNothing`
 //   relay       'closed' | 'stalls' | 'forgets' (says OK) | 'huge' | 'chatters'
 //   silent      true, or methods: requests are kept until `catchUp`
 //   mute        methods that are carried out without an answer
@@ -53,6 +55,34 @@ function invoiceOf (key, now, wish) {
   return made
 }
 
+const uuidOf = one => sha256(one.type + one.payment_hash).replace(/(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5')
+
+// How real wallets differ, according to their source. Payers and payees are customers of the same provider. `listed`,
+// `found` and `paid` change the answers to list_transactions, lookup_invoice and pay_invoice.
+const profiles = {
+  // getAlby/hub d8ef0e70 pays an invoice once, and does not answer a request that it has seen before.
+  alby: {},
+  // PrimalHQ/primal-android-app f5d5ee2f4 makes one Spark transfer for each request, which it does not link to the
+  // invoice. It checks its budget before it notices a repeat.
+  primal: {
+    paysByRequest: true,
+    listed: one => ({ ...one, payment_hash: null, invoice: null, preimage: null, description: null }),
+    found: one => one.type === 'incoming' && { ...one, state: 'pending', settled_at: null, preimage: null },
+    paid: one => ({ preimage: null, fees_paid: one.fees_paid })
+  },
+  // coinos/coinos-server dea17487 moves the money in its own database, and reports its IDs as hash and preimage. A
+  // look-up finds the payee's side of a payment.
+  coinos: {
+    listed: one => ({
+      ...one,
+      payment_hash: uuidOf(one),
+      ...one.type === 'incoming' ? { preimage: uuidOf(one) } : { preimage: undefined, settled_at: undefined }
+    }),
+    found: one => ({ ...one, type: 'incoming', amount: undefined, preimage: one.preimage && uuidOf(one) }),
+    paid: one => ({ preimage: uuidOf(one) })
+  }
+}
+
 class Wallet {
   id = `w${wallets.size}`
   key = random()
@@ -64,6 +94,11 @@ class Wallet {
   requests = []
   kept = []
   fetched = []
+  done = new Map() // the result of each request, by its ID
+
+  get profile () {
+    return { listed: one => one, found: one => one, ...profiles[this.mode.profile ?? 'alby'] }
+  }
 
   find (what) {
     return this.transactions.findLast(one => one.payment_hash === what || one.invoice === what.toLowerCase())
@@ -84,7 +119,8 @@ class Wallet {
   }
 
   lookup_invoice ({ payment_hash, invoice }) {
-    const found = this.find(payment_hash ?? invoice)
+    const known = this.find(payment_hash ?? invoice)
+    const found = known && this.profile.found(known)
     if (!found) throw new Refusal('NOT_FOUND')
     return found
   }
@@ -95,13 +131,16 @@ class Wallet {
     this.transactions = this.transactions.filter(one => !page.slice(0, shifts).includes(one))
     actions.others(this, { count: grows, type: 'incoming', amount: 1000 })
     this.mode = rest
-    return { transactions: page }
+    const shown = page.map(one => ({ ...this.profile.listed(one), ...this.mode.listed }))
+    return { transactions: this.mode.listsNothing ? [] : shown }
   }
 
   pay_invoice ({ invoice, max_fee = Infinity }) {
     const { pay, payError, feeMsat = 0, ignoresMaxFee, feeOnlyInLookup } = this.mode
     const [theirs, earlier] = [invoices.get(invoice), this.find(invoice)]
-    if (!theirs || theirs.expires_at < this.now || (earlier?.type === 'outgoing' && earlier.state !== 'failed'))
+    const { paysByRequest, paid } = this.profile
+    const isKnown = !paysByRequest && earlier?.type === 'outgoing' && earlier.state !== 'failed'
+    if (!theirs || theirs.expires_at < this.now || isKnown)
       throw new Refusal(payError ?? 'PAYMENT_FAILED')
     if (pay === 'false-preimage') return { preimage: random() }
     const ours = { ...theirs, type: 'outgoing', state: pay ?? 'failed', created_at: this.now }
@@ -109,18 +148,21 @@ class Wallet {
     delete ours.settled_at
     this.transactions.push(ours)
     if (feeMsat > max_fee && !ignoresMaxFee) throw new Refusal('FEE_LIMIT_EXCEEDED')
-    if (pay || theirs.state === 'settled') throw new Refusal(payError ?? 'PAYMENT_FAILED')
+    if (pay || (theirs.state === 'settled' && !paysByRequest)) throw new Refusal(payError ?? 'PAYMENT_FAILED')
     this.settle(theirs)
     this.settle(ours, { fees_paid: feeMsat })
     if (payError) throw new Refusal(payError)
-    return { preimage: ours.preimage, fees_paid: feeOnlyInLookup ? undefined : feeMsat }
+    return paid?.(ours) ?? { preimage: ours.preimage, fees_paid: feeOnlyInLookup ? undefined : feeMsat }
   }
 
-  carryOut ({ method, params }) {
+  carryOut ({ id, method, params }) {
+    if (this.done.has(id) && !this.profile.paysByRequest) return null
+    this.done.set(id, this.done.get(id))
     return bodyOf(method, () => {
       if (this.mode.errors?.[method]) throw new Refusal(this.mode.errors[method])
       if (!(this.mode.methods ?? methods).includes(method)) throw new Refusal('RESTRICTED')
-      return this[method](params)
+      this.done.set(id, this.done.get(id) ?? this[method](params))
+      return this.done.get(id)
     })
   }
 
@@ -128,15 +170,15 @@ class Wallet {
   async hear (event) {
     const connection = this.connections.slice(this.mode.deleted).find(one => one.read(event))
     if (!connection) return []
-    const [request, { silent, mute, forged }] = [connection.read(event), this.mode]
-    this.now = event.created_at
+    const [request, { silent, mute, forged }] = [{ ...connection.read(event), id: event.id }, this.mode]
+    if (!this.requests.some(one => one.id === event.id)) this.now = event.created_at
     this.requests.push(request)
     if (silent === true || silent?.includes?.(request.method)) {
       this.kept.push(request)
       return []
     }
     const body = await this.carryOut(request)
-    if (mute?.includes(request.method)) return []
+    if (!body || mute?.includes(request.method)) return []
     const lie = { result_type: request.method, error: { code: 'FORGED', message: '' } }
     const forgery = {
       key: () => connection.answer(event, lie, generateSecretKey()),

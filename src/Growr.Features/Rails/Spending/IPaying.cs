@@ -1,3 +1,5 @@
+using Growr.Actors.Rails;
+
 namespace Growr.Features.Rails.Spending;
 
 /// <summary>
@@ -47,8 +49,11 @@ internal interface IPayingByInvoice : IPaying
     /// <summary>Gets an invoice of the target, and checks its amount, network and expiry. Nothing leaves.</summary>
     Task<Answer<Prepared>> PrepareAsync(SpendWish wish, CancellationToken stop);
 
-    /// <summary>Pays the invoice. It may be repeated. No error is <see cref="InvoiceState.Failed"/>.</summary>
-    Task<InvoiceNews> PayAsync(string invoice, long feeSatMax, CancellationToken stop);
+    /// <summary>Signs a new request to pay an invoice. Nothing leaves.</summary>
+    string RequestFor(string invoice, long feeSatMax);
+
+    /// <summary>Sends such a request unchanged. No error is <see cref="InvoiceState.Failed"/>.</summary>
+    Task<InvoiceNews> PayAsync(string invoice, string request, CancellationToken stop);
 
     /// <summary>Asks what became of the payment of an invoice.</summary>
     Task<InvoiceNews> LookUpAsync(string invoice, CancellationToken stop);
@@ -97,25 +102,13 @@ internal sealed record Prepared(string Text, string Proof)
     public override string ToString() => Proof;
 }
 
-/// <summary>What a hot wallet says of a payment.</summary>
-internal enum InvoiceState
-{
-    /// <summary>No answer, an error, not found or expired.</summary>
-    Unknown,
-
-    /// <summary>A look-up shows it on its way.</summary>
-    Pending,
-
-    /// <summary>The wallet has shown the preimage of the invoice's hash.</summary>
-    Paid,
-
-    /// <summary>A look-up has the state failed. The rules believe that only after the invoice has expired.</summary>
-    Failed,
-}
-
 /// <summary>A hot wallet's answer.</summary>
 /// <param name="State">What it means.</param>
 /// <param name="FeeSat">The routing fee of a payment, rounded up.</param>
 /// <param name="At">When it was paid; null if the wallet does not say.</param>
 /// <param name="Why">The wallet's code for an error, at most 60 characters. Never its free text.</param>
-internal sealed record InvoiceNews(InvoiceState State, long FeeSat = 0, DateTimeOffset? At = null, string? Why = null);
+internal sealed record InvoiceNews(InvoiceState State, long FeeSat = 0, DateTimeOffset? At = null, string? Why = null)
+{
+    /// <summary>The reason of <see cref="InvoiceState.PaidWithoutProof"/>.</summary>
+    public const string WrongPreimage = "WRONG_PREIMAGE";
+}

@@ -3,7 +3,7 @@ using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Rails.Spending;
 
-/// <summary>Hands what a payout has stored to its rail, and asks a hot wallet about it. Both may be repeated.</summary>
+/// <summary>Hands what a payout has stored to its rail, if its rules allow that, and asks a hot wallet.</summary>
 internal sealed class PayoutSender(
     GrowrNode node, Wallets wallets, SpendingStore rows, Payees payees, SpendingHolds holds, RailReports reports)
 {
@@ -68,24 +68,49 @@ internal sealed class PayoutSender(
         var (id, view, draft, askedAt) = (payout.Id, payout.View, payout.View.Drafts[0], node.Now);
         if (await payees.OpenAsync(rail.Tenant, draft.Box!) is not { } invoice)
             return null;
+        // Release 1.2.0 noted a success without a proof only in the row.
+        if (payout.Row.Why == InvoiceNews.WrongPreimage)
+            await HearAsync(id, view.Request, new(InvoiceState.PaidWithoutProof, Why: payout.Row.Why));
         var maySend = isConnected && view.MaySendInvoice(askedAt) && await ObstacleAsync(rail, payout) is null;
         var news = view.IsOut || !maySend ? await wallet.LookUpAsync(invoice, stop) : new(InvoiceState.Unknown);
+        await HearAsync(id, view.Request, news);
         // The reason of a refused payment says more than a look-up that finds nothing.
-        var why = payout.Row.Why ?? news.Why;
-        if (maySend && news.State is not (InvoiceState.Paid or InvoiceState.Pending)
-            && await reports.SendAsync((command, by) => new WalletPayoutCommands.Release(id, command, by, null))
-                is Replies.Done)
-            why = (news = await wallet.PayAsync(invoice, draft.FeeSat, stop)).Why;
+        var (why, found) = (payout.Row.Why ?? news.Why, news.State);
+        if (maySend && found is InvoiceState.Unknown or InvoiceState.Failed
+            && await RequestAsync(wallet, payout, invoice, stop) is { } answer)
+            (news, why) = (answer, answer.Why);
         else if (news.State == InvoiceState.Failed)
             await reports.SendAsync((command, by) => new WalletPayoutCommands.HearOfFailure(id, command, by, askedAt));
         var seen = new Sighting(draft.Proof!, "", draft.Tokens.Token, draft.Tokens.Units, 1, IsOut: true);
         var isOver = news.State == InvoiceState.Failed || askedAt > view.PreparedAt + HeldAtMost;
         if (news.State == InvoiceState.Paid)
             await rows.NoteAsync(rail, [seen with { FeeSat = news.FeeSat, At = news.At }]);
-        else if (news.State == InvoiceState.Pending && !isOver && view.IsOpen())
+        else if (found == InvoiceState.PaidWithoutProof || (found == InvoiceState.Pending && !isOver && view.IsOpen()))
             await rows.NoteAsync(rail, [seen with { Confirmations = 0 }]);
         else if (isOver && view.SeenProof is not null)
             await rows.NoteAsync(rail, [seen with { IsGone = true }]);
         return news.State == InvoiceState.Paid ? null : why;
     }
+
+    /// <summary>Stores a request, sends it, and stores its answer.</summary>
+    /// <returns>Null if none may leave.</returns>
+    private async Task<InvoiceNews?> RequestAsync(
+        IPayingByInvoice wallet, KnownPayout payout, string invoice, CancellationToken stop)
+    {
+        var (id, view) = (payout.Id, (await rows.OfAsync([payout.Row]))[0].View);
+        var box = view.MayMakeRequest()
+            ? await payees.SealAsync(id.Tenant, view.Order, wallet.RequestFor(invoice, view.Drafts[0].FeeSat))
+            : view.UnansweredRequest();
+        if (box is null || await payees.OpenAsync(id.Tenant, box) is not { } request
+            || await reports.SendAsync((command, by) => new WalletPayoutCommands.Request(id, command, by, box))
+                is not Replies.Done)
+            return null;
+        var answer = await wallet.PayAsync(invoice, request, stop);
+        await HearAsync(id, box, answer);
+        return answer;
+    }
+
+    // An answer that cannot be stored counts as silence, which allows no new request.
+    private async Task HearAsync(EntityId id, string? box, InvoiceNews news) => await reports.SendAsync(
+        (command, by) => new WalletPayoutCommands.HearAnswer(id, command, by, box, news.State, news.Why));
 }

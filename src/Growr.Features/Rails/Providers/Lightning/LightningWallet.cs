@@ -1,6 +1,8 @@
 using System.Globalization;
+using Growr.Actors.Rails;
 using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
+using Growr.Features.Relays;
 using Growr.Node.Outbound;
 
 namespace Growr.Features.Rails.Providers.Lightning;
@@ -78,14 +80,20 @@ internal sealed class LightningWallet(
             : known.Refusal;
     }
 
-    public async Task<InvoiceNews> PayAsync(string invoice, long feeSatMax, CancellationToken stop)
+    public string RequestFor(string invoice, long feeSatMax) =>
+        client.Sign(NwcClient.PayInvoice, new { invoice, max_fee = feeSatMax * Bolt11.MsatPerSat }).ToJson();
+
+    public async Task<InvoiceNews> PayAsync(string invoice, string request, CancellationToken stop)
     {
-        var answer = await client.AskAsync(
-            NwcClient.PayInvoice, new { invoice, max_fee = feeSatMax * Bolt11.MsatPerSat }, stop);
+        if (await client.SendAsync(NwcClient.PayInvoice, NostrEvent.Read(request)!, stop) is not { } answer)
+            return new(InvoiceState.NotSent, Why: NwcAnswer.NoAnswer);
+        if (answer.Error == NwcAnswer.NoAnswer) return new(InvoiceState.Unknown, Why: answer.Error);
+        if (answer.Error is not null)
+            return new(answer.IsRefusedOutright ? InvoiceState.Refused : InvoiceState.Error, Why: answer.Error);
         var paid = new WalletEntry(answer.Result);
         return paid.Proves(Bolt11.Read(invoice)!.Hash)
             ? new(InvoiceState.Paid, paid.FeeSat ?? (await LookUpAsync(invoice, stop)).FeeSat)
-            : new(InvoiceState.Unknown, Why: answer.Error ?? WalletEntry.WrongPreimage);
+            : new(InvoiceState.PaidWithoutProof, Why: InvoiceNews.WrongPreimage);
     }
 
     public async Task<InvoiceNews> LookUpAsync(string invoice, CancellationToken stop)

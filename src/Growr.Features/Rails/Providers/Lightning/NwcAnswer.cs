@@ -17,6 +17,10 @@ internal sealed record NwcAnswer(JsonElement Result, string? Error = null)
         ? Unavailable("The Lightning wallet does not answer. It may be off or locked, or its connection was deleted.")
         : Unavailable($"The Lightning wallet answers with the error {Error ?? Unreadable}. Check its connection.");
 
+    /// <summary>Whether the error comes before any try to pay. Wallets give the others after paying, too.</summary>
+    public bool IsRefusedOutright => Error is "INSUFFICIENT_BALANCE" or "QUOTA_EXCEEDED" or "RATE_LIMITED"
+        or "RESTRICTED" or "UNAUTHORIZED" or "NOT_IMPLEMENTED";
+
     public static NwcAnswer Read(string method, string? text)
     {
         var body = ProviderJson.Parse(text ?? "");

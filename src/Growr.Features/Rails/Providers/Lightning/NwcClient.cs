@@ -6,7 +6,7 @@ namespace Growr.Features.Rails.Providers.Lightning;
 
 /// <summary>
 /// Asks one wallet by Nostr Wallet Connect (NIP-47). It keeps a connection to one of the wallet's relays, and changes
-/// to the next when no answer comes. It sends each request once. Thread-safe.
+/// to the next when no answer comes. It repeats no request by itself. Thread-safe.
 /// </summary>
 internal sealed class NwcClient(NwcLink link, OutsideWeb web, TimeProvider clock, TimeSpan within) : IDisposable
 {
@@ -32,16 +32,24 @@ internal sealed class NwcClient(NwcLink link, OutsideWeb web, TimeProvider clock
         return null;
     }
 
-    /// <summary>A request without an answer may still be carried out, even hours later.</summary>
-    public async Task<NwcAnswer> AskAsync(string method, object parameters, CancellationToken stop)
+    public async Task<NwcAnswer> AskAsync(string method, object parameters, CancellationToken stop) =>
+        await SendAsync(method, Sign(method, parameters), stop) ?? NwcAnswer.Silence;
+
+    public NostrEvent Sign(string method, object parameters)
     {
-        if (await RelayAsync().WaitAsync(stop) is not { } relay) return NwcAnswer.Silence;
         var now = clock.GetUtcNow();
         var end = (now + InvoiceChecks.ClockSkewMax).ToUnixTimeSeconds();
-        var request = link.Secret.Sign(
+        return link.Secret.Sign(
             RequestKind, now.ToUnixTimeSeconds(),
             [["p", link.WalletKey], ["encryption", Encryption], ["expiration", $"{end}"]],
             _cipher.Encrypt(JsonSerializer.Serialize(new { method, @params = parameters })));
+    }
+
+    /// <summary>A request without an answer may still be carried out, even hours later.</summary>
+    /// <returns>Null if no relay was reached, so that nothing has left.</returns>
+    public async Task<NwcAnswer?> SendAsync(string method, NostrEvent request, CancellationToken stop)
+    {
+        if (await RelayAsync().WaitAsync(stop) is not { } relay) return null;
         var wanted = new NostrFilter(AnswerKind) { Author = link.WalletKey, RefersTo = [request.Id] };
         if (await relay.AskAsync(request, wanted, within, stop) is { } answer)
             return NwcAnswer.Read(method, _cipher.Decrypt(answer.Content));

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text.Json;
 using Growr.Features.Rails.Watching;
 
@@ -22,6 +23,10 @@ internal sealed record WalletCursor(DateTimeOffset Since, DateTimeOffset? SweptA
     /// <summary>The list that is being read; null when the present is reached.</summary>
     public WalletPass? Pass { get; init; }
 
+    /// <summary>Paid invoices that only a look-up has shown, by their hashes.</summary>
+    public ImmutableSortedDictionary<string, Settlement> LookedUp { get; init; } =
+        ImmutableSortedDictionary<string, Settlement>.Empty;
+
     public static WalletCursor Begin(Watch watch, DateTimeOffset now)
     {
         var last = watch.Cursor is null ? new(watch.Since) : JsonSerializer.Deserialize<WalletCursor>(watch.Cursor)!;
@@ -40,6 +45,15 @@ internal sealed record WalletCursor(DateTimeOffset Since, DateTimeOffset? SweptA
         // A reading that an outage has interrupted does not reach the present.
         : Pass.IsOfAttempts || (Pass.SweepBeganAt ?? SweptAt) + Recent < now ? this with { Pass = SweepAt(now) }
         : this with { Pass = null, SweptAt = Pass.SweepBeganAt ?? SweptAt };
+
+    /// <summary>Adds look-ups, and forgets those that the list names itself or that no sweep reaches again.</summary>
+    public WalletCursor With(IEnumerable<WalletEntry> lookedUp, IEnumerable<string> listed, Watch watch) => this with
+    {
+        LookedUp = LookedUp.RemoveRange(listed)
+            .RemoveRange(LookedUp.Where(one => !watch.Places.ContainsKey(one.Key) && !(one.Value.At >= SweptAt - Stuck))
+                .Select(one => one.Key))
+            .SetItems(lookedUp.Select(one => KeyValuePair.Create(one.Hash, one.Settlement))),
+    };
 
     public bool IsLost(DateTimeOffset? at) => LostFrom - InvoiceChecks.ClockSkewMax <= at && at <= LostUntil;
 

@@ -1,4 +1,7 @@
+using System.Security.Cryptography;
+using System.Text;
 using System.Text.Json;
+using Growr.Actors.Rails;
 using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
 
@@ -7,10 +10,10 @@ namespace Growr.Features.Rails.Providers.Lightning;
 /// <summary>An invoice or a payment as a wallet reports it, and how much of that can be believed.</summary>
 internal sealed class WalletEntry(JsonElement json)
 {
-    /// <summary>Empty if it has none, such as a deposit on the chain.</summary>
+    /// <summary>The wallet's, or else that of the invoice; empty without both, as for a deposit on the chain.</summary>
     public string Hash { get; } = json.TextOf("payment_hash") is { Length: 64 } hex && hex.All(char.IsAsciiHexDigit)
         ? hex.ToLowerInvariant()
-        : "";
+        : Bolt11.Read(json.TextOf("invoice"))?.Hash ?? "";
 
     public bool IsIn => json.TextOf("type") == "incoming";
 
@@ -30,8 +33,15 @@ internal sealed class WalletEntry(JsonElement json)
     public Bolt11? Invoice =>
         field ??= Bolt11.Read(json.TextOf("invoice")) is { } read && read.Hash == Hash ? read : null;
 
-    /// <summary>Recognizes it in a list.</summary>
-    public string Id => $"{IsIn}:{Hash}:{CreatedAt?.ToUnixTimeSeconds()}";
+    /// <summary>Recognizes it in a list. Equal entries without a hash share it, and stored proofs follow from it.
+    /// </summary>
+    public string Id => Hash is ""
+        ? Digest($"{IsIn}:{json.TextOf("payment_hash")}:{ListedAt?.ToUnixTimeSeconds()}:{SatLeaving("amount")}")
+        : $"{IsIn}:{Hash}:{CreatedAt?.ToUnixTimeSeconds()}";
+
+    public DateTimeOffset? ListedAt => CreatedAt ?? SettledAt;
+
+    public Settlement Settlement => new(json.NumberOf("amount"), SettledAt);
 
     /// <summary>Rounded up; null if the wallet does not report it. Some write what leaves with a minus.</summary>
     public long? FeeSat => SatLeaving("fees_paid");
@@ -73,14 +83,26 @@ internal sealed class WalletEntry(JsonElement json)
         };
     }
 
+    /// <summary>An entry without a hash. It matches no invoice and no payout, so it is listed for an admin.</summary>
+    /// <param name="number">Counts the entries with the same <see cref="Id"/>.</param>
+    /// <param name="now">The node's time.</param>
+    public Sighting AsUnrecognized(int number, DateTimeOffset now)
+    {
+        var proof = Digest($"{Id}:{number}");
+        return IsIn
+            ? AsMoneyIn(now) with { Proof = proof, Place = proof }
+            : AsMoneyOut(now) with { Proof = proof, Confirmations = IsSettled ? 1 : 0 };
+    }
+
     /// <summary>What became of the payment with a hash. The wallet knows the preimages of its own invoices.</summary>
     public InvoiceNews AsNewsOf(string hash, DateTimeOffset now) =>
         !IsOut || Hash != hash ? new(InvoiceState.Unknown, Why: NwcAnswer.Unreadable)
         : Proves(hash) ? new(InvoiceState.Paid, FeeSat ?? 0, PaidAt(now))
         : IsFailed ? new(InvoiceState.Failed)
+        : IsSettled ? new(InvoiceState.PaidWithoutProof, Why: InvoiceNews.WrongPreimage)
         // Alby Hub says this both of a payment that has failed and of one on its way.
-        : State is "expired" or null && !IsSettled ? new(InvoiceState.Unknown)
-        : new(InvoiceState.Pending, Why: IsSettled ? WrongPreimage : null);
+        : State is "expired" or null ? new(InvoiceState.Unknown)
+        : new(InvoiceState.Pending);
 
     private string? State => json.TextOf("state")?.ToLowerInvariant();
 
@@ -89,5 +111,9 @@ internal sealed class WalletEntry(JsonElement json)
     private long? SatLeaving(string name) =>
         LightningJson.NumberIn(json.TextOf(name)?.TrimStart('-')) is { } msat ? Bolt11.SatRoundingUp(msat) : null;
 
-    public const string WrongPreimage = "WRONG_PREIMAGE";
+    private static string Digest(string text) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 }
+
+/// <summary>The amount and the second by which an entry without a hash is matched with a paid invoice.</summary>
+internal sealed record Settlement(long? Msat, DateTimeOffset? At);

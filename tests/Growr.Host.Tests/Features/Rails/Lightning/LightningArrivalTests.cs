@@ -76,6 +76,19 @@ public sealed class LightningArrivalTests(LightningHouse house) : LightningTests
         Assert.Equal(0, await Ours.RepaidAsync(loan));
     }
 
+    [Theory, InlineData("coinos", ArrivalDoubt.UnsurePayment), InlineData("primal", ArrivalDoubt.UnknownPlace)]
+    public async Task Money_without_a_hash_is_listed_once_and_an_admin_books_it(string profile, ArrivalDoubt doubt)
+    {
+        var (loan, _) = await Office.LoanAsync();
+        await Sim.ModeAsync(new { profile });
+        await Sim.SettleAsync(await Ours.InvoiceAsync(loan, 5000));
+        var came = Assert.Single(await Office.PaymentsAsync());
+        Assert.Equal(doubt, came.Doubt);
+        await Office.DoAsync(new AssignArrival(came.Key, loan));
+        Assert.Equal(5000, await Ours.RepaidAsync(loan, minutes: 11));
+        Assert.Single(await Office.PaymentsAsync());
+    }
+
     [Fact]
     public async Task Two_loans_never_get_the_same_hash()
     {

@@ -6,6 +6,8 @@ using Growr.Features.Rails;
 using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
 using Growr.Host.Tests.Features.Rails.Spending;
+using Growr.Host.Tests.Features.Rails.Watching;
+using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Features.Rails.Lightning;
 
@@ -24,8 +26,9 @@ public sealed class LightningPayoutTests(LightningHouse house) : LightningTests(
 
         await ours.Sim.ModeAsync(new { pay = "pending" });
         var wallet = await wallets.CurrentAsync(ours.Office.Tenant, wallets.Named(LightningOffice.Provider)!);
-        await ((IPayingByInvoice)wallets.Open(wallet!))
-            .PayAsync(await ours.Sim.PayeeInvoiceAsync(new { amount = 60_000_000 }), 10, default);
+        var hot = (IPayingByInvoice)wallets.Open(wallet!);
+        var invoice = await ours.Sim.PayeeInvoiceAsync(new { amount = 60_000_000 });
+        await hot.PayAsync(invoice, hot.RequestFor(invoice, 10), default);
         await ours.PassAsync(12);
         await RefusedAsync("money has left", () => ours.SendAsync(key));
 
@@ -60,6 +63,74 @@ public sealed class LightningPayoutTests(LightningHouse house) : LightningTests(
     {
         var key = await SendAsync(WalletBench.Json(mode));
         await AssertPaidOnceAsync(await Ours.PayoutAsync(key, minutes: 1));
+    }
+
+    [Theory, InlineData("primal"), InlineData("coinos")]
+    public async Task A_success_without_a_proof_is_not_sent_again_and_admins_settle_it_at_once(string profile)
+    {
+        var key = await SendAsync(new { profile });
+        var sent = await Ours.PayoutAsync(key, minutes: 1);
+        Assert.Single(await Sim.PayRequestIdsAsync());
+        Assert.Equal(PayoutDoubt.PaidWithoutProof, sent.Doubt);
+
+        var settle = new SettlePayout(key, sent.Proof ?? Assert.Single(await Office.UnknownAsync()));
+        await Office.DoAsync(settle);
+        await Office.DoAsync(settle, Office.Lender.SecondAdmin);
+        await AssertPaidOnceAsync(await Ours.PayoutAsync(key, minutes: 11));
+        Assert.Equal(LoanStatus.Disbursed, (await Office.Lender.LoanAsync(sent.LoanKey)).Status);
+        Assert.Empty(await Office.UnknownAsync());
+    }
+
+    [Fact]
+    public async Task A_success_that_an_older_release_noted_only_in_the_row_goes_to_the_admins()
+    {
+        var key = await SendAsync(new { profile = "primal", payError = "INTERNAL" });
+        var rows = Office.Gate.Get<SpendingStore>();
+        await rows.NoteWhyAsync((await rows.FindAsync(Office.Tenant, key))!.Row, "WRONG_PREIMAGE");
+        Assert.Equal(PayoutDoubt.PaidWithoutProof, (await Ours.PayoutAsync(key, minutes: 1)).Doubt);
+        Assert.Single(await Sim.PayRequestIdsAsync());
+    }
+
+    [Fact]
+    public async Task A_restarted_node_repeats_the_stored_request_until_it_has_an_answer()
+    {
+        using var folder = new TestFolder();
+        var (sim, settings) = (await Peer.WalletAsync(), LightningHouse.WithLightning(KilledTests.SettingsIn(folder)));
+        await sim.ModeAsync(WalletBench.Json("{'profile':'primal','mute':['pay_invoice'],'hangsUp':true}"));
+        var (office, key) = await KilledTests.WithAsync(settings, async api =>
+        {
+            var founded = await WalletOffice.FoundAsync(api.Gate);
+            await founded.ConnectAsync(sim);
+            var payment = await founded.WaitingAsync(PaymentRail.Lightning, sim.PayeeAddress);
+            await founded.DoAsync(new SendPayout(payment.Key), founded.Lender.SecondAdmin);
+            await api.Gate.Get<PayoutJob>().RunNowAsync(founded.Tenant);
+            return (founded, payment.Key);
+        });
+        await sim.ModeAsync(new { profile = "primal" });
+
+        Assert.Equal(PayoutDoubt.PaidWithoutProof, await RestartAsync());
+        var ids = await sim.PayRequestIdsAsync();
+        Assert.Equal(PayoutDoubt.PaidWithoutProof, await RestartAsync());
+        Assert.Equal(ids, await sim.PayRequestIdsAsync());
+        Assert.Equal((1, 1), (ids.Distinct().Count(), (await sim.PaidAsync()).Count));
+
+        Task<PayoutDoubt?> RestartAsync() => KilledTests.WithAsync(settings, async api =>
+        {
+            await api.Gate.Get<PayoutJob>().RunNowAsync(office.Tenant);
+            return (await office.On(api.Gate).AskAsync(new FindPayout(key)))!.Doubt;
+        });
+    }
+
+    [Fact]
+    public async Task After_silence_only_the_same_request_follows_even_if_the_wallet_refuses_the_repeat()
+    {
+        await SendAsync(WalletBench.Json("{'profile':'primal','mute':['pay_invoice'],'hangsUp':true}"));
+        await Sim.ModeAsync(new { profile = "primal", errors = new { pay_invoice = "QUOTA_EXCEEDED" } });
+        await Ours.PassAsync(1);
+        await Sim.ModeAsync(new { profile = "primal" });
+        await Ours.PassAsync(1);
+        var ids = await Sim.PayRequestIdsAsync();
+        Assert.Equal((2, 1, 1), (ids.Count, ids.Distinct().Count(), (await Sim.PaidAsync()).Count));
     }
 
     [Fact]

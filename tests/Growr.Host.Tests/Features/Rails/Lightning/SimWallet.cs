@@ -44,6 +44,10 @@ internal sealed class SimWallet(WalletPeer peer, JsonElement made)
     public async Task<List<JsonElement>> RequestsAsync(string method) => [.. (await ListAsync("requests"))
         .Where(one => one.GetProperty("method").ValueEquals(method)).Select(one => one.GetProperty("params"))];
 
+    /// <summary>The event ID of each request to pay, including repeats.</summary>
+    public async Task<List<string>> PayRequestIdsAsync() => [.. (await ListAsync("requests"))
+        .Where(one => one.GetProperty("method").ValueEquals("pay_invoice")).Select(one => $"{one.GetProperty("id")}")];
+
     /// <summary>The invoices that the payee's address has given.</summary>
     public async Task<List<string>> FetchedAsync() => [.. (await ListAsync("fetched")).Select(one => $"{one}")];
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Growr.Features.Rails.Providers.Lightning;
+using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
 using Growr.Host.Demo;
 using Growr.Node.Outbound;
@@ -56,6 +57,9 @@ public abstract class WalletBench(SharedWallets wallets) : IAsyncLifetime, IClas
         Places[place.Place] = default;
         return place;
     }
+
+    internal Task<InvoiceNews> PayAsync(string invoice) =>
+        Wallet.PayAsync(invoice, Wallet.RequestFor(invoice, feeSatMax: 50), default);
 
     /// <summary>Reads up to the present, or only the first portion.</summary>
     internal async Task<List<Sighting>> PollAsync(DateTimeOffset? restoredFrom = null, bool isCut = false)

@@ -1,4 +1,4 @@
-using Growr.Features.Rails.Spending;
+using Growr.Actors.Rails;
 using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Features.Rails.Lightning;
@@ -68,11 +68,13 @@ public sealed class WalletPayingTests(SharedWallets wallets) : WalletBench(walle
     }
 
     [Theory]
-    [InlineData("{'feeMsat':50001}", "Unknown 0 FEE_LIMIT_EXCEEDED")]
+    [InlineData("{'feeMsat':50001}", "Error 0 FEE_LIMIT_EXCEEDED")]
     [InlineData("{'feeMsat':50001,'ignoresMaxFee':true}", "Paid 51 ")]
     [InlineData("{'feeMsat':4000,'feeOnlyInLookup':true}", "Paid 4 ")]
-    [InlineData("{'pay':'false-preimage'}", "Unknown 0 WRONG_PREIMAGE")]
-    [InlineData("{'pay':'failed','payError':'No route to Halima'}", "Unknown 0 UNREADABLE")]
+    [InlineData("{'pay':'false-preimage'}", "PaidWithoutProof 0 WRONG_PREIMAGE")]
+    [InlineData("{'pay':'failed','payError':'No route to Halima'}", "Error 0 UNREADABLE")]
+    [InlineData("{'errors':{'pay_invoice':'INSUFFICIENT_BALANCE'}}", "Refused 0 INSUFFICIENT_BALANCE")]
+    [InlineData("{'mute':['pay_invoice'],'hangsUp':true}", "Unknown 0 NO_ANSWER")]
     public async Task A_payment_has_a_fee_limit_and_counts_by_its_preimage(string mode, string expected)
     {
         await PollAsync();
@@ -88,7 +90,7 @@ public sealed class WalletPayingTests(SharedWallets wallets) : WalletBench(walle
         var invoice = await PrepareAsync();
         await PayAsync(invoice);
         await Sim.ChangeAsync(invoice, new { preimage = new string('0', 64) });
-        Assert.Equal(InvoiceState.Pending, (await Wallet.LookUpAsync(invoice, default)).State);
+        Assert.Equal(InvoiceState.PaidWithoutProof, (await Wallet.LookUpAsync(invoice, default)).State);
         Assert.Equal(0, Assert.Single(await PollAsync()).Confirmations);
     }
 
@@ -103,8 +105,6 @@ public sealed class WalletPayingTests(SharedWallets wallets) : WalletBench(walle
 
     private async Task<string> PrepareAsync(string? target = null) =>
         (await Wallet.PrepareAsync(new(Wallet.TargetOf(target ?? Sim.PayeeAddress)!, 5000), default)).OrThrow().Text;
-
-    private Task<InvoiceNews> PayAsync(string invoice) => Wallet.PayAsync(invoice, 50, default);
 
     private async Task RefusedAsync(string words) => Assert.Contains(
         words, (await Assert.ThrowsAsync<RefusedError>(() => PrepareAsync())).Message, StringComparison.Ordinal);

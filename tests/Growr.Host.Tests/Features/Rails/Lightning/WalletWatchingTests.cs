@@ -89,6 +89,61 @@ public sealed class WalletWatchingTests(SharedWallets wallets) : WalletBench(wal
         Assert.Single(await PollAsync());
     }
 
+    [Theory]
+    [InlineData("{'listed':{'payment_hash':'7'},'errors':{'lookup_invoice':'RESTRICTED'}}")]
+    [InlineData("{'listed':{'payment_hash':null,'invoice':null}}")]
+    [InlineData("{'listed':{'type':null}}")]
+    [InlineData("{'listsNothing':true}")]
+    public async Task A_paid_invoice_is_found_by_its_text_or_a_look_up_and_under_no_other_name(string mode)
+    {
+        await Sim.ModeAsync(Json(mode));
+        var hash = await Sim.SettleAsync((await InvoiceAsync()).Invoice!);
+        var news = await PollAsync();
+        Clock.Advance(TimeSpan.FromMinutes(10));
+        news.AddRange(await PollAsync());
+        Assert.Equal([(hash, "5000", false)], news.Select(one => (one.Proof, one.Units, one.IsUnsure)).Distinct());
+    }
+
+    [Theory, InlineData("primal", "incoming"), InlineData("primal", "outgoing"), InlineData("coinos", "outgoing")]
+    public async Task Equal_entries_without_hash_and_invoice_each_keep_one_name(string profile, string type)
+    {
+        await PollAsync();
+        await Sim.OthersAsync(5, type);
+        await Sim.ModeAsync(new { profile, pageMax = 3 });
+        var first = await PollAsync();
+        Assert.Equal(5, first.Count(one => one.Units == "21" && one.IsOut == (type == "outgoing")));
+        await Sim.ModeAsync(new { profile });
+        Clock.Advance(TimeSpan.FromMinutes(10));
+        Assert.Equal(first.Select(one => one.Proof).Order(), (await PollAsync()).Select(one => one.Proof).Order());
+    }
+
+    [Fact]
+    public async Task A_payment_without_a_preimage_is_gone_when_the_wallet_deletes_it_and_not_when_it_is_old()
+    {
+        await Sim.ModeAsync(new { profile = "coinos" });
+        await PollAsync();
+        await PayAsync(await Sim.PayeeInvoiceAsync(new { amount = 5_000_000 }));
+        Clock.Advance(TimeSpan.FromHours(3));
+        var seen = Assert.Single(await PollAsync());
+        Assert.Empty(await PollAsync());
+        await Sim.ModeAsync(new { listsNothing = true });
+        Clock.Advance(TimeSpan.FromMinutes(10));
+        Assert.Equal(seen with { IsGone = true }, Assert.Single(await PollAsync()));
+    }
+
+    [Fact]
+    public async Task Open_invoices_are_looked_up_in_turns_of_ten_a_minute()
+    {
+        foreach (var number in Enumerable.Range(0, 12))
+            Places[$"{number:x64}"] = default;
+        await PollAsync();
+        await PollAsync();
+        Assert.Equal(10, (await Sim.RequestsAsync("lookup_invoice")).Count);
+        Clock.Advance(TimeSpan.FromMinutes(1));
+        await PollAsync();
+        Assert.Equal(12, (await Sim.RequestsAsync("lookup_invoice")).DistinctBy(one => $"{one}").Count());
+    }
+
     [Fact]
     public async Task Only_a_sweep_repeats_what_was_reported()
     {
@@ -111,7 +166,7 @@ public sealed class WalletWatchingTests(SharedWallets wallets) : WalletBench(wal
     [Fact]
     public async Task An_invoice_paid_from_the_same_wallet_is_marked_as_our_own_money()
     {
-        await Wallet.PayAsync((await InvoiceAsync()).Invoice!, 10, default);
+        await PayAsync((await InvoiceAsync()).Invoice!);
         Assert.True(Assert.Single(await PollAsync(), one => !one.IsOut).IsOwn);
     }
 
@@ -125,7 +180,7 @@ public sealed class WalletWatchingTests(SharedWallets wallets) : WalletBench(wal
         foreach (var pay in (string[])["pending", "failed"])
         {
             await Sim.ModeAsync(new { pay });
-            await Wallet.PayAsync(await Sim.PayeeInvoiceAsync(new { amount = 7001 }), 10, default);
+            await PayAsync(await Sim.PayeeInvoiceAsync(new { amount = 7001 }));
         }
         Places.Clear();
         Assert.Equal(

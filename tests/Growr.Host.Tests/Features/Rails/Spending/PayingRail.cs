@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using Growr.Actors.Common;
+using Growr.Actors.Rails;
 using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
 using Growr.Host.Tests.Features.Rails.Watching;
@@ -117,7 +118,9 @@ internal sealed class PayingRail(string name, PaymentRail rail) : MemoryRail(nam
         public Task<Answer<Prepared>> PrepareAsync(SpendWish wish, CancellationToken stop) =>
             PreparedAsync(new(Outside.Hash ?? NewHash(), "", "BTC", $"{wish.Sat}", 1, IsOut: true));
 
-        public Task<InvoiceNews> PayAsync(string invoice, long feeSatMax, CancellationToken stop)
+        public string RequestFor(string invoice, long feeSatMax) => NewHash();
+
+        public Task<InvoiceNews> PayAsync(string invoice, string request, CancellationToken stop)
         {
             Outside.Sent.Enqueue(SightingOf(invoice));
             return LookUpAsync(invoice, stop);

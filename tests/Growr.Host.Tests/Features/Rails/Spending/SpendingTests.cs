@@ -2,6 +2,7 @@ using System.Diagnostics.Metrics;
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Lending;
+using Growr.Actors.Rails;
 using Growr.Features.Accounting;
 using Growr.Features.Funding;
 using Growr.Features.Payments;
