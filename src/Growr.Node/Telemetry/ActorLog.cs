@@ -19,6 +19,9 @@ internal sealed class ActorLog : LoggerFactoryLogger
         var isOurs = OwnLoggers.IsOurs(log.LogClass.Namespace);
         if (IsReportedElsewhere(log) || (log is not Error && (!isOurs || IsStopping)))
             return;
+        // Akka's own actors fail when the cluster ends before they have started, as after a refused start.
+        if (!isOurs && IsStopping && log.Cause is { } fault && !IsFromOurCode(fault))
+            return;
         // Akka copies the message of an exception into its own text.
         var text = !isOurs && log.Cause is { } cause
             ? $"{log.LogSource} failed {FaultName.PlaceOf(cause)}".TrimEnd()
@@ -29,6 +32,8 @@ internal sealed class ActorLog : LoggerFactoryLogger
 
     // While the node stops, unanswered steps are normal. They go on after the next start.
     private static bool IsStopping => CoordinatedShutdown.Get(Context.System).ShutdownReason is not null;
+
+    private static bool IsFromOurCode(Exception fault) => $"{fault}".Contains(" at Growr.", StringComparison.Ordinal);
 
     // The swarm reports faults of the DHT as news, and MemberWatch reports once that a member is gone.
     private static bool IsReportedElsewhere(LogEvent log) =>

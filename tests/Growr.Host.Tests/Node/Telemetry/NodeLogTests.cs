@@ -1,3 +1,4 @@
+using Akka;
 using Akka.Actor;
 using Akka.Event;
 using Growr.Actors.Common;
@@ -60,6 +61,24 @@ public sealed class NodeLogTests
         Assert.Equal("growr: Another step waits.", Lines[11]);
         Assert.Matches(@"failing failed at .*\(FormatException\)$", Assert.Single(Lines[12..]));
         Assert.DoesNotContain(Phone, string.Concat(Lines), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_stopping_node_prints_the_faults_of_our_actors_but_not_those_of_Akka()
+    {
+        using var folder = new TestFolder();
+        await using (var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Log = Log }))
+        {
+            var failed = new TaskCompletionSource<Done>(TaskCreationOptions.RunContinuationsAsynchronously);
+            var shutdown = CoordinatedShutdown.Get(node.Actors);
+            shutdown.AddTask(CoordinatedShutdown.PhaseBeforeServiceUnbind, "fail", () => failed.Task);
+            _ = shutdown.Run(CoordinatedShutdown.UnknownReason.Instance);
+            node.Actors.Log.Error(new ArgumentException("The cluster has ended."), "Akka fails.");
+            node.Actors.ActorOf(Props.Create<Failing>(), "failing").Tell(Phone, ActorRefs.NoSender);
+            await Wait.UntilAsync(() => Lines is not []);
+            failed.SetResult(Done.Instance);
+        }
+        Assert.Contains("/user/failing", Assert.Single(Lines), StringComparison.Ordinal);
     }
 
     private sealed class Failing : UntypedActor
