@@ -10,7 +10,7 @@ namespace Growr.Features.Accounts;
 internal sealed class AccountsFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<SecretHasher>().Service<AttemptLimits>().Service<DoneCommands>()
+        .Settings(new HashCost()).Service<SecretHasher>().Service<AttemptLimits>().Service<DoneCommands>()
         .Service<UserAccounts>(on => [CodesOf(on, Invitation), (TenantId id) => on.IsSuspended(id)])
         .Service<Members>().Service<AdminAccounts>().Service<Profiles>()
         .Service<Invitations>(on => [CodesOf(on, Invitation)])

@@ -1,3 +1,4 @@
+using Growr.Features.Accounts;
 using Growr.Host.Run;
 using Growr.Node.Hosting;
 using Growr.Node.Running;
@@ -7,9 +8,12 @@ namespace Growr.Host.Tests.Support;
 /// <summary>Starts a node. That costs as much as ten tests on a shared one, so the run counts them.</summary>
 internal static class OwnNode
 {
+    /// <summary>At its real cost, hashing passwords takes a tenth of the tests' processor time.</summary>
+    public static readonly HashCost CheapHashes = new(MemoryKiB: 8, Passes: 1);
+
     public static Task<GrowrNode> StartAsync(NodeSettings settings, NodeFeatures? features = null)
     {
         TestRun.CountNode();
-        return GrowrNode.StartAsync(settings, features ?? Composition.Features);
+        return GrowrNode.StartAsync(settings.With(CheapHashes), features ?? Composition.Features);
     }
 }

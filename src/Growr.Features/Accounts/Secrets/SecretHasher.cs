@@ -8,7 +8,7 @@ namespace Growr.Features.Accounts;
 /// Argon2id over peppered PINs and passwords, off the threads that serve requests and a few at a time: each takes 19 MiB for some tens of
 /// milliseconds. Whoever has no secret yet, or does not exist, costs the same.
 /// </summary>
-internal sealed class SecretHasher(AccountKeys keys) : IDisposable
+internal sealed class SecretHasher(AccountKeys keys, HashCost cost) : IDisposable
 {
     private readonly SemaphoreSlim _turns = new(Environment.ProcessorCount);
     private long _derived;
@@ -20,8 +20,9 @@ internal sealed class SecretHasher(AccountKeys keys) : IDisposable
     public async Task<string> HashAsync(string user, string secret)
     {
         var salt = RandomNumberGenerator.GetBytes(SaltBytes);
-        var hash = await DeriveAsync(user, TypedText.Composed(secret), salt, MemoryKiB, Passes);
-        return string.Create(CultureInfo.InvariantCulture, $"{Name}${MemoryKiB}${Passes}${Convert.ToBase64String(salt)}${Convert.ToBase64String(hash)}");
+        var hash = await DeriveAsync(user, TypedText.Composed(secret), salt, cost.MemoryKiB, cost.Passes);
+        return string.Create(CultureInfo.InvariantCulture,
+            $"{Name}${cost.MemoryKiB}${cost.Passes}${Convert.ToBase64String(salt)}${Convert.ToBase64String(hash)}");
     }
 
     /// <param name="user">Whose it is; any text when there is no such user.</param>
@@ -39,7 +40,7 @@ internal sealed class SecretHasher(AccountKeys keys) : IDisposable
     {
         if (stored?.Split('$') is not [Name, var memory, var passes, var salt, var hash])
         {
-            await DeriveAsync(user, secret, new byte[SaltBytes], MemoryKiB, Passes);
+            await DeriveAsync(user, secret, new byte[SaltBytes], cost.MemoryKiB, cost.Passes);
             return false;
         }
         var derived = await DeriveAsync(user, secret, Convert.FromBase64String(salt), Number(memory), Number(passes));
@@ -63,8 +64,9 @@ internal sealed class SecretHasher(AccountKeys keys) : IDisposable
     private static int Number(string text) => int.Parse(text, NumberStyles.None, CultureInfo.InvariantCulture);
 
     private const string Name = "argon2id";
-    private const int MemoryKiB = 19 * 1024;
-    private const int Passes = 2;
     private const int SaltBytes = 16;
     private const int HashBytes = 32;
 }
+
+/// <summary>What a new hash costs. No option changes it; only tests lower it.</summary>
+internal sealed record HashCost(int MemoryKiB = 19 * 1024, int Passes = 2);

@@ -45,7 +45,7 @@ public sealed class EqualWorkTests : IAsyncLifetime
         _keys = KeyStore.Open(_folder.Path, mayCreate: true);
         var (keys, clock, codes) = (_accountKeys = new AccountKeys(_keys, new KeyRing(_keys, Path.Combine(_folder.Path, "keyring.json"))), TimeProvider.System, _codes = new OneTimeCodes(new TenantKeys(_keys), "invitation"));
         var (doors, commands) = (new AttemptLimits(_store, clock), new DoneCommands(keys, clock));
-        _hasher = new SecretHasher(keys);
+        _hasher = new SecretHasher(keys, new());
         _users = new UserAccounts(
             _store, keys, _hasher, doors, codes, commands, _ => false, clock, Composition.Features);
         var outbox = new Outbox(_store, _users, codes, new(Gauges.Unread),

@@ -29,7 +29,8 @@ internal sealed class PostedWorld : IAsyncDisposable
         (_folder, Store, _keys) = (folder, store, keyStore ?? KeyStore.Open(folder.Path, mayCreate: true));
         Persons = persons ?? new PersonKeyFiles(_keys, CustodyFolder);
         var keys = Keys = new AccountKeys(_keys, Persons.Ring);
-        (_hasher, _codes) = (new SecretHasher(keys), new OneTimeCodes(new TenantKeys(_keys), "invitation"));
+        (_hasher, _codes) =
+            (new SecretHasher(keys, new()), new OneTimeCodes(new TenantKeys(_keys), "invitation"));
         var doors = new AttemptLimits(store, Clock);
         var commands = new DoneCommands(keys, Clock);
         Users = new UserAccounts(
