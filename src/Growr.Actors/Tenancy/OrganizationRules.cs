@@ -101,5 +101,9 @@ public static class OrganizationRules
         [.. Layouts(organization).Where(one => one.Name != name)];
 
     private static string DigestOf(OrganizationChange change) =>
-        Convert.ToHexStringLower(SHA256.HashData([.. System.Text.Encoding.UTF8.GetBytes(change.GetType().Name), .. JsonSerializer.SerializeToUtf8Bytes(change, change.GetType(), WireTypes.JsonOptions())]));
+        Convert.ToHexStringLower(SHA256.HashData(
+            [.. System.Text.Encoding.UTF8.GetBytes(change.GetType().Name),
+                .. JsonSerializer.SerializeToUtf8Bytes(change, change.GetType(), Wire)]));
+
+    private static readonly JsonSerializerOptions Wire = WireTypes.JsonOptions();
 }
