@@ -4,7 +4,7 @@ using Growr.Features.Rails.Watching;
 namespace Growr.Features.Rails.Spending;
 
 /// <summary>Stores the money that a watcher has seen leaving, before its cursor moves.</summary>
-internal sealed class SpendListener(Wallets wallets, SpendingStore rows, SpendingHolds holds, PayoutJob worker)
+internal sealed class SpendListener(Wallets wallets, SpendingStore rows, SpendingHolds holds, PayoutJob job)
     : ISightingListener
 {
     public async Task HearAsync(Wallet wallet, Sighted sighted, CancellationToken stop)
@@ -15,10 +15,10 @@ internal sealed class SpendListener(Wallets wallets, SpendingStore rows, Spendin
         if (sighted.News.Where(seen => seen.IsOut).Concat(fees).ToList() is [_, ..] spends)
         {
             await rows.NoteAsync(rail, spends);
-            worker.Wake(rail);
+            job.Wake(rail);
         }
         if (sighted is { HasMore: false, HasUnreadSpends: false } && await holds.NoteReadAsync(wallet, sighted))
-            worker.Wake(rail);
+            job.Wake(rail);
     }
 
     public async Task HearOfReversalAsync(TenantId tenant, string reference)
@@ -27,6 +27,6 @@ internal sealed class SpendListener(Wallets wallets, SpendingStore rows, Spendin
             return;
         foreach (var provider in await rows.ReopenAsync(tenant, hash))
             if (wallets.Named(provider) is { } kind)
-                worker.Wake(new SpendingRail(tenant, kind));
+                job.Wake(new SpendingRail(tenant, kind));
     }
 }

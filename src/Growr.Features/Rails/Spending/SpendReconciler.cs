@@ -131,7 +131,9 @@ internal sealed class SpendReconciler(
         {
             var row = (await db.Spends.FindAsync(spend.TenantId, spend.Provider, spend.Proof))!;
             (row.State, row.PayoutKey, row.Fee, row.ChangedAt) = (spend.State, spend.PayoutKey, spend.Fee, node.Now);
-            row.IsNew &= row.Version++ != spend.Version;
+            // A spend that changed during the comparison must be compared again.
+            if (row.Version == spend.Version) row.IsNew = false;
+            row.Version++;
         }
         foreach (var payout in over)
         {

@@ -9,7 +9,7 @@ namespace Growr.Features.Rails.Watching;
 
 /// <summary>Books what wallets have seen. It speaks to no rail, so a silent rail delays no booking.</summary>
 internal sealed class SightingQueue(
-    GrowrNode node, Wallets wallets, AccountsStore store, SightingErrands errands,
+    GrowrNode node, Wallets wallets, AccountsStore store, SightingProcessor errands,
     IEnumerable<ISightingListener> listeners, ILogger<SightingQueue> log)
     : DueQueue<TenantId, SightingRow>("wallet-bookings", AtOnceMax, store, node.Settings.Clock)
 {

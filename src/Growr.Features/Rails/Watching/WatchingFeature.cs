@@ -10,7 +10,7 @@ namespace Growr.Features.Rails.Watching;
 
 /// <summary>
 /// Money that comes in on watched rails. <see cref="PayPlaces"/> gives addresses and invoices, a
-/// <see cref="WatchLine"/> stores what is seen there, and <see cref="SightingErrands"/> has it booked.
+/// <see cref="WatchLine"/> stores what is seen there, and <see cref="SightingProcessor"/> has it booked.
 /// </summary>
 internal sealed class WatchingFeature : IFeature
 {
@@ -19,7 +19,7 @@ internal sealed class WatchingFeature : IFeature
         .Settings(new Explorers([]))
         .Service<Wallets>().Service<WalletProposals>().Service<WalletStates>()
         .Service<PayPlaces>().Service<WalletAddresses>().Service<IWatchedSources, WatchedSources>()
-        .Service<SightingErrands>().Service<Bookings>()
+        .Service<SightingProcessor>().Service<Bookings>()
         .Service<QuotedValues>()
         .Service<WatchedMoney>().Service<IEntryGuard, SightingGuard>()
         .Job<WalletWatcher>().Job<WalletPolls>().Job<SightingQueue>().Job<WalletMetrics>()

@@ -3,7 +3,7 @@ using Growr.Node.Hosting;
 
 namespace Growr.Features.Rails.Providers.Lightning;
 
-/// <summary>Invoices and payouts on Lightning. It has no table or worker of its own.</summary>
+/// <summary>Invoices and payouts on Lightning. It has no table or job of its own.</summary>
 internal sealed class LightningFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node.Settings(new LightningSettings()).WatchedRail<LightningRail>();

@@ -8,7 +8,7 @@ namespace Growr.Features.Rails.Watching;
 /// Brings an arrival in line with its last sighting, and does what no process step can: receipts, intents and
 /// listeners. Every part can be repeated, so a crash between any two loses nothing.
 /// </summary>
-internal sealed class SightingErrands(
+internal sealed class SightingProcessor(
     GrowrNode node, Wallets wallets, PayPlaces places, Bookings bookings, RailReports reports,
     IEnumerable<ICapitalListener> listeners)
 {
