@@ -9,7 +9,7 @@ namespace Growr.Features.Rails.Watching;
 
 /// <summary>Books what wallets have seen. It speaks to no rail, so a silent rail delays no booking.</summary>
 internal sealed class SightingQueue(
-    GrowrNode node, Wallets wallets, AccountsStore store, SightingProcessor errands,
+    GrowrNode node, Wallets wallets, AccountsStore store, SightingProcessor processor,
     IEnumerable<ISightingListener> listeners, ILogger<SightingQueue> log)
     : DueQueue<TenantId, SightingRow>("wallet-bookings", AtOnceMax, store, node.Settings.Clock)
 {
@@ -57,7 +57,7 @@ internal sealed class SightingQueue(
         var (arrival, purpose) = ((ArrivalView?)null, (PlacePurpose?)null);
         try
         {
-            (arrival, purpose) = await errands.RunAsync(read, stop);
+            (arrival, purpose) = await processor.RunAsync(read, stop);
         }
         // It is shown as delayed, and holds up no other.
         catch (Exception fault) when (!stop.IsCancellationRequested)
