@@ -9,7 +9,7 @@ internal sealed class WalletPolls(
     GrowrNode node, Wallets wallets, WalletAddresses addresses, AccountsStore store, SightingQueue bookings,
     IEnumerable<ISightingListener> listeners, ILogger<WalletPolls> log) : Job<PollKey>("wallet-polls")
 {
-    private readonly ConcurrentDictionary<PollKey, WatchLine> _lines = [];
+    private readonly ConcurrentDictionary<PollKey, WalletPoller> _pollers = [];
 
     public override bool IsOn => wallets.Offered is not [];
 
@@ -18,14 +18,14 @@ internal sealed class WalletPolls(
         if (await store.DoAsync(db => db.Wallets.FindAsync(key.Tenant.Value, key.Provider, key.Number).AsTask())
             is not { IsPaused: false } row)
             return Next.Done;
-        var (wait, hasNews) = await _lines.GetOrAdd(key, _ => new(node, wallets, addresses, store, listeners, log))
+        var (wait, hasNews) = await _pollers.GetOrAdd(key, _ => new(node, wallets, addresses, store, listeners, log))
             .PollAsync(row, stop);
         if (hasNews)
             bookings.Wake(key.Tenant);
         return Next.After(wait);
     }
 
-    protected override void Forget(PollKey key) => _lines.TryRemove(key, out _);
+    protected override void Forget(PollKey key) => _pollers.TryRemove(key, out _);
 }
 
 /// <summary>One wallet, or with the number 0 a whole chain.</summary>

@@ -10,7 +10,7 @@ namespace Growr.Features.Rails.Watching;
 
 /// <summary>
 /// Money that comes in on watched rails. <see cref="PayPlaces"/> gives addresses and invoices, a
-/// <see cref="WatchLine"/> stores what is seen there, and <see cref="SightingProcessor"/> has it booked.
+/// <see cref="WalletPoller"/> stores what is seen there, and <see cref="SightingProcessor"/> has it booked.
 /// </summary>
 internal sealed class WatchingFeature : IFeature
 {

@@ -41,7 +41,7 @@ public sealed class PostgresWalletTests(PostgresServer server, ITestOutputHelper
             watch.Cursor == stale.Cursor ? Task.CompletedTask : throw new RailTroubleException("Away.");
         await office.PollAsync();
         chain.Tell(paid with { Confirmations = 0 });
-        await ActivatorUtilities.CreateInstance<WatchLine>(office.Gate.Get<IServiceProvider>())
+        await ActivatorUtilities.CreateInstance<WalletPoller>(office.Gate.Get<IServiceProvider>())
             .PollAsync(stale, default);
 
         Assert.True(Assert.Single(await office.PaymentsAsync()).IsCounted);

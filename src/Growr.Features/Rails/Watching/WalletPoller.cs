@@ -6,9 +6,9 @@ namespace Growr.Features.Rails.Watching;
 
 /// <summary>
 /// Reads one chain or one wallet for one organization, one poll at a time. It keeps the places in memory, and loads
-/// only those that are new. Of two lines during a take-over, only the one whose cursor still holds stores anything.
+/// only those that are new. Of two pollers during a take-over, only the one whose cursor still holds stores anything.
 /// </summary>
-internal sealed class WatchLine(
+internal sealed class WalletPoller(
     GrowrNode node, Wallets wallets, WalletAddresses addresses, AccountsStore store,
     IEnumerable<ISightingListener> listeners, ILogger<WalletPolls> log)
 {

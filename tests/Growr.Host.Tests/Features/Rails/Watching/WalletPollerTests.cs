@@ -12,7 +12,7 @@ using static Growr.Host.Tests.Features.Rails.Watching.MemoryRail;
 namespace Growr.Host.Tests.Features.Rails.Watching;
 
 [Slow, Collection(nameof(WalletHouse))]
-public sealed class WatchLineTests(WalletHouse house) : WatchedTests(house)
+public sealed class WalletPollerTests(WalletHouse house) : WatchedTests(house)
 {
     [Fact]
     public async Task A_silent_rail_delays_no_other_and_loses_no_invoice_however_long_it_is_away()
