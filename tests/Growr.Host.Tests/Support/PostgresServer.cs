@@ -16,7 +16,6 @@ public sealed class PostgresServer : IAsyncDisposable
     private Process? _shell;
     private int _port;
     private int _databases;
-    private int _copies;
 
     /// <summary>Whether what it answered outlives the power; tests do not wait for that.</summary>
     public bool IsDurable { get; init; }
@@ -40,27 +39,6 @@ public sealed class PostgresServer : IAsyncDisposable
             return To(name);
         }
         finally { _turn.Release(); }
-    }
-
-    /// <summary>A new database with what another one has now. Connections to that one are cut.</summary>
-    public async Task<string> CopyAsync(string database)
-    {
-        var from = new NpgsqlConnectionStringBuilder(database).Database;
-        var to = $"copy{Interlocked.Increment(ref _copies)}";
-        await using var connection = new NpgsqlConnection(To("postgres"));
-        await connection.OpenAsync();
-        string[] statements =
-        [
-            $"SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_activity WHERE datname = '{from}'",
-            $"CREATE DATABASE {to} TEMPLATE {from}",
-        ];
-        foreach (var statement in statements)
-        {
-            await using var command = new NpgsqlCommand(statement, connection);
-            await command.ExecuteNonQueryAsync();
-        }
-        NpgsqlConnection.ClearAllPools();
-        return To(to);
     }
 
     /// <summary>Holds the locks that a backup holds, until the connection is closed.</summary>

@@ -10,6 +10,7 @@ using Growr.Host.Tests.Web.Api;
 using Growr.Hypercore.Crypto;
 using Growr.Node.Running;
 using Growr.Web.Http;
+using Npgsql;
 
 namespace Growr.Host.Tests.Node.Clustering;
 
@@ -27,7 +28,7 @@ public sealed class OldDatabaseTests(PostgresServer server)
         foreach (var name in (string[])["ahero", "bomet"])
             admins.Add(await TestCluster.OrganizationAsync(@operator, name));
         await cluster.EndAsync(member);
-        var old = await server.CopyAsync(cluster.Database);
+        var old = await CopyAsync(cluster.Database);
         member = await cluster.StartAsync(settings);
         await CreateProjectAsync(await SignInAsync(member.Api, admins[0].Admin));
         await cluster.EndAsync(member);
@@ -58,7 +59,7 @@ public sealed class OldDatabaseTests(PostgresServer server)
             await (await TestCluster.OperatorAsync(member.Api)).WithSecondFactorAsync(TimeProvider.System);
         var (tenant, admin) = await TestCluster.OrganizationAsync(@operator, "ahero");
         await cluster.EndAsync(member);
-        var old = await server.CopyAsync(cluster.Database);
+        var old = await CopyAsync(cluster.Database);
         member = await cluster.StartAsync(former);
         await CreateProjectAsync(await SignInAsync(member.Api, admin));
         var given = KeysOf(member.Node);
@@ -103,7 +104,7 @@ public sealed class OldDatabaseTests(PostgresServer server)
         var settings = cluster.Settings("kisumu");
         var member = await cluster.StartAsync(settings);
         await cluster.EndAsync(member);
-        var old = await server.CopyAsync(cluster.Database);
+        var old = await CopyAsync(cluster.Database);
         member = await cluster.StartAsync(settings);
         var (_, admin) = await TestCluster.OrganizationAsync(await TestCluster.OperatorAsync(member.Api), "ahero");
         await CreateProjectAsync(admin);
@@ -119,6 +120,22 @@ public sealed class OldDatabaseTests(PostgresServer server)
             await using var node = await OwnNode.StartAsync(with);
             return node.Homes!.Losses;
         }
+    }
+
+    /// <summary>
+    /// Copies a database by a dump. A template must have no sessions, but a read that a stopped member has begun
+    /// connects again when it is cut.
+    /// </summary>
+    private async Task<string> CopyAsync(string database)
+    {
+        var copy = await server.NewDatabaseAsync();
+        await Bash.RunAsync(
+            """ "$bin/pg_dump" "$from" | "$bin/psql" -X -q -1 -v ON_ERROR_STOP=1 -f - "$to" """, server.SocketFolder,
+            ("bin", PostgresServer.Programs), ("from", UriOf(new(database))), ("to", UriOf(new(copy))));
+        return copy;
+
+        static string UriOf(NpgsqlConnectionStringBuilder one) =>
+            $"postgresql://{one.Username}@{one.Host}:{one.Port}/{one.Database}";
     }
 
     private static Task<ApiClient> SignInAsync(ApiServer api, ApiClient before) =>
