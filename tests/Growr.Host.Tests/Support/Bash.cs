@@ -27,7 +27,8 @@ internal static class Bash
         foreach (var (name, value) in variables)
             start.Environment[name] = value;
         using var shell = Process.Start(start)!;
-        using var late = new CancellationTokenSource(TimeSpan.FromMinutes(8));
+        // This only ends a script that hangs. Compiling the image beside other tests takes over six minutes.
+        using var late = new CancellationTokenSource(TimeSpan.FromMinutes(20));
         try
         {
             var (told, wrong) = (
