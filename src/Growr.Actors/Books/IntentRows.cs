@@ -32,7 +32,11 @@ public static class IntentRows
     public static IEnumerable<(IntentId Id, ProjectKey Project, IntentStatus Status)> All(BookReader book) => Read(book, BookKeys.AllIntents);
 
     /// <summary>The investors who have money in a project, or are on their way to it.</summary>
-    public static IEnumerable<ActorId> Investors(BookReader book) => book.Rows(BookKeys.AllIntents)
+    public static IEnumerable<ActorId> Investors(BookReader book) => Investors(book, project: null);
+
+    /// <summary>Those of one project, or with null of all.</summary>
+    public static IEnumerable<ActorId> Investors(BookReader book, ProjectKey? project) => book.Rows(BookKeys.AllIntents)
+        .Where(row => project is not { } key || row.Value["projectKey"]!.GetValue<string>() == key.Value)
         .Where(row => Intent.MayEnd(Rows.Read<IntentStatus>(row.Value["status"]!)))
         .Select(row => new ActorId(row.Value["investor"]!.GetValue<string>())).Distinct();
 

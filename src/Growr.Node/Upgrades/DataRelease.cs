@@ -72,6 +72,10 @@ internal sealed class DataRelease
             throw new RefusedError(refusal);
     }
 
+    /// <summary>The same for work that can go on without it.</summary>
+    /// <returns>False if it must not be stored yet.</returns>
+    public bool TryRequire(string release) => Reach(Version.Parse(release)) is null;
+
     // The first release looks for a used proof as it was typed, and would accept this one a second time.
     private static Version NeededFor(object stored) =>
         stored is IDomainEvent happened && EarlierProofs.HasOtherSpelling(happened)

@@ -1,4 +1,5 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Delivery;
 
 namespace Growr.Features.Accounts.Approving;
 
@@ -6,7 +7,8 @@ namespace Growr.Features.Accounts.Approving;
 /// Checks that a decision has the approval that its rule and the organization's policy demand. Each feature stores its
 /// own proposals, and asks here only while one is open, so that a repeated command still gets its first answer.
 /// </summary>
-internal sealed class Approvals(UserAccounts users, AdminAccounts admins, Logins logins, SoleDecisions decisions)
+internal sealed class Approvals(
+    UserAccounts users, AdminAccounts admins, Logins logins, SoleDecisions decisions, Outbox outbox)
 {
     /// <summary>For a command that confirms a proposal.</summary>
     /// <param name="call">The call of the person who confirms.</param>
@@ -39,6 +41,25 @@ internal sealed class Approvals(UserAccounts users, AdminAccounts admins, Logins
             ? call.Asked is IApproving { Approval: not null }
             : rule.Under(policy) == Approvers.OneAdmin;
         return isAlone ? await RequireAsync(call, rule, call.User, loan) : Approved.NotYet;
+    }
+
+    /// <summary>
+    /// Call it after a decision is stored. If BASIC has let one admin make it, it is listed with the sole decisions,
+    /// and all admins and the affected investors get an e-mail. A repeated command tells nobody twice.
+    /// </summary>
+    public async Task TellAsync(Call call, ApprovalRule rule, Affected investors, LoanKey? loan = null)
+    {
+        if (call.Organization.ApprovalPolicy != ApprovalPolicy.Basic || rule.UnderBasic != Approvers.OneAdmin
+            || await decisions.IsDoneAsync(call))
+            return;
+        await decisions.KeepAsync(call, rule, reason: null, loan);
+        // Older members of a cluster could not read these letters.
+        if (!outbox.Has(Channel.Email) || !call.Node.Release.TryRequire(Releases.Fourth))
+            return;
+        await outbox.TellAsync(Notice.DecidedAlone, null, call.Tenant, call.Command);
+        await call.Books.CaughtUpIfHereAsync();
+        foreach (var investor in investors.FindIn(call.Books.Read("funding")).ToList())
+            await outbox.TellAsync(Notice.InvestmentChanged, investor, call.Tenant, call.Command);
     }
 
     /// <summary>Why the caller's account cannot confirm what another has proposed; null if it can.</summary>

@@ -9,10 +9,11 @@ namespace Growr.Features.Accounts.Approving;
 internal sealed class SoleDecisions(AccountsStore store, AccountKeys keys, ILoanReasons reasons)
 {
     /// <summary>Stores the reason before the decision is carried out, so that no crash leaves one without it.</summary>
-    public async Task KeepAsync(Call call, ApprovalRule rule, string reason, LoanKey? loan)
+    public async Task KeepAsync(Call call, ApprovalRule rule, string? reason, LoanKey? loan)
     {
-        var id = call.NewId("sole decision");
-        var box = keys.SealAlike(id, Field, loan is { } key ? await reasons.SealAsync(call, key, reason) : reason);
+        var id = IdOf(call);
+        var box = keys.SealAlike(id, Field,
+            reason is not null && loan is { } key ? await reasons.SealAsync(call, key, reason) : reason ?? "");
         var row = new SoleDecisionRow(id, call.Tenant.Value, rule.Name, call.User.Value, call.Now, loan?.Value, box);
         await store.DoAsync(async db =>
         {
@@ -25,17 +26,21 @@ internal sealed class SoleDecisions(AccountsStore store, AccountKeys keys, ILoan
         call.WithAudit.Add(new("""UPDATE sole_decisions SET "IsDone" = TRUE WHERE "Id" = @p1""", id));
     }
 
+    public Task<bool> IsDoneAsync(Call call) =>
+        store.DoAsync(async db => await db.FindAsync<SoleDecisionRow>(IdOf(call)) is { IsDone: true });
+
     public Task<List<SoleDecisionRow>> AllAsync(TenantId tenant) => store.DoAsync(db =>
         db.Set<SoleDecisionRow>().AsNoTracking().Where(row => row.TenantId == tenant.Value).ToListAsync());
 
     public async Task<SoleDecision> ShownAsync(SoleDecisionRow row)
     {
         var text = keys.OpenAlike(row.Id, Field, row.Reason);
-        var shown = new SoleDecision(row.Decision, new(row.AdminId), row.At, null, text, row.IsDone);
-        return row.LoanKey is null
-            ? shown
-            : shown with { LoanKey = new(row.LoanKey), Reason = await reasons.OpenedAsync(new(row.TenantId), text) };
+        LoanKey? loan = row.LoanKey is null ? null : new(row.LoanKey);
+        var reason = text is "" ? null : loan is null ? text : await reasons.OpenedAsync(new(row.TenantId), text);
+        return new(row.Decision, new(row.AdminId), row.At, loan, reason, row.IsDone);
     }
+
+    private static string IdOf(Call call) => call.NewId("sole decision");
 
     private const string Field = "reason";
 }
@@ -59,7 +64,7 @@ internal sealed record SoleDecisionRow(
 /// <param name="By">ID of the admin.</param>
 /// <param name="At">When it was approved.</param>
 /// <param name="LoanKey">Key of the loan that it is about; null if there is none.</param>
-/// <param name="Reason">The reason in words; null once the borrower's record has been erased.</param>
+/// <param name="Reason">The reason in words; null under BASIC, and once the borrower's record is erased.</param>
 /// <param name="IsDone">False if the command was then refused, or its outcome is not known.</param>
 internal sealed record SoleDecision(
     string Decision, ActorId By, DateTimeOffset At, LoanKey? LoanKey, string? Reason, bool IsDone)

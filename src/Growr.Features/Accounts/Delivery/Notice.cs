@@ -44,4 +44,10 @@ internal enum Notice
 
     /// <summary>To an investor: a lender on another node has done either.</summary>
     LenderRelaxes,
+
+    /// <summary>To an organization's admins: one of them has decided what takes two persons under STRICT.</summary>
+    DecidedAlone,
+
+    /// <summary>To the investors whom such a decision concerns.</summary>
+    InvestmentChanged,
 }

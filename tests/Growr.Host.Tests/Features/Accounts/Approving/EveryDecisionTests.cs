@@ -22,8 +22,12 @@ public sealed class EveryDecisionTests(PayingHouse house) : IClassFixture<Paying
 
     public static TheoryData<string> Names => [.. Decisions.All.Keys];
 
-    public static MatrixTheoryData<string, ApprovalPolicy> ForTwo =>
-        new(Decisions.All.Keys, [ApprovalPolicy.Basic, ApprovalPolicy.Strict]);
+    // What one admin decides under BASIC is tested with its feature.
+    public static TheoryData<string, ApprovalPolicy> ForTwo => new(
+        from one in Decisions.All
+        from policy in (ApprovalPolicy[])[ApprovalPolicy.Basic, ApprovalPolicy.Strict]
+        where one.Value.Rule.Under(policy) != Approvers.OneAdmin
+        select (one.Key, policy));
 
     // PolicyTests has the relaxing, which does not exist under SOLE.
     [Fact]
@@ -93,6 +97,8 @@ public sealed class EveryDecisionTests(PayingHouse house) : IClassFixture<Paying
         var office = await house.OfficeAsync(PayoutManner.Transfer);
         _lender = office.Office.Lender;
         _first = await _lender.AdminAsync(by: _lender.Operator);
+        if (Decisions.All[name].Rule.UnderBasic == Approvers.OneAdmin)
+            await _lender.ChooseAsync(ApprovalPolicy.Strict);
         _confirm = await Decisions.All[name].ProposeAsync(new(office, _first));
         await _lender.ChooseAsync(policy);
         return Decisions.All[name];
