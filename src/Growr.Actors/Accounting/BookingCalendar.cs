@@ -16,6 +16,10 @@ public sealed record BookingCalendar(
 
     public DateOnly FirstOpenOn => Closings.IsEmpty ? DateOnly.MinValue : Closings[^1].Until.AddDays(1);
 
+    /// <summary>Release 1.2.0 closed the days before this one, so they are posted and valued by its rules.</summary>
+    public DateOnly PresentRulesFrom =>
+        Closings.LastOrDefault(closing => closing.HasEarlierRules)?.Until.AddDays(1) ?? DateOnly.MinValue;
+
     public static DateOnly EndOfMonth(DateOnly day) =>
         new(day.Year, day.Month, DateTime.DaysInMonth(day.Year, day.Month));
 
@@ -40,4 +44,8 @@ public sealed record BookingCalendar(
 /// <param name="Offset">The last event that counts for them.</param>
 /// <param name="FundingBlocks">How long the book of capital was then.</param>
 /// <param name="Table">As it was then.</param>
-public sealed record ClosedPeriod(DateOnly Until, long Offset, long FundingBlocks, ProvisionTable Table);
+public sealed record ClosedPeriod(DateOnly Until, long Offset, long FundingBlocks, ProvisionTable Table)
+{
+    /// <summary>True if release 1.2.0 has fixed its figures.</summary>
+    public bool HasEarlierRules { get; init; }
+}

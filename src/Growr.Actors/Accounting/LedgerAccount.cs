@@ -8,6 +8,9 @@ namespace Growr.Actors.Accounting;
 /// <param name="Name">What an accountant reads.</param>
 public sealed record LedgerAccount(int Number, string Name)
 {
+    // Closed months store only numbers and names, so these are kept beside the accounts.
+    private static readonly Dictionary<int, LedgerAccount> Nearest = [], Accrues = [];
+
     public static readonly LedgerAccount Cash = new(1000, "Cash");
     public static readonly LedgerAccount MobileMoney = new(1010, "Mobile money");
     public static readonly LedgerAccount Bank = new(1020, "Bank");
@@ -37,6 +40,17 @@ public sealed record LedgerAccount(int Number, string Name)
     public static readonly LedgerAccount Provisions = new(5030, "Provisions for loan losses");
     public static readonly LedgerAccount NetworkFees = new(5040, "Network fees");
 
+    public static readonly LedgerAccount BankIncome = Added(4050, "Income from banks and providers", nearest: Fees);
+    public static readonly LedgerAccount Charges = Added(5050, "Charges of banks and providers", nearest: NetworkFees);
+
+    /// <summary>This account if release 1.2.0 had it, or else the nearest one that it had.</summary>
+    internal LedgerAccount Basic => Nearest.GetValueOrDefault(Number, this);
+
+    /// <summary>The income or expense whose accruals this account holds; null if it holds none.</summary>
+    internal LedgerAccount? AccrualOf => this == Accrued || this == Suspended || this == Ahead ? Interest
+        : this == Allowance ? Provisions
+        : Accrues.GetValueOrDefault(Number);
+
     /// <summary>Where money of a rail is.</summary>
     public static LedgerAccount Of(PaymentRail rail) =>
         rail switch
@@ -61,4 +75,13 @@ public sealed record LedgerAccount(int Number, string Name)
             FundingNetwork.Liquid => Liquid,
             _ => throw new ArgumentOutOfRangeException(nameof(network), network, "A network without an account."),
         };
+
+    /// <summary>An account that release 1.2.0 did not have. Declare it below the accounts that it names.</summary>
+    private static LedgerAccount Added(int number, string name, LedgerAccount nearest, LedgerAccount? accrues = null)
+    {
+        Nearest.Add(number, nearest.Basic);
+        if (accrues is not null)
+            Accrues.Add(number, accrues);
+        return new(number, name);
+    }
 }

@@ -55,6 +55,16 @@ public sealed record Posting
             );
     }
 
+    /// <summary>The same amounts on other accounts.</summary>
+    public Posting Moved(Func<LedgerAccount, LedgerAccount> to) => Lines.All(line => to(line.Account) == line.Account)
+        ? this
+        : Of(On, Text, Document, Lines.Select(line => line with { Account = to(line.Account) })) with
+        {
+            ProjectKey = ProjectKey,
+            LoanKey = LoanKey,
+            Reference = Reference,
+        };
+
     /// <summary>The same the other way round, on another day.</summary>
     public Posting Reversed(DateOnly on, string text) =>
         new(on, text, Document, [.. Lines.Select(line => line with { Amount = -line.Amount })])

@@ -77,11 +77,19 @@ public static class LoanCommands
 
     /// <summary>A repayment bounced: the loan is replayed without it.</summary>
     public sealed record ReverseRepayment(EntityId EntityId, CommandId CommandId, ActorId By, PaymentKey PaymentKey, string Reason)
-        : ILoanCommand;
+        : ILoanCommand
+    {
+        /// <summary>The value date of the reversal; null for the day on which it is stored.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? On { get; init; }
+    }
 
     /// <summary>The payout failed after all; ILLEGAL_STATE once the borrower has repaid anything.</summary>
     public sealed record ReverseDisbursement(EntityId EntityId, CommandId CommandId, ActorId By, PaymentKey PaymentKey, string Reason)
-        : ILoanCommand;
+        : ILoanCommand
+    {
+        /// <summary>The value date of the reversal; null for the day on which it is stored.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? On { get; init; }
+    }
 
     /// <summary>Money of the borrower's went back. The same payment again is granted once; with other content it is CONFLICT.
     /// AMOUNT_MISMATCH unless it is the cash-back due, LIMIT_EXCEEDED beyond the credit balance or the deposit held.</summary>
@@ -96,7 +104,12 @@ public static class LoanCommands
         Money Amount, DateOnly On) : ILoanCommand;
 
     /// <summary>Money that went back to the borrower did not arrive: it is due again.</summary>
-    public sealed record ReverseReturn(EntityId EntityId, CommandId CommandId, ActorId By, PaymentKey PaymentKey, string Reason) : ILoanCommand;
+    public sealed record ReverseReturn(
+        EntityId EntityId, CommandId CommandId, ActorId By, PaymentKey PaymentKey, string Reason) : ILoanCommand
+    {
+        /// <summary>The value date of the reversal; null for the day on which it is stored.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? On { get; init; }
+    }
 
     /// <summary>Business date <paramref name="On"/> is over: ages the loan, or lets an old draft or approval expire.</summary>
     public sealed record EndDay(EntityId EntityId, CommandId CommandId, ActorId By, DateOnly On) : ILoanCommand

@@ -109,7 +109,13 @@ public static class LoanEvents
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? InterestLimit { get; init; }
     }
 
-    public sealed record DisbursementReversed(EventMeta Meta, LoanKey LoanKey, PaymentKey PaymentKey, string Reason) : ILoanEvent;
+    public sealed record DisbursementReversed(
+        EventMeta Meta, LoanKey LoanKey, PaymentKey PaymentKey, string Reason) : ILoanEvent
+    {
+        /// <summary>The value date of the reversal; null for the day on which it is stored.</summary>
+        [Since(Releases.Fourth)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? On { get; init; }
+    }
 
     public sealed record RepaymentRegistered(EventMeta Meta, LoanKey LoanKey, PaymentKey PaymentKey, Money Amount, DateOnly On,
         RepaymentAllocation Allocation, Money OutstandingAfter, ImmutableArray<Reallocation> Reallocated) : ILoanEvent
@@ -124,7 +130,12 @@ public static class LoanEvents
         RepaymentAllocation Allocation, Money OutstandingAfter) : ILoanEvent;
 
     public sealed record RepaymentReversed(EventMeta Meta, LoanKey LoanKey, PaymentKey PaymentKey, Money Amount, string Reason,
-        Money OutstandingAfter, ImmutableArray<Reallocation> Reallocated) : ILoanEvent;
+        Money OutstandingAfter, ImmutableArray<Reallocation> Reallocated) : ILoanEvent
+    {
+        /// <summary>The value date of the reversal; null for the day on which it is stored.</summary>
+        [Since(Releases.Fourth)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? On { get; init; }
+    }
 
     /// <summary>Nothing is owed any more. The cash-back is what the borrower earned by paying on time.</summary>
     public sealed record LoanRepaid(EventMeta Meta, LoanKey LoanKey, DateOnly On, Money CashBack) : ILoanEvent;
@@ -151,7 +162,12 @@ public static class LoanEvents
         DateOnly On, Money OutstandingAfter) : ILoanEvent;
 
     public sealed record ReturnReversed(EventMeta Meta, LoanKey LoanKey, PaymentKey PaymentKey, PaymentDirection Direction, Money Amount,
-        string Reason, Money OutstandingAfter) : ILoanEvent;
+        string Reason, Money OutstandingAfter) : ILoanEvent
+    {
+        /// <summary>The value date of the reversal; null for the day on which it is stored.</summary>
+        [Since(Releases.Fourth)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? On { get; init; }
+    }
 
     /// <summary>A business day passed and left a mark.</summary>
     public sealed record LoanAged(EventMeta Meta, LoanKey LoanKey, DateOnly On, int DaysPastDue, ArrearsBucket Bucket, Money Overdue,

@@ -85,7 +85,7 @@ internal static class Repaying
         if (known.Payment.IsReversed) return AlreadyDone<ILoanEvent>();
         var after = account.Reverse(reverse.PaymentKey);
         var reversed = new RepaymentReversed(meta, loan.Key, reverse.PaymentKey, known.Payment.Amount, reverse.Reason, after.Outstanding,
-            Reallocated(account, after));
+            Reallocated(account, after)) { On = reverse.On };
         if (loan.Status != LoanStatus.Repaid) return Accept<ILoanEvent>(reversed);
         return after.IsRepaid
             ? Accept<ILoanEvent>([reversed, .. Consequences(loan, after, after.AsOf, meta)])

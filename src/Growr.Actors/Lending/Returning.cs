@@ -77,7 +77,11 @@ internal static class Returning
             return Refuse(Codes.NotFound, $"Payment {reverse.PaymentKey} did not pay anything back on this loan.");
         if (known.IsReversed) return AlreadyDone<ILoanEvent>();
         var after = loan.Account!.ReverseReturn(reverse.PaymentKey);
-        var reversed = new ReturnReversed(meta, loan.Key, reverse.PaymentKey, known.Direction, known.Amount, reverse.Reason, after.Outstanding);
+        var reversed = new ReturnReversed(
+            meta, loan.Key, reverse.PaymentKey, known.Direction, known.Amount, reverse.Reason, after.Outstanding)
+        {
+            On = reverse.On,
+        };
         return Accept<ILoanEvent>([reversed, .. Repaying.Consequences(loan, after, after.AsOf, meta)]);
     }
 }

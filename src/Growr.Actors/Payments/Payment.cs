@@ -47,6 +47,7 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
     public RepaymentAllocation? Allocation { get; init; }
     public Money? OutstandingAfter { get; init; }
     public string? ReversalReason { get; init; }
+    public DateOnly? ReversalOn { get; init; }
     public int Reversals { get; init; }
     public int Reallocations { get; init; }
     public DateTimeOffset AddedAt { get; init; }
@@ -113,7 +114,8 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
         if (Status != PaymentStatus.Confirmed || Stage != PaymentStage.Idle) return IllegalIn("reversed");
         var isByTwo = reverse.ApprovedBy is { } second && second != reverse.By;
         return isByTwo || reverse.IsAlone || reverse.By == ActorId.System
-            ? Accept<IPaymentEvent>(new ReversalBegun(meta, Key, reverse.ApprovedBy, reverse.Reason))
+            ? Accept<IPaymentEvent>(
+                new ReversalBegun(meta, Key, reverse.ApprovedBy, reverse.Reason) { On = reverse.On })
             : Refuse(Codes.Forbidden, $"Reversing {facts.Amount} needs two admins: one who asks for it, and another "
                 + $"one who confirms it.");
     }
@@ -185,6 +187,7 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
         {
             Began = e.Meta.CommandId,
             ReversalReason = e.Reason,
+            ReversalOn = e.On,
             Reversals = Reversals + 1,
             Stage = PaymentSteps.Of(Facts!.Direction).Reversal[0].Stage,
         },

@@ -210,7 +210,10 @@ public static class PaymentCommands
         /// <summary>True if the approval policy lets one admin do both parts.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsAlone { get; init; }
 
-        IEntityCommand IEntityCommand.AsMeant => this with { IsAlone = false };
+        /// <summary>The value date of the reversal; null for the day on which it is stored.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? On { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with { IsAlone = false, On = null };
     }
 
     /// <summary>
@@ -329,7 +332,13 @@ public static class PaymentEvents
     /// <summary>Its money goes elsewhere since another payment of the loan came late or was taken back; the funds are told next.</summary>
     public sealed record PaymentReallocated(EventMeta Meta, PaymentKey PaymentKey, RepaymentAllocation Allocation) : IPaymentEvent;
 
-    public sealed record ReversalBegun(EventMeta Meta, PaymentKey PaymentKey, ActorId? ApprovedBy, string Reason) : IPaymentEvent;
+    public sealed record ReversalBegun(
+        EventMeta Meta, PaymentKey PaymentKey, ActorId? ApprovedBy, string Reason) : IPaymentEvent
+    {
+        /// <summary>The value date of the reversal; null for the day on which it is stored.</summary>
+        [Since(Releases.Fourth)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? On { get; init; }
+    }
 
     /// <summary>Loan or funds refused; the payment stays CONFIRMED.</summary>
     public sealed record ReversalRefused(EventMeta Meta, PaymentKey PaymentKey, CommandId Began, Refusal Refusal) : IPaymentEvent

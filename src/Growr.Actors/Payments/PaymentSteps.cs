@@ -92,13 +92,22 @@ internal sealed record PaymentSteps(
         new FundingCommands.ConfirmCashBack(p.Funds, p.Id("funds"), Node, p.Key));
 
     private static PaymentStep UndoRepayLoan => new(LoanReversal, "take it back from the loan", p =>
-        new LoanCommands.ReverseRepayment(p.Loan, p.BackId("loan"), Node, p.Key, p.Payment.ReversalReason!));
+        new LoanCommands.ReverseRepayment(p.Loan, p.BackId("loan"), Node, p.Key, p.Payment.ReversalReason!)
+        {
+            On = p.Payment.ReversalOn,
+        });
 
     private static PaymentStep UndoDisburseLoan => new(LoanReversal, "take it back from the loan", p =>
-        new LoanCommands.ReverseDisbursement(p.Loan, p.BackId("loan"), Node, p.Key, p.Payment.ReversalReason!));
+        new LoanCommands.ReverseDisbursement(p.Loan, p.BackId("loan"), Node, p.Key, p.Payment.ReversalReason!)
+        {
+            On = p.Payment.ReversalOn,
+        });
 
     private static PaymentStep UndoReturnFromLoan => new(LoanReversal, "take it back from the loan", p =>
-        new LoanCommands.ReverseReturn(p.Loan, p.BackId("loan"), Node, p.Key, p.Payment.ReversalReason!));
+        new LoanCommands.ReverseReturn(p.Loan, p.BackId("loan"), Node, p.Key, p.Payment.ReversalReason!)
+        {
+            On = p.Payment.ReversalOn,
+        });
 
     private static PaymentStep UndoCollect => new(FundsReversal, "take it back from the funds", p =>
         new FundingCommands.ReverseCollection(p.Funds, p.BackId("funds"), Node, p.Key));

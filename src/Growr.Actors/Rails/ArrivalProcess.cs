@@ -12,6 +12,9 @@ namespace Growr.Actors.Rails;
 /// </summary>
 internal static class ArrivalProcess
 {
+    /// <summary>Stored reversals are recognized by this reason, so it must not change.</summary>
+    public const string TakenBack = "The provider has taken the money back.";
+
     public static ProcessStep? Next(Arrival arrival)
     {
         if (arrival.LastBooking is { Capital: { } capital } booking)
@@ -31,7 +34,7 @@ internal static class ArrivalProcess
             { CleanUp: ArrivalCleanUp.Look } =>
                 new($"look at repayment {arrival.Round}", new PaymentQueries.GetPayment(payment)),
             { CleanUp: ArrivalCleanUp.Reverse } => new("reverse its repayment", new PaymentCommands.ReversePayment(
-                payment, new($"reverse:{arrival.Version}"), node, null, "The provider has taken the money back.")),
+                payment, new($"reverse:{arrival.Version}"), node, null, TakenBack)),
             { CleanUp: ArrivalCleanUp.Release } => new("free its proof", new ProofCommands.ReleaseProof(
                 ProofIds.Of(tenant, $"{rail}", arrival.Facts!.Proof), new($"{arrival.Payment}:free"), node,
                 $"{payment}")),

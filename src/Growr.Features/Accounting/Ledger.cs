@@ -13,7 +13,7 @@ internal sealed class Ledger(GrowrNode node, Months months, IEnumerable<ILedgerS
     public async Task<PastLoans> LoansAsync(TenantId tenant) =>
         await PastLoans.OpenAsync(node, tenant, await months.PeriodsAsync(tenant), await months.TableAsync(tenant));
 
-    public async Task<LedgerReading> OpenAsync(Organization organization)
+    public async Task<LedgerReading> OpenAsync(Organization organization, LedgerView view = default)
     {
         var (tenant, loans) = (organization.Id, await LoansAsync(organization.Id));
         var others = new OtherPostings(loans, await node.Dates.DaysOfAsync(organization))
@@ -24,15 +24,16 @@ internal sealed class Ledger(GrowrNode node, Months months, IEnumerable<ILedgerS
         };
         foreach (var source in sources)
             await source.AddToAsync(others, tenant);
-        return new(loans, others);
+        return new(loans, others) { View = view };
     }
 
     /// <returns>The postings of a period, in the order of their days.</returns>
     public async IAsyncEnumerable<Posting> ReadAsync(
-        Organization organization, DateOnly from, DateOnly until, [EnumeratorCancellation] CancellationToken stop)
+        Organization organization, DateOnly from, DateOnly until, [EnumeratorCancellation] CancellationToken stop,
+        LedgerView view = default)
     {
         using var sorted = new Spool();
-        foreach (var (posting, place) in (await OpenAsync(organization)).Postings(from, until, null, stop))
+        foreach (var (posting, place) in (await OpenAsync(organization, view)).Postings(from, until, null, stop))
             if (posting.On >= from)
                 sorted.Add($"{posting.On:O} {place}", PostingBytes.Of(posting));
         foreach (var bytes in sorted.Read())

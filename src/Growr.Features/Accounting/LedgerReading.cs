@@ -5,6 +5,8 @@ namespace Growr.Features.Accounting;
 /// <summary>The journal of an organization at one moment. For one thread.</summary>
 internal sealed record LedgerReading(PastLoans Loans, OtherPostings Others)
 {
+    public LedgerView View { get; init; }
+
     /// <summary>All postings up to the end of a period, not sorted.</summary>
     /// <param name="from">Its first day.</param>
     /// <param name="until">Its last day.</param>
@@ -13,7 +15,8 @@ internal sealed record LedgerReading(PastLoans Loans, OtherPostings Others)
     public IEnumerable<PlacedPosting> Postings(
         DateOnly from, DateOnly until, Action<PastLoan>? see, CancellationToken stop)
     {
-        return All().Where(one => one.Posting.On <= until && !one.Posting.Lines.IsEmpty);
+        return All().Select(one => one with { Posting = View.Of(one.Posting) })
+            .Where(one => one.Posting.On <= until && !one.Posting.Lines.IsEmpty);
 
         IEnumerable<PlacedPosting> All()
         {

@@ -17,6 +17,9 @@ internal sealed class MonthRow
     public required long Offset { get; init; }
     public required long FundingBlocks { get; init; }
 
+    /// <summary>The release whose rules gave its figures; null for 1.2.0.</summary>
+    public string? Rules { get; init; }
+
     /// <summary>The table of provisions, as JSON.</summary>
     public required string Provisions { get; init; }
 

@@ -25,9 +25,13 @@ internal sealed class Months(AccountsStore store)
     public async Task<ImmutableArray<ClosedPeriod>> PeriodsAsync(TenantId tenant) =>
     [
         .. from row in await store.DoAsync(db => Of(db, tenant)
-               .Select(one => new { one.Month, one.Offset, one.FundingBlocks, one.Provisions }).ToListAsync())
+               .Select(one => new { one.Month, one.Offset, one.FundingBlocks, one.Provisions, one.Rules })
+               .ToListAsync())
            select new ClosedPeriod(BookingCalendar.EndOfMonth(DateOnly.FromDayNumber(row.Month)), row.Offset,
-               row.FundingBlocks, Read<ProvisionTable>(row.Provisions)),
+               row.FundingBlocks, Read<ProvisionTable>(row.Provisions))
+           {
+               HasEarlierRules = row.Rules is null,
+           },
     ];
 
     public async Task<ProvisionTable> TableAsync(TenantId tenant) =>

@@ -24,7 +24,7 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
 
     /// <summary>A table of the caller's organization, by one of <see cref="Names"/>.</summary>
     public static async Task<ExportTable> ReadAsync(
-        Call call, string name, DateOnly from, DateOnly until, CancellationToken stop)
+        Call call, string name, DateOnly from, DateOnly until, CancellationToken stop, ExportForm form = default)
     {
         var lists = await (await call.Node.ListsAsync(call.Tenant)).AgedAsync();
         var tables = new ExportTables(call.Node, call.Organization, new(call.Node, lists, call.Get<People>()));
@@ -34,11 +34,12 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
             "loans" => tables.Loans(await RowsAsync()),
             "payments" => tables.Payments(await RowsAsync()),
             "funding" => tables.Funding(await RowsAsync()),
-            "journal" => tables.Journal(ledger.ReadAsync(call.Organization, from, until, stop)),
-            _ => Balances((await ledger.OpenAsync(call.Organization)).Balances(from, until, null, stop)),
+            "journal" => tables.Journal(ledger.ReadAsync(call.Organization, from, until, stop, form.View)),
+            _ => Balances((await ledger.OpenAsync(call.Organization, form.View)).Balances(from, until, null, stop)),
         };
 
-        async Task<PastRows> RowsAsync() => new(await ledger.LoansAsync(call.Tenant), from, until, stop);
+        async Task<PastRows> RowsAsync() =>
+            new(await ledger.LoansAsync(call.Tenant), from, until, form.IsByOwnDate, stop);
     }
 
     private ExportTable Loans(PastRows rows) =>
@@ -63,8 +64,8 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                 "Written off on",
                 "Currency",
             ],
-            from row in rows.IsEverything
-                ? AllLoansAsync()
+            from row in rows.IsAsOfToday
+                ? AllLoansAsync().Where(one => rows.IsIn(one.Entry.AppliedOn))
                 : names.AlongAsync(rows.Loans().ToAsyncEnumerable(), one => one.Entry.Key)
             let loan = row.Entry
             let borrower = names.BorrowerOf(loan.Key)

@@ -4,20 +4,21 @@ using Growr.Actors.Books;
 using Growr.Actors.Lending;
 using Growr.Features.Accounting;
 using Growr.Features.Registers;
-using static Growr.Actors.Lending.LoanEvents;
 
 namespace Growr.Features.Exports;
 
 /// <summary>
 /// The loans, payments and capital of a period as they stood on its last day. They have the days of the journal, so
-/// the rows of a closed month stay as they are.
+/// the rows of a closed month stay as they are. <see cref="ExportForm.IsByOwnDate"/> gives today's rows instead.
 /// </summary>
-internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, CancellationToken stop)
+internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, bool isByOwnDate, CancellationToken stop)
 {
     private readonly DateOnly _last = until < loans.Calendar.Today ? until : loans.Calendar.Today;
 
-    /// <summary>Whether the period has all days so far. Then the books have its rows without a replay.</summary>
-    public bool IsEverything => from == DateOnly.MinValue && until >= loans.Calendar.Today;
+    /// <summary>Whether the books have its rows without a replay, as for a period of all days so far.</summary>
+    public bool IsAsOfToday => isByOwnDate || (from == DateOnly.MinValue && until >= loans.Calendar.Today);
+
+    public bool IsIn(DateOnly day) => day >= from && day <= until;
 
     /// <summary>Those that were applied for, were running or have changed in the period.</summary>
     public IEnumerable<ExportedLoan> Loans() => from > _last ? [] : loans.All(stop)
@@ -31,14 +32,16 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, C
     public IEnumerable<ExportedPayment> Payments()
     {
         var rows = loans.Payments(BookKeys.AllPayments).Select(row => ExportedPayment.Of(row.Value));
-        return IsEverything
-            ? rows
+        return IsAsOfToday
+            ? rows.Where(row => IsIn(row.Entry.On))
             : rows.Where(row => row.Entry.On <= until).Chunk(PastLoans.LoansPerRead).SelectMany(AsTheyStood);
     }
 
     /// <summary>By value date; what was entered for a closed month, in the first month that was open.</summary>
     public IEnumerable<JsonObject> Funding(BookReader book)
     {
+        if (isByOwnDate)
+            return RowsAt(null).Select(row => row.Value!).Where(row => IsIn(row.Day("valueDate")));
         var closings = loans.Calendar.Closings
             .Select(one => (one.Until, Keys: RowsAt(one).Select(row => row.Key).ToHashSet())).ToList();
         return RowsAt(loans.Calendar.ClosingOf(until))
@@ -56,7 +59,7 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, C
         var ofLoan = rows.ToLookup(row => row.Entry.LoanKey);
         foreach (var loan in loans.Of(ofLoan.Select(some => some.Key)))
         {
-            var booked = loan.Events.ToLookup(one => PaymentOf(one.Event), one => one.On);
+            var booked = loan.Events.ToLookup(one => BookedEvent.PaymentOf(one.Event), one => one.On);
             foreach (var row in ofLoan[loan.State.Key])
                 if (booked[row.Entry.Key].ToList() is not [var day, .. var takenBack])
                 {
@@ -75,20 +78,6 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, C
     private static PaymentSplit? SplitOf(Loan loan, PaymentKey payment) =>
         (loan.Account?.Allocations.GetValueOrDefault(payment) ?? loan.Receipts.GetValueOrDefault(payment)?.Allocation)
             is { } allocation ? PaymentSplit.Of(allocation) : null;
-
-    private static PaymentKey? PaymentOf(ILoanEvent @event) => @event switch
-    {
-        LoanDisbursed e => e.PaymentKey,
-        DisbursementReversed e => e.PaymentKey,
-        RepaymentRegistered e => e.PaymentKey,
-        RecoveryReceived e => e.PaymentKey,
-        RepaymentReversed e => e.PaymentKey,
-        MoneyReturned e => e.PaymentKey,
-        ReturnReversed e => e.PaymentKey,
-        _ => null,
-    };
-
-    private bool IsIn(DateOnly day) => day >= from && day <= until;
 }
 
 internal sealed record ExportedLoan(LoanEntry Entry, DateOnly? PaidOutOn, Money? PaidOut, DateOnly? WrittenOffOn)

@@ -15,7 +15,8 @@ internal sealed record ListReversalRequests(LoanKey? LoanKey = null) : ListQuery
         foreach (var row in await call.Get<Reversals>().OpenAsync(call.OwnTenant, LoanKey))
             if (await call.Node.Payments.Find(call.Tenant, new(row.Id)) is { Status: PaymentStatus.Confirmed } payment)
                 waiting.Add(new(payment, new(row.AskedBy), row.At,
-                    await call.Get<BorrowerTexts>().OpenedAsync(call.Tenant, row.Reason), row.EnteredWrongly));
+                    await call.Get<BorrowerTexts>().OpenedAsync(call.Tenant, row.Reason), row.EnteredWrongly,
+                    row.ValueDate));
         return this.PageOf(waiting, "reversal/", one => $"{one.At.UtcTicks:D20}/{one.Payment.Key}");
     }
 }
@@ -26,8 +27,9 @@ internal sealed record ListReversalRequests(LoanKey? LoanKey = null) : ListQuery
 /// <param name="At">When it was asked for. The request ends a day later.</param>
 /// <param name="Reason">The reason in words; null once the borrower's record has been erased.</param>
 /// <param name="EnteredWrongly">True if the money did arrive, so that its reference can be used again.</param>
+/// <param name="ValueDate">The day on which the money went back; null if the request names none.</param>
 internal sealed record ReversalRequest(
-    PaymentView Payment, ActorId By, DateTimeOffset At, string? Reason, bool EnteredWrongly)
+    PaymentView Payment, ActorId By, DateTimeOffset At, string? Reason, bool EnteredWrongly, DateOnly? ValueDate)
 {
     public override string ToString() => $"reversal of {Payment.Key}";
 }

@@ -64,4 +64,12 @@ internal sealed class ReversalRow
     public required string Reason { get; init; }
 
     public required bool EnteredWrongly { get; init; }
+
+    /// <summary>True if the request leaves it to the second admin whether the payment was entered wrongly.</summary>
+    public bool IsCauseOpen { get; init; }
+
+    /// <summary>The day number of <see cref="ValueDate"/>.</summary>
+    public int? ValueDay { get; init; }
+
+    public DateOnly? ValueDate => ValueDay is { } day ? DateOnly.FromDayNumber(day) : null;
 }

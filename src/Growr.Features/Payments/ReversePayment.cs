@@ -1,21 +1,27 @@
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
+using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Loans;
+using static Growr.Actors.Common.ValueDate;
 
 namespace Growr.Features.Payments;
 
 /// <summary>
 /// Reverses a confirmed payment. Two admins must ask for it within a day; the second request carries it out.
-/// CONFLICT if the two differ in `enteredWrongly`.
+/// Either can give `enteredWrongly` and `valueDate`; CONFLICT if both do, and differ.
 /// </summary>
 /// <param name="Key">Key of the payment.</param>
 /// <param name="Reason">The reason in words, up to 500 characters.</param>
 /// <param name="EnteredWrongly">True if the money did arrive but was entered for the wrong purpose: its reference can
-/// then be used again. False for money that bounced.</param>
+/// then be used again, and an open month is corrected on the payment's own day. False, the default, for money that
+/// bounced.</param>
+/// <param name="ValueDate">The day on which money that bounced went back. By default it is the business date, but the
+/// payment's own day for cash, and for money that a provider or wallet has reported.</param>
 [Needs(Act.MoveLoans), Essential]
-internal sealed record ReversePayment(PaymentKey Key, string Reason, bool EnteredWrongly = false)
+internal sealed record ReversePayment(
+    PaymentKey Key, string Reason, bool? EnteredWrongly = null, DateOnly? ValueDate = null)
     : ApprovingCommand<ReversalView>
 {
     protected override async Task<ReversalView> RunAsync(Call call)
@@ -31,6 +37,8 @@ internal sealed record ReversePayment(PaymentKey Key, string Reason, bool Entere
         var id = call.IdOf(Key);
         // Only a payment that counts can be wanted back. Of one that was taken back already everybody hears just that.
         var counts = payment.Status == PaymentStatus.Confirmed;
+        var today = await call.TodayAsync();
+        var day = DayOf(id, payment.Facts, today);
         var first = counts ? await call.Get<Reversals>().MatchAsync(RowOf(call, loan.Key, reason)) : null;
         ActorId? other = first is null ? null : new(first.AskedBy);
         var approved = counts
@@ -38,15 +46,47 @@ internal sealed record ReversePayment(PaymentKey Key, string Reason, bool Entere
             : Approved.NotYet;
         if (counts && approved == Approved.NotYet)
             return new ReversalView(payment, WaitsForSecondPerson: true);
-        if (first is not null && first.EnteredWrongly != EnteredWrongly)
-            throw new RefusedError(Codes.Conflict, "You and the other admin disagree on whether the money arrived. "
-                + "Confirm their request as it is, or reject it first.", "enteredWrongly");
-        var reverse = new PaymentCommands.ReversePayment(id, call.Command, call.User, other, reason);
+        var agreed = first is null ? this : With(first);
+        if (first is not null)
+            day = agreed.DayOf(id, payment.Facts, today);
+        if (counts && day != today)
+            call.Node.Release.Require(Releases.Fourth);
+        var reverse = new PaymentCommands.ReversePayment(id, call.Command, call.User, other, reason)
+        {
+            IsAlone = approved == Approved.Alone,
+            // A reversal for today can do without its day, so that it does not wait for an upgrade.
+            On = call.Node.Release.Needs(Releases.Fourth) ? day : null,
+        };
         if (payment.Status != PaymentStatus.Reversed)
-            (await call.Node.Payments.Send(reverse with { IsAlone = approved == Approved.Alone })).OrThrow();
-        if (EnteredWrongly)
+            (await call.Node.Payments.Send(reverse)).OrThrow();
+        if (agreed.EnteredWrongly == true)
             await call.ReleaseProofAsync($"{payment.Facts.Rail}", payment.Proof, $"{id}");
         return new ReversalView(await call.ShownAsync(Key), WaitsForSecondPerson: false);
+    }
+
+    /// <summary>This request, completed by what the first admin has said.</summary>
+    private ReversePayment With(ReversalRow first)
+    {
+        if (!first.IsCauseOpen && EnteredWrongly == !first.EnteredWrongly)
+            throw new RefusedError(Codes.Conflict, "You and the other admin disagree on whether the money arrived. "
+                + "Confirm their request as it is, or reject it first.", "enteredWrongly");
+        if (ValueDate is { } day && first.ValueDate is { } theirs && day != theirs)
+            throw new RefusedError(Codes.Conflict, "You and the other admin disagree on the day. "
+                + "Confirm their request as it is, or reject it first.", "valueDate");
+        return this with
+        {
+            EnteredWrongly = EnteredWrongly ?? first.EnteredWrongly,
+            ValueDate = ValueDate ?? first.ValueDate,
+        };
+    }
+
+    private DateOnly DayOf(EntityId payment, PaymentFacts facts, DateOnly today)
+    {
+        // Cash does not bounce, and money that was reported stays where it is until it is assigned again.
+        var stays = ValueDate is null && (facts.Rail == PaymentRail.Cash || Arrival.Behind(payment) is not null);
+        return ReversalFault(facts.On, today, EnteredWrongly == true, ValueDate) is { } fault
+            ? throw new RefusedError(fault)
+            : OfReversal(facts.On, today, EnteredWrongly == true || stays, ValueDate);
     }
 
     private ReversalRow RowOf(Call call, LoanKey loan, string reason) => new()
@@ -57,6 +97,8 @@ internal sealed record ReversePayment(PaymentKey Key, string Reason, bool Entere
         AskedBy = call.User.Value,
         At = call.Now,
         Reason = reason,
-        EnteredWrongly = EnteredWrongly,
+        EnteredWrongly = EnteredWrongly == true,
+        IsCauseOpen = EnteredWrongly is null,
+        ValueDay = ValueDate?.DayNumber,
     };
 }

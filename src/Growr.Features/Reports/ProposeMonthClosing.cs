@@ -24,7 +24,7 @@ internal sealed record ProposeMonthClosing(DateOnly Month) : Command<MonthClosin
         if (!Calendar.IsBusinessDate(first) || last >= await call.TodayAsync())
             throw RefusedError.Invalid("month", "Only a month that is over can be closed.");
         RequireNext(before, first);
-        call.Node.Release.Require(Releases.Third);
+        call.Node.Release.Require(Releases.Fourth);
         var count = await call.Get<PeriodCounts>().CountAsync(call, first, last, isToClose: true);
         return await call.Get<AccountsStore>().DoAsync(async db =>
         {
@@ -61,6 +61,7 @@ internal sealed record ProposeMonthClosing(DateOnly Month) : Command<MonthClosin
         Month = count.Report.From.DayNumber,
         Offset = count.Period.Offset,
         FundingBlocks = count.Period.FundingBlocks,
+        Rules = Releases.Fourth,
         Provisions = Months.Write(count.Period.Table),
         Report = Months.Write(count.Report),
         Postings = Months.WritePostings(count.Postings),

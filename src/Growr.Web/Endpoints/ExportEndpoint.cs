@@ -54,9 +54,10 @@ internal sealed class ExportEndpoint(CallerReader callers, Gate gate, Organizati
             {
                 RequireAdmin(call);
                 var (from, until) = Period(http.Request.Query);
+                var form = FormOf(http.Request.Query);
                 if (!(hasTurn = await _atOnce.WaitAsync(0, http.RequestAborted)))
                     throw Busy(http);
-                return await ExportTables.ReadAsync(call, name, from, until, http.RequestAborted);
+                return await ExportTables.ReadAsync(call, name, from, until, http.RequestAborted, form);
             });
             // Until the first row is there, a fault can still be answered as one.
             await using var rows = table.Rows.GetAsyncEnumerator(http.RequestAborted);
@@ -111,15 +112,23 @@ internal sealed class ExportEndpoint(CallerReader callers, Gate gate, Organizati
 
     private static (DateOnly From, DateOnly Until) Period(IQueryCollection query)
     {
-        if (query.Keys.FirstOrDefault(key => key is not ("from" or "until")) is { } unknown)
+        if (query.Keys.Except(["from", "until", "chart", "basis", "rows"]).FirstOrDefault() is { } unknown)
             throw Invalid(
-                $"\"{unknown}\" is not a parameter of an export. Use from and until, such as "
+                $"\"{unknown}\" is not a parameter of an export. Use from, until, chart, basis and rows, such as "
                     + "?from=2026-01-01&until=2026-01-31."
             );
         var (from, until) = (Day(query, "from") ?? DateOnly.MinValue, Day(query, "until") ?? DateOnly.MaxValue);
         return from <= until
             ? (from, until)
             : throw Invalid($"until: {until:yyyy-MM-dd} is before from, {from:yyyy-MM-dd}.");
+    }
+
+    private static ExportForm FormOf(IQueryCollection query)
+    {
+        return new(Has("chart", "basic", "full"), Has("basis", "accrual", "cash"), Has("rows", "1.2.0", "1.1.0"));
+
+        bool Has(string name, string usual, string other) => query.TryGetValue(name, out var given) && given != usual
+            && (given == other ? true : throw Invalid($"{name}: \"{given}\" is not known. Use {usual} or {other}."));
     }
 
     private static DateOnly? Day(IQueryCollection query, string name) =>

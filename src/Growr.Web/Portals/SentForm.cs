@@ -74,6 +74,8 @@ internal sealed partial class SentForm(IFormCollection form, Words words)
             ? day
             : throw RefusedError.Invalid(field, words["Write the date like 2026-12-31."]);
 
+    public DateOnly? OptionalDay(string field) => Optional(field) is null ? null : Day(field);
+
     public T Choice<T>(string field) where T : struct, Enum => Enum.GetNames<T>().Contains(this[field])
         ? Enum.Parse<T>(this[field])
         : throw RefusedError.Invalid(field, words["Choose one of the list."]);

@@ -38,14 +38,74 @@ public sealed class BookingDayTests
         Assert.Equal(8000, loan.Of(Loans));
     }
 
-    [Fact]
-    public void A_payment_that_is_taken_back_and_entered_again_never_counts_twice()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_payment_that_is_taken_back_and_entered_again_never_counts_twice(bool isDated)
     {
         var loan = ThreeMonths();
         loan.On(Day(2, 15)).Pay("wrong", "4120");
-        Assert.True(loan.On(Day(3, 5)).Try(loan.Reversal("wrong")));
+        Assert.True(loan.On(Day(3, 5)).Try(loan.Reversal("wrong") with { On = isDated ? loan.Today : null }));
         loan.Pay("right", "4120", Day(2, 15));
         Assert.Equal((8000m, 8000m), (loan.Of(Loans, Day(2, 28)), loan.Of(Loans)));
+    }
+
+    [Theory]
+    [InlineData(false, 4_120)]
+    [InlineData(true, 41_200)]
+    public void A_wrong_entry_is_corrected_on_its_own_day_unless_that_is_closed(bool isClosed, int inFebruary)
+    {
+        var loan = ThreeMonths().On(Day(2, 15));
+        Assert.True(loan.Try(loan.Story.Repay("wrong", "41200", loan.Today) with { AllowCredit = true }));
+        loan.On(Day(3, 2));
+        if (isClosed)
+            loan.Close(Day(2, 28));
+        Assert.True(loan.Try(loan.Reversal("wrong") with { On = Day(2, 15) }));
+        loan.Pay("right", "4120", Day(2, 14));
+        Assert.Equal((inFebruary, 4_120), (loan.Of(Bank, Day(2, 28), Day(2, 1)), loan.Of(Bank, from: Day(2, 1))));
+        Agrees(loan);
+    }
+
+    [Fact]
+    public void A_bounce_takes_the_day_of_the_bank_and_holds_no_other_payment_back()
+    {
+        var loan = ThreeMonths();
+        loan.On(Day(2, 15)).Pay("cheque", "4120");
+        Assert.True(loan.On(Day(3, 2)).Try(loan.Reversal("cheque") with { On = Day(2, 20) }));
+        loan.Pay("forgotten", "100", Day(2, 17));
+        Assert.Equal((4_220m, 100m), (loan.Of(Bank, Day(2, 19), Day(2, 1)), loan.Of(Bank, Day(2, 20), Day(2, 1))));
+    }
+
+    [Fact]
+    public void A_wrong_payout_leaves_nothing_in_its_open_months()
+    {
+        var loan = ThreeMonths().On(Day(3, 2));
+        var payout = loan.Loan.Disbursement!;
+        Assert.True(loan.Try(
+            new LoanCommands.ReverseDisbursement(Id, loan.Story.NextId, Admin, payout.PaymentKey, "wrong")
+            {
+                On = payout.On,
+            }));
+        Assert.Equal((0m, 0m), (loan.Of(Bank, Day(1, 31)), loan.Of(Allowance, Day(2, 28))));
+        Assert.Equal(LoanStatus.Approved, loan.Past().GoTo(loan.Today).State.Status);
+    }
+
+    [Theory]
+    [InlineData(false, 4_120)]
+    [InlineData(true, 0)]
+    public void After_a_pause_a_forgotten_payment_reaches_its_month_unless_the_earlier_rules_closed_it(
+        bool hasEarlierRules, int inFebruary)
+    {
+        var loan = ThreeMonths().On(Day(3, 2));
+        Assert.True(loan.Try(loan.Story.Correct(
+            new(CorrectionKind.Pause) { FromOn = Day(2, 20), UntilOn = loan.Today }, loan.Today)));
+        loan.Pay("forgotten", "4120", Day(2, 15));
+        loan.Close(Day(2, 28));
+        loan.Calendar = loan.Calendar with
+        {
+            Closings = [loan.Calendar.Closings[0] with { HasEarlierRules = hasEarlierRules }],
+        };
+        Assert.Equal(inFebruary, loan.Of(Bank, Day(2, 28), Day(2, 1)));
     }
 
     [Fact]
@@ -95,7 +155,8 @@ public sealed class BookingDayTests
 
     private static ILoanCommand AnyStep(BookedLoan loan, Random random, int step) => random.Next(12) switch
     {
-        0 or 1 => loan.Reversal($"p{random.Next(step)}"),
+        0 => loan.Reversal($"p{random.Next(step)}"),
+        1 => loan.Reversal($"p{step - random.Next(1, 4)}") with { On = loan.Today.AddDays(-random.Next(200)) },
         2 => loan.Story.Plan(AnyTerms(random), 6),
         3 or 4 => new LoanCommands.ProposeWriteOff(Id, loan.Story.NextId, Admin, loan.Today, "gone"),
         5 => loan.Story.Correct(new(CorrectionKind.UndoWriteOff), loan.Today),

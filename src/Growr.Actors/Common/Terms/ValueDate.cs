@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Growr.Actors.Common;
 
-/// <summary>Refusals of value dates: the days from which money counts.</summary>
+/// <summary>Rules of value dates: the days from which money counts.</summary>
 public static class ValueDate
 {
     /// <summary>The day is before the first one possible.</summary>
@@ -15,6 +15,25 @@ public static class ValueDate
     /// <summary>The day is after the business date.</summary>
     public static Refusal ToCome(DateOnly given, DateOnly today) =>
         Refused($"{Text(given)} is still to come. Give the day the money moved: {Text(today)} or earlier.");
+
+    /// <summary>
+    /// The value date of a reversal. A wrong entry is corrected on its own day, and money that bounced leaves on the
+    /// bank's day. The ledger posts it like any other value date, so a closed month stays as it is.
+    /// </summary>
+    /// <param name="entryOn">The value date of the entry that is reversed.</param>
+    /// <param name="today">The business date.</param>
+    /// <param name="isEnteredWrongly">True if the money never moved as it was entered.</param>
+    /// <param name="named">The day on which the bank took the money back, if somebody names it.</param>
+    public static DateOnly OfReversal(DateOnly entryOn, DateOnly today, bool isEnteredWrongly, DateOnly? named) =>
+        isEnteredWrongly ? entryOn : named ?? today;
+
+    /// <summary>Why <see cref="OfReversal"/> cannot take the day that is named; null if it can.</summary>
+    public static Refusal? ReversalFault(DateOnly entryOn, DateOnly today, bool isEnteredWrongly, DateOnly? named) =>
+        named is not { } day || day == entryOn ? null
+        : isEnteredWrongly ? Refused($"A wrong entry is corrected on its own day, {Text(entryOn)}. Leave the day out.")
+        : day > today ? ToCome(day, today)
+        : day < entryOn ? Refused($"Money cannot go back before it has moved. Give {Text(entryOn)} or a later day.")
+        : null;
 
     public static Refusal Refused(Phrase message) =>
         new(Codes.Validation, message) { Field = "valueDate", Reasons = [$"valueDate: {message}"] };

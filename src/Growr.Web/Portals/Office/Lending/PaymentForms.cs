@@ -97,8 +97,8 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
 
     private async Task ReverseAsync()
     {
-        var reversal = await Visit.DoAsync(
-            new ReversePayment(new(form.Id("key")), form.Text("reason"), form["enteredWrongly"] == "yes"));
+        var reversal = await Visit.DoAsync(new ReversePayment(new(form.Id("key")), form.Text("reason"),
+            form["enteredWrongly"] == "yes", form.OptionalDay("valueDate")));
         if (reversal.WaitsForSecondPerson)
             Visit.Done(said: Visit.Proposed);
         else

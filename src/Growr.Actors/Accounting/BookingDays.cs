@@ -1,0 +1,100 @@
+using Growr.Actors.Lending;
+using Growr.Actors.Rails;
+using static Growr.Actors.Accounting.BookedEvent;
+using static Growr.Actors.Lending.LoanEvents;
+
+namespace Growr.Actors.Accounting;
+
+/// <summary>
+/// Gives the events of one loan their days in the accounts. An entry or a reversal counts from its value date while
+/// that is open, and otherwise from the day on which it is made.
+/// </summary>
+internal sealed class BookingDays(BookingCalendar calendar)
+{
+    // For the value date of each reversed payment, the day until which that payment counts.
+    private readonly Dictionary<DateOnly, DateOnly> _countedUntil = [];
+    private DateOnly _earliest, _correctedOn, _statusOn;
+    private DateOnly? _overdrawnDueOn;
+
+    /// <summary>The events that matter to reports, in the order of the journal.</summary>
+    public List<BookedEvent> Booked { get; private set; } = [];
+
+    public void Add(ILoanEvent @event, long offset)
+    {
+        if (Place(@event, offset) is { } day)
+            Booked.Add(new(day, @event));
+    }
+
+    private DateOnly? Place(ILoanEvent @event, long offset)
+    {
+        switch (@event)
+        {
+            case ApplicationReceived or ReservationGranted or LoanApplied or LoanApproved or LoanSigned
+                or AgreementRenewed or LoanCancelled:
+                return Later(_earliest, calendar.EnteredOn(offset));
+            case LoanDisbursed or LoanImported:
+                return BeginOn(DayOf(@event, offset));
+            case DisbursementReversed { On: not null }:
+                var lastMoneyOn = Booked.Where(one => PaymentOf(one.Event) is not null).Max(one => one.On);
+                return _statusOn = BeginOn(calendar.BookedOn(Later(lastMoneyOn, DayOf(@event, offset)), offset));
+            case RepaymentReversed { On: not null } or ReturnReversed { On: not null }:
+                return Reverse(@event, offset);
+            case DelinquencyPaused or RepaymentReversed { Reason: ArrivalProcess.TakenBack }:
+                return _correctedOn = Today(offset);
+            case WriteOffUndone:
+                ForgetWriteOff(_statusOn = _correctedOn = Today(offset));
+                return _correctedOn;
+            // The payment counts until today, and would count twice if it were entered again for an earlier day.
+            case RepaymentReversed or DisbursementReversed or ReturnReversed or ImportTakenBack:
+                return _earliest = Today(offset);
+            case LoanReopened:
+                return _statusOn = Later(_statusOn, Booked[^1].On);
+            case LoanDefaulted or LoanCured or LoanRepaid:
+                return _statusOn = Later(_statusOn, DayOf(@event, offset));
+            // A late loan has one for each day. What being late costs follows from the date alone.
+            case LoanAged aged when aged.OverdrawnDueOn != _overdrawnDueOn:
+                _overdrawnDueOn = aged.OverdrawnDueOn;
+                return DayOf(@event, offset);
+            // A payment that is entered again takes over where the reversed one ends.
+            case RepaymentRegistered or RecoveryReceived or MoneyReturned:
+                return Later(_countedUntil.GetValueOrDefault(ValueDateOf(@event)!.Value), DayOf(@event, offset));
+            default:
+                return @event is LoanAged || ValueDateOf(@event) is null ? null : DayOf(@event, offset);
+        }
+    }
+
+    private DateOnly Reverse(ILoanEvent reversal, long offset)
+    {
+        var entry = Booked.First(one => PaymentOf(one.Event) == PaymentOf(reversal));
+        var day = Later(entry.On, ValueDateOf(reversal)!.Value);
+        return calendar.WasClosed(day, offset)
+            ? _earliest = Today(offset)
+            : _countedUntil[ValueDateOf(entry.Event)!.Value] = day;
+    }
+
+    /// <summary>Nothing that was stored before counts after this day, and nothing that follows before it.</summary>
+    private DateOnly BeginOn(DateOnly day)
+    {
+        Booked = Booked.ConvertAll(one => one.On > day ? one with { On = day } : one);
+        return _earliest = day;
+    }
+
+    /// <summary>A write-off that is undone within its month was never a loss.</summary>
+    private void ForgetWriteOff(DateOnly undoneOn)
+    {
+        var place = Booked.FindLastIndex(one => one.Event is LoanWrittenOff);
+        if (undoneOn <= BookingCalendar.EndOfMonth(Booked[place].On))
+            Booked.RemoveAt(place);
+    }
+
+    private DateOnly DayOf(ILoanEvent @event, long offset)
+    {
+        var day = Later(_earliest, calendar.BookedOn(ValueDateOf(@event)!.Value, offset));
+        // Release 1.2.0 posted nothing before the last correction of a loan.
+        return day < calendar.PresentRulesFrom ? Later(day, _correctedOn) : day;
+    }
+
+    private DateOnly Today(long offset) => Later(Booked.Max(one => one.On), calendar.EnteredOn(offset));
+
+    private static DateOnly Later(DateOnly one, DateOnly other) => one > other ? one : other;
+}

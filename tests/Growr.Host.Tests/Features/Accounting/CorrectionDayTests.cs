@@ -1,0 +1,70 @@
+using Growr.Actors.Common;
+using Growr.Features.Exports;
+using Growr.Features.Payments;
+using static Growr.Actors.Accounting.LedgerAccount;
+using static Growr.Host.Tests.Features.Accounting.LedgerHouse;
+using static Growr.Host.Tests.Support.Lender;
+
+namespace Growr.Host.Tests.Features.Accounting;
+
+[Collection(nameof(LedgerHouse))]
+public sealed class CorrectionDayTests(LedgerHouse house)
+{
+    [Theory]
+    [InlineData(true, null)]
+    [InlineData(null, true)]
+    public async Task A_payment_that_moves_to_the_right_loan_counts_once_whichever_admin_says_so(
+        bool? first, bool? second)
+    {
+        var (lender, paidOn) = (await house.FoundAsync(), house.Today);
+        var (wrong, right) = (await PayAsync(), await lender.LendAsync(await lender.BorrowerAsync()));
+        await house.PassMonthEndAsync();
+        await lender.DoAsync(new ReversePayment(wrong, "Wrong loan", first));
+        await lender.DoAsync(new ReversePayment(wrong, "Wrong loan", second), lender.SecondAdmin);
+        await lender.DoAsync(new AddRepayment(right, Kes("2120"), PaymentRail.Bank, "QK1", paidOn));
+        await house.CloseMonthAsync();
+        Assert.Equal(2_120, await house.BalanceAsync(Bank, house.MonthEnd));
+    }
+
+    [Fact]
+    public async Task A_bounce_takes_a_possible_day_on_which_both_admins_agree()
+    {
+        var lender = await house.FoundAsync();
+        var bounce = new ReversePayment(await PayAsync(), "Bounced", ValueDate: house.MonthEnd);
+        await house.PassMonthEndAsync();
+        foreach (var days in (int[])[-4, 3])
+            await RefusesAsync(
+                Codes.Validation, lender.DoAsync(bounce with { ValueDate = house.MonthEnd.AddDays(days) }));
+        await RefusesAsync(Codes.Validation, lender.DoAsync(bounce with { EnteredWrongly = true }));
+        await lender.DoAsync(bounce);
+        await RefusesAsync(Codes.Conflict, lender.DoAsync(bounce with { ValueDate = house.Today }, lender.SecondAdmin));
+        await lender.DoAsync(bounce with { ValueDate = null }, lender.SecondAdmin);
+        Assert.Equal(2_120, await house.BalanceAsync(Bank, house.MonthEnd.AddDays(-1)));
+        Assert.Equal(0, await house.BalanceAsync(Bank, house.MonthEnd));
+    }
+
+    [Fact]
+    public async Task Exports_can_list_each_row_once_and_leave_accruals_out()
+    {
+        var (lender, began) = (await house.FoundAsync(), house.Today);
+        var bounce = new ReversePayment(await PayAsync(), "Bounced");
+        await house.PassMonthEndAsync();
+        await lender.DoAsync(bounce);
+        await lender.DoAsync(bounce, lender.SecondAdmin);
+        var earlier = new ExportForm(IsCashBasis: true, IsByOwnDate: true);
+        foreach (var name in (string[])["loans", "payments"])
+        {
+            Assert.Empty(await house.ExportAsync(name, house.Today, house.Today, earlier));
+            Assert.Contains(Assert.Single(await house.ExportAsync(name, house.Today, house.Today, default)),
+                await house.ExportAsync(name, began, house.MonthEnd, earlier));
+        }
+        Assert.Equal([1110, 1190, 5030], (await house.ExportAsync("balances", began, house.Today, default))
+            .Except(await house.ExportAsync("balances", began, house.Today, earlier)).Intersect([1110, 1190, 5030]));
+    }
+
+    private async Task<PaymentKey> PayAsync()
+    {
+        var loan = await house.Lender.LendAsync(await house.Lender.BorrowerAsync());
+        return (await house.Lender.DoAsync(new AddRepayment(loan, Kes("2120"), PaymentRail.Bank, "QK1"))).Key;
+    }
+}
