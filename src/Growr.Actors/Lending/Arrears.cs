@@ -27,12 +27,16 @@ public sealed record Arrears(DateOnly AsOf, DateOnly? OldestUnpaidDueOn, int Day
     public static Arrears Of(LoanAccount account, DateOnly asOf)
     {
         var terms = account.Contract.Terms;
-        var late = account.Instalments.Where(one => one.PayBy < asOf && account.IsBeyondTolerance(one)).ToList();
+        var late = account.Instalments.Where(one => DueOn(one) < asOf && !account.IsWithinTolerance(one.Outstanding))
+            .ToList();
         var overdrawnOn = account.OverdrawnDueOn < asOf ? account.OverdrawnDueOn : null;
-        var oldestOn = late.Count == 0 ? overdrawnOn : late.Min(one => one.PayBy);
+        var oldestOn = late.Count == 0 ? overdrawnOn : late.Min(DueOn);
         var days = oldestOn is { } dueOn ? account.DaysLate(dueOn, asOf) - terms.ToleranceDays : 0;
         return new Arrears(asOf, oldestOn, Math.Max(0, days), Sum(one => one.UnpaidPenalty), Sum(one => one.UnpaidFee),
             Sum(one => one.UnpaidInterest), Sum(one => one.UnpaidPrincipal), overdrawnOn is null ? account.Zero : account.Overdrawn);
+
+        // What late charges have left unpaid is overdue only when the plan has ended.
+        DateOnly DueOn(Instalment one) => one.IsCovered ? account.EndsOn : one.PayBy;
 
         Money Sum(Func<Instalment, Money> part) =>
             late.Aggregate(Money.Zero(account.Contract.Amount.Currency), (sum, one) => sum + part(one));

@@ -28,6 +28,7 @@ internal static class Importing
             DueDates = application.DueDates,
             Opening = opening,
             HasEarlierRules = true,
+            AllowsPyramiding = true,
         };
 
     public static Decision<ILoanEvent> Decide(Loan loan, Import import, EventMeta meta)

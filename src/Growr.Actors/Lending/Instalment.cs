@@ -43,6 +43,9 @@ public sealed record Instalment
 
     public bool IsLateFeeCharged { get; init; }
 
+    /// <summary>It lacks only money that went to late charges of earlier instalments, so it is not late.</summary>
+    public bool IsCovered { get; init; }
+
     /// <summary>Overdue principal times days overdue, the exact base of penalty interest.</summary>
     public BigInteger OverdueMinorUnitDays { get; init; }
 

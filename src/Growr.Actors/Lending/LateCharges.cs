@@ -32,7 +32,7 @@ internal static class LateCharges
         for (var at = 0; at < instalments.Count; at++)
         {
             var one = instalments[at];
-            if (one.PayBy >= until || one.IsSettled) continue;
+            if (one.PayBy >= until || one.IsSettled || one.IsCovered) continue;
             if (isSpan && one.PayBy > after) return null;
             var isFeeOn = !one.IsLateFeeCharged && terms.Penalty.LateFee is not null && feesOn[at] <= until.DayNumber;
             if (isFeeOn && !isSpan) one = ChargeFee(terms, one, ref room);

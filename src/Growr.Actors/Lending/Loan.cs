@@ -81,6 +81,8 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
     /// <summary>On the day the account stands at.</summary>
     public int DaysPastDue => Account is { } account ? account.ArrearsOn(account.AsOf).DaysPastDue : 0;
 
+    internal bool IsPyramiding => Status != LoanStatus.Repaid && Account is { IsPyramiding: true };
+
     internal EntityId ProjectId => new(Id.Tenant, EntityKinds.Projects, Application!.ProjectKey.Value);
     internal EntityId FundsId => ProjectId with { Kind = EntityKinds.Funding };
 
@@ -100,6 +102,8 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
             Refuse(Codes.IllegalState, "This application is still being processed. Try again in a "
                 + "moment.") with { Retryable = true },
         _ when Status is null => Refuse(Codes.NotFound, $"There is no loan with the key {Key}."),
+        EndDay day when IsPyramiding => Recounting.Before(this, day, day.On, meta, endsPyramiding: true),
+        ConfirmProposal one when IsPyramiding => Recounting.Before(this, one, one.On, meta, endsPyramiding: true),
         Approve or Decline or Sign or Cancel => Agreeing.Decide(this, command, meta),
         BeginPayout or EndPayout => HandingOver.Decide(this, command, meta),
         RegisterDisbursement or ReverseDisbursement => PayingOut.Decide(this, command, meta),

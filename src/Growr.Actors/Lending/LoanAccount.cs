@@ -71,6 +71,12 @@ public sealed record LoanAccount
     /// <summary>The penalties among them.</summary>
     public required Money WaivedPenalties { get; init; }
 
+    /// <summary>The penalties that were paid when the borrower last owed nothing that was due.</summary>
+    internal long PenaltiesCaughtUpMinorUnits { get; init; }
+
+    /// <summary>Late charges have left a later instalment short, so the loan must be counted again.</summary>
+    internal bool IsPyramiding { get; init; }
+
     public Currency Currency => Contract.Amount.Currency;
     public Money Zero => Money.Zero(Currency);
 
@@ -152,6 +158,10 @@ public sealed record LoanAccount
             .Replay(Facts, Pauses)
         : this;
 
+    /// <summary>The same loan, in which no late charge has made a later instalment late.</summary>
+    public LoanAccount WithoutPyramiding() =>
+        (this with { Contract = Contract with { AllowsPyramiding = false } }).Replay(Facts, Pauses);
+
     /// <summary>The same loan as if it had never been written off.</summary>
     public LoanAccount Resumed() => Replay(Facts.RemoveAll(fact => fact is AccountFact.WrittenOff), Pauses);
 
@@ -176,6 +186,7 @@ public sealed record LoanAccount
     {
         var account = Corrected().AdvanceTo(on);
         if (Recounting.MayMatter(account, on)) account = account.Recounted();
+        if (account.IsPyramiding) account = account.WithoutPyramiding();
         return Payoff.Of(account, on) + account.DepositUnpaid - account.DepositOverdrawn;
     }
 
@@ -258,7 +269,7 @@ public sealed record LoanAccount
     internal Money StrandedRest(DateOnly on) =>
         on >= EndsOn && Outstanding - OverdrawnUnpaid is var rest && IsWithinTolerance(rest) ? rest + (IsWithinTolerance(Overdrawn) ? OverdrawnUnpaid : Zero) : Zero;
 
-    internal bool IsBeyondTolerance(Instalment one) => !IsWithinTolerance(one.Outstanding);
+    internal bool IsBeyondTolerance(Instalment one) => !one.IsCovered && !IsWithinTolerance(one.Outstanding);
 
     internal bool IsWithinTolerance(Money sum) => sum.MinorUnits <= Contract.Terms.ToleranceMinorUnits;
 
@@ -274,16 +285,19 @@ public sealed record LoanAccount
 
     private LoanAccount Apply(AccountFact fact) => fact switch
     {
-        AccountFact.Repaid repaid => PaymentAllocation.Apply(this, repaid),
+        AccountFact.Repaid repaid => Pyramiding.Prevent(PaymentAllocation.Apply(this, repaid), fact.On),
         AccountFact.Returned { IsDeposit: true } returned => this with { DepositReturned = DepositReturned + returned.Amount },
         AccountFact.Returned returned => this with { CreditReturned = CreditReturned + returned.Amount },
-        AccountFact.Rescheduled rescheduled => Rescheduling.Apply(this, rescheduled),
+        AccountFact.Rescheduled rescheduled => Rescheduling.Apply(this, rescheduled) with
+        {
+            PenaltiesCaughtUpMinorUnits = Sum(one => one.PaidPenalty).MinorUnits,
+        },
         // No instalment is waived when a payment was taken back since: then more than a rest is unpaid.
         AccountFact.RestWaived when StrandedRest(fact.On).IsZero => this with { IsRestWaived = true },
         AccountFact.RestWaived => this with { IsRestWaived = true, Instalments = [.. Instalments.Select(one => one.ReducedToPaid(fact.On))] },
         AccountFact.WrittenOff when Contract.HasEarlierRules => this with { IsStopped = true },
         AccountFact.WrittenOff => Payoff.Freeze(this, fact.On) with { IsStopped = true },
-        AccountFact.Waived waived => Waiver.Apply(this, waived),
+        AccountFact.Waived waived => Pyramiding.Prevent(Waiver.Apply(this, waived), fact.On),
         AccountFact.DayOff off => this with
         {
             Instalments = [.. Instalments.Select(one => one.PayBy == off.On

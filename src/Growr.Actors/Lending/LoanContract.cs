@@ -23,6 +23,11 @@ public sealed record LoanContract(LoanTerms Terms, Money Amount, int DurationPer
     /// </summary>
     public bool HasEarlierRules { get; init; }
 
+    /// <summary>
+    /// Release 1.2.0 did not prevent <see cref="Pyramiding"/>. A loan keeps that rule, too, until it would matter.
+    /// </summary>
+    public bool AllowsPyramiding { get; init; }
+
     /// <summary>A limit for the interest of the plan beside the cap; null for none.</summary>
     public Money? InterestLimit { get; init; }
 

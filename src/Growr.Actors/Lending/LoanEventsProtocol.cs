@@ -152,7 +152,12 @@ public static class LoanEvents
     [Since(Releases.Third)]
     public sealed record LoanRecounted(EventMeta Meta, LoanKey LoanKey, DateOnly On, Money Lowered,
         Money OutstandingAfter)
-        : ILoanEvent;
+        : ILoanEvent
+    {
+        /// <summary>The rule that ends is <see cref="LoanContract.AllowsPyramiding"/>.</summary>
+        [Since(Releases.Fourth)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool EndsPyramiding { get; init; }
+    }
 
     /// <summary>Something is owed again after a reversal.</summary>
     public sealed record LoanReopened(EventMeta Meta, LoanKey LoanKey) : ILoanEvent;

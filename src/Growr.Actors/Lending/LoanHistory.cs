@@ -24,6 +24,7 @@ internal static class LoanHistory
                 DueDates = loan.Application.DueDates,
                 IsAsReleased = !e.IsByBalance,
                 HasEarlierRules = !e.CapsCapitalised,
+                AllowsPyramiding = true,
             },
             CriteriaVersion = e.CriteriaVersion,
             Step = e.ApprovalMode == ApprovalMode.Auto ? LoanStep.AskingFunds : LoanStep.None, Steps = loan.Steps + 1,
@@ -58,9 +59,10 @@ internal static class LoanHistory
             (loan with { Status = LoanStatus.Repaid, CashBack = e.CashBack, Proposal = null, Offer = null })
             .Tell(NoticeKind.Ended),
         CashBackRecounted e => loan with { CashBack = e.CashBack },
-        LoanRecounted e => With(loan, loan.Account!.Recounted(), e.OutstandingAfter) with
+        LoanRecounted e => With(loan,
+            e.EndsPyramiding ? loan.Account!.WithoutPyramiding() : loan.Account!.Recounted(), e.OutstandingAfter) with
         {
-            Lowered = e.Lowered.IsPositive ? e.Lowered : null,
+            Lowered = e.Lowered.IsPositive ? e.Lowered + (loan.Lowered ?? loan.Account.Zero) : loan.Lowered,
         },
         LoanReopened => (loan with { Status = LoanStatus.Disbursed, CashBack = null }).Tell(NoticeKind.Disbursed),
         MoneyReturned e => Return(Without(loan, e.PaymentKey), e),

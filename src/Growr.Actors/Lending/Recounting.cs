@@ -6,6 +6,7 @@ namespace Growr.Actors.Lending;
 /// <summary>
 /// A loan leaves the <see cref="LoanContract.HasEarlierRules">earlier rules</see> as soon as they ask for more than its
 /// agreement allows: above a cap, after a write-off or a new plan, or for a payoff on a day that a due date moved to.
+/// It leaves <see cref="LoanContract.AllowsPyramiding"/> in the same way.
 /// </summary>
 internal static class Recounting
 {
@@ -28,13 +29,15 @@ internal static class Recounting
                 && Payoff.CountsAs(account, paidOn) != paidOn));
 
     /// <summary>The loan is counted again, and then a command is decided on.</summary>
-    public static Decision<ILoanEvent> Before(Loan loan, ILoanCommand command, DateOnly on, EventMeta meta)
+    public static Decision<ILoanEvent> Before(
+        Loan loan, ILoanCommand command, DateOnly on, EventMeta meta, bool endsPyramiding = false)
     {
-        var (account, after) = (loan.Account!, loan.Account!.Recounted());
+        var account = loan.Account!;
+        var after = endsPyramiding ? account.WithoutPyramiding() : account.Recounted();
         var lowered = Money.Max(account.Zero, Owed(account) - Owed(after));
         ILoanEvent[] first =
         [
-            new LoanRecounted(meta, loan.Key, on, lowered, after.Outstanding),
+            new LoanRecounted(meta, loan.Key, on, lowered, after.Outstanding) { EndsPyramiding = endsPyramiding },
             .. Repaying.Consequences(loan, after, on, meta),
         ];
         return loan.Then(first, command, meta);

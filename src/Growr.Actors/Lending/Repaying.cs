@@ -29,6 +29,7 @@ internal static class Repaying
         var isUndone = on < loan.DefaultedOn && !isReplanned
             && Arrears.DaysPastDueMax(after) <= loan.Contract!.Terms.DefaultAfterDays;
         if (isUndone || (loan.Status == LoanStatus.Defaulted && !after.IsRepaid
+            && !after.Instalments.Any(one => one.IsCovered && !one.IsSettled && one.PayBy < after.AsOf)
             && after.ArrearsOn(after.AsOf).DaysPastDue == 0 && (!isReplanned || after.IsPlanKept)))
             yield return new LoanCured(meta, loan.Key, on) { IsDefaultUndone = isUndone };
         if (after.IsRepaid) yield return new LoanRepaid(meta, loan.Key, on, after.CashBack);
@@ -61,6 +62,8 @@ internal static class Repaying
         // The payoff that the borrower was told has counted without the earlier rules, too.
         if (Recounting.IsNeeded(after) || Recounting.IsNeeded(account.AdvanceTo(register.On)))
             return Recounting.Before(loan, register, after.AsOf, meta);
+        if (account.IsPyramiding || after.IsPyramiding)
+            return Recounting.Before(loan, register, register.On, meta, endsPyramiding: true);
         var allocation = after.Allocations[register.PaymentKey];
         if (!register.AllowCredit && allocation.Credited.IsPositive)
             return Refuse(Codes.LimitExceeded, $"{register.Amount} is more than is "
@@ -84,6 +87,7 @@ internal static class Repaying
             return Refuse(Codes.NotFound, $"This loan has no repayment {reverse.PaymentKey}.");
         if (known.Payment.IsReversed) return AlreadyDone<ILoanEvent>();
         var after = account.Reverse(reverse.PaymentKey);
+        if (after.IsPyramiding) return Recounting.Before(loan, reverse, known.Payment.On, meta, endsPyramiding: true);
         var reversed = new RepaymentReversed(meta, loan.Key, reverse.PaymentKey, known.Payment.Amount, reverse.Reason, after.Outstanding,
             Reallocated(account, after)) { On = reverse.On };
         if (loan.Status != LoanStatus.Repaid) return Accept<ILoanEvent>(reversed);
