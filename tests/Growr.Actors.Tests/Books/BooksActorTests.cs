@@ -104,6 +104,8 @@ public sealed class BooksActorTests : IDisposable
         var newest = store.Head.LengthBlocks - 1;
         store.Commit(new CoreCommit { Expected = store.Head, Blocks = [new LogBlock(newest, new byte[] { 1 })] });
         Assert.ThrowsAny<CoreDamagedException>(() => damaged.Read().Row("c/a"));
+        // A reader only suspects damage. The feed answers this after it has decided.
+        await feeds.Ask<FeedReplies.InQuarantine>(new FeedCommands.CatchUp(damaged.Key), Answers.Within);
         await WriteAsync("c3", 3);
         Assert.Equal(3, (int?)sound.Read().Row("c/a")?["count"]);
         Assert.Throws<CoreOutOfServiceException>(() => damaged.Read().Row("c/a"));

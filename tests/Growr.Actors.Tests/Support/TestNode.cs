@@ -34,6 +34,8 @@ public sealed class TestNode : IAsyncDisposable
             .AddHocon("akka { loglevel = WARNING, stdout-loglevel = WARNING }", HoconAddMode.Prepend)));
         var host = app.Build();
         await host.StartAsync();
+        // Books read the journal's table, which is made only when the journal starts.
+        await JournalWriter.StartAsync(host.Services.GetRequiredService<ActorSystem>());
         return new TestNode(host, journal);
     }
 

@@ -24,7 +24,7 @@ internal static partial class DeployedNode
             await look(at);
         await growr.SignalAsync("TERM");
         var end = await growr.EndAsync();
-        Assert.Equal((0, ""), (end.ExitCode, string.Join('\n', end.Complaints)));
+        Assert.True(end.ExitCode == 0 && !end.Complaints.Any(), $"{end.ExitCode}: {string.Join('\n', end.Errors)}");
     }
 
     /// <summary>Asks as a probe does, which takes any certificate.</summary>

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Support;
@@ -8,7 +9,7 @@ public sealed record GrowrResult(int ExitCode, string[] Output, string[] Errors)
 {
     /// <summary>Stderr without the lines about being ready: a busy machine is not at the first look.</summary>
     public IEnumerable<string> Complaints =>
-        Errors.Where(line => line != "growr: ready." && !line.StartsWith("growr: not ready", StringComparison.Ordinal));
+        Errors.Where(line => !Regex.IsMatch(line, """(^growr: |"message":")(ready\.|not ready)"""));
 
     /// <summary>The only line of stdout as JSON, of a command that succeeded.</summary>
     public JsonElement Json
