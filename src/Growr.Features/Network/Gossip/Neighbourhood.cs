@@ -20,6 +20,9 @@ internal sealed class Neighbourhood(
     DirectoryReading directory, NetworkMetrics metrics, ILogger<Neighbourhood> log)
 {
     private readonly ConcurrentDictionary<string, string> _joinFaults = [];
+
+    // Counts down to a warning. An address that has answered before may miss a round, as when its node restarts.
+    private readonly ConcurrentDictionary<string, int> _missesLeft = [];
     private readonly Lock _lock = new();
     private Neighbours? _neighbours;
     private bool _hasTried;
@@ -86,11 +89,11 @@ internal sealed class Neighbourhood(
         return Next.Retry(soon with { TriesMax = soon.Pauses.Count });
     }
 
-    private async Task<bool> TryJoinAsync(DnsEndPoint address, CancellationToken stop)
+    internal async Task<bool> TryJoinAsync(DnsEndPoint address, CancellationToken stop)
     {
         var text = HostAddress.Format(address);
         var fault = await FaultOfAsync(() => visits.JoinAsync(address, ReadAsync, stop));
-        if (fault is not null && !_joinFaults.ContainsKey(text))
+        if ((_missesLeft[text] = fault is null ? 3 : _missesLeft.GetValueOrDefault(text, 1) - 1) == 0)
             log.LogWarning("--join {Address} does not lead to a node of the network yet: {Reason}", text, fault);
         if (fault is null) _joinFaults.TryRemove(text, out _);
         else _joinFaults[text] = fault;

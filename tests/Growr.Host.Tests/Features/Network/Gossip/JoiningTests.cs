@@ -83,6 +83,22 @@ public sealed class JoiningTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_joined_node_that_has_answered_is_warned_of_only_when_it_fails_three_times()
+    {
+        await using var hub = await _node.PlayAsync();
+        await _node.Own.StartAsync(new("test"));
+        var neighbourhood = _node.Own.Gate.Get<Neighbourhood>();
+        Assert.True(await neighbourhood.TryJoinAsync(hub.Address, default));
+        hub.Instead["hello"] = Task.FromResult<object>(new { });
+
+        foreach (var isWarned in (bool[])[false, false, true])
+        {
+            Assert.False(await neighbourhood.TryJoinAsync(hub.Address, default));
+            Assert.Equal(isWarned, _node.Own.Log.Faults.Contains("--join", StringComparison.Ordinal));
+        }
+    }
+
+    [Fact]
     public async Task An_address_that_points_inward_is_dialled_only_if_the_operator_has_named_it()
     {
         await using var joined = await _node.PlayAsync();
