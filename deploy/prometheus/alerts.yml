@@ -122,6 +122,15 @@ groups:
           summary: "A chain or wallet is not being read, or its money cannot be processed."
           runbook: docs/operating/alerts/wallet-silent.md
 
+      - alert: GrowrWalletDiffers
+        expr: growr_wallets_differing > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A wallet's balance has changed without a listed transaction."
+          runbook: docs/operating/alerts/wallet-differs.md
+
       - alert: GrowrWalletMoneyWaits
         expr: growr_wallets_unmatched > 0
         for: 24h

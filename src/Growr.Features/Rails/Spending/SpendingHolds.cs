@@ -2,13 +2,15 @@ using System.Collections.Concurrent;
 using System.Data.Common;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
+using Growr.Features.Rails.Balances;
 using Growr.Features.Rails.Watching;
+using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Rails.Spending;
 
 /// <summary>
 /// After a restore no money leaves on a rail until it was read to the present, all that has left is explained, and
-/// nothing that the lost node has prepared can still pay.
+/// nothing that the lost node has prepared can still pay. A hot wallet also waits while it has a shortfall.
 /// </summary>
 internal sealed class SpendingHolds(GrowrNode node, AccountsStore store, Wallets wallets, SpendingStore rows)
 {
@@ -57,6 +59,9 @@ internal sealed class SpendingHolds(GrowrNode node, AccountsStore store, Wallets
     /// <summary>Why no money may leave; null if it may.</summary>
     public async Task<Refusal?> OfAsync(SpendingRail rail)
     {
+        if (rail.Kind.HasInvoices && await store.DoAsync(db =>
+                db.BalancesOf(rail.Tenant, rail.Kind.Name).AnyAsync(row => row.Shortfall != "0")))
+            return HasShortfall;
         if (await wallets.RestoredFromAsync(rail.Tenant) is null)
             return null;
         var read = await IsReadAgainAsync(rail) ? null : await ReadAt(rail).ReadAsync(store, rail.Tenant);
@@ -101,6 +106,9 @@ internal sealed class SpendingHolds(GrowrNode node, AccountsStore store, Wallets
     private static Mark<DateTimeOffset> ReadAt(SpendingRail rail) => Mark.Instant(Read + rail.Kind.Name);
 
     private static Mark<long> HeightOf(SpendingRail rail) => Mark.Position($"{Read}{rail.Kind.Name}:height");
+
+    private static Refusal HasShortfall => new(Codes.RailUnavailable,
+        "Money is missing from the wallet. Payouts wait until an admin has reviewed its balance under Wallets.");
 
     private static Refusal IsUnread => new(Codes.RailUnavailable,
         "The node was restored from a backup. Payouts wait until it has read the wallet again.");

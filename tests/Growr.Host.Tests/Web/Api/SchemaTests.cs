@@ -29,7 +29,7 @@ public sealed class SchemaTests
         Assert.Equal(["_entities", "borrowerDebts", "clusterMembers", "collectionsByMonth", "exchangeRates", "getSchedule",
             "getTrustedIssuers", "lendingFigures", "listEndingEscrows", "listVC", "monthClosings", "monthsToConfirm",
             "myCodes", "myOrganizations", "paymentWays", "payoutRails", "rails", "ratesToConfirm", "restoreHolds",
-            "sessions", "statementLayouts", "vcOffers", "walletWays", "webhooks"], whole);
+            "sessions", "statementLayouts", "vcOffers", "walletBalances", "walletWays", "webhooks"], whole);
     }
 
     /// <summary>By which <see cref="ForeignIdTests"/> knows what to try.</summary>

@@ -1,6 +1,7 @@
 using Growr.Features.Core.Wording;
 using Growr.Features.Escrow;
 using Growr.Features.Rails;
+using Growr.Features.Rails.Balances;
 using Growr.Features.Rails.Watching;
 
 namespace Growr.Web.Portals.Office;
@@ -14,6 +15,11 @@ internal static class WalletTasks
     {
         var tasks = rails.Where(rail => rail.Wallet is not null)
             .SelectMany(rail => WarningsOf(visit, rail).Select(text => (Path, $"{rail.Title}: {text}"))).ToList();
+        tasks.AddRange(
+            from balance in await visit.AskAsync(new ListWalletBalances())
+            join rail in rails on balance.Provider equals rail.Provider
+            from text in DifferencesOf(visit.Words, balance)
+            select (Path, $"{rail.Title}: {text}"));
         if ((await visit.AskAsync(new GetPayments(Unmatched: true) { First = 1 })).TotalCount is > 0 and var count)
             tasks.Add((Path,
                 visit.Words.Count(
@@ -38,6 +44,14 @@ internal static class WalletTasks
         if (rail.Wallet is { IsGapLarge: true, Gap: var gap })
             yield return T[
                 "{0} addresses in a row are unpaid. Raise the gap limit in your wallet to see all money.", gap];
+    }
+
+    public static IEnumerable<string> DifferencesOf(Words T, WalletBalance balance)
+    {
+        if (balance.Shortfall is { } lost)
+            yield return T["{0} has left the wallet without a listed transaction.", $"{lost}"];
+        if (balance.Surplus is { } gained)
+            yield return T["{0} has come into the wallet without a listed transaction.", $"{gained}"];
     }
 
     public static string EffectOf(Words T, WalletProposal proposal) =>

@@ -1,7 +1,9 @@
 using System.Collections.Concurrent;
+using System.Numerics;
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Rails;
+using Growr.Features.Rails.Balances;
 using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
 using Growr.Host.Tests.Features.Rails.Watching;
@@ -47,16 +49,26 @@ internal sealed class PayingRail(string name, PaymentRail rail) : MemoryRail(nam
         public bool HasUnreadSpends { get; set; }
         public string? Hash { get; set; }
 
+        /// <summary>Null while the wallet does not tell it.</summary>
+        public long? BalanceSat { get; set; }
+
         public TimeProvider Clock { get; set; } = TimeProvider.System;
     }
 
-    private class Plain(PayingRail rail, Wallet wallet) : IWatched, IPaying
+    private class Plain(PayingRail rail, Wallet wallet) : IWatched, IPaying, IHasBalance
     {
         public IReadOnlyList<string> Tokens => ["BTC", "DOC"];
 
         protected Outside Outside => rail.Of(wallet.Tenant);
 
         public string? TargetOf(string typed) => rail.TargetOf(typed);
+
+        public TimeSpan BalanceEvery => TimeSpan.FromDays(1);
+
+        public Task<Dictionary<string, BigInteger>> BalanceAsync(
+            IReadOnlyList<string> addresses, long? height, CancellationToken stop) =>
+            Task.FromResult<Dictionary<string, BigInteger>>(
+                Outside.BalanceSat is { } sat ? new() { ["BTC"] = sat } : []);
 
         public Task<PayPlace?> PlaceAsync(PlaceWish wish, CancellationToken stop) =>
             new Adapter(rail, wallet).PlaceAsync(wish, stop);

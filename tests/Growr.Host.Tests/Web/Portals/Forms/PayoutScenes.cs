@@ -1,6 +1,7 @@
 using Growr.Actors.Rails;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Spending;
+using Growr.Host.Tests.Features.Rails.Balances;
 using Growr.Host.Tests.Features.Rails.Spending;
 
 namespace Growr.Host.Tests.Web.Portals.Forms;
@@ -22,6 +23,10 @@ internal static class PayoutScenes
         await scene.SendAsync(scene.Admin, $"office/money/payouts/{old.Key}", "unpaid");
         await scene.SendAsync(scene.Admin, "office/money/payouts", "dismiss");
         (await (await scene.BrowserAsync()).GetAsync("office/inbox")).Says("is to be settled");
+        await office.HoldsAsync(500_000);
+        await office.HoldsAsync(470_000);
+        (await (await scene.BrowserAsync()).GetAsync("office")).Says("0.0003 BTC has left the wallet");
+        await scene.SendAsync(scene.Admin, "office/money/wallets", "review");
     }
 
     private static async Task RefundAsync(Scene scene, PayingOffice office)

@@ -1,0 +1,17 @@
+using Growr.Features.Core.Store;
+using Growr.Node.Hosting;
+
+namespace Growr.Features.Rails.Balances;
+
+/// <summary>Compares the balances of wallets with their listed transactions, to find money that no list shows.
+/// </summary>
+internal sealed class BalancesFeature : IFeature
+{
+    public void AddTo(NodeBuilder node) => node
+        .Service<ListedMoney>().Job<BalanceJob>()
+        .Table<BalanceRow>("wallet_balances", TableOwner.Organization, table =>
+        {
+            table.HasKey(row => new { row.TenantId, row.Provider, row.Token });
+            table.Property(row => row.Version).IsConcurrencyToken();
+        });
+}

@@ -1,0 +1,82 @@
+using System.Diagnostics.Metrics;
+using Growr.Actors.Common;
+using Growr.Actors.Rails;
+using Growr.Features.Rails;
+using Growr.Features.Rails.Balances;
+using Growr.Features.Rails.Watching;
+using Growr.Host.Tests.Features.Rails.Spending;
+using Growr.Host.Tests.Features.Rails.Watching;
+using Growr.Host.Tests.Support;
+using static Growr.Host.Tests.Features.Rails.ArrivalTests;
+
+namespace Growr.Host.Tests.Features.Rails.Balances;
+
+[Slow]
+public sealed class BalanceTests(PayingHouse house) : IClassFixture<PayingHouse>
+{
+    [Fact]
+    public async Task A_shortfall_raises_the_alarm_and_holds_payouts_until_an_admin_has_reviewed_all_of_it()
+    {
+        var office = await house.OfficeAsync(PayoutManner.Invoice);
+        await office.HoldsAsync(500_000);
+        await office.IsAsync(await office.SendAsync(), PayoutStatus.Paid);
+        Assert.Equal((null, null), (await office.HoldsAsync(439_997)).Differences());
+
+        var first = await office.HoldsAsync(409_997);
+        var second = await office.HoldsAsync(1_409_997);
+
+        Assert.Equal(("30000", "1000000"), second.Differences());
+        await office.Office.Gate.Get<WalletMetrics>().RunNowAsync(new());
+        Assert.InRange(Gauges.Read(
+            office.Office.Gate.Get<IMeterFactory>().Create("Growr.Wallets"), "growr.wallets.differing") ?? 0, 1, 9);
+        var payout = new SendPayout(await office.WaitingAsync());
+        await RefusesAsync(Codes.Conflict, office.FirstAsync(new ReviewBalance("INVOICES", "BTC", first.Revision)));
+        await RefusesAsync(Codes.NotFound, office.FirstAsync(new ReviewBalance("INVOICES", "DOC", second.Revision)));
+        await RefusesAsync(Codes.RailUnavailable, office.SecondAsync(payout));
+        await office.FirstAsync(new ReviewBalance("INVOICES", "BTC", second.Revision));
+        Assert.Equal((null, null), (await office.HoldsAsync(1_409_997)).Differences());
+        await office.IsAsync(await office.SecondAsync(payout), PayoutStatus.Paid);
+    }
+
+    [Fact]
+    public async Task A_payout_on_its_way_is_no_shortfall_but_paying_it_twice_is()
+    {
+        var office = await house.OfficeAsync(PayoutManner.Invoice);
+        await office.HoldsAsync(500_000);
+        office.Outside.Answer = new(InvoiceState.Unknown);
+        await office.IsAsync(await office.SendAsync(), PayoutStatus.Sending);
+
+        Assert.Equal((null, null), (await office.HoldsAsync(439_400)).Differences());
+        Assert.NotNull((await office.HoldsAsync(380_000)).Shortfall);
+    }
+
+    [Fact]
+    public async Task Another_wallet_has_its_own_baseline_and_does_not_clear_a_shortfall()
+    {
+        var office = await house.OfficeAsync(PayoutManner.Invoice);
+        await office.HoldsAsync(500_000);
+        await office.HoldsAsync(499_000);
+
+        await office.ConnectAsync();
+
+        Assert.Equal(("1000", null), (await office.HoldsAsync(7)).Differences());
+    }
+
+    [Fact]
+    public async Task On_a_chain_each_fee_counts_once_and_money_that_stays_in_the_wallet_does_not_count()
+    {
+        var office = await house.OfficeAsync(PayoutManner.Signature);
+        var own = (await office.Office.PayToAsync("CHAIN", (await office.Office.LoanAsync()).Key, 9_000)).Address!;
+        await office.HoldsAsync(500_000);
+        var (hash, dropped) = (MemoryRail.NewHash(), MemoryRail.Payment(own, 4_000));
+        var left = new Sighting($"{hash}:0", "elsewhere", "BTC", "20000", 3, IsOut: true) { FeeSat = 200 };
+
+        await office.SeeAsync(MemoryRail.Payment(own, 9_000), dropped, left, left with { Proof = $"{hash}:1" },
+            new($"{hash}:2", own, "BTC", "70000", 3) { IsOwn = true });
+        await office.SeeAsync(dropped with { IsGone = true });
+
+        Assert.Equal((null, null), (await office.HoldsAsync(468_800)).Differences());
+        Assert.Equal(("1", null), (await office.HoldsAsync(468_799)).Differences());
+        Assert.Equal(PayoutStatus.ToSign, (await office.SendAsync()).Status);
+    }
+}
