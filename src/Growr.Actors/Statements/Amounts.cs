@@ -58,8 +58,8 @@ internal sealed class Amounts
         if (!Figure.TryParse(cell, currency, out var figure))
             return false;
         currency = figure.Currency ?? currency;
-        if (Reading(figure.Digits, currency, line, cell) is not { } digits)
-            return false;
+        if (Reading(figure.Digits, currency, out var isOpen) is not { } digits)
+            return isOpen ? throw Question(figure.Digits, line, cell) : false;
         // Some banks write more zeros than the currency has digits.
         if (digits.Contains('.', StringComparison.Ordinal))
             digits = digits.TrimEnd('0').TrimEnd('.');
@@ -71,8 +71,14 @@ internal sealed class Amounts
         return true;
     }
 
-    private string? Reading(string digits, Currency currency, int line, string cell)
+    /// <summary>False if <see cref="TryRead"/> would have to ask what this cell means.</summary>
+    public bool IsClear(string cell, Currency currency) =>
+        !Figure.TryParse(cell, currency, out var figure)
+        || Reading(figure.Digits, figure.Currency ?? currency, out var isOpen) is not null || !isOpen;
+
+    private string? Reading(string digits, Currency currency, out bool isOpen)
     {
+        isOpen = false;
         var (byPoint, byComma) = Readings(digits);
         if (_told is { } told)
             return told == DecimalSeparator.Point ? byPoint : byComma;
@@ -90,9 +96,17 @@ internal sealed class Amounts
         // Nobody types three decimals after a comma, and programs write a point there.
         if (!isPoint && !isDecimal && !_mayHaveLongDecimals)
             return grouped;
+        isOpen = true;
+        return null;
+    }
+
+    private static StatementException Question(string digits, int line, string cell)
+    {
+        var ((byPoint, byComma), isPoint) = (Readings(digits), digits.Contains('.', StringComparison.Ordinal));
+        var (grouped, decimals) = isPoint ? (byComma!, byPoint!) : (byPoint!, byComma!);
         var small = decimals.TrimEnd('0').TrimEnd('.');
         var (group, point) = isPoint ? ("COMMA", "POINT") : ("POINT", "COMMA");
-        throw new StatementException(
+        return new StatementException(
             $"Line {line}: \"{cell}\" can mean {grouped} or {small}. Send "
                 + $"decimalSeparator: {group} for {grouped}, {point} for {small}.",
             "decimalSeparator"
@@ -101,8 +115,8 @@ internal sealed class Amounts
             Question = new(line, cell, [Answer(!isPoint, grouped), Answer(isPoint, small)]),
         };
 
-        static FileAnswer Answer(bool byPoint, string number) =>
-            new("decimalSeparator", $"{(byPoint ? DecimalSeparator.Point : DecimalSeparator.Comma)}", number);
+        static FileAnswer Answer(bool hasPoint, string number) =>
+            new("decimalSeparator", $"{(hasPoint ? DecimalSeparator.Point : DecimalSeparator.Comma)}", number);
     }
 
     /// <summary>

@@ -133,7 +133,7 @@ internal sealed class CamtEntry
     private SkippedLine Skip(string value, string reason, SkippedBecause because = SkippedBecause.Unreadable) =>
         SkippedLine.Of(_line, value, reason, because);
 
-    private static string? Day(XElement entry, string name) => Text(entry, name, "Dt") ?? Text(entry, name, "DtTm");
+    internal static string? Day(XElement entry, string name) => Text(entry, name, "Dt") ?? Text(entry, name, "DtTm");
 
     /// <summary>Some banks write more zeros than the currency has digits.</summary>
     internal static bool TryAmount(XElement? written, out Money amount)
@@ -178,6 +178,6 @@ internal sealed class CamtEntry
         return from is null || from.HasElements ? null : from.Value.Trim();
     }
 
-    private const string CurrencyAttribute = "Ccy";
+    internal const string CurrencyAttribute = "Ccy";
     private const int DayLength = 10;
 }

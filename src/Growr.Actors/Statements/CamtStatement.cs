@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Xml;
 using System.Xml.Linq;
+using Growr.Actors.Common;
 
 namespace Growr.Actors.Statements;
 
@@ -45,6 +46,8 @@ internal static class CamtStatement
                 xml.Next();
             else if (name == "Ntry" && read.IsCamt)
                 read.Add(xml);
+            else if (name == "Bal")
+                read.AddBalance(xml.Element(CamtEntry.CurrencyAttribute));
             else if (name == "FrToDt")
                 read.Period = PeriodOf(xml.Element());
             else
@@ -75,6 +78,8 @@ internal static class CamtStatement
             ImmutableArray.CreateBuilder<StatementEntry>();
         private readonly ImmutableArray<SkippedLine>.Builder _skipped = ImmutableArray.CreateBuilder<SkippedLine>();
         private readonly List<StatementPeriod> _periods = [];
+        private readonly List<StatementBalances> _balances = [];
+        private (Money? Opening, Money? Closing, DateOnly? ClosedOn) _stated;
         private int _ofOthers;
         private int _counted;
 
@@ -95,14 +100,38 @@ internal static class CamtStatement
                 _entries.Add(one with { Number = _entries.Count + 1 });
         }
 
+        /// <summary>Only booked balances count: available ones include credit lines and holds.</summary>
+        public void AddBalance(XElement balance)
+        {
+            if (!CamtEntry.TryAmount(balance.Element("Amt"), out var amount))
+                return;
+            if (CamtEntry.Text(balance, "CdtDbtInd") == "DBIT" && amount.IsPositive)
+                amount = -amount;
+            var type = CamtEntry.Text(balance, "Tp", "CdOrPrtry", "Cd") ?? CamtEntry.Text(balance, "Tp", "Cd");
+            if (type is "OPBD" or "PRCD")
+                _stated.Opening ??= amount;
+            if (type == "CLBD")
+                (_stated.Closing, _stated.ClosedOn) =
+                    (amount, CamtEntry.TryDay(CamtEntry.Day(balance, "Dt"), out var day) ? day : null);
+        }
+
         public void EndAccount()
         {
-            _periods.AddRange(StatementPeriod.Of(Period, [.. _entries.Skip(_ofOthers)]));
-            (Period, _ofOthers) = (null, _entries.Count);
-            if (_periods.Count > hints.EntriesMax)
+            var entries = _entries.Skip(_ofOthers).ToList();
+            var period = StatementPeriod.Of(Period, entries).Cast<StatementPeriod?>().SingleOrDefault();
+            if (period is not null)
+                _periods.Add(period.Value);
+            if ((_stated.ClosedOn ?? period?.Until) is { } until)
+                _balances.AddRange(StatementBalances.Of(new(period?.From ?? until, until), _stated.Opening,
+                    _stated.Closing, entries.Select(entry => entry.Signed())));
+            (Period, _ofOthers, _stated) = (null, _entries.Count, default);
+            if (Math.Max(_periods.Count, _balances.Count) > hints.EntriesMax)
                 throw StatementException.TooMany(hints);
         }
 
-        public Statement Whole() => new(_entries.ToImmutable(), _skipped.ToImmutable(), [.. _periods]);
+        public Statement Whole() => new(_entries.ToImmutable(), _skipped.ToImmutable(), [.. _periods])
+        {
+            Balances = StatementBalances.Joined(_balances),
+        };
     }
 }

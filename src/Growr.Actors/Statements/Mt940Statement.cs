@@ -22,6 +22,7 @@ internal static partial class Mt940Statement
             ImmutableArray.CreateBuilder<StatementPeriod>()
         );
         var (currency, first, opened, isOpen) = (hints.Currency, 0, (DateOnly?)null, false);
+        var (balances, opening) = (new List<StatementBalances>(), (Money?)null);
         using var text = file.Open();
         foreach (var (line, tag, value) in Fields(text, file.Bytes))
         {
@@ -32,9 +33,9 @@ internal static partial class Mt940Statement
                 if (Currency.TryParse(balance.Groups["currency"].Value, out var named))
                     currency = named;
                 if (tag[0] == '6' && tag[1] == '0')
-                    opened = DayOf(balance.Groups["day"].Value);
+                    (opened, opening) = (DayOf(balance.Groups["day"].Value), AmountOf(balance, currency));
                 else
-                    Close(DayOf(balance.Groups["day"].Value));
+                    Close(DayOf(balance.Groups["day"].Value), AmountOf(balance, currency));
             }
             else if (tag == "61")
             {
@@ -50,18 +51,30 @@ internal static partial class Mt940Statement
             if (entries.Count + skipped.Count > hints.EntriesMax || periods.Count > hints.EntriesMax)
                 throw StatementException.TooMany(hints);
         }
-        Close(null);
-        return new Statement(entries.ToImmutable(), skipped.ToImmutable(), periods.ToImmutable());
+        Close(null, null);
+        return new Statement(entries.ToImmutable(), skipped.ToImmutable(), periods.ToImmutable())
+        {
+            Balances = StatementBalances.Joined(balances),
+        };
 
         // The balances are of the evening before and of the last day, and days without movements have a statement, too.
-        void Close(DateOnly? closed)
+        void Close(DateOnly? closed, Money? closing)
         {
             var days = entries.Skip(first).Select(entry => entry.On).Concat(closed is { } end ? [end] : []).ToList();
             if (days.Count > 0 && (opened is not null || entries.Count > first))
+            {
                 periods.Add(new StatementPeriod(days.Min(), days.Max()));
-            (first, opened) = (entries.Count, null);
+                balances.AddRange(StatementBalances.Of(new(days.Min(), closed ?? days.Max()), opening, closing,
+                    entries.Skip(first).Select(entry => entry.Signed())));
+            }
+            (first, opened, opening) = (entries.Count, null, null);
         }
     }
+
+    private static Money? AmountOf(Match balance, Currency currency) =>
+        Money.TryParse(Plain(balance.Groups["amount"].Value), currency, out var amount)
+            ? (balance.Value[0] == 'D' ? -amount : amount)
+            : null;
 
     private static StatementEntry? Movement(string value, Currency currency, int line, out SkippedLine? why)
     {
@@ -158,7 +171,7 @@ internal static partial class Mt940Statement
     [GeneratedRegex(@"^(?:\{.*\{4:)?\s*:(?<tag>\d\d[A-Z]?):(?<value>.*)$")]
     private static partial Regex Field();
 
-    [GeneratedRegex(@"^[CD](?<day>\d{6})(?<currency>[A-Z]{3})?")]
+    [GeneratedRegex(@"^[CD](?<day>\d{6})(?<currency>[A-Z]{3})?\s*(?<amount>\d+(?:[,.]\d*)?)?")]
     private static partial Regex Balance();
 
     // Value date, day of booking, mark, a letter of the currency, amount, type, the owner's reference, the bank's.

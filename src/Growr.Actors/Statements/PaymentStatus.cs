@@ -1,9 +1,10 @@
 using System.Collections.Frozen;
+using System.Text.RegularExpressions;
 
 namespace Growr.Actors.Statements;
 
 /// <summary>Words by which providers say whether a payment was completed, in the languages of statements.</summary>
-internal static class PaymentStatus
+internal static partial class PaymentStatus
 {
     /// <summary>Whether it counts; null for words that are not known.</summary>
     public static bool? IsCompleted(string status)
@@ -15,6 +16,16 @@ internal static class PaymentStatus
             return false;
         return words.Any(Done.Contains) ? true : null;
     }
+
+    /// <summary>The words by which a free text calls a payment pending; null if it has none.</summary>
+    public static string? PendingIn(string text) => Pending().Match(text) is { Success: true } mark ? mark.Value : null;
+
+    [GeneratedRegex(
+        @"\b(?:pending|uncleared|unposted|unconfirmed|on hold|in progress|not (?:yet )?(?:cleared|posted|booked)"
+            + @"|awaiting (?:clear|approv|authori|confirm|settle)\w+|en attente|en cours de traitement|pendientes?"
+            + @"|en proceso|pendentes?|vorgemerkte?|inasubiri|haijakamilika)\b|(?<=^|[(\[])processing(?=$|[)\]:])",
+        RegexOptions.IgnoreCase)]
+    private static partial Regex Pending();
 
     private static readonly FrozenSet<string> Done = Set(
         """

@@ -51,6 +51,13 @@ internal sealed class RowKinds(Columns columns)
         return row with { Cells = cells };
     }
 
+    /// <summary>The title of a section, such as "Pending transactions"; null for any other row.</summary>
+    public static string? SectionOf(Row row) =>
+        Array.FindAll(row.Cells, cell => !IsRuler(cell)) is [{ Length: <= SectionLengthMax } only]
+        && !only.Any(char.IsDigit)
+            ? only
+            : null;
+
     private static bool IsRuler(string cell) =>
         cell.All(c => c is '*' or '-' or '=' or '_' or '.' or '~' or '#' or ' ');
 
@@ -77,5 +84,6 @@ internal sealed class RowKinds(Columns columns)
             """.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).SelectMany(Headings.Words),
     ];
 
+    private const int SectionLengthMax = 25;
     private const int TextLengthMax = 1_000;
 }

@@ -4,8 +4,8 @@ using System.Text;
 namespace Growr.Actors.Statements;
 
 /// <summary>
-/// Files that banks and providers of mobile money give their customers: camt.052, 053 and 054, MT940, and tables as
-/// CSV, tab-separated text or workbooks. What a file is, is seen in it. All give the same entries.
+/// Files that banks and providers of mobile money give their customers: camt.052, 053 and 054, MT940, OFX, and tables
+/// as CSV, tab-separated text or workbooks. What a file is, is seen in it. All give the same entries.
 /// </summary>
 public static class StatementFile
 {
@@ -33,6 +33,8 @@ public static class StatementFile
                 "This file is a web page, whatever its name says. Open it in a spreadsheet, save it as CSV "
                     + "or xlsx, and send that."
             );
+        if (OfxStatement.IsOne(text.Start))
+            return new OfxStatement(hints).Read(text);
         if (text.Start[0] == '<')
             return CamtStatement.Read(text, hints);
         return Mt940Statement.IsOne(text.Start) ? Mt940Statement.Read(text, hints) : Text(text, hints);
@@ -92,7 +94,10 @@ public static class StatementFile
             entries,
             [.. parts.SelectMany(part => part.Skipped)],
             [.. parts.SelectMany(part => part.Periods)]
-        );
+        )
+        {
+            Balances = StatementBalances.Joined(parts.SelectMany(part => part.Balances)),
+        };
     }
 
     private static Statement Checked(Table table, StatementHints hints, bool isCommaDecimal) =>

@@ -147,6 +147,9 @@ public sealed record StatementEntry(
     /// </summary>
     [JsonIgnore]
     public string? BankReference { get; init; }
+
+    /// <summary>The amount, with a minus if it went out.</summary>
+    internal Money Signed() => IsCredit ? Amount : -Amount;
 }
 
 /// <summary>Why a line of a statement is not an entry.</summary>
@@ -216,7 +219,11 @@ public sealed record Statement(
     ImmutableArray<StatementEntry> Entries,
     ImmutableArray<SkippedLine> Skipped,
     ImmutableArray<StatementPeriod> Periods
-);
+)
+{
+    /// <summary>The balances of each account and period for which the file states any.</summary>
+    public ImmutableArray<StatementBalances> Balances { get; init; } = [];
+}
 
 /// <summary>What is known of a file besides its content.</summary>
 /// <param name="Currency">Of amounts that name none.</param>

@@ -15,7 +15,11 @@ internal sealed class TableStatement
     private readonly Currency _currency;
     private readonly Dates _dates;
     private readonly Amounts _amounts;
+    private readonly TableBalances _ends;
     private readonly List<Row> _rows = [];
+
+    // These lines are called pending by their own text, or by the title of their section.
+    private readonly Dictionary<int, string> _pending = [];
 
     // Where the first movement starts from, and those after sums in between.
     private readonly List<Row> _balances = [];
@@ -28,6 +32,7 @@ internal sealed class TableStatement
         _currency = _columns.Layout?.Currency ?? TitleCurrency() ?? hints.Currency;
         _dates = new Dates(hints.DateOrder ?? _columns.Layout?.DateOrder, hints.Today);
         _amounts = new Amounts(_currency, hints.DecimalSeparator ?? _columns.Layout?.DecimalSeparator, isCommaDecimal);
+        _ends = new TableBalances(_columns, _amounts, _currency);
     }
 
     /// <param name="table">With its headings.</param>
@@ -46,7 +51,10 @@ internal sealed class TableStatement
     {
         _dates.LearnTitles(_table.Titles.Select(row => string.Join(' ', row.Cells)));
         LearnOpening();
+        foreach (var title in _table.Titles)
+            _ends.Learn(title, isTitle: true);
         var kinds = new RowKinds(_columns);
+        var section = _table.Titles is [.., var last] ? RowKinds.SectionOf(last) : null;
         foreach (var row in _table.Rows.Select(Whole).OfType<Row>())
         {
             if (kinds.Of(row) is var kind && kind == RowKind.Continued && _rows.Count > 0)
@@ -56,8 +64,17 @@ internal sealed class TableStatement
             if (kind == RowKind.Movement)
                 _rows.Add(row);
             RequireRoom();
+            if (kind == RowKind.Nothing)
+                section = RowKinds.SectionOf(row) ?? section;
+            else if (kind != RowKind.Balance && _rows.Count > 0
+                && row.Cells.Append(section ?? "").Select(PaymentStatus.PendingIn).OfType<string>().FirstOrDefault()
+                    is { } mark)
+                _pending[_rows[^1].Line] = mark;
             if (kind != RowKind.Movement)
+            {
+                _ends.Learn(row, isTitle: false);
                 continue;
+            }
             foreach (var place in _columns.Dates)
                 _dates.Learn(row[place]);
             foreach (var place in _columns.Figures)
@@ -128,6 +145,9 @@ internal sealed class TableStatement
     {
         var movements = new RowAmounts(_columns, _amounts, _currency);
         movements.Learn(_rows, _balances);
+        // Payers write "pending" too, so a status or a change of the balance overrules a text.
+        var steps = new Lazy<BalanceSteps>(() =>
+            BalanceSteps.Of([.. _rows.Concat(_balances).OrderBy(row => row.Line)], _columns, _amounts, _currency));
         foreach (var row in _rows)
         {
             _hints.Stop.ThrowIfCancellationRequested();
@@ -136,12 +156,19 @@ internal sealed class TableStatement
                 Skip(row, status, "is not a known status.");
             else if (!isCompleted)
                 Skip(row, status, "is not completed, so it does not count.", SkippedBecause.NotCompleted);
+            else if (status.Length == 0 && _pending.TryGetValue(row.Line, out var mark)
+                && steps.Value.IsIn(row.Line) is null)
+                Skip(row, mark, "marks it as pending, so it does not count. If it is final, remove that mark.",
+                    SkippedBecause.NotCompleted);
             else if (!movements.TryRead(row, out var amount, out var value, out var reason))
                 Skip(row, value, reason);
             else if (amount.IsZero)
                 Skip(row, value, "moved no money.", SkippedBecause.NoMoney);
             else if (TryDay(row, out var on))
+            {
                 _entries.Add(EntryOf(row, amount, on));
+                _ends.Add(row, _entries[^1]);
+            }
             else
                 Skip(
                     row,
@@ -211,5 +238,8 @@ internal sealed class TableStatement
             _entries.ToImmutable(),
             [.. _skipped.OrderBy(skipped => skipped.Line)],
             StatementPeriod.Of(_dates.Period, _entries)
-        );
+        )
+        {
+            Balances = StatementPeriod.Of(_dates.Period, _entries) is [var days] ? _ends.Of(days) : [],
+        };
 }

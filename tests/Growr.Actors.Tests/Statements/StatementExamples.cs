@@ -21,6 +21,9 @@ internal static class StatementExamples
             ),
         ];
 
+    public static IEnumerable<string> Balances(string text) => Read(text).Balances.Select(one =>
+        $"{one.From:MM-dd} {one.Opening}, {one.Until:MM-dd} {one.Closing}{(one.HasGap ? ", gap" : "")}");
+
     public static StatementException Refused(string text, StatementHints? hints = null) =>
         Assert.Throws<StatementException>(() => Read(text, hints));
 }

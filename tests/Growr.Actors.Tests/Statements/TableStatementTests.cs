@@ -8,6 +8,21 @@ public sealed class TableStatementTests
 {
     private const string Names = "date,amount,currency,reference\n";
 
+    [Theory]
+    [InlineData("2026-02-04,B,PENDING - transfer,50,,", "A")]
+    [InlineData("2026-02-04,B,Virement (en attente),50,,100", "A")]
+    [InlineData("2026-02-04,B,Cheque,50,,\n,,not yet cleared,,,", "A")]
+    [InlineData("Pending transactions\n2026-02-04,B,Cheque,50,,\nPosted transactions\n2026-02-04,C,Cash,5,,", "A C")]
+    [InlineData("2026-02-04,B,My pending instalment,50,Completed,", "A B")]
+    [InlineData("2026-02-04,B,My pending instalment,50,,150", "A B")]
+    [InlineData("2026-02-04,B,Processing fee for spending,-50,,", "A B")]
+    public void A_row_that_a_text_calls_pending_counts_only_if_its_status_or_balance_says_so(string rows, string final)
+    {
+        var statement = Read($"Date,Reference,Details,Amount,Status,Balance\n2026-02-03,A,Cash,100,,100\n{rows}");
+        Assert.Equal(final, string.Join(' ', statement.Entries.Select(entry => entry.References[0])));
+        Assert.Equal(final == "A B" ? [] : [SkippedBecause.NotCompleted], statement.Skipped.Select(one => one.Because));
+    }
+
     [Fact]
     public void The_form_with_plain_names_is_read_as_ever()
     {
