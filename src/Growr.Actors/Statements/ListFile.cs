@@ -18,7 +18,9 @@ public sealed record ListFile(ImmutableArray<ListHeading> Headings, IReadOnlyLis
     public static ListFile Read(Stream file, ListForm form, StatementHints hints)
     {
         using var bytes = new WatchedFile(file, hints.Stop);
-        var tables = SheetRows.IsWorkbook(bytes) ? Workbook(bytes, form, hints) : Text(bytes, form, hints);
+        var missing = new MissingColumns(form);
+        var tables =
+            SheetRows.IsWorkbook(bytes) ? Workbook(bytes, form, hints, missing) : Text(bytes, form, hints, missing);
         var (headings, all) = (new List<ListHeading>(), new List<ListRow>());
         foreach (var (table, below) in tables)
         {
@@ -37,28 +39,27 @@ public sealed record ListFile(ImmutableArray<ListHeading> Headings, IReadOnlyLis
             all.AddRange(rows.Select(row => new ListRow(table, row)));
         }
         if (headings.Count == 0)
-            throw Wrong(
-                $"No line of this file has the headings that are needed. Write them above the columns: "
-                    + $"{form.Example}."
-            );
+            throw Wrong(missing.Message);
         return new ListFile([.. headings.Distinct()], all);
     }
 
     private static IEnumerable<(ListTable Table, IEnumerable<Row> Rows)> Workbook(
         WatchedFile file,
         ListForm form,
-        StatementHints hints
+        StatementHints hints,
+        MissingColumns missing
     ) =>
         SheetRows
             .Read(file)
-            .Select((rows, place) => ListTable.In(rows, form, place + 1, hints, isCommaDecimal: false))
+            .Select((rows, place) => ListTable.In(rows, form, place + 1, hints, isCommaDecimal: false, missing))
             .OfType<(ListTable, IEnumerable<Row>)>();
 
     /// <summary>The separator is the one between whose values the most headings are known.</summary>
     private static IEnumerable<(ListTable Table, IEnumerable<Row> Rows)> Text(
         WatchedFile file,
         ListForm form,
-        StatementHints hints
+        StatementHints hints,
+        MissingColumns missing
     )
     {
         var text = new FileText(file);
@@ -76,7 +77,7 @@ public sealed record ListFile(ImmutableArray<ListHeading> Headings, IReadOnlyLis
         return [In(separator, TextRows.IsBroken(text, separator))!.Value];
 
         (ListTable Table, IEnumerable<Row> Rows)? In(char separator, bool isBroken) =>
-            ListTable.In(TextRows.Read(text, separator, isBroken), form, 1, hints, isCommaDecimal: separator == ';');
+            ListTable.In(TextRows.Read(text, separator, isBroken), form, 1, hints, separator == ';', missing);
     }
 
     private static StatementException Wrong(string message) => new(message, "file");

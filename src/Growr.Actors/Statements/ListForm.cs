@@ -48,6 +48,9 @@ public sealed record ListForm(
     /// <summary>The plain headings that a sender can choose for a column that is in doubt.</summary>
     public Func<string, IEnumerable<ListHeading>> Readings { get; init; } = _ => [];
 
+    /// <summary>The heading by which a refusal names a missing column.</summary>
+    public Func<string, string> HeadingOf { get; init; } = name => $"{char.ToUpperInvariant(name[0])}{name[1..]}";
+
     internal HeadingIndex<int> Index { get; } =
         new(Columns.Select((column, place) => (place, column.Headings)), place => place, WordsMax);
 

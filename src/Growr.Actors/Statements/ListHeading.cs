@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Growr.Actors.Common;
 
 namespace Growr.Actors.Statements;
 
@@ -9,6 +10,14 @@ namespace Growr.Actors.Statements;
 public sealed record ListHeading(string Heading, string? Contains, string Meaning)
 {
     public static ListHeading Unused(string heading) => new(heading, null, "Not used.");
+
+    /// <summary>Asks which counts: this heading, or the one that was taken for a column.</summary>
+    public ListHeading RivalOf(string column, string taken) => this with
+    {
+        Rival = column,
+        Question = $"The columns {TypedText.Quoted(taken)} and {TypedText.Quoted(Heading)} can both be meant, and "
+            + "their values differ. Remove the one that does not count.",
+    };
 
     /// <summary>Refuses the list, unless the column has nothing but zeros, or the values of its rival.</summary>
     [JsonIgnore]

@@ -45,6 +45,17 @@ public sealed class ListRow
     /// <summary>As the file has it; empty where there is no such column.</summary>
     public string HeadingOf(string column) => _table.HeadingOf(column);
 
+    public bool HasColumn(string column) => _table.Has(column);
+
+    /// <summary>The values in columns that are not used, with their headings.</summary>
+    public IEnumerable<(string Heading, string Value)> Unused =>
+        from column in _table.Unused
+        where _row[column.Place].Length > 0
+        select (column.Heading, _row[column.Place]);
+
+    /// <summary>The value to the right of a column, if it has no heading of its own, as a unit may have.</summary>
+    public string Beside(string column) => _row[_table.PlaceBeside(column)];
+
     /// <summary>Whether there is a value in one of these columns.</summary>
     public bool HasAny(params ReadOnlySpan<string> columns)
     {

@@ -46,6 +46,15 @@ internal sealed class ListTable
     /// <summary>As the file has it, or as its sender has answered.</summary>
     public string HeadingOf(string column) => Has(column) ? _found[PlaceOf(column)].Heading : "";
 
+    /// <summary>The columns that are not used, except those that the sender has chosen to leave out.</summary>
+    public IEnumerable<(int Place, string Heading)> Unused =>
+        from place in Enumerable.Range(0, Count)
+        where _reviewed[place].Contains is null && _found[place].Heading.Length > 0
+        select (place, _headings[place]);
+
+    public int PlaceBeside(string column) =>
+        Has(column) && _headings[PlaceOf(column) + 1].Length == 0 ? PlaceOf(column) + 1 : -1;
+
     public int Count => _headings.Cells.Length;
 
     /// <summary>The first table of this kind, and what comes below its headings; null when no row has them.</summary>
@@ -54,7 +63,8 @@ internal sealed class ListTable
         ListForm form,
         int sheet,
         StatementHints hints,
-        bool isCommaDecimal
+        bool isCommaDecimal,
+        MissingColumns missing
     )
     {
         var rest = rows.GetEnumerator();
@@ -65,7 +75,8 @@ internal sealed class ListTable
             var cells = rest.Current.Cells
                 .Select((cell, place) => hints.Renamed.GetValueOrDefault(HintOf(sheet, rest.Current, place), cell));
             var found = Array.ConvertAll(cells.ToArray(), cell =>
-                form.Index.TryFind(cell, out var place, out _) && form.Columns[place] is { Name: not null } column
+                form.Index.TryFind(cell.Replace("#", " no ", StringComparison.Ordinal), out var place, out _)
+                && form.Columns[place] is { Name: not null } column
                     ? new ListHeading(cell, column.Name, column.Meaning)
                     : ListHeading.Unused(cell));
             var reviewed = form.Review(found, hints.Currency);
@@ -73,6 +84,7 @@ internal sealed class ListTable
             var names = found.Concat(reviewed).Select(one => one.Contains).ToHashSet();
             if (form.Needed.All(group => group.Any(names.Contains)))
                 return (new ListTable(rest.Current, found, reviewed, sheet, hints, isCommaDecimal), Rest(rest));
+            missing.Note(rest.Current.Line, names);
         }
         rest.Dispose();
         return null;

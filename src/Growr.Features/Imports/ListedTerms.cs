@@ -16,7 +16,7 @@ internal sealed partial class ListedTerms(LoanTerms project, Currency currency)
     /// <summary>In percent a year.</summary>
     public RateE4 RateOf(ListRow row, List<ImportFault> faults)
     {
-        var text = row["rate"];
+        var text = WithUnit(row, "rate");
         var (number, cell) = Split(text);
         if (!cell.HasOnly(Units | Each | Flat | Declining | Percent | Interest | Rate))
             number = text;
@@ -48,39 +48,81 @@ internal sealed partial class ListedTerms(LoanTerms project, Currency currency)
     /// <summary>In instalments of the project; null for a fault.</summary>
     public int? CountOf(ListRow row, string column, List<ImportFault> faults)
     {
-        var text = row[column];
+        var text = WithUnit(row, column);
         var (number, cell) = Split(text);
-        var (heading, (every, beside)) = (WordsIn(row.HeadingOf(column)), Split(row["termUnit"]));
+        var heading = WordsIn(row.HeadingOf(column));
         if (NumberOf(number) is not { } count || !cell.HasOnly(Units | Each | Instalments | Payment | Term))
             return NoCount();
-        // "Weekly" and "2 weeks" tell how often is paid; "weeks" tells what the term is counted in.
-        var isFrequency = beside.HasAny(Units) && (every.Length > 0 || !beside.HasOnly(Units));
-        if (isFrequency && (!beside.HasOnly(Units | Each) || PeriodsIn(beside & Units, NumberOf(every) ?? 1) != 1))
-            return OtherPeriod("termUnit");
-        if (UnitOf(cell, heading, isFrequency ? None : beside) is var unit and not None)
+        if (UnitOf(cell, heading, row.HasColumn("term") ? None : TermUnitOf(row)) is var unit and not None)
         {
             if (PeriodsIn(unit, count) is not { } periods || !decimal.IsInteger(periods)
                 || ((cell | heading).HasAny(Each) && periods != count))
-                return OtherPeriod(column);
+                return Refused(OtherPeriod(row, column));
             count = periods;
         }
         return decimal.IsInteger(count) && count is > 0 and <= LoanTerms.DurationMax ? (int)count : NoCount();
 
-        int? NoCount() => Refused(column,
+        int? NoCount() => Refused(ImportFault.Invalid(column, text,
             $"{TypedText.Quoted(text)} is not a number of instalments. Write 1 to {LoanTerms.DurationMax}, "
-            + "such as 12.");
+            + "such as 12."));
 
-        int? OtherPeriod(string wrong) => Refused(wrong,
-            $"The value {TypedText.Quoted(row[wrong])} under {TypedText.Quoted(row.HeadingOf(wrong))} does not fit the "
-            + $"instalments of this project. {Period} Import the loan into a project with its own period, "
-            + "or correct it.");
-
-        int? Refused(string wrong, string message)
+        int? Refused(ImportFault fault)
         {
-            faults.Add(ImportFault.Invalid(wrong, row[wrong], message));
+            faults.Add(fault);
             return null;
         }
     }
+
+    /// <summary>Why the row's frequency is not the project's, or is not understood; null if it fits.</summary>
+    public ImportFault? FrequencyFault(ListRow row) => ((string[])["termUnit", "frequency"])
+        .Where(column => LoanList.IsGiven(row[column]) && (column == "frequency" || TermUnitOf(row) == None))
+        .Where(column => !IsOwnFrequency(WithUnit(row, column)))
+        .Select(column => OtherPeriod(row, column)).FirstOrDefault();
+
+    /// <summary>Whether a text such as "Weekly loan" names another frequency than the project's.</summary>
+    public bool IsOtherFrequency(string text) => text.Any(char.IsLetter) && WordsIn(text) is var words
+        && words.HasAny(Each) && words.HasAny(Units) && words.HasOnly(OfFrequency) && !IsOwnFrequency(text);
+
+    /// <summary>Whether a term beside the number of instalments is a clearly different length of time.</summary>
+    public bool IsOtherTerm(ListRow row, int instalments)
+    {
+        var (number, cell) = Split(WithUnit(row, "term"));
+        var days = NumberOf(number) * UnitOf(cell, WordsIn(row.HeadingOf("term")), TermUnitOf(row)) switch
+        {
+            Day => 1,
+            Week => 7,
+            Month => 30,
+            Year => 360,
+            _ => (int?)null,
+        };
+        var period =
+            project.PeriodEvery * project.PeriodUnit switch { PeriodUnit.Month => 30, PeriodUnit.Week => 7, _ => 1 };
+        return days is { } stated && Math.Abs(stated - period * instalments) > Math.Max(period, stated / 5);
+    }
+
+    /// <summary>A whole number of days; null for anything else.</summary>
+    public int? DaysIn(string text) => Split(text) is var (number, words) && words.HasOnly(Day)
+        && NumberOf(number.TrimStart('-')) is { } days && decimal.IsInteger(days)
+            ? (number[0] == '-' ? 0 : (int)days)
+            : null;
+
+    private bool IsOwnFrequency(string text) => Split(text) is var (every, words)
+        && words.HasOnly(OfFrequency) && PeriodsIn(words & Units, NumberOf(every) ?? 1) == 1;
+
+    /// <summary>"Weekly" and "2 weeks" tell how often is paid; "weeks" tells what the term is counted in.</summary>
+    private LoanWord TermUnitOf(ListRow row) =>
+        WordsIn(WithUnit(row, "termUnit")) is var words && words.HasOnly(Units) ? words : None;
+
+    /// <summary>Mifos puts the unit of a number in the next column, which has no heading.</summary>
+    private string WithUnit(ListRow row, string column) =>
+        WordsIn(row.Beside(column)) is var words && words.HasAny(Units) && words.HasOnly(Units | Each)
+            ? $"{row[column]} {row.Beside(column)}"
+            : row[column];
+
+    private ImportFault OtherPeriod(ListRow row, string wrong) => ImportFault.Invalid(wrong, row[wrong],
+        $"The value {TypedText.Quoted(row[wrong])} under {TypedText.Quoted(row.HeadingOf(wrong))} does not fit the "
+        + $"instalments of this project. {Period} Import the loan into a project with its own period, "
+        + "or correct it.");
 
     private string Period => project.PeriodUnit switch
     {
@@ -111,6 +153,8 @@ internal sealed partial class ListedTerms(LoanTerms project, Currency currency)
     }
 
     private LoanWord WordsIn(string text) => LoanWords.In(text, currency);
+
+    private const LoanWord OfFrequency = Units | Each | Loan | Payment | Instalments;
 
     [GeneratedRegex(@"[-\u2212]?[.,]?[0-9][0-9.,\u066B]*(?:\s*[%\u066A])?")]
     private static partial Regex Digits();

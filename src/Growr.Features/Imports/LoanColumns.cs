@@ -15,6 +15,10 @@ internal sealed class LoanColumns
     private LoanColumns(ListHeading[] found, Currency currency)
     {
         (_found, _read) = (found, Array.ConvertAll(found, one => LoanHeading.Of(one, currency)));
+        Demote("interest", "interestLate", one => one.Words.HasAny(LoanWord.Late));
+        Demote("termUnit", "frequency", one => !one.Words.HasAny(LoanWord.Term));
+        if (_read.Any(one => one.Column == "duration" && one.Words.HasAny(LoanWord.Count)))
+            Demote("duration", "term", one => one.Words.HasAny(LoanWord.Term) && !one.Words.HasAny(LoanWord.Count));
         _places = _read.Index().Where(one => one.Item is { Column: not null, IsUnclear: false })
             .GroupBy(one => one.Item.Column!)
             .ToDictionary(same => same.Key, same => same.MaxBy(one => one.Item.Rank).Index);
@@ -30,8 +34,12 @@ internal sealed class LoanColumns
     }
 
     /// <inheritdoc cref="ListForm.Review"/>
-    public static ListHeading[] Review(ListHeading[] found, Currency currency) =>
-        [.. Enumerable.Range(0, found.Length).Select(new LoanColumns(found, currency).Reviewed)];
+    public static ListHeading[] Review(ListHeading[] found, Currency currency)
+    {
+        var own = PersonHeadings.Review(found, currency);
+        var columns = new LoanColumns(own, currency);
+        return [.. own.Select((one, place) => one.Rival is null ? columns.Reviewed(place) : one)];
+    }
 
     /// <inheritdoc cref="ListForm.Readings"/>
     public static IEnumerable<ListHeading> Readings(string column) => column switch
@@ -52,6 +60,15 @@ internal sealed class LoanColumns
 
     private bool Has(string column) => _places.ContainsKey(column);
 
+    /// <summary>Gives some headings of a column another meaning, if the list has a better one for it.</summary>
+    private void Demote(string column, string other, Func<LoanHeading, bool> isOther)
+    {
+        var places = _read.Index().Where(one => one.Item.Column == column && !one.Item.IsUnclear)
+            .ToLookup(one => isOther(one.Item), one => one.Index);
+        foreach (var place in places.Contains(false) ? places[true] : [])
+            _read[place] = _read[place] with { Column = other };
+    }
+
     private ListHeading Reviewed(int place)
     {
         var (heading, read) = (_found[place].Heading, _read[place]);
@@ -60,15 +77,10 @@ internal sealed class LoanColumns
         {
             if (taken == place)
                 return new ListHeading(heading, column, MeaningOf(column, read.Words));
-            var isText = column is "number" or "member" or "phone" or "name";
+            var isText = column is "number" or "member" or "phone" or "name" or "status" or "method";
             return isText || read.IsUnclear || read.Rank < _read[taken].Rank
                 ? unused
-                : unused with
-                {
-                    Rival = column,
-                    Question = $"The columns {Quoted(taken)} and {Quoted(place)} can both be meant, and their values "
-                        + "differ. Remove the one that does not count.",
-                };
+                : unused.RivalOf(column, _found[taken].Heading);
         }
         if (read.IsUnclear && !(read.Column is "capital" or "balance" or "total" && Has("principal")))
             return Asking(unused, place, read.Column!);
@@ -87,7 +99,8 @@ internal sealed class LoanColumns
             LoanWord.Principal or LoanWord.None when !HasPrincipal && !Has("balance") => "total",
             _ => "",
         };
-        return words.HasAny(LoanWord.Paid | LoanWord.Forgiven) && !words.HasAny(LoanWord.Date | LoanWord.Other)
+        return words.HasAny(LoanWord.Paid | LoanWord.Forgiven)
+            && !words.HasAny(LoanWord.Date | LoanWord.Other | LoanWord.Kind)
             && _places.TryGetValue(column, out var place)
             && !_read[place].Words.HasAny(LoanWord.Owed | LoanWord.Due | LoanWord.Late)
                 ? Asking(heading, place, column)
@@ -103,8 +116,11 @@ internal sealed class LoanColumns
 
     private string Quoted(int place) => TypedText.Quoted(_found[place].Heading);
 
-    private static string PlainHeadingOf(string column) => column switch
+    public static string PlainHeadingOf(string column) => column switch
     {
+        "member" => "Member number",
+        "paidOutOn" => "Paid out on",
+        "nextDueOn" => "Next due date",
         "principal" or "capital" or "balance" or "paid" => "Principal owed",
         "interest" => "Interest owed",
         "fee" => "Fees owed",
@@ -152,7 +168,13 @@ internal sealed class LoanColumns
         "left" when words.HasAny(LoanWord.Units) =>
             "How long the loan still runs. It is converted to instalments of the project.",
         "left" => "The number of instalments that are not paid yet.",
-        "termUnit" => "The unit of the term, or how often instalments are due.",
+        "termUnit" or "frequency" => "The unit of the term, or how often instalments are due.",
+        "status" => "The status. Only running loans are imported.",
+        "currency" or "method" => "It must agree with the terms of the project.",
+        "term" or "instalment" => "It is compared with the schedule of the loan.",
+        "endsOn" => "The due date of the last instalment.",
+        "daysLate" or "arrears" or "principalLate" or "interestLate" =>
+            "The arrears. They show which instalment is the oldest unpaid one.",
         _ => throw new UnreachableException(column),
     };
 }

@@ -28,10 +28,11 @@ internal sealed partial record LoanHeading(string? Column, int Rank = 0)
         var isFigure = figure.Column is not null && !words.HasAny(Unknown);
         var read = found.Contains switch
         {
+            "status" or "currency" or "method" or "endsOn" or "instalment" => new(found.Contains),
             "paidOutOn" or "nextDueOn" when !words.HasAny(Amount | Parts) || words.HasAny(Date) =>
                 DayOf(found.Contains, words),
             "number" or "member" or "phone" or "name" when !isFigure =>
-                words.HasAny(Other) ? Unused : new(found.Contains),
+                words.HasAny(Other | Kind) ? Unused : new(found.Contains),
             _ when !words.HasAny(Unknown) => figure,
             // "Loan cycle" is no figure that is needed; "Offene Zinsen netto" may be one.
             null when !words.HasAny(Parts) || !words.HasAny(Owed | Due | Rate | Upfront) => Unused,
@@ -41,8 +42,8 @@ internal sealed partial record LoanHeading(string? Column, int Rank = 0)
     }
 
     private static LoanHeading DayOf(string column, LoanWord words) =>
-        words.HasAny(Paid | Forgiven | Earlier | Final | Other
-            | (column == "nextDueOn" ? Lent : Payment | Due | LoanWord.Next))
+        words.HasAny(Paid | Forgiven | Earlier | Final | Other | Kind
+            | (column == "nextDueOn" ? Lent : Interest | Payment | Due | LoanWord.Next))
             ? Unused
             : new(column, words == Date ? 0
                 : 1 + (words.HasAny(Date) ? 1 : 0) + (words.HasAny(LoanWord.Next) ? 1 : 0));
@@ -51,6 +52,12 @@ internal sealed partial record LoanHeading(string? Column, int Rank = 0)
     {
         if (words.HasAny(Other | Date | LoanWord.Next))
             return Unused;
+        if (words.HasAny(Kind) && !words.HasAny(Frequency))
+            return words.HasAny(Term) && words.HasOnly(Kind | Term | Loan) ? new("termUnit") : Unused;
+        if (words.HasAny(Late) && LateOf(words) is { } late)
+            return new(late, words.HasAny(Due) ? 0 : 1);
+        if (words.HasAny(Interest) && words.HasAny(Term) && words.HasOnly(Interest | Term | Loan))
+            return new("rateUnit");
         if (words.HasAny(Frequency))
             return words.HasAny(Rate) ? new("rateUnit") : words.HasAny(Parts) ? Unused : new("termUnit");
         if (words.HasAny(Rate | Percent))
@@ -67,6 +74,14 @@ internal sealed partial record LoanHeading(string? Column, int Rank = 0)
             ? CountOf(found.Heading, words)
             : AmountOf(found, words);
     }
+
+    private static string? LateOf(LoanWord words) => (words & ~(Late | Due | Owed | Total | Amount | Loan)) switch
+    {
+        Day or (Day | Count) => "daysLate",
+        Principal => "principalLate",
+        None => "arrears",
+        _ => null,
+    };
 
     private static LoanHeading RateOf(LoanWord words) =>
         words.HasAny(Fee | Penalty | Upfront | Paid | Forgiven | Late)
@@ -102,7 +117,7 @@ internal sealed partial record LoanHeading(string? Column, int Rank = 0)
             Fee or (Fee | Penalty) => new("fee", rank) { IsUnclear = !isOwed && words.HasAny(Upfront | Lent) },
             Penalty => new("penalty", rank),
             not (None or Principal) => Unclear(words.HasAny(Principal) ? "principal" : "interest"),
-            _ when words.HasAny(Late) => Aside("Not used: what is late follows from the next due date."),
+            _ when words.HasAny(Late) => Unused,
             _ when words.HasAny(Upfront) => Unused,
             _ when words.HasAny(Lent) => words.HasAny(Amount | Principal | Loan) ? new("amount", 2) : Unused,
             Principal when isOwed => new("principal", words.HasAny(Owed) ? 1 : 0),

@@ -116,6 +116,8 @@ internal sealed class LoanImport(
         if (row.IsSum && !row.HasAny("paidOutOn", "nextDueOn"))
             return Ended(
                 LoanOutcomeOfImport.Ignored, ImportFault.Invalid("row", row.Text, "This line was taken for a sum."));
+        if (run.Loans.NotRunning(row) is { } status)
+            return Ended(LoanOutcomeOfImport.Ignored, status);
         var (borrower, nobody) = run.Borrowers.Find(row);
         if (borrower is null)
             return Ended(LoanOutcomeOfImport.Refused, nobody!);
@@ -133,7 +135,12 @@ internal sealed class LoanImport(
                     $"Line {run.Seen[key]} is the same loan. Give each loan a number of its own."
                 )
             );
-        var import = ImportOf(run, key, loan, "did:key:zNobody");
+        if (WithEarnedInterest(run, key, loan) is not { } earned)
+            return Ended(LoanOutcomeOfImport.Refused, Cell.Of(row, "interest").Fault(
+                $"By this project's terms, {loan.Opening.Interest} is neither the interest earned so far nor all "
+                + $"interest until the last instalment. Check the interest method and rate of the loan."));
+        loan = earned;
+        var import = ImportOf(run, key, loan, NobodysDid);
         if (
             Loan.Empty(import.EntityId).Decide(import, Meta(import))
             is not Decision<ILoanEvent>.Accepted { Events: var events }
@@ -150,6 +157,22 @@ internal sealed class LoanImport(
 
         ReadRow Ended(LoanOutcomeOfImport outcome, ImportFault reason) =>
             new(null, null) { Shown = new LoanImportRow(row.Line, row.Sheet, outcome) { Reason = reason } };
+    }
+
+    /// <summary>Takes future interest out of what a report calls outstanding; null if that fits no schedule.</summary>
+    private ListedLoan? WithEarnedInterest(Run run, LoanKey key, ListedLoan loan)
+    {
+        if (loan.Earned is not { } earned)
+            return loan;
+        var trial = ImportOf(run, key, With(earned.Likely), NobodysDid);
+        if (Loan.Empty(trial.EntityId).Decide(trial, Meta(trial))
+            is not Decision<ILoanEvent>.Accepted { Events: [LoanEvents.LoanImported imported, ..] })
+            return loan;
+        return earned.In(loan.Opening.Interest, imported.Outstanding - trial.Opening.Total) is { } owed
+            ? With(owed)
+            : null;
+
+        ListedLoan With(Money interest) => loan with { Opening = loan.Opening with { Interest = interest } };
     }
 
     private static LoanImportRow Shown(
@@ -175,7 +198,7 @@ internal sealed class LoanImport(
             NextInstalment = next is null ? null : next.Principal + next.Interest + next.Fee + next.Penalty,
             InstalmentsLeft = unpaid.Count,
             EndsOn = view.EndDate,
-            Warning = WarningOf(loan),
+            Warning = WarningOf(loan) ?? loan.Warning,
         };
     }
 
@@ -303,6 +326,8 @@ internal sealed class LoanImport(
         var field = refusal.Reasons is [var first, ..] ? first[..first.IndexOf(':', StringComparison.Ordinal)] : "row";
         return new ImportFault(refusal.Code, field, row[field], refusal.Message);
     }
+
+    private const string NobodysDid = "did:key:zNobody";
 
     // Each waits for the journal, which stores what waits in one stroke.
     private const int AtOnceMax = 16;

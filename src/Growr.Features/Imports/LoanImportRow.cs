@@ -17,7 +17,7 @@ internal enum LoanOutcomeOfImport
     /// <summary>Not taken.</summary>
     Refused,
 
-    /// <summary>Not a loan: a note, or a sum below the table.</summary>
+    /// <summary>Not a running loan: a note, a sum below the table, or a loan whose status says so.</summary>
     Ignored,
 }
 

@@ -17,7 +17,14 @@ internal sealed record ListedLoan(
     LoanTerms Terms,
     DateOnly PaidOutOn,
     LoanOpening Opening
-);
+)
+{
+    /// <summary>How the row differs from the loan's own schedule; null if it does not.</summary>
+    public string? Warning { get; init; }
+
+    /// <summary>It is set if the listed interest may include that of future instalments.</summary>
+    public EarnedInterest? Earned { get; init; }
+}
 
 /// <summary>Reads the rows of a list of running loans. What a row does not name is as the project has it.</summary>
 /// <param name="project">Terms of the project.</param>
@@ -26,10 +33,29 @@ internal sealed record ListedLoan(
 internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on)
 {
     private readonly ListedTerms _terms = new(project, currency);
+    private readonly ListedLabels _labels = new(project, currency);
 
     /// <summary>Phrases find the table, its texts and days; <see cref="LoanColumns"/> reads the figures.</summary>
     public static readonly ListForm Form = new(
         [
+            new("status", ListValue.Text,
+                "=status, =loan status, =loan status name, =account status, =current status, =loan state, =statut, "
+                + "=statut du pret, =etat du pret, =estado del prestamo, =situacao, =hali, =hali ya mkopo"),
+            new("currency", ListValue.Text,
+                "=currency, =currency code, =loan currency, =ccy, =devise, =moneda, =moeda, =wahrung, =sarafu"),
+            new("method", ListValue.Text,
+                "=interest method, =loan interest method, =interest calculation method, =methode d interet, "
+                + "=metodo de interes, =metodo de juros, =zinsmethode"),
+            new("endsOn", ListValue.Day,
+                "=maturity, =maturity date, =loan maturity date, =expected maturity date, =expected matured on, "
+                + "=matures on, =end date, =loan end date, =final due date, =date de fin, =echeance finale, "
+                + "=vencimiento final, =vencimento final, =laufzeitende, =tarehe ya kumaliza"),
+            new("instalment", ListValue.Amount,
+                "=instalment amount, =installment amount, =monthly instalment, =monthly installment, "
+                + "=monthly payment, =monthly repayment, =weekly payment, =weekly instalment, =emi"),
+            new("arrears", ListValue.Amount, "=arrears"),
+            new("principalLate", ListValue.Amount, "=principal overdue"),
+            new("interestLate", ListValue.Amount, "=interest overdue"),
             new(null, ListValue.Text, Others),
             new(
                 "number",
@@ -90,7 +116,8 @@ internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on
                     + "given, release date, start date, date du pret, date de deblocage, date de decaissement, fecha "
                     + "de "
                     + "desembolso, fecha del prestamo, tarehe ya mkopo, =date, =disbursed, date d octroi, "
-                    + "data de desembolso, data do emprestimo, auszahlungsdatum, auszahlung am, tarehe ya kutolewa"
+                    + "data de desembolso, data do emprestimo, auszahlungsdatum, auszahlung am, tarehe ya kutolewa, "
+                    + "disbursed date, disbursal date, released date, date released, released on, =released"
             ),
             new(
                 "nextDueOn",
@@ -136,7 +163,7 @@ internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on
                     + "membership number, client no, client id, customer no, customer id, =id, =code, matricule, "
                     + "numero "
                     + "de membre, numero de socio, namba ya mwanachama, nambari ya mwanachama, namba ya uanachama, "
-                    + "numero do socio, numero de membro, mitgliedsnummer"
+                    + "numero do socio, numero de membro, mitgliedsnummer, borrower no, borrower number"
             ),
             new(
                 "phone",
@@ -148,14 +175,15 @@ internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on
                 "name",
                 ListValue.Text,
                 "name, full name, member name, borrower name, =member, =borrower, =client, "
-                    + "=customer, nom, nombre, nome, jina, majina, =mwanachama, =membre, =socio, =mitglied"
+                    + "=customer, nom, nombre, nome, jina, majina, =mwanachama, =membre, =socio, =mitglied, "
+                    + "client group name"
             ),
         ],
         [
             ["member", "phone", "name"],
             ["amount", "capital"],
             ["principal", "capital", "balance", "total", "paid"],
-            ["nextDueOn"],
+            ["nextDueOn", "daysLate", "principalLate", "arrears"],
             ["paidOutOn"],
         ],
         "Member number, Loan number, Loan amount, Paid out on, Instalments, Principal owed, Interest owed, Next due "
@@ -165,7 +193,11 @@ internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on
     {
         Review = LoanColumns.Review,
         Readings = LoanColumns.Readings,
+        HeadingOf = LoanColumns.PlainHeadingOf,
     };
+
+    /// <inheritdoc cref="ListedLabels.NotRunning"/>
+    public ImportFault? NotRunning(ListRow row) => row.Problem is null ? _labels.NotRunning(row) : null;
 
     /// <returns>The loan, or why the row is not taken.</returns>
     /// <exception cref="StatementException">A date or an amount can mean two things.</exception>
@@ -173,6 +205,8 @@ internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on
     {
         if (row.Problem is { } problem)
             return Fault("row", row.Text, problem);
+        if ((_labels.FaultOf(row) ?? _terms.FrequencyFault(row)) is { } misfit)
+            return (null, misfit);
         var faults = new List<ImportFault>();
         var (capital, balance, total) = (Amount("capital"), Amount("balance"), Amount("total"));
         var (interest, fee, penalty) = (Amount("interest") ?? None, Amount("fee") ?? None, Amount("penalty") ?? None);
@@ -183,7 +217,11 @@ internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on
             (principal, balance) = (balance, null);
         total ??= balance;
         principal ??= total - interest - fee - penalty ?? amount - Amount("paid");
-        var (paidOutOn, nextDueOn) = (Day("paidOutOn", "2025-08-15"), Day("nextDueOn", "2026-01-15"));
+        var paidOutOn = Day("paidOutOn", "2025-08-15");
+        var late = new ListedArrears(DaysLate(), Overdue("principalLate"), Overdue("interestLate"), Overdue("arrears"));
+        var nextDueOn = IsGiven(row["nextDueOn"]) || (row.HasColumn("nextDueOn") && late.Column is null)
+            ? Day("nextDueOn", "2026-01-15")
+            : null;
         var terms = IsGiven(row["rate"]) ? project with { InterestRate = _terms.RateOf(row, faults) } : project;
         if (faults.Count > 0)
             return (null, faults[0]);
@@ -210,26 +248,29 @@ internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on
                     + "the part that is wrong."
             );
         }
-        var passed = PeriodsUntil(terms, paidOutOn!.Value, nextDueOn!.Value);
-        if (Count(row, "duration", faults) is not { } duration)
-            duration = Count(row, "left", faults) is { } some ? Math.Max(1, passed - 1 + some) : 0;
-        var left = Count(row, "left", faults) ?? Math.Max(1, duration - passed + 1);
+        var schedule = new ListedSchedule(
+            row, late, nextDueOn, IsGiven(row["endsOn"]) ? Day("endsOn", "2026-08-15") : null,
+            Count(row, "duration", faults), Count(row, "left", faults), Amount("instalment"));
         if (faults.Count > 0)
             return (null, faults[0]);
-        if (duration == 0)
-            return Fault("duration", "", "How many instalments the loan has is missing. Write it like " + "12.");
-        var opening = new LoanOpening(on, owed, interest, fee, penalty, nextDueOn.Value, left);
-        return (
-            new ListedLoan(
-                row["number"] is { Length: > 0 } number ? number : null,
-                lent,
-                duration,
-                terms,
-                paidOutOn.Value,
-                opening
-            ),
-            null
-        );
+        var (loan, fault) = schedule.Complete(new ListedLoan(
+            row["number"] is { Length: > 0 } number ? number : null, lent, Duration: 0, terms, paidOutOn!.Value,
+            new LoanOpening(on, owed, interest, fee, penalty, NextDueOn: on, Instalments: 0)));
+        if (loan is not null && _terms.IsOtherTerm(row, loan.Duration))
+            fault = ListedSchedule.OtherLength(Cell.Of(row, "term"), loan.Duration);
+        fault ??= loan?.Opening.NextDueOn > on ? _labels.CalledLate(row) : null;
+        return (fault is null ? loan : null, fault);
+
+        // Mifos leaves the cell empty if nothing is overdue.
+        Money? Overdue(string column) => row.HasColumn(column) ? Amount(column) ?? None : null;
+
+        int? DaysLate()
+        {
+            var days = _terms.DaysIn(row["daysLate"]);
+            if (days is null && IsGiven(row["daysLate"]))
+                faults.Add(ListedPlan.OtherDueDate(Cell.Of(row, "daysLate")));
+            return days;
+        }
 
         Money? Amount(string column)
         {
@@ -250,7 +291,7 @@ internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on
 
         DateOnly? Day(string column, string example)
         {
-            if (row.TryDay(column, out var day))
+            if (row.TryDay(column, out var day) && Actors.Common.Calendar.IsBusinessDate(day))
                 return day;
             faults.Add(
                 ImportFault.Invalid(
@@ -268,24 +309,9 @@ internal sealed class LoanList(LoanTerms project, Currency currency, DateOnly on
     private int? Count(ListRow row, string column, List<ImportFault> faults) =>
         IsGiven(row[column]) ? _terms.CountOf(row, column, faults) : null;
 
-    /// <summary>Which instalment is due on a day, from 1: the one whose date by the plan is nearest.</summary>
-    private static int PeriodsUntil(LoanTerms terms, DateOnly paidOutOn, DateOnly dueOn)
-    {
-        var count = 1;
-        while (count < LoanTerms.DurationMax && Distance(count + 1) <= Distance(count))
-            count++;
-        return count;
-
-        int Distance(int n) =>
-            Math.Abs(
-                Actors.Common.Calendar.Step(paidOutOn, terms.PeriodUnit, terms.PeriodEvery, n).DayNumber
-                    - dueOn.DayNumber
-            );
-    }
-
     private Money None => Money.Zero(currency);
 
-    private static bool IsGiven(string cell) =>
+    public static bool IsGiven(string cell) =>
         cell.Any(char.IsLetterOrDigit) && !cell.Equals("n/a", StringComparison.OrdinalIgnoreCase);
 
     private static (ListedLoan?, ImportFault?) Fault(string field, string value, string message) =>

@@ -59,6 +59,9 @@ internal enum LoanWord : long
     Quarter = 1L << 35,
     Year = 1L << 36,
 
+    /// <summary>A type or a method, which is never a figure itself.</summary>
+    Kind = 1L << 37,
+
     Parts = Principal | Interest | Fee | Penalty,
     Units = Day | Week | Fortnight | Month | Quarter | Year,
 }

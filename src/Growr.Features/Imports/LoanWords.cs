@@ -8,12 +8,15 @@ internal static partial class LoanWords
 {
     /// <summary>All that a heading or a cell says.</summary>
     public static LoanWord In(string text, Currency currency) => Known
-        .In(FrenchOwed().Replace(text.Replace("%", " percent ", StringComparison.Ordinal), " owed "), currency)
+        .In(FrenchOwed().Replace(Spelled(text), " owed "), currency)
         .Aggregate(LoanWord.None, (all, word) => all | word);
 
     public static bool HasAny(this LoanWord words, LoanWord some) => (words & some) != 0;
 
     public static bool HasOnly(this LoanWord words, LoanWord some) => (words & ~some) == 0;
+
+    private static string Spelled(string text) =>
+        text.Replace("%", " percent ", StringComparison.Ordinal).Replace("#", " no ", StringComparison.Ordinal);
 
     // Without its accent, "dû" differs from the "du" of "montant du prêt" only in that no word follows.
     [GeneratedRegex(@"\b(?:dûs?|dus)\b|\bdu\b(?!\s+\p{L})", RegexOptions.IgnoreCase)]
@@ -98,8 +101,19 @@ internal static partial class LoanWords
                 + "bearbeitungsgebuhr, abschlussgebuhr, maombi, usindikaji, bima"),
             (LoanWord.Other,
                 "saving, share, deposit, guarantor, guaranteed, collateral, security, officer, agent, kin, grace, "
-                + "type, method, applied, requested, expected, planned, exchange, epargne, garant, differe, demande, "
+                + "tolerance, applied, requested, expected, planned, exchange, epargne, garant, differe, demande, "
                 + "ahorro, fiador, gracia, solicitado, poupanca, carencia, burge, beantragt, akiba, hisa, mdhamini"),
+            (LoanWord.Kind, "type, method, tipo, aina"),
+            (LoanWord.Frequency | LoanWord.Payment,
+                "repayment cycle, payment cycle, repayment interval, payment interval, repaid every, repay every"),
+            (LoanWord.Day | LoanWord.Late, "dpd, dia de mora, dia mora, verzugstage, siku za kuchelewa"),
+            // Loandisk calls "pending due" what is due so far and unpaid.
+            (LoanWord.Late | LoanWord.Due,
+                "pending due, pending principal due, pending interest due, pending fee due, pending penalty due"),
+            (LoanWord.Principal, "pending principal due"),
+            (LoanWord.Interest, "pending interest due"),
+            (LoanWord.Fee, "pending fee due"),
+            (LoanWord.Penalty, "pending penalty due"),
             (LoanWord.Date, "date, fecha, data, datum, auszahlungsdatum, falligkeit, tarehe"),
             (LoanWord.Next, "next, prochain, prochaine, proximo, proxima, nachste, ijayo, yajayo"),
             (LoanWord.Rate, "rate, taux, tasa, taxa, zinssatz, monatszins, jahreszins, kiwango"),

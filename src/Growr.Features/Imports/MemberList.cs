@@ -10,6 +10,9 @@ internal sealed partial class MemberList(string? country)
 {
     public static readonly ListForm Form = new(
         [
+            new("status", ListValue.Text,
+                "=status, =member status, =membership status, =client status, =statut, =estado, =situacao, =hali",
+                "The status. Members who have left are not imported."),
             new(null, ListValue.Text, Others),
             new(
                 "firstName",
@@ -70,7 +73,10 @@ internal sealed partial class MemberList(string? country)
         ],
         "Name, Phone, Member number, Member since",
         RowsMax: 50_000
-    );
+    )
+    {
+        Review = PersonHeadings.Review,
+    };
 
     /// <returns>The member, or why the row is not taken.</returns>
     /// <exception cref="StatementException">A date can mean two days.</exception>
@@ -78,6 +84,10 @@ internal sealed partial class MemberList(string? country)
     {
         if (row.Problem is { } problem)
             return (null, ImportFault.Invalid("row", row.Text, problem));
+        if (Gone().IsMatch(TypedText.WithoutAccents(row["status"])))
+            return Fault("status", row["status"],
+                $"The status {TypedText.Quoted(row["status"])} says that this person is not a member. Empty the cell "
+                + $"to import them anyway, for example because they still owe a loan.");
         if (NameOf(row) is not { Length: > 0 and <= NameLengthMax } name)
             return Fault(
                 "name",
@@ -179,7 +189,8 @@ internal sealed partial class MemberList(string? country)
         + "account number, client no, client id, customer no, customer id, registration no, registration number, "
         + "=member ref, =id, =code, numero de membre, n membre, matricule, numero de socio, n socio, codigo, "
         + "mitgliedsnummer, namba ya mwanachama, namba ya uanachama, nambari ya mwanachama, "
-        + "nambari ya uanachama, numero do socio, numero de membro";
+        + "nambari ya uanachama, numero do socio, numero de membro, borrower no, borrower number, "
+        + "unique number";
 
     // Of somebody else, or nothing that is kept of a member here.
     private const string Others =
@@ -190,6 +201,12 @@ internal sealed partial class MemberList(string? country)
         + "national id, id no, id number, id card, identity, passport, nin, nida, address, occupation, status, "
         + "signature, "
         + "share, saving, balance, loan, deposit, =no, =nr, =s no, =sno, =s n, =sn, =serial, =serial no, =row, =n, =na";
+
+    [GeneratedRegex(
+        @"\b(?:left|exited|withdrawn|resigned|expelled|closed|rejected|declined|deceased|dead|decedee?|radiee?"
+            + @"|fallecid[oa]|retirad[oa]|falecid[oa]|verstorben|ausgetreten|amefariki|amejitoa)\b",
+        RegexOptions.IgnoreCase)]
+    private static partial Regex Gone();
 
     [GeneratedRegex(@"\s+")]
     private static partial Regex Spaces();

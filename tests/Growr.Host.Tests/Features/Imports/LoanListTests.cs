@@ -68,7 +68,7 @@ public sealed class LoanListTests
     [InlineData("Principal owed;Processing fee;Fees owed", "12500;480;30", "12500 0 30 0")]
     [InlineData("Principal owed;Interest;Fees;Penalty", "12500;150;30;5", "12500 150 30 5")]
     [InlineData("Capital restant dû;Intérêts dus;Frais payés;Pénalités", "12500;150;30;5", "12500 150 0 5")]
-    [InlineData("Saldo de capital;Saldo de intereses;Días de mora", "12500;150;30", "12500 150 0 0")]
+    [InlineData("Saldo de capital;Saldo de intereses;Días de mora", "12500;150;12", "12500 150 0 0")]
     [InlineData("Total outstanding;Interest due", "12650;150", "12500 150 0 0")]
     public void Only_what_is_still_owed_becomes_debt(string headings, string cells, string owed)
     {
@@ -113,6 +113,10 @@ public sealed class LoanListTests
     [InlineData("Term", "26 weeks", PeriodUnit.Week, 1, 26)]
     [InlineData("Term;Frequency", "26;Weekly", PeriodUnit.Week, 1, 26)]
     [InlineData("Term;Term unit", "2;Years", PeriodUnit.Month, 1, 24)]
+    [InlineData("Duration;Duration Type", "3;YEARS", PeriodUnit.Month, 1, 36)]
+    [InlineData("Duration;Duration Type;Repayment Frequency", "3;YEARS;MONTHLY", PeriodUnit.Month, 1, 36)]
+    [InlineData("No. of instalments;Duration;Duration Type", "36;3;YEARS", PeriodUnit.Month, 1, 36)]
+    [InlineData("Maturity date", "2027-06-15", PeriodUnit.Month, 1, 12)]
     [InlineData("Grace period;Instalments paid;Instalment;Term", "2;6;2200;12", PeriodUnit.Month, 1, 12)]
     public void A_term_is_converted_to_the_instalments_of_the_project(
         string headings, string cells, PeriodUnit unit, int every, int instalments)
@@ -139,6 +143,29 @@ public sealed class LoanListTests
     [InlineData("Term;Flat rate", "12;18", "rate")]
     [InlineData("Term;Penalty", "12;50 waived", "penalty")]
     [InlineData("Term;Fees", "12;50 CR", "fee")]
+    [InlineData("Instalments;Repayment Cycle", "26;Weekly", "termUnit")]
+    [InlineData("Instalments;Repayment Cycle", "12;Bimonthly", "termUnit")]
+    [InlineData("Instalments;Repaid every;", "12;2;Weeks", "termUnit")]
+    [InlineData("No. of instalments;Term (months)", "26;6", "term")]
+    [InlineData("Term;Maturity date", "26;2026-12-14", "endsOn")]
+    [InlineData("Term;Currency", "12;USD", "currency")]
+    [InlineData("Term;Interest method", "12;Flat", "method")]
+    [InlineData("Term;Interest method", "12;Rule of 78", "method")]
+    [InlineData("Term;Status", "12;Approved", "status")]
+    [InlineData("Term;Status", "12;Not active", "status")]
+    [InlineData("Term;Status", "12;In arrears", "status")]
+    [InlineData("Term;Days past due", "12;30", "daysLate")]
+    [InlineData("Term;Days past due", "12;many", "daysLate")]
+    [InlineData("Term;Arrears", "12;20000", "arrears")]
+    [InlineData("Term;Remarks", "12;Written off by the board", "row")]
+    [InlineData("Term;Written off", "12;Yes", "row")]
+    [InlineData("Term;Closed on", "12;2026-11-30", "row")]
+    [InlineData("Term;Active", "12;No", "row")]
+    [InlineData("Term;Product", "12;Weekly loan", "row")]
+    [InlineData("Term;Interest type", "12;Flat rate", "row")]
+    [InlineData("Term;Denomination", "12;USD", "row")]
+    [InlineData("Term;Classification", "12;Doubtful", "row")]
+    [InlineData("Term;Instalments in arrears", "12;3", "row")]
     public void A_row_that_does_not_fit_a_monthly_project_is_refused(string headings, string cells, string field) =>
         Assert.Equal(field, Read(List($"Principal owed;{headings}", $"12500;{cells}"), Monthly).Fault?.Field);
 
@@ -167,6 +194,56 @@ public sealed class LoanListTests
         Assert.Equal(
             [null, null, null, null, "duration", "balance", "member", "amount", "paidOutOn", "nextDueOn"],
             list.Headings.Select(one => one.Contains));
+    }
+
+    [Theory]
+    [InlineData("Status;Currency;Interest method", "Active;KSh;Reducing Balance - Equal Installments")]
+    [InlineData("Occupation;Residence;Savings frequency;Loan cycle", "Daily;Flat;Weekly;3")]
+    [InlineData("Written off;Days late;Arrears;Remarks", "No;0;-;Shop closed on Mondays")]
+    [InlineData("Marital status;Fee type;Monthly instalment", "Married;Flat;2100")]
+    public void Columns_that_agree_or_are_about_something_else_raise_no_question(string headings, string cells) =>
+        Assert.Null(Taken($"Term;Principal owed;{headings}", $"12;12500;{cells}").Warning);
+
+    [Theory]
+    [InlineData("Days past due;Next due date", "18400;134;2027-01-15", "2026-08-15 11")]
+    [InlineData("Days past due;Next due date", "18400;134;2026-08-15", "2026-08-15 11")]
+    [InlineData("Days past due;Next due date", "18400;134;2026-11-15", null)]
+    [InlineData("Days past due;Next due date", "18400;0;2026-11-15", null)]
+    [InlineData("Principal overdue", "16000;4000", "2026-11-15 8")]
+    [InlineData("Principal overdue", "12500;500", "2026-12-15 7")]
+    [InlineData("Principal overdue", "12000;", "2027-01-15 6")]
+    [InlineData("Principal overdue", "10000;0", "2027-02-15 5")]
+    [InlineData("Arrears;Penalty", "16000;4780;500", "2026-11-15 8")]
+    public void Arrears_show_the_oldest_unpaid_instalment(string headings, string cells, string? oldest)
+    {
+        var list = List($"Borrower #;Loan amount;Released Date;Maturity;Principal owed;{headings}\n"
+            + $"M-001;24000;2026-06-15;2027-06-15;{cells}");
+        var opening = Read(list, Monthly with { Type = LoanType.Flat }).Loan?.Opening;
+        Assert.Equal(oldest, opening is null ? null : $"{opening.NextDueOn:O} {opening.Instalments}");
+    }
+
+    [Theory]
+    [InlineData("Principal owed", "18400", "would owe a principal of 12209")]
+    [InlineData("Principal owed;Instalment amount", "12500;520", "an instalment of this loan is 2076.64")]
+    public void A_row_that_is_far_from_its_own_schedule_gets_a_warning(string headings, string cells, string said) =>
+        Assert.Contains(said, Taken($"Term;{headings}", $"12;{cells}").Warning, StringComparison.Ordinal);
+
+    [Fact]
+    public void The_template_of_Mifos_is_read_once_it_has_the_columns_that_the_refusal_names()
+    {
+        const string headings = "Office Name*;Loan Type*;Client/Group Name*;Submitted On*;Disbursed Date;Fund Name;"
+            + "Principal*;# of Repayments*;Repaid Every*;;Loan Term*;;Nominal Interest %*;;Amortization*;"
+            + "Interest Method*;Interest Calculation Period*;Arrears Tolerance;First Repayment On;Amount Repaid";
+        const string cells = "Ahero;Individual;Rose Auma;2026-06-01;2026-06-15;Seed;24000;12;1;Months;12;Months;1.5;"
+            + "Per month;Equal installments;Declining Balance;Daily;50;2026-07-15;13200";
+        Assert.StartsWith("The headings in line 2 lack \"Next due date\".",
+            Assert.Throws<StatementException>(() => List($"Loan balances\n{headings}\n{cells}")).Message,
+            StringComparison.Ordinal);
+        var list = List($"{headings};Principal owed;Next due date\n{cells};12500;2027-01-15");
+        var (loan, fault) = Read(list, Monthly);
+        Assert.Null(fault?.Message);
+        Assert.Equal(("Rose Auma", 12, RateE4.FromPercent(18)),
+            (list.Rows[0]["name"], loan!.Duration, loan.Terms.InterestRate));
     }
 
     private static ListedLoan Taken(string headings, string cells, string lent = "24000", LoanTerms? project = null)

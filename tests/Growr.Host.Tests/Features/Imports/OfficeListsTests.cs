@@ -73,6 +73,63 @@ public sealed class OfficeListsTests(LendingHouse house)
         (await admin.GetAsync($"office/projects/{project}")).Says("Peter Kamau");
     }
 
+    [Fact]
+    public async Task Only_loans_whose_status_is_running_become_debts()
+    {
+        string[] states = ["Active", "Declined", "Pending disbursement", "Closed (written off)", "Pending"];
+        var told = await SendAsync(house.Admin, $"loans?projectKey={await ProjectAsync("Lists of states")}",
+            $"{Loan}Status{string.Concat(states.Select((state, place) =>
+                $"\nQ-1,2400{place},2025-06-15,12,12500,2026-01-15,{state}"))}");
+        Assert.Equal(["NEW", "IGNORED", "IGNORED", "IGNORED", "REFUSED"], Outcomes(told));
+    }
+
+    [Theory]
+    [InlineData("Mifos", """
+        Office/Branch,Currency,Loan Officer,Client,Loan Account No.,Product,Fund,Loan Amount,
+         Annual Nominal Interest Rate,Disbursed Date,Expected Matured On,Principal Repaid,Principal Outstanding,
+        Principal Overdue,Interest Repaid,Interest Outstanding,Interest Overdue,Fees Repaid,Fees Outstanding,
+        Fees Overdue,Penalties Repaid,Penalties Outstanding,Penalties Overdue
+        Ahero,KSh,Ann,Zawadi Mifos,0101,Trade,,100000.000000,18.000000,2025-11-15,2028-11-15,2115.240000,97884.760000,,
+        1500.000000,28648.620000,,0.000000,0.000000,,0.000000,0.000000,0
+        Ahero,KSh,Ann,Zawadi Mifos,0102,Trade,,100000,18,2025-10-15,2028-10-15,0,100000,4262.21,0,30148.62,2968.27
+        Ahero,KSh,Ann,Zawadi Mifos,0103,Trade,,100000,18,2025-12-15,2028-12-15,0,100000,,0,54000
+        """)]
+    [InlineData("Loandisk", """
+        Loan #,Borrower #,Business Name,Released Date,Maturity Date,Loan Duration,Repayment Cycle,Interest Rate,
+        Principal Amount,Balance Amount,Total Principal Balance,Total Interest Balance,Next Installment Date,
+        Loan Status Name,Days Past Due,Pending Principal Due,Past Due,Pending Due,Paid Amount,Total Principal Paid,
+        Total Interest Paid,Total Fees Balance,Next Installment Amount,Days To Maturity,Interest Start Date
+        71,Q-1,Duka,15/11/2025,15/11/2028,36 Months,Monthly,18%/Year,100000,126533.38,97884.76,28648.62,15/01/2026,
+        Current,0,0,0,0,3615.24,2115.24,1500,0,3615.24,1050,16/11/2025
+        72,Q-1,Duka,15/10/2025,15/10/2028,3 Years,Monthly,1.5%/Month,100000,130148.62,100000,30148.62,15/01/2026,
+        Missed Repayment,46,4262.21,7230.48,7230.48,0,0,0,0,3615.24,1019
+        73,Q-1,Duka,15/12/2025,15/12/2028,36 Months,Monthly,18%/Year,100000,154000,100000,54000,15/01/2026,Current
+        """)]
+    public async Task Loans_of_a_report_keep_their_instalments_and_owe_future_interest_once(string name, string report)
+    {
+        await SendAsync(house.Admin, "members?dryRun=false", "Name,Phone\nZawadi Mifos,0713600003");
+        var told = await SendAsync(house.Admin, $"loans?on=2025-12-31&projectKey={await ProjectAsync(name)}",
+            report.ReplaceLineEndings("\n").Replace(",\n", ",", StringComparison.Ordinal));
+        var rows = told.GetProperty("rows").EnumerateArray().Select(row => row.TryGetProperty("reason", out var why)
+            ? TextOf(why, "field")
+            : $"{TextOf(row, "opening", "nextDueOn")} {TextOf(row, "endsOn")} {TextOf(row, "outstanding", "amount")}");
+        // The third loan is flat, which only its interest shows.
+        Assert.Equal(["2026-01-15 2028-11-15 126533.38", "2025-11-15 2028-10-15 130148.62", "interest"], rows);
+    }
+
+    [Theory]
+    [InlineData("First name,Last name,Office name", "Rose,Auma,Kisumu East", "Rose Auma")]
+    [InlineData("First name,Last name,Ward name", "Rose,Auma,Kisumu East", "Rose Auma")]
+    [InlineData("Employer name,Employer phone,Farmer name", "Mills,0,Rose Auma", "Rose Auma")]
+    [InlineData("Member #,Crop name,Guarantor first name,Name", "Z-91,Rice,Tom,Rose Auma", "Rose Auma")]
+    [InlineData("Name,Status", "Rose Auma,Deceased", "status")]
+    public async Task A_member_is_not_named_after_another_column(string headings, string cells, string read)
+    {
+        var row = (await SendAsync(house.Admin, "members", $"{headings},Mobile number\n{cells},0713600009"))
+            .GetProperty("rows")[0];
+        Assert.Equal(read, row.TryGetProperty("reason", out var why) ? TextOf(why, "field") : TextOf(row, "name"));
+    }
+
     private async Task<string> ProjectAsync(string name)
     {
         await SendAsync(house.Admin, "members?dryRun=false", Members);
