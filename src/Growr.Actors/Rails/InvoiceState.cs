@@ -30,4 +30,7 @@ public enum InvoiceState
 
     /// <summary>The request got any other error. The wallet may have paid all the same.</summary>
     Error,
+
+    /// <summary>A look-up has the state expired, which Alby Hub gives to failed and to pending payments.</summary>
+    Expired,
 }

@@ -38,7 +38,7 @@ internal sealed class WalletPayoutRules(WalletPayoutView payout, EventMeta meta)
     private bool HasSucceeded => payout.Answer is InvoiceState.Paid or InvoiceState.PaidWithoutProof;
 
     private Decision<IWalletPayoutEvent> Send(string box) =>
-        payout.Doubt is not null || payout.SeenProof is not null || !payout.MaySendInvoice(meta.At) ? SentAlready
+        payout is not { Doubt: null, SeenProof: null, Proposal: null } || !payout.MaySendInvoice(meta.At) ? SentAlready
         : box == payout.UnansweredRequest() ? payout.IsRepeated ? Then() : Then(new Requested(meta, box))
         : payout.MayMakeRequest() ? Then(new Requested(meta, box))
         : SentAlready;
@@ -52,8 +52,9 @@ internal sealed class WalletPayoutRules(WalletPayoutView payout, EventMeta meta)
         // A repeat may be refused just because the first copy has used up the balance.
         (InvoiceState.Refused or InvoiceState.NotSent, null) when !payout.IsRepeated => heard.Answer,
         (InvoiceState.Refused or InvoiceState.Error, null) => InvoiceState.Error,
-        // Until the wallet has answered this request, a failure may be that of an earlier one.
-        (InvoiceState.Failed, InvoiceState.Error) => heard.Answer,
+        (InvoiceState.Pending, InvoiceState.Error) => heard.Answer,
+        // Until the wallet has answered every copy of this request, a failure may be that of an earlier one.
+        (InvoiceState.Failed, InvoiceState.Error or InvoiceState.Pending) when !payout.IsRepeated => heard.Answer,
         _ => null,
     };
 
@@ -148,6 +149,7 @@ internal sealed class WalletPayoutRules(WalletPayoutView payout, EventMeta meta)
     {
         PayoutManner.Signature => payout.SeenProof is not null || (payout.IsOut && !judge.IsVoid),
         PayoutManner.Invoice when payout.SeenProof is not null && judge.Receipt is null => true,
+        PayoutManner.Invoice when payout.IsRefused() && judge.Receipt is null => false,
         // A wallet may carry a request out hours late.
         PayoutManner.Invoice => payout.IsOut && (payout.Doubt is null || (judge.Receipt is null
             && meta.At < payout.Drafts[0].Until && meta.At < payout.PreparedAt + Payout.LeftToPeopleAfter)),

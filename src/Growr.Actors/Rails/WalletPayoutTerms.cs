@@ -38,6 +38,15 @@ public static class WalletPayoutTerms
     public static bool MayMakeRequest(this WalletPayoutView payout) =>
         !payout.IsOut || payout.Answer is InvoiceState.NotSent or InvoiceState.Refused or InvoiceState.Failed;
 
+    /// <summary>Whether the wallet has not tried to pay the last request. All earlier ones are certainly unpaid too.
+    /// </summary>
+    public static bool IsRefused(this WalletPayoutView payout) =>
+        payout is { Answer: InvoiceState.NotSent or InvoiceState.Refused, SeenProof: null };
+
+    /// <summary>Whether a look-up shows that the payment is no longer on its way.</summary>
+    public static bool HasFailedBy(this WalletPayoutView payout, InvoiceState found) => found == InvoiceState.Failed
+        || (found == InvoiceState.Expired && payout is { Answer: InvoiceState.Error, IsRepeated: false });
+
     /// <summary>The request that may be sent again as it is; null if there is none.</summary>
     public static string? UnansweredRequest(this WalletPayoutView payout) =>
         payout.Answer is null ? payout.Request : null;
@@ -49,7 +58,7 @@ public static class WalletPayoutTerms
         long sat, long upTo, long perDay, IReadOnlyCollection<WalletPayoutView> others, DateTimeOffset now)
     {
         var used = others.Where(one => one.IsOpen() || now < one.PreparedAt + CountedFor)
-            .Where(one => !one.Drafts.IsEmpty && (one.Status != Failed || one.IsOut))
+            .Where(one => !one.Drafts.IsEmpty && (one.Status != Failed || (one.IsOut && !one.IsRefused())))
             .Sum(one => (long)one.Drafts[0].Tokens.Count() + one.PaidFeeSat);
         var left = Math.Max(0, perDay - used);
         return others.Any(one => one.Doubt == PayoutDoubt.FeeTooHigh)

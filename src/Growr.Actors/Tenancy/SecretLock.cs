@@ -25,14 +25,18 @@ public sealed record SecretLock(int Tries, int Locks, DateTimeOffset? Until)
 
     /// <summary>What is said while the door is shut; null when a try may be made.</summary>
     public Refusal? RefusalAt(LockPolicy policy, DateTimeOffset now) => IsShut(now)
-        ? new Refusal(policy.LockedCode, $"There were too many wrong tries. Try again "
-            + $"in {Minutes(Until!.Value - now)}.") { Retryable = true }
+        ? new Refusal(policy.LockedCode, TooOften(policy, Minutes(Until!.Value - now))) { Retryable = true }
         : null;
 
     /// <summary>What is said of a try that was charged and was wrong.</summary>
     public Refusal Wrong(LockPolicy policy, DateTimeOffset now) =>
         RefusalAt(policy, now) ?? new Refusal(policy.WrongCode,
             $"That is not right. {policy.TriesMax - Tries} {(policy.TriesMax - Tries == 1 ? "try" : "tries")} left.");
+
+    // A policy that only counts requests has no wrong tries.
+    private static Phrase TooOften(LockPolicy policy, Phrase wait) => policy.WrongCode == Codes.RateLimited
+        ? (Phrase)$"This was requested too often. Try again in {wait}."
+        : (Phrase)$"There were too many wrong tries. Try again in {wait}.";
 
     private TimeSpan WaitOf(LockPolicy policy) =>
         TimeSpan.FromTicks(Math.Min(policy.WaitMax.Ticks, policy.FirstWait.Ticks << Math.Min(Locks, DoublingsMax)));

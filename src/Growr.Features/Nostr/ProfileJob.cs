@@ -22,7 +22,7 @@ internal sealed class ProfileJob(GrowrNode node, NostrSettings settings, Profile
     public override async Task<Next> RunAsync(TenantId tenant, CancellationToken stop)
     {
         if (node.IsSandbox(tenant) || node.IsSuspended(tenant)) return Next.Done;
-        var (books, hasWallet) = (node.BooksOf(tenant), await gifts.HasHadWalletAsync(tenant));
+        var (books, hasWallet) = (node.BooksOf(tenant), await gifts.HasFitWalletAsync(tenant));
         await books.ListedAsync();
         var marks = books.ReadIfSound("projects", book => book.Rows(BookKeys.AllProjects)).ToDictionary(
             row => Convert.ToBase64String(ShortHashes.Sha256($"{hasWallet} {row.Value.ToJsonString()}")),

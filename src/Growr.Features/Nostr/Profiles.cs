@@ -52,7 +52,7 @@ internal sealed class Profiles(
         // Older releases would not delete these rows with their organization.
         node.Release.Require(Releases.Third);
         var (tenant, key, isShown) = (project.OrganizationId, project.Key, identities.IsOnNostr(project));
-        var takesGifts = gifts.SourceOf(project) is not null && await gifts.HasHadWalletAsync(tenant);
+        var takesGifts = gifts.SourceOf(project) is not null && await gifts.HasFitWalletAsync(tenant);
         var stored = await store.DoAsync(async db =>
         {
             var row = await db.NostrProfiles.FindAsync(tenant.Value, key.Value)

@@ -1,4 +1,5 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Rails;
@@ -23,6 +24,7 @@ internal sealed record RetryRail(string Provider, DateOnly? Since = null) : Comm
             // The day begins first in this zone.
             var since = Since is { } day ? new(day, default, TimeSpan.FromHours(14)) : (DateTimeOffset?)null;
             await call.Get<WalletStates>().RetryAsync(call.Tenant, watched, since?.ToUniversalTime());
+            call.Get<PayoutJob>().Hurry(new(call.Tenant, watched));
             return await call.ShownAsync(watched);
         }
         var rail = await call.RailAsync(RailAccess.KindOf(Provider).Name, _ => true);

@@ -57,4 +57,11 @@ public sealed record SentMoney(
 /// <param name="Proposal">What one admin has said by `settlePayout`; null if none waits for a second.</param>
 public sealed record WalletPayoutDetails(
     ProjectKey ProjectKey, IntentId? IntentId, ActorId OrderedBy, PayoutManner? Manner, bool IsOut, bool HasOldRate,
-    bool IsListed, PayoutProposal? Proposal);
+    bool IsListed, PayoutProposal? Proposal)
+{
+    /// <summary>True while it must not be signed or sent; `advice` says why.</summary>
+    public bool IsHeld { get; init; }
+
+    /// <summary>True if the wallet has not tried to pay it, so that `settlePayout` can stop it at once.</summary>
+    public bool IsRefused { get; init; }
+}

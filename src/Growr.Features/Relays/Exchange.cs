@@ -33,19 +33,25 @@ internal sealed class Exchange(NostrEvent? sent, NostrFilter? filter, string sub
         {
             "EVENT" => TakeEvent(NostrEvent.Read(message.ElementAtOrDefault(2)), filter),
             "EOSE" when sent is null => Ended.TrySetResult(true),
-            "CLOSED" => Ended.TrySetResult(false),
+            "CLOSED" => TakeClosing(message),
             _ => false,
         };
     }
 
     private bool TakeAnswer(JsonElement[] message)
     {
-        var reason = string.Concat(Text(message, 3).Where(letter => letter is >= ' ' and <= '~').Take(ReasonCharsMax));
+        var reason = Reason(message, 3);
         var isAccepted = message.ElementAtOrDefault(2).ValueKind == JsonValueKind.True
             || reason.StartsWith("duplicate:", StringComparison.Ordinal);
         Answer = new RelayAnswer(isAccepted, reason);
         if (filter is null || !isAccepted) Ended.TrySetResult(filter is null);
         return true;
+    }
+
+    private bool TakeClosing(JsonElement[] message)
+    {
+        Answer = new RelayAnswer(false, Reason(message, 2));
+        return Ended.TrySetResult(false);
     }
 
     private bool TakeEvent(NostrEvent? one, NostrFilter wanted)
@@ -55,6 +61,9 @@ internal sealed class Exchange(NostrEvent? sent, NostrFilter? filter, string sub
         if (Found.Count >= wanted.Limit) Ended.TrySetResult(true);
         return true;
     }
+
+    private static string Reason(JsonElement[] message, int place) =>
+        string.Concat(Text(message, place).Where(letter => letter is >= ' ' and <= '~').Take(ReasonCharsMax));
 
     private static string Text(JsonElement[] message, int place) =>
         message.ElementAtOrDefault(place) is { ValueKind: JsonValueKind.String } text ? text.GetString()! : "";

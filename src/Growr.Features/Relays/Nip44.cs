@@ -9,21 +9,22 @@ using Org.BouncyCastle.Crypto.Parameters;
 namespace Growr.Features.Relays;
 
 /// <summary>Encrypts texts between two keys (NIP-44, version 2).</summary>
-internal sealed class Nip44(byte[] conversationKey)
+internal sealed class Nip44(byte[] conversationKey) : ITextCipher
 {
     /// <summary>The other key must pass <see cref="NostrKey.IsPublic"/>.</summary>
     public static Nip44 Between(NostrKey ours, string theirs) =>
         new(HKDF.Extract(HashAlgorithmName.SHA256, ours.SharedWith(theirs), "nip44-v2"u8.ToArray()));
 
+    public string Encrypt(string text) => Encrypt(text, RandomNumberGenerator.GetBytes(NonceBytes));
+
     /// <summary>Takes 1 to 65,535 bytes of text. Only tests name the nonce.</summary>
-    public string Encrypt(string text, byte[]? nonce = null)
+    public string Encrypt(string text, byte[] nonce)
     {
         ArgumentException.ThrowIfNullOrEmpty(text);
         var length = checked((ushort)Encoding.UTF8.GetByteCount(text));
         var padded = new byte[PaddedBytes(length)];
         BinaryPrimitives.WriteUInt16BigEndian(padded, length);
         Encoding.UTF8.GetBytes(text, padded.AsSpan(sizeof(ushort)));
-        nonce ??= RandomNumberGenerator.GetBytes(NonceBytes);
         var keys = KeysOf(nonce);
         byte[] body = [.. nonce, .. keys.Xor(padded)];
         return Convert.ToBase64String([Version, .. body, .. keys.Mac(body)]);

@@ -54,13 +54,13 @@ internal sealed class RelayConnection : IDisposable
             : null;
     }
 
-    /// <summary>Sends a request and waits for the first match. After null, the request may still be carried out.
+    /// <summary>Sends a request and waits for the first match. Without one, the request may still be carried out.
     /// </summary>
-    public async Task<NostrEvent?> AskAsync(
+    public async Task<(NostrEvent? Match, RelayAnswer? OfRelay)> AskAsync(
         NostrEvent request, NostrFilter answer, TimeSpan within, CancellationToken stop)
     {
         var exchange = new Exchange(request, answer with { Limit = 1 }, NextSubscription());
-        return await RunAsync(exchange, within, stop) ? exchange.Found[0] : null;
+        return (await RunAsync(exchange, within, stop) ? exchange.Found[0] : null, exchange.Answer);
     }
 
     public void Dispose() => _socket.Dispose();

@@ -120,12 +120,15 @@ public sealed class WalletPayoutTests
     [InlineData("repeat NotSent", true, false)]
     [InlineData("Error", false, false)]
     [InlineData("repeat Refused", false, false)]
+    [InlineData("repeat Refused Failed", false, false)]
+    [InlineData("Error Pending Expired", false, false)]
     [InlineData("Paid", false, false)]
     [InlineData("PaidWithoutProof Error Failed", false, false)]
     [InlineData("Refused PaidWithoutProof", false, false)]
     [InlineData("NotSent", true, true)]
     [InlineData("Refused", true, true)]
     [InlineData("Error Failed", true, true)]
+    [InlineData("Error Pending Failed", true, true)]
     public void Silence_allows_the_same_request_and_only_a_certain_no_allows_another(string story, bool same, bool next)
     {
         var payout = story.Split(' ').Aggregate(Of(Invoice).After(Send), (was, step) =>

@@ -1,8 +1,12 @@
 // The wallet's side of Nostr Wallet Connect (NIP-47), made of nostr-tools.
+import * as nip04 from 'nostr-tools/nip04'
 import * as nip44 from 'nostr-tools/nip44'
 import { finalizeEvent, generateSecretKey, getPublicKey, verifyEvent } from 'nostr-tools/pure'
 
 export const methods = ['get_info', 'make_invoice', 'lookup_invoice', 'list_transactions', 'pay_invoice']
+
+const bothSchemes = 'nip44_v2 nip04'
+const schemeOf = request => request.tags.find(tag => tag[0] === 'encryption')?.[1] ?? 'nip04'
 
 export class Refusal extends Error {
   constructor (code) {
@@ -23,21 +27,26 @@ export class Connection {
     return `nostr+walletconnect://${this.pubkey}?relay=${encodeURIComponent(relay)}&secret=${secret}`
   }
 
-  info (now, encryption = 'nip44_v2 nip04') {
+  info (now, encryption = bothSchemes) {
     const tags = encryption ? [['encryption', encryption]] : []
     return finalizeEvent({ kind: 13194, created_at: now, tags, content: methods.join(' ') }, this.#key)
   }
 
   // The method and parameters of a request; null for any other event.
-  read (event) {
+  read (event, encryption = bothSchemes) {
     const has = (name, value) => event.tags.some(tag => tag[0] === name && tag[1] === value)
     const isRequest = event.kind === 23194 && event.pubkey === this.#client && has('p', this.pubkey) &&
-      has('encryption', 'nip44_v2') && verifyEvent(event)
-    return isRequest ? JSON.parse(nip44.decrypt(event.content, this.#shared)) : null
+      (encryption || 'nip04').includes(schemeOf(event)) && verifyEvent(event)
+    if (!isRequest) return null
+    return JSON.parse(schemeOf(event) === 'nip04'
+      ? nip04.decrypt(this.#key, this.#client, event.content)
+      : nip44.decrypt(event.content, this.#shared))
   }
 
   answer (request, body, key = this.#key) {
-    const content = nip44.encrypt(JSON.stringify(body), this.#shared)
+    const content = schemeOf(request) === 'nip04'
+      ? nip04.encrypt(this.#key, this.#client, JSON.stringify(body))
+      : nip44.encrypt(JSON.stringify(body), this.#shared)
     const tags = [['p', this.#client], ['e', request.id]]
     return finalizeEvent({ kind: 23195, created_at: request.created_at, tags, content }, key)
   }

@@ -5,9 +5,9 @@
 //   POST /wallets                  makes a wallet; POST /wallets/ID/ACTION runs one of `actions` below
 //
 // The action `mode` replaces the wallet's faults:
-//   profile     'alby' (the default) | 'primal' | 'coinos': see `profiles`
+//   profile     a name in nwc-profiles.mjs; without one, the wallet follows NIP-47
 //   listed      fields that replace those of each listed entry; `listsNothing`
-//   relay       'closed' | 'stalls' | 'forgets' (says OK) | 'huge' | 'chatters'
+//   relay       'closed' | 'stalls' | 'forgets' (says OK) | 'huge' | 'chatters' | 'refuses'
 //   silent      true, or methods: requests are kept until `catchUp`
 //   mute        methods that are carried out without an answer
 //   hangsUp     the relay closes instead of leaving a request unanswered, so that a test need not wait
@@ -18,20 +18,22 @@
 //   methods     those that the connection may use
 //   invoice     what is wrong in its own invoices: { amount, network, description_hash, expiry, age, preimage }
 //   pay         'failed' | 'pending' | 'expired' | 'false-preimage'; `payError` answers even a success
+//   slow        the answer to pay_invoice waits for the action `fail`
 //   feeMsat     the routing fee; `ignoresMaxFee`, `feeOnlyInLookup`
 //   pageMax     the longest page; `ignoresOffset`; `shifts`, `grows`: entries that go or come after the next page
 //   payee       { pr, invoice, terms, error, huge }: what the Lightning address answers instead
-import { createHash, randomBytes } from 'node:crypto'
+import { randomBytes } from 'node:crypto'
+import { once } from 'node:events'
 import http from 'node:http'
 import { text } from 'node:stream/consumers'
 import bolt11 from 'bolt11'
 import { encodeBytes } from 'nostr-tools/nip19'
 import { generateSecretKey } from 'nostr-tools/pure'
 import { WebSocketServer } from 'ws'
+import { profileOf, sha256 } from './nwc-profiles.mjs'
 import { bodyOf, Connection, methods, pageOf, Refusal } from './nwc-service.mjs'
 
 const random = () => randomBytes(32).toString('hex')
-const sha256 = bytes => createHash('sha256').update(bytes).digest('hex')
 const hashOf = preimage => sha256(Buffer.from(preimage, 'hex'))
 const wallets = new Map()
 const invoices = new Map() // of all wallets and payees, by their text
@@ -55,34 +57,6 @@ function invoiceOf (key, now, wish) {
   return made
 }
 
-const uuidOf = one => sha256(one.type + one.payment_hash).replace(/(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5')
-
-// How real wallets differ, according to their source. Payers and payees are customers of the same provider. `listed`,
-// `found` and `paid` change the answers to list_transactions, lookup_invoice and pay_invoice.
-const profiles = {
-  // getAlby/hub d8ef0e70 pays an invoice once, and does not answer a request that it has seen before.
-  alby: {},
-  // PrimalHQ/primal-android-app f5d5ee2f4 makes one Spark transfer for each request, which it does not link to the
-  // invoice. It checks its budget before it notices a repeat.
-  primal: {
-    paysByRequest: true,
-    listed: one => ({ ...one, payment_hash: null, invoice: null, preimage: null, description: null }),
-    found: one => one.type === 'incoming' && { ...one, state: 'pending', settled_at: null, preimage: null },
-    paid: one => ({ preimage: null, fees_paid: one.fees_paid })
-  },
-  // coinos/coinos-server dea17487 moves the money in its own database, and reports its IDs as hash and preimage. A
-  // look-up finds the payee's side of a payment.
-  coinos: {
-    listed: one => ({
-      ...one,
-      payment_hash: uuidOf(one),
-      ...one.type === 'incoming' ? { preimage: uuidOf(one) } : { preimage: undefined, settled_at: undefined }
-    }),
-    found: one => ({ ...one, type: 'incoming', amount: undefined, preimage: one.preimage && uuidOf(one) }),
-    paid: one => ({ preimage: uuidOf(one) })
-  }
-}
-
 class Wallet {
   id = `w${wallets.size}`
   key = random()
@@ -97,7 +71,11 @@ class Wallet {
   done = new Map() // the result of each request, by its ID
 
   get profile () {
-    return { listed: one => one, found: one => one, ...profiles[this.mode.profile ?? 'alby'] }
+    return profileOf(this.mode.profile)
+  }
+
+  get encryption () {
+    return this.mode.encryption ?? this.profile.encryption
   }
 
   find (what) {
@@ -114,19 +92,21 @@ class Wallet {
   }
 
   make_invoice (wish) {
-    this.transactions.push(invoiceOf(this.key, this.now, { ...wish, ...this.mode.invoice }))
+    this.transactions.push(invoiceOf(this.key, this.now, { ...this.profile.made(wish), ...this.mode.invoice }))
     return { ...this.transactions.at(-1), amount: wish.amount }
   }
 
   lookup_invoice ({ payment_hash, invoice }) {
-    const known = this.find(payment_hash ?? invoice)
-    const found = known && this.profile.found(known)
-    if (!found) throw new Refusal('NOT_FOUND')
+    const known = this.find(payment_hash ?? invoice) ??
+      (this.profile.knowsPayees && invoices.values().find(one => one.payment_hash === payment_hash))
+    const found = known && this.profile.found(known, this.now, preimages.get(known.payment_hash))
+    if (!found) throw new Refusal(this.profile.notFound)
     return found
   }
 
   list_transactions (wish) {
-    const page = pageOf(this.transactions, this.mode.ignoresOffset ? { ...wish, offset: 0 } : wish, this.mode.pageMax)
+    const kept = this.transactions.map(one => this.profile.kept(one, this.now)).filter(Boolean)
+    const page = pageOf(kept, this.mode.ignoresOffset ? { ...wish, offset: 0 } : wish, this.mode.pageMax)
     const { shifts = 0, grows = 0, ...rest } = this.mode
     this.transactions = this.transactions.filter(one => !page.slice(0, shifts).includes(one))
     actions.others(this, { count: grows, type: 'incoming', amount: 1000 })
@@ -138,17 +118,17 @@ class Wallet {
   pay_invoice ({ invoice, max_fee = Infinity }) {
     const { pay, payError, feeMsat = 0, ignoresMaxFee, feeOnlyInLookup } = this.mode
     const [theirs, earlier] = [invoices.get(invoice), this.find(invoice)]
-    const { paysByRequest, paid } = this.profile
+    const { paysByRequest, paid, failed } = this.profile
     const isKnown = !paysByRequest && earlier?.type === 'outgoing' && earlier.state !== 'failed'
     if (!theirs || theirs.expires_at < this.now || isKnown)
-      throw new Refusal(payError ?? 'PAYMENT_FAILED')
+      throw new Refusal(payError ?? failed)
     if (pay === 'false-preimage') return { preimage: random() }
     const ours = { ...theirs, type: 'outgoing', state: pay ?? 'failed', created_at: this.now }
     delete ours.preimage
     delete ours.settled_at
     this.transactions.push(ours)
     if (feeMsat > max_fee && !ignoresMaxFee) throw new Refusal('FEE_LIMIT_EXCEEDED')
-    if (pay || (theirs.state === 'settled' && !paysByRequest)) throw new Refusal(payError ?? 'PAYMENT_FAILED')
+    if (pay || (theirs.state === 'settled' && !paysByRequest)) throw new Refusal(payError ?? failed)
     this.settle(theirs)
     this.settle(ours, { fees_paid: feeMsat })
     if (payError) throw new Refusal(payError)
@@ -167,8 +147,8 @@ class Wallet {
   }
 
   // The events that answer a request.
-  async hear (event) {
-    const connection = this.connections.slice(this.mode.deleted).find(one => one.read(event))
+  async hear (event, socket) {
+    const connection = this.connections.slice(this.mode.deleted).find(one => one.read(event, this.encryption))
     if (!connection) return []
     const [request, { silent, mute, forged }] = [{ ...connection.read(event), id: event.id }, this.mode]
     if (!this.requests.some(one => one.id === event.id)) this.now = event.created_at
@@ -179,6 +159,8 @@ class Wallet {
     }
     const body = await this.carryOut(request)
     if (!body || mute?.includes(request.method)) return []
+    if (this.mode.slow && request.method === 'pay_invoice')
+      await new Promise(resolve => (this.waiting = { resolve, socket, invoice: request.params.invoice }))
     const lie = { result_type: request.method, error: { code: 'FORGED', message: '' } }
     const forgery = {
       key: () => connection.answer(event, lie, generateSecretKey()),
@@ -222,6 +204,14 @@ const actions = {
     wallet.transactions.push(wallet.settle(one, { preimage }))
     return one.payment_hash
   }),
+  // Ends when the node has read the answer, and so hangs up.
+  async fail (wallet) {
+    const { resolve, socket, invoice } = wallet.waiting
+    wallet.find(invoice).state = 'failed'
+    resolve()
+    await once(socket, 'close')
+    return {}
+  },
   catchUp: wallet => Promise.all(wallet.kept.splice(0).map(request => wallet.carryOut(request))),
   state: ({ transactions, requests, fetched }) => ({ transactions, requests, fetched })
 }
@@ -255,13 +245,14 @@ new WebSocketServer({ server }).on('connection', (socket, { url }) => {
     if (verb === 'REQ') {
       if (filter.kinds.includes(23195)) listening.add(subject)
       if (filter.kinds.includes(13194))
-        for (const one of wallet.connections) say('EVENT', subject, one.info(wallet.now, wallet.mode.encryption))
+        for (const one of wallet.connections) say('EVENT', subject, one.info(wallet.now, wallet.encryption))
       say('EOSE', subject)
     }
     if (verb !== 'EVENT') return
+    if (relay === 'refuses') return say('OK', subject.id, false, 'invalid: ephemeral event expired')
     say('OK', subject.id, true, '')
     if (relay === 'forgets') return
-    const answers = await wallet.hear(subject)
+    const answers = await wallet.hear(subject, socket)
     if (answers.length === 0 && wallet.mode.hangsUp) socket.terminate()
     for (const answer of answers) for (const id of listening) say('EVENT', id, answer)
   })

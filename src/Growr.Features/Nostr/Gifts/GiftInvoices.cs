@@ -34,8 +34,9 @@ internal sealed class GiftInvoices(
             : null;
 
     /// <summary>Former wallets count, so that a profile does not change while admins connect another one.</summary>
-    public async Task<bool> HasHadWalletAsync(TenantId tenant) =>
-        wallets.On(PaymentRail.Lightning) is { } rail && (await wallets.OfAsync(tenant, rail)).Count > 0;
+    public async Task<bool> HasFitWalletAsync(TenantId tenant) =>
+        wallets.On(PaymentRail.Lightning) is { } rail && await wallets.OfAsync(tenant, rail) is [.., var last] all
+        && IsFit(all.Find(one => one.IsCurrent) ?? last);
 
     public async Task<bool> TakesGiftsAsync(TenantId tenant, ProjectKey project) =>
         await FindAsync(tenant, project) is not null;
@@ -82,7 +83,7 @@ internal sealed class GiftInvoices(
         {
             Units = $"{sat}",
             Lifetime = GiftLimits.Lifetime,
-            DescriptionHash = Convert.ToHexStringLower(ShortHashes.Sha256(wish.Zap ?? MetadataOf(wish.Name))),
+            HashedText = wish.Zap ?? MetadataOf(wish.Name),
         };
         if (await PlaceAsync(wallet, wanted) is not { Invoice: { } invoice, ExpiresAt: { } end } place)
             throw NoInvoice;
@@ -137,7 +138,11 @@ internal sealed class GiftInvoices(
         node.Has(tenant) && !node.IsSuspended(tenant) && wallets.On(PaymentRail.Lightning) is { } rail
         && await node.Projects.Find(tenant, key) is { } project
         && SourceOf(ProjectShown.Of(node, tenant, project)) is { } source
-        && await wallets.CurrentAsync(tenant, rail) is { IsPaused: false } wallet ? new(wallet, key, source) : null;
+        && await wallets.CurrentAsync(tenant, rail) is { IsPaused: false } wallet && IsFit(wallet)
+            ? new(wallet, key, source)
+            : null;
+
+    private static bool IsFit(Wallet wallet) => wallet.Kind.AbilitiesOf(wallet.Settings)?.TakesGifts != false;
 
     private Task<int> PaidCountAsync(TenantId tenant, ProjectKey project) =>
         store.DoAsync(db => db.GiftsOf(tenant, project).CountAsync(row => row.PaidAt != null));

@@ -15,7 +15,7 @@ namespace Growr.Features.Rails.Paying;
 /// </summary>
 internal sealed class PayLinks(
     GrowrNode node, Wallets wallets, PayPlaces places, WatchedMoney money, AccountsStore store, AccountKeys keys,
-    AttemptLimits limits, ExchangeRates rates)
+    AttemptLimits limits, ExchangeRates rates, WalletPolls polls)
 {
     private readonly KeyedLock _turns = new();
 
@@ -119,6 +119,7 @@ internal sealed class PayLinks(
             {
                 given.Add(await places.GiveAsync(
                     tenant, kind, order with { Id = Ids.NewRandom(), Like = given.FirstOrDefault() }, node.Stopping));
+                polls.Expect(tenant, given[^1]);
             }
             catch (RefusedError refused)
             {

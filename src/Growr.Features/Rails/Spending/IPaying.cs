@@ -55,6 +55,10 @@ internal interface IPayingByInvoice : IPaying
     /// <summary>Sends such a request unchanged. No error is <see cref="InvoiceState.Failed"/>.</summary>
     Task<InvoiceNews> PayAsync(string invoice, string request, CancellationToken stop);
 
+    /// <summary>The answer to a request that came after <see cref="PayAsync"/> had ended; null if none has.</summary>
+    Task<InvoiceNews?> LateAnswerAsync(string invoice, string request, CancellationToken stop) =>
+        Task.FromResult<InvoiceNews?>(null);
+
     /// <summary>Asks what became of the payment of an invoice.</summary>
     Task<InvoiceNews> LookUpAsync(string invoice, CancellationToken stop);
 }

@@ -22,6 +22,13 @@ internal sealed class PayoutJob(
     public Task RunNowAsync(TenantId tenant) =>
         Task.WhenAll(wallets.Offered.Select(kind => RunNowAsync(new SpendingRail(tenant, kind))));
 
+    /// <summary>Ends the pauses of a rail's payouts.</summary>
+    public void Hurry(SpendingRail rail)
+    {
+        _due.TryRemove(rail, out _);
+        Wake(rail);
+    }
+
     public override async Task<IEnumerable<SpendingRail>> FindAsync() =>
         from row in await store.DoAsync(db =>
             db.WalletPayouts.Where(one => one.IsListed).Select(one => new { one.TenantId, one.Provider })

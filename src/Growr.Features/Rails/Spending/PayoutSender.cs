@@ -71,18 +71,28 @@ internal sealed class PayoutSender(
         // Release 1.2.0 noted a success without a proof only in the row.
         if (payout.Row.Why == InvoiceNews.WrongPreimage)
             await HearAsync(id, view.Request, new(InvoiceState.PaidWithoutProof, Why: payout.Row.Why));
+        var late = view.Request is { } box && await payees.OpenAsync(rail.Tenant, box) is { } request
+            ? await wallet.LateAnswerAsync(invoice, request, stop)
+            : null;
+        if (late is not null)
+        {
+            await HearAsync(id, view.Request, late);
+            view = (await rows.OfAsync([payout.Row]))[0].View;
+        }
         var maySend = isConnected && view.MaySendInvoice(askedAt) && await ObstacleAsync(rail, payout) is null;
-        var news = view.IsOut || !maySend ? await wallet.LookUpAsync(invoice, stop) : new(InvoiceState.Unknown);
+        var news = late?.State == InvoiceState.Paid ? late
+            : view.IsOut || !maySend ? await wallet.LookUpAsync(invoice, stop)
+            : new(InvoiceState.Unknown);
         await HearAsync(id, view.Request, news);
         // The reason of a refused payment says more than a look-up that finds nothing.
-        var (why, found) = (payout.Row.Why ?? news.Why, news.State);
+        var (why, found) = (late?.Why ?? payout.Row.Why ?? news.Why, news.State);
         if (maySend && found is InvoiceState.Unknown or InvoiceState.Failed
             && await RequestAsync(wallet, payout, invoice, stop) is { } answer)
             (news, why) = (answer, answer.Why);
         else if (news.State == InvoiceState.Failed)
             await reports.SendAsync((command, by) => new WalletPayoutCommands.HearOfFailure(id, command, by, askedAt));
         var seen = new Sighting(draft.Proof!, "", draft.Tokens.Token, draft.Tokens.Units, 1, IsOut: true);
-        var isOver = news.State == InvoiceState.Failed || askedAt > view.PreparedAt + HeldAtMost;
+        var isOver = view.HasFailedBy(news.State) || askedAt > view.PreparedAt + HeldAtMost;
         if (news.State == InvoiceState.Paid)
             await rows.NoteAsync(rail, [seen with { FeeSat = news.FeeSat, At = news.At }]);
         else if (found == InvoiceState.PaidWithoutProof || (found == InvoiceState.Pending && !isOver && view.IsOpen()))
@@ -107,7 +117,10 @@ internal sealed class PayoutSender(
             return null;
         var answer = await wallet.PayAsync(invoice, request, stop);
         await HearAsync(id, box, answer);
-        return answer;
+        // Relays refuse a repeat for its age, which says nothing of the first copy.
+        return box == view.Request && answer.State is InvoiceState.Unknown or InvoiceState.NotSent
+            ? answer with { Why = payout.Row.Why }
+            : answer;
     }
 
     // An answer that cannot be stored counts as silence, which allows no new request.

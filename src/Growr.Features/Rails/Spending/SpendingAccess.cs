@@ -98,11 +98,12 @@ internal static class SpendingAccess
             : await call.Get<PayoutSender>().ObstacleAsync(new(call.Tenant, kind), payout);
         var isToSign = view is { Status: PayoutStatus.ToSign, Doubt: null } && obstacle is null
             && !view.HasOldRate(call.Now);
+        var isStuck = view.IsOpen() && view is { SeenProof: null, Doubt: null or PayoutDoubt.ProviderSilent };
         return new(view.Key, order.LoanKey ?? SentMoney.NoLoan, order.Provider, order.Amount, view.OrderedBy.At,
             view.Status, view.Doubt, view.SeenProof ?? view.Receipt?.Proof,
             view.Status == PayoutStatus.Paid ? null : payout.Row.Why)
         {
-            Advice = obstacle?.Message,
+            Advice = obstacle?.Message ?? (isStuck && payout.Row.Why is { } why ? kind?.AdviceFor(why) : null),
             Psbt = isToSign && draft!.Box is { } box ? await payees.OpenAsync(call.Tenant, box) : null,
             Fee = view is { Status: PayoutStatus.Paid, PaidTokens: not null } ? SpendFees.Sat(view.PaidFeeSat)
                 : view.IsOpen() && draft?.Manner == PayoutManner.Signature ? SpendFees.Sat(draft.FeeSat)
@@ -111,7 +112,11 @@ internal static class SpendingAccess
             Tokens = view.PaidTokens ?? draft?.Tokens,
             Rate = (view.Drafts.LastOrDefault(one => one.Tokens == view.PaidTokens) ?? draft)?.Rate,
             FromWallet = new(order.ProjectKey, order.Refund?.IntentId, view.OrderedBy.By, draft?.Manner, view.IsOut,
-                view.HasOldRate(call.Now), view.IsListed(), view.Proposal),
+                view.HasOldRate(call.Now), view.IsListed(), view.Proposal)
+            {
+                IsHeld = obstacle is not null,
+                IsRefused = view.IsOpen() && view.IsRefused(),
+            },
         };
     }
 }

@@ -100,7 +100,7 @@ internal sealed class Bookings(
         row.IsOwn ? ArrivalDoubt.OwnTransfer
         : given is null || row.At < given.At - Sightings.ClockMargin ? ArrivalDoubt.UnknownPlace
         : given.Token != row.Token ? ArrivalDoubt.OtherToken
-        : row.IsUnsure ? ArrivalDoubt.UnsurePayment
+        : row.IsUnsure || IsNotInvoiced(row, given) ? ArrivalDoubt.UnsurePayment
         : purpose is null ? ArrivalDoubt.UnknownInvestor
         : (await TwinsAsync(row)).Exists(twin => twin.IsLeftToPeople || twin.Status == ArrivalStatus.Booked)
             ? ArrivalDoubt.CameAgain
@@ -108,6 +108,11 @@ internal sealed class Bookings(
             && !LoanFinder.IsBeingRepaid((await node.Lending.Find(new(row.TenantId), loan, null))!)
             ? ArrivalDoubt.NoOpenLoan
         : null;
+
+    // Payers add up to 1 % to hide the amount.
+    private static bool IsNotInvoiced(SightingRow row, GivenPlace given) => given.Invoice is not null
+        && (row.Tokens().Count(), (row.Tokens() with { Units = given.Units! }).Count()) is var (came, asked)
+        && (came < asked || came > asked + (asked + 99) / 100);
 
     /// <returns>Null without a rate.</returns>
     private async Task<ArrivalBooking?> PlanAsync(SightingRow row, ArrivalView arrival, PlacePurpose to, DateOnly? day)

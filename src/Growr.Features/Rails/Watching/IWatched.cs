@@ -20,9 +20,8 @@ internal sealed record PlaceWish(Branch Branch, int Number)
     /// <summary>Of an invoice.</summary>
     public TimeSpan Lifetime { get; init; }
 
-    /// <summary>SHA-256 in lower-case hex that the invoice must have; null for a description without a person.
-    /// </summary>
-    public string? DescriptionHash { get; init; }
+    /// <summary>The text whose SHA-256 the invoice must have; null for a description without a person.</summary>
+    public string? HashedText { get; init; }
 }
 
 /// <summary>Where money can be sent.</summary>
@@ -46,7 +45,11 @@ internal sealed record Watch(string? Cursor, DateTimeOffset Since, IReadOnlyDict
 /// <param name="Wallet">See <see cref="Wallet.Number"/>; 0 for a typed address.</param>
 /// <param name="Branch">Of an address of a wallet.</param>
 /// <param name="Number">In that branch.</param>
-internal readonly record struct WatchedPlace(int Wallet, Branch Branch, int Number);
+internal readonly record struct WatchedPlace(int Wallet, Branch Branch, int Number)
+{
+    /// <summary>When an invoice expires.</summary>
+    public DateTimeOffset? Until { get; init; }
+}
 
 /// <summary>The answer of a rail. Its news and its cursor are stored together, or not at all.</summary>
 /// <param name="Cursor">Whatever the rail needs to go on. It is written whenever it differs.</param>
@@ -55,6 +58,9 @@ internal sealed record Sighted(string Cursor, IReadOnlyList<Sighting> News)
 {
     /// <summary>True if the rail has not come to the present yet, and is asked again at once.</summary>
     public bool HasMore { get; init; }
+
+    /// <summary>The wait before the next poll, even if there is more; null for the usual one.</summary>
+    public TimeSpan? Pause { get; init; }
 
     /// <summary>After a restore: true while money may be leaving that the rail has not reported yet.</summary>
     public bool HasUnreadSpends { get; init; }

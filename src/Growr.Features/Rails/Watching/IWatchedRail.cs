@@ -51,8 +51,16 @@ internal interface IWatchedRail
     Task<WalletCheck> CheckAsync(IReadOnlyDictionary<string, string> settings, CancellationToken stop);
 
     /// <summary>After <see cref="CheckAsync"/>: tries what depends on the organization, and refuses alike.</summary>
-    Task TryAsync(TenantId tenant, IReadOnlyDictionary<string, string> settings, CancellationToken stop) =>
-        Task.CompletedTask;
+    /// <returns>What it has found out about the wallet. This is stored as further settings.</returns>
+    Task<Dictionary<string, string>> TryAsync(
+        TenantId tenant, IReadOnlyDictionary<string, string> settings, CancellationToken stop) =>
+        Task.FromResult<Dictionary<string, string>>([]);
+
+    /// <summary>What a wallet with these stored settings can do; null where all wallets can do the same.</summary>
+    WalletAbilities? AbilitiesOf(IReadOnlyDictionary<string, string> settings) => null;
+
+    /// <summary>What the code with which a payout was not taken means, and what to do; null if nothing.</summary>
+    string? AdviceFor(string why) => null;
 
     /// <summary>Whether the chain shows that some branches were used beyond the office's own addresses.</summary>
     /// <exception cref="RefusedError">RAIL_UNAVAILABLE: it cannot tell yet.</exception>

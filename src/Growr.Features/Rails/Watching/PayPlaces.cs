@@ -110,7 +110,7 @@ internal sealed class PayPlaces(
         Wallet wallet, GivenPlace asked, PlaceOrder order, CancellationToken stop)
     {
         var soon = asked.At + Quotes.Lifetime / 3;
-        if (order is { DescriptionHash: null, Amount: not null, Purpose.IsGift: false }
+        if (order is { Amount: not null, Purpose.IsGift: false }
             && await store.DoAsync(db => Owned(db, wallet, asked).OrderByDescending(row => row.AddedIn)
                 .FirstOrDefaultAsync(row => row.Wallet == wallet.Number && !row.IsPaid && row.Until > soon, stop))
                 is { Code: { } code }
@@ -121,7 +121,6 @@ internal sealed class PayPlaces(
         {
             Units = asked.Units,
             Lifetime = TimeSpan.FromMinutes(Math.Round((asked.Until - asked.At).TotalMinutes)),
-            DescriptionHash = order.DescriptionHash,
         }, stop);
         if (made is null || await wallets.FindPlaceAsync(wallet.Tenant, wallet.Kind, made.Place) is not null)
             throw new RefusedError(Codes.RailUnavailable, "The wallet has made no invoice. Try again later.");

@@ -19,9 +19,6 @@ internal sealed record PlaceOrder(string Id, PlacePurpose Purpose)
     /// <summary>By default the rail's first.</summary>
     public string? Token { get; init; }
 
-    /// <inheritdoc cref="PlaceWish.DescriptionHash"/>
-    public string? DescriptionHash { get; init; }
-
     /// <summary>An address that a source or a contract names, in its one form. It needs no wallet.</summary>
     public string? Address { get; init; }
 }

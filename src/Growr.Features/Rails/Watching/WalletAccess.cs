@@ -59,6 +59,8 @@ internal static class WalletAccess
                 call.Get<AccountKeys>().Lookup($"places {call.User}", name), LockPolicy.PaybillCode,
                 () => Task.FromResult<Answer<bool>>(true))).OrThrow();
         }
-        return await places.GiveAsync(tenant, kind, order, call.Node.Stopping);
+        var given = await places.GiveAsync(tenant, kind, order, call.Node.Stopping);
+        call.Get<WalletPolls>().Expect(tenant, given);
+        return given;
     }
 }

@@ -94,7 +94,7 @@ internal sealed class WalletPoller(
         line.TroubleSince = sighted.Trouble is null ? null : line.TroubleSince ?? node.Now;
         if (hasNews || db.Entry(line).State != EntityState.Unchanged)
             line.Version++;
-        return (isDone ? PollEvery : TimeSpan.Zero, hasNews);
+        return (sighted.Pause ?? (isDone ? PollEvery : TimeSpan.Zero), hasNews);
     }
 
     private async Task LoadAsync(WalletRow line, Wallet wallet, CancellationToken stop)
@@ -117,7 +117,7 @@ internal sealed class WalletPoller(
             {
                 if (row.Until is { } until && !_places.ContainsKey(row.Place))
                     _ending.Enqueue(row.Place, until);
-                _places[row.Place] = new(row.Wallet, row.Branch, row.Number);
+                _places[row.Place] = new(row.Wallet, row.Branch, row.Number) { Until = row.Until };
             }
         }
         while (_ending.TryPeek(out _, out var until) && until <= ended)

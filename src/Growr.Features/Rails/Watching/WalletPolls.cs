@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
 using Microsoft.Extensions.Logging;
 
@@ -12,6 +13,13 @@ internal sealed class WalletPolls(
     private readonly ConcurrentDictionary<PollKey, WalletPoller> _pollers = [];
 
     public override bool IsOn => wallets.Offered is not [];
+
+    /// <summary>Ends the slow pace of a wallet that had no open invoice until now.</summary>
+    public void Expect(TenantId tenant, GivenPlace given)
+    {
+        if (given.Invoice is not null)
+            Wake(new PollKey(tenant, given.Provider, given.Wallet));
+    }
 
     public override async Task<Next> RunAsync(PollKey key, CancellationToken stop)
     {

@@ -20,8 +20,8 @@ internal sealed class WalletProposals(Wallets wallets, AccountsStore store, Acco
                 throw RefusedError.Invalid("usedBefore", "The node was restored, and has forgotten wallets that were "
                     + "connected after the backup. Say whether this one was connected before.");
             var check = await kind.CheckAsync(settings, call.Node.Stopping);
-            await kind.TryAsync(tenant, settings, call.Node.Stopping);
-            var setup = new WalletSetup(settings, Hash(check.Account),
+            var found = await kind.TryAsync(tenant, settings, call.Node.Stopping);
+            var setup = new WalletSetup(new([.. settings, .. found]), Hash(check.Account),
                 check.Keys.ToDictionary(one => one.Key, one => Hash(one.Value)), check.Label);
             call.Node.Release.Require(Releases.Third);
             if (usedBefore == false && await AsksUsedBeforeAsync(tenant, kind))

@@ -20,7 +20,10 @@ internal sealed class WalletStates(
             Wallet = new(
                 current is not null, line is not null, [.. kind.Tokens.Select(one => one.Name)], line?.Height,
                 line?.ReadUntil, current is null ? 0 : await addresses.GapAsync(current),
-                await proposals.AsksUsedBeforeAsync(tenant, kind), await ProposalAsync(tenant, kind, current)),
+                await proposals.AsksUsedBeforeAsync(tenant, kind), await ProposalAsync(tenant, kind, current))
+            {
+                Abilities = current is null ? null : kind.AbilitiesOf(current.Settings),
+            },
         };
     }
 
@@ -51,7 +54,10 @@ internal sealed class WalletStates(
         var setup = wallets.Opened(row.TenantId, row.Provider, box);
         return new(
             row.Id, new(row.ProposedBy), row.ProposedAt, Shown(kind, setup.Settings), setup.Label,
-            setup.Account == current?.Account, row.IsUsedBefore, WalletProposals.TypedOf(setup).Count);
+            setup.Account == current?.Account, row.IsUsedBefore, WalletProposals.TypedOf(setup).Count)
+        {
+            Abilities = kind.AbilitiesOf(setup.Settings),
+        };
     }
 
     private static ImmutableArray<RailSettingView> Shown(

@@ -46,6 +46,9 @@ internal sealed record RailWallet(
     bool IsConnected, bool IsWatched, ImmutableArray<string> Tokens, long? LastBlock, DateTimeOffset? ReadUntil,
     int Gap, bool AsksUsedBefore, WalletProposal? Proposal)
 {
+    /// <summary>What the wallet can do; null on a chain, and without a wallet.</summary>
+    public WalletAbilities? Abilities { get; init; }
+
     /// <summary>True from a gap of 15: raise the gap limit in your wallet, or it may not show new money.</summary>
     public bool IsGapLarge => Gap >= WalletAddresses.GapWarnedAt;
 }
@@ -61,4 +64,13 @@ internal sealed record RailWallet(
 /// <param name="AddressesToType">How many first addresses `confirmRail` needs: 0, 1 or 2.</param>
 internal sealed record WalletProposal(
     string Id, ActorId ProposedBy, DateTimeOffset ProposedAt, ImmutableArray<RailSettingView> Settings, string? Label,
-    bool IsSameWallet, bool IsUsedBefore, int AddressesToType);
+    bool IsSameWallet, bool IsUsedBefore, int AddressesToType)
+{
+    /// <summary>What the wallet will be able to do; null on a chain.</summary>
+    public WalletAbilities? Abilities { get; init; }
+}
+
+/// <summary>What a Lightning wallet can do besides taking repayments and capital.</summary>
+/// <param name="Pays">True if the node can send payouts from it.</param>
+/// <param name="TakesGifts">True if it makes the invoices that a Lightning address and zaps need.</param>
+internal sealed record WalletAbilities(bool Pays, bool TakesGifts);

@@ -15,6 +15,7 @@ using Growr.Features.Rates;
 using Growr.Features.Relays;
 using Growr.Features.Tenancy;
 using Growr.Host.Tests.Features.Rails;
+using Growr.Host.Tests.Features.Rails.Lightning;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using Microsoft.EntityFrameworkCore;
@@ -28,6 +29,22 @@ public sealed class GiftTests(NostrHouse house, ITestOutputHelper output)
     private readonly string _secret = RandomNumberGenerator.GetHexString(64, lowercase: true);
 
     private NostrKey Giver => NostrKey.From(Convert.FromHexString(_secret))!;
+
+    [Theory, MemberData(nameof(WalletProfileTests.Profiles), MemberType = typeof(WalletProfileTests))]
+    public async Task A_wallet_takes_gifts_or_else_the_office_is_told_and_no_address_is_published(string profile)
+    {
+        var project = await TakingGiftsAsync(house, profile: profile);
+        if (profile is "primal" or "coinos" or "electrum")
+        {
+            Assert.Null((await project.PublishedAsync()).Text("lud16"));
+            Assert.Null((await project.Lender.AskAsync(new GetNostrProfile(project.Key)))!.LightningAddress);
+            (await (await project.OfficeAsync()).GetAsync("office/money/wallets")).Says("It cannot take gifts");
+            return;
+        }
+        await project.Wallet.SettleAsync(await project.InvoiceAsync(21));
+        await project.PollAsync();
+        Assert.Equal(Sat(21), await project.GiftSumAsync());
+    }
 
     [Fact]
     public async Task Nostr_tools_reads_the_profile_a_post_the_receipt_of_a_zap_and_the_private_message()

@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
-using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Nostr;
 using Growr.Features.Projects;
@@ -53,10 +52,11 @@ internal sealed class NostrProject(NostrHouse house, Lender founded, ProjectKey 
     }
 
     public static async Task<NostrProject> TakingGiftsAsync(
-        NostrHouse house, Func<ProjectOffer, ProjectOffer>? changed = null)
+        NostrHouse house, Func<ProjectOffer, ProjectOffer>? changed = null, string? profile = null)
     {
         var project = await ActivateAsync(house, changed);
         project.Wallet = await house.Wallets.WalletAsync();
+        await project.Wallet.ModeAsync(new { profile });
         await project.ConnectAsync();
         var offer = (await project.Lender.AskAsync(new GetProject(project.Key)))!.Offer;
         await project.Lender.DoAsync(new AddProjectFunding(project.Key, OwnSource.For(offer) with
@@ -67,8 +67,8 @@ internal sealed class NostrProject(NostrHouse house, Lender founded, ProjectKey 
             TokenName = "BTC",
         }));
         await project.RestAsync();
-        var address = (await project.PublishedAsync()).Text("lud16")!;
-        project.Offer = await project.GetAsync($".well-known/lnurlp/{address.Split('@')[0]}");
+        if ((await project.PublishedAsync()).Text("lud16") is { } address)
+            project.Offer = await project.GetAsync($".well-known/lnurlp/{address.Split('@')[0]}");
         return project;
     }
 
@@ -135,11 +135,5 @@ internal sealed class NostrProject(NostrHouse house, Lender founded, ProjectKey 
 
     public Task<JsonElement[]> ReceiptsAsync() => house.Elsewhere.ReadAsync(9735, Offer.Text("nostrPubkey")!);
 
-    public async Task<PageClient> OfficeAsync()
-    {
-        var admin = await Lender.AdminAsync(Lender.Operator);
-        var session =
-            (await house.Gate.Get<Logins>().BeginAsync(admin.User, Proof.Registration, Attempt.New())).Shown();
-        return PageClient.Of(new(house.Portal.Api.Endpoint, session.AccessToken, session.RefreshToken));
-    }
+    public Task<PageClient> OfficeAsync() => LightningOffice.PagesAsync(house.Portal, Lender);
 }

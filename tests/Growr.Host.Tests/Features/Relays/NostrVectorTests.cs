@@ -15,6 +15,12 @@ public sealed class NostrVectorTests
 
     private static readonly NostrKey Project = Key("project"), Investor = Key("investor");
 
+    [Theory]
+    [InlineData("AAAA"), InlineData("!?iv=!"), InlineData("AAAA?iv=AAAA")]
+    [InlineData("AAAA?iv=AAAAAAAAAAAAAAAAAAAAAA==")]
+    public void A_malformed_payload_of_NIP_04_is_not_read(string payload) =>
+        Assert.Null(new Nip04(new byte[32]).Decrypt(payload));
+
     [Fact]
     public void A_secret_gives_the_npub_of_the_reference() =>
         Assert.Equal(Text("project", "npub"), Nip19.Npub(Project.Public));

@@ -47,7 +47,7 @@ public sealed class RelayConnectionTests(TestRelay relay) : IClassFixture<TestRe
             var request = _key.Sign(23194, Now, [], $"{number}");
             var asked = line.AskAsync(request, new NostrFilter(7) { RefersTo = [request.Id] }, line.Patience, Stop);
             await line.PublishAsync(_key.Sign(7, Now, [["e", request.Id]], $"{number}"), Stop);
-            Assert.Equal($"{number}", (await asked)?.Content);
+            Assert.Equal($"{number}", (await asked).Match?.Content);
         }, Stop)));
     }
 

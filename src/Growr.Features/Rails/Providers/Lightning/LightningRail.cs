@@ -51,32 +51,49 @@ internal sealed class LightningRail(GrowrNode node, LightningSettings options) :
         return Task.FromResult(new WalletCheck(account, new Dictionary<Branch, string>()) { Label = label });
     }
 
-    public async Task TryAsync(TenantId tenant, IReadOnlyDictionary<string, string> settings, CancellationToken stop)
+    public async Task<Dictionary<string, string>> TryAsync(
+        TenantId tenant, IReadOnlyDictionary<string, string> settings, CancellationToken stop)
     {
-        using var wallet = Open(tenant, settings);
-        await wallet.TryAsync(stop);
+        using var client = ClientOf(settings);
+        var traits = await new WalletTrial(client, options.Network!, InvoiceChecks.MarkOf(tenant), node.Settings.Clock)
+            .RunAsync(Pays(settings), stop);
+        if (traits.NeedsNip04) node.Release.Require(Releases.Fourth);
+        return traits.AsSettings();
     }
 
-    public IWatched Open(Wallet wallet) => Open(wallet.Tenant, wallet.Settings);
+    public WalletAbilities? AbilitiesOf(IReadOnlyDictionary<string, string> settings) =>
+        new(Pays(settings), WalletTraits.In(settings).Gifts != GiftForm.None);
+
+    public string? AdviceFor(string why) => NwcAdvice.ForPayout(why);
+
+    public IWatched Open(Wallet wallet)
+    {
+        var (settings, mark) = (wallet.Settings, InvoiceChecks.MarkOf(wallet.Tenant));
+        return new LightningWallet(ClientOf(settings), options.Network!, mark, _web.Value, node.Settings.Clock)
+        {
+            PayoutsUpTo = LimitIn(settings, PayoutsUpTo),
+            PayoutsPerDay = LimitIn(settings, PayoutsPerDay),
+            Gifts = WalletTraits.In(settings).Gifts,
+        };
+    }
 
     public void Dispose()
     {
         if (_web.IsValueCreated) _web.Value.Dispose();
     }
 
-    private LightningWallet Open(TenantId tenant, IReadOnlyDictionary<string, string> settings)
-    {
-        var clock = node.Settings.Clock;
-        var client = new NwcClient(LinkIn(settings), _web.Value, clock, options.AnswerWithin);
-        return new(client, options.Network!, InvoiceChecks.MarkOf(tenant), _web.Value, clock)
+    private NwcClient ClientOf(IReadOnlyDictionary<string, string> settings) =>
+        new(LinkIn(settings), _web.Value, node.Settings.Clock, options.AnswerWithin)
         {
-            PayoutsUpTo = LimitOf(PayoutsUpTo),
-            PayoutsPerDay = LimitOf(PayoutsPerDay),
+            Traits = WalletTraits.In(settings),
         };
 
-        long LimitOf(string name) => LightningJson.NumberIn(settings.GetValueOrDefault(name, "0"))
-            ?? throw RefusedError.Invalid("settings", "Write the limits of payouts in whole satoshis, such as 50000.");
-    }
+    private static bool Pays(IReadOnlyDictionary<string, string> settings) =>
+        Math.Min(LimitIn(settings, PayoutsUpTo), LimitIn(settings, PayoutsPerDay)) > 0;
+
+    private static long LimitIn(IReadOnlyDictionary<string, string> settings, string name) =>
+        LightningJson.NumberIn(settings.GetValueOrDefault(name, "0"))
+        ?? throw RefusedError.Invalid("settings", "Write the limits of payouts in whole satoshis, such as 50000.");
 
     private NwcLink LinkIn(IReadOnlyDictionary<string, string> settings) =>
         NwcLink.Read(settings[Connection], _web.Value) ?? throw RefusedError.Invalid(

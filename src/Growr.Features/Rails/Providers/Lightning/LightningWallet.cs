@@ -2,14 +2,13 @@ using System.Globalization;
 using Growr.Actors.Rails;
 using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
-using Growr.Features.Relays;
 using Growr.Node.Outbound;
 
 namespace Growr.Features.Rails.Providers.Lightning;
 
 /// <summary>One organization's Lightning wallet. It stores nothing, and never repeats a payment by itself.</summary>
 internal sealed class LightningWallet(
-    NwcClient client, string network, string mark, OutsideWeb web, TimeProvider clock)
+    INwcClient client, string network, string mark, OutsideWeb web, TimeProvider clock)
     : IWatched, IPayingByInvoice, IDisposable
 {
     private readonly WalletReader _reader = new(client, mark, clock);
@@ -18,35 +17,19 @@ internal sealed class LightningWallet(
 
     public long PayoutsPerDay { get; init; }
 
+    public GiftForm Gifts { get; init; }
+
     public IReadOnlyList<string> Tokens => [TokenAmount.Bitcoin];
-
-    /// <summary>Tries what the node needs, and moves no money. It leaves an unpaid invoice with our mark.</summary>
-    /// <exception cref="RefusedError">The wallet cannot be used.</exception>
-    public async Task TryAsync(CancellationToken stop)
-    {
-        if (!(await client.HasNip44Async(stop) ?? throw new RefusedError(NwcAnswer.Silence.Refusal)))
-            throw Unfit("This wallet does not encrypt with NIP-44. Update it, or connect another.");
-        var from = (clock.GetUtcNow() - SharedWithin).ToUnixTimeSeconds();
-        var listed = await client.AskAsync(NwcClient.ListTransactions,
-            new { from, limit = WalletReader.PageEntriesMax, unpaid = true, type = "incoming" }, stop);
-        // Two connections to one wallet have nothing in common but their list.
-        var newest = (WalletEntry.PageOf(listed) ?? throw new RefusedError(listed.Refusal))
-            .Where(one => one.IsIn).Select(one => one.Description).Where(InvoiceChecks.IsMark).ToList();
-        if (newest.Count > 0 && !newest.Contains(mark))
-            throw Unfit("Another organization uses this Lightning wallet. Connect a wallet of your own.");
-        var trial = await InvoiceAsync(TrialSat, 2 * InvoiceChecks.ClockSkewMax, null, stop);
-        if (PayoutsUpTo > 0 && await FindAsync(trial.Hash, stop) is { Error: not null } refused)
-            throw new RefusedError(refused.Refusal);
-
-        static RefusedError Unfit(string why) => RefusedError.Invalid("settings", why);
-    }
 
     /// <exception cref="RefusedError">RAIL_UNAVAILABLE, with the reason.</exception>
     public async Task<PayPlace?> PlaceAsync(PlaceWish wish, CancellationToken stop)
     {
         if (!long.TryParse(wish.Units, NumberStyles.None, CultureInfo.InvariantCulture, out var sat) || !IsAmount(sat))
             throw new RefusedError(NoAmount);
-        var invoice = await InvoiceAsync(sat, wish.Lifetime, wish.DescriptionHash, stop);
+        InvoiceWish wanted =
+            wish.HashedText is { } text ? new(sat, wish.Lifetime, text, Gifts) : new(sat, wish.Lifetime, mark);
+        var answer = await client.AskAsync(NwcClient.MakeInvoice, wanted.Request(), stop);
+        var invoice = wanted.Read(answer, network, clock.GetUtcNow()).OrThrow();
         return new(invoice.Hash, invoice.Text, invoice.ExpiresAt);
     }
 
@@ -63,38 +46,28 @@ internal sealed class LightningWallet(
     public async Task<Answer<Prepared>> PrepareAsync(SpendWish wish, CancellationToken stop)
     {
         if (!IsAmount(wish.Sat)) return NoAmount;
-        if (await FeeFaultAsync(stop) is { } hidden) return hidden;
+        if (await FeeFaultAsync(client, stop) is { } hidden) return hidden;
         var msat = wish.Sat * Bolt11.MsatPerSat;
         var fetched = await LightningTarget.Read(wish.Target)!.FetchAsync(msat, web, stop);
         if (fetched is Answer<Bolt11>.Refused refused) return refused.Refusal;
         var invoice = fetched.OrThrow();
         if (InvoiceChecks.FaultOfTheirs(invoice, network, msat, clock.GetUtcNow()) is { } fault)
             return new Refusal(Codes.Validation, fault);
-        // For an invoice that it knows, the wallet would show a preimage although no money leaves.
-        var known = await FindAsync(invoice.Hash, stop);
-        if (known.Error is null || invoice.Description == mark)
-            return new Refusal(Codes.Validation,
-                "The payee's invoice was used before, or comes from your own wallet. Ask for a new one.");
-        return known.Error == NwcAnswer.NotFound
-            ? new Prepared(invoice.Text, invoice.Hash) { Until = invoice.ExpiresAt }
-            : known.Refusal;
+        return await ReuseFaultAsync(invoice, stop) is { } reused
+            ? reused
+            : new Prepared(invoice.Text, invoice.Hash) { Until = invoice.ExpiresAt };
     }
 
     public string RequestFor(string invoice, long feeSatMax) =>
-        client.Sign(NwcClient.PayInvoice, new { invoice, max_fee = feeSatMax * Bolt11.MsatPerSat }).ToJson();
+        client.SignPayment(new { invoice, max_fee = feeSatMax * Bolt11.MsatPerSat });
 
-    public async Task<InvoiceNews> PayAsync(string invoice, string request, CancellationToken stop)
-    {
-        if (await client.SendAsync(NwcClient.PayInvoice, NostrEvent.Read(request)!, stop) is not { } answer)
-            return new(InvoiceState.NotSent, Why: NwcAnswer.NoAnswer);
-        if (answer.Error == NwcAnswer.NoAnswer) return new(InvoiceState.Unknown, Why: answer.Error);
-        if (answer.Error is not null)
-            return new(answer.IsRefusedOutright ? InvoiceState.Refused : InvoiceState.Error, Why: answer.Error);
-        var paid = new WalletEntry(answer.Result);
-        return paid.Proves(Bolt11.Read(invoice)!.Hash)
-            ? new(InvoiceState.Paid, paid.FeeSat ?? (await LookUpAsync(invoice, stop)).FeeSat)
-            : new(InvoiceState.PaidWithoutProof, Why: InvoiceNews.WrongPreimage);
-    }
+    public async Task<InvoiceNews> PayAsync(string invoice, string request, CancellationToken stop) =>
+        await client.PayAsync(request, stop) is { } answer
+            ? await NewsOfAsync(invoice, answer, stop)
+            : new(InvoiceState.NotSent, Why: NwcAnswer.NoAnswer);
+
+    public async Task<InvoiceNews?> LateAnswerAsync(string invoice, string request, CancellationToken stop) =>
+        await client.TakeLateAnswerAsync(request) is { } answer ? await NewsOfAsync(invoice, answer, stop) : null;
 
     public async Task<InvoiceNews> LookUpAsync(string invoice, CancellationToken stop)
     {
@@ -107,28 +80,41 @@ internal sealed class LightningWallet(
 
     public void Dispose() => client.Dispose();
 
-    private async Task<Bolt11> InvoiceAsync(long sat, TimeSpan life, string? descriptionHash, CancellationToken stop)
-    {
-        var amount = sat * Bolt11.MsatPerSat;
-        var expiry = (long)Math.Min(life.TotalSeconds, InvoiceChecks.LifetimeMax.TotalSeconds);
-        object wish = descriptionHash is null
-            ? new { amount, expiry, description = mark }
-            : new { amount, expiry, description_hash = descriptionHash };
-        var answer = await client.AskAsync(NwcClient.MakeInvoice, wish, stop);
-        var invoice = Bolt11.Read(answer.Result.TextOf("invoice")) ?? throw new RefusedError(answer.Refusal);
-        return InvoiceChecks.FaultOfOurs(invoice, network, amount, descriptionHash, clock.GetUtcNow()) is { } fault
-            ? throw new RefusedError(NwcAnswer.Unavailable(fault))
-            : invoice;
-    }
-
-    // A wallet may ignore the limit of fees, so it must at least report them.
-    private async Task<Refusal?> FeeFaultAsync(CancellationToken stop)
+    /// <summary>A wallet may ignore the limit of fees, so it must at least report them.</summary>
+    public static async Task<Refusal?> FeeFaultAsync(INwcClient client, CancellationToken stop)
     {
         var listed = await client.AskAsync(NwcClient.ListTransactions, new { limit = 5, type = "outgoing" }, stop);
         if (WalletEntry.PageOf(listed)?.FindAll(one => one.IsOut) is not { } paid) return listed.Refusal;
         return paid is [] || paid.Exists(one => one.FeeSat is not null) ? null : new(
             Codes.RailUnavailable,
             "The Lightning wallet does not report its routing fees. Update it, or connect another.");
+    }
+
+    private async Task<InvoiceNews> NewsOfAsync(string invoice, NwcAnswer answer, CancellationToken stop)
+    {
+        if (answer.IsSilence) return new(InvoiceState.Unknown, Why: answer.Error);
+        if (answer.Error is not null)
+            return new(answer.IsRefusedOutright ? InvoiceState.Refused : InvoiceState.Error, Why: answer.Error);
+        var paid = new WalletEntry(answer.Result);
+        return paid.Proves(Bolt11.Read(invoice)!.Hash)
+            ? new(InvoiceState.Paid, paid.FeeSat ?? (await LookUpAsync(invoice, stop)).FeeSat)
+            : new(InvoiceState.PaidWithoutProof, Why: InvoiceNews.WrongPreimage);
+    }
+
+    // For an invoice that it has paid or made, the wallet would show a preimage although no money leaves.
+    private async Task<Refusal?> ReuseFaultAsync(Bolt11 invoice, CancellationToken stop)
+    {
+        if (invoice.Description == mark) return Reused;
+        var known = await FindAsync(invoice.Hash, stop);
+        if (known.Error is not null) return known.Error == NwcAnswer.NotFound ? null : known.Refusal;
+        if (new WalletEntry(known.Result) is not { IsIn: true, IsSettled: false }) return Reused;
+        // Coinos finds the invoices of all its customers, but lists only the wallet's own.
+        var (at, limit) = (invoice.CreatedAt.ToUnixTimeSeconds(), WalletReader.PageEntriesMax);
+        var listed = await client.AskAsync(NwcClient.ListTransactions,
+            new { from = at - LagSeconds, until = at + LagSeconds, limit, unpaid = true, type = "incoming" }, stop);
+        return WalletEntry.PageOf(listed) is not { } near ? listed.Refusal
+            : near.Count >= limit || near.Exists(one => one.Hash == invoice.Hash) ? Reused
+            : null;
     }
 
     private Task<NwcAnswer> FindAsync(string hash, CancellationToken stop) =>
@@ -138,6 +124,9 @@ internal sealed class LightningWallet(
 
     private static Refusal NoAmount => new(Codes.Validation, "This amount cannot be paid by Lightning.");
 
-    private const int TrialSat = 1000;
-    private static readonly TimeSpan SharedWithin = TimeSpan.FromDays(30);
+    private static Refusal Reused => new(
+        Codes.Validation, "The payee's invoice was used before, or comes from your own wallet. Ask for a new one.");
+
+    /// <summary>How far the time of a wallet's entry can be from that of its invoice.</summary>
+    private const int LagSeconds = 60;
 }

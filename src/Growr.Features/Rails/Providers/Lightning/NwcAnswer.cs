@@ -9,16 +9,23 @@ namespace Growr.Features.Rails.Providers.Lightning;
 internal sealed record NwcAnswer(JsonElement Result, string? Error = null)
 {
     public const string NoAnswer = "NO_ANSWER", Unreadable = "UNREADABLE", NotFound = "NOT_FOUND";
+    public const string RateLimited = "RATE_LIMITED", RelayRefused = "RELAY_REFUSED";
 
     public static NwcAnswer Silence { get; } = new(default, NoAnswer);
 
     /// <summary>Why there is no usable result, for admins.</summary>
-    public Refusal Refusal => Error == NoAnswer
-        ? Unavailable("The Lightning wallet does not answer. It may be off or locked, or its connection was deleted.")
-        : Unavailable($"The Lightning wallet answers with the error {Error ?? Unreadable}. Check its connection.");
+    public Refusal Refusal => Unavailable(NwcAdvice.ForCall(this));
+
+    /// <summary>The words with which a relay has refused the request. It cannot read what that contains.</summary>
+    public string? Reason { get; init; }
+
+    /// <summary>Whether the wallet has said nothing. A relay may pass on a request that it claims to refuse.</summary>
+    public bool IsSilence => Error is NoAnswer or RelayRefused;
+
+    public bool IsTransient => IsSilence || Error == RateLimited;
 
     /// <summary>Whether the error comes before any try to pay. Wallets give the others after paying, too.</summary>
-    public bool IsRefusedOutright => Error is "INSUFFICIENT_BALANCE" or "QUOTA_EXCEEDED" or "RATE_LIMITED"
+    public bool IsRefusedOutright => Error is "INSUFFICIENT_BALANCE" or "QUOTA_EXCEEDED" or RateLimited
         or "RESTRICTED" or "UNAUTHORIZED" or "NOT_IMPLEMENTED";
 
     public static NwcAnswer Read(string method, string? text)

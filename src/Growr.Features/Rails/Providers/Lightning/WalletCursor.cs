@@ -27,6 +27,9 @@ internal sealed record WalletCursor(DateTimeOffset Since, DateTimeOffset? SweptA
     public ImmutableSortedDictionary<string, Settlement> LookedUp { get; init; } =
         ImmutableSortedDictionary<string, Settlement>.Empty;
 
+    /// <summary>Coinos lists a payment as settled while it is on its way, and deletes it if it fails.</summary>
+    public ImmutableList<UnprovenPayment> Unproven { get; init; } = [];
+
     public static WalletCursor Begin(Watch watch, DateTimeOffset now)
     {
         var last = watch.Cursor is null ? new(watch.Since) : JsonSerializer.Deserialize<WalletCursor>(watch.Cursor)!;
@@ -39,9 +42,28 @@ internal sealed record WalletCursor(DateTimeOffset Since, DateTimeOffset? SweptA
         static WalletPass Attempts(DateTimeOffset backup) => new(backup - Recent) { IsOfAttempts = true };
     }
 
-    /// <summary>Goes on after a page that <see cref="Pass"/> has asked for.</summary>
-    public WalletCursor After(IReadOnlyList<WalletEntry> page, DateTimeOffset now) =>
-        Pass!.After(page) is { } next ? this with { Pass = next }
+    /// <summary>Follows the payments without a preimage through a page that <see cref="Pass"/> has asked for.</summary>
+    /// <returns>At the end of the list, also those that it no longer has.</returns>
+    public (WalletCursor Cursor, List<Sighting> Vanished) Follow(IReadOnlyList<WalletEntry> page, DateTimeOffset now)
+    {
+        if (Pass is not { IsOfAttempts: false } pass) return (this, []);
+        var paid = page.Where(one => one is { IsOut: true, IsSettled: true, Hash: not "" }).ToList();
+        var unproven = paid.Where(one => !one.Proves(one.Hash))
+            .Select(one => new UnprovenPayment(one.Hash, one.AsMoneyOut(now).Units, one.CreatedAt));
+        var isLast = pass.After(page) is null;
+        var absent = Unproven.ExceptBy(paid.Select(one => one.Hash), one => one.Hash)
+            .Select(one => pass.LastId is null ? one with { IsSought = one.At > pass.From } : one)
+            .ToLookup(one => isLast && one.IsSought);
+        var kept = unproven.Concat(absent[false]).Where(one => one.At > now - Stuck).OrderByDescending(one => one.At);
+        return (this with { Unproven = [.. kept.Take(UnprovenMax)] }, [.. absent[true].Select(one => one.AsGone())]);
+    }
+
+    /// <summary>Whether the reading has yet to find a payment that may have failed just now.</summary>
+    public bool MissesPayment(DateTimeOffset now) => Unproven.Exists(one => one.IsSought && one.At > now - SweepEvery);
+
+    /// <summary>Goes on after such a page, or ends the reading there if the rest is known.</summary>
+    public WalletCursor After(IReadOnlyList<WalletEntry> page, bool isRestKnown, DateTimeOffset now) =>
+        Pass!.After(page) is { } next && !isRestKnown ? this with { Pass = next }
         // A reading that an outage has interrupted does not reach the present.
         : Pass.IsOfAttempts || (Pass.SweepBeganAt ?? SweptAt) + Recent < now ? this with { Pass = SweepAt(now) }
         : this with { Pass = null, SweptAt = Pass.SweepBeganAt ?? SweptAt };
@@ -72,6 +94,8 @@ internal sealed record WalletCursor(DateTimeOffset Since, DateTimeOffset? SweptA
         return new((last < now ? last : now) - reach) { SweepBeganAt = now };
     }
 
+    private const int UnprovenMax = 100;
+
     /// <summary>Alby Hub carries out a request that is up to six hours old, whatever its expiry.</summary>
     private static readonly TimeSpan Late = TimeSpan.FromHours(6) + InvoiceChecks.ClockSkewMax;
 
@@ -83,4 +107,14 @@ internal sealed record WalletCursor(DateTimeOffset Since, DateTimeOffset? SweptA
 
     /// <summary>A payment can hang on its route for 2,016 blocks. This is read once a day.</summary>
     private static readonly TimeSpan Stuck = Payable + TimeSpan.FromDays(15);
+}
+
+/// <summary>A payment that the list calls settled, without its preimage.</summary>
+/// <param name="Hash">Of its invoice.</param>
+/// <param name="Units">In satoshis.</param>
+/// <param name="At">When the wallet began it.</param>
+/// <param name="IsSought">True if the present reading should have it, and has not shown it yet.</param>
+internal sealed record UnprovenPayment(string Hash, string Units, DateTimeOffset? At, bool IsSought = false)
+{
+    public Sighting AsGone() => new(Hash, "", TokenAmount.Bitcoin, Units, 0, IsGone: true, IsOut: true);
 }

@@ -20,7 +20,10 @@ internal sealed class WalletEntry(JsonElement json)
     public bool IsOut => json.TextOf("type") == "outgoing";
 
     /// <summary>Older wallets have no state, and a preimage alone says nothing of a wallet's own invoice.</summary>
-    public bool IsSettled => State == "settled" || (State is null && SettledAt is not null);
+    public bool IsSettled => SaysSettled || ((State is null || HasOddState) && SettledAt is not null);
+
+    /// <summary>A look-up needs this much, because LNbits gives a time of settlement to what has failed.</summary>
+    public bool SaysSettled => State == "settled";
 
     public bool IsFailed => State == "failed";
 
@@ -54,12 +57,15 @@ internal sealed class WalletEntry(JsonElement json)
 
     public bool Proves(string hash) => Bolt11.IsPreimage(json.TextOf("preimage"), hash);
 
-    /// <summary>A settled invoice, rounded down. Payers add a little to hide the amount; more is doubted.</summary>
+    /// <summary>A settled invoice, rounded down.</summary>
     public Sighting AsMoneyIn(DateTimeOffset now)
     {
         var (came, asked) = (json.NumberOf("amount"), Invoice?.Msat);
+        var (said, feeMax) = (json.NumberOf("fees_paid") ?? 0, asked ?? came);
+        // Alby Hub takes the millisatoshis of phoenixd's fee for satoshis.
+        var kept = said > feeMax ? said / Bolt11.MsatPerSat : said;
+        var fee = kept <= feeMax ? kept : 0;
         // Wallets differ in whether the amount is before or after their fee.
-        var fee = json.NumberOf("fees_paid") is { } kept && kept <= asked ? kept : 0;
         if (came < asked)
             came += fee;
         var sat = (came >= Bolt11.MsatPerSat ? came : asked) / Bolt11.MsatPerSat ?? 0;
@@ -67,7 +73,7 @@ internal sealed class WalletEntry(JsonElement json)
         {
             At = PaidAt(now),
             FeeSat = Bolt11.SatRoundingUp(fee),
-            IsUnsure = !(Proves(Hash) && came >= asked && came < asked + (asked / 100) + Bolt11.MsatPerSat),
+            IsUnsure = !Proves(Hash) || came is null or < Bolt11.MsatPerSat || fee != kept || HasOddState,
         };
     }
 
@@ -99,12 +105,14 @@ internal sealed class WalletEntry(JsonElement json)
         !IsOut || Hash != hash ? new(InvoiceState.Unknown, Why: NwcAnswer.Unreadable)
         : Proves(hash) ? new(InvoiceState.Paid, FeeSat ?? 0, PaidAt(now))
         : IsFailed ? new(InvoiceState.Failed)
-        : IsSettled ? new(InvoiceState.PaidWithoutProof, Why: InvoiceNews.WrongPreimage)
-        // Alby Hub says this both of a payment that has failed and of one on its way.
-        : State is "expired" or null ? new(InvoiceState.Unknown)
+        : SaysSettled ? new(InvoiceState.PaidWithoutProof, Why: InvoiceNews.WrongPreimage)
+        : State == "expired" ? new(InvoiceState.Expired)
+        : State is null ? new(InvoiceState.Unknown)
         : new(InvoiceState.Pending);
 
     private string? State => json.TextOf("state")?.ToLowerInvariant();
+
+    private bool HasOddState => State is not (null or "settled" or "pending" or "accepted" or "expired" or "failed");
 
     private DateTimeOffset? PaidAt(DateTimeOffset now) => SettledAt <= now ? SettledAt : null;
 

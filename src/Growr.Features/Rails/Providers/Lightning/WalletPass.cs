@@ -18,9 +18,6 @@ internal sealed record WalletPass(DateTimeOffset From)
     /// <summary>The <see cref="WalletEntry.Id"/> expected at <see cref="Offset"/>; null at the start.</summary>
     public string? LastId { get; init; }
 
-    /// <summary>The IDs of the settled entries without a hash that were read for the second of the last one.</summary>
-    public IReadOnlyList<string> Unrecognized { get; init; } = [];
-
     public object Request(int limit) => IsOfAttempts
         ? new { from = From.ToUnixTimeSeconds(), offset = Offset, limit, unpaid = true, type = "outgoing" }
         : new { from = From.ToUnixTimeSeconds(), offset = Offset, limit };
@@ -33,28 +30,10 @@ internal sealed record WalletPass(DateTimeOffset From)
     public WalletPass? After(IReadOnlyList<WalletEntry> page) =>
         LastId is not null && page.All(one => one.Id != LastId) ? this with { Offset = 0, LastId = null }
         : page.Count <= 1 ? null
-        : this with { Offset = Offset + page.Count - 1, LastId = page[^1].Id, Unrecognized = Count(page).Read };
+        : this with { Offset = Offset + page.Count - 1, LastId = page[^1].Id };
 
-    /// <summary>Numbers equal entries without a hash from 0, also across pages: each is a payment of its own.</summary>
-    public IEnumerable<(WalletEntry Entry, int Number)> Numbered(IReadOnlyList<WalletEntry> page) =>
-        page.Zip(Count(page).Numbers);
-
-    // LIMIT: if the list moves while a page ends between equal entries, one of them can be listed twice.
-    private (List<int> Numbers, List<string> Read) Count(IReadOnlyList<WalletEntry> page)
-    {
-        var (numbers, read, overlap) = (new List<int>(), new List<string>(), page.FirstOrDefault(IsLast));
-        foreach (var (at, entry) in page.Index())
-        {
-            var id = entry.Id;
-            if (at > 0 && page[at - 1].ListedAt != entry.ListedAt) read.Clear();
-            numbers.Add(read.Count(one => one == id));
-            if (entry == overlap) read = [.. Unrecognized];
-            else if (entry is { Hash: "", IsSettled: true }) read.Add(id);
-        }
-        return (numbers, read);
-
-        bool IsLast(WalletEntry entry) => entry.Id == LastId;
-    }
+    /// <summary>Whether it only looks for news of the last hours.</summary>
+    public bool IsQuick() => SweepBeganAt is null && !IsOfAttempts;
 
     /// <summary>Ends a list that a wallet invents as it goes.</summary>
     private const int EntriesMax = 200_000;

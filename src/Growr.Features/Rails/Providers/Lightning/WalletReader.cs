@@ -1,70 +1,103 @@
+using System.Collections.Immutable;
 using System.Diagnostics;
 using Growr.Features.Rails.Watching;
 
 namespace Growr.Features.Rails.Providers.Lightning;
 
 /// <summary>Polls a wallet for our paid invoices, for all money that left, and for what it does not identify.</summary>
-internal sealed class WalletReader(NwcClient client, string mark, TimeProvider clock)
+internal sealed class WalletReader(INwcClient client, string mark, TimeProvider clock)
 {
     private readonly OpenInvoices _open = new(client);
 
     // Quick polls leave out what was reported. That is safe, because only sweeps move the cursor, and they report all.
     private volatile HashSet<(string Id, int Number)> _reported = [];
-    private volatile List<WalletEntry> _unproven = [];
+
+    // The IDs of entries count as known only when their reading has come to its end.
+    private ImmutableHashSet<string> _known = [], _reading = [];
     private int _pageEntries = PageEntriesMax, _setbacks;
+    private (NwcAnswer Answer, DateTimeOffset At) _failure = (NwcAnswer.Silence, default);
 
     /// <exception cref="RailTroubleException">The list cannot be had.</exception>
     public async Task<Sighted> ReadAsync(Watch watch, CancellationToken stop)
     {
-        var (now, spent) = (clock.GetUtcNow(), Stopwatch.StartNew());
+        var now = clock.GetUtcNow();
         var (cursor, listed) = (WalletCursor.Begin(watch, now), new List<(WalletEntry Entry, Sighting Seen)>());
-        DateTimeOffset? readFrom = cursor.Pass is { Offset: 0, IsOfAttempts: false } ? cursor.Pass.From : null;
-        HashSet<(string, int)> reported =
-            cursor.Pass is { SweepBeganAt: null, IsOfAttempts: false } ? [.. _reported] : [];
+        HashSet<(string, int)> reported = cursor.Pass!.IsQuick() ? [.. _reported] : [];
+        _open.Follow([.. watch.Places.Keys.Except(cursor.LookedUp.Keys)], now);
+        var (vanished, spent) = (new List<Sighting>(), Stopwatch.StartNew());
         for (var pages = 0; cursor.Pass is { } pass && pages < PagesMax && spent.Elapsed < PollWithin; pages++)
         {
-            var answer = await client.AskAsync(NwcClient.ListTransactions, pass.Request(_pageEntries), stop);
-            var page = WalletEntry.PageOf(answer);
-            // A page with long descriptions does not fit into one message, and is never answered.
-            _pageEntries = page is null ? PageEntriesMin : Math.Min(_pageEntries + 1, PageEntriesMax);
-            if (page is null && pages == 0) throw new RailTroubleException(answer.Refusal.Message);
-            if (page is null) break;
-            if (pass.IsSetBackBy(page) && ++_setbacks % SetbacksMax == 0)
-                throw new RailTroubleException(
-                    "The Lightning wallet does not list its payments page by page. Update it, or connect another.");
-            foreach (var (entry, number) in pass.Numbered(page))
+            if (await PageAsync(pass, stop) is not var (page, cut))
+            {
+                if (pages > 0) break;
+                throw new RailTroubleException(_failure.Answer.Refusal.Message);
+            }
+            foreach (var (entry, number) in EqualEntries.Numbered(page).Concat(EqualEntries.Numbered(cut)))
             {
                 if (pass.SweepBeganAt is null && reported.Contains((entry.Id, number))) continue;
                 if (SightingOf(entry, number, watch, cursor, now) is not { } seen) continue;
                 listed.Add((entry, seen));
                 if (seen.Confirmations > 0) reported.Add((entry.Id, number));
             }
-            cursor = cursor.After(page, now);
+            (cursor, var gone) = cursor.Follow(page, now);
+            vanished.AddRange(gone);
+            cursor = TurnPage(cursor, page, _open.PayableSince(watch, now), now);
         }
-        (cursor, var news) = await WithLookUpsAsync(listed, watch, cursor, now, stop);
-        news.AddRange(Vanished(listed.ConvertAll(one => one.Entry), cursor.Pass is null ? readFrom : null)
-            .Select(one => one.AsMoneyOut(now) with { IsGone = true }));
         (_reported, _setbacks) = (reported, cursor.Pass is null ? 0 : _setbacks);
-        var left = news.Where(one => one.IsOut).Select(one => one.Proof).ToHashSet();
-        var once = news.OrderByDescending(one => one.Confirmations).DistinctBy(one => (one.Proof, one.IsOut))
-            .Select(one => one with { IsOwn = !one.IsOut && left.Contains(one.Proof) }).OrderBy(one => one.At ?? now);
-        return new(cursor.Write(), [.. once])
+        (cursor, var news) = await WithLookUpsAsync(listed, watch, cursor, now, stop);
+        return new(cursor.Write(), Merged([.. news, .. vanished], now))
         {
             HasMore = cursor.Pass is not null,
             HasUnreadSpends = cursor.AwaitsLateRequests,
+            Pause = cursor.Pass is not null || _open.PayableSince(watch, now) is null ? SlowPause : null,
         };
     }
 
-    // Coinos lists a payment as settled while it is on its way, and deletes it if it fails.
-    // LIMIT: one that vanishes during a restart of the node counts as on its way for 15 days.
-    private List<WalletEntry> Vanished(List<WalletEntry> listed, DateTimeOffset? wholeFrom)
+    /// <returns>A page, and all entries of a second that it has cut; null if the wallet does not give them.</returns>
+    private async Task<(List<WalletEntry>, List<WalletEntry>)?> PageAsync(WalletPass pass, CancellationToken stop)
     {
-        var absent = _unproven.ExceptBy(listed.Select(one => one.Hash), one => one.Hash)
-            .ToLookup(one => one.CreatedAt > wholeFrom);
-        var unproven = listed.Where(one => one is { IsOut: true, IsSettled: true, Hash: not "" })
-            .Where(one => !one.Proves(one.Hash));
-        _unproven = [.. unproven.Concat(absent[false]).Take(UnprovenMax)];
-        return [.. absent[true]];
+        if (await ListAsync(pass.Request(_pageEntries), stop) is not { } page) return null;
+        if (pass.IsSetBackBy(page) && ++_setbacks % SetbacksMax == 0)
+            throw new RailTroubleException(
+                "The Lightning wallet does not list its payments page by page. Update it, or connect another.");
+        if (EqualEntries.CutSecond(pass, page) is not { } second) return (page, []);
+        return await EqualEntries.ReadAsync(second, _pageEntries, request => ListAsync(request, stop)) is { } cut
+            ? (page, cut)
+            : null;
+    }
+
+    private async Task<List<WalletEntry>?> ListAsync(object request, CancellationToken stop)
+    {
+        if (IsResting) return null;
+        var answer = await client.AskAsync(NwcClient.ListTransactions, request, stop);
+        var page = WalletEntry.PageOf(answer);
+        if (page is null) _failure = (answer, clock.GetUtcNow());
+        // A page with long descriptions does not fit into one message, and is never answered.
+        if (!IsResting) _pageEntries = page is null ? PageEntriesMin : Math.Min(_pageEntries + 1, PageEntriesMax);
+        return page;
+    }
+
+    private bool IsResting =>
+        _failure.Answer.Error == NwcAnswer.RateLimited && (clock.GetUtcNow() - _failure.At).Duration() < Rest;
+
+    // A paid invoice appears at the time when it was made, so a known page can still have news behind it.
+    private WalletCursor TurnPage(
+        WalletCursor cursor, List<WalletEntry> page, DateTimeOffset? payableSince, DateTimeOffset now)
+    {
+        var (isQuick, ids) = (cursor.Pass!.IsQuick(), page.ConvertAll(one => one.Id));
+        var isRestKnown = isQuick && _known.IsSupersetOf(ids) && !cursor.MissesPayment(now)
+            && !(page.LastOrDefault()?.ListedAt >= payableSince);
+        (cursor, _reading) = (cursor.After(page, isRestKnown, now), _reading.Union(ids));
+        if (cursor.Pass is null) (_known, _reading) = (isQuick ? _known.Union(_reading) : _reading, []);
+        return cursor;
+    }
+
+    private static List<Sighting> Merged(List<Sighting> news, DateTimeOffset now)
+    {
+        var left = news.Where(one => one.IsOut).Select(one => one.Proof).ToHashSet();
+        var once = news.OrderByDescending(one => one.Confirmations).DistinctBy(one => (one.Proof, one.IsOut))
+            .Select(one => one with { IsOwn = !one.IsOut && left.Contains(one.Proof) });
+        return [.. once.OrderBy(one => one.At ?? now)];
     }
 
     // A paid invoice takes the place of the entry without a hash that has its amount and second.
@@ -75,13 +108,15 @@ internal sealed class WalletReader(NwcClient client, string mark, TimeProvider c
         var hashes = listed.ConvertAll(one => one.Entry.Hash);
         var unrecognized =
             listed.Where(one => one.Entry is { Hash: "", IsIn: true }).DistinctBy(one => one.Seen.Proof).ToList();
-        _open.Note([.. watch.Places.Keys.Except(cursor.LookedUp.Keys)], hashes, now);
-        var paid = await _open.FindPaidAsync(isUrgent: unrecognized is not [], now, stop);
+        _open.Close(hashes);
+        var paid = IsResting ? [] : await _open.FindPaidAsync(isUrgent: unrecognized is not [], now, stop);
+        // That entry may have been reported before, so the next poll reads it again, and withdraws it.
+        if (paid is not []) (_reported, _known) = ([], []);
         cursor = cursor.With(paid, hashes, watch);
         var known = cursor.LookedUp.Values.Where(one => one.At is not null).ToLookup(one => one);
         var explained = unrecognized.GroupBy(one => one.Entry.Settlement, one => one.Seen.Proof)
             .SelectMany(same => same.Take(known[same.Key].Count())).ToHashSet();
-        var others = listed.Select(one => one.Seen).Where(seen => !explained.Contains(seen.Proof));
+        var others = listed.Select(one => one.Seen with { IsGone = explained.Contains(one.Seen.Proof) });
         return (cursor, [.. others, .. paid.Select(one => one.AsMoneyIn(now))]);
     }
 
@@ -107,6 +142,9 @@ internal sealed class WalletReader(NwcClient client, string mark, TimeProvider c
             : cursor.IsLost(entry.CreatedAt) && entry.Invoice?.DescriptionHash is not null;
 
     public const int PageEntriesMax = 20;
-    private const int PageEntriesMin = 2, PagesMax = 20, SetbacksMax = 5, UnprovenMax = 100;
-    private static readonly TimeSpan PollWithin = TimeSpan.FromSeconds(30);
+    private const int PageEntriesMin = 2, PagesMax = 20, SetbacksMax = 5;
+    private static readonly TimeSpan PollWithin = TimeSpan.FromSeconds(30), Rest = TimeSpan.FromMinutes(1);
+
+    /// <summary>With <see cref="PagesMax"/>, this keeps below the 60 requests a minute that Coinos allows.</summary>
+    private static readonly TimeSpan SlowPause = TimeSpan.FromSeconds(30);
 }

@@ -54,6 +54,14 @@ internal static class WalletTasks
             yield return T["{0} has come into the wallet without a listed transaction.", $"{gained}"];
     }
 
+    public static string Describe(Words T, WalletAbilities wallet) => string.Join(' ',
+        wallet.Pays
+            ? T["This wallet takes payments and sends payouts."]
+            : T["This wallet takes payments. For payouts, enter both limits."],
+        wallet.TakesGifts
+            ? T["It can take gifts."]
+            : T["It cannot take gifts, so projects publish no Lightning address."]);
+
     public static string EffectOf(Words T, WalletProposal proposal) =>
         proposal.IsUsedBefore ? T["It will only be watched, from the time of the backup."]
         : proposal.IsSameWallet ? T["The wallet stays the same, and its settings change."]

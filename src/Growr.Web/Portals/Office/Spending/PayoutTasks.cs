@@ -22,6 +22,7 @@ internal static class PayoutTasks
 
     public static string StateOf(Words T, SentMoney sent) => sent switch
     {
+        { FromWallet.IsRefused: true } => T["The wallet has not paid it"],
         { Doubt: null, Status: PayoutStatus.Sending or PayoutStatus.Accepted } => T["Sent, and not confirmed yet"],
         _ => T.Name(sent.Doubt ?? (object)$"Payout{sent.Status}"),
     };
@@ -42,13 +43,15 @@ internal static class PayoutTasks
 
     public static async Task<List<(string Path, string Text)>> ForTodayAsync(Visit visit)
     {
-        var count = (await AllAsync(visit))
-                .Count(one => NeedsAdmin(one) || (IsOpen(one) && one.OrderedAt.AddDays(1) <= visit.Now))
+        var payouts = await AllAsync(visit);
+        var count = payouts.Count(one => NeedsAdmin(one) || (IsOpen(one) && one.OrderedAt.AddDays(1) <= visit.Now))
             + (await visit.AskAsync(new ListUnknownSpends { First = 1 })).TotalCount;
         return count == 0 ? [] :
         [
             (List, visit.Words.Count(
                 count, "{0} payment from a wallet needs review", "{0} payments from wallets need review")),
+            .. payouts.Where(one => one is { Advice: not null, FromWallet.IsHeld: false }).DistinctBy(one => one.Advice)
+                .Select(one => (PathOf(one), visit.Words.Say(one.Advice!))),
         ];
     }
 }

@@ -72,21 +72,31 @@ public sealed class LightningArrivalTests(LightningHouse house) : LightningTests
         var (loan, _) = await Office.LoanAsync();
         await Sim.SettleAsync(await Ours.InvoiceAsync(loan, 5000), new { preimage = new string('0', 64) });
         await Sim.SettleAsync(await Ours.InvoiceAsync(loan, 6000), new { amount = 60_000_000 });
-        Assert.Equal(2, (await Office.PaymentsAsync()).Count(one => one.Doubt == ArrivalDoubt.UnsurePayment));
+        await Sim.SettleAsync(await Ours.InvoiceAsync(loan, 7000), new { amount = 6_999_999 });
+        Assert.Equal(3, (await Office.PaymentsAsync()).Count(one => one.Doubt == ArrivalDoubt.UnsurePayment));
         Assert.Equal(0, await Ours.RepaidAsync(loan));
     }
 
-    [Theory, InlineData("coinos", ArrivalDoubt.UnsurePayment), InlineData("primal", ArrivalDoubt.UnknownPlace)]
-    public async Task Money_without_a_hash_is_listed_once_and_an_admin_books_it(string profile, ArrivalDoubt doubt)
+    [Fact]
+    public async Task An_entry_that_a_later_look_up_explains_is_withdrawn_even_if_an_admin_has_booked_it()
+    {
+        var ((loan, _), listed) = (await Office.LoanAsync(), WalletBench.Json("{'payment_hash':null,'invoice':null}"));
+        await Sim.ModeAsync(new { listed, errors = new { lookup_invoice = "INTERNAL" } });
+        var hash = await Sim.SettleAsync(await Ours.InvoiceAsync(loan, 5000));
+        await Office.DoAsync(new AssignArrival(Assert.Single(await Office.PaymentsAsync()).Key, loan));
+        await Sim.ModeAsync(new { listed });
+        await Ours.PassAsync(5);
+        Assert.Equal(5000, await Ours.RepaidAsync(loan));
+        Assert.Equal(hash, Assert.Single(await Office.PaymentsAsync(), one => one.IsCounted).Proof);
+    }
+
+    [Fact]
+    public async Task An_eleventh_invoice_in_an_hour_is_refused_without_blame()
     {
         var (loan, _) = await Office.LoanAsync();
-        await Sim.ModeAsync(new { profile });
-        await Sim.SettleAsync(await Ours.InvoiceAsync(loan, 5000));
-        var came = Assert.Single(await Office.PaymentsAsync());
-        Assert.Equal(doubt, came.Doubt);
-        await Office.DoAsync(new AssignArrival(came.Key, loan));
-        Assert.Equal(5000, await Ours.RepaidAsync(loan, minutes: 11));
-        Assert.Single(await Office.PaymentsAsync());
+        foreach (var sat in Enumerable.Range(100, 10))
+            await Ours.InvoiceAsync(loan, sat);
+        await RefusedAsync("requested too often", () => Ours.InvoiceAsync(loan, 200));
     }
 
     [Fact]
@@ -130,8 +140,8 @@ public sealed class LightningArrivalTests(LightningHouse house) : LightningTests
                 ("public relay", null, link.Replace("=ws", "=http", StringComparison.Ordinal), "1"),
                 ("whole satoshis", null, link, link),
                 ("whole satoshis", null, link, "-1"),
-                ("NIP-44", new { encryption = "" }, link, "1"),
-                ("NIP-44", new { encryption = "nip04" }, link, "1"),
+                ("does not allow payments", WalletBench.Json(ReceivesOnly), link, "1"),
+                ("NIP-44", new { encryption = "nip44_v9" }, link, "1"),
                 ("network", new { invoice = new { network = "tb" } }, link, "1"),
                 ("RESTRICTED", new { errors = new { list_transactions = "RESTRICTED" } }, link, "1"),
                 ("RESTRICTED", new { errors = new { lookup_invoice = "RESTRICTED" } }, link, "1"),
@@ -160,4 +170,5 @@ public sealed class LightningArrivalTests(LightningHouse house) : LightningTests
     private Task<RailView> RailAsync() => Office.RailAsync(LightningOffice.Provider);
 
     private const int Day = 24 * 60;
+    private const string ReceivesOnly = "{'methods':['get_info','make_invoice','lookup_invoice','list_transactions']}";
 }

@@ -1,8 +1,11 @@
 using Growr.Actors.Common;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Spending;
 using Growr.Host.Tests.Features.Rails.Watching;
+using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
 
 namespace Growr.Host.Tests.Features.Rails.Lightning;
@@ -12,12 +15,22 @@ internal sealed record LightningOffice(PortalNode Portal, WalletOffice Office, S
 {
     public const string Provider = "LIGHTNING";
 
-    public static async Task<LightningOffice> FoundAsync(PortalNode portal, WalletPeer peer)
+    public static async Task<LightningOffice> FoundAsync(PortalNode portal, WalletPeer peer, string? profile = null)
     {
         LightningOffice made = new(portal, await WalletOffice.FoundAsync(portal.Api.Gate), await peer.WalletAsync());
+        await made.Sim.ModeAsync(new { profile });
         await made.ConnectAsync(made.Sim.Connection);
         await made.Office.PollAsync();
         return made;
+    }
+
+    /// <summary>The pages as a new admin sees them.</summary>
+    public static async Task<PageClient> PagesAsync(PortalNode portal, Lender lender)
+    {
+        var admin = await lender.AdminAsync(lender.Operator);
+        var session =
+            (await lender.Gate.Get<Logins>().BeginAsync(admin.User, Proof.Registration, Attempt.New())).Shown();
+        return PageClient.Of(new(portal.Api.Endpoint, session.AccessToken, session.RefreshToken));
     }
 
     public Task<RailView> ConnectAsync(string connection, string upTo = "100000") => Office.ConnectAsync(
@@ -37,6 +50,13 @@ internal sealed record LightningOffice(PortalNode Portal, WalletOffice Office, S
     {
         await Office.DoAsync(new SendPayout(key), Office.Lender.SecondAdmin);
         return await PayoutAsync(key);
+    }
+
+    /// <summary>Both admins say that a transfer has paid it, or without one that no money has moved.</summary>
+    public async Task<SentMoney> DecideAsync(PaymentKey key, string? proof = null)
+    {
+        await Office.DoAsync(new SettlePayout(key, proof));
+        return await Office.DoAsync(new SettlePayout(key, proof), Office.Lender.SecondAdmin);
     }
 
     /// <summary>A payout after some minutes, when the node has done what is due.</summary>

@@ -166,6 +166,25 @@ public sealed class LightningPayoutTests(LightningHouse house) : LightningTests(
     }
 
     [Fact]
+    public async Task Admins_stop_a_refused_payout_at_once_and_it_leaves_the_daily_limit_free()
+    {
+        await Sim.ModeAsync(new { errors = new { pay_invoice = "INSUFFICIENT_BALANCE" } });
+        var sent = await Ours.SendAsync(await Ours.OrderAsync(100_000));
+        var pages = await LightningOffice.PagesAsync(Ours.Portal, Office.Lender);
+        (await pages.GetAsync("office")).Says("too little money for a payout. Top it up");
+        await pages.DoAsync($"office/money/payouts/{sent.Key}", "retry:LIGHTNING");
+        await Ours.PassAsync(0);
+        Assert.Equal(2, (await Sim.PayRequestIdsAsync()).Count);
+
+        await pages.DoAsync($"office/money/payouts/{sent.Key}", $"unpaid:{sent.Key}");
+        await Sim.ModeAsync();
+        await Ours.PassAsync(1);
+        await Office.DoAsync(new SettlePayout(sent.Key), Office.Lender.SecondAdmin);
+        var again = await Ours.SendAsync((await Office.DoAsync(new AddDisbursement(sent.LoanKey))).Key);
+        Assert.Equal((PayoutStatus.Paid, 1), (again.Status, (await Sim.PaidAsync()).Count));
+    }
+
+    [Fact]
     public async Task A_payment_in_flight_that_is_called_expired_cannot_be_ended_and_counts_when_it_arrives()
     {
         var key = await SendAsync(new { pay = "pending", payError = "INTERNAL" });

@@ -36,6 +36,9 @@ internal sealed class SimWallet(WalletPeer peer, JsonElement made)
     /// <summary>Carries out the requests that came while it was silent.</summary>
     public Task CatchUpAsync() => SendAsync("catchUp");
 
+    /// <summary>A slow payment fails, and its request gets the answer.</summary>
+    public Task FailAsync() => SendAsync("fail");
+
     /// <summary>The payments that have left the wallet.</summary>
     public async Task<List<JsonElement>> PaidAsync() => [.. (await ListAsync("transactions"))
         .Where(one => $"{one.GetProperty("type")} {one.GetProperty("state")}" == "outgoing settled")];

@@ -24,6 +24,7 @@ public abstract class WalletBench(SharedWallets wallets) : IAsyncLifetime, IClas
     private string? _cursor;
 
     internal static DateTimeOffset Start => new(2026, 1, 12, 1, 0, 0, TimeSpan.Zero);
+    internal static string Mark => InvoiceChecks.MarkOf(new("ahero"));
     internal DemoClock Clock { get; } = new(Start);
     internal Dictionary<string, WatchedPlace> Places { get; } = [];
     internal SimWallet Sim { get; private set; } = null!;
@@ -45,15 +46,24 @@ public abstract class WalletBench(SharedWallets wallets) : IAsyncLifetime, IClas
 
     internal static JsonElement Json(string text) => JsonSerializer.Deserialize<JsonElement>(text.Replace('\'', '"'));
 
-    internal LightningWallet Open(string connection, double seconds = 30) => new(
-        new(NwcLink.Read(connection, _web)!, _web, Clock, TimeSpan.FromSeconds(seconds)),
-        "regtest", InvoiceChecks.MarkOf(new("ahero")), _web, Clock);
+    internal LightningWallet Open(string connection, double seconds = 30) =>
+        new(ClientOf(connection, seconds), "regtest", Mark, _web, Clock);
+
+    internal NwcClient ClientOf(string connection, double seconds = 30) =>
+        new(NwcLink.Read(connection, _web)!, _web, Clock, TimeSpan.FromSeconds(seconds));
+
+    /// <summary>The adapter forgets all that is not in the cursor.</summary>
+    internal void Restart()
+    {
+        Wallet.Dispose();
+        Wallet = Open(Sim.Connection);
+    }
 
     /// <summary>A watched invoice for 5,000 sat.</summary>
-    internal async Task<PayPlace> InvoiceAsync(string? descriptionHash = null)
+    internal async Task<PayPlace> InvoiceAsync(string? hashedText = null)
     {
         var wish = new PlaceWish(Branch.Loans, 0) { Units = "5000", Lifetime = TimeSpan.FromHours(1) };
-        var place = (await Wallet.PlaceAsync(wish with { DescriptionHash = descriptionHash }, default))!;
+        var place = (await Wallet.PlaceAsync(wish with { HashedText = hashedText }, default))!;
         Places[place.Place] = default;
         return place;
     }

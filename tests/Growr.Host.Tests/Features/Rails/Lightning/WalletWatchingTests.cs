@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Features.Rails.Providers.Lightning;
 using Growr.Features.Rails.Watching;
 using Growr.Node.Running;
 
@@ -7,7 +8,7 @@ namespace Growr.Host.Tests.Features.Rails.Lightning;
 [Requires(Need.Node)]
 public sealed class WalletWatchingTests(SharedWallets wallets) : WalletBench(wallets)
 {
-    private static readonly string GiftHash = new('a', 64);
+    private const string GiftText = "A gift";
 
     [Theory]
     [InlineData("{'amount':5000001}", "another amount")]
@@ -19,7 +20,7 @@ public sealed class WalletWatchingTests(SharedWallets wallets) : WalletBench(wal
     public async Task An_invoice_that_is_not_what_was_asked_is_given_to_nobody(string wrong, string words)
     {
         await Sim.ModeAsync(new { invoice = Json(wrong) });
-        var refused = await Assert.ThrowsAsync<RefusedError>(() => InvoiceAsync(GiftHash));
+        var refused = await Assert.ThrowsAsync<RefusedError>(() => InvoiceAsync(GiftText));
         Assert.Equal(Codes.RailUnavailable, refused.Refusal.Code);
         Assert.Contains(words, refused.Message, StringComparison.Ordinal);
     }
@@ -28,11 +29,11 @@ public sealed class WalletWatchingTests(SharedWallets wallets) : WalletBench(wal
     [InlineData("{}", "5000", false)]
     [InlineData("{'state':null}", "5000", false)]
     [InlineData("{'amount':5001999}", "5001", false)]
-    [InlineData("{'amount':4999999}", "4999", true)]
-    [InlineData("{'amount':50000000}", "50000", true)]
     [InlineData("{'amount':-1e300,'settled_at':1e15}", "5000", true)]
     [InlineData("{'preimage':'0000000000000000000000000000000000000000000000000000000000000000'}", "5000", true)]
     [InlineData("{'preimage':null}", "5000", true)]
+    [InlineData("{'state':'complete'}", "5000", true)]
+    [InlineData("{'fees_paid':9000000000}", "5000", true)]
     public async Task Money_is_rounded_down_and_sure_only_with_preimage_and_amount(string said, string sat, bool doubt)
     {
         var hash = await Sim.SettleAsync((await InvoiceAsync()).Invoice!, Json(said));
@@ -81,7 +82,7 @@ public sealed class WalletWatchingTests(SharedWallets wallets) : WalletBench(wal
         await PollAsync();
         await Sim.OthersAsync(30);
         await Sim.ModeAsync(new { pageMax = 2 });
-        var place = await InvoiceAsync(GiftHash);
+        var place = await InvoiceAsync(GiftText);
         await PollAsync(isCut: true);
         await Sim.SettleAsync(place.Invoice!);
         await Sim.ModeAsync();
@@ -101,6 +102,7 @@ public sealed class WalletWatchingTests(SharedWallets wallets) : WalletBench(wal
         var news = await PollAsync();
         Clock.Advance(TimeSpan.FromMinutes(10));
         news.AddRange(await PollAsync());
+        news.RemoveAll(one => one.IsGone);
         Assert.Equal([(hash, "5000", false)], news.Select(one => (one.Proof, one.Units, one.IsUnsure)).Distinct());
     }
 
@@ -127,6 +129,7 @@ public sealed class WalletWatchingTests(SharedWallets wallets) : WalletBench(wal
         var seen = Assert.Single(await PollAsync());
         Assert.Empty(await PollAsync());
         await Sim.ModeAsync(new { listsNothing = true });
+        Restart();
         Clock.Advance(TimeSpan.FromMinutes(10));
         Assert.Equal(seen with { IsGone = true }, Assert.Single(await PollAsync()));
     }
@@ -142,6 +145,66 @@ public sealed class WalletWatchingTests(SharedWallets wallets) : WalletBench(wal
         Clock.Advance(TimeSpan.FromMinutes(1));
         await PollAsync();
         Assert.Equal(12, (await Sim.RequestsAsync("lookup_invoice")).DistinctBy(one => $"{one}").Count());
+    }
+
+    [Fact]
+    public async Task A_poll_stops_at_the_first_known_page_that_is_older_than_all_open_invoices()
+    {
+        await PollAsync();
+        await Sim.OthersAsync(150);
+        await PollAsync();
+        var before = await ListRequestsAsync();
+        await PollAsync();
+        Assert.Equal(before + 1, await ListRequestsAsync());
+
+        Clock.Advance(TimeSpan.FromMinutes(5));
+        var place = await InvoiceAsync();
+        await Sim.OthersAsync(30);
+        await PollAsync();
+        await Sim.SettleAsync(place.Invoice!);
+        before = await ListRequestsAsync();
+        Assert.Equal(place.Place, Assert.Single(await PollAsync()).Proof);
+        Assert.Equal(before + 3, await ListRequestsAsync());
+    }
+
+    [Fact]
+    public async Task Polls_are_slow_while_no_invoice_can_be_paid()
+    {
+        Places[(await InvoiceAsync()).Place] = new() { Until = Start.AddHours(1) };
+        Assert.Null((await Wallet.WatchAsync(new(null, Start, Places), default))!.Pause);
+        Clock.Advance(TimeSpan.FromHours(2));
+        Assert.Equal(TimeSpan.FromSeconds(30), (await Wallet.WatchAsync(new(null, Start, Places), default))!.Pause);
+    }
+
+    [Fact]
+    public async Task A_wallet_that_limits_requests_rests_for_a_minute_and_keeps_its_page_size()
+    {
+        await Sim.ModeAsync(new { errors = new { list_transactions = "RATE_LIMITED" } });
+        await Assert.ThrowsAsync<RailTroubleException>(() => PollAsync());
+        await Sim.ModeAsync();
+        await Assert.ThrowsAsync<RailTroubleException>(() => PollAsync());
+        Clock.Advance(TimeSpan.FromMinutes(1));
+        await PollAsync();
+        Assert.Equal([20, 20], (await Sim.RequestsAsync("list_transactions")).Select(one => one.Whole("limit")));
+    }
+
+    [Fact]
+    public async Task Equal_entries_are_not_counted_twice_when_the_list_moves_between_their_pages()
+    {
+        await PollAsync();
+        await Sim.OthersAsync(5, "outgoing");
+        await Sim.ModeAsync(new { profile = "primal", pageMax = 4, grows = 2 });
+        Assert.Equal(5, (await PollAsync()).Count(one => one.IsOut));
+    }
+
+    [Fact]
+    public async Task A_relay_that_refuses_a_request_is_quoted_but_not_believed_that_nothing_is_paid()
+    {
+        await Sim.ModeAsync(new { relay = "refuses" });
+        var trouble = await Assert.ThrowsAsync<RailTroubleException>(() => PollAsync());
+        Assert.Contains("ephemeral event expired", trouble.Message, StringComparison.Ordinal);
+        var news = await PayAsync(await Sim.PayeeInvoiceAsync(new { amount = 1000 }));
+        Assert.Equal("Unknown RELAY_REFUSED", $"{news.State} {news.Why}");
     }
 
     [Fact]
@@ -175,7 +238,7 @@ public sealed class WalletWatchingTests(SharedWallets wallets) : WalletBench(wal
     {
         await PollAsync();
         await Sim.SettleAsync((await InvoiceAsync()).Invoice!);
-        await Sim.SettleAsync((await InvoiceAsync(GiftHash)).Invoice!);
+        await Sim.SettleAsync((await InvoiceAsync(GiftText)).Invoice!);
         await Sim.OthersAsync(1);
         foreach (var pay in (string[])["pending", "failed"])
         {
@@ -218,8 +281,9 @@ public sealed class WalletWatchingTests(SharedWallets wallets) : WalletBench(wal
     public async Task The_next_relay_is_used_when_one_fails()
     {
         var relay = Sim.Connection.Split('?', '&')[1];
-        using var wallet = Open(Sim.Connection.Replace("?", $"?{relay}-closed&", StringComparison.Ordinal));
-        await wallet.TryAsync(default);
-        Assert.Single(await Sim.RequestsAsync("make_invoice"));
+        using var client = ClientOf(Sim.Connection.Replace("?", $"?{relay}-closed&", StringComparison.Ordinal));
+        Assert.Equal(new(), await new WalletTrial(client, "regtest", Mark, Clock).RunAsync(isToPay: true, default));
     }
+
+    private async Task<int> ListRequestsAsync() => (await Sim.RequestsAsync("list_transactions")).Count;
 }

@@ -27,7 +27,8 @@ public sealed class PayLinkTests(WalletHouse house) : WatchedTests(house)
         renewed.Says(first.Address!);
         Assert.DoesNotContain(first.Invoice!, renewed.Html);
 
-        await SeeAsync(MemoryRail.Payment(first.Invoice!, 900), Invoices);
+        var came = await SeeAsync(MemoryRail.Payment(first.Invoice!, 900), Invoices);
+        await Office.DoAsync(new AssignArrival(came.Key, came.LoanKey));
         (await page.GetAsync($"pay/{code}")).Says("100 less than was asked");
         await RefusedAsync(Codes.IllegalState, QuoteAsync(code));
     }

@@ -27,6 +27,15 @@ internal static class PayoutScenes
         await office.HoldsAsync(470_000);
         (await (await scene.BrowserAsync()).GetAsync("office")).Says("0.0003 BTC has left the wallet");
         await scene.SendAsync(scene.Admin, "office/money/wallets", "review");
+        await RefusedAsync(scene, await (office with { Manner = PayoutManner.Invoice }).ConnectAsync());
+    }
+
+    private static async Task RefusedAsync(Scene scene, PayingOffice office)
+    {
+        office.Outside.Answer = new(InvoiceState.Refused);
+        var sent = await office.SecondAsync(new SendPayout(await office.WaitingAsync(amount: 1_000)));
+        await office.SeeAsync();
+        await scene.SendAsync(scene.Admin, $"office/money/payouts/{sent.Key}", "retry");
     }
 
     private static async Task RefundAsync(Scene scene, PayingOffice office)
