@@ -1,0 +1,118 @@
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using Growr.Actors.Rails;
+using Growr.Features.Payments;
+using Growr.Features.Rails;
+using Growr.Features.Rails.Spending;
+using Growr.Host.Tests.Features.Rails.Spending;
+using Growr.Host.Tests.Features.Rails.Watching;
+using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Portals;
+using Growr.Node.Outbound;
+using Growr.Node.Running;
+
+namespace Growr.Host.Tests.Features.Rails.Lightning;
+
+/// <summary>Each seed is an organization with a random wallet. Many share a node, and so its restarts.</summary>
+public sealed class RandomWalletTests(ITestOutputHelper output)
+{
+    [Fact]
+    public async Task No_payout_leaves_twice_and_each_satoshi_is_booked_or_listed()
+    {
+        var ends = new List<string>();
+        foreach (var seeds in Enumerable.Range(Depth.Seed, Depth.Pick(4, 8, 1000)).GroupBy(seed => seed / SeedsPerNode))
+            ends.AddRange(await PlayAsync(seeds, restarts: new(seeds.Key)));
+        output.WriteLine(string.Join('\n', ends.Order().CountBy(end => end)));
+    }
+
+    private static async Task<List<string>> PlayAsync(IEnumerable<int> seeds, Random restarts)
+    {
+        using var web = new OutsideWeb(isLoopbackAllowed: true);
+        var (clock, worlds) = (new TestClock(), new List<World>());
+        var rail = new RandomRail(web, clock);
+        await using var house = new WalletHouse
+        {
+            Rails = new(new("OFF", PaymentRail.Bitcoin) { IsOffered = false }, rail),
+            Changed = usual => usual with { Clock = clock },
+        };
+        foreach (var seed in seeds)
+        {
+            var office = await house.OfficeAsync();
+            worlds.Add(new(seed, house.Portal, office, rail.Wallets[office.Tenant] = new(seed, clock)));
+            await worlds[^1].BeginAsync();
+        }
+        int[] restartsAt = [restarts.Next(3), restarts.Next(3, Minutes.Length - CalmSteps)];
+        foreach (var (step, minutes) in Minutes.Index())
+        {
+            await Task.WhenAll(worlds.Select(world => world.StepAsync(isCalm: step >= Minutes.Length - CalmSteps)));
+            if (restartsAt.Contains(step)) await house.Portal.RestartAsync(() => { });
+            await house.Portal.Node.AdvanceAsync(TimeSpan.FromMinutes(minutes));
+        }
+        return [.. await Task.WhenAll(worlds.Select(world => world.CheckAsync()))];
+    }
+
+    private sealed class World(int seed, PortalNode portal, WalletOffice founded, RandomWallet wallet)
+    {
+        private LoanKey _repaid, _paidOut;
+        private PaymentKey _payment;
+
+        private WalletOffice Office => founded.On(portal.Api.Gate);
+
+        public async Task BeginAsync()
+        {
+            await founded.ConnectAsync(RandomRail.Provider, new() { ["connection"] = $"{seed}" });
+            _repaid = (await founded.LoanAsync()).Key;
+            _paidOut = (await founded.SignedAsync(PayoutSat, new(PaymentRail.Lightning, PayingOffice.Target))).Key;
+            _payment = (await founded.DoAsync(new AddDisbursement(_paidOut))).Key;
+            foreach (var sat in (long[])[5000, UnpaidSat, 5000])
+                if (await founded.PayToAsync(RandomRail.Provider, _repaid, sat) is var to && sat != UnpaidSat)
+                    wallet.Receive(to.Invoice!);
+            wallet.Spend(OwnersSat);
+            wallet.Spend(OwnersSat);
+        }
+
+        /// <summary>The admins never look into the wallet, and pay again whenever the node says that it has not paid.
+        /// </summary>
+        public async Task StepAsync(bool isCalm)
+        {
+            wallet.IsCalm = isCalm;
+            wallet.Tick();
+            var sent = await Office.AskAsync(new FindPayout(_payment));
+            if (sent is { FromWallet.IsRefused: true } && seed % 2 == 0)
+            {
+                await Office.DoAsync(new SettlePayout(_payment));
+                sent = await Office.DoAsync(new SettlePayout(_payment), Office.Lender.SecondAdmin);
+            }
+            if (sent is { Status: PayoutStatus.Failed })
+                (_payment, sent) = ((await Office.DoAsync(new AddDisbursement(_paidOut))).Key, null);
+            if (sent is null && await Record.ExceptionAsync(
+                () => Office.DoAsync(new SendPayout(_payment), Office.Lender.SecondAdmin)) is { } fault)
+                Require(fault is RefusedError { Refusal.Code: Codes.RailUnavailable } && !isCalm, $"{fault}");
+        }
+
+        /// <returns>How the payout has ended.</returns>
+        public async Task<string> CheckAsync()
+        {
+            var listed = (await Office.PaymentsAsync()).Where(one => one.Status == ArrivalStatus.Unmatched)
+                .Sum(one => one.Amount.MinorUnits);
+            var (came, booked) = (wallet.Settled(isOut: false).Sum(), (await Office.RepaidAsync(_repaid)).MinorUnits);
+            Require(came == booked + listed, $"Of {came} sat, {booked} are booked and {listed} listed.");
+
+            var (left, sent) = (wallet.Settled(isOut: true), (await Office.AskAsync(new FindPayout(_payment)))!);
+            var (times, isBooked) = (left.Count(sat => sat == PayoutSat), sent.Status == PayoutStatus.Paid);
+            var end = $"paid {times} times, {sent.Status} {sent.Doubt}";
+            Require(isBooked ? times == 1 : times <= 1 && sent.Doubt is not null, end);
+            Require(isBooked == ((await Office.Lender.LoanAsync(_paidOut)).Status == LoanStatus.Disbursed), end);
+            var unknown = (await Office.AskAsync(new ListUnknownSpends())).Edges
+                .Sum(edge => (long)edge.Node.Tokens!.Count());
+            var own = times == 1 && sent.Proof is not null && wallet.ListsHashes ? PayoutSat : 0;
+            Require(left.Sum() == unknown + own, $"Of {left.Sum()} sat that left, {unknown} are unknown; {end}.");
+            return end;
+        }
+
+        private void Require(bool isSo, string what) => Assert.True(isSo, $"World {seed}: {what} {Depth.Again(seed)}");
+    }
+
+    private const int SeedsPerNode = 50, CalmSteps = 3, PayoutSat = 30_000, OwnersSat = 800, UnpaidSat = 700;
+    private static readonly double[] Minutes = [0.5, 0.5, 1, 1, 3, 10, 50, 61, 61, 61];
+}
