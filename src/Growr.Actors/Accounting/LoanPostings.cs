@@ -18,6 +18,7 @@ public sealed class LoanPostings(
     private PostingLine[] _balances = [];
     private Valuation? _valued, _imported;
     private Money _paidOut;
+    private Money? _unearned;
 
     /// <summary>Takes the loan to the end of a day.</summary>
     /// <returns>The postings since the last call.</returns>
@@ -31,7 +32,7 @@ public sealed class LoanPostings(
     /// <summary>How the valuation has changed since it was last booked; null for a loan that has none.</summary>
     public Valuation? Revalue()
     {
-        (var before, _valued) = (_valued, Valuation.Of(loan, calendar.TableOn(loan.On)));
+        (var before, _valued) = (_valued, Valuation.Of(loan, calendar));
         return Valuation.Sum(_valued, before?.Negated());
     }
 
@@ -48,6 +49,9 @@ public sealed class LoanPostings(
         }
         else if (lines is not [])
             yield return Posted(TextOf(@event, state), state.Key.Value, lines);
+        if (NeverEarned(state.Account) is { IsZero: false } interest)
+            yield return Posted(interest.IsPositive ? Unearned : Back + Unearned, state.Key.Value,
+                [new(LedgerAccount.Interest, interest), new(LedgerAccount.Losses, -interest)]);
         if (TakenOver(@event) is { } opening)
         {
             _valued = Valuation.Sum(_valued, opening);
@@ -63,9 +67,19 @@ public sealed class LoanPostings(
             };
     }
 
+    /// <summary>A write-off ends the suspense of capitalised interest, which must not become income by that.</summary>
+    /// <returns>That interest at the write-off, and its negative when the write-off is undone.</returns>
+    private Money? NeverEarned(LoanAccount? account)
+    {
+        var before = _unearned;
+        _unearned = account is not { IsStopped: true } ? null
+            : before ?? (loan.On < calendar.PresentRulesFrom ? account.Zero : account.CapitalisedOn(loan.On));
+        return _unearned - before ?? _unearned ?? -before;
+    }
+
     private Valuation? TakenOver(ILoanEvent? @event) => @event switch
     {
-        LoanImported => _imported = Valuation.Of(loan, calendar.TableOn(loan.On)),
+        LoanImported => _imported = Valuation.Of(loan, calendar),
         ImportTakenBack => _imported?.Negated(),
         _ => null,
     };
@@ -115,6 +129,7 @@ public sealed class LoanPostings(
     };
 
     private const string Back = "Taken back: ", PaidOut = "Loan paid out", WrittenOff = "Loan written off";
+    private const string Unearned = "Capitalised interest written off";
     private const string Imported = "Loan taken over from earlier books";
     private const string Brought = "Interest and provision of a loan from earlier books";
 }

@@ -28,8 +28,10 @@ public sealed class PastLoan(EntityId id, IReadOnlyList<BookedEvent> events)
     /// <summary>Whether no later day changes what it is worth.</summary>
     public bool HasEnded => _next == events.Count && !IsRunning;
 
-    /// <summary>By which it is classed. A new plan does not improve the class until it has been kept.</summary>
-    public int DaysLate => DaysLateOn(On);
+    /// <summary>The days by which it is classed.</summary>
+    public int DaysLateIn(BookingCalendar calendar) => On < calendar.PresentRulesFrom
+        ? EarlierDaysLateOn(On)
+        : calendar.TableOn(On).DaysOf(Lateness.Of(_loan.Account!, On), On);
 
     /// <summary>Goes to the end of a day.</summary>
     /// <param name="day">Not before <see cref="On"/>.</param>
@@ -54,11 +56,12 @@ public sealed class PastLoan(EntityId id, IReadOnlyList<BookedEvent> events)
     private void Take(BookedEvent next)
     {
         if (next.Event is LoanEvents.LoanRescheduled plan)
-            _daysLateBeforePlan = DaysLateOn(plan.On);
+            _daysLateBeforePlan = EarlierDaysLateOn(plan.On);
         (_loan, On, _next) = (LoanHistory.After(_loan, next.Event), next.On, _next + 1);
     }
 
-    private int DaysLateOn(DateOnly day) => Math.Max(
+    /// <summary>Months that release 1.2.0 has closed leave out pauses, and stop counting at a new plan.</summary>
+    private int EarlierDaysLateOn(DateOnly day) => Math.Max(
         Arrears.Of(_loan.Account!, day).DaysPastDue,
         _loan.Account is { ScheduleVersion: > 1, IsPlanKept: false } ? _daysLateBeforePlan : 0);
 }

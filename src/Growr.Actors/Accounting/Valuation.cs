@@ -6,20 +6,21 @@ namespace Growr.Actors.Accounting;
 /// <summary>What time alone has made of some loans, or a change of that.</summary>
 /// <param name="Accrued">Interest that is earned and not paid.</param>
 /// <param name="Ahead">Interest that is paid and not earned.</param>
-/// <param name="Suspended">The part of the first that is not income, because its loans are too late.</param>
+/// <param name="Suspended">Accrued or capitalised interest that is not income, because its loans are too late.</param>
 /// <param name="Provision">Set aside for losses of principal.</param>
 public sealed record Valuation(Money Accrued, Money Ahead, Money Suspended, Money Provision)
 {
     /// <returns>Null unless the loan is running on the day that it has reached.</returns>
-    public static Valuation? Of(PastLoan loan, ProvisionTable table)
+    public static Valuation? Of(PastLoan loan, BookingCalendar calendar)
     {
         if (!loan.IsRunning)
             return null;
-        var (account, days) = (loan.State.Account!, loan.DaysLate);
-        var interest = account.InterestOn(loan.On);
+        var (account, table, days) = (loan.State.Account!, calendar.TableOn(loan.On), loan.DaysLateIn(calendar));
+        var (interest, isSuspended) = (account.InterestOn(loan.On), days >= table.SuspendFromDays);
         var accrued = Money.Max(account.Zero, interest);
-        return new(accrued, accrued - interest, days >= table.SuspendFromDays ? accrued : account.Zero,
-            account.PrincipalOn(loan.On).Share(table.ClassOf(days).Rate, RoundingMode.HalfUp));
+        var capitalised = loan.On < calendar.PresentRulesFrom ? account.Zero : account.CapitalisedOn(loan.On);
+        return new(accrued, accrued - interest, isSuspended ? accrued + capitalised : account.Zero,
+            table.ProvisionOf(account.PrincipalOn(loan.On), capitalised, days));
     }
 
     /// <summary>Null counts as nothing.</summary>

@@ -1,8 +1,10 @@
+using System.Collections.Immutable;
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Common.Checkpoints;
 using Growr.Actors.Investing;
 using Growr.Actors.Lending;
+using Growr.Actors.Tenancy;
 
 namespace Growr.Actors.Books;
 
@@ -15,6 +17,12 @@ public sealed class InvestorsBook(ProjectKey project) : IBook
     // In the order of their random references, which does not show who borrowed first.
     private Items<string, LoanRow> _loans = new();
     private bool _hasBegun;
+
+    // The principal of these loans grows without an event, because their interest is capitalised.
+    private Items<string, Growth> _growing = new();
+
+    // It is null until a day was closed by the rules that leave out interest to come.
+    private DateOnly? _today;
 
     /// <summary>What its first row calls it.</summary>
     public static string NameOf(ProjectKey project) => $"investors/{project}";
@@ -49,13 +57,30 @@ public sealed class InvestorsBook(ProjectKey project) : IBook
             _hasBegun = true;
             return [.. _loans.Values];
         }
+        if (entry.Event is BusinessDayEvents.DayClosed { WithRisk: true } closed)
+        {
+            _today = closed.On.AddDays(1);
+            return [.. _growing.SelectMany(one => Keep(_loans[one.Key]))];
+        }
         if (entry.Event is not ILoanEvent @event || !LoanBook.ChangesRecord(@event)
             || LoanBook.View(entry) is not { } loan || loan.ProjectKey != project)
             return [];
-        var row = new LoanRow(
+        _growing = ((Loan)entry.State).Account is { } account && account.UnearnedPrincipal(account.AsOf).IsPositive
+            ? _growing.SetItem(loan.LoanRef, new(Exposure.Of(account)))
+            : _growing.Remove(loan.LoanRef);
+        return Keep(new(
             loan.LoanRef, loan.Status, loan.ContractAmount, loan.Duration,
             loan.StartDate is { } start ? Coarse.Month(start) : null, loan.RepaidAmount, loan.OutstandingPrincipal,
-            loan.Bucket);
+            loan.Bucket));
+    }
+
+    private LoanRow[] Keep(LoanRow row)
+    {
+        if (_today is { } today && _growing.TryGetValue(row.LoanRef, out var growth))
+            row = row with
+            {
+                OutstandingPrincipal = PortfolioRisk.Of(row.ContractAmount.Currency, growth.Exposures, today).Principal,
+            };
         // A row that says nothing new would still say that something happened.
         var isNews = _hasBegun && _loans.GetValueOrDefault(row.LoanRef) != row;
         _loans = _loans.SetItem(row.LoanRef, row);
@@ -69,6 +94,8 @@ public sealed class InvestorsBook(ProjectKey project) : IBook
     private sealed record LoanRow(
         string LoanRef, LoanStatus Status, Money ContractAmount, int Duration, string? PaidOutIn, Money Repaid,
         Money OutstandingPrincipal, ArrearsBucket Bucket);
+
+    private sealed record Growth(ImmutableArray<Exposure> Exposures);
 
     private const string CorePrefix = "investors.";
 }

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Common.Checkpoints;
+using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 
 namespace Growr.Actors.Books;
@@ -20,7 +21,7 @@ internal sealed class PublicFigures
     public JsonObject? Of(
         ProjectKey project, string month, BusinessDayEvents.DayClosed closed, Items<LoanKey, PublicLoan> all)
     {
-        var loans = all.Select(one => new Counted(one.Key, one.Value.Share, one.Value.DueBy(closed.On))).ToList();
+        var loans = all.Select(one => Count(one.Key, one.Value, closed)).ToList();
         var paidOut = loans.Where(known => known.Loan.IsPaidOut).ToList();
         if (Persons(paidOut) < Coarse.PersonsMin) return null;
         var figures = new JsonObject
@@ -37,7 +38,34 @@ internal sealed class PublicFigures
         var lost = paidOut.FindAll(known => known.Loan.IsWrittenOff);
         if (Coarse.MayBeSaid(Persons(lost))) figures["writtenOffLoans"] = lost.Count;
         if (closed.WithBands) SayBands(figures, paidOut);
+        if (closed.WithRisk)
+            SayRisk(figures, paidOut,
+                PortfolioRisk.Of(CurrencyOf(paidOut), all.Values.SelectMany(one => one.Exposures), closed.On));
         return figures;
+    }
+
+    private static Counted Count(string key, PublicLoan loan, BusinessDayEvents.DayClosed closed)
+    {
+        var (share, risk) = (loan.Share, PortfolioRisk.Of(loan.Share.Currency, loan.Exposures, closed.On));
+        if (closed.WithRisk)
+            share = share with { Amounts = share.Amounts with { Outstanding = risk.Principal.MinorUnits } };
+        return new(key, share, loan.DueBy(closed.On, closed.WithRisk), risk);
+    }
+
+    /// <summary>The exact share needs a crowd behind each of its parts, and behind what it adds to PAR 30.</summary>
+    private static void SayRisk(JsonObject figures, List<Counted> paidOut, PortfolioRisk all)
+    {
+        if (figures["par30Percent"] is not null && MaySay(one => one.Risk.WrittenOff)
+            && MaySay(one => one.Risk.Principal - Running(one))
+            && MaySay(one => IsAtRisk(one, DaysAtRisk[0]) ? one.Risk.Principal - Running(one) : Running(one)))
+            figures["atRiskPercent"] = all.AtRiskPercent;
+        else
+            figures["atRiskBand"] =
+                Rows.Of(Band.Around(all.AtRisk.MinorUnits, (all.Principal + all.WrittenOff).MinorUnits));
+
+        static Money Running(Counted one) => one.Risk.AtRisk - one.Risk.WrittenOff;
+        bool MaySay(Func<Counted, Money> part) =>
+            KAnonymity.MaySay(paidOut.Select(one => (one.Loan.UserDid, part(one).MinorUnits)));
     }
 
     /// <summary>
@@ -129,5 +157,5 @@ internal sealed class PublicFigures
     private static readonly int[] DaysAtRisk = [30, 60, 90];
 
     /// <summary>What the figures of one day need of a loan.</summary>
-    private sealed record Counted(string Key, LoanShare Loan, Punctuality Due);
+    private sealed record Counted(string Key, LoanShare Loan, Punctuality Due, PortfolioRisk Risk);
 }

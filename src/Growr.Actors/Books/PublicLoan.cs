@@ -9,14 +9,17 @@ namespace Growr.Actors.Books;
 /// <param name="Events">What happened since it was approved.</param>
 /// <param name="WrittenOff">The principal that was written off.</param>
 /// <param name="Share">What it adds to the figures of its project.</param>
-/// <param name="Schedule">Its instalments.</param>
+/// <param name="Schedule">Its instalments, for days that were closed without the share at risk.</param>
+/// <param name="FirstPlan">Its instalments, for all other days.</param>
+/// <param name="Exposures">What it adds to the share at risk.</param>
 internal sealed record PublicLoan(
     PublicLoanRow Row, ImmutableArray<(string Type, string Week)> Events, Money? WrittenOff, LoanShare Share,
-    ImmutableArray<PublicLoan.Line> Schedule)
+    ImmutableArray<PublicLoan.Line> Schedule, ImmutableArray<PublicLoan.Line> FirstPlan,
+    ImmutableArray<Exposure> Exposures)
 {
-    public Punctuality DueBy(DateOnly on)
+    public Punctuality DueBy(DateOnly on, bool byFirstPlan)
     {
-        var due = Schedule.RemoveAll(line => line.Due > on);
+        var due = (byFirstPlan ? FirstPlan : Schedule).RemoveAll(line => line.Due > on);
         return new(due.Length, due.Count(line => !line.IsLate && (line.IsSettled || line.Due < on)),
             due.Sum(line => line.Owed), due.Sum(line => line.Paid));
     }

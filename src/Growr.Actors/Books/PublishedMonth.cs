@@ -25,6 +25,12 @@ public sealed record PublishedMonth(
     /// <summary>How many percent of the instalments due so far were paid on time.</summary>
     public int? OnTimePercent { get; init; }
 
+    /// <summary>As in `PortfolioRisk`. Months before release 1.3.0 have neither this nor its band.</summary>
+    public int? AtRiskPercent { get; init; }
+
+    /// <summary>Where `atRiskPercent` is kept back: the band in which it lies.</summary>
+    public Band? AtRiskBand { get; init; }
+
     /// <summary>Where `par30Percent` is kept back: the band in which it lies.</summary>
     public Band? Par30Band { get; init; }
 
@@ -45,6 +51,8 @@ public sealed record PublishedMonth(
             (int?)row["par30Percent"])
         {
             OnTimePercent = (int?)row["onTimePercent"],
+            AtRiskPercent = (int?)row["atRiskPercent"],
+            AtRiskBand = Band.Of(row["atRiskBand"]),
             Par30Band = Band.Of(row["par30Band"]),
             OutstandingBand = Band.Of(row["outstandingBand"]),
             WrittenOffBand = Band.Of(row["writtenOffBand"]),
@@ -53,6 +61,9 @@ public sealed record PublishedMonth(
         Money? Amount(string name) => (string?)row[name] is { } text ? Money.Parse(text, currency) : null;
         static int Number(JsonNode? value) => (int?)value ?? throw new InvalidOperationException("No number.");
     }
+
+    /// <summary>The share at risk, as exactly as it is published.</summary>
+    public Band? AtRisk() => AtRiskPercent is { } exact ? new(exact, exact) : AtRiskBand;
 
     /// <summary>The share that is more than 30 days late, as exactly as it is published.</summary>
     public Band? Late() => Par30Percent is { } exact ? new(exact, exact) : Par30Band;

@@ -18,6 +18,15 @@ public static class Earnings
     public static Money PrincipalOn(this LoanAccount account, DateOnly on) =>
         account.OutstandingPrincipal - account.UnearnedPrincipal(on);
 
+    /// <summary>The part of the principal that is capitalised interest. Repayments lower this part first.</summary>
+    public static Money CapitalisedOn(this LoanAccount account, DateOnly on)
+    {
+        var lent = account.Replaced is { } before
+            ? before.PrincipalOn(before.AsOf) - before.CapitalisedOn(before.AsOf)
+            : account.Contract.Opening?.Principal ?? account.Contract.Principal;
+        return Money.Max(account.Zero, account.PrincipalOn(on) - lent);
+    }
+
     /// <summary>Interest that is earned and not paid, as a new plan would take it over.</summary>
     /// <returns>Below zero where more was paid ahead.</returns>
     public static Money InterestOn(this LoanAccount account, DateOnly on)

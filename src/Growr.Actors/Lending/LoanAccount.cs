@@ -59,6 +59,9 @@ public sealed record LoanAccount
 
     public int ScheduleVersion { get; init; } = 1;
 
+    /// <summary>The account just before its newest plan; null while the loan has its first.</summary>
+    internal LoanAccount? Replaced { get; init; }
+
     /// <summary>Written off: nothing accrues any more.</summary>
     public bool IsStopped { get; init; }
 
@@ -291,6 +294,7 @@ public sealed record LoanAccount
         AccountFact.Rescheduled rescheduled => Rescheduling.Apply(this, rescheduled) with
         {
             PenaltiesCaughtUpMinorUnits = Sum(one => one.PaidPenalty).MinorUnits,
+            Replaced = this,
         },
         // No instalment is waived when a payment was taken back since: then more than a rest is unpaid.
         AccountFact.RestWaived when StrandedRest(fact.On).IsZero => this with { IsRestWaived = true },
@@ -307,5 +311,5 @@ public sealed record LoanAccount
         _ => throw new UnreachableException(fact.GetType().Name),
     };
 
-    private const int InstalmentsToCure = 3;
+    internal const int InstalmentsToCure = 3;
 }

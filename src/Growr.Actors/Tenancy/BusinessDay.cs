@@ -36,7 +36,8 @@ public sealed record BusinessDay(EntityId Id, DateOnly? On) : IAggregate<Busines
             Refuse(Codes.Validation, $"{close.On:yyyy-MM-dd} is too far from the business date, {On:yyyy-MM-dd}. "
                 + $"Close at most {CatchUpDaysMax} days at once."),
         CloseDay close => Accept<IBusinessDayEvent>(
-            [.. Days(On.Value, close.On).Select(day => new DayClosed(meta, day) { WithBands = close.WithBands })]),
+            [.. Days(On.Value, close.On).Select(day =>
+                new DayClosed(meta, day) { WithBands = close.WithBands, WithRisk = close.WithRisk })]),
         _ => throw new UnreachableException(command.GetType().Name),
     };
 

@@ -21,7 +21,10 @@ public static class BusinessDayCommands
         /// <inheritdoc cref="BusinessDayEvents.DayClosed.WithBands"/>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool WithBands { get; init; }
 
-        IEntityCommand IEntityCommand.AsMeant => this with { WithBands = false };
+        /// <inheritdoc cref="BusinessDayEvents.DayClosed.WithRisk"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool WithRisk { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with { WithBands = false, WithRisk = false };
     }
 
     /// <summary>
@@ -44,6 +47,13 @@ public static class BusinessDayEvents
         /// <summary>Whether the figures of a month that ends have bands for the shares that are kept back.</summary>
         [Since(Releases.Third)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool WithBands { get; init; }
+
+        /// <summary>
+        /// Whether public months have the share at risk and measure their rates against each loan's first plan, and
+        /// whether they and the investors' books leave out interest that is still to be capitalised.
+        /// </summary>
+        [Since(Releases.Fourth)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool WithRisk { get; init; }
     }
 
     /// <summary>The days before this one are to be closed, whatever the calendar says.</summary>

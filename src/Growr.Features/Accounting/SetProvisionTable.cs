@@ -14,7 +14,8 @@ internal sealed record SetProvisionTable(ProvisionTable Table) : Command<Provisi
     {
         if (Table.Fault() is { } fault)
             throw new RefusedError(fault);
-        call.Node.Release.Require(Releases.Third);
+        call.Node.Release.Require(
+            Table.Classes.Any(one => one.FromInstalments is not null) ? Releases.Fourth : Releases.Third);
         var (tenant, json) = (call.OwnTenant.Value, Months.Write(Table));
         return call.Get<AccountsStore>().DoAsync(async db =>
         {

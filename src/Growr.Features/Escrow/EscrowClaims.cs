@@ -70,8 +70,9 @@ internal sealed class EscrowClaims(
     {
         var capital = new Capital(account.Currency, account.Sources.ToImmutableDictionary(
             one => one.Source.Id, one => new Capital.Source(one.Source, one.Status, InPlace(account, one.Source))));
-        var lost = source.Tranche == Tranche.Senior && (await funded.SumsAsync(tenant, account)).Lost.IsPositive
-            ? (await funded.PlanAsync(tenant, account)).JuniorLost
+        var lost = source.Tranche == Tranche.Senior
+            && await funded.RiskAsync(tenant, account) is var risk && risk.Impaired().Lost.IsPositive
+            ? risk.ImpairedPlan(account).JuniorLost
             : Money.Zero(account.Currency);
         // Any refund that is on its way may be junior capital, which then covers nothing.
         var leaving = account.Held ?? Money.Zero(account.Currency);

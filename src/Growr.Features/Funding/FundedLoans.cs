@@ -1,11 +1,12 @@
 using Growr.Actors.Funding;
 using Growr.Actors.Lending;
+using Growr.Features.Accounting;
 using Growr.Features.Loans;
 
 namespace Growr.Features.Funding;
 
 /// <summary>What a project's loans mean for its capital.</summary>
-internal sealed class FundedLoans(GrowrNode node)
+internal sealed class FundedLoans(GrowrNode node, Months months)
 {
     /// <summary>The loans on which it depends what is left of one loan's deposit.</summary>
     /// <remarks>LIMIT: after a loss these are all of its project, as each share is rounded with the others.</remarks>
@@ -21,6 +22,10 @@ internal sealed class FundedLoans(GrowrNode node)
     public async Task<LoanSums> SumsAsync(TenantId tenant, FundingView account) =>
         (await ProjectCapital.OfAsync(node, tenant, account.ProjectKey))
             .SumsIn(account.Currency, await node.TodayAsync(tenant));
+
+    public async Task<FundedRisk> RiskAsync(TenantId tenant, FundingView account) => new(
+        await ProjectCapital.OfAsync(node, tenant, account.ProjectKey), account.Currency,
+        await months.TableAsync(tenant), await node.TodayAsync(tenant));
 
     /// <summary>A loan with the deposit that the losses of its project have left.</summary>
     public async Task<LoanView> WithDepositLeftAsync(LoanView loan)

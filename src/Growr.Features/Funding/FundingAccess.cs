@@ -103,7 +103,7 @@ internal static class FundingAccess
     /// <summary>Only senior capital that comes in depends on how the loans stand.</summary>
     public static async Task<LoanSums?> SumsForAsync(this Call call, FundingView account, string? source) =>
         account.Sources.Any(one => one.Source.Id == source && one.Source.Tranche == Tranche.Senior)
-            ? await call.Get<FundedLoans>().SumsAsync(call.Tenant, account)
+            ? (await call.Get<FundedLoans>().RiskAsync(call.Tenant, account)).Impaired()
             : null;
 
     /// <summary>An entry as it is now; lists show it, and its intent knows of it.</summary>

@@ -14,9 +14,9 @@ internal sealed record GetFundedLoanSums(ProjectKey ProjectKey, string? Organiza
         if (OrganizationDid is not null)
             return await call.Get<IHoldingsElsewhere>().LoanSumsAsync(call.User, OrganizationDid, ProjectKey);
         return await new ListFundedLoans(ProjectKey).LenderAsync(call) is { } lender
-            && await ProjectCapital.OfAsync(call.Node, lender, ProjectKey) is { Currency: { } currency } capital
-            && capital.PrincipalIn(currency) is var (all, late)
-                ? FundedLoanSums.Of(all, late)
+            && await call.Node.Funding.Find(lender, ProjectKey) is { } account
+            && await call.Get<FundedLoans>().RiskAsync(lender, account) is { HasLoans: true } risk
+                ? risk.Sums()
                 : null;
     }
 }
@@ -27,6 +27,12 @@ internal sealed record GetFundedLoanSums(ProjectKey ProjectKey, string? Organiza
 /// <param name="LatePercent">That share in whole percent, rounded up.</param>
 public sealed record FundedLoanSums(Money OutstandingPrincipal, Money Late, int LatePercent)
 {
+    /// <summary>As in `PortfolioRisk`. A lender on another node states it; null if it does not.</summary>
+    public int? AtRiskPercent { get; init; }
+
+    /// <summary>What the lender sets aside for losses of these loans; null if it does not state it.</summary>
+    public Money? Provision { get; init; }
+
     internal static FundedLoanSums Of(Money all, Money late) =>
         new(all, late, all.IsPositive ? (int)Math.Ceiling(100m * late.MinorUnits / all.MinorUnits) : 0);
 

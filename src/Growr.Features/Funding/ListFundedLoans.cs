@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Growr.Actors.Funding;
 using Growr.Actors.Investing;
 using Growr.Actors.Tenancy;
@@ -15,12 +14,16 @@ internal sealed record ListFundedLoans(ProjectKey ProjectKey) : ListQuery<Page<F
         if (lender is { } tenant)
         {
             var capital = await ProjectCapital.OfAsync(call.Node, tenant, ProjectKey);
-            var book = call.Node.BooksOf(tenant).Read("loans");
+            var (book, today) = (call.Node.BooksOf(tenant).Read("loans"), await call.Node.TodayAsync(tenant));
             // Another member's copy of the book may still lack the newest loans.
             for (var after = this.KeyAfter("ref/");
                 loans.Count <= this.Size() && capital.After(after, this.Size() + 1).ToList() is [.., var last] some;
                 after = last.Ref)
-                loans.AddRange(some.Select(loan => book.Row(loan.Id)).OfType<JsonObject>().Select(FundedLoan.Of));
+                loans.AddRange(
+                    from loan in some
+                    let row = book.Row(loan.Id)
+                    where row is not null
+                    select FundedLoan.Of(row).With(loan.RiskOn(today)));
         }
         return this.PageOf(loans, "ref/", loan => loan.LoanRef);
     }

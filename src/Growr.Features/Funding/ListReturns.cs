@@ -39,6 +39,9 @@ internal sealed record ListReturns(bool Network = false) : ListQuery<Page<Projec
         var later = RepaymentPlan.Of(account, RepaymentPlan.LastDay(account, ahead)).Lines
             .ToDictionary(line => (line.SourceId, line.IntentId), line => line.Yield);
         var owed = Own(line => line.Expected);
+        var risk = await call.Get<FundedLoans>().RiskAsync(tenant, account);
+        var worth = Money.Min(owed,
+            Total(risk.ImpairedPlan(account).Lines.Select(line => OwnOf(line.SourceId, line.IntentId, line.Expected))));
         return new ProjectReturn
         {
             ProjectKey = first.ProjectKey,
@@ -49,6 +52,7 @@ internal sealed record ListReturns(bool Network = false) : ListQuery<Page<Projec
             Received = Sum(flows.Where(flow => flow.Amount.IsPositive)),
             Owed = owed,
             Lost = Own(line => line.Lost),
+            Impairment = owed - worth,
             ExpectedOn = ahead,
             OwedThen = owed + Own(line =>
                 account.IsClosed || line.Lost.IsPositive ? none : later[(line.SourceId, line.IntentId)] - line.Yield),
@@ -60,7 +64,7 @@ internal sealed record ListReturns(bool Network = false) : ListQuery<Page<Projec
                    select new PaymentToOthers(refund.Row.ValueDate, amount, refund.Reason),
             ],
             YearlyReturn = isKnown
-                ? YearlyReturn([.. flows.Select(flow => (flow.On, flow.Amount)), (today, owed)])
+                ? YearlyReturn([.. flows.Select(flow => (flow.On, flow.Amount)), (today, worth)])
                 : null,
             IsSandbox = lender.IsSandbox,
         };
@@ -156,6 +160,12 @@ internal sealed record ProjectReturn
     /// <summary>Capital and promised yield that you will not get, because of losses that have happened.</summary>
     public required Money Lost { get; init; }
 
+    /// <summary>
+    /// The part of `owed` that you lose if the loans at risk lose what the lender has set aside for them. Null if a
+    /// lender on another node does not state it.
+    /// </summary>
+    public Money? Impairment { get; init; }
+
     /// <summary>Money that was due to you and that the organization paid to others first, oldest first.</summary>
     public required ImmutableArray<PaymentToOthers> PaidToOthers { get; init; }
 
@@ -166,8 +176,8 @@ internal sealed record ProjectReturn
     public required Money OwedThen { get; init; }
 
     /// <summary>
-    /// The yearly rate (XIRR) of what you paid and received, as if `owed` were paid today. It counts the losses that
-    /// have happened, and none to come. Null in the first 30 days, and once money of your source was paid back without
+    /// The yearly rate (XIRR) of what you paid and received, as if `owed` were paid today, less its
+    /// `impairment`. Null in the first 30 days, and once money of your source was paid back without
     /// naming an intent.
     /// </summary>
     public RateE4? YearlyReturn { get; init; }

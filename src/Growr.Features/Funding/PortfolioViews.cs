@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Funding;
@@ -47,6 +48,15 @@ internal sealed record Position(TenantId OrganizationId, string Organization, Pr
 /// <param name="Bucket">Days past due: CURRENT, 1-30, 31-60, 61-90, 91-180, 181-365 or &gt;365.</param>
 internal sealed record FundedLoan(string LoanRef, string Status, Money ContractAmount, int Duration, string? PaidOutIn, Money Repaid, Money OutstandingPrincipal, string Bucket)
 {
+    /// <summary>Whether it counts in the share at risk; null for a loan on another node.</summary>
+    public bool? IsAtRisk { get; init; }
+
+    public FundedLoan With(PortfolioRisk own) => this with
+    {
+        OutstandingPrincipal = own.Principal.IsPositive ? own.Principal : OutstandingPrincipal,
+        IsAtRisk = own.AtRisk.IsPositive,
+    };
+
     public static FundedLoan Of(JsonObject row)
     {
         var currency = Currency.Parse(Text(row, "currency"));

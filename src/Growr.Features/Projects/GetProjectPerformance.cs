@@ -1,4 +1,5 @@
 using Growr.Actors.Books;
+using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 using Growr.Features.Loans;
 
@@ -18,9 +19,12 @@ internal sealed record GetProjectPerformance(ProjectKey Key) : Query<ProjectPerf
             return Published(call.Node);
         var loans = (await (await call.Node.ListsAsync(call.Tenant)).AgedAsync()).Standings(Key);
         var capital = await call.Node.Funding.Find(call.Tenant, Key);
-        return ProjectPerformance.Of(
-            Key, await call.TodayAsync(), project.Offer.Amount.Currency, loans,
-            capital is null ? null : capital.SeniorInPlace + capital.JuniorInPlace);
+        var (today, currency) = (await call.TodayAsync(), project.Offer.Amount.Currency);
+        var exposures = (await ProjectCapital.OfAsync(call.Node, call.Tenant, Key)).Exposures;
+        return ProjectPerformance.Of(Key, today, currency, loans, capital?.SeniorInPlace + capital?.JuniorInPlace) with
+        {
+            Risk = PortfolioRisk.Of(currency, exposures, today),
+        };
     }
 
     /// <summary>As the public book has it, which says nothing about small groups of people.</summary>

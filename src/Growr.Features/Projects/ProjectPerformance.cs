@@ -34,6 +34,12 @@ internal sealed record ProjectPerformance(ProjectKey ProjectKey, bool IsPublishe
     /// </summary>
     public Band? Par30Band { get; init; }
 
+    /// <summary>What is at risk today; null for published figures.</summary>
+    public PortfolioRisk? Risk { get; init; }
+
+    /// <summary>The published share at risk, as exactly as it is published; null if it is not.</summary>
+    public Band? AtRiskBand { get; init; }
+
     /// <param name="key">The project.</param>
     /// <param name="today">The organization's day.</param>
     /// <param name="currency">Of the project.</param>
@@ -65,6 +71,7 @@ internal sealed record ProjectPerformance(ProjectKey ProjectKey, bool IsPublishe
             row["onTimePercent"]?.GetValue<int>(), null)
         {
             Par30Band = (int?)row[Percent(30)] is { } exact ? new(exact, exact) : Band.Of(row["par30Band"]),
+            AtRiskBand = PublishedMonth.Of(row, currency).AtRisk(),
         };
 
         Money? Amount(string name) => row[name] is { } text ? Money.Parse(text.GetValue<string>(), currency) : null;

@@ -24,7 +24,7 @@ internal sealed record GetLendingFigures(
         return
         [
             .. portfolio.ByCurrency(free?.Select(some => some.Key) ?? []).Select(some =>
-                LendingFigures.Of(portfolio, some.Loans, some.Currency, dueUntil, collectedOn, isAdmin) with
+                LendingFigures.Of(portfolio, some.Loans, some.Currency, dueUntil, collectedOn, today, isAdmin) with
                 {
                     FreeToLend = free?[some.Currency].Aggregate(Money.Zero(some.Currency), (sum, one) => sum + one),
                 }),

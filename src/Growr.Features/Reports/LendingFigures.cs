@@ -17,6 +17,9 @@ internal sealed record LendingFigures
     /// <summary>Principal that is still owed on them.</summary>
     public required Money OutstandingPrincipal { get; init; }
 
+    /// <summary>What is at risk, as investors and the public book count it.</summary>
+    public required PortfolioRisk Risk { get; init; }
+
     /// <summary>Principal of loans that are more than 30 days late, or rescheduled and not yet cured.</summary>
     public required PrincipalAtRisk AtRisk30 { get; init; }
 
@@ -56,7 +59,7 @@ internal sealed record LendingFigures
 
     public static LendingFigures Of(
         ReportedLoans portfolio, IReadOnlyList<LoanSum> loans, Currency currency, DateOnly dueUntil,
-        DateOnly collectedOn, bool seesProposals)
+        DateOnly collectedOn, DateOnly today, bool seesProposals)
     {
         var quality = new PortfolioQuality(currency, loans.Select(some => some.AsOne));
         var payments = portfolio.Payments(new() { Status = PaymentStatus.Pending, NeedsChecker = true })
@@ -66,6 +69,7 @@ internal sealed record LendingFigures
             Currency = currency,
             RunningLoans = Count(some => some.Status is LoanStatus.Disbursed or LoanStatus.Defaulted),
             OutstandingPrincipal = quality.GrossLoanPortfolio,
+            Risk = portfolio.RiskOn(today, currency),
             AtRisk30 = AtRisk(30),
             AtRisk90 = AtRisk(90),
             Due = Sum(SumKind.Unpaid, null, dueUntil),

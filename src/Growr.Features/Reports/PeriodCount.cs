@@ -32,6 +32,6 @@ internal sealed record PeriodCount(
         }
 
         PortfolioTally TallyOf(Currency currency) =>
-            tallies.GetValueOrDefault(currency) ?? (tallies[currency] = new(currency, until, table));
+            tallies.GetValueOrDefault(currency) ?? (tallies[currency] = new(currency, until, calendar));
     }
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Growr.Actors.Accounting;
+using Growr.Actors.Lending;
 using Growr.Features.Accounting;
 using Growr.Features.Projects;
 
@@ -29,7 +30,11 @@ internal sealed record PeriodReport(
 internal sealed record PeriodFigures(
     Currency Currency, ImmutableArray<AccountBalance> Accounts, ImmutableArray<ClassedLoans> Classes,
     PrincipalAtRisk AtRisk30, PrincipalAtRisk AtRisk90, ImmutableArray<Vintage> Vintages,
-    ImmutableArray<MonthlyCollection> Collections);
+    ImmutableArray<MonthlyCollection> Collections)
+{
+    /// <summary>As in `lendingFigures`; null for a month that release 1.2.0 has closed.</summary>
+    public PortfolioRisk? Risk { get; init; }
+}
 
 /// <summary>The running loans of one class.</summary>
 /// <param name="Class">The class.</param>

@@ -6,7 +6,7 @@ using Growr.Features.Projects;
 namespace Growr.Features.Reports;
 
 /// <summary>Adds up the loans of one currency on a past day, into the sums that the lists keep for today.</summary>
-internal sealed class PortfolioTally(Currency currency, DateOnly on, ProvisionTable table)
+internal sealed class PortfolioTally(Currency currency, DateOnly on, BookingCalendar calendar)
 {
     private readonly Dictionary<SumKey, RowSum> _sums = [];
     private readonly Dictionary<LoanClass, ClassedLoans> _classes = [];
@@ -17,11 +17,11 @@ internal sealed class PortfolioTally(Currency currency, DateOnly on, ProvisionTa
     {
         var entry = LoanEntry.Of(loan.State, on)!;
         foreach (var share in entry.Shares())
-            if (share.Key.Kind is SumKind.All or SumKind.DueInMonth or SumKind.PaidInMonth)
+            if (share.Key.Kind is SumKind.All or SumKind.DueInMonth or SumKind.PaidInMonth or SumKind.Exposure)
                 Add(RowSum.Of(share with { Key = share.Key with { Part = "" } }));
-        if (Valuation.Of(loan, table) is not { } value)
+        if (Valuation.Of(loan, calendar) is not { } value)
             return;
-        var sum = Of(table.ClassOf(loan.DaysLate));
+        var sum = Of(calendar.TableOn(on).ClassOf(loan.DaysLateIn(calendar)));
         _classes[sum.Class] = new(sum.Class, sum.Loans + 1, sum.Principal + entry.PrincipalOwed(),
             sum.Interest + value.Accrued, sum.Provision + value.Provision);
     }
@@ -30,8 +30,9 @@ internal sealed class PortfolioTally(Currency currency, DateOnly on, ProvisionTa
     {
         var loans = _sums.Values.Where(sum => sum.Key.Kind == SumKind.All).Select(sum => new LoanSum(sum)).ToList();
         var quality = new PortfolioQuality(currency, loans.Select(some => some.AsOne));
+        var exposures = _sums.Values.Where(sum => sum.Key.Kind == SumKind.Exposure).Select(ExposureSums.Read);
         return new(
-            currency, [.. accounts], [.. table.Classes.Select(Of)], AtRisk(30), AtRisk(90),
+            currency, [.. accounts], [.. calendar.TableOn(on).Classes.Select(Of)], AtRisk(30), AtRisk(90),
             [
                 .. loans.GroupBy(some => some.Month).OrderByDescending(month => month.Key)
                     .Select(month => Vintage.Of(month.Key, [.. month])),
@@ -39,7 +40,10 @@ internal sealed class PortfolioTally(Currency currency, DateOnly on, ProvisionTa
             [
                 .. Enumerable.Range(-11, 12).Select(on.AddDays(1 - on.Day).AddMonths).Select(month =>
                     new MonthlyCollection(month, Of(SumKind.DueInMonth, month), Of(SumKind.PaidInMonth, month))),
-            ]);
+            ])
+        {
+            Risk = PortfolioRisk.Of(currency, exposures, on),
+        };
 
         PrincipalAtRisk AtRisk(int days)
         {

@@ -1,3 +1,4 @@
+using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 using Growr.Features.Loans;
 using Growr.Features.Registers;
@@ -41,6 +42,9 @@ internal sealed class ReportedLoans(Currency own, ListReader lists, LoanFilter f
         {
             IsBySlot = isBySlot,
         });
+
+    public PortfolioRisk RiskOn(DateOnly today, Currency currency) => PortfolioRisk.Of(currency,
+        Sums(SumKind.Exposure, null, today).Where(sum => sum.Currency == currency).Select(ExposureSums.Read), today);
 
     public IEnumerable<PaymentSum> Payments(PaymentFilter which) =>
         (which with { Project = filter.Project, Agent = filter.Agent }).SumsIn(lists);

@@ -14,6 +14,6 @@ public static class CapitalCheck
     /// <param name="sums">Of one project: <see cref="SumKind.Capital"/>, then <see cref="SumKind.Check"/>.</param>
     public static bool Holds(List<RowSum> sums) => sums is [_, var check] && check.Amounts[2] % Prime == Of(sums);
 
-    private static long Of(List<RowSum> sums) => (long)sums[0].Amounts.Concat(sums[1].Amounts[..2])
+    private static long Of(List<RowSum> sums) => (long)sums[0].Amounts[..4].Concat(sums[1].Amounts[..2])
         .Aggregate(Int128.Zero, (number, amount) => (number * Weight + amount % Prime + Prime) % Prime);
 }

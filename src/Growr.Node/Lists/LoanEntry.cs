@@ -70,9 +70,13 @@ public sealed record LoanEntry(
             Version = loan.Version,
             AgesOn = state.Account?.NextCapitalisedOn(on) is { } grows && grows < lateOn ? grows : lateOn,
             WakesOn = LoanDays.NextChangeOn(state),
-            Flows = LoanFlows.Of(loan, state.Account?.UnearnedPrincipal(on) ?? default),
         };
-        return entry with { Check = CapitalCheck.Of(entry) };
+        return entry with
+        {
+            Check = CapitalCheck.Of(entry),
+            Flows = LoanFlows.Of(
+                loan, state.Account?.UnearnedPrincipal(on) ?? default, Exposure.Of(state.Account), entry.IsMarkedLate),
+        };
     }
 
     /// <summary>Without interest of days to come, which the plan already lists as principal.</summary>
@@ -82,7 +86,7 @@ public sealed record LoanEntry(
     public override IEnumerable<Share> Shares()
     {
         var all = LoanSum.ShareOf(this);
-        List<Share> shares = [all, .. LoanFlows.SharesOf(Flows, all.Key with { Traits = 0 })];
+        List<Share> shares = [all, .. LoanFlows.SharesOf(Flows, all.Key)];
         if (NextDueOn is { } due)
             shares.Add(By(SumKind.ByDay, due.DayNumber));
         if (DaysPastDue > 0)
@@ -94,13 +98,18 @@ public sealed record LoanEntry(
         Share By(SumKind kind, int slot) => all with { Key = all.Key with { Kind = kind, Slot = slot } };
     }
 
+    public PortfolioRisk RiskOn(DateOnly on) =>
+        PortfolioRisk.Of(ContractAmount.Currency, Exposures().Select(ExposureSums.Read), on);
+
+    internal IEnumerable<RowSum> Exposures() => LoanFlows.SharesOf(Flows, LoanSum.ShareOf(this).Key)
+        .Where(share => share.Key.Kind == SumKind.Exposure).Select(RowSum.Of);
+
     internal IEnumerable<Share> CapitalShares()
     {
-        var running = Status is LoanStatus.Disbursed or LoanStatus.Defaulted ? OutstandingPrincipal.MinorUnits : 0;
         var key = new SumKey(SumKind.Capital, 0, ProjectKey.Value, ContractAmount.Currency.Code, 0);
         yield return new(
             key, Position.Lent.MinorUnits, Position.Lost.MinorUnits, Position.CashBack.MinorUnits,
-            Position.SharesDeposit ? Position.Deposit.MinorUnits : 0, running, IsMarkedLate ? running : 0);
+            Position.SharesDeposit ? Position.Deposit.MinorUnits : 0);
         yield return new(
             key with { Kind = SumKind.Check }, Position.Deposit.MinorUnits, Position.DepositReturned.MinorUnits, Check);
     }

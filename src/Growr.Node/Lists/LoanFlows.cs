@@ -9,27 +9,38 @@ namespace Growr.Node.Lists;
 /// </summary>
 internal static class LoanFlows
 {
-    public static string Of(LoanView loan, Money unearned)
+    public static string Of(LoanView loan, Money unearned, IEnumerable<Exposure> exposures, bool isMarkedLate)
     {
         using var bytes = new MemoryStream();
         using var writer = new BinaryWriter(bytes);
         var flows = All(loan).Prepend((Kind: SumKind.Unearned, Slot: 0, Amount: unearned));
         foreach (var (kind, slot, amount) in flows.Where(flow => !flow.Amount.IsZero))
+            Write(kind, slot, amount);
+        foreach (var one in exposures)
+        {
+            Write(SumKind.Exposure, one.From.DayNumber, one.Amount);
+            writer.Write7BitEncodedInt64(ExposureSums.TraitsOf(one, isMarkedLate));
+        }
+        return Convert.ToBase64String(bytes.ToArray());
+
+        void Write(SumKind kind, int slot, Money amount)
         {
             writer.Write((byte)kind);
             writer.Write7BitEncodedInt(slot);
             writer.Write7BitEncodedInt64(amount.MinorUnits);
         }
-        return Convert.ToBase64String(bytes.ToArray());
     }
 
     public static IEnumerable<Share> SharesOf(string flows, SumKey key)
     {
         using var reader = new BinaryReader(new MemoryStream(Convert.FromBase64String(flows)));
         while (reader.BaseStream.Position < reader.BaseStream.Length)
-            yield return new(
-                key with { Kind = (SumKind)reader.ReadByte(), Slot = reader.Read7BitEncodedInt() },
-                reader.Read7BitEncodedInt64());
+        {
+            var (kind, slot, amount) =
+                ((SumKind)reader.ReadByte(), reader.Read7BitEncodedInt(), reader.Read7BitEncodedInt64());
+            var traits = kind == SumKind.Exposure ? reader.Read7BitEncodedInt64() : 0;
+            yield return new(key with { Kind = kind, Slot = slot, Traits = traits }, amount);
+        }
     }
 
     public static long UnearnedIn(string flows) =>

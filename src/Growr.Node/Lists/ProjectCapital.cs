@@ -1,5 +1,6 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
+using Growr.Actors.Lending;
 using Growr.Node.Running;
 
 namespace Growr.Node.Lists;
@@ -13,7 +14,8 @@ public sealed class ProjectCapital
     private readonly ListReader _lists;
     private readonly ProjectKey _project;
     private readonly Dictionary<LoanKey, LoanEntry> _newer = [];
-    private readonly Int128[] _sums = new Int128[6];
+    private readonly Int128[] _sums = new Int128[4];
+    private readonly List<RowSum> _exposures = [];
     private bool _hasRows;
 
     private ProjectCapital(ListReader lists, ProjectKey project) => (_lists, _project) = (lists, project);
@@ -40,11 +42,21 @@ public sealed class ProjectCapital
         return capital;
     }
 
-    public LoanSums SumsIn(Currency currency, DateOnly on) =>
-        new(on, Sum(0, currency), Sum(1, currency), Sum(2, currency), Money.Min(Sum(1, currency), Sum(3, currency)));
+    /// <param name="currency">The project's.</param>
+    /// <param name="on">The business date.</param>
+    /// <param name="impaired">Running principal that is to count as lost.</param>
+    public LoanSums SumsIn(Currency currency, DateOnly on, Money? impaired = null)
+    {
+        var moved = Money.Min(impaired ?? Money.Zero(currency), Sum(0, currency));
+        var lost = Sum(1, currency) + moved;
+        return new(on, Sum(0, currency) - moved, lost, Sum(2, currency), Money.Min(lost, Sum(3, currency)));
+    }
 
-    /// <summary>What running loans owe, and those of them that are more than 30 days late.</summary>
-    public (Money All, Money Late) PrincipalIn(Currency currency) => (Sum(4, currency), Sum(5, currency));
+    /// <summary>The exposures of all loans.</summary>
+    public IEnumerable<Exposure> Exposures => _exposures.Select(ExposureSums.Read);
+
+    /// <summary>The exposures of loans that the book shows as more than 30 days late.</summary>
+    public IEnumerable<Exposure> MarkedLate => _exposures.Where(ExposureSums.IsMarkedLate).Select(ExposureSums.Read);
 
     public LoanPosition? PositionOf(LoanKey key) =>
         (_newer.GetValueOrDefault(key) ?? _lists.LoansOf([key]).Values.Select(Sound).SingleOrDefault())?.Position;
@@ -73,14 +85,16 @@ public sealed class ProjectCapital
     private long ReadSums()
     {
         var first = new LoanFilter { Project = _project }.Query(LoanOrder.AppliedOn) with { Limit = 1 };
-        var (mark, sums, some) = _lists.Read(sql => sql.AtOneMoment(() => (
+        var (mark, sums, exposures, some) = _lists.Read(sql => sql.AtOneMoment(() => (
             ListTables.MarkIn(sql).Mark,
             SumsOf(sql, SumKind.Capital).Concat(SumsOf(sql, SumKind.Check)).ToList(),
+            Tables.Loans.Sums.Read(sql, new(SumKind.Exposure, Part: _project.Value) { IsBySlot = true }),
             Tables.Loans.Rows(sql, first))));
         if (mark is not { Offset: > 0 })
             return 0;
         if (sums is not [] || some is not [])
             Add(CapitalCheck.Holds(sums) ? sums[0] : throw _lists.Discard(), 1);
+        _exposures.AddRange(exposures);
         _hasRows = true;
         return mark.Offset;
     }
@@ -101,8 +115,11 @@ public sealed class ProjectCapital
             .Select(loan => LoanEntry.Of(loan, today: null)).OfType<LoanEntry>();
     }
 
-    private void Add(LoanEntry loan, int sign) =>
+    private void Add(LoanEntry loan, int sign)
+    {
         Add(RowSum.Of(loan.CapitalShares().First(share => share.Key.Kind == SumKind.Capital)), sign);
+        _exposures.AddRange(loan.Exposures().Select(one => one with { Amounts = [sign * one.Amounts[0]] }));
+    }
 
     private void Add(RowSum sum, int sign)
     {

@@ -29,7 +29,7 @@ public enum SumKind
     /// <summary>Cash that was taken and given back. The part is the person.</summary>
     Cash,
 
-    /// <summary>Lent, lost, cash-back, shared deposits, running principal, and its part marked as late.</summary>
+    /// <summary>Lent, lost, cash-back and shared deposits.</summary>
     Capital,
 
     /// <summary>Deposits, what went back of them, and the numbers of <see cref="CapitalCheck"/>.</summary>
@@ -37,6 +37,9 @@ public enum SumKind
 
     /// <summary>Interest of days to come that plans list as principal.</summary>
     Unearned,
+
+    /// <summary>What <see cref="ExposureSums"/> keeps, by the day from which it counts.</summary>
+    Exposure,
 }
 
 /// <summary>Names one sum.</summary>

@@ -52,6 +52,20 @@ public sealed class InvestorsBookTests
             System.Text.Encoding.UTF8.GetString(CanonicalJson.Bytes(Assert.Single(RowsOf(coop)[1..]).Value!)));
     }
 
+    [Theory]
+    [InlineData(true, "10000.00 10200.00")]
+    [InlineData(false, "10000.00 11261.62")]
+    public void Interest_is_principal_only_once_it_is_capitalised_but_earlier_rows_stay(bool withRisk, string rows)
+    {
+        var coop = new Coop { Ledger = { WithRisk = withRisk } };
+        var loan = coop.Lend(1, Shillings(10_000_00));
+        Invest(coop, GuestId.Of("one"), Public);
+        coop.Ledger.EndDay();
+        PublicRiskTests.Reschedule(coop, loan);
+        coop.Ledger.GoTo(2026, 2, 6);
+        Assert.Equal(rows.Split(' '), RowsOf(coop).Select(row => $"{row.Value!["outstandingPrincipal"]}").Distinct());
+    }
+
     [Fact]
     public void It_has_the_same_bytes_however_late_it_is_written_and_wherever_its_writer_crashed()
     {

@@ -49,6 +49,8 @@ internal sealed class Ledger
     /// <summary>False closes days as the releases before 1.2.0 did.</summary>
     public bool WithBands { get; set; }
 
+    public bool WithRisk { get; set; }
+
     /// <summary>Ages every loan, closes the day and goes on in the next morning.</summary>
     public void EndDay()
     {
@@ -56,6 +58,7 @@ internal sealed class Ledger
         Do(new BusinessDayCommands.CloseDay(BusinessDay.IdOf(Tenant), Next(), ActorId.System, Today)
         {
             WithBands = WithBands,
+            WithRisk = WithRisk,
         });
         Now = Now.AddDays(1);
     }

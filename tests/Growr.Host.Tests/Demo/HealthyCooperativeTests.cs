@@ -79,7 +79,7 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
     public async Task A_card_has_yield_cover_lateness_losses_and_record(string? name, string place)
     {
         await AsAsync("Juma");
-        Assert.All(["Yield 9 % a year", "required 25 %", "(PAR 30) 0 %", "Written off 0 %", "record 14 months"],
+        Assert.All(["Yield 9 % a year", "required 25 %", "at risk 0 %", "Written off 0 %", "record 14 months"],
             (await (await AsAsync(name)).GetAsync(place)).Says);
     }
 

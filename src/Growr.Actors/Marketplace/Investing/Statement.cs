@@ -32,6 +32,10 @@ public sealed record Statement
     /// <summary>Null until money has arrived, and from programs that do not state it.</summary>
     public StatedReturns? Returns { get; init; }
 
+    /// <summary>Null unless the investor's capital is in the project, and from programs that do not state it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public StatedRisk? Risk { get; init; }
+
     /// <summary>How the lender approves its decisions; null for BASIC with nothing to report.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public LenderApprovals? Approvals { get; init; }
@@ -65,7 +69,10 @@ public sealed record Statement
     public override string ToString() => $"statement {Version}";
 
     private JsonElement Timeless() => JsonSerializer.SerializeToElement<object?[]>(
-        [this with { IssuedAtSeconds = 0, Returns = null }, Returns?.PaidToOthers, Returns?.Lost.IsPositive],
+        [
+            this with { IssuedAtSeconds = 0, Returns = null, Risk = null }, Returns?.PaidToOthers,
+            Returns?.Lost.IsPositive, Risk?.AtRiskPercent,
+        ],
         PeerJson.Options);
 
     private bool IsWellFormed() =>
@@ -75,7 +82,7 @@ public sealed record Statement
         && Intents.Count > 0 && Intents.DistinctBy(intent => intent.Id).Count() == Intents.Count
         && Entries.DistinctBy(entry => entry.Key).Count() == Entries.Count
         && Intents.All(IsWellFormed) && Entries.All(IsWellFormed) && (Returns is null || IsWellFormed(Returns))
-        && (Approvals is null || IsWellFormed(Approvals))
+        && (Approvals is null || IsWellFormed(Approvals)) && Risk?.AtRiskPercent is not (< 0 or > 100)
         && Amounts().All(amount => amount.Currency == currency && !amount.IsNegative)
         && Amounts().Sum(amount => (decimal)amount.MinorUnits) <= MinorUnitsMax;
 
@@ -102,12 +109,14 @@ public sealed record Statement
 
     private static bool IsWellFormed(StatedReturns returns) =>
         IsYear(returns.On.Year) && IsYear(returns.ExpectedOn.Year)
+        && !(returns.Impairment?.MinorUnits > returns.Owed.MinorUnits)
         && returns.PaidToOthers.All(payment => AreShort(payment.Reason));
 
     private IEnumerable<Money> Amounts() => Intents
         .SelectMany(intent => (Money?[])[intent.Amount, intent.Funded, intent.RepaidPrincipal, intent.RepaidYield])
         .Concat(Intents.Select(intent => intent.Quote?.Amount))
-        .Concat([Returns?.Owed, Returns?.Lost, Returns?.OwedThen]).OfType<Money>()
+        .Concat([Returns?.Owed, Returns?.Lost, Returns?.OwedThen, Returns?.Impairment, Risk?.Provision, Risk?.Cash])
+        .OfType<Money>()
         .Concat(Entries.Select(entry => entry.Amount))
         .Concat(Returns?.PaidToOthers.Select(payment => payment.Amount) ?? []);
 

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Investing;
@@ -80,7 +81,17 @@ public sealed record StatedReturns(DateOnly On, Money Owed, Money Lost, DateOnly
 
     /// <summary>False in the first 30 days, and once money was paid back that is in nobody's entries.</summary>
     public bool HasYearlyReturn { get; init; }
+
+    /// <summary>The part of what is owed that the provisions of loans at risk would take.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Money? Impairment { get; init; }
 }
+
+/// <summary>How the whole project stands, in the lender's word.</summary>
+/// <param name="AtRiskPercent">The share at risk.</param>
+/// <param name="Provision">What is set aside for losses.</param>
+/// <param name="Cash">What could be paid to its capital today.</param>
+public sealed record StatedRisk(int AtRiskPercent, Money Provision, Money Cash);
 
 /// <summary>Money that was due to the investor, and was paid to others first.</summary>
 public sealed record StatedPaymentToOthers(DateOnly On, Money Amount, string Reason);

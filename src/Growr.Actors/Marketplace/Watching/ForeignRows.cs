@@ -107,9 +107,10 @@ public static class ForeignRows
         month is { Month.Year: >= 2000, Loans: >= 0, Borrowers: >= 0 } && month.Month <= latest
         && Amounts(month).Min() >= 0
         && Array.TrueForAll(
-            [month.RepaymentRatePercent, month.OnTimePercent, month.Par30Percent], share => share is not (< 0 or > 100))
+            [month.RepaymentRatePercent, month.OnTimePercent, month.Par30Percent, month.AtRiskPercent],
+            share => share is not (< 0 or > 100))
         && Array.TrueForAll(
-            [month.Par30Band, month.OutstandingBand, month.WrittenOffBand],
+            [month.Par30Band, month.OutstandingBand, month.WrittenOffBand, month.AtRiskBand],
             band => band is null || (band.From >= 0 && band.From <= band.To && band.To <= 100));
 
     private static long[] Amounts(PublishedMonth month) => Array.ConvertAll(

@@ -12,7 +12,8 @@ namespace Growr.Actors.Marketplace.Watching;
 /// <param name="Score">Quality times m / (m + 12) for m witnessed months, rounded down. It is 0 after a conflict, and
 /// otherwise null without a quality.</param>
 /// <param name="Quality">The mean of `repaymentRatePercent` and `onTimePercent` in each project's newest month that has
-/// both, weighted by loans; null without such a month. It is rounded down here, but not for the score.</param>
+/// both, weighted by the last published amount lent; null without such a month. Of several currencies the worst counts,
+/// and projects without an amount count like another one. It is rounded down here, but not for the score.</param>
 /// <param name="WitnessedMonths">Calendar months in which a trusted witness signed a longer or new loan book.</param>
 /// <param name="Warnings">What the score does not show.</param>
 /// <param name="Book">Key of the loan book that the figures are from; null before it was read.</param>
@@ -26,6 +27,9 @@ public sealed record Reputation(
     int? Score, int? Quality, int WitnessedMonths, ImmutableArray<LenderWarning> Warnings, string? Book, long Length,
     ImmutableArray<string> Cosignatures, DateOnly? OutdatedSince, Band? HighestLate)
 {
+    /// <summary>The highest share at risk in a project's newest month; null if none is published.</summary>
+    public Band? HighestAtRisk { get; init; }
+
     /// <param name="lender">Whose.</param>
     /// <param name="trusted">Cosignatures of the witnesses that the reader trusts, in any order.</param>
     /// <param name="now">Only warnings depend on it.</param>
@@ -35,9 +39,12 @@ public sealed record Reputation(
             from project in lender.Record.Figures
             let month = project.Months.LastOrDefault(one => one.RepaymentRatePercent + one.OnTimePercent is not null)
             where month is not null
-            select (Row: month, IsNewest: month == project.Months[^1])).ToList();
-        var points = rated.Sum(one => (long)one.Row.Loans * (one.Row.RepaymentRatePercent + one.Row.OnTimePercent));
-        var (sum, weight) = ((Int128)points.GetValueOrDefault(), 2 * rated.Sum(one => (long)one.Row.Loans));
+            let lent = project.Months.LastOrDefault(one => one.Disbursed is { IsPositive: true })?.Disbursed
+            select (Row: month, Lent: lent, IsNewest: month == project.Months[^1])).ToList();
+        var (sum, weight) = rated
+            .GroupBy(one => one.Lent?.Currency, one => (one.Row, one.Lent?.MinorUnits ?? one.Row.Loans))
+            .Select(PointsOf).Where(points => points.Weight > 0)
+            .OrderBy(points => (decimal)points.Sum / (decimal)points.Weight).FirstOrDefault();
         var kept = Kept(lender.Manifest, trusted);
         var months = MonthsOf(lender.Manifest, kept);
         return new(
@@ -45,8 +52,16 @@ public sealed record Reputation(
             weight == 0 ? null : (int)(sum / weight), months, lender.Warnings(now), lender.Book, lender.LengthBlocks,
             [.. kept.Select(one => one.Text)],
             rated.Where(one => !one.IsNewest).Min(one => (DateOnly?)one.Row.Month),
-            Band.Highest(lender.Record.Figures.Select(project => project.Months[^1].Late())));
+            Band.Highest(lender.Record.Figures.Select(project => project.Months[^1].Late())))
+        {
+            HighestAtRisk = Band.Highest(lender.Record.Figures.Select(project => project.Months[^1].AtRisk())),
+        };
     }
+
+    private static (Int128 Sum, Int128 Weight) PointsOf(IEnumerable<(PublishedMonth Row, long Weight)> projects) =>
+        projects.Aggregate((Sum: Int128.Zero, Weight: Int128.Zero), (all, one) => (
+            all.Sum + (Int128)one.Weight * (one.Row.RepaymentRatePercent + one.Row.OnTimePercent)!.Value,
+            all.Weight + 2 * (Int128)one.Weight));
 
     /// <summary>
     /// What a witness keeps: its first of each month, and its newest. A reader who has seen others must not count

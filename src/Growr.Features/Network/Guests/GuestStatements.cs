@@ -2,6 +2,7 @@ using System.Text.Json;
 using Growr.Actors.Books;
 using Growr.Actors.Funding;
 using Growr.Actors.Identity.Jose;
+using Growr.Actors.Investing;
 using Growr.Actors.Marketplace.Investing;
 using Growr.Actors.Tenancy;
 using Growr.Features.Funding;
@@ -11,7 +12,7 @@ using Growr.Features.Rails.Paying;
 namespace Growr.Features.Network.Guests;
 
 /// <summary>States what an investor of this node would read in intents, funding entries and returns.</summary>
-internal sealed class GuestStatements(GrowrNode node, IntentDesk desk, FundingProgresses progresses)
+internal sealed class GuestStatements(GrowrNode node, IntentDesk desk, FundingProgresses progresses, FundedLoans loans)
 {
     /// <summary>One statement for each project in which the guest has an intent.</summary>
     public async Task<List<string>> SignAsync(Call call, string investorDid)
@@ -23,9 +24,8 @@ internal sealed class GuestStatements(GrowrNode node, IntentDesk desk, FundingPr
         {
             // An intent hears of money after the account, so in this order the entries cover what it counts.
             var view = (await node.Intents.Find(desk.Between(call.User, call.Tenant, project)))!;
-            var entries = await node.Funding.Find(call.Tenant, project) is { } account
-                ? EntriesOf(account, call.User)
-                : [];
+            var account = await node.Funding.Find(call.Tenant, project);
+            var entries = account is null ? [] : EntriesOf(account, call.User);
             if (entries.Count > 0) returns ??= await ReturnsAsync(call);
             var shown = await Task.WhenAll(view.Intents.Select(async one =>
                 Stated(await desk.ShownAsync(call, call.Tenant, one), await progresses.OfAsync(call.Tenant, one))));
@@ -41,9 +41,18 @@ internal sealed class GuestStatements(GrowrNode node, IntentDesk desk, FundingPr
                 Intents = shown,
                 Entries = entries,
                 Returns = returns?.GetValueOrDefault(project),
+                Risk = view.Intents.Any(one => one.Status == IntentStatus.Funded)
+                    ? await RiskAsync(call.Tenant, account!)
+                    : null,
             }.Sign(signer));
         }
         return signed;
+    }
+
+    private async Task<StatedRisk> RiskAsync(TenantId tenant, FundingView account)
+    {
+        var sums = (await loans.RiskAsync(tenant, account)).Sums();
+        return new(sums.AtRiskPercent!.Value, sums.Provision!.Value, (await loans.PlanAsync(tenant, account)).Cash);
     }
 
     private static StatedIntent Stated(IntentView intent, FundingProgress? progress) => new(intent.Id, intent.Status)
@@ -96,6 +105,7 @@ internal sealed class GuestStatements(GrowrNode node, IntentDesk desk, FundingPr
             foreach (var one in page.Edges.Select(edge => edge.Node))
                 all[one.ProjectKey] = new(today, one.Owed, one.Lost, one.ExpectedOn, one.OwedThen)
                 {
+                    Impairment = one.Impairment,
                     HasYearlyReturn = one.YearlyReturn is not null,
                     PaidToOthers =
                         [.. one.PaidToOthers.Select(to => new StatedPaymentToOthers(to.On, to.Amount, to.Reason))],

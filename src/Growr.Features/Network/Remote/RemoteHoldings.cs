@@ -34,14 +34,15 @@ internal sealed class RemoteHoldings(RemoteIntents intents, RemotePapers papers,
 
     public async Task<FundedLoanSums?> LoanSumsAsync(ActorId investor, string organizationDid, ProjectKey project)
     {
-        if (await intents.FindAsync(investor, organizationDid, project) is not { State.Kept.IsFunded: true }
+        if (await intents.FindAsync(investor, organizationDid, project) is not { State.Kept.IsFunded: true } deal
             || await books.ShownAsync(organizationDid, project) is not { } book)
             return null;
-        if (_sums.TryGetValue(book.Place(), out var known) && known.LengthBlocks == book.LengthBlocks)
-            return known.Sums;
-        var sums = FundedLoanSums.Of(await books.LoansAsync(organizationDid, project));
-        _sums[book.Place()] = (book.LengthBlocks, sums);
-        return sums;
+        if (!_sums.TryGetValue(book.Place(), out var known) || known.LengthBlocks != book.LengthBlocks)
+            _sums[book.Place()] = known =
+                (book.LengthBlocks, FundedLoanSums.Of(await books.LoansAsync(organizationDid, project)));
+        return known.Sums is { } sums && await papers.StatementAsync(deal, deal.State.Kept) is { Risk: { } stated }
+            ? sums with { AtRiskPercent = stated.AtRiskPercent, Provision = stated.Provision }
+            : known.Sums;
     }
 
     private static IEnumerable<CapitalFlow> FlowsOf(RemoteDeal deal, Statement statement) =>
@@ -82,6 +83,7 @@ internal sealed class RemoteHoldings(RemoteIntents intents, RemotePapers papers,
         var (none, day) = (Money.Zero(statement.Currency), DateOnly.FromDateTime(statement.IssuedAt.UtcDateTime));
         var capital = Money.Max(none, -Sum(flow => flow.Kind == FundingKind.Principal));
         var stated = statement.Returns ?? new(day, capital, none, day, capital);
+        var worth = stated.Owed - (stated.Impairment ?? none);
         return new()
         {
             ProjectKey = deal.ProjectKey,
@@ -92,11 +94,12 @@ internal sealed class RemoteHoldings(RemoteIntents intents, RemotePapers papers,
             Received = Sum(flow => flow.Amount.IsPositive),
             Owed = stated.Owed,
             Lost = stated.Lost,
+            Impairment = stated.Impairment,
             ExpectedOn = stated.ExpectedOn,
             OwedThen = stated.OwedThen,
             PaidToOthers = [.. stated.PaidToOthers.Select(one => new PaymentToOthers(one.On, one.Amount, one.Reason))],
             YearlyReturn = stated.HasYearlyReturn
-                ? ListReturns.YearlyReturn([.. flows.Select(flow => (flow.On, flow.Amount)), (stated.On, stated.Owed)])
+                ? ListReturns.YearlyReturn([.. flows.Select(flow => (flow.On, flow.Amount)), (stated.On, worth)])
                 : null,
             IsSandbox = false,
             OrganizationDid = deal.OrganizationDid,

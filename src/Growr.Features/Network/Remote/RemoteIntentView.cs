@@ -66,8 +66,8 @@ public sealed record RemoteIntentView(
     public string? Statement { get; init; }
 
     /// <summary>
-    /// What you should know: CONFLICT, BLOCKED, BEHIND, PAY_TO_CHANGED, OTHER_TERMS, TAKEN_BACK, BAD_ANSWER or
-    /// POOR_RATE, and about the book of loans DIFFERS, FORKED, RESTARTED or UNREADABLE.
+    /// What you should know: CONFLICT, BLOCKED, BEHIND, PAY_TO_CHANGED, OTHER_TERMS, TAKEN_BACK, BAD_ANSWER,
+    /// AT_RISK or POOR_RATE, and about the book of loans DIFFERS, FORKED, RESTARTED or UNREADABLE.
     /// </summary>
     public ImmutableArray<string> Warnings { get; init; } = [];
 

@@ -1,6 +1,7 @@
 using Growr.Actors.Funding;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Investing;
+using Growr.Actors.Lending;
 using Growr.Actors.Marketplace;
 using Growr.Actors.Marketplace.Investing;
 using Growr.Actors.Marketplace.Remote;
@@ -96,6 +97,7 @@ internal sealed class RemoteViews(
                 && !kept.CountsAgain(entry)) == true),
             ("BAD_ANSWER", (await lenders.FindAsync(deal.OrganizationDid, deal.Investor))!.HasBadAnswer
                 || (place is { To: not null, Quote: null } && kept!.Current().Quote is not null)),
+            ("AT_RISK", kept?.Risk?.AtRiskPercent > PortfolioRisk.UnwarnedPercentMax),
             (PoorRate, await HasPoorRateAsync(place.Quote)),
         ];
         return all.Where(one => one.Applies).Select(one => one.Code).Concat(

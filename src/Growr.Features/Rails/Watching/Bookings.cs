@@ -135,7 +135,7 @@ internal sealed class Bookings(
         var isSenior = account.Sources.Any(one => one.Source.Id == to.SourceId && one.Source.Tranche == Tranche.Senior);
         return new(
             intent?.Investor.Value, FundingAccess.SignedHash(intent), FundingAccess.AgreedBy(intent, account.Currency),
-            isSenior ? await funded.SumsAsync(tenant, account) : null);
+            isSenior ? (await funded.RiskAsync(tenant, account)).Impaired() : null);
     }
 
     // A reorganization can give the same transfer another number in its block, and so another proof.

@@ -68,6 +68,9 @@ function add (rows) {
     newest.set(value.projectKey, value)
     if (value.disbursed) summed.set(value.projectKey, value)
   }
+  for (const [key, month] of summed) {
+    if (newest.get(key).outstandingBand?.to === 0) summed.set(key, { ...month, outstandingPrincipal: '0' })
+  }
   const amounts = ['disbursed', 'repaid', 'outstandingPrincipal']
   for (const [months, names] of [[newest, ['loans', 'borrowers']], [summed, amounts]]) {
     for (const month of months.values()) {

@@ -10,6 +10,7 @@ namespace Growr.Web.Portals.Impact;
 internal sealed class ImpactSums
 {
     private readonly List<PublishedMonth> _newest = [], _summed = [];
+    private readonly Dictionary<PublishedMonth, Money?> _lent = new(ReferenceEqualityComparer.Instance);
 
     public long Loans => _newest.Sum(month => (long)month.Loans);
 
@@ -25,12 +26,16 @@ internal sealed class ImpactSums
     public DatedSum? Outstanding => Sum(month => month.OutstandingPrincipal);
 
     public MeanShare Repayment => MeanShare.Of(
-        _newest, month => month.RepaymentRatePercent is { } paid ? new(paid, paid) : null, _ => null);
+        _newest, month => month.RepaymentRatePercent is { } paid ? new(paid, paid) : null, LastLent);
 
     public MeanShare Late => MeanShare.Of(
-        _newest.FindAll(month => month.MayOwe()), month => month.Late(), month => month.OutstandingPrincipal);
+        _newest.FindAll(month => month.MayOwe()), month => month.Late(), month => month.OutstandingPrincipal, LastLent);
 
-    public MeanShare Lost => MeanShare.Of(_newest, month => month.Lost(), month => month.Disbursed);
+    /// <summary>Null unless all projects publish it.</summary>
+    public MeanShare? AtRisk => _newest.Exists(month => month.AtRisk() is null) ? null : MeanShare.Of(
+        _newest.FindAll(month => month.MayOwe() || month.AtRisk()!.To > 0), month => month.AtRisk(), LastLent);
+
+    public MeanShare Lost => MeanShare.Of(_newest, month => month.Lost(), LastLent);
 
     /// <param name="projects">In one currency.</param>
     /// <param name="until">The last month that counts; by default all do.</param>
@@ -41,11 +46,18 @@ internal sealed class ImpactSums
         {
             if (months.LastOrDefault(month => !(month.Month > until)) is not { } newest) continue;
             sums._newest.Add(newest);
-            if (months.LastOrDefault(month => month.Month <= newest.Month && month.Disbursed is not null) is { } summed)
-                sums._summed.Add(summed);
+            if (months.LastOrDefault(month => month.Month <= newest.Month && month.Disbursed is not null)
+                is not { Disbursed: { } lent } summed)
+                continue;
+            sums._lent[newest] = lent;
+            sums._summed.Add(newest.OutstandingBand is { To: 0 }
+                ? summed with { OutstandingPrincipal = Money.Zero(lent.Currency) }
+                : summed);
         }
         return sums;
     }
+
+    private Money? LastLent(PublishedMonth newest) => _lent.GetValueOrDefault(newest);
 
     private DatedSum? Sum(Func<PublishedMonth, Money?> amount) =>
         _summed.FindAll(month => amount(month) is not null) is [_, ..] some

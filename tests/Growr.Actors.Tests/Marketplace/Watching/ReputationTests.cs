@@ -24,12 +24,25 @@ public sealed class ReputationTests
         Assert.Equal(score, Reputation.Of(With([Perfect]), Growing(months), Now).Score);
 
     [Fact]
-    public void Projects_weigh_by_their_loans_also_when_withdrawn_and_only_the_score_is_rounded()
+    public void Projects_without_amounts_weigh_by_loans_also_when_withdrawn_and_only_the_score_is_rounded()
     {
         var record = Reputation.Of(
             Withdrawn(With([Month(12, 30, 100, 95)], [Month(12, 10, 60, 39)])), Growing(36), Now);
         // 85.5 × 36 / 48 is 64.1; with 85 it would be 63.
         Assert.Equal((85, 64), (record.Quality, record.Score));
+    }
+
+    [Theory]
+    [InlineData("KES", 34)]
+    [InlineData("USD", 33)]
+    [InlineData(null, 33)]
+    public void Tiny_loans_do_not_outweigh_large_ones(string? currencyOfLarge, int quality)
+    {
+        Money? lent = currencyOfLarge is null ? null : Money.Parse("117350", Currency.Parse(currencyOfLarge));
+        var record = Reputation.Of(With(
+            [Month(7, 6, 90, 90) with { Disbursed = lent }, Month(12, 6, 33, 33) with { AtRiskBand = new(75, 100) }],
+            [Month(12, 54, 100, 100) with { Disbursed = Money.Parse("2700", Kes), AtRiskPercent = 0 }]), [], Now);
+        Assert.Equal((quality, new Band(75, 100)), (record.Quality, record.HighestAtRisk));
     }
 
     [Fact]

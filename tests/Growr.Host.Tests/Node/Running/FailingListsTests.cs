@@ -90,8 +90,8 @@ public sealed class FailingListsTests(ToldFolder told) : IAsyncLifetime
         await lists.AgedAsync();
         Assert.Equal(before, Principal());
 
-        Money Principal() =>
-            ProjectCapital.Of(lists, _node.Journal, _loan.ProjectKey).PrincipalIn(_loan.Outstanding.Currency).All;
+        Money Principal() => PortfolioRisk.Of(_loan.Outstanding.Currency,
+            ProjectCapital.Of(lists, _node.Journal, _loan.ProjectKey).Exposures, lists.Today()!.Value).Principal;
     }
 
     /// <summary>Ends when the books show it.</summary>

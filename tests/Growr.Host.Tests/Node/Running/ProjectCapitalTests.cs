@@ -37,7 +37,8 @@ public sealed class ProjectCapitalTests(ToldFolder told)
         {
             var capital = ProjectCapital.Of(new(tables, tenant), node.Journal, project);
             var positions = Array.ConvertAll(views, view => LoanPosition.Of(view!));
-            var (all, overdue) = capital.PrincipalIn(currency);
+            var (all, overdue) = (PortfolioRisk.Of(currency, capital.Exposures, on).Principal,
+                PortfolioRisk.Of(currency, capital.MarkedLate, on).Principal);
             Assert.Equal(LoanPosition.Sum(positions, currency, on), capital.SumsIn(currency, on));
             Assert.Equal(positions, positions.Select(one => capital.PositionOf(one.Key)));
             Assert.Equal(FundedLoanSums.Of(rows), FundedLoanSums.Of(all, overdue));

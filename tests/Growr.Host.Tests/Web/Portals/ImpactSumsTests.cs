@@ -33,6 +33,16 @@ public sealed class ImpactSumsTests
     }
 
     [Fact]
+    public void A_loss_weighs_by_the_last_amount_lent_and_ends_what_an_older_month_owed()
+    {
+        var lost = March with { WrittenOffBand = new(50, 75), OutstandingBand = new(0, 0), AtRiskBand = new(75, 100) };
+        var tiny = July with { Loans = 54, Disbursed = Of(5), OutstandingPrincipal = Of(0), AtRiskPercent = 0 };
+        var sums = ImpactSums.Of([Project(July, lost), Project(tiny)]);
+        Assert.Equal((new Band(48, 73), new Band(75, 100), Of(0)),
+            (sums.Lost.Mean, sums.AtRisk!.Mean, sums.Outstanding!.Amount));
+    }
+
+    [Fact]
     public void The_largest_counts_of_strangers_can_be_added()
     {
         var large = Project(July with { Loans = int.MaxValue, Borrowers = int.MaxValue });

@@ -1,3 +1,4 @@
+using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Features.Core.Wording;
 using Growr.Features.Loans;
@@ -16,7 +17,7 @@ internal static class PortfolioTables
         List<ReportTable> tables =
         [
             .. (await visit.AskAsync(new GetLendingFigures()))
-                .Select(one => Quality(T, today, one.OutstandingPrincipal, one.AtRisk30, one.AtRisk90)),
+                .Select(one => Quality(T, today, one.OutstandingPrincipal, one.AtRisk30, one.AtRisk90, one.Risk)),
             .. Vintages(T, await visit.AllAsync(new ListVintages())),
             await CostsAsync(visit),
         ];
@@ -30,7 +31,8 @@ internal static class PortfolioTables
             .. from figures in period.Currencies
                let statements = new PeriodTables(T, period, figures)
                from table in statements.All().Concat(Vintages(T, figures.Vintages))
-                   .Prepend(Quality(T, period.Until, statements.Principal, figures.AtRisk30, figures.AtRisk90))
+                   .Prepend(Quality(
+                       T, period.Until, statements.Principal, figures.AtRisk30, figures.AtRisk90, figures.Risk))
                select table,
         ]);
 
@@ -40,12 +42,15 @@ internal static class PortfolioTables
         select new ReportTable(T["Repayments by month, {0}", months.Key], [T["Month"], T["To pay"], T["Paid"]],
             [.. months.Select(object?[] (one) => [T.MonthOfYear(one.Month), one.Due, one.Paid])]).Summed();
 
-    private static ReportTable Quality(Words T, DateOnly on, Money owed, PrincipalAtRisk late, PrincipalAtRisk later) =>
+    private static ReportTable Quality(
+        Words T, DateOnly on, Money owed, PrincipalAtRisk late, PrincipalAtRisk later, PortfolioRisk? risk) =>
         new(T["Portfolio on {0}, {1}", on, owed.Currency], [T["Principal"], T["Share"], T["Amount"]],
         [
             [T["Owed to us"], "", owed],
             [T["Portfolio at risk (PAR 30)"], late.Ratio, late.Amount],
             [T["Portfolio at risk (PAR 90)"], later.Ratio, later.Amount],
+            .. risk is null ? [] : (object?[][])
+                [[T["Share at risk"], RateE4.FromPercent(risk.AtRiskPercent), risk.AtRisk]],
         ]);
 
     private static IEnumerable<ReportTable> Vintages(Words T, IEnumerable<Vintage> all) =>

@@ -1,8 +1,11 @@
 using Growr.Actors.Common;
 using Growr.Actors.Investing;
 using Growr.Features.Core.Store;
+using Growr.Features.Funding;
+using Growr.Features.Loans;
 using Growr.Features.Network;
 using Growr.Features.Network.Following;
+using Growr.Features.Reports;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Features.Network.Guests;
 using Growr.Host.Tests.Support;
@@ -36,6 +39,21 @@ public sealed class FollowingTests(OpenHouse open) : IClassFixture<OpenHouse>
         await leaving.UntilAsync(deal => deal.Status == IntentStatus.Settled);
         Assert.Equal((0, 1), ((await leaving.LookAsync()).Count, (await staying.LookAsync()).Count));
         await AMissingPublicLoanIsShownAsync(fund, staying, loan);
+        await ANewPlanIsAtRiskOnBothNodesAsync(fund, staying, lender, project);
+    }
+
+    private static async Task ANewPlanIsAtRiskOnBothNodesAsync(
+        TestNode fund, FundedInvestor investor, Lender lender, ProjectKey project)
+    {
+        var loan = (await lender.AskAsync(new ListLoans())).Edges[0].Node;
+        var plan = new RescheduleLoan(loan.Key, loan.Terms with { InterestRate = RateE4.Zero }, 12, "Drought");
+        var proposed = await lender.DoAsync(plan);
+        await lender.DoAsync(new ConfirmLoanChange(loan.Key, proposed.Proposal!.Number), lender.SecondAdmin);
+        await investor.UntilAsync(deal => deal.Warnings.Contains("AT_RISK"));
+        var office = (await lender.AskAsync(new GetLendingFigures(project)))[0].Risk;
+        var sums = await fund.Gate.AskAsync(
+            investor.Caller, new GetFundedLoanSums(project, investor.Deal.OrganizationDid), Stop);
+        Assert.Equal((0, office.AtRiskPercent), (sums!.LatePercent, sums.AtRiskPercent));
     }
 
     private async Task EachRoundCopiesAsync(TestNode fund, FundedInvestor investor, RunningLoan loan)

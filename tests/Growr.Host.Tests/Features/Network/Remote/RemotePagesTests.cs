@@ -132,11 +132,11 @@ public sealed class RemotePagesTests(Chromium chromium, ITestOutputHelper output
         await AppearsAsync(visitor, "100 %");
         await visitor.GoAsync("invest/portfolio");
         await visitor.SeesAsync("This lender has signed two different histories of its books.");
-        await visitor.SeesAsync("of what the borrowers owe is over 30 days late.");
+        await visitor.SeesAsync("principal is at risk.");
 
         var local = new Account(() => _house.Public, "investor@funds.example", _house.Clock);
         var pages = PageClient.Of(await local.ClientAsync());
-        (await pages.GetAsync("invest/portfolio")).Says("100 % of what the borrowers owe is over 30 days late.");
+        (await pages.GetAsync("invest/portfolio")).Says("100 % of the loans' principal is at risk.");
         (await pages.GetAsync($"invest/projects/{_house.Project}")).Says("100 %");
     }
 

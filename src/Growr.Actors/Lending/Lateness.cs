@@ -1,0 +1,70 @@
+using Growr.Actors.Common;
+
+namespace Growr.Actors.Lending;
+
+/// <summary>
+/// How late a loan is when its risk is judged. Unlike <see cref="Arrears"/>, which decide what the borrower is charged,
+/// it counts calendar days: pauses and days of tolerance count, and so does a replaced plan until the new one is kept.
+/// Public books depend on it, so old events must keep giving the same result.
+/// </summary>
+/// <param name="DueOn">The due date of the oldest unpaid instalment, which can be in the future.</param>
+/// <param name="Unpaid">The number of unpaid instalments, due or not.</param>
+/// <param name="PeriodDays">The days between instalments; 0 if they are a month or more apart.</param>
+/// <param name="IsRescheduledNotCured">Whether the loan has a new plan that has not been kept yet.</param>
+public readonly record struct Lateness(DateOnly DueOn, int Unpaid, int PeriodDays, bool IsRescheduledNotCured)
+{
+    public static Lateness Of(LoanAccount account, DateOnly on)
+    {
+        var unpaid = account.Instalments.RemoveAll(one => !IsUnpaid(account, one));
+        var dueOn = unpaid.IsEmpty ? account.OverdrawnDueOn ?? DateOnly.MaxValue : unpaid.Min(one => one.PayBy);
+        if (account.Replaced is not { } replaced || KeptOn(account) <= on)
+            return new(dueOn, unpaid.Length, PeriodOf(account.Terms), IsRescheduledNotCured: false);
+        var before = Of(replaced, replaced.AsOf);
+        return before with { DueOn = before.DueOn < dueOn ? before.DueOn : dueOn, IsRescheduledNotCured = true };
+    }
+
+    public int DaysOn(DateOnly on) => Math.Max(0, on.DayNumber - DueOn.DayNumber);
+
+    /// <summary>The instalments in arrears, at most one a week; 0 for a loan that is paid monthly or less.</summary>
+    public int InstalmentsOn(DateOnly on) =>
+        PeriodDays == 0 ? 0 : Math.Min(Unpaid, (DaysOn(on) + PeriodDays - 1) / PeriodDays);
+
+    public bool IsAtRiskOn(DateOnly on) => IsRescheduledNotCured || DaysOn(on) > SafeDaysMax;
+
+    /// <summary>
+    /// The due date of the third instalment in a row that was paid on time under a new plan; null without one.
+    /// </summary>
+    internal static DateOnly? KeptOn(LoanAccount account)
+    {
+        if (account.Replaced is null)
+            return null;
+        var inRow = 0;
+        foreach (var one in account.Instalments[account.NumberOffset..].Where(one => one.Total.IsPositive))
+        {
+            inRow = IsOnTime(account, one, PaidOn(account, one)) ? inRow + 1 : 0;
+            if (inRow == LoanAccount.InstalmentsToCure)
+                return one.DueOn;
+        }
+        return null;
+    }
+
+    /// <returns>Null while it is unpaid.</returns>
+    internal static DateOnly? PaidOn(LoanAccount account, Instalment one) =>
+        IsUnpaid(account, one) ? null : one.PaidOn ?? one.PayBy;
+
+    internal static bool IsOnTime(LoanAccount account, Instalment one, DateOnly? paidOn) =>
+        paidOn <= one.PayBy.AddDays(Math.Min(account.Contract.Terms.ToleranceDays, SafeDaysMax));
+
+    // A tolerated amount can be set above a whole instalment.
+    private static bool IsUnpaid(LoanAccount account, Instalment one) =>
+        account.IsBeyondTolerance(one) || one.Outstanding - one.UnpaidPenalty > one.Paid;
+
+    private static int PeriodOf(LoanTerms terms) => terms switch
+    {
+        { PeriodUnit: PeriodUnit.Week, PeriodEvery: <= 4 } => 7 * terms.PeriodEvery,
+        { PeriodUnit: PeriodUnit.Day, PeriodEvery: <= 28 } => Math.Max(7, terms.PeriodEvery),
+        _ => 0,
+    };
+
+    private const int SafeDaysMax = 30;
+}

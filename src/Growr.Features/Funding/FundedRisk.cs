@@ -1,0 +1,28 @@
+using Growr.Actors.Accounting;
+using Growr.Actors.Funding;
+using Growr.Actors.Lending;
+
+namespace Growr.Features.Funding;
+
+/// <summary>The risk of a project's loans today, by the rules and the table of its office.</summary>
+internal sealed class FundedRisk(ProjectCapital loans, Currency currency, ProvisionTable table, DateOnly today)
+{
+    public bool HasLoans => loans.Currency is not null;
+
+    public FundedLoanSums Sums()
+    {
+        var risk = PortfolioRisk.Of(currency, loans.Exposures, today);
+        return FundedLoanSums.Of(risk.Principal, PortfolioRisk.Of(currency, loans.MarkedLate, today).Principal) with
+        {
+            AtRiskPercent = risk.AtRiskPercent,
+            Provision = table.ProvisionOf(currency, loans.Exposures, today),
+        };
+    }
+
+    /// <summary>The loans as if what is set aside for the funded ones at risk had been written off.</summary>
+    public LoanSums Impaired() => loans.SumsIn(currency, today, table.ProvisionOf(
+        currency, loans.Exposures.Where(one => !one.IsImported && one.Lateness.IsAtRiskOn(today)), today));
+
+    public RepaymentPlan ImpairedPlan(FundingView account) =>
+        RepaymentPlan.Of(account, RepaymentPlan.LastDay(account, today), Impaired());
+}
