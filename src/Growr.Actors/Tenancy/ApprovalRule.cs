@@ -24,6 +24,8 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         RecordingRepayment = new(Approvers.TwoAccounts) { IfGone = OrdererIsGone },
         ReversingPayment = new(Approvers.TwoAccounts),
         ChangingLoan = new(Approvers.TwoAccounts),
+        PausingLoan = new(Approvers.OneAdmin),
+        SettingProvisions = new(Approvers.OneAdmin),
         RefundingOutOfOrder = new(Approvers.TwoAccounts),
         RelaxingPolicy = new(Approvers.TwoPersons);
 

@@ -15,6 +15,8 @@ internal sealed class AccountingFeature : IFeature
             months.Property(row => row.ClosedBy).IsConcurrencyToken();
         })
         .Table<ProvisionRow>("provision_tables", TableOwner.Organization, tables => tables.HasKey(row => row.TenantId))
+        .Table<ProvisionProposalRow>(
+            "provision_proposals", TableOwner.Organization, proposals => proposals.HasKey(row => row.TenantId))
         // SQLite's accounts are copied a moment after its journal, and may have a month whose events are missing.
         .AfterRestore("closed_months",
             (tables, events) => tables.Run("""DELETE FROM closed_months WHERE "Offset" > @p1""", events));

@@ -20,9 +20,13 @@ internal sealed record ConfirmLoanChange(LoanKey Key, int Proposal) : ApprovingC
         if (Proposing.NotOpen(open, Proposal) is { } closed
             && !await call.Node.Entities.HasDone(call.IdOf(Key), call.Command))
             throw new RefusedError(closed);
+        // Under BASIC a pause waits only if it reaches back, and is then a correction like any other.
+        var rule = open?.Correction?.Kind == CorrectionKind.Pause
+            && call.Organization.ApprovalPolicy != ApprovalPolicy.Basic
+                ? ApprovalRule.PausingLoan
+                : ApprovalRule.ChangingLoan;
         var isAlone = open?.Number == Proposal
-            && await call.Get<Approvals>().RequireAsync(call, ApprovalRule.ChangingLoan, open.By, Key)
-                == Approved.Alone;
+            && await call.Get<Approvals>().RequireAsync(call, rule, open.By, Key) == Approved.Alone;
         var loan = await call.DecideAsync(Key, (id, today) =>
             new LoanCommands.ConfirmProposal(id, call.Command, call.User, today)
             {

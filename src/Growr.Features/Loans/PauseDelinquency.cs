@@ -1,11 +1,13 @@
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
 
 namespace Growr.Features.Loans;
 
 /// <summary>
-/// Days from `fromOn` to the day before `untilOn` do not count as late. A pause that begins before the last change of
-/// the loan, such as its last late day, is only proposed: another admin must confirm it.
+/// The borrower is not late on the days from `fromOn` to the day before `untilOn`; risk and provisions still count
+/// them. It is a proposal for `confirmLoanChange`, except under BASIC if it does not begin before the last change of
+/// the loan, such as its last late day.
 /// </summary>
 /// <param name="Key">Key of the loan.</param>
 /// <param name="FromOn">The first day.</param>
@@ -18,7 +20,14 @@ internal sealed record PauseDelinquency(LoanKey Key, DateOnly FromOn, DateOnly U
     protected override async Task<LoanView> RunAsync(Call call)
     {
         var reason = await call.ReasonAsync(Key, Reason);
-        return await call.DecideAsync(Key, (id, _) =>
+        if (await call.Get<Approvals>().AgreeAsync(call, ApprovalRule.PausingLoan, null, Key) == Approved.NotYet)
+            return await call.DecideAsync(Key, (id, today) => new LoanCommands.ProposeCorrection(
+                id, call.Command, call.User, today, new(CorrectionKind.Pause) { FromOn = FromOn, UntilOn = UntilOn },
+                reason));
+        var loan = await call.DecideAsync(Key, (id, _) =>
             new LoanCommands.PauseDelinquency(id, call.Command, call.User, FromOn, UntilOn, reason));
+        if (loan.Proposal?.Correction is not { } open || (open.FromOn, open.UntilOn) != (FromOn, UntilOn))
+            await call.Get<Approvals>().TellAsync(call, ApprovalRule.PausingLoan, Affected.In(loan.ProjectKey), Key);
+        return loan;
     }
 }

@@ -17,5 +17,9 @@ internal sealed class MonthRequests : IFeature
             await inbox.AddAsync(ApprovalRule.ClosingMonth, one.ProposedBy,
                 T["{0} is to be closed", T.MonthOfYear(one.Month)], $"office/month?month={one.Month:yyyy-MM}",
                 new InboxDetails(T["Once it is closed, its figures never change."], null));
+        if (await visit.AskAsync(new GetProvisionProposal()) is { } table)
+            await inbox.AddAsync(ApprovalRule.SettingProvisions, table.ProposedBy, T["Other provisions are proposed"],
+                "office/month#provisions",
+                new InboxDetails(T["This table counts once a second admin saves it unchanged."], null));
     }
 }

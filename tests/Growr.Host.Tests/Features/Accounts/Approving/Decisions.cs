@@ -1,3 +1,4 @@
+using Growr.Actors.Accounting;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
@@ -45,6 +46,8 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
         ["record a repayment"] = new(ApprovalRule.RecordingRepayment, true, one => one.RepaymentAsync()),
         ["reverse a payment"] = new(ApprovalRule.ReversingPayment, true, one => one.ReversalAsync()),
         ["change a loan"] = new(ApprovalRule.ChangingLoan, true, one => one.ChangeAsync()),
+        ["pause a loan"] = new(ApprovalRule.PausingLoan, true, one => one.PauseAsync()),
+        ["set the provisions"] = new(ApprovalRule.SettingProvisions, true, one => one.ProvisionsAsync()),
         ["refund out of order"] = new(ApprovalRule.RefundingOutOfOrder, true, one => one.RefundAsync()),
     };
 
@@ -117,6 +120,16 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
         var plan = (await DoAsync(new RescheduleLoan(loan.Key, loan.Terms, 6, "Drought."))).Proposal!;
         return By(new ConfirmLoanChange(loan.Key, plan.Number), now => now.Proposal is null);
     }
+
+    private async Task<Confirm> PauseAsync()
+    {
+        var ((loan, _), today) = (await Office.LoanAsync(), await Office.TodayAsync());
+        var pause = (await DoAsync(new PauseDelinquency(loan, today, today.AddYears(1), "Flood."))).Proposal!;
+        return By(new ConfirmLoanChange(loan, pause.Number), now => now.Proposal is null);
+    }
+
+    private Task<Confirm> ProvisionsAsync() => TwiceAsync(
+        new SetProvisionTable(new([new(LoanClass.Performing, 0, RateE4.Zero)], 31)), now => now.Classes.Length == 1);
 
     private async Task<Confirm> RefundAsync()
     {

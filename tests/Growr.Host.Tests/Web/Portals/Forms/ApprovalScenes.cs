@@ -1,6 +1,8 @@
+using Growr.Actors.Accounting;
 using Growr.Actors.Common;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounting;
 using Growr.Features.Payments;
 using Growr.Host.Tests.Features.Accounts.Approving;
 using Growr.Host.Tests.Features.Rails.Watching;
@@ -33,6 +35,8 @@ internal static class ApprovalScenes
         Assert.DoesNotContain(Invitation, (await browser.GetAsync("office")).Text);
         var seen = await (await scene.BrowserAsync(investor)).GetAsync($"invest/projects/{office.Project}/intent");
         Assert.All(["One admin alone", "relaxed its approval policy"], seen.Says);
+        await office.DoAsync(new SetProvisionTable(ProvisionTable.Kenya with { SuspendFromDays = 91 }));
+        await scene.SendAsync(scene.Admin, "office/month", "keepProvisions");
         await CorrectAloneAsync(office, browser);
     }
 
