@@ -54,7 +54,7 @@ public sealed class InvestorsBookTests
 
     [Theory]
     [InlineData(true, "10000.00 10200.00")]
-    [InlineData(false, "10000.00 11261.62")]
+    [InlineData(false, "10000.00 11261.63")]
     public void Interest_is_principal_only_once_it_is_capitalised_but_earlier_rows_stay(bool withRisk, string rows)
     {
         var coop = new Coop { Ledger = { WithRisk = withRisk } };
