@@ -16,7 +16,10 @@ public readonly record struct Lateness(DateOnly DueOn, int Unpaid, int PeriodDay
     public static Lateness Of(LoanAccount account, DateOnly on)
     {
         var unpaid = account.Instalments.RemoveAll(one => !IsUnpaid(account, one));
-        var dueOn = unpaid.IsEmpty ? account.OverdrawnDueOn ?? DateOnly.MaxValue : unpaid.Min(one => one.PayBy);
+        // What late charges have left unpaid is due when the plan ends.
+        var dueOn = !unpaid.IsEmpty ? unpaid.Min(one => one.PayBy)
+            : account.Instalments.Any(one => !account.IsWithinTolerance(one.Outstanding)) ? account.EndsOn
+            : account.OverdrawnDueOn ?? DateOnly.MaxValue;
         if (account.Replaced is not { } replaced || KeptOn(account) <= on)
             return new(dueOn, unpaid.Length, PeriodOf(account.Terms), IsRescheduledNotCured: false);
         var before = Of(replaced, replaced.AsOf);
@@ -57,7 +60,7 @@ public readonly record struct Lateness(DateOnly DueOn, int Unpaid, int PeriodDay
 
     // A tolerated amount can be set above a whole instalment.
     private static bool IsUnpaid(LoanAccount account, Instalment one) =>
-        account.IsBeyondTolerance(one) || one.Outstanding - one.UnpaidPenalty > one.Paid;
+        account.IsBeyondTolerance(one) || (!one.IsCovered && one.Outstanding - one.UnpaidPenalty > one.Paid);
 
     private static int PeriodOf(LoanTerms terms) => terms switch
     {

@@ -51,6 +51,16 @@ public sealed class RiskTests
         Assert.Equal(60_000, ProvisionOf(loan.On(NextFebruary)));
     }
 
+    [Fact]
+    public void What_a_late_fee_has_left_unpaid_is_late_from_the_end_of_the_plan()
+    {
+        var loan = BookedLoan.Lent(Flat with { Penalty = new() { LateFee = Kesh("250") } }, "12000", 3, Day(1, 15));
+        foreach (var day in (DateOnly[])[Day(2, 25), Day(3, 15), Day(4, 15)])
+            loan.On(day).Pay($"in-{day.Month}", "4120");
+        Assert.Equal(
+            (Kesh("0"), Kesh("250")), (RiskOf(loan.On(Day(5, 15))).AtRisk, RiskOf(loan.On(Day(5, 16))).AtRisk));
+    }
+
     [Theory]
     [InlineData(15, 0)]
     [InlineData(400, 0)]
