@@ -3,7 +3,7 @@ import * as nip04 from 'nostr-tools/nip04'
 import * as nip44 from 'nostr-tools/nip44'
 import { finalizeEvent, generateSecretKey, getPublicKey, verifyEvent } from 'nostr-tools/pure'
 
-export const methods = ['get_info', 'make_invoice', 'lookup_invoice', 'list_transactions', 'pay_invoice']
+export const methods = ['get_info', 'get_balance', 'make_invoice', 'lookup_invoice', 'list_transactions', 'pay_invoice']
 
 const bothSchemes = 'nip44_v2 nip04'
 const schemeOf = request => request.tags.find(tag => tag[0] === 'encryption')?.[1] ?? 'nip04'

@@ -19,6 +19,7 @@
 //   invoice     what is wrong in its own invoices: { amount, network, description_hash, expiry, age, preimage }
 //   pay         'failed' | 'pending' | 'expired' | 'false-preimage'; `payError` answers even a success
 //   slow        the answer to pay_invoice waits for the action `fail`
+//   lostMsat    what is missing from its balance, which only a wallet with a profile tells
 //   feeMsat     the routing fee; `ignoresMaxFee`, `feeOnlyInLookup`
 //   pageMax     the longest page; `ignoresOffset`; `shifts`, `grows`: entries that go or come after the next page
 //   payee       { pr, invoice, terms, error, huge }: what the Lightning address answers instead
@@ -89,6 +90,14 @@ class Wallet {
 
   get_info () {
     return { network: 'regtest', methods: this.mode.methods ?? methods }
+  }
+
+  get_balance () {
+    if (!this.mode.profile) throw new Refusal('RESTRICTED')
+    const moved = this.transactions
+      .filter(one => one.state === 'settled' || (one.state === 'pending' && one.type === 'outgoing'))
+      .reduce((sum, one) => sum + (one.type === 'incoming' ? one.amount : -one.amount) - one.fees_paid, 0)
+    return { balance: 1e9 + moved - (this.mode.lostMsat ?? 0) }
   }
 
   make_invoice (wish) {

@@ -73,4 +73,5 @@ internal sealed record WalletProposal(
 /// <summary>What a Lightning wallet can do besides taking repayments and capital.</summary>
 /// <param name="Pays">True if the node can send payouts from it.</param>
 /// <param name="TakesGifts">True if it makes the invoices that a Lightning address and zaps need.</param>
-internal sealed record WalletAbilities(bool Pays, bool TakesGifts);
+/// <param name="TellsBalance">True if the node can read its balance, and so notices money that leaves unlisted.</param>
+internal sealed record WalletAbilities(bool Pays, bool TakesGifts, bool TellsBalance);

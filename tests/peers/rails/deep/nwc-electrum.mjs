@@ -77,6 +77,9 @@ const settled = async () => (await office('lightning_history')).filter(one => on
 
 const wallet = {
   get_info: () => ({ network: 'regtest', methods }),
+  get_balance () {
+    throw new Refusal('NOT_IMPLEMENTED')
+  },
   list_transactions: async wish => ({ transactions: pageOf(await settled(), wish) }),
   async make_invoice (wish) {
     if (wish.description_hash) throw new Refusal('NOT_IMPLEMENTED')

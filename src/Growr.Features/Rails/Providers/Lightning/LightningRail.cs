@@ -62,7 +62,7 @@ internal sealed class LightningRail(GrowrNode node, LightningSettings options) :
     }
 
     public WalletAbilities? AbilitiesOf(IReadOnlyDictionary<string, string> settings) =>
-        new(Pays(settings), WalletTraits.In(settings).Gifts != GiftForm.None);
+        new(Pays(settings), WalletTraits.In(settings).Gifts != GiftForm.None, WalletTraits.In(settings).TellsBalance);
 
     public string? AdviceFor(string why) => NwcAdvice.ForPayout(why);
 
@@ -73,7 +73,7 @@ internal sealed class LightningRail(GrowrNode node, LightningSettings options) :
         {
             PayoutsUpTo = LimitIn(settings, PayoutsUpTo),
             PayoutsPerDay = LimitIn(settings, PayoutsPerDay),
-            Gifts = WalletTraits.In(settings).Gifts,
+            Traits = WalletTraits.In(settings),
         };
     }
 

@@ -1,5 +1,7 @@
 using System.Globalization;
+using System.Numerics;
 using Growr.Actors.Rails;
+using Growr.Features.Rails.Balances;
 using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
 using Growr.Node.Outbound;
@@ -9,7 +11,7 @@ namespace Growr.Features.Rails.Providers.Lightning;
 /// <summary>One organization's Lightning wallet. It stores nothing, and never repeats a payment by itself.</summary>
 internal sealed class LightningWallet(
     INwcClient client, string network, string mark, OutsideWeb web, TimeProvider clock)
-    : IWatched, IPayingByInvoice, IDisposable
+    : IWatched, IPayingByInvoice, IHasBalance, IDisposable
 {
     private readonly WalletReader _reader = new(client, mark, clock);
 
@@ -17,7 +19,9 @@ internal sealed class LightningWallet(
 
     public long PayoutsPerDay { get; init; }
 
-    public GiftForm Gifts { get; init; }
+    public WalletTraits Traits { get; init; } = new();
+
+    public TimeSpan BalanceEvery => TimeSpan.FromMinutes(10);
 
     public IReadOnlyList<string> Tokens => [TokenAmount.Bitcoin];
 
@@ -27,13 +31,24 @@ internal sealed class LightningWallet(
         if (!long.TryParse(wish.Units, NumberStyles.None, CultureInfo.InvariantCulture, out var sat) || !IsAmount(sat))
             throw new RefusedError(NoAmount);
         InvoiceWish wanted =
-            wish.HashedText is { } text ? new(sat, wish.Lifetime, text, Gifts) : new(sat, wish.Lifetime, mark);
+            wish.HashedText is { } text ? new(sat, wish.Lifetime, text, Traits.Gifts) : new(sat, wish.Lifetime, mark);
         var answer = await client.AskAsync(NwcClient.MakeInvoice, wanted.Request(), stop);
         var invoice = wanted.Read(answer, network, clock.GetUtcNow()).OrThrow();
         return new(invoice.Hash, invoice.Text, invoice.ExpiresAt);
     }
 
     public async Task<Sighted?> WatchAsync(Watch watch, CancellationToken stop) => await _reader.ReadAsync(watch, stop);
+
+    public async Task<Dictionary<string, BigInteger>> BalanceAsync(
+        IReadOnlyList<string> addresses, long? height, CancellationToken stop)
+    {
+        if (!Traits.TellsBalance || _reader.IsBehind || await BalanceMsatAsync(client, stop) is not { } msat) return [];
+        _reader.NoteBalance(msat);
+        return new() { [TokenAmount.Bitcoin] = msat / Bolt11.MsatPerSat };
+    }
+
+    public static async Task<long?> BalanceMsatAsync(INwcClient client, CancellationToken stop) =>
+        (await client.AskAsync(NwcClient.GetBalance, new { }, stop)).Result.NumberOf("balance");
 
     public string? TargetOf(string typed) => TargetOf(typed, network, web);
 

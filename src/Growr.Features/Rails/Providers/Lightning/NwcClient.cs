@@ -12,7 +12,8 @@ namespace Growr.Features.Rails.Providers.Lightning;
 internal sealed class NwcClient(NwcLink link, OutsideWeb web, TimeProvider clock, TimeSpan within) : INwcClient
 {
     public const string MakeInvoice = "make_invoice", ListTransactions = "list_transactions";
-    public const string PayInvoice = "pay_invoice", LookUpInvoice = "lookup_invoice", GetInfo = "get_info";
+    public const string PayInvoice = "pay_invoice", LookUpInvoice = "lookup_invoice";
+    public const string GetInfo = "get_info", GetBalance = "get_balance";
     public const string Nip44Name = "nip44_v2", Nip04Name = "nip04";
 
     private readonly ConcurrentDictionary<string, Listener> _listeners = [];

@@ -30,14 +30,14 @@ internal sealed record WalletCursor(DateTimeOffset Since, DateTimeOffset? SweptA
     /// <summary>Coinos lists a payment as settled while it is on its way, and deletes it if it fails.</summary>
     public ImmutableList<UnprovenPayment> Unproven { get; init; } = [];
 
-    public static WalletCursor Begin(Watch watch, DateTimeOffset now)
+    public static WalletCursor Begin(Watch watch, bool isSweepDue, DateTimeOffset now)
     {
         var last = watch.Cursor is null ? new(watch.Since) : JsonSerializer.Deserialize<WalletCursor>(watch.Cursor)!;
         if (watch.RestoredFrom is { } backup && backup != last.LostFrom)
             return last with { LostFrom = backup, LostUntil = now, AwaitsLateRequests = true, Pass = Attempts(backup) };
         return last is { AwaitsLateRequests: true, Pass: null, LostFrom: { } from } && now >= last.LostUntil + Late
             ? last with { AwaitsLateRequests = false, Pass = Attempts(from) }
-            : last with { Pass = last.Pass ?? last.PassAt(now) };
+            : last with { Pass = last.Pass ?? (isSweepDue ? last.SweepAt(now) : last.PassAt(now)) };
 
         static WalletPass Attempts(DateTimeOffset backup) => new(backup - Recent) { IsOfAttempts = true };
     }

@@ -16,12 +16,20 @@ internal sealed class WalletReader(INwcClient client, string mark, TimeProvider 
     private ImmutableHashSet<string> _known = [], _reading = [];
     private int _pageEntries = PageEntriesMax, _setbacks;
     private (NwcAnswer Answer, DateTimeOffset At) _failure = (NwcAnswer.Silence, default);
+    private long _balanceMsat, _sweptMsat;
+
+    /// <summary>True while a reading of the list is unfinished.</summary>
+    public bool IsBehind { get; private set; }
+
+    /// <summary>A new balance makes the next poll a sweep, because a quick one may not find what explains it.</summary>
+    public void NoteBalance(long msat) => Volatile.Write(ref _balanceMsat, msat);
 
     /// <exception cref="RailTroubleException">The list cannot be had.</exception>
     public async Task<Sighted> ReadAsync(Watch watch, CancellationToken stop)
     {
-        var now = clock.GetUtcNow();
-        var (cursor, listed) = (WalletCursor.Begin(watch, now), new List<(WalletEntry Entry, Sighting Seen)>());
+        var (now, balanceMsat) = (clock.GetUtcNow(), Volatile.Read(ref _balanceMsat));
+        var cursor = WalletCursor.Begin(watch, isSweepDue: balanceMsat != _sweptMsat, now);
+        var listed = new List<(WalletEntry Entry, Sighting Seen)>();
         HashSet<(string, int)> reported = cursor.Pass!.IsQuick() ? [.. _reported] : [];
         _open.Follow([.. watch.Places.Keys.Except(cursor.LookedUp.Keys)], now);
         var (vanished, spent) = (new List<Sighting>(), Stopwatch.StartNew());
@@ -44,6 +52,7 @@ internal sealed class WalletReader(INwcClient client, string mark, TimeProvider 
             cursor = TurnPage(cursor, page, _open.PayableSince(watch, now), now);
         }
         (_reported, _setbacks) = (reported, cursor.Pass is null ? 0 : _setbacks);
+        (_sweptMsat, IsBehind) = (balanceMsat, cursor.Pass is not null);
         (cursor, var news) = await WithLookUpsAsync(listed, watch, cursor, now, stop);
         return new(cursor.Write(), Merged([.. news, .. vanished], now))
         {

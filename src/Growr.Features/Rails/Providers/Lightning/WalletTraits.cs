@@ -2,12 +2,14 @@ using System.Text.Json;
 
 namespace Growr.Features.Rails.Providers.Lightning;
 
-/// <summary>How a wallet must be spoken to, as found at connecting. The defaults are what 1.2.0 assumed.</summary>
+/// <summary>How a wallet must be spoken to, as found at connecting. Those of 1.2.0 have the defaults.</summary>
 /// <param name="NeedsNip04">True if it does not know NIP-44.</param>
 /// <param name="Gifts">How it is asked for an invoice with a description hash.</param>
 /// <param name="NotFound">Its error for an invoice that it does not know.</param>
+/// <param name="TellsBalance">Whether it answers <c>get_balance</c>.</param>
 internal sealed record WalletTraits(
-    bool NeedsNip04 = false, GiftForm Gifts = GiftForm.HashAlone, string NotFound = NwcAnswer.NotFound)
+    bool NeedsNip04 = false, GiftForm Gifts = GiftForm.HashAlone, string NotFound = NwcAnswer.NotFound,
+    bool TellsBalance = true)
 {
     public static WalletTraits In(IReadOnlyDictionary<string, string> settings) =>
         settings.TryGetValue(Setting, out var json) ? JsonSerializer.Deserialize<WalletTraits>(json)! : new();

@@ -60,7 +60,10 @@ internal static class WalletTasks
             : T["This wallet takes payments. For payouts, enter both limits."],
         wallet.TakesGifts
             ? T["It can take gifts."]
-            : T["It cannot take gifts, so projects publish no Lightning address."]);
+            : T["It cannot take gifts, so projects publish no Lightning address."],
+        wallet.TellsBalance
+            ? null
+            : T["Its balance cannot be checked. Allow the connection to read it, and connect again."]);
 
     public static string EffectOf(Words T, WalletProposal proposal) =>
         proposal.IsUsedBefore ? T["It will only be watched, from the time of the backup."]

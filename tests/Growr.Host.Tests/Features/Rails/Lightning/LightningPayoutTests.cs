@@ -5,6 +5,7 @@ using Growr.Features.Payments;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
+using Growr.Host.Tests.Features.Rails.Balances;
 using Growr.Host.Tests.Features.Rails.Spending;
 using Growr.Host.Tests.Features.Rails.Watching;
 using Growr.Host.Tests.Support;
@@ -235,6 +236,17 @@ public sealed class LightningPayoutTests(LightningHouse house) : LightningTests(
         await RefusedAsync("paid already", () => Ours.SendAsync(again.Key));
         Assert.Equal(PayoutDoubt.PaidAfterAll, (await Ours.PayoutAsync(key)).Doubt);
         Assert.Single(await Sim.PaidAsync());
+    }
+
+    [Fact]
+    public async Task A_connection_that_may_read_the_balance_shows_money_that_has_left_unlisted()
+    {
+        Assert.False((await Office.RailAsync(LightningOffice.Provider)).Wallet!.Abilities!.TellsBalance);
+        await Sim.ModeAsync(new { profile = "alby" });
+        await Ours.ConnectAsync(Sim.Connection);
+        await Office.BalanceAsync(LightningOffice.Provider);
+        await Sim.ModeAsync(new { profile = "alby", lostMsat = 30_000_000 });
+        Assert.Equal(("30000", null), (await Office.BalanceAsync(LightningOffice.Provider)).Differences());
     }
 
     [Fact]

@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
+using System.Numerics;
 using Growr.Actors.Common;
+using Growr.Features.Rails.Balances;
 using Growr.Features.Rails.Providers.Lightning;
 using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
@@ -21,11 +23,17 @@ internal sealed class RandomRail(OutsideWeb web, TimeProvider clock) : MemoryRai
         Wallets[wallet.Tenant]);
 
     /// <summary>Any target gives a new invoice each time, as a Lightning address does.</summary>
-    private sealed class WithPayee(LightningWallet real, RandomWallet random) : IWatched, IPayingByInvoice, IDisposable
+    private sealed class WithPayee(LightningWallet real, RandomWallet random)
+        : IWatched, IPayingByInvoice, IHasBalance, IDisposable
     {
         public long PayoutsUpTo => int.MaxValue;
         public long PayoutsPerDay => int.MaxValue;
         public IReadOnlyList<string> Tokens => real.Tokens;
+        public TimeSpan BalanceEvery => real.BalanceEvery;
+
+        public Task<Dictionary<string, BigInteger>> BalanceAsync(
+            IReadOnlyList<string> addresses, long? height, CancellationToken stop) =>
+            real.BalanceAsync(addresses, height, stop);
 
         public string? TargetOf(string typed) => typed;
 

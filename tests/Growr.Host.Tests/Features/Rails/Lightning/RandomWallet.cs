@@ -34,9 +34,13 @@ internal sealed class RandomWallet(int seed, TimeProvider clock) : INwcClient
     public List<long> Settled(bool isOut) => InTurn(() =>
         _log.Where(one => one.IsOut == isOut && one.State == "settled").Select(one => one.Invoice.Sat).ToList());
 
+    /// <summary>Whether its history shows such a payment as made or on its way. It shows no unread request.</summary>
+    public bool ShowsPayment(long sat) =>
+        InTurn(() => _log.Exists(one => one is { IsOut: true, State: not "failed" } && one.Invoice.Sat == sat));
+
     public string PayeeInvoice(long sat) => InTurn(() =>
     {
-        var invoice = TestInvoice.Of(sat, Now, _paying.GetItems([90, 600, 3600, 86_400], 1)[0]);
+        var invoice = TestInvoice.Of(sat, Now, _paying.GetItems([90, 600, 600, 3600, 3600, 86_400], 1)[0]);
         return (_payees[invoice.Text] = invoice).Text;
     });
 
@@ -60,12 +64,14 @@ internal sealed class RandomWallet(int seed, TimeProvider clock) : INwcClient
     public Task<NwcAnswer> AskAsync(string method, object parameters, CancellationToken stop) => InTurn(() =>
     {
         var wish = JsonSerializer.SerializeToElement(parameters);
-        var dice = method == NwcClient.ListTransactions ? _listing : _looking;
+        var dice = method == NwcClient.LookUpInvoice ? _looking : _listing;
         return Task.FromResult(method switch
         {
             NwcClient.MakeInvoice => Make(wish),
             _ when Sometimes(dice, 15) => Error(dice, NwcAnswer.NoAnswer, NwcAnswer.RateLimited, "INTERNAL"),
             NwcClient.ListTransactions => List(wish),
+            NwcClient.GetBalance =>
+                Result(new { balance = (FundsSat + Settled(false).Sum() - Settled(true).Sum()) * 1000 }),
             _ => LookUp(wish.Text("payment_hash")),
         });
     });
@@ -190,6 +196,8 @@ internal sealed class RandomWallet(int seed, TimeProvider clock) : INwcClient
     private static NwcAnswer Error(Random dice, params string[] codes) => new(default, codes[dice.Next(codes.Length)]);
 
     private static NwcAnswer Result(object result) => new(JsonSerializer.SerializeToElement(result));
+
+    private const long FundsSat = 1_000_000;
 
     private sealed record Entry(TestInvoice Invoice, bool IsOut, long At)
     {

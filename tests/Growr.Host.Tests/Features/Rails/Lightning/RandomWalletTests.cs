@@ -1,9 +1,12 @@
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Rails;
+using Growr.Features.Core;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
+using Growr.Features.Rails.Balances;
 using Growr.Features.Rails.Spending;
+using Growr.Host.Tests.Features.Rails.Balances;
 using Growr.Host.Tests.Features.Rails.Spending;
 using Growr.Host.Tests.Features.Rails.Watching;
 using Growr.Host.Tests.Support;
@@ -71,23 +74,20 @@ public sealed class RandomWalletTests(ITestOutputHelper output)
             wallet.Spend(OwnersSat);
         }
 
-        /// <summary>The admins never look into the wallet, and pay again whenever the node says that it has not paid.
-        /// </summary>
+        /// <summary>Admins stop a payout as early as the node and the wallet's history allow, and pay again.</summary>
         public async Task StepAsync(bool isCalm)
         {
             wallet.IsCalm = isCalm;
             wallet.Tick();
             var sent = await Office.AskAsync(new FindPayout(_payment));
-            if (sent is { FromWallet.IsRefused: true } && seed % 2 == 0)
-            {
-                await Office.DoAsync(new SettlePayout(_payment));
+            var looksUnpaid = sent is { FromWallet.IsRefused: true } ? seed % 2 == 0 || sent.Doubt is not null
+                : sent is { Status: PayoutStatus.Sending } && !wallet.ShowsPayment(PayoutSat);
+            if (looksUnpaid && await TryAsync(new SettlePayout(_payment), Office.Lender.Admin, Codes.IllegalState))
                 sent = await Office.DoAsync(new SettlePayout(_payment), Office.Lender.SecondAdmin);
-            }
             if (sent is { Status: PayoutStatus.Failed })
                 (_payment, sent) = ((await Office.DoAsync(new AddDisbursement(_paidOut))).Key, null);
-            if (sent is null && await Record.ExceptionAsync(
-                () => Office.DoAsync(new SendPayout(_payment), Office.Lender.SecondAdmin)) is { } fault)
-                Require(fault is RefusedError { Refusal.Code: Codes.RailUnavailable } && !isCalm, $"{fault}");
+            if (sent is null)
+                await TryAsync(new SendPayout(_payment), Office.Lender.SecondAdmin, Codes.RailUnavailable);
         }
 
         /// <returns>How the payout has ended.</returns>
@@ -98,8 +98,12 @@ public sealed class RandomWalletTests(ITestOutputHelper output)
             var (came, booked) = (wallet.Settled(isOut: false).Sum(), (await Office.RepaidAsync(_repaid)).MinorUnits);
             Require(came == booked + listed, $"Of {came} sat, {booked} are booked and {listed} listed.");
 
-            var (left, sent) = (wallet.Settled(isOut: true), (await Office.AskAsync(new FindPayout(_payment)))!);
-            var (times, isBooked) = (left.Count(sat => sat == PayoutSat), sent.Status == PayoutStatus.Paid);
+            var differences = Assert.Single(await Office.AskAsync(new ListWalletBalances())).Differences();
+            Require(differences is (null, null) || !wallet.ListsHashes, $"The balance differs by {differences}.");
+
+            var (left, sent) = (wallet.Settled(isOut: true), await Office.AskAsync(new FindPayout(_payment)));
+            Require(sent is not null, "The payout could not be sent.");
+            var (times, isBooked) = (left.Count(sat => sat == PayoutSat), sent!.Status == PayoutStatus.Paid);
             var end = $"paid {times} times, {sent.Status} {sent.Doubt}";
             Require(isBooked ? times == 1 : times <= 1 && sent.Doubt is not null, end);
             Require(isBooked == ((await Office.Lender.LoanAsync(_paidOut)).Status == LoanStatus.Disbursed), end);
@@ -108,6 +112,13 @@ public sealed class RandomWalletTests(ITestOutputHelper output)
             var own = times == 1 && sent.Proof is not null && wallet.ListsHashes ? PayoutSat : 0;
             Require(left.Sum() == unknown + own, $"Of {left.Sum()} sat that left, {unknown} are unknown; {end}.");
             return end;
+        }
+
+        private async Task<bool> TryAsync(Command<SentMoney> command, Caller by, string allowedCode)
+        {
+            var fault = await Record.ExceptionAsync(() => Office.DoAsync(command, by));
+            Require(fault is null || (fault as RefusedError)?.Refusal.Code == allowedCode, $"{fault}");
+            return fault is null;
         }
 
         private void Require(bool isSo, string what) => Assert.True(isSo, $"World {seed}: {what} {Depth.Again(seed)}");

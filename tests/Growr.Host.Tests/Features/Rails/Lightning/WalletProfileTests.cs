@@ -3,6 +3,7 @@ using Growr.Actors.Common;
 using Growr.Actors.Lending;
 using Growr.Actors.Rails;
 using Growr.Features.Rails;
+using Growr.Host.Tests.Features.Rails.Balances;
 using Growr.Host.Tests.Features.Rails.Spending;
 using Growr.Host.Tests.Support;
 
@@ -18,7 +19,10 @@ public sealed class ProfileHouse : LightningHouse
     internal async Task<LightningOffice> OfficeAsync(string profile)
     {
         if (!_offices.TryGetValue(profile, out var ours))
+        {
             ours = _offices[profile] = await LightningOffice.FoundAsync(Portal, Peer, profile);
+            await ours.Office.BalanceAsync(LightningOffice.Provider);
+        }
         await ours.Sim.ModeAsync(new { profile });
         return ours;
     }
@@ -47,6 +51,7 @@ public sealed class WalletProfileTests(ProfileHouse house) : IClassFixture<Profi
         Assert.Single(await ours.Office.PaymentsAsync());
         Assert.Equal(fee, (await ours.Office.Lender.JournalAsync()).SelectMany(posting => posting.Lines)
             .Where(line => line.Account == LedgerAccount.NetworkFees).Sum(line => line.Amount.MinorUnits));
+        await AssertBalancedAsync(ours);
     }
 
     [Theory, MemberData(nameof(Profiles))]
@@ -87,6 +92,7 @@ public sealed class WalletProfileTests(ProfileHouse house) : IClassFixture<Profi
         await ours.Sim.FailAsync();
         Assert.Contains("could not pay", (await ours.PayoutAsync(key, minutes: 2)).Advice, StringComparison.Ordinal);
         Assert.True(await ours.DecideAsync(key) is { Status: PayoutStatus.Failed, Doubt: null });
+        await AssertBalancedAsync(ours);
     }
 
     private static object Hurried => new { invoice = new { expiry = 90 } };
@@ -102,5 +108,9 @@ public sealed class WalletProfileTests(ProfileHouse house) : IClassFixture<Profi
         Assert.Equal(LoanStatus.Disbursed, (await ours.Office.Lender.LoanAsync(sent.LoanKey)).Status);
         Assert.Single(await ours.Sim.PaidAsync(), one => one.Whole("amount") == sent.Amount.MinorUnits * 1000);
         Assert.Empty(await ours.Office.UnknownAsync());
+        await AssertBalancedAsync(ours);
     }
+
+    private static async Task AssertBalancedAsync(LightningOffice ours) =>
+        Assert.Equal((null, null), (await ours.Office.BalanceAsync(LightningOffice.Provider)).Differences());
 }

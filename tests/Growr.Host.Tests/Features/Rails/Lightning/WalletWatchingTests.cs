@@ -168,6 +168,19 @@ public sealed class WalletWatchingTests(SharedWallets wallets) : WalletBench(wal
     }
 
     [Fact]
+    public async Task The_poll_after_a_new_balance_finds_a_payment_that_quick_polls_do_not_reach()
+    {
+        await Sim.ModeAsync(new { profile = "alby" });
+        var place = await InvoiceAsync();
+        Clock.Advance(TimeSpan.FromHours(3));
+        await PollAsync();
+        await Sim.SettleAsync(place.Invoice!);
+        Assert.Empty(await PollAsync());
+        Assert.Equal(1_005_000, (await Wallet.BalanceAsync([], null, default))["BTC"]);
+        Assert.Single(await PollAsync());
+    }
+
+    [Fact]
     public async Task Polls_are_slow_while_no_invoice_can_be_paid()
     {
         Places[(await InvoiceAsync()).Place] = new() { Until = Start.AddHours(1) };
@@ -282,7 +295,8 @@ public sealed class WalletWatchingTests(SharedWallets wallets) : WalletBench(wal
     {
         var relay = Sim.Connection.Split('?', '&')[1];
         using var client = ClientOf(Sim.Connection.Replace("?", $"?{relay}-closed&", StringComparison.Ordinal));
-        Assert.Equal(new(), await new WalletTrial(client, "regtest", Mark, Clock).RunAsync(isToPay: true, default));
+        var traits = await new WalletTrial(client, "regtest", Mark, Clock).RunAsync(isToPay: true, default);
+        Assert.Equal(new(TellsBalance: false), traits);
     }
 
     private async Task<int> ListRequestsAsync() => (await Sim.RequestsAsync("list_transactions")).Count;
