@@ -44,7 +44,8 @@ internal static class SqliteCopy
             stop.ThrowIfCancellationRequested();
             using var copy = Open(Path.Combine(to, name), SqliteOpenMode.ReadWrite);
             copy.Scalar("PRAGMA journal_mode = DELETE");      // one file, with nothing beside it
-            if (copy.Scalar("PRAGMA quick_check(1)") is not "ok")
+            // The quick check does not compare indexes with their tables.
+            if (copy.Scalar("PRAGMA integrity_check(1)") is not "ok")
                 throw new UserError($"{Path.Combine(from, name)} is damaged, so there is no new backup. Keep the older "
                     + "backups, and restore the newest one.");
         }
