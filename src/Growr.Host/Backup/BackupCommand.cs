@@ -14,12 +14,7 @@ internal static class BackupCommand
 {
     public static Command Build(TextWriter output, TextWriter errors)
     {
-        var data = new Option<string>("--data")
-        {
-            Description = "Data folder of the node, running or not.",
-            HelpName = "DIR",
-            DefaultValueFactory = _ => "growr-data",
-        };
+        var data = DataOption.Of("Data folder of the node, running or not.");
         var to = new Option<string>("--to")
         {
             Description = "A new file for the backup, or a folder, where it is named by its time. The keys are put "

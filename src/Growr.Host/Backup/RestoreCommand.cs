@@ -13,12 +13,7 @@ internal static class RestoreCommand
     public static Command Build(TextWriter output, TextWriter errors)
     {
         var file = new Argument<string>("FILE") { Description = "A backup that growr backup has written." };
-        var data = new Option<string>("--data")
-        {
-            Description = "An empty or new folder for the node.",
-            HelpName = "DIR",
-            DefaultValueFactory = _ => "growr-data",
-        };
+        var data = DataOption.Of("An empty or new folder for the node.");
         var keys = new Option<string?>("--keys")
         {
             Description = "The keys of the backup; by default the file beside it.",

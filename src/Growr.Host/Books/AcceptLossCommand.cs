@@ -14,12 +14,7 @@ internal static class AcceptLossCommand
     public static Command Build(TextWriter output, TextWriter errors)
     {
         var organization = new Argument<string>("ORGANIZATION") { Description = "Its name or its ID." };
-        var data = new Option<string>("--data")
-        {
-            Description = "Data folder of a stopped node.",
-            HelpName = "DIR",
-            DefaultValueFactory = _ => "growr-data",
-        };
+        var data = DataOption.Of("Data folder of a stopped node.");
         var command = new Command(
             "accept-loss", "Give up what an organization did after the restored backup, and begin new books for it.")
         {

@@ -15,8 +15,7 @@ internal static class AuditCommand
     {
         var book = new Argument<string?>("BOOK") { Description = "Name of a book, such as loans, or its key; by "
             + "default all books.", Arity = ArgumentArity.ZeroOrOne };
-        var data = new Option<string>("--data") { Description = "Data folder of a stopped node.", HelpName = "DIR",
-            DefaultValueFactory = _ => "growr-data" };
+        var data = DataOption.Of("Data folder of a stopped node.");
         var json = new Option<bool>("--json") { Description = "Print one JSON object, for programs." };
         var audit = new Command("audit", "Check every stored block, tree node and signature of this node's books.") { book, data, json };
         var owner = new OwnerOptions(audit, data);

@@ -15,7 +15,7 @@ internal static class KeyCommand
     public static Command Build(TextWriter output, TextWriter errors)
     {
         var book = new Argument<string>("BOOK") { Description = "Name of a full book, such as loans, or its key." };
-        var data = new Option<string>("--data") { Description = "Data folder of the node.", HelpName = "DIR", DefaultValueFactory = _ => "growr-data" };
+        var data = DataOption.Of("Data folder of the node.");
         var file = new Option<string?>("--file") { Description = "Write the encryption key to this new file, which "
             + "only you can read, instead of printing it.", HelpName = "PATH" };
         var json = new Option<bool>("--json") { Description = "Print one JSON object, for programs." };

@@ -18,8 +18,7 @@ internal static class RebuildCommand
     {
         var keys = new Argument<string[]>("KEY") { Description = "Keys of damaged books, as growr book audit prints "
             + "them.", Arity = ArgumentArity.OneOrMore };
-        var data = new Option<string>("--data") { Description = "Data folder of a stopped node.", HelpName = "DIR",
-            DefaultValueFactory = _ => "growr-data" };
+        var data = DataOption.Of("Data folder of a stopped node.");
         var rebuild = new Command("rebuild",
             "Empty damaged books of this node. The next start writes them again from the journal.") { keys, data };
         var owner = new OwnerOptions(rebuild, data);

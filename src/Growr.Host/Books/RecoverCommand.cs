@@ -19,12 +19,7 @@ internal static class RecoverCommand
             HelpName = "HOST:PORT",
             Required = true,
         };
-        var data = new Option<string>("--data")
-        {
-            Description = "Data folder of a stopped node.",
-            HelpName = "DIR",
-            DefaultValueFactory = _ => "growr-data",
-        };
+        var data = DataOption.Of("Data folder of a stopped node.");
         var partial = new Option<bool>("--accept-gaps") { Description = "Continue even if the peer lacks blocks." };
         var json = new Option<bool>("--json") { Description = "One line of JSON for each organization." };
         var command = new Command(

@@ -18,12 +18,7 @@ internal static class NetworkCommand
 
     private static Command Id(TextWriter output, TextWriter errors)
     {
-        var data = new Option<string>("--data")
-        {
-            Description = "Folder with the node's journal, books and keys. A new folder gets its key now.",
-            HelpName = "DIR",
-            DefaultValueFactory = _ => "growr-data",
-        };
+        var data = DataOption.Of("Folder with the node's journal, books and keys. A new folder gets its key now.");
         var json = new Option<bool>("--json") { Description = "Print one JSON object, for programs." };
         var keyFile = new KeyFileOption();
         var command = new Command("id", "Print the DID by which other nodes trust this one.") { data, json };

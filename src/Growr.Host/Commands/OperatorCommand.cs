@@ -11,12 +11,7 @@ internal static class OperatorCommand
 {
     public static Command Build(TextWriter output, TextWriter errors)
     {
-        var data = new Option<string>("--data")
-        {
-            Description = "Folder with the node's journal, books and keys.",
-            HelpName = "DIR",
-            DefaultValueFactory = _ => "growr-data"
-        };
+        var data = DataOption.Of("Folder with the node's journal, books and keys.");
         var json = new Option<bool>("--json") { Description = "Print one JSON object, for programs." };
         var recover = new Command("recover",
             "Print a one-time code that registers a new operator or restores one who is locked out.") { data, json };

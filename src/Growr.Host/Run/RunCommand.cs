@@ -21,12 +21,7 @@ public static class RunCommand
 
     public static Command Build(TextWriter output, TextWriter errors)
     {
-        var data = new Option<string>("--data")
-        {
-            Description = "Folder with the node's journal, books and keys.",
-            HelpName = "DIR",
-            DefaultValueFactory = _ => "growr-data"
-        };
+        var data = DataOption.Of("Folder with the node's journal, books and keys.");
         var listen = new Option<string>("--listen")
         {
             Description = "Address where peers copy books; port 0 takes a free port.",

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Host.Backup;
 using Growr.Host.Books;
@@ -39,6 +40,31 @@ public sealed class BackupTests : IDisposable
                 Assert.True(books.Cores.Open(book.Key).TryGetUserData("growr/rebuilt-from", out _));
         await AuditedBooks.WriteAsync(In("restored"), before);
         Assert.Equal(before, await AuditedBooks.ReadAsync(In("restored")));
+    }
+
+    [Fact, Slow]
+    public async Task The_folder_comes_from_the_environment_as_in_a_container()
+    {
+        using var folder = _told.Copy();
+        await using var growr = GrowrProcess.StartWith(new Dictionary<string, string> { ["GROWR_DATA"] = folder.Path },
+            ["backup", "--to", _place.Path, "--passphrase-file", _passphrase, "--json"]);
+
+        Assert.True((await growr.EndAsync()).Json.GetProperty("events").GetInt64() > 0);
+    }
+
+    [Fact]
+    public async Task An_index_that_does_not_fit_its_table_gives_no_backup()
+    {
+        using var folder = _told.Copy();
+        using var journal = new SqliteDatabase(Path.Combine(folder.Path, "journal.db"), DatabaseOptions.Unpooled);
+        using (var connection = journal.Open())
+            connection.Run("""
+                CREATE INDEX damaged ON journal (sequence_number);
+                PRAGMA writable_schema = ON;
+                UPDATE sqlite_master SET sql = 'CREATE INDEX damaged ON journal (created)' WHERE name = 'damaged';
+                """);
+
+        (await BackupAsync(folder.Path, In("coop.tar.gz"))).Fails("journal.db is damaged");
     }
 
     [Fact]
