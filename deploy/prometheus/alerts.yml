@@ -113,6 +113,15 @@ groups:
           summary: "An escrow must be claimed soon, or is not being read."
           runbook: docs/operating/alerts/escrow-waits.md
 
+      - alert: GrowrBusinessDateWrong
+        expr: growr_days_behind + growr_days_ahead > 0
+        for: 30m
+        labels:
+          severity: critical
+        annotations:
+          summary: "An organization's business date differs from the clock."
+          runbook: docs/operating/alerts/business-date-wrong.md
+
       - alert: GrowrWalletSilent
         expr: growr_wallets_silent + growr_wallets_delayed > 0
         for: 15m

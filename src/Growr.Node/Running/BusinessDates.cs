@@ -34,6 +34,12 @@ public sealed class BusinessDates(EntityGateway entities, TimeProvider clock)
         return (_reached[organization.Id] = await OfAsync(organization.Id) ?? default) < today;
     }
 
+    /// <summary>How far the date was behind the calendar at the last look; negative if it is ahead.</summary>
+    internal int DaysBehind(Organization organization) =>
+        _reached.GetValueOrDefault(organization.Id) is { DayNumber: > 0 } on
+            ? DayAt(organization).DayNumber - on.DayNumber
+            : 0;
+
     /// <summary>The date, and where a sandbox's is on its way to.</summary>
     internal Task<BusinessDayView?> FindAsync(TenantId tenant) =>
         entities.Query<BusinessDayView>(new BusinessDayQueries.GetBusinessDay(BusinessDay.IdOf(tenant)));

@@ -15,29 +15,27 @@ internal sealed class EndOfDayJob(GrowrNode node) : DayJob(node, "end-of-day")
 
     public override int KeysAtOnceMax => 1;
 
+    // Requests wait for the date meanwhile.
+    public override TimeSpan AfterFault => TimeSpan.FromSeconds(2);
+
     public override Task<IEnumerable<TenantId>> FindAsync() =>
         Found(Node.OrganizationsHere.Where(one => !one.IsSandbox).Select(one => one.Id));
 
     protected override async Task<Next> MoveOnAsync(Organization organization, CancellationToken stop)
     {
-        var (tenant, next) = (organization.Id, Next.Done);
+        var tenant = organization.Id;
         if (!_days.TryGetValue(tenant, out var days))
             _days[tenant] = days = new EndOfDay(Node, tenant);
-        try
+        if (await Node.Dates.IsDueAsync(organization))
         {
-            if (!await Node.Dates.IsDueAsync(organization))
-                await days.RetryAsync(stop);
-            else if (await Node.Dates.OfAsync(tenant) is not { } on)
+            if (await Node.Dates.OfAsync(tenant) is not { } on)
                 await OpenAsync(organization);
             else if (Node.Dates.DayAt(organization) is var today && on < today)
-                next = await CloseAsync(organization, days, on, today, stop);
-            return next;
+                return await CloseAsync(organization, days, on, today, stop);
         }
-        finally
-        {
-            if (next == Next.Done)
-                Node.Dates.CaughtUp(tenant);
-        }
+        Node.Dates.CaughtUp(tenant);
+        await days.RetryAsync(stop);
+        return Next.Done;
     }
 
     private async Task<Next> CloseAsync(
@@ -45,7 +43,15 @@ internal sealed class EndOfDayJob(GrowrNode node) : DayJob(node, "end-of-day")
     {
         var last = DateOnly.FromDayNumber(Math.Min(today.DayNumber, first.DayNumber + DaysInTurnMax) - 1);
         var (late, left) = (days.Late.Keys.ToList(), today.DayNumber - last.DayNumber - 1);
-        await days.CloseAsync(first, last, stop);
+        // Only while a day is closed at its own midnight may new entries still get its date.
+        if (last > first)
+            Node.Dates.FallBehind(organization.Id);
+        try { await days.CloseAsync(first, last, stop); }
+        catch
+        {
+            Node.Dates.FallBehind(organization.Id);
+            throw;
+        }
         if (last == first)
             Log.LogInformation("{Organization}: {Day:O} is closed.", organization.Label, first);
         else

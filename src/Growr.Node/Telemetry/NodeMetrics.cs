@@ -35,6 +35,10 @@ internal sealed class NodeMetrics : IDisposable
             "By",
             "Room that is left for the data folder."
         );
+        _meter.CreateObservableGauge("growr.days.behind", () => DaysBehind(node).Max(), null,
+            "The most days that a business date is behind the clock.");
+        _meter.CreateObservableGauge("growr.days.ahead", () => -DaysBehind(node).Min(), null,
+            "The most days that a business date is ahead of the clock.");
         var certificates = Certificates(node.Settings, ofApi).ToList();
         _meter.CreateObservableGauge(
             "growr.certificate.expiry",
@@ -48,6 +52,9 @@ internal sealed class NodeMetrics : IDisposable
     public async Task RefreshAsync() => _isReady = _readiness is { } parts && await parts.FindSilentAsync() is null;
 
     public void Dispose() => _meter.Dispose();
+
+    private static IEnumerable<int> DaysBehind(GrowrNode node) =>
+        node.OrganizationsHere.Select(node.Dates.DaysBehind).Append(0);
 
     private static IEnumerable<Func<Measurement<long>>> Certificates(NodeSettings settings, TlsFiles? ofApi)
     {

@@ -1,3 +1,4 @@
+using Akka.Actor;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
@@ -48,6 +49,34 @@ public sealed class EndOfDayJobTests(ToldFolder told)
         Assert.True(await node.Dates.OfAsync(tenant) < clock.Today);
         await using var days = DayJob.StartAll(node);
         Assert.Equal(clock.Today, await node.Dates.TodayAsync(tenant));
+    }
+
+    [Theory, Slow]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Nothing_gets_an_old_date_while_a_day_cannot_be_closed(bool isAtStart)
+    {
+        using var folder = new TestFolder();
+        var clock = new TestClock(Morning);
+        await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = folder.Path, Clock = clock });
+        var office = Organization("Nairobi", "Africa/Nairobi");
+        await node.AddOrganizationAsync(office);
+        // The ID of the first closing is taken, so that closing is refused.
+        Assert.IsType<Replies.Done>(await node.Dates.OpenAsync(office, new("end-of-day:2026-09-01"), ActorId.System));
+        clock.Advance(TimeSpan.FromDays(isAtStart ? 1 : 0));
+        await using var days = await CaughtUpAsync(node);
+        clock.Advance(TimeSpan.FromDays(isAtStart ? 0 : 1));
+        await node.IdleAsync();
+
+        var today = node.Dates.TodayAsync(office.Id);
+        await node.AdvanceAsync(TimeSpan.FromSeconds(10));
+
+        await Assert.ThrowsAsync<AskTimeoutException>(() => today);
+        Assert.Equal(1, node.Dates.DaysBehind(office));
+        Assert.IsType<Replies.Done>(await node.Entities.Send(new BusinessDayCommands.CloseDay(
+            BusinessDay.IdOf(office.Id), new("repaired"), ActorId.System, new(2026, 9, 1))));
+        await node.AdvanceAsync(TimeSpan.FromSeconds(2));
+        Assert.Equal(new DateOnly(2026, 9, 2), await node.Dates.TodayAsync(office.Id));
     }
 
     [Fact]
