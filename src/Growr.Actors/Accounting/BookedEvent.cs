@@ -52,6 +52,7 @@ public sealed record BookedEvent(DateOnly On, ILoanEvent Event)
         MoneyReturned e => e.On,
         RestWaived e => e.On,
         ChargeWaived e => e.On,
+        WaiverUndone e => e.On,
         LoanRecounted e => e.On,
         LoanRescheduled e => e.On,
         LoanWrittenOff e => e.On,

@@ -42,6 +42,8 @@ public sealed record LedgerAccount(int Number, string Name)
 
     public static readonly LedgerAccount BankIncome = Added(4050, "Income from banks and providers", nearest: Fees);
     public static readonly LedgerAccount Charges = Added(5050, "Charges of banks and providers", nearest: NetworkFees);
+    public static readonly LedgerAccount InterestWaived = Added(5060, "Interest waived", nearest: Interest);
+    public static readonly LedgerAccount PenaltiesWaived = Added(5061, "Penalties waived", nearest: Penalties);
 
     /// <summary>This account if release 1.2.0 had it, or else the nearest one that it had.</summary>
     internal LedgerAccount Basic => Nearest.GetValueOrDefault(Number, this);

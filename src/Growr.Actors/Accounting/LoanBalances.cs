@@ -27,16 +27,21 @@ internal static class LoanBalances
         var lent = account.Contract.Opening?.Principal ?? account.Contract.Principal;
         var owed = account.PrincipalOn(on) + recoveredPrincipal;
         // Interest that became principal is owed like what was lent; a rest that was waived is not owed any more.
-        var grown = owed + principal - lent;
+        var grown = owed + principal + account.WaivedPrincipal - lent;
+        var (waivedInterest, waivedPenalties) =
+            (Waived(account, WaivedCharge.Interest), Waived(account, WaivedCharge.Penalty));
         return
         [
-            new(LedgerAccount.Losses, (account.IsStopped ? owed : none) - Money.Min(none, grown)),
+            new(LedgerAccount.Losses,
+                (account.IsStopped ? owed : none) + account.WaivedPrincipal - Money.Min(none, grown)),
             new(LedgerAccount.Loans, account.IsStopped ? none : owed),
             new(LedgerAccount.Opening, account.IsImported ? -lent : none),
             new(LedgerAccount.Interest, -interest - Money.Max(none, grown)),
             // What the borrower did not get of the principal is the fee for paying out.
             new(LedgerAccount.Fees, (account.IsImported ? none : loan.Disbursement!.Amount - lent) - fees),
             new(LedgerAccount.Penalties, -penalties),
+            new(LedgerAccount.InterestWaived, waivedInterest), new(LedgerAccount.Interest, -waivedInterest),
+            new(LedgerAccount.PenaltiesWaived, waivedPenalties), new(LedgerAccount.Penalties, -waivedPenalties),
             new(LedgerAccount.Recoveries, -recovered),
             new(LedgerAccount.Deposits, account.DepositReturned - account.Deposited),
             new(LedgerAccount.Credit, account.CreditReturned - account.Credited),
@@ -51,4 +56,10 @@ internal static class LoanBalances
             : before is [] ? after
             : after.Zip(before, (now, then) => now with { Amount = now.Amount - then.Amount }))
         .Where(line => !line.Amount.IsZero);
+
+    /// <summary>Waivers of release 1.2.0 have no posting, because their months may be closed.</summary>
+    private static Money Waived(LoanAccount account, WaivedCharge charge) => account.Waivers
+        .Where(one => one.Charge == charge && account.Facts.Exists(
+            fact => fact is AccountFact.Waived { IsOfUnpaidOnly: false } waived && waived.Number == one.Number))
+        .Aggregate(account.Zero, (sum, one) => sum + one.Applied);
 }

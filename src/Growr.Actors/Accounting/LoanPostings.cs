@@ -110,6 +110,8 @@ public sealed class LoanPostings(
         MoneyReturned e => TextOf(e.Direction),
         ReturnReversed e => Back + TextOf(e.Direction),
         RestWaived => "Rest that was waived",
+        ChargeWaived { Number: not null } => Waived,
+        WaiverUndone => Back + Waived,
         LoanWrittenOff => WrittenOff,
         WriteOffUndone => Back + WrittenOff,
         LoanRescheduled => "New plan",
@@ -130,6 +132,7 @@ public sealed class LoanPostings(
 
     private const string Back = "Taken back: ", PaidOut = "Loan paid out", WrittenOff = "Loan written off";
     private const string Unearned = "Capitalised interest written off";
+    private const string Waived = "Waiver";
     private const string Imported = "Loan taken over from earlier books";
     private const string Brought = "Interest and provision of a loan from earlier books";
 }

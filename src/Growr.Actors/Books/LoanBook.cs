@@ -79,6 +79,7 @@ public sealed class LoanBook : IBook
         LoanEvents.LoanAged { PenaltiesPosted.IsPositive: true } => "FEE",
         LoanEvents.RestWaived => "REST_WAIVED",
         LoanEvents.ChargeWaived => "WAIVED",
+        LoanEvents.WaiverUndone => "WAIVER_UNDONE",
         LoanEvents.LoanRecounted { Lowered.IsPositive: true } => "LOWERED",
         LoanEvents.LoanDefaulted => "DEFAULTED",
         LoanEvents.LoanCured => "CURED",

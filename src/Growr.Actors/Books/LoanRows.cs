@@ -49,7 +49,7 @@ internal static class LoanRows
         // An old number can lead to a person.
         RowForm.Leave(form, "reference");
         // The events have them, and rows that were signed before do not.
-        RowForm.Leave(form, "planOffer", "planTerms", "writtenOffPrincipal", "version");
+        RowForm.Leave(form, "planOffer", "planTerms", "writtenOffPrincipal", "waivers", "version");
 
         void Set<T>(string name, Func<LoanView, T> value) => RowForm.Set(form, name, value);
     }

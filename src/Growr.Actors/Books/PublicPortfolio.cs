@@ -34,6 +34,7 @@ internal sealed class PublicPortfolio
         if (LoanBook.TypeOf(@event) is { } type) events = events.Add((type, Coarse.Week(@event.Meta.At)));
         var writtenOff = @event switch
         {
+            _ when @event is LoanEvents.WaiverUndone || loan.WaivedPrincipal().IsPositive => loan.WrittenOffPrincipal,
             LoanEvents.LoanWrittenOff lost => lost.Principal,
             LoanEvents.RepaymentRegistered or LoanEvents.LoanRecounted or LoanEvents.WriteOffUndone
                 or LoanEvents.ImportTakenBack => loan.WrittenOffPrincipal,

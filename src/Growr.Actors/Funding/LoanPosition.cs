@@ -17,10 +17,14 @@ namespace Growr.Actors.Funding;
 public sealed record LoanPosition(LoanKey Key, LoanStatus Status, Money Payout, Money OutstandingPrincipal,
     Money CashBackPromised, Money CashBackDue, Money Deposit, Money DepositReturned, bool SharesDeposit)
 {
+    /// <summary>Principal that admins have waived.</summary>
+    public long WaivedMinorUnits { get; init; }
+
     public Money Lent =>
         Status is LoanStatus.Disbursed or LoanStatus.Defaulted ? Money.Min(OutstandingPrincipal, Payout) : None;
 
-    public Money Lost => Status == LoanStatus.WrittenOff ? Money.Min(OutstandingPrincipal, Payout) : None;
+    public Money Lost => Money.Min(Payout - Lent,
+        new Money(WaivedMinorUnits, Payout.Currency) + (Status == LoanStatus.WrittenOff ? OutstandingPrincipal : None));
 
     public Money CashBack => Status == LoanStatus.Disbursed ? CashBackPromised : CashBackDue;
 
@@ -33,7 +37,10 @@ public sealed record LoanPosition(LoanKey Key, LoanStatus Status, Money Payout, 
             one is { Direction: PaymentDirection.DepositReturn, IsReversed: false });
         return new(loan.Key, loan.Status, loan.Opening is null ? loan.PayoutAmount : none, loan.OutstandingPrincipal,
             loan.ContractAmount.Share(loan.Terms.CashBackRate, RoundingMode.Down), loan.CashBackDue, loan.RiskDeposit,
-            returned.Aggregate(none, (sum, one) => sum + one.Amount), SharesDeposit: loan.AgreementVersion is not null);
+            returned.Aggregate(none, (sum, one) => sum + one.Amount), SharesDeposit: loan.AgreementVersion is not null)
+        {
+            WaivedMinorUnits = loan.WaivedPrincipal().MinorUnits,
+        };
     }
 
     /// <param name="loans">All of one project.</param>

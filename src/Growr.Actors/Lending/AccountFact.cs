@@ -35,8 +35,12 @@ public abstract record AccountFact(DateOnly On)
     /// <summary>The loan was given up: interest and penalties stop.</summary>
     public sealed record WrittenOff(DateOnly On) : AccountFact(On);
 
-    /// <summary>Penalties, or interest that is due, are not asked for any more, up to an amount.</summary>
-    public sealed record Waived(DateOnly On, WaivedCharge Charge, Money Amount) : AccountFact(On);
+    /// <summary>Penalties, interest or principal are not asked for any more, up to an amount.</summary>
+    public sealed record Waived(DateOnly On, WaivedCharge Charge, Money Amount, int Number) : AccountFact(On)
+    {
+        /// <summary>Release 1.2.0 made it, which waived nothing that was paid.</summary>
+        public bool IsOfUnpaidOnly { get; init; }
+    }
 
     /// <summary>The day became a day off after the plan was made: what was to be paid by it has more time.</summary>
     public sealed record DayOff(DateOnly On, DateOnly NextOn) : AccountFact(On);

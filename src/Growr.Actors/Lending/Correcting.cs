@@ -15,7 +15,11 @@ internal static class Correcting
         { Kind: CorrectionKind.UndoWriteOff } =>
             loan.Status == LoanStatus.WrittenOff ? null : loan.IllegalIn("have a write-off undone"),
         { Kind: CorrectionKind.TakeBackImport } => ImportFault(loan),
-        { Kind: CorrectionKind.Waive, Charge: { } charge, Amount: { } amount } => WaiverFault(loan, charge, amount, on),
+        { Kind: CorrectionKind.Waive, Charge: { } charge, Amount: { } amount } =>
+            WaiverFault(loan, charge, amount, correction.ValueDate ?? on, on),
+        { Kind: CorrectionKind.UndoWaiver } => loan.Account?.Waivers.Any(one => one.Number == correction.Waiver) == true
+            ? null
+            : new(Codes.NotFound, "This loan has no such waiver, or it was already undone.") { Field = "waiver" },
         { Kind: CorrectionKind.Pause, FromOn: { } fromOn, UntilOn: { } untilOn } => PauseFault(loan, fromOn, untilOn),
         _ => Refuse(Codes.Validation, "A waiver needs a charge and an amount, and a pause needs its two days."),
     };
@@ -31,14 +35,9 @@ internal static class Correcting
             case CorrectionKind.TakeBackImport:
                 return [new ImportTakenBack(meta, loan.Key, proposal.By, on, proposal.Reason)];
             case CorrectionKind.Waive:
-                var (charge, amount) = (correction.Charge!.Value, correction.Amount!.Value);
-                var lower = account.Add(new AccountFact.Waived(on, charge, amount));
-                return
-                [
-                    new ChargeWaived(meta, loan.Key, proposal.By, on, charge, amount, proposal.Reason,
-                        lower.Outstanding),
-                    .. Repaying.Consequences(loan, lower, on, meta),
-                ];
+                return Waive(loan, proposal, correction.ValueDate ?? on, meta);
+            case CorrectionKind.UndoWaiver:
+                return UndoWaiver(loan, proposal, account.Waivers.First(one => one.Number == correction.Waiver), meta);
             case CorrectionKind.Pause:
                 var pause = new DelinquencyPause(correction.FromOn!.Value, correction.UntilOn!.Value);
                 var paused = account.Pause(pause);
@@ -53,13 +52,32 @@ internal static class Correcting
         }
     }
 
-    /// <summary>The loan is in default again, and then becomes what its payments have made of it.</summary>
+    /// <summary>The loan has its earlier status again, and then becomes what its payments have made of it.</summary>
     public static ILoanEvent[] UndoWriteOff(Loan loan, ActorId by, string? reason, DateOnly on, EventMeta meta)
     {
         var after = loan.Account!.Resumed().AdvanceTo(on);
         var undone = new WriteOffUndone(meta, loan.Key, by, on, reason, after.Outstanding);
         var paidOn = after.Facts.OfType<AccountFact.Repaid>().Select(one => one.On).DefaultIfEmpty(on).Max();
         return [undone, .. Repaying.Consequences(loan.Apply(undone), after, paidOn, meta)];
+    }
+
+    private static ILoanEvent[] Waive(Loan loan, LoanProposal proposal, DateOnly on, EventMeta meta)
+    {
+        var (charge, amount) = (proposal.Correction!.Charge!.Value, proposal.Correction.Amount!.Value);
+        var after = loan.Account!.Add(new AccountFact.Waived(on, charge, amount, proposal.Number));
+        var waived =
+            new ChargeWaived(meta, loan.Key, proposal.By, on, charge, amount, proposal.Reason, after.Outstanding);
+        return [waived with { Number = proposal.Number }, .. Repaying.Consequences(loan, after, on, meta)];
+    }
+
+    private static ILoanEvent[] UndoWaiver(Loan loan, LoanProposal proposal, LoanWaiver waiver, EventMeta meta)
+    {
+        var after = loan.Account!.UndoWaiver(waiver.Number);
+        var undone = new WaiverUndone(
+            meta, loan.Key, proposal.By, waiver.On, waiver.Number, waiver.Applied, proposal.Reason, after.Outstanding);
+        return loan.Status == LoanStatus.Repaid && !after.IsRepaid
+            ? [undone, new LoanReopened(meta, loan.Key)]
+            : [undone, .. Repaying.Consequences(loan, after, after.AsOf, meta)];
     }
 
     private static Refusal? ImportFault(Loan loan)
@@ -76,16 +94,19 @@ internal static class Correcting
                 + "enter them again on the corrected loan.");
     }
 
-    private static Refusal? WaiverFault(Loan loan, WaivedCharge charge, Money amount, DateOnly on)
+    private static Refusal? WaiverFault(Loan loan, WaivedCharge charge, Money amount, DateOnly on, DateOnly today)
     {
         if (loan.Status is not (LoanStatus.Disbursed or LoanStatus.Defaulted or LoanStatus.WrittenOff))
             return loan.IllegalIn("have charges waived");
-        var most = Waiver.Most(loan.Account!, charge, on);
+        var account = charge == WaivedCharge.Principal ? loan.Account!.Recounted() : loan.Account!;
+        if (on > today)
+            return ValueDate.ToCome(on, today);
+        if (on < account.BeganOn)
+            return Repaying.TooEarly(on, account.BeganOn, account.IsImported);
+        var most = Waiver.Most(account, charge, on);
         if (amount.Currency == most.Currency && amount.IsPositive && amount <= most)
             return null;
-        var message = charge == WaivedCharge.Penalty
-            ? $"{amount} cannot be waived. Give an amount above zero, up to the {most} of penalties that are unpaid."
-            : $"{amount} cannot be waived. Give an amount above zero, up to the {most} of interest that is due.";
+        var message = $"{amount} cannot be waived. Give an amount above zero, up to {most}.";
         return Refuse(Codes.Validation, message) with { Field = "amount" };
     }
 

@@ -48,8 +48,6 @@ internal static class ImportedAccount
             CreditReturned = none,
             Deposited = none,
             DepositReturned = none,
-            Waived = none,
-            WaivedPenalties = none,
         };
     }
 

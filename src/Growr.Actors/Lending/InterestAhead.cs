@@ -49,7 +49,7 @@ internal static class InterestAhead
         return account with { Allocations = allocations };
     }
 
-    private static LoanAccount FromTheEnd(
+    public static LoanAccount FromTheEnd(
         LoanAccount account,
         ref Money left,
         Func<Instalment, Money> most,

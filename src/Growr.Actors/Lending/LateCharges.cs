@@ -84,7 +84,7 @@ internal static class LateCharges
     private static Money Room(LoanAccount account)
     {
         var room = Money.Min(
-            account.Contract.PenaltyMax - account.Penalties - account.WaivedPenalties, account.CostLeft);
+            account.Contract.PenaltyMax - account.Penalties - account.WaivedOf(WaivedCharge.Penalty), account.CostLeft);
         if (!account.Contract.HasEarlierRules) room = Money.Min(room, BelowPrincipal(account));
         return Money.Max(account.Zero, room);
     }

@@ -57,6 +57,8 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
     public Money? CashBack { get; init; }
     public DateOnly? DefaultedOn { get; init; }
     public DateOnly? WrittenOffOn { get; init; }
+    public bool IsWrittenOffBeforeDefault { get; init; }
+    public int UnnumberedWaivers { get; init; }
     public ImmutableList<ServiceRequest> Services { get; init; } = [];
     public int RescheduledCount { get; init; }
     public LoanProposal? Proposal { get; init; }

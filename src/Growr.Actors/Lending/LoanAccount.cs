@@ -68,11 +68,13 @@ public sealed record LoanAccount
     /// <summary>All instalments were due and a rest was waived.</summary>
     public bool IsRestWaived { get; init; }
 
-    /// <summary>Penalties and interest that admins have waived.</summary>
-    public required Money Waived { get; init; }
+    /// <summary>The waivers that count, in the order of their days.</summary>
+    public ImmutableArray<LoanWaiver> Waivers { get; init; } = [];
 
-    /// <summary>The penalties among them.</summary>
-    public required Money WaivedPenalties { get; init; }
+    /// <summary>Penalties and interest that admins have waived.</summary>
+    public Money Waived => WaivedOf(WaivedCharge.Penalty) + WaivedOf(WaivedCharge.Interest);
+
+    public Money WaivedPrincipal => WaivedOf(WaivedCharge.Principal);
 
     /// <summary>The penalties that were paid when the borrower last owed nothing that was due.</summary>
     internal long PenaltiesCaughtUpMinorUnits { get; init; }
@@ -89,7 +91,7 @@ public sealed record LoanAccount
     public Money Penalties => Sum(one => one.Penalty);
 
     /// <summary>Interest that became principal, or will by the plan.</summary>
-    public Money Capitalised => Money.Max(Zero, Sum(one => one.Principal) - Contract.Principal);
+    public Money Capitalised => Money.Max(Zero, Sum(one => one.Principal) + WaivedPrincipal - Contract.Principal);
 
     /// <summary>What the cap is about: all interest and all penalties, paid or not.</summary>
     public Money Cost => Sum(one => one.Interest + one.Penalty) + Capitalised;
@@ -141,7 +143,6 @@ public sealed record LoanAccount
             Contract = contract, IsAsReleased = contract.IsAsReleased, Terms = contract.Terms, DisbursedOn = disbursedOn, AnchorOn = anchorOn ?? disbursedOn, AsOf = disbursedOn,
             Instalments = [.. schedule.Rows.Select(row => Instalment.Of(row))], PlannedCount = schedule.Rows.Length,
             Level = schedule.Level, Held = HeldBalance.Of(disbursedOn, contract.Principal, none, contract.InterestMax), Credited = none, CreditReturned = none, Deposited = none, DepositReturned = none,
-            Waived = none, WaivedPenalties = none,
         };
     }
 
@@ -175,6 +176,13 @@ public sealed record LoanAccount
     /// <summary>Takes back that money went back to the borrower.</summary>
     public LoanAccount ReverseReturn(PaymentKey payment) =>
         Replay(Facts.RemoveAll(fact => fact is AccountFact.Returned { Payment: var returned } && returned == payment), Pauses);
+
+    /// <summary>Takes a waiver back as if it had never been made.</summary>
+    public LoanAccount UndoWaiver(int number) =>
+        Replay(Facts.RemoveAll(fact => fact is AccountFact.Waived waived && waived.Number == number), Pauses);
+
+    public Money WaivedOf(WaivedCharge charge) =>
+        Waivers.Aggregate(Zero, (sum, one) => one.Charge == charge ? sum + one.Applied : sum);
 
     /// <summary>Days inside a pause no longer count as late; the loan is replayed.</summary>
     public LoanAccount Pause(DelinquencyPause pause) => Replay(Facts, Pauses.Add(pause));
@@ -231,8 +239,9 @@ public sealed record LoanAccount
     public int DaysPastDue(Instalment one, DateOnly asOf) =>
         one.Total.IsZero ? 0 : Math.Max(0, DaysLate(one.PayBy, one.PaidOn ?? (IsBeyondTolerance(one) ? asOf : one.PayBy)) - Contract.Terms.ToleranceDays);
 
-    /// <summary>Every instalment was paid on time, and no new plan was needed.</summary>
-    public bool IsOnTime => ScheduleVersion == 1 && Instalments.All(one => DaysPastDue(one, AsOf) == 0);
+    /// <summary>Every instalment was paid on time, and no new plan or waiver of principal was needed.</summary>
+    public bool IsOnTime =>
+        ScheduleVersion == 1 && WaivedPrincipal.IsZero && Instalments.All(one => DaysPastDue(one, AsOf) == 0);
 
     /// <summary>The newest plan; null while the loan has its first.</summary>
     public AccountFact.Rescheduled? NewPlan =>

@@ -151,6 +151,9 @@ public static class LoanCommands
     /// <summary>First of two persons. ILLEGAL_STATE unless DEFAULTED and late by more than the terms' days.</summary>
     public sealed record ProposeWriteOff(EntityId EntityId, CommandId CommandId, ActorId By, DateOnly On, string Reason) : ILoanCommand
     {
+        /// <summary>The loss is known, so any running loan can be written off.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsEarly { get; init; }
+
         IEntityCommand IEntityCommand.AsMeant => this with { On = default };
     }
 

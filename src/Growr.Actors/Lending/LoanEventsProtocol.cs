@@ -233,7 +233,12 @@ public static class LoanEvents
     public sealed record ServiceProvided(EventMeta Meta, LoanKey LoanKey, ServiceKey ServiceKey, string Service, int Quantity, ActorId Agent,
         ServiceConfirmation Method, string? EvidenceHash) : ILoanEvent;
 
-    public sealed record WriteOffProposed(EventMeta Meta, LoanKey LoanKey, string Reason) : ILoanEvent;
+    public sealed record WriteOffProposed(EventMeta Meta, LoanKey LoanKey, string Reason) : ILoanEvent
+    {
+        /// <summary>As in <see cref="LoanProposal"/>.</summary>
+        [Since(Releases.Fourth)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsEarly { get; init; }
+    }
 
     public sealed record RescheduleProposed(EventMeta Meta, LoanKey LoanKey, LoanTerms Terms, int Duration, string Reason) : ILoanEvent
     {
@@ -262,7 +267,12 @@ public static class LoanEvents
     public sealed record ProposalRejected(EventMeta Meta, LoanKey LoanKey) : ILoanEvent;
 
     public sealed record LoanWrittenOff(EventMeta Meta, LoanKey LoanKey, ActorId ProposedBy, DateOnly On, Money Principal, string Reason)
-        : ILoanEvent;
+        : ILoanEvent
+    {
+        /// <summary>The loan was not in default, and undoing the write-off does not put it there.</summary>
+        [Since(Releases.Fourth)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsBeforeDefault { get; init; }
+    }
 
     /// <summary>
     /// As if it had never been written off. Without a reason, a payment of an earlier day had settled it.
@@ -274,7 +284,17 @@ public static class LoanEvents
 
     [Since(Releases.Third)]
     public sealed record ChargeWaived(EventMeta Meta, LoanKey LoanKey, ActorId ProposedBy, DateOnly On,
-        WaivedCharge Charge, Money Amount, string Reason, Money OutstandingAfter) : ILoanEvent;
+        WaivedCharge Charge, Money Amount, string Reason, Money OutstandingAfter) : ILoanEvent
+    {
+        /// <summary>The number of its proposal. Waivers of release 1.2.0 have none, and are counted from 1.</summary>
+        [Since(Releases.Fourth)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? Number { get; init; }
+    }
+
+    /// <summary>A waiver was a mistake. The day and the amount are those of the waiver.</summary>
+    [Since(Releases.Fourth)]
+    public sealed record WaiverUndone(EventMeta Meta, LoanKey LoanKey, ActorId ProposedBy, DateOnly On, int Number,
+        Money Amount, string Reason, Money OutstandingAfter) : ILoanEvent;
 
     public sealed record LoanRescheduled(EventMeta Meta, LoanKey LoanKey, ActorId ProposedBy, DateOnly On, LoanTerms Terms, int Duration,
         string Reason, DateOnly EndsOn) : ILoanEvent
@@ -357,4 +377,8 @@ public sealed record LoanProposal(int Number, ActorId By, string Reason, LoanTer
     /// <summary>What is to be put right; null for a new plan or a write-off.</summary>
     [Since(Releases.Third)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public LoanCorrection? Correction { get; init; }
+
+    /// <summary>True for the write-off of a known loss, which does not wait for `writeOffAfterDays`.</summary>
+    [Since(Releases.Fourth)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsEarly { get; init; }
 }

@@ -80,15 +80,15 @@ internal static class LoanHistory
                 ? null
                 : loan.Proposal,
         },
-        WriteOffProposed e => loan.Propose(new(0, e.Meta.By, e.Reason, null, 0)),
+        WriteOffProposed e => loan.Propose(new(0, e.Meta.By, e.Reason, null, 0) { IsEarly = e.IsEarly }),
         RescheduleProposed e =>
             loan.Propose(new(0, e.Meta.By, e.Reason, e.Terms, e.Duration) { DueDates = e.DueDates }),
         CorrectionProposed e => loan.Propose(new(0, e.Meta.By, e.Reason, null, 0) { Correction = e.Correction }),
         PlanOffered e => loan with { Offer = new(loan.Proposal!, e.UntilOn), Proposal = null },
         PlanOfferEnded => loan with { Offer = null },
         PlanSigned e => loan with { Offer = null, PlanSignature = new(e.ContractHash, e.Method, e.Meta.At) },
-        ChargeWaived e => With(loan with { Proposal = null },
-            loan.Account!.Add(new AccountFact.Waived(e.On, e.Charge, e.Amount)), e.OutstandingAfter),
+        ChargeWaived e => Waive(loan, e),
+        WaiverUndone e => With(loan with { Proposal = null }, loan.Account!.UndoWaiver(e.Number), e.OutstandingAfter),
         WriteOffUndone e => Resume(loan, e),
         // A project releases only a loan that it holds, and holds only one that was running.
         ImportTakenBack => (loan with
@@ -101,6 +101,7 @@ internal static class LoanHistory
         LoanWrittenOff e => (loan with
         {
             Status = LoanStatus.WrittenOff, WrittenOffOn = e.On, Proposal = null,
+            IsWrittenOffBeforeDefault = e.IsBeforeDefault,
             Account = loan.Account!.Add(new AccountFact.WrittenOff(e.On)),
         }).Tell(NoticeKind.Ended),
         LoanRescheduled e => loan with
@@ -196,6 +197,17 @@ internal static class LoanHistory
         return loan with { Account = account };
     }
 
+    private static Loan Waive(Loan loan, ChargeWaived e)
+    {
+        var count = loan.UnnumberedWaivers + (e.Number is null ? 1 : 0);
+        var fact = new AccountFact.Waived(e.On, e.Charge, e.Amount, e.Number ?? count)
+        {
+            IsOfUnpaidOnly = e.Number is null,
+        };
+        return With(
+            loan with { Proposal = null, UnnumberedWaivers = count }, loan.Account!.Add(fact), e.OutstandingAfter);
+    }
+
     private static Loan Return(Loan loan, MoneyReturned e)
     {
         var account = Returning.Returned(loan.Account!, e.Direction, e.PaymentKey, e.Amount, e.On);
@@ -217,13 +229,18 @@ internal static class LoanHistory
     }
 
     /// <summary>What came after the write-off were ordinary repayments.</summary>
-    private static Loan Resume(Loan loan, WriteOffUndone e) =>
-        (With(loan, loan.Account!.Resumed().AdvanceTo(e.On), e.OutstandingAfter) with
+    private static Loan Resume(Loan loan, WriteOffUndone e)
+    {
+        var running = (With(loan, loan.Account!.Resumed().AdvanceTo(e.On), e.OutstandingAfter) with
         {
-            Status = LoanStatus.Defaulted, WrittenOffOn = null, Proposal = null,
+            Status = LoanStatus.Disbursed, WrittenOffOn = null, Proposal = null,
             Receipts = loan.Receipts.ToImmutableDictionary(
                 one => one.Key, one => one.Value with { Payment = one.Value.Payment with { IsRecovery = false } }),
-        }).Tell(NoticeKind.Disbursed).Tell(NoticeKind.Defaulted);
+        }).Tell(NoticeKind.Disbursed);
+        return loan.IsWrittenOffBeforeDefault
+            ? running
+            : (running with { Status = LoanStatus.Defaulted }).Tell(NoticeKind.Defaulted);
+    }
 
     private static Loan With(Loan loan, LoanAccount account, Money stored) =>
         account.Outstanding == stored || loan.IsReordered

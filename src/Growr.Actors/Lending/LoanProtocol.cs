@@ -81,7 +81,7 @@ public enum CorrectionKind
     /// <summary>The loan goes on as if it had not been written off.</summary>
     UndoWriteOff,
 
-    /// <summary>Penalties or interest are waived.</summary>
+    /// <summary>Penalties, interest or principal are waived.</summary>
     Waive,
 
     /// <summary>The loan was imported wrongly, and is cancelled.</summary>
@@ -89,18 +89,33 @@ public enum CorrectionKind
 
     /// <summary>Some days do not count as late.</summary>
     Pause,
+
+    /// <summary>The loan goes on as if a waiver had not been made.</summary>
+    [Since(Releases.Fourth)] UndoWaiver,
 }
 
 /// <summary>What can be waived.</summary>
 [JsonConverter(typeof(CodeEnumConverter<WaivedCharge>))]
 public enum WaivedCharge
 {
-    /// <summary>Unpaid late fees and penalty interest.</summary>
+    /// <summary>Late fees and penalty interest, paid or not.</summary>
     Penalty,
 
-    /// <summary>Unpaid interest of instalments that are due.</summary>
+    /// <summary>Interest of instalments that are due, paid or not.</summary>
     Interest,
+
+    /// <summary>Unpaid principal. It counts as written off.</summary>
+    [Since(Releases.Fourth)] Principal,
 }
+
+/// <summary>A part of a debt that admins have waived.</summary>
+/// <param name="Number">Number of the waiver, to send with `undoWaiver`.</param>
+/// <param name="On">The day from which it counts.</param>
+/// <param name="Charge">What was waived.</param>
+/// <param name="Amount">The amount that was approved.</param>
+/// <param name="Applied">What it takes off the debt. This is less than `amount` if a correction has shown that less
+/// could be waived.</param>
+public sealed record LoanWaiver(int Number, DateOnly On, WaivedCharge Charge, Money Amount, Money Applied);
 
 /// <summary>A correction of a loan.</summary>
 /// <param name="Kind">What is to be put right.</param>
@@ -117,6 +132,14 @@ public sealed record LoanCorrection(CorrectionKind Kind)
 
     /// <summary>First day after the pause; null unless `kind` is PAUSE.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? UntilOn { get; init; }
+
+    /// <summary>The day from which a waiver counts; null for the day of its confirmation.</summary>
+    [Since(Releases.Fourth)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? ValueDate { get; init; }
+
+    /// <summary>Number of the waiver; null unless `kind` is UNDO_WAIVER.</summary>
+    [Since(Releases.Fourth)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? Waiver { get; init; }
 }
 
 /// <summary>Who entered the borrower's code for a delivery.</summary>

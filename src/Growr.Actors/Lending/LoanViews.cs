@@ -47,7 +47,9 @@ public static class LoanViews
             RecoveredAfterWriteOff = Recovered(loan, none, line => line.Total),
             WrittenOffPrincipal = loan.Status == LoanStatus.WrittenOff
                 ? account!.OutstandingPrincipal + Recovered(loan, none, line => line.Principal)
-                : null,
+                    + account.WaivedPrincipal
+                : account?.WaivedPrincipal is { IsPositive: true } forgiven ? forgiven : null,
+            Waivers = account?.Waivers is [_, ..] waivers ? waivers : null,
             Waived = account?.Waived is { IsPositive: true } waived ? waived : null,
             Lowered = loan.Lowered,
             CashBack = loan.CashBack ?? none,

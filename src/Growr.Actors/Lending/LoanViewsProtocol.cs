@@ -122,13 +122,17 @@ public sealed record LoanView : IWire
     /// <summary>What was repaid after the loan was written off.</summary>
     public required Money RecoveredAfterWriteOff { get; init; }
 
-    /// <summary>Principal that was written off, also what has come back since; null unless it is WRITTEN_OFF.</summary>
+    /// <summary>Principal that was written off or waived, also what has come back since; null if none was.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Money? WrittenOffPrincipal { get; init; }
 
     /// <summary>Penalties and interest that admins have waived; null if there are none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Money? Waived { get; init; }
+
+    /// <summary>The waivers that were not undone, oldest first; null if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<LoanWaiver>? Waivers { get; init; }
 
     /// <summary>What was taken off the debt because the agreement does not allow it; null if nothing was.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -236,6 +240,9 @@ public sealed record LoanView : IWire
 
     /// <summary>Version of the loan; it grows with each change.</summary>
     public required long Version { get; init; }
+
+    public Money WaivedPrincipal() => (Waivers ?? []).Where(one => one.Charge == WaivedCharge.Principal)
+        .Aggregate(Money.Zero(ContractAmount.Currency), (sum, one) => sum + one.Applied);
 }
 
 /// <summary>

@@ -78,6 +78,7 @@ public static class LoanWire
         new("loans.written-off", typeof(LoanEvents.LoanWrittenOff)),
         new("loans.write-off-undone", typeof(LoanEvents.WriteOffUndone)),
         new("loans.charge-waived", typeof(LoanEvents.ChargeWaived)),
+        new("loans.waiver-undone", typeof(LoanEvents.WaiverUndone)),
         new("loans.rescheduled", typeof(LoanEvents.LoanRescheduled)),
         new("loans.notice-taken", typeof(LoanEvents.NoticeTaken)),
         new("loans.repayment-taken", typeof(LoanReplies.RepaymentTaken)),

@@ -48,6 +48,10 @@ internal static class MoneyAhead
         return isInOrder ? account : WithoutEmptyEnd(account, from);
     }
 
+    /// <summary>After the balance fell without a payment, the instalments stay the same and end sooner.</summary>
+    public static LoanAccount Shorten(LoanAccount account, DateOnly on) =>
+        Foresee(account, account.Instalments, FirstNotBefore(account, on.AddDays(1)), on, isInOrder: true);
+
     /// <summary>Index of the first instalment of the plan in force that is due on a day or later; below zero after the last.</summary>
     private static int FirstNotBefore(LoanAccount account, DateOnly on)
     {

@@ -28,8 +28,20 @@ internal static class PaymentAllocation
             Instalments = [.. account.Instalments.Select(one => one.PaidOn is null && !account.IsBeyondTolerance(one) && one.Paid.IsPositive
                 ? one with { PaidOn = on > one.PayBy && account.IsWithinTolerance(one.Total) ? one.PayBy : on } : one)],
             Credited = account.Credited + rest,
-            Allocations = account.Allocations.Add(payment.Payment, allocation),
+            Allocations = Adding(account, payment.Payment, allocation),
         };
+    }
+
+    /// <summary>The allocations with one more. A payment has several parts if a waiver freed some of it.</summary>
+    public static ImmutableDictionary<PaymentKey, RepaymentAllocation> Adding(
+        LoanAccount account, PaymentKey payment, RepaymentAllocation more)
+    {
+        if (!account.Allocations.TryGetValue(payment, out var first)) return account.Allocations.Add(payment, more);
+        var lines = Merged([.. first.Lines, .. more.Lines]).RemoveAll(line => line.Total.IsZero);
+        return account.Allocations.SetItem(payment, new(lines, first.Credited + more.Credited)
+        {
+            Deposited = (first.Deposited + more.Deposited) ?? first.Deposited ?? more.Deposited,
+        });
     }
 
     private static LoanAccount PayAhead(LoanAccount account, DateOnly on, ref Money rest, ImmutableArray<AllocationLine>.Builder lines)

@@ -15,7 +15,8 @@ public static class Proposing
         RejectProposal => loan.Proposal is null ? NothingProposed : Accept<ILoanEvent>(new ProposalRejected(meta, loan.Key)),
         ConfirmProposal confirm => Confirm(loan, confirm, meta),
         _ when command.By == ActorId.System => NoPerson,
-        ProposeWriteOff propose => Unless(WriteOffFault(loan, propose.On) ?? OpenFault(loan), new WriteOffProposed(meta, loan.Key, propose.Reason)),
+        ProposeWriteOff propose => Unless(WriteOffFault(loan, propose.On, propose.IsEarly) ?? OpenFault(loan),
+            new WriteOffProposed(meta, loan.Key, propose.Reason) { IsEarly = propose.IsEarly }),
         ProposeReschedule propose => Unless(RescheduleFault(loan, propose) ?? OpenFault(loan),
             new RescheduleProposed(meta, loan.Key, propose.Terms, propose.Duration, propose.Reason) { DueDates = propose.DueDates }),
         ProposeCorrection propose => Propose(loan, propose.Correction, propose.Reason, propose.On, meta),
@@ -67,6 +68,8 @@ public static class Proposing
         if (confirm.On < account.AsOf)
             return Refuse(Codes.Validation, $"{ValueDate.Text(confirm.On)} is before the last change of this loan. "
                 + $"Give {ValueDate.Text(account.AsOf)} or a later day.") with { Field = "on" };
+        if (proposal.Correction?.Charge == WaivedCharge.Principal && account.Contract.HasEarlierRules)
+            return Recounting.Before(loan, confirm, proposal.Correction.ValueDate ?? confirm.On, meta);
         if (proposal.Correction is { } correction)
             return Correcting.Fault(loan, correction, confirm.On) is { } fault
                 ? fault
@@ -76,13 +79,13 @@ public static class Proposing
 
     private static Decision<ILoanEvent> WriteOff(Loan loan, ConfirmProposal confirm, EventMeta meta)
     {
-        if (WriteOffFault(loan, confirm.On) is { } fault) return fault;
+        if (WriteOffFault(loan, confirm.On, loan.Proposal!.IsEarly) is { } fault) return fault;
         var (after, proposal) = (loan.Account!.Add(new AccountFact.WrittenOff(confirm.On)), loan.Proposal!);
         return Recounting.IsNeeded(after)
             ? Recounting.Before(loan, confirm, confirm.On, meta)
             : Accept<ILoanEvent>(
                 new LoanWrittenOff(meta, loan.Key, proposal.By, confirm.On, after.OutstandingPrincipal,
-                    proposal.Reason));
+                    proposal.Reason) { IsBeforeDefault = loan.Status == LoanStatus.Disbursed });
     }
 
     private static Decision<ILoanEvent> Unless(Refusal? fault, ILoanEvent @event) => fault is null ? Accept(@event) : fault;
@@ -95,15 +98,15 @@ public static class Proposing
             ? Refuse(Codes.IllegalState, "Another proposal for this loan is open. Confirm or reject it first.")
         : null;
 
-    private static Refusal? WriteOffFault(Loan loan, DateOnly on)
+    private static Refusal? WriteOffFault(Loan loan, DateOnly on, bool isEarly)
     {
-        if (loan.Status != LoanStatus.Defaulted) return loan.IllegalIn("be written off");
+        if (loan.Status is not (LoanStatus.Disbursed or LoanStatus.Defaulted)) return loan.IllegalIn("be written off");
         var (account, afterDays) = (loan.Account!, Math.Max(loan.Contract!.Terms.WriteOffAfterDays, LoanTerms.WriteOffAfterDaysMin));
         var days = account.ArrearsOn(on > account.AsOf ? on : account.AsOf).DaysPastDue;
-        return days > afterDays
+        return isEarly || (loan.Status == LoanStatus.Defaulted && days > afterDays)
             ? null
             : Refuse(Codes.IllegalState, $"The loan is {days} days late. It can be written off when it is more "
-                + $"than {afterDays} days late.");
+                + $"than {afterDays} days late. If the loss is already certain, propose an early write-off.");
     }
 
     private static Refusal? RescheduleFault(Loan loan, ProposeReschedule propose)

@@ -26,7 +26,8 @@ internal static class Rescheduling
         var (principal, hasEarlierRules) = (PrincipalOwed(account, on), account.Contract.HasEarlierRules);
         var left = account.Contract.CostMax - account.Penalties - account.Waived - interest - Sum(one => one.Interest);
         if (!hasEarlierRules)
-            left -= Money.Max(account.Zero, Sum(one => one.Principal) + principal - account.Contract.Principal);
+            left -= Money.Max(account.Zero,
+                Sum(one => one.Principal) + principal + account.WaivedPrincipal - account.Contract.Principal);
         var contract = new LoanContract(terms, principal, fact.DurationPeriods)
         {
             DueDates = fact.DueDates,

@@ -53,7 +53,7 @@ internal static class AccountStatement
         if (loan.Status == LoanStatus.Repaid)
             yield return "The loan is repaid. Thank you.";
         if (loan.WrittenOffOn is { } on)
-            yield return $"The lender has written the loan off on {LoanAgreement.Day(on)}: it was not paid for too long.";
+            yield return $"The lender has written the loan off on {LoanAgreement.Day(on)}.";
         if (loan.Lowered is { } lowered)
             yield return $"We have lowered your debt by {lowered}: it was more than your agreement allows.";
         if (loan.CreditBalance.IsPositive)

@@ -31,7 +31,7 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
         var ledger = call.Get<Ledger>();
         return name switch
         {
-            "loans" => tables.Loans(await RowsAsync()),
+            "loans" => tables.Loans(await RowsAsync(), form.IsFullChart),
             "payments" => tables.Payments(await RowsAsync()),
             "funding" => tables.Funding(await RowsAsync()),
             "journal" => tables.Journal(ledger.ReadAsync(call.Organization, from, until, stop, form.View)),
@@ -42,7 +42,7 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
             new(await ledger.LoansAsync(call.Tenant), from, until, form.IsByOwnDate, stop);
     }
 
-    private ExportTable Loans(PastRows rows) =>
+    private ExportTable Loans(PastRows rows, bool withWaivers) =>
         new(
             "Loans",
             [
@@ -63,6 +63,7 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                 "Next due on",
                 "Written off on",
                 "Currency",
+                .. withWaivers ? ["Charges waived", "Principal waived"] : Array.Empty<string>(),
             ],
             from row in rows.IsAsOfToday
                 ? AllLoansAsync().Where(one => rows.IsIn(one.Entry.AppliedOn))
@@ -88,6 +89,7 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                     loan.NextDueOn,
                     row.WrittenOffOn,
                     loan.ContractAmount.Currency.Code,
+                    .. withWaivers ? row.Waivers() : [],
                 ]
         );
 

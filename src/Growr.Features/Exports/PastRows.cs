@@ -26,7 +26,8 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, b
             && (loan.IsRunning || IsIn(state.Application!.On) || loan.Events.Any(one => IsIn(one.On))))
         .Select(loan => loan.State)
         .Select(loan => new ExportedLoan(
-            LoanEntry.Of(loan, _last)!, loan.Disbursement?.On, loan.Disbursement?.Amount, loan.WrittenOffOn));
+            LoanEntry.Of(loan, _last)!, loan.Disbursement?.On, loan.Disbursement?.Amount, loan.WrittenOffOn,
+            loan.Account?.Waived));
 
     /// <summary>Those booked or taken back in the period; for open days also those that never counted.</summary>
     public IEnumerable<ExportedPayment> Payments()
@@ -80,14 +81,23 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, b
             is { } allocation ? PaymentSplit.Of(allocation) : null;
 }
 
-internal sealed record ExportedLoan(LoanEntry Entry, DateOnly? PaidOutOn, Money? PaidOut, DateOnly? WrittenOffOn)
+internal sealed record ExportedLoan(
+    LoanEntry Entry, DateOnly? PaidOutOn, Money? PaidOut, DateOnly? WrittenOffOn, Money? Waived)
 {
+    /// <summary>The waived charges, and the waived principal.</summary>
+    public object[] Waivers() =>
+    [
+        Waived ?? Money.Zero(Entry.ContractAmount.Currency),
+        new Money(Entry.Position.WaivedMinorUnits, Entry.ContractAmount.Currency),
+    ];
+
     /// <summary>As it stands today, with its row of the book.</summary>
     public static ExportedLoan Of(LoanEntry entry, JsonObject row)
     {
         var payout = row["disbursement"]?.AsObject();
         return new(entry, payout?.Day("on"), payout?.Amount("amount", entry.ContractAmount.Currency),
-            row["writtenOffOn"] is null ? null : row.Day("writtenOffOn"));
+            row["writtenOffOn"] is null ? null : row.Day("writtenOffOn"),
+            row["waived"] is null ? null : row.Amount("waived", entry.ContractAmount.Currency));
     }
 }
 

@@ -54,6 +54,7 @@ internal static class WebhookEvents
             [typeof(LoanAged)] = (WebhookTopic.Loans, "loan.aged"),
             [typeof(RestWaived)] = (WebhookTopic.Loans, "loan.rest_waived"),
             [typeof(ChargeWaived)] = (WebhookTopic.Loans, "loan.charge_waived"),
+            [typeof(WaiverUndone)] = (WebhookTopic.Loans, "loan.waiver_undone"),
             [typeof(DueDateMoved)] = (WebhookTopic.Loans, "loan.due_date_moved"),
             [typeof(DelinquencyPaused)] = (WebhookTopic.Loans, "loan.paused"),
             [typeof(LoanDefaulted)] = (WebhookTopic.Loans, "loan.defaulted"),

@@ -47,7 +47,7 @@ internal static class AccountStatements
         var today = await call.Node.TodayAsync(lender.Id);
         movements.AddRange([.. AccountMovement.LateCharges(loan, today), .. payments]);
         if (loan.Disbursement is not null)
-            movements.AddRange(events.SelectMany(one => Reductions(one, loan.ContractAmount.Currency)));
+            movements.AddRange(Reductions(loan, events));
         var project = await call.Node.Projects.Find(lender.Id, loan.ProjectKey);
         return AccountStatement.Of(
             lender,
@@ -60,15 +60,19 @@ internal static class AccountStatements
         );
     }
 
-    /// <summary>What an event took off the debt. A waived late charge has no other line, so it gets both.</summary>
-    private static IEnumerable<AccountMovement> Reductions(JsonObject happened, Currency currency)
+    /// <summary>What was taken off the debt. A late charge that is gone has no other line, so it gets both.</summary>
+    private static IEnumerable<AccountMovement> Reductions(LoanView loan, List<JsonObject> events)
     {
-        var (type, data) = (happened.Text("type"), happened["data"]!.AsObject());
-        if (type is not ("LOWERED" or "WAIVED"))
-            yield break;
-        var (on, amount) = (data.Day("on"), data.Amount(type == "WAIVED" ? "amount" : "lowered", currency));
-        if (type == "WAIVED" && data.Code<WaivedCharge>("charge") == WaivedCharge.Penalty)
-            yield return new AccountMovement(on, "Late charge", amount, amount) { Charges = amount };
-        yield return new AccountMovement(on, type == "WAIVED" ? "Waived" : "Lowered", amount, -amount);
+        var lowered = events.Where(one => one.Text("type") == "LOWERED").Select(one => one["data"]!.AsObject())
+            .Select(data => ("Lowered", data.Day("on"), data.Amount("lowered", loan.ContractAmount.Currency),
+                data.ContainsKey("endsPyramiding")));
+        var waived = (loan.Waivers ?? []).Where(one => one.Applied.IsPositive)
+            .Select(one => ("Waived", one.On, one.Applied, one.Charge == WaivedCharge.Penalty));
+        foreach (var (text, on, amount, isLateCharge) in lowered.Concat(waived))
+        {
+            if (isLateCharge)
+                yield return new AccountMovement(on, "Late charge", amount, amount) { Charges = amount };
+            yield return new AccountMovement(on, text, amount, -amount);
+        }
     }
 }

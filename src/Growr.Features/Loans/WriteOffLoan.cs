@@ -3,16 +3,18 @@ using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Loans;
 
-/// <summary>Proposes to write off a defaulted loan; another admin must confirm it.</summary>
+/// <summary>Proposes to write off a loan; another admin must confirm it.</summary>
 /// <param name="Key">Key of the loan.</param>
 /// <param name="Reason">The reason in words, up to 500 characters.</param>
+/// <param name="IsEarly">True if the loss is already certain, for example after the borrower's death. Otherwise the
+/// loan must be in default, and later than its `writeOffAfterDays`.</param>
 [Needs(Act.MoveLoans)]
-internal sealed record WriteOffLoan(LoanKey Key, string Reason) : Command<LoanView>
+internal sealed record WriteOffLoan(LoanKey Key, string Reason, bool IsEarly = false) : Command<LoanView>
 {
     protected override async Task<LoanView> RunAsync(Call call)
     {
         var reason = await call.ReasonAsync(Key, Reason);
         return await call.DecideAsync(Key, (id, today) =>
-            new LoanCommands.ProposeWriteOff(id, call.Command, call.User, today, reason));
+            new LoanCommands.ProposeWriteOff(id, call.Command, call.User, today, reason) { IsEarly = IsEarly });
     }
 }

@@ -11,13 +11,20 @@ namespace Growr.Features.Reports;
 [Named("vintages"), Needs(Act.ReadLoans), Costly]
 internal sealed record ListVintages(ProjectKey? ProjectKey = null) : ListQuery<Page<Vintage>>
 {
-    protected override async Task<Page<Vintage>> RunAsync(Call call) => this.PageOf(
-        from sum in (await ReportedLoans.ReadAsync(call, ProjectKey)).Sums(SumKind.All, null, null, isBySlot: true)
-        let loans = new LoanSum(sum)
-        where loans.Month != default
-        group loans by (loans.Currency, loans.Month) into month
-        select Vintage.Of(month.Key.Month, [.. month]),
-        "vintage/", one => $"{DateOnly.MaxValue.DayNumber - one.Month.DayNumber:D7}/{one.Disbursed.Currency}");
+    protected override async Task<Page<Vintage>> RunAsync(Call call)
+    {
+        var reported = await ReportedLoans.ReadAsync(call, ProjectKey);
+        var waived = reported.Sums(SumKind.Waived, null, null, isBySlot: true)
+            .ToDictionary(sum => (sum.Currency, DateOnly.FromDayNumber(sum.Key.Slot)), sum => sum[0]);
+        return this.PageOf(
+            from sum in reported.Sums(SumKind.All, null, null, isBySlot: true)
+            let loans = new LoanSum(sum)
+            where loans.Month != default
+            group loans by (loans.Currency, loans.Month) into month
+            select Vintage.Of(
+                month.Key.Month, [.. month], waived.GetValueOrDefault(month.Key, Money.Zero(month.Key.Currency))),
+            "vintage/", one => $"{DateOnly.MaxValue.DayNumber - one.Month.DayNumber:D7}/{one.Disbursed.Currency}");
+    }
 }
 
 /// <summary>The loans that were paid out in one month, in one currency, as they stand today.</summary>
@@ -27,11 +34,11 @@ internal sealed record ListVintages(ProjectKey? ProjectKey = null) : ListQuery<P
 /// <param name="OutstandingPrincipal">Principal that is still owed on running and defaulted loans.</param>
 /// <param name="AtRisk30">The part of it that is more than 30 days late, or on a new plan that has not been kept
 /// yet.</param>
-/// <param name="WrittenOff">Principal that was written off and has not come back.</param>
+/// <param name="WrittenOff">Principal that was waived, or written off and has not come back.</param>
 internal sealed record Vintage(
     DateOnly Month, int Loans, Money Disbursed, Money OutstandingPrincipal, Money AtRisk30, Money WrittenOff)
 {
-    public static Vintage Of(DateOnly month, IReadOnlyList<LoanSum> loans)
+    public static Vintage Of(DateOnly month, IReadOnlyList<LoanSum> loans, Money waived)
     {
         var none = Money.Zero(loans[0].ContractAmount.Currency);
         var quality = new PortfolioQuality(none.Currency, loans.Select(loan => loan.AsOne));
@@ -39,6 +46,6 @@ internal sealed record Vintage(
             month, loans.Sum(loan => loan.Count), loans.Aggregate(none, (sum, loan) => sum + loan.ContractAmount),
             quality.GrossLoanPortfolio, quality.LateByMoreThan(30).Amount,
             loans.Where(loan => loan.Status == LoanStatus.WrittenOff)
-                .Aggregate(none, (sum, loan) => sum + loan.OutstandingPrincipal));
+                .Aggregate(waived, (sum, loan) => sum + loan.OutstandingPrincipal));
     }
 }

@@ -17,7 +17,8 @@ internal sealed class PortfolioTally(Currency currency, DateOnly on, BookingCale
     {
         var entry = LoanEntry.Of(loan.State, on)!;
         foreach (var share in entry.Shares())
-            if (share.Key.Kind is SumKind.All or SumKind.DueInMonth or SumKind.PaidInMonth or SumKind.Exposure)
+            if (share.Key.Kind is SumKind.All or SumKind.DueInMonth or SumKind.PaidInMonth or SumKind.Exposure
+                or SumKind.Waived)
                 Add(RowSum.Of(share with { Key = share.Key with { Part = "" } }));
         if (Valuation.Of(loan, calendar) is not { } value)
             return;
@@ -35,7 +36,7 @@ internal sealed class PortfolioTally(Currency currency, DateOnly on, BookingCale
             currency, [.. accounts], [.. calendar.TableOn(on).Classes.Select(Of)], AtRisk(30), AtRisk(90),
             [
                 .. loans.GroupBy(some => some.Month).OrderByDescending(month => month.Key)
-                    .Select(month => Vintage.Of(month.Key, [.. month])),
+                    .Select(month => Vintage.Of(month.Key, [.. month], Of(SumKind.Waived, month.Key))),
             ],
             [
                 .. Enumerable.Range(-11, 12).Select(on.AddDays(1 - on.Day).AddMonths).Select(month =>

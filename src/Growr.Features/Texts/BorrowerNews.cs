@@ -14,13 +14,13 @@ internal sealed class BorrowerNews(
 {
     public static bool IsTold(IDomainEvent happened) => happened is ApplicationDeclined or LoanApproved
         or LoanCancelled { Cause: CancelCause.Declined } or LoanDisbursed or RepaymentRegistered or RecoveryReceived
-        or AgreementRenewed or PlanOffered or LoanRescheduled or ChargeWaived
+        or AgreementRenewed or PlanOffered or LoanRescheduled or ChargeWaived or WaiverUndone
         or LoanRecounted { Lowered.IsPositive: true }
         or RepaymentReversed or LoanRepaid or ExpectedEvents.Announced { Facts.WantsPrompt: false };
 
     /// <summary>False for what the office or a provider does at an hour of its own.</summary>
     public static bool IsAwaited(IDomainEvent happened) => happened is not (LoanCancelled or RepaymentReversed
-        or AgreementRenewed or PlanOffered or LoanRescheduled or ChargeWaived or LoanRecounted);
+        or AgreementRenewed or PlanOffered or LoanRescheduled or ChargeWaived or WaiverUndone or LoanRecounted);
 
     /// <returns>With what tells the message apart; null if nobody is to be told, or it is no longer true.</returns>
     public async Task<(User To, string Text, string Id)?> OfAsync(StoredEvent stored)
@@ -46,6 +46,7 @@ internal sealed class BorrowerNews(
             LoanRescheduled when loan is { NextDue: { } coming } =>
                 Say("sms.plan", [("bal", loan.OutstandingAmount), ("next", coming.Amount), ("due", coming.On)]),
             ChargeWaived less => Say("sms.lowered", [("inst", less.Amount), ("bal", less.OutstandingAfter)]),
+            WaiverUndone back => Say("sms.waiver.undone", [("inst", back.Amount), ("bal", back.OutstandingAfter)]),
             LoanRecounted less => Say("sms.lowered", [("inst", less.Lowered), ("bal", less.OutstandingAfter)]),
             LoanDisbursed paid when loan is { NextDue: { } first } => Say("sms.paidout",
             [

@@ -78,6 +78,7 @@ internal sealed class LoanTimeline(IReadOnlyList<StoredEvent> events, Func<DateT
             LoanAged { PenaltiesPosted.IsPositive: true } e => Of(LateCharges, e.On, e.PenaltiesPosted),
             RestWaived e => Of(Waived, e.On, e.Amount),
             ChargeWaived e => Of(Waived, e.On, e.Amount, e.Reason, e.ProposedBy),
+            WaiverUndone e => Of(OwedAgain, null, e.Amount, e.Reason, e.ProposedBy),
             LoanRecounted { Lowered.IsPositive: true } e => Of(Lowered, e.On, e.Lowered) with { First = null },
             LoanDefaulted e => Of(Defaulted, e.On),
             LoanCured e => Of(Cured, e.On) with { First = null },

@@ -110,4 +110,7 @@ internal enum TimelineKind
 
     /// <summary>The write-off was undone.</summary>
     Reinstated,
+
+    /// <summary>A waiver was undone, so its amount is owed again.</summary>
+    OwedAgain,
 }

@@ -46,6 +46,9 @@ internal static class LoanFlows
     public static long UnearnedIn(string flows) =>
         SharesOf(flows, default).FirstOrDefault() is { Key.Kind: SumKind.Unearned } first ? first.Amounts[0] : 0;
 
+    public static long WaivedIn(string flows) =>
+        SharesOf(flows, default).Where(share => share.Key.Kind == SumKind.Waived).Sum(share => share.Amounts[0]);
+
     public static int MonthOf(DateOnly day) => day.DayNumber + 1 - day.Day;
 
     private static IEnumerable<(SumKind Kind, int Slot, Money Amount)> All(LoanView loan)
@@ -53,6 +56,7 @@ internal static class LoanFlows
         if (loan.Status is LoanStatus.Disbursed or LoanStatus.Defaulted)
             foreach (var line in loan.Schedule)
                 yield return (SumKind.Unpaid, line.Due.DayNumber, line.Unpaid());
+        yield return (SumKind.Waived, MonthOf(loan.StartDate ?? default), loan.WaivedPrincipal());
         // The first line of an imported loan is what was repaid before it came here.
         var before = loan.Opening is { } rest && loan.ContractAmount > rest.Principal ? 1 : 0;
         foreach (var line in loan.Schedule.Skip(before))

@@ -40,6 +40,9 @@ public enum SumKind
 
     /// <summary>What <see cref="ExposureSums"/> keeps, by the day from which it counts.</summary>
     Exposure,
+
+    /// <summary>Principal that was waived, by the month of the payout.</summary>
+    Waived,
 }
 
 /// <summary>Names one sum.</summary>

@@ -125,7 +125,7 @@ public static class Tables
     {
         var amount = row.Amount();
         var (key, status, principal) = (new LoanKey(KeyIn(id)), (LoanStatus)row.Number(), Units());
-        return new(
+        var loan = new LoanEntry(
             key, new(row.Text()), row.Text(), status, amount, Units(), row.Amount(), principal, Units(),
             (int)Place.NumberAt(row.Text()), row.Day()!.Value, row.Flag(), row.Flag(), row.Day())
         {
@@ -144,6 +144,9 @@ public static class Tables
             Check = row.Number(),
             Owner = row.Owner(),
         };
+        return loan.WrittenOffPrincipal is null
+            ? loan
+            : loan with { Position = loan.Position with { WaivedMinorUnits = LoanFlows.WaivedIn(loan.Flows) } };
 
         Money Units() => new(row.Number(), amount.Currency);
     }

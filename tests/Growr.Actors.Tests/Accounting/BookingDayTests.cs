@@ -161,7 +161,7 @@ public sealed class BookingDayTests
         3 or 4 => new LoanCommands.ProposeWriteOff(Id, loan.Story.NextId, Admin, loan.Today, "gone"),
         5 => loan.Story.Correct(new(CorrectionKind.UndoWriteOff), loan.Today),
         6 => loan.Story.Correct(
-            new(CorrectionKind.Waive) { Charge = (WaivedCharge)random.Next(2), Amount = Kesh("5") }, loan.Today),
+            new(CorrectionKind.Waive) { Charge = (WaivedCharge)random.Next(3), Amount = Kesh("5") }, loan.Today),
         7 => loan.Story.Correct(
             new(CorrectionKind.Pause) { FromOn = loan.Today.AddDays(-50), UntilOn = loan.Today }, loan.Today),
         var kind => loan.Story.Repay($"p{step}", $"{random.Next(1, kind == 8 ? 14_000 : 2500)}",

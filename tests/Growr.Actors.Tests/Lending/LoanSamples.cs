@@ -15,7 +15,7 @@ public sealed class LoanSamples : IJournalSamples
 
     internal static IEnumerable<IReadOnlyList<ILoanEvent>> Lives =>
         [WrittenOff(), Repaid(), Returned(), Rescheduled(), Refinanced(), Declined(), NotFunded(), Cancelled(),
-            Served(), NotMet(), Waived(), Imported(), Corrected(), Renewed(), TakenBack(), Recounted()];
+            Served(), NotMet(), Waived(), Imported(), Corrected(), Renewed(), TakenBack(), Recounted(), Unwaived()];
 
     private static List<ILoanEvent> WrittenOff()
     {
@@ -114,6 +114,15 @@ public sealed class LoanSamples : IJournalSamples
         var waiver = new LoanCorrection(CorrectionKind.Waive) { Charge = WaivedCharge.Penalty, Amount = Kesh("5.00") };
         loan = stories.Agree(stories.Agree(loan, stories.Correct(waiver, on), on), stories.Plan(Terms, 12), on);
         _ = stories.Do(loan, new DeclinePlan(Id, stories.NextId, Borrower));
+        return stories.Events;
+    }
+
+    private static List<ILoanEvent> Unwaived()
+    {
+        var (stories, on) = (new LoanStories(), new DateOnly(2026, 3, 1));
+        var waiver = new LoanCorrection(CorrectionKind.Waive) { Charge = WaivedCharge.Principal, Amount = Kesh("50") };
+        var loan = stories.Agree(stories.Disbursed, stories.Correct(waiver, on), on);
+        _ = stories.Agree(loan, stories.Correct(new(CorrectionKind.UndoWaiver) { Waiver = 1 }, on), on);
         return stories.Events;
     }
 

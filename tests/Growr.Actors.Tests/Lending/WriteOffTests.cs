@@ -83,6 +83,19 @@ public sealed class WriteOffTests
         Assert.Equal(_stories.Do(running, pay).Account!.AdvanceTo(on).Instalments, loan.Account!.Instalments);
     }
 
+    [Fact]
+    public void A_certain_loss_is_written_off_early_and_undoing_that_leaves_no_default()
+    {
+        var (running, on) = (_stories.Lent(Declining, "12000.00", 6, On), On.AddDays(40));
+        var propose = new ProposeWriteOff(Id, _stories.NextId, Admin, on, "died");
+        Assert.Contains("early write-off", _stories.Refused(running, propose).Message, StringComparison.Ordinal);
+        var lost = _stories.Agree(running, propose with { IsEarly = true }, on);
+        Assert.Equal((Kesh("12000.00"), running.Account!.PayoffOn(on)),
+            (LoanViews.Of(lost).WrittenOffPrincipal, lost.Account!.Outstanding));
+        var resumed = _stories.Agree(lost, _stories.Correct(new(CorrectionKind.UndoWriteOff), on), on);
+        Assert.Equal((LoanStatus.Disbursed, null), (resumed.Status, resumed.DefaultedOn));
+    }
+
     [Theory]
     [InlineData(WaivedCharge.Penalty, "15.00")]
     [InlineData(WaivedCharge.Interest, "36.00")]

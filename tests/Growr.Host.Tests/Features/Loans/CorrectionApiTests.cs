@@ -49,6 +49,16 @@ public sealed class CorrectionApiTests(LendingHouse house)
         Assert.Contains("Waived 40.00", text, StringComparison.Ordinal);
         Assert.DoesNotContain("Recounted", text, StringComparison.Ordinal);
 
+        await AgreeAsync(admin, second, key, "waive", "KES 100.00 of principal", "charge=Principal", "amount=100");
+        (await PageClient.Of(borrower).GetAsync("my")).Says("KES 100.00 of the loan itself were waived.");
+        Assert.Contains(",KES,40.00,100.00", await ExportAsync(admin, "loans", "?chart=full"),
+            StringComparison.Ordinal);
+        var vintages = await admin.DataAsync("{ vintages { edges { node { writtenOff { amount } } } } }");
+        Assert.Equal("100.00", TextOf(vintages.GetProperty("vintages").Nodes().Single(), "writtenOff", "amount"));
+        await AgreeAsync(admin, second, key, "undoWaiver", "to undo the waiver of KES 100.00", "waiver=2");
+        await AgreeAsync(admin, second, key, "writeOff", "An early write-off is proposed", "isEarly=yes");
+        await AgreeAsync(admin, second, key, "undoWriteOff", "to undo the write-off");
+
         await sandbox.MoveAsync(holiday.AddDays(183));
         await AgreeAsync(admin, second, key, "writeOff", "A write-off is proposed");
         await RepayAsync("5000");
@@ -65,7 +75,7 @@ public sealed class CorrectionApiTests(LendingHouse house)
 
         await AgreeAsync(admin, second, key, "undoWriteOff", "to undo the write-off");
         Assert.Equal("REPAID", TextOf(await admin.DataAsync($$"""{ loan(key: "{{key}}") { status } }"""), "loan", "status"));
-        Assert.DoesNotContain("written off", await ExportAsync(admin, "journal"), StringComparison.Ordinal);
+        Assert.DoesNotContain("Loan written off", await ExportAsync(admin, "journal"), StringComparison.Ordinal);
 
         async Task RepayAsync(string amount) => Assert.Equal(303, (await PageClient.Of(admin).PostAsync(
             $"office/loans/{key}", "transfer", $"amount={amount}", "rail=Bank", $"proof={house.NewCommand()}",
@@ -128,10 +138,10 @@ public sealed class CorrectionApiTests(LendingHouse house)
         return JsonDocument.Parse(text).RootElement;
     }
 
-    private static async Task<string> ExportAsync(ApiClient admin, string name)
+    private static async Task<string> ExportAsync(ApiClient admin, string name, string query = "")
     {
         using var answer = await admin.SendAsync(
-            null, method: HttpMethod.Get, to: new Uri(admin.Endpoint, $"/export/{name}.csv"));
+            null, method: HttpMethod.Get, to: new Uri(admin.Endpoint, $"/export/{name}.csv{query}"));
         return await answer.EnsureSuccessStatusCode().Content.ReadAsStringAsync();
     }
 }

@@ -34,6 +34,7 @@ internal static class TimelineWords
         LateCharges when entry.FromOn is { } since => T["{0} charged for lateness since {1}", entry.Amount, since],
         LateCharges => T["{0} charged for lateness", entry.Amount],
         Waived => T["{0} waived", entry.Amount],
+        OwedAgain => T["Waiver of {0} undone", entry.Amount],
         Lowered => T["The debt was lowered by {0}, because it was more than the agreement allows.", entry.Amount],
         Defaulted => T["In default"],
         Cured => T["No longer in default"],

@@ -41,6 +41,6 @@ internal sealed class LoanRequests : IFeature
             { Correction.Amount: { } waived } => [AmountChange.Less(T["Left to pay"], left, waived)],
             _ => [],
         };
-        return new(ProposalWords.Of(T, proposal), await visit.ReasonAsync(proposal.Reason), changes);
+        return new(ProposalWords.Of(T, loan, proposal), await visit.ReasonAsync(proposal.Reason), changes);
     }
 }

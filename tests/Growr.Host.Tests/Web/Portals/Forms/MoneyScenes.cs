@@ -78,6 +78,8 @@ internal static class MoneyScenes
         await scene.SeeAsync("my/record", member.Caller);
         await scene.SeeAsync($"office/people/{member.Id}");
         await scene.Node.PassAsync(days: 240);
+        await lender.DoAsync(new WaiveCharges(key, Actors.Lending.WaivedCharge.Interest, Kes("10"), "Drought"));
+        await scene.SendAsync(admin, loan, "accept");
         await scene.SeeAsync(loan);
         await lender.DoAsync(new WriteOffLoan(key, "Moved away"));
         await scene.SendAsync(admin, loan, "accept");
