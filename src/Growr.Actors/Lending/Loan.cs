@@ -116,7 +116,7 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
         ProposeWriteOff or ProposeReschedule or ProposeCorrection or PauseDelinquency or ConfirmProposal
             or RejectProposal => Proposing.Decide(this, command, meta),
         SignPlan sign => Replanning.Sign(this, sign, meta),
-        DeclinePlan => Replanning.Decline(this, meta),
+        DeclinePlan decline => Replanning.Decline(this, decline.Proposal, meta),
         _ => throw new UnreachableException(command.GetType().Name),
     };
 

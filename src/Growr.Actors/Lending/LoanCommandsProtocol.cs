@@ -180,7 +180,11 @@ public static class LoanCommands
     }
 
     /// <summary>Ends the open proposal, or withdraws the plan that waits for the borrower's signature.</summary>
-    public sealed record RejectProposal(EntityId EntityId, CommandId CommandId, ActorId By) : ILoanCommand;
+    public sealed record RejectProposal(EntityId EntityId, CommandId CommandId, ActorId By) : ILoanCommand
+    {
+        /// <summary>The number of the proposal that was read; null for whichever is open.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? Proposal { get; init; }
+    }
 
     /// <summary>First of two persons.</summary>
     public sealed record ProposeCorrection(
@@ -201,5 +205,9 @@ public static class LoanCommands
     }
 
     /// <summary>The borrower keeps the plan in force.</summary>
-    public sealed record DeclinePlan(EntityId EntityId, CommandId CommandId, ActorId By) : ILoanCommand;
+    public sealed record DeclinePlan(EntityId EntityId, CommandId CommandId, ActorId By) : ILoanCommand
+    {
+        /// <summary>The number of the proposal that was read; null for whichever is open.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public int? Proposal { get; init; }
+    }
 }

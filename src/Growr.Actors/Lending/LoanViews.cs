@@ -117,7 +117,10 @@ public static class LoanViews
         var (on, after) = (account.AsOf, Replanning.Account(account, offer.Plan, account.AsOf));
         return new(on, offer.UntilOn, offer.Plan.Terms!, after.Outstanding, after.PayoffOn(on), account.PayoffOn(on),
             PlanComparison.EndsCashBack(account),
-            [.. after.Instalments[after.NumberOffset..].Select(one => Line(after, one))]);
+            [.. after.Instalments[after.NumberOffset..].Select(one => Line(after, one))])
+        {
+            Proposal = offer.Plan.Number,
+        };
     }
 
     private static Money Recovered(Loan loan, Money none, Func<AllocationLine, Money> part) => loan.Receipts.Values

@@ -257,7 +257,12 @@ public sealed record LoanView : IWire
 /// <param name="EndsCashBack">True if the borrower would give up a cash-back that can still be earned.</param>
 /// <param name="Schedule">The instalments of the new plan.</param>
 public sealed record PlanOffer(DateOnly On, DateOnly UntilOn, LoanTerms Terms, Money OutstandingAmount, Money Payoff,
-    Money PayoffBefore, bool EndsCashBack, ImmutableArray<ScheduleLine> Schedule);
+    Money PayoffBefore, bool EndsCashBack, ImmutableArray<ScheduleLine> Schedule)
+{
+    /// <summary>Number of the proposal, to send with `rejectLoanChange` or `declineNewPlan`.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Proposal { get; init; }
+}
 
 /// <summary>An instalment that is not fully paid.</summary>
 /// <param name="N">Number of the instalment, from 1.</param>

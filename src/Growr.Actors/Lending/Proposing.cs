@@ -11,8 +11,8 @@ public static class Proposing
 {
     public static Decision<ILoanEvent> Decide(Loan loan, ILoanCommand command, EventMeta meta) => command switch
     {
-        RejectProposal when loan.Offer is not null => Replanning.Decline(loan, meta),
-        RejectProposal => loan.Proposal is null ? NothingProposed : Accept<ILoanEvent>(new ProposalRejected(meta, loan.Key)),
+        RejectProposal reject when loan.Offer is not null => Replanning.Decline(loan, reject.Proposal, meta),
+        RejectProposal reject => Unless(NotOpen(loan.Proposal, reject.Proposal), new ProposalRejected(meta, loan.Key)),
         ConfirmProposal confirm => Confirm(loan, confirm, meta),
         _ when command.By == ActorId.System => NoPerson,
         ProposeWriteOff propose => Unless(WriteOffFault(loan, propose.On, propose.IsEarly) ?? OpenFault(loan),

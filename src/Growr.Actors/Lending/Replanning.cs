@@ -44,8 +44,10 @@ internal static class Replanning
         return Accept<ILoanEvent>([signed, .. Begun(loan, plan, after, sign.On, meta)]);
     }
 
-    public static Decision<ILoanEvent> Decline(Loan loan, EventMeta meta) =>
-        loan.Offer is null ? NothingOffered : Accept<ILoanEvent>(new PlanOfferEnded(meta, loan.Key));
+    public static Decision<ILoanEvent> Decline(Loan loan, int? read, EventMeta meta) =>
+        loan.Offer is null ? NothingOffered
+        : Proposing.NotOpen(loan.Offer.Plan, read) is { } replaced ? replaced
+        : Accept<ILoanEvent>(new PlanOfferEnded(meta, loan.Key));
 
     private static ILoanEvent[] Begun(Loan loan, LoanProposal plan, LoanAccount after, DateOnly on, EventMeta meta) =>
     [

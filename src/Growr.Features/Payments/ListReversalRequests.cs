@@ -14,7 +14,7 @@ internal sealed record ListReversalRequests(LoanKey? LoanKey = null) : ListQuery
         var waiting = new List<ReversalRequest>();
         foreach (var row in await call.Get<Reversals>().OpenAsync(call.OwnTenant, LoanKey))
             if (await call.Node.Payments.Find(call.Tenant, new(row.Id)) is { Status: PaymentStatus.Confirmed } payment)
-                waiting.Add(new(payment, new(row.AskedBy), row.At,
+                waiting.Add(new(row.Digest(), payment, new(row.AskedBy), row.At,
                     await call.Get<BorrowerTexts>().OpenedAsync(call.Tenant, row.Reason), row.EnteredWrongly,
                     row.ValueDate));
         return this.PageOf(waiting, "reversal/", one => $"{one.At.UtcTicks:D20}/{one.Payment.Key}");
@@ -22,13 +22,14 @@ internal sealed record ListReversalRequests(LoanKey? LoanKey = null) : ListQuery
 }
 
 /// <summary>An admin's request to take a payment back. A second admin agrees with `reversePayment`.</summary>
+/// <param name="Id">ID of the request, to send with `reversePayment` or `rejectReversal`.</param>
 /// <param name="Payment">The payment, which still counts.</param>
 /// <param name="By">ID of the admin who asked.</param>
 /// <param name="At">When it was asked for. The request ends a day later.</param>
 /// <param name="Reason">The reason in words; null once the borrower's record has been erased.</param>
 /// <param name="EnteredWrongly">True if the money did arrive, so that its reference can be used again.</param>
 /// <param name="ValueDate">The day on which the money went back; null if the request names none.</param>
-internal sealed record ReversalRequest(
+internal sealed record ReversalRequest(string Id,
     PaymentView Payment, ActorId By, DateTimeOffset At, string? Reason, bool EnteredWrongly, DateOnly? ValueDate)
 {
     public override string ToString() => $"reversal of {Payment.Key}";

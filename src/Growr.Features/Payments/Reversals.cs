@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Core.Store;
 using Microsoft.EntityFrameworkCore;
@@ -30,6 +32,14 @@ internal sealed class Reversals(AccountsStore store, Approvals approvals, TimePr
         return other is not null && !await approvals.CountsAsync(new(other.AskedBy))
             ? await KeepAsync(asked, replaced: other.AskedBy)
             : other;
+    }
+
+    /// <exception cref="RefusedError">CONFLICT: the request that an admin has read is not the open one.</exception>
+    public async Task RequireOpenAsync(TenantId tenant, LoanKey loan, PaymentKey payment, string? read)
+    {
+        if (read is not null && (await OpenAsync(tenant, loan)).Find(row => row.Id == payment.Value)?.Digest() != read)
+            throw new RefusedError(
+                Codes.Conflict, "This request was changed or withdrawn since you read it. Read it again.");
     }
 
     public Task ForgetAsync(PaymentKey payment) => store.ChangeAsync(db =>
@@ -72,4 +82,8 @@ internal sealed class ReversalRow
     public int? ValueDay { get; init; }
 
     public DateOnly? ValueDate => ValueDay is { } day ? DateOnly.FromDayNumber(day) : null;
+
+    /// <summary>It changes with everything that the second admin decides on.</summary>
+    public string Digest() => Convert.ToHexStringLower(
+        SHA256.HashData(Encoding.UTF8.GetBytes($"{Id} {AskedBy} {EnteredWrongly} {ValueDay} {Reason}")), 0, 16);
 }

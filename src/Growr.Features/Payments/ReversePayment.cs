@@ -19,9 +19,10 @@ namespace Growr.Features.Payments;
 /// bounced.</param>
 /// <param name="ValueDate">The day on which money that bounced went back. By default it is the business date, but the
 /// payment's own day for cash, and for money that a provider or wallet has reported.</param>
+/// <param name="RequestId">`id` of the request that you have read; CONFLICT if it is no longer open.</param>
 [Needs(Act.MoveLoans), Essential]
 internal sealed record ReversePayment(
-    PaymentKey Key, string Reason, bool? EnteredWrongly = null, DateOnly? ValueDate = null)
+    PaymentKey Key, string Reason, bool? EnteredWrongly = null, DateOnly? ValueDate = null, string? RequestId = null)
     : ApprovingCommand<ReversalView>
 {
     protected override async Task<ReversalView> RunAsync(Call call)
@@ -39,6 +40,8 @@ internal sealed record ReversePayment(
         var counts = payment.Status == PaymentStatus.Confirmed;
         var today = await call.TodayAsync();
         var day = DayOf(id, payment.Facts, today);
+        if (counts)
+            await call.Get<Reversals>().RequireOpenAsync(call.Tenant, loan.Key, Key, RequestId);
         var first = counts ? await call.Get<Reversals>().MatchAsync(RowOf(call, loan.Key, reason)) : null;
         ActorId? other = first is null ? null : new(first.AskedBy);
         var approved = counts

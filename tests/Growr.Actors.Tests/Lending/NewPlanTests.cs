@@ -43,6 +43,19 @@ public sealed class NewPlanTests
     }
 
     [Fact]
+    public void Only_the_proposal_or_offer_that_was_read_is_rejected()
+    {
+        var proposed = _stories.Do(_stories.Disbursed, _stories.Plan(Terms, 12));
+        var offered = _stories.Do(proposed, new ConfirmProposal(Id, _stories.NextId, Other, PaidOutOn));
+        var reject = new RejectProposal(Id, _stories.NextId, Other) { Proposal = 7 };
+        var decline = new DeclinePlan(Id, _stories.NextId, Borrower) { Proposal = 7 };
+        Assert.All(
+            [_stories.Refused(proposed, reject), _stories.Refused(offered, reject), _stories.Refused(offered, decline)],
+            refusal => Assert.Equal(Codes.Conflict, refusal.Code));
+        Assert.Null(_stories.Do(offered, decline with { Proposal = LoanViews.Of(offered).PlanOffer!.Proposal }).Offer);
+    }
+
+    [Fact]
     public void Until_it_is_signed_the_old_plan_counts_and_then_the_loan_shows_the_new_terms()
     {
         var (loan, offer) = (Offered, LoanViews.Of(Offered).PlanOffer!);

@@ -61,6 +61,9 @@ internal sealed class AdminAccounts(AccountsStore store, UserAccounts users, Don
     {
         if (row.Type is not (UserType.OriginatorAdmin or UserType.OriginatorAgent))
             return;
+        // Whoever has checked the account before this change must check it again.
+        if (row is { Type: UserType.OriginatorAdmin, Status: UserStatus.Active })
+            row.ProfileVersion++;
         var account = new AdminAccount(new(row.Id), SetUpBy(row));
         if (by is { } admin)
             account = account.OpenedBy(await FindAsync(db, admin));

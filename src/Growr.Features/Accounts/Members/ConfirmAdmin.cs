@@ -10,14 +10,19 @@ namespace Growr.Features.Accounts;
 /// gives notice with the first call, and confirms with another after seven days. A second person turns SOLE to STRICT.
 /// </summary>
 /// <param name="UserId">ID of the admin's account.</param>
+/// <param name="ExpectedVersion">`version` of the account that you have checked; CONFLICT if it has changed.</param>
 [Needs(Act.ManageUsers)]
-internal sealed record ConfirmAdmin(ActorId UserId) : Command<User>
+internal sealed record ConfirmAdmin(ActorId UserId, int? ExpectedVersion = null) : Command<User>
 {
     protected override async Task<User> RunAsync(Call call)
     {
         var policies = call.Get<PolicyChanges>();
         var admin =
             await call.OtherAsync(UserId, "You cannot confirm your own account. Ask another admin or an operator.");
+        // A repeat finds the account confirmed, and its version raised.
+        if (ExpectedVersion is { } read && read != admin.Version && !admin.SetUpBy.IsEmpty)
+            throw new RefusedError(Codes.Conflict,
+                $"This profile has changed and is now at version {admin.Version}. Read it again.", "expectedVersion");
         if (await policies.GiveNoticeAsync(call, admin))
             return admin;
         admin = (await call.Get<AdminAccounts>().ConfirmAsync(UserId, call.AsAdmin(), call.Command)).OrThrow();

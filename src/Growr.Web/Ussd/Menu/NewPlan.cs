@@ -36,7 +36,7 @@ internal static class NewPlan
 
         async Task<Step> DeclineAsync()
         {
-            await d.DoAsync(new DeclineNewPlan(key));
+            await d.DoAsync(new DeclineNewPlan(key, offer.Proposal));
             return d.End("plan.no");
         }
     }

@@ -23,6 +23,7 @@ public sealed class AdminAccountApiTests(LendingHouse house)
 
         var (operating, page) = (PageClient.Of(house.Operator), $"node/organizations/{organization}");
         Assert.Equal(422, (await operating.PostAsync(page, $"confirm:{id}")).Status);
+        (await operating.PostAsync(page, $"confirm:{id}", "spoken=yes", "version=99")).Says("changed this meanwhile");
         await operating.PostAsync(page, $"confirm:{id}", "spoken=yes");
         Assert.Empty(await SetUpByAsync(first, id));
 

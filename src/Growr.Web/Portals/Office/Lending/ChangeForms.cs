@@ -26,7 +26,7 @@ internal sealed class ChangeForms(Visit visit, LoanView loan, SentForm form)
         "undoWaiver" => ChangeAsync(new UndoWaiver(Key, form.Number("waiver"), Reason)),
         "pause" => ChangeAsync(new PauseDelinquency(Key, form.Day("fromOn"), form.Day("untilOn"), Reason)),
         "accept" => ChangeAsync(new ConfirmLoanChange(Key, form.Number("proposal"))),
-        "reject" => DoAsync(new RejectLoanChange(Key), T["The loan stays as it is."]),
+        "reject" => DoAsync(new RejectLoanChange(Key, form.Number("proposal")), T["The loan stays as it is."]),
         "deliver" => DoAsync(
             new RequestServiceOtp(Key, form.Text("service"), form.Number("quantity")),
             T["Now ask the borrower for the code."]),

@@ -41,7 +41,8 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
         "send" => SendFields.SendAsync(Visit, form, new(form.Key)),
         "paid" or "unpaid" or "seen" => SettleAsync(),
         "reverse" => ReverseAsync(),
-        "keep" => DoAsync(new RejectReversal(new(form.Key)), T["The payment stays booked."]),
+        "keep" => DoAsync(
+            new RejectReversal(new(form.Key), form.Optional("requestId")), T["The payment stays booked."]),
         _ => null,
     };
 
@@ -98,7 +99,7 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
     private async Task ReverseAsync()
     {
         var reversal = await Visit.DoAsync(new ReversePayment(new(form.Id("key")), form.Text("reason"),
-            form["enteredWrongly"] == "yes", form.OptionalDay("valueDate")));
+            form["enteredWrongly"] == "yes", form.OptionalDay("valueDate"), form.Optional("requestId")));
         if (reversal.WaitsForSecondPerson)
             Visit.Done(said: Visit.Proposed);
         else

@@ -62,6 +62,25 @@ public sealed class BookingTests(LendingHouse house)
     }
 
     [Fact]
+    public async Task An_old_page_decides_nothing_about_a_request_that_has_replaced_the_one_it_shows()
+    {
+        var desk = await OpenAsync(house);
+        var receipt = (await desk.Admin.DoAsync(desk.Loan, "transfer", Transfer("700", "OLD-1"))).LinkTo("receipts/");
+        await ProposeAsync("50", "It bounced");
+        var old = await desk.Second.GetAsync(desk.Loan);
+        await desk.Admin.DoAsync(desk.Loan, "reject");
+        await ProposeAsync("80", "It was stolen");
+        foreach (var form in (string[])["reject", "accept", "keep:", "reverse:"])
+            (await desk.Second.PostAsync(desk.Loan, old.Form(form))).Reads("changed", "It was stolen", "KES 80.00");
+
+        async Task ProposeAsync(string amount, string reason)
+        {
+            await desk.Admin.DoAsync(desk.Loan, "waive", "charge=Principal", $"amount={amount}", "reason=Ill");
+            await desk.Admin.DoAsync(desk.Loan, "reverse", $"key={receipt[9..]}", $"reason={reason}");
+        }
+    }
+
+    [Fact]
     public async Task The_second_admin_takes_a_payment_back_as_it_was_asked_for_or_not_at_all()
     {
         var desk = await OpenAsync(house);
