@@ -11,4 +11,7 @@ internal sealed class SubjectRow
 
     /// <summary>Null for a name that belongs to nobody any more, or never belonged to an account here.</summary>
     public string? UserId { get; set; }
+
+    /// <summary>The encrypted key of the last loan that was applied for under this name.</summary>
+    public string? LastApplication { get; set; }
 }

@@ -13,10 +13,19 @@ internal sealed class Subjects(AccountsStore store, AccountKeys keys)
     public Task NoteAsync(TenantId tenant, string subjectDid, ActorId person) =>
         store.WriteAsync(Noting(tenant, subjectDid, person));
 
-    /// <summary>The same as a part of another commit.</summary>
-    public Sql Noting(TenantId tenant, string subjectDid, ActorId person) => new(
-        """INSERT INTO subjects ("Hash", "TenantId", "UserId") VALUES (@p1, @p2, @p3) ON CONFLICT DO NOTHING""",
-        HashOf(tenant, subjectDid), tenant.Value, person.Value);
+    /// <summary>The same as a part of another commit, with the application that is about to be sent.</summary>
+    public Sql Noting(TenantId tenant, string subjectDid, ActorId person, LoanKey? application = null) => new(
+        """
+        INSERT INTO subjects ("Hash", "TenantId", "UserId", "LastApplication") VALUES (@p1, @p2, @p3, NULLIF(@p4, ''))
+        ON CONFLICT ("Hash") DO UPDATE SET "LastApplication" = @p4 WHERE @p4 <> ''
+        """,
+        HashOf(tenant, subjectDid), tenant.Value, person.Value,
+        application is { } key ? keys.SealAlike(tenant.Value, ApplicationField, key.Value) : "");
+
+    /// <summary>A person's last application in each project, even if that project has not heard of it yet.</summary>
+    public async Task<IReadOnlyList<LoanKey>> LastApplicationsAsync(TenantId tenant, ActorId person) =>
+        await store.ReadAsync(new(ApplicationsOfPerson, person.Value),
+            row => new LoanKey(keys.OpenAlike(tenant.Value, ApplicationField, row.GetString(0))));
 
     /// <summary>Whether an agent visits the borrower behind a name; null if the name was never noted.</summary>
     public async Task<bool?> IsVisitedByAsync(TenantId tenant, string subjectDid, ActorId agent) =>
@@ -70,7 +79,8 @@ internal sealed class Subjects(AccountsStore store, AccountKeys keys)
     public Task<int> ForgetAsync(ActorId person) =>
         store.DoAsync(db =>
             db.Subjects.Where(row => row.UserId == person.Value)
-                .ExecuteUpdateAsync(set => set.SetProperty(row => row.UserId, (string?)null))
+                .ExecuteUpdateAsync(set => set.SetProperty(row => row.UserId, (string?)null)
+                    .SetProperty(row => row.LastApplication, (string?)null))
         );
 
     /// <summary>The first release erases people without this table. Names are noted again when needed.</summary>
@@ -84,6 +94,11 @@ internal sealed class Subjects(AccountsStore store, AccountKeys keys)
 
     private const string AgentOfName =
         """SELECT (SELECT "AgentId" FROM users WHERE "Id" = "UserId") FROM subjects WHERE "Hash" = @p1""";
+
+    private const string ApplicationsOfPerson =
+        """SELECT "LastApplication" FROM subjects WHERE "UserId" = @p1 AND "LastApplication" IS NOT NULL""";
+
+    private const string ApplicationField = "last application";
 
     // Each is a parameter of one query.
     private const int AtOnce = 500;

@@ -39,7 +39,7 @@ internal sealed class Applications(
         {
             var failures = await FailuresAsync(tenant, borrower, project, application, identities);
             // Before the loan, so that no crash leaves one that the next application would not find.
-            await store.WriteAsync([subjects.Noting(tenant, borrower.Subject, borrower.Id),
+            await store.WriteAsync([subjects.Noting(tenant, borrower.Subject, borrower.Id, failures is [] ? key : null),
                 .. Identities.Noting(borrower.Id, proven.Except(known))]);
             var reply = await ApplyAsync(With(application.Verification, [.. failures]));
             // A repeat finds other things by now. It says what was said first, so that it gets the first answer.
@@ -65,7 +65,7 @@ internal sealed class Applications(
     private static VerificationOutcome With(VerificationOutcome outcome, ImmutableArray<FailedCheck> failures) =>
         failures.IsEmpty ? outcome : outcome with { IsEligible = false, Failures = [.. outcome.Failures, .. failures] };
 
-    private async Task<IEnumerable<FailedCheck>> FailuresAsync(TenantId tenant, Applicant borrower, ProjectView project,
+    private async Task<List<FailedCheck>> FailuresAsync(TenantId tenant, Applicant borrower, ProjectView project,
         LoanApplication application, List<string> identities)
     {
         var failures = new List<FailedCheck>();
@@ -76,13 +76,13 @@ internal sealed class Applications(
         // has ended before; then her name here leads nowhere, whether or not she has begun another record.
         using var names = await borrower.NamesNowAsync();
         if (names?.AreThose(borrower.Names) != true) throw Borrowers.Erased;
-        var own = await LoansAsync(tenant, names);
+        var own = await LoansAsync(tenant, borrower.Id, names);
         failures.AddRange(own.Faults(project.Offer.OpenLoansPerBorrowerMax)
             .Select(fault => new FailedCheck(Checks.OtherLoans, Codes.NotEligible, fault)));
         foreach (var other in await holders.OthersAsync(borrower.Id, identities))
         {
             using var others = await NamesAsync(tenant, other);
-            if (others is null || !(await LoansAsync(tenant, others)).AreAny) continue;
+            if (others is null || !(await LoansAsync(tenant, other, others)).AreAny) continue;
             failures.Add(new FailedCheck(Checks.OtherAccounts, Codes.NotEligible,
                 "somebody with the same identity has a loan under another account."));
             break;
@@ -99,10 +99,12 @@ internal sealed class Applications(
         node.Wallets.NamesAsync(WalletGateway.IdOf(tenant, person));
 
     /// <summary>What a person has in all projects, applications that are still decided on included.</summary>
-    private async Task<BorrowerLoans> LoansAsync(TenantId tenant, PersonNames names)
+    private async Task<BorrowerLoans> LoansAsync(TenantId tenant, ActorId person, PersonNames names)
     {
-        var found =
-            await Task.WhenAll((await lookup.LoanKeysAsync(tenant, names)).Select(key => StandingAsync(tenant, key)));
+        // After a timeout or a crash, an application can still be on its way to its project.
+        var last = await subjects.LastApplicationsAsync(tenant, person);
+        var keys = last.Union(await lookup.LoanKeysAsync(tenant, names));
+        var found = await Task.WhenAll(keys.Select(key => StandingAsync(tenant, key)));
         var standing = found.ToLookup(status => status);
         return new BorrowerLoans(standing[LoanStatus.Draft].Count() + standing[LoanStatus.Approved].Count(),
             standing[LoanStatus.Disbursed].Count(), standing[LoanStatus.Defaulted].Count(),

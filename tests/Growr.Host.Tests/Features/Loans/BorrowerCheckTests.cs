@@ -2,6 +2,8 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Growr.Actors.Common;
 using Growr.Actors.Lending;
+using Growr.Features.Accounts;
+using Growr.Features.Core.Store;
 using Growr.Host.Demo;
 using Growr.Host.Tests.Web.Api;
 using Microsoft.Data.Sqlite;
@@ -58,6 +60,26 @@ public sealed class BorrowerCheckTests(LendingHouse house)
 
         async Task<JsonElement> ApplyNamedAsync(ApiClient borrower, Person person) =>
             await borrower.AskAsync(LendingHouse.Apply, new { id = house.NewCommand(), application = await house.ApplicationAsync(borrower, person, project, criteriaJson: criteria) });
+    }
+
+    [Fact]
+    public async Task An_application_counts_before_its_project_lists_it_for_the_borrower()
+    {
+        var first = await house.KeptBorrowerAsync("+254749000071", "Akoth");
+        var second = await house.KeptBorrowerAsync("+254749000072", "Barasa");
+        var loan = new LoanKey(LendingHouse.TextOf(await ApplyKeptAsync(first), "data", "applyForLoan", "key"));
+        var (subjects, tenant) = (house.Gate.Get<Subjects>(), new TenantId(house.Organization));
+        Assert.Equal([loan], await subjects.LastApplicationsAsync(tenant, await UserAsync(first)));
+
+        // No project lists this loan for the second borrower, just as if it had not answered yet.
+        await house.Gate.Get<AccountsStore>()
+            .WriteAsync(subjects.Noting(tenant, "did:key:zUnanswered", await UserAsync(second), loan));
+        Assert.Equal(["NOT_ELIGIBLE: the borrower has an open application."], ReasonsOf(await ApplyKeptAsync(second)));
+        await CancelAsync(first, loan.Value);
+        Assert.Empty(ReasonsOf(await ApplyKeptAsync(second)));
+
+        static async Task<ActorId> UserAsync(ApiClient client) =>
+            new(LendingHouse.TextOf(await client.DataAsync("{ me { id } }"), "me", "id"));
     }
 
     [Fact]
