@@ -15,7 +15,8 @@ public static class StatusRows
     internal static IEnumerable<BookRow> Of(JournalEntry entry)
     {
         if (entry.Event is not IssuerEvents.CredentialStateSet set) yield break;
-        yield return new BookRow(BookKeys.Status(set.StatusIndex), new JsonObject { ["index"] = set.StatusIndex, ["value"] = Issuer.ValueOf(set.State), ["v"] = 1 });
+        yield return new BookRow(BookKeys.Status(set.StatusIndex),
+            new JsonObject { ["index"] = set.StatusIndex, ["value"] = set.ListValue(), ["v"] = 1 });
     }
 
     /// <summary>The whole list as a book has it now; null when the book holds something else under these keys.</summary>

@@ -56,21 +56,29 @@ public sealed class PresentationGateway(IEntityRouter router, TimeProvider clock
     }
 
     /// <summary>
-    /// Looks whether what made a borrower eligible still stands. One that its issuer has replaced by a newer one does, and so does one whose list cannot be had now.
+    /// Looks whether what made a borrower eligible still stands. One that its issuer has replaced by a newer one does.
     /// Where an organization of this node has issued the same for another key of hers, it stands as that does.
     /// </summary>
     /// <param name="id">The request for which it was shown.</param>
-    /// <returns>VC_REVOKED or VC_SUSPENDED; null when nothing is known against it.</returns>
-    public async Task<Refusal?> LostSince(EntityId id)
+    /// <param name="unproven">The checks that could not be made then, which an admin has accepted.</param>
+    /// <returns>VC_REVOKED, VC_SUSPENDED or STATUS_UNAVAILABLE; null when it stands.</returns>
+    public async Task<Refusal?> LostSince(EntityId id, ImmutableArray<FailedCheck> unproven)
     {
         if (await Find(id) is not { ReliesOn: { IsEmpty: false } reliesOn }) return null;
         await verifiers.LearnStatusAsync(reliesOn);
         var environment = verifiers.Of(id.Tenant).Environment;
+        Refusal? unknown = null;
         foreach (var one in reliesOn)
         {
             var (value, _) = CredentialStatus.ValueOf(one.Issuer, one.Status, environment.StatusLists, environment.Dids, clock.GetUtcNow());
-            switch (value == CredentialStatus.Superseded ? await AnewAsync(one) : value)
+            switch (value is null or CredentialStatus.Superseded ? await AnewAsync(one) ?? value : value)
             {
+                case null when !unproven.Any(check => (check.CredentialId ?? one.CredentialId) == one.CredentialId):
+                    unknown = Decision.Refuse(Codes.StatusUnavailable,
+                        "The issuer of a credential that this loan was approved for cannot be asked whether it is "
+                            + "still valid. Try again later, or cancel the loan.",
+                        $"{one.CredentialId}: ListUnavailable") with { Retryable = true };
+                    break;
                 case CredentialStatus.Revoked: return Decision.Refuse(Codes.VcRevoked,
                     "A credential that this loan was approved for has been revoked. Cancel the loan; the borrower can "
                         + "apply again.",
@@ -81,14 +89,15 @@ public sealed class PresentationGateway(IEntityRouter router, TimeProvider clock
                         $"{one.CredentialId}: Suspended");
             }
         }
-        return null;
+        return unknown;
     }
 
-    // LIMIT: an issuer elsewhere says that it has issued something anew, and not where.
-    private async Task<int> AnewAsync(ReliedOnCredential replaced) => verifiers.IssuerHere(replaced.Issuer) is { } issuer
+    /// <summary>The status of the newest copy, if an organization of this node has issued it.</summary>
+    private async Task<int?> AnewAsync(ReliedOnCredential replaced) =>
+        verifiers.IssuerHere(replaced.Issuer) is { } issuer
         && await _gateway.Query<IssuedPage>(new IssuerQueries.GetIssuedAt(IssuingGateway.IdOf(issuer), (int)replaced.Status.Index) { IsNewest = true }) is { Items: [var newest] }
             ? Issuer.ValueOf(newest.State)
-            : CredentialStatus.Superseded;
+            : null;
 
     private static Refusal? RefusalOf(PresentationView? request, Verifier verifier, DateTimeOffset now) => request switch
     {

@@ -37,7 +37,7 @@ internal sealed record IssuerFacts(TrustList Trust)
                 Marked =
                     set.State == CredentialState.Valid
                         ? Marked.Remove(set.StatusIndex)
-                        : Marked.SetItem(set.StatusIndex, Issuer.ValueOf(set.State)),
+                        : Marked.SetItem(set.StatusIndex, set.ListValue()),
                 Changes = Changes + 1,
             },
             _ => this with { Trust = Trust.Apply((ITrustEvent)@event) },

@@ -175,6 +175,22 @@ public sealed class PresentationGatewayTests : IAsyncDisposable
         Assert.True(SignedResult.IsSigned(result, VerifierDids));
     }
 
+    [Fact]
+    public async Task Without_a_status_list_a_payout_waits_unless_an_admin_has_accepted_that()
+    {
+        await Verified(await Answer("c2"));
+        Assert.Null(await _gateway.LostSince(Id, []));
+        _clock.Advance(TimeSpan.FromDays(61));
+        ImmutableArray<FailedCheck> accepted =
+        [
+            .. (await _gateway.Find(Id))!.ReliesOn.Select(one =>
+                FailedCheck.Of(Checks.Status, Codes.StatusUnavailable, one.CredentialId, "ListUnavailable")),
+        ];
+        var refusal = await _gateway.LostSince(Id, accepted[1..]);
+        Assert.Equal((Codes.StatusUnavailable, true), (refusal?.Code, refusal?.Retryable));
+        Assert.Null(await _gateway.LostSince(Id, accepted));
+    }
+
     public async ValueTask DisposeAsync() => await _entities.DisposeAsync();
 
     private Task<TestNode> Start(TempFolder folder) => TestNode.StartAsync(folder, Types, akka =>

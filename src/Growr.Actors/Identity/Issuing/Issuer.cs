@@ -71,7 +71,9 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
         {
             Credentials =
                 Credentials.With(Credentials[set.CredentialId] with { State = set.State, Reason = set.Reason }),
-            Marked = set.State == CredentialState.Valid ? Marked.Remove(set.StatusIndex) : Marked.SetItem(set.StatusIndex, ValueOf(set.State)),
+            Marked = set.State == CredentialState.Valid
+                ? Marked.Remove(set.StatusIndex)
+                : Marked.SetItem(set.StatusIndex, set.ListValue()),
             Changes = Changes + 1,
         },
         IssuerEvents.CredentialAskedFor asked => this with { Wishes = Wishes.Add(new CredentialWish(asked.WishId, asked.Borrower, asked.Category, asked.Meta.At)) },
@@ -164,7 +166,27 @@ public sealed record Issuer(EntityId Id) : IAggregate<Issuer, IIssuerCommand, II
             .FindAll(one => one.State != set.State && (set.State == CredentialState.Revoked || one.State is CredentialState.Valid or CredentialState.Suspended));
         return changed.Count == 0
             ? AlreadyDone<IIssuerEvent>()
-            : Accept([.. changed.Select(one => (IIssuerEvent)new IssuerEvents.CredentialStateSet(meta, one.Id, one.StatusIndex, set.State, set.Reason))]);
+            : Accept([.. EventsOf(set, changed, meta)]);
+    }
+
+    /// <summary>The list shows replaced copies as suspended for as long as the copy in force is.</summary>
+    private IEnumerable<IIssuerEvent> EventsOf(
+        IssuerCommands.SetCredentialState set, List<IssuedCredential> changed, EventMeta meta)
+    {
+        var copies = Credentials.UnderEachKey(changed[0]);
+        var isSuspended = copies.Exists(one => StateOf(one) == CredentialState.Suspended);
+        foreach (var one in copies)
+        {
+            var reason = changed.Contains(one) ? set.Reason : one.Reason ?? set.Reason;
+            var next = new IssuerEvents.CredentialStateSet(meta, one.Id, one.StatusIndex, StateOf(one), reason)
+            {
+                IsCopySuspended = isSuspended && StateOf(one) == CredentialState.Superseded,
+            };
+            if (changed.Contains(one) || next.ListValue() != Marked.GetValueOrDefault(one.StatusIndex))
+                yield return next;
+        }
+
+        CredentialState StateOf(IssuedCredential one) => changed.Contains(one) ? set.State : one.State;
     }
 
     private IEnumerable<IssuedCredential> Former(IssuerCommands.EndFormer end) =>

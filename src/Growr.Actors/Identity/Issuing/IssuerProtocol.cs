@@ -151,7 +151,15 @@ public static class IssuerEvents
     }
 
     public sealed record CredentialStateSet(EventMeta Meta, string CredentialId, int StatusIndex, CredentialState State, StatusReason Reason)
-        : IIssuerEvent;
+        : IIssuerEvent
+    {
+        /// <summary>It was replaced by a copy that is suspended, which other nodes can only learn here.</summary>
+        [Since(Releases.Fourth)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsCopySuspended { get; init; }
+
+        /// <summary>Its entry in the status list.</summary>
+        public int ListValue() => Issuer.ValueOf(IsCopySuspended ? CredentialState.Suspended : State);
+    }
 
     public sealed record KeyRotated(EventMeta Meta) : IIssuerEvent;
 

@@ -114,6 +114,22 @@ public sealed class IssuerTests
         Assert.Equal([CredentialState.Revoked, CredentialState.Revoked, CredentialState.Revoked, CredentialState.Valid], Listed(issuer).Select(one => one.State));
     }
 
+    [Theory]
+    [InlineData(CredentialState.Suspended, CredentialState.Suspended)]
+    [InlineData(CredentialState.Valid, CredentialState.Superseded)]
+    public void The_list_shows_a_replaced_copy_as_suspended_while_the_new_one_is(
+        CredentialState last, CredentialState listed)
+    {
+        var issuer = After(
+        [
+            Reserve("a", 1), Reserve("b", 2) with { InPlaceOf = 1 }, Set("a", CredentialState.Superseded),
+            .. new[] { CredentialState.Suspended, last }.Distinct().Select(state => Set("b", state)),
+        ]);
+        var (entries, _) = (StatusEntries)issuer.Answer(new IssuerQueries.GetStatusEntries(issuer.Id));
+        Assert.Equal(new StatusEntry(1, Issuer.ValueOf(listed)), entries[0]);
+        Assert.Equal([CredentialState.Superseded, last], Listed(issuer).Select(one => one.State));
+    }
+
     [Fact]
     public void While_a_credential_stands_under_two_keys_it_is_suspended_and_resumed_under_both()
     {
