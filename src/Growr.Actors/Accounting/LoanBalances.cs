@@ -44,10 +44,10 @@ internal static class LoanBalances
             new(LedgerAccount.PenaltiesWaived, waivedPenalties), new(LedgerAccount.Penalties, -waivedPenalties),
             new(LedgerAccount.Recoveries, -recovered),
             new(LedgerAccount.Deposits, account.DepositReturned - account.Deposited),
-            new(LedgerAccount.Credit, account.CreditReturned - account.Credited),
+            new(LedgerAccount.Credit, account.CreditReturned + account.CashBackOwed - account.Credited),
             new(LedgerAccount.CashBack, loan.Returns.Values
                 .Where(one => one is { Direction: PaymentDirection.CashBack, IsReversed: false })
-                .Aggregate(none, (sum, one) => sum + one.Amount)),
+                .Aggregate(-account.CashBackOwed, (sum, one) => sum + one.Amount)),
         ];
     }
 

@@ -85,7 +85,13 @@ public static class FundingEvents
     public sealed record CollectionReallocated(EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey, PaymentKey PaymentKey,
         CollectedParts From, CollectedParts Parts) : IFundingEvent;
 
-    public sealed record OverdrawnNoted(EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey, Money From, Money Amount) : IFundingEvent;
+    public sealed record OverdrawnNoted(
+        EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey, Money From, Money Amount) : IFundingEvent
+    {
+        /// <summary>Cash-back that was paid and is no longer earned, whether it has come back or not.</summary>
+        [Since(Releases.Fourth)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? CashBack { get; init; }
+    }
 
     public sealed record CashBackReserved(EventMeta Meta, ProjectKey ProjectKey, LoanKey LoanKey, PaymentKey PaymentKey, Money Amount) : IFundingEvent;
 

@@ -234,7 +234,12 @@ public static class FundingCommands
     /// All that a loan gave back of credit and deposits and is owed again, since the repayments it came from were taken back. It has left, so nothing
     /// of it is free until the borrower has paid it.
     /// </summary>
-    public sealed record NoteOverdrawn(EntityId EntityId, CommandId CommandId, ActorId By, LoanKey LoanKey, Money Amount) : IFundingCommand;
+    public sealed record NoteOverdrawn(
+        EntityId EntityId, CommandId CommandId, ActorId By, LoanKey LoanKey, Money Amount) : IFundingCommand
+    {
+        /// <summary>Cash-back that was paid and is no longer earned, whether it has come back or not.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public Money? CashBack { get; init; }
+    }
 
     /// <summary>Holds cash for a borrower's cash-back, income first. INSUFFICIENT_FUNDS when there is less.</summary>
     public sealed record ReserveCashBack(EntityId EntityId, CommandId CommandId, ActorId By, LoanKey LoanKey, PaymentKey PaymentKey, Money Amount)

@@ -20,6 +20,9 @@ public sealed record LoanMoney
     /// <summary>What loans gave back and are owed again.</summary>
     public Items<LoanKey, Money> Overdrawn { get; init; } = new();
 
+    /// <summary>Cash-back that loans have paid and that is no longer earned.</summary>
+    public Items<LoanKey, Money> CashBackOwed { get; init; } = new();
+
     private long ImportedBackMinorUnits { get; init; }
     private long UnreturnedMinorUnits { get; init; }
 

@@ -75,10 +75,7 @@ internal static class LoanMoneyRules
                 Balance = balance.Uncollect(e.From).Collect(e.Parts), Loans = loans.Reallocate(e.PaymentKey, e.Parts),
             },
             CollectionReversed e => account with { Balance = balance.Uncollect(e.Parts), Loans = loans.Uncollect(e.PaymentKey) },
-            OverdrawnNoted e => account with
-            {
-                Balance = balance with { Overdrawn = balance.Overdrawn - e.From + e.Amount }, Loans = loans with { Overdrawn = loans.Overdrawn.SetItem(e.LoanKey, e.Amount) },
-            },
+            OverdrawnNoted e => Noted(account, e),
             _ => throw new UnreachableException(@event.GetType().Name),
         };
     }
@@ -156,7 +153,31 @@ internal static class LoanMoneyRules
     {
         if (!IsMoneyOf(account, note.Amount) || note.Amount.IsNegative) return Invalid(account);
         var known = account.Loans.Overdrawn.GetValueOrDefault(note.LoanKey, Money.Zero(note.Amount.Currency));
-        return known == note.Amount ? AlreadyDone<IFundingEvent>() : Accept<IFundingEvent>(new OverdrawnNoted(meta, account.Key, note.LoanKey, known, note.Amount));
+        var none = Money.Zero(account.Capital!.Currency);
+        return known == note.Amount
+            && account.Loans.CashBackOwed.GetValueOrDefault(note.LoanKey, none) == (note.CashBack ?? none)
+            ? AlreadyDone<IFundingEvent>()
+            : Accept<IFundingEvent>(
+                new OverdrawnNoted(meta, account.Key, note.LoanKey, known, note.Amount) { CashBack = note.CashBack });
+    }
+
+    /// <summary>Cash-back that is owed again is no cost any more, but money that lacks until it is back.</summary>
+    private static FundingAccount Noted(FundingAccount account, OverdrawnNoted e)
+    {
+        var (balance, loans, none) = (account.Balance, account.Loans, Money.Zero(account.Capital!.Currency));
+        var more = (e.CashBack ?? none) - loans.CashBackOwed.GetValueOrDefault(e.LoanKey, none);
+        return account with
+        {
+            Balance = balance with
+            {
+                Overdrawn = balance.Overdrawn - e.From + e.Amount, CashBackOut = balance.CashBackOut - more,
+            },
+            Loans = loans with
+            {
+                Overdrawn = loans.Overdrawn.SetItem(e.LoanKey, e.Amount),
+                CashBackOwed = loans.CashBackOwed.SetItem(e.LoanKey, e.CashBack ?? none),
+            },
+        };
     }
 
     private static bool AreMoneyOf(FundingAccount account, CollectedParts parts) =>

@@ -56,6 +56,7 @@ internal static class Applying
         {
             IsByBalance = true,
             CapsCapitalised = terms.GraceMode == GraceMode.Capitalise,
+            LimitsCashBack = !terms.CashBackRate.IsZero,
         };
         return held.ApprovalMode == ApprovalMode.Auto
             ? Accept<ILoanEvent>(granted)
@@ -84,7 +85,8 @@ internal static class Applying
         return new(meta, loan.Key, application.ProjectKey, contract.Terms, application.Amount, application.Duration,
             loan.CriteriaVersion, application.On)
         {
-            AgreementVersion = contract.HasEarlierRules ? AgreementVersion : CappedAgreementVersion,
+            AgreementVersion = !contract.HasEarlierCashBack ? LimitedAgreementVersion
+                : contract.HasEarlierRules ? AgreementVersion : CappedAgreementVersion,
         };
     }
 
@@ -169,6 +171,9 @@ internal static class Applying
 
     /// <summary>The same text with the cap, for loans that add interest to their balance.</summary>
     private const int CappedAgreementVersion = 5;
+
+    /// <summary>The same text with the limits of a cash-back.</summary>
+    private const int LimitedAgreementVersion = 6;
     private const int DidLengthMax = 256;
     private const int FailuresMax = 64;
 }

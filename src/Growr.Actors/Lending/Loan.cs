@@ -195,8 +195,14 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
         this with { Notices = Notices.Add(new(NoticesMade, kind, moved)), NoticesMade = NoticesMade + 1 };
 
     /// <summary>These notices count below zero: journals from before there were any know the others by their numbers.</summary>
-    internal Loan TellOverdrawn(Money sum) =>
-        this with { Notices = Notices.Add(new(-1 - OverdrawnNoticesMade, NoticeKind.Overdrawn, Overdrawn: sum)), OverdrawnNoticesMade = OverdrawnNoticesMade + 1 };
+    internal Loan TellOverdrawn(Money sum, Money cashBack) => this with
+    {
+        Notices = Notices.Add(new(-1 - OverdrawnNoticesMade, NoticeKind.Overdrawn, Overdrawn: sum)
+        {
+            CashBack = cashBack.IsZero ? null : cashBack,
+        }),
+        OverdrawnNoticesMade = OverdrawnNoticesMade + 1,
+    };
 
     internal Loan Propose(LoanProposal proposal) =>
         this with { Proposal = proposal with { Number = ProposalsMade + 1 }, ProposalsMade = ProposalsMade + 1 };

@@ -105,13 +105,13 @@ public sealed record LoanAccount
     public bool IsRepaid => Outstanding.IsZero;
 
     /// <summary>Money above everything owed; belongs to the borrower.</summary>
-    public Money CreditBalance => Money.Max(Zero, Credited - CreditReturned);
+    public Money CreditBalance => Money.Max(Zero, Credited - CreditReturned - CashBackOwed);
 
     /// <summary>Deposit that is held for the borrower.</summary>
     public Money RiskDeposit => Money.Max(Zero, Deposited - DepositReturned);
 
     /// <summary>Credit that went back to the borrower and is owed again, since the payment it came from was taken back.</summary>
-    internal Money CreditOverdrawn => Money.Max(Zero, CreditReturned - Credited);
+    internal Money CreditOverdrawn => Money.Max(Zero, CreditReturned + CashBackOwed - Credited);
 
     private Money DepositOverdrawn => Money.Max(Zero, DepositReturned - Deposited);
 
@@ -263,7 +263,18 @@ public sealed record LoanAccount
     }
 
     /// <summary>What the borrower gets back for having paid everything on time; nothing before the loan is repaid.</summary>
-    public Money CashBack => IsRepaid && IsOnTime ? Contract.Amount.Share(Contract.Terms.CashBackRate, RoundingMode.Down, Contract.Terms.CurrencyMultiple) : Zero;
+    public Money CashBack => IsRepaid ? CashBackEarned : Zero;
+
+    /// <summary>Cash-back that the borrower has got. It is no dated fact, because its day changes nothing.</summary>
+    internal long CashBackPaidMinorUnits { get; init; }
+
+    /// <summary>Cash-back that was paid and is no longer earned. It is owed again, like a refund.</summary>
+    public Money CashBackOwed => CashBackPaidMinorUnits == 0 || Contract.HasEarlierCashBack
+        ? Zero
+        : Money.Max(Zero, new Money(CashBackPaidMinorUnits, Currency) - CashBackEarned);
+
+    private Money CashBackEarned =>
+        Instalments.All(one => one.IsSettled) && IsOnTime ? Contract.CashBackFor(Repaid) : Zero;
 
     /// <summary>What is due of the deposit on a day and not paid; it comes in equal parts with the instalments.</summary>
     public Money DepositDueOn(DateOnly on)
@@ -289,7 +300,10 @@ public sealed record LoanAccount
 
     private LoanAccount Replay(ImmutableList<AccountFact> facts, ImmutableList<DelinquencyPause> pauses)
     {
-        var account = Open(Contract, DisbursedOn, AnchorOn) with { Pauses = pauses, IsAsReleased = IsAsReleased };
+        var account = Open(Contract, DisbursedOn, AnchorOn) with
+        {
+            Pauses = pauses, IsAsReleased = IsAsReleased, CashBackPaidMinorUnits = CashBackPaidMinorUnits,
+        };
         // OrderBy is stable: facts of one day keep their order of arrival.
         foreach (var fact in facts.OrderBy(fact => fact.On)) account = account.AdvanceTo(fact.On).Apply(fact);
         return account.AdvanceTo(AsOf).WithOverdrawnDue(OverdrawnDueOn) with { Facts = facts };

@@ -28,6 +28,11 @@ public sealed record LoanContract(LoanTerms Terms, Money Amount, int DurationPer
     /// </summary>
     public bool AllowsPyramiding { get; init; }
 
+    /// <summary>
+    /// Agreed before version 6 of the agreement: the cash-back can exceed the cost, and stays paid after a bounce.
+    /// </summary>
+    public bool HasEarlierCashBack { get; init; }
+
     /// <summary>A limit for the interest of the plan beside the cap; null for none.</summary>
     public Money? InterestLimit { get; init; }
 
@@ -60,6 +65,14 @@ public sealed record LoanContract(LoanTerms Terms, Money Amount, int DurationPer
 
     /// <summary>The most that penalties may come to.</summary>
     public Money PenaltyMax => Amount.Share(Terms.Penalty.Cap, RoundingMode.Down, Multiple);
+
+    /// <summary>The cash-back for repaying a total on time. It is never more than the loan has cost.</summary>
+    public Money CashBackFor(Money repaid)
+    {
+        var whole = Amount.Share(Terms.CashBackRate, RoundingMode.Down, Terms.CurrencyMultiple);
+        var cost = (Money.Max(repaid, Payout) - Payout).Share(RateE4.OneHundredPercent, RoundingMode.Down, Multiple);
+        return HasEarlierCashBack ? whole : Money.Min(whole, cost);
+    }
 
     /// <summary>The interest periods of the plan; a loan without instalments before its end has one.</summary>
     public IEnumerable<InterestPeriod> Periods(DateOnly disbursedOn, DateOnly anchorOn)

@@ -51,6 +51,10 @@ public static class LoanEvents
         /// <summary>The terms add interest to the balance, and the cap limits that from the start.</summary>
         [Since(Releases.Third)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool CapsCapitalised { get; init; }
+
+        /// <summary>The terms have a cash-back, which is at most the cost, and owed again after a bounce.</summary>
+        [Since(Releases.Fourth)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool LimitsCashBack { get; init; }
     }
 
     /// <summary>The application failed and no loan exists. <paramref name="IsHeld"/>: the project holds its amount, which is to be freed.</summary>

@@ -25,6 +25,7 @@ internal static class LoanHistory
                 IsAsReleased = !e.IsByBalance,
                 HasEarlierRules = !e.CapsCapitalised,
                 AllowsPyramiding = true,
+                HasEarlierCashBack = !e.LimitsCashBack,
             },
             CriteriaVersion = e.CriteriaVersion,
             Step = e.ApprovalMode == ApprovalMode.Auto ? LoanStep.AskingFunds : LoanStep.None, Steps = loan.Steps + 1,
@@ -125,7 +126,11 @@ internal static class LoanHistory
 
     /// <summary>Money that went back and is owed again has left, which the funds cannot tell by repayments.</summary>
     private static Loan TellOverdrawn(Loan before, Loan after) =>
-        after.Account is { } now && now.Overdrawn != (before.Account?.Overdrawn ?? now.Zero) ? after.TellOverdrawn(now.Overdrawn) : after;
+        after.Account is { } now
+        && (now.Overdrawn != (before.Account?.Overdrawn ?? now.Zero)
+            || now.CashBackOwed != (before.Account?.CashBackOwed ?? now.Zero))
+            ? after.TellOverdrawn(now.Overdrawn, now.CashBackOwed)
+            : after;
 
     private static Loan Begin(Loan loan, LoanStep step, EventMeta meta) =>
         loan with { Step = step, Steps = loan.Steps + 1, Began = meta.CommandId };
@@ -220,7 +225,7 @@ internal static class LoanHistory
 
     private static Loan TakeBack(Loan loan, ReturnReversed e)
     {
-        var account = loan.Account!.ReverseReturn(e.PaymentKey);
+        var account = Returning.Reversed(loan.Account!, loan.Returns[e.PaymentKey]);
         MustBe(loan, account.Outstanding == e.OutstandingAfter, e.PaymentKey);
         return loan with
         {

@@ -19,6 +19,9 @@ public enum NoticeKind
 /// <param name="Overdrawn">What went back to the borrower and is owed again; only with <see cref="NoticeKind.Overdrawn"/>.</param>
 public sealed record LoanNotice(int Number, NoticeKind Kind, Reallocation? Moved = null, Money? Overdrawn = null)
 {
+    /// <inheritdoc cref="FundingCommands.NoteOverdrawn.CashBack"/>
+    public Money? CashBack { get; init; }
+
     internal ProcessStep Step(Loan loan)
     {
         var id = new CommandId($"{loan.Id.Key}:notice:{Number}");
@@ -41,7 +44,11 @@ public sealed record LoanNotice(int Number, NoticeKind Kind, Reallocation? Moved
         NoticeKind.Ended => Standing(loan, id, LoanStanding.Ended),
         NoticeKind.Reallocated => new PaymentCommands.ReallocatePayment(
             new(loan.Id.Tenant, EntityKinds.Payments, Moved!.PaymentKey.Value), id, ActorId.System, Moved.Allocation),
-        NoticeKind.Overdrawn => new FundingCommands.NoteOverdrawn(loan.FundsId, id, ActorId.System, loan.Key, Overdrawn!.Value),
+        NoticeKind.Overdrawn => new FundingCommands.NoteOverdrawn(
+            loan.FundsId, id, ActorId.System, loan.Key, Overdrawn!.Value)
+        {
+            CashBack = CashBack,
+        },
         _ => throw new UnreachableException(Kind.ToString()),
     };
 

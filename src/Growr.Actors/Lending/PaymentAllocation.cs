@@ -12,7 +12,8 @@ internal static class PaymentAllocation
     {
         var (on, before) = (payment.On, account.Deposited);
         if (account.IsRecalculating) account = account with { Held = account.Held.To(account, on) };
-        var isPayoff = !account.IsStopped && payment.Amount >= Payoff.Of(account, on);
+        var isPayoff = !account.IsStopped && payment.Amount >= Payoff.Of(
+            account.CashBackOwed.IsZero ? account : account with { CashBackPaidMinorUnits = 0 }, on);
         // A payment that settles a fixed plan early earns the rebate first, so that it need not pay what is given up.
         if (isPayoff && !account.IsRecalculating) account = Payoff.WaiveRebate(account, on);
         var lines = ImmutableArray.CreateBuilder<AllocationLine>();

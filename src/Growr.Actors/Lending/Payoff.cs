@@ -7,6 +7,8 @@ internal static class Payoff
 {
     public static Money Of(LoanAccount account, DateOnly on)
     {
+        // Settling the loan on time earns the cash-back again.
+        if (account.CashBackOwed.IsPositive && account.IsOnTime) account = account with { CashBackPaidMinorUnits = 0 };
         if (account.IsStopped) return account.Outstanding;
         if (!account.IsRecalculating) return account.Outstanding - Rebate(account, on);
         if (!account.IsAsReleased) return OfBalance(account, on > account.Held.On ? on : account.Held.On);

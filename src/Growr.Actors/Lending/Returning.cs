@@ -18,15 +18,20 @@ internal static class Returning
     };
 
     /// <summary>What a repaid loan earned and the borrower has not got.</summary>
-    // LIMIT: what she has got and no longer earned, since a repayment bounced and came again late, is not owed.
     public static Money CashBackDue(Loan loan, Money none) => Money.Max(none, (loan.CashBack ?? none) - loan.Returns.Values
         .Where(one => one is { Direction: PaymentDirection.CashBack, IsReversed: false }).Aggregate(none, (sum, one) => sum + one.Amount));
 
-    /// <summary>Without the returned money: a fact for credit and deposit; cash-back is no money of the loan's account.</summary>
+    /// <summary>Without the returned money: a fact for credit and deposit, and a sum for cash-back.</summary>
     public static LoanAccount Returned(LoanAccount account, PaymentDirection direction, PaymentKey payment, Money amount, DateOnly on) =>
         direction == PaymentDirection.CashBack
-            ? account
+            ? account with { CashBackPaidMinorUnits = account.CashBackPaidMinorUnits + amount.MinorUnits }
             : account.Add(new AccountFact.Returned(on, payment, amount, direction == PaymentDirection.DepositReturn));
+
+    /// <summary>As if the money had never gone back.</summary>
+    public static LoanAccount Reversed(LoanAccount account, LoanReturn one) =>
+        (one.Direction == PaymentDirection.CashBack
+            ? Returned(account, one.Direction, one.PaymentKey, -one.Amount, one.On)
+            : account).ReverseReturn(one.PaymentKey);
 
     private static Decision<ILoanEvent> Register(Loan loan, RegisterReturn register, EventMeta meta)
     {
@@ -76,7 +81,7 @@ internal static class Returning
         if (!loan.Returns.TryGetValue(reverse.PaymentKey, out var known))
             return Refuse(Codes.NotFound, $"Payment {reverse.PaymentKey} did not pay anything back on this loan.");
         if (known.IsReversed) return AlreadyDone<ILoanEvent>();
-        var after = loan.Account!.ReverseReturn(reverse.PaymentKey);
+        var after = Reversed(loan.Account!, known);
         var reversed = new ReturnReversed(
             meta, loan.Key, reverse.PaymentKey, known.Direction, known.Amount, reverse.Reason, after.Outstanding)
         {

@@ -51,6 +51,7 @@ internal static class LoanAgreement
     {
         DueDates = loan.DueDates,
         HasEarlierRules = loan.AgreementVersion is null or < PlainLoanAgreement.CappedVersion,
+        HasEarlierCashBack = loan.AgreementVersion is null or < PlainLoanAgreement.LimitedVersion,
     };
 
     /// <summary>The day of the payout that the table is for.</summary>

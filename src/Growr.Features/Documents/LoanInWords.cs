@@ -53,10 +53,11 @@ internal sealed class LoanInWords
             yield return ("Deposit", $"{Text(Deposit)}, which you pay in parts with your payments. If other borrowers "
                 + "of this project do not pay back, it can be used for their loans. You get the rest back when the "
                 + "project ends.");
-        var back = _contract.Amount.Share(Terms.CashBackRate, RoundingMode.Down, Terms.CurrencyMultiple);
+        var back = _contract.CashBackFor(_plan.Total);
         if (back.IsPositive)
             yield return ("You can get back", $"{Text(back)} after the last payment, if you make every payment on "
-                + "time");
+                + "time" + (_contract.HasEarlierCashBack ? "" : ". You never get back more than the loan has cost you. "
+                    + "If one of your payments is reversed afterwards, you owe this money again."));
     }
 
     /// <summary>How interest and the fee are counted, and what is special about the first and last payments.</summary>

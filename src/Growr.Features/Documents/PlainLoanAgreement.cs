@@ -15,6 +15,9 @@ internal static class PlainLoanAgreement
     /// <summary>Differs from version 4 only in that the cap also limits interest that is added to the loan.</summary>
     public const int CappedVersion = 5;
 
+    /// <summary>Adds the limits of a cash-back.</summary>
+    public const int LimitedVersion = 6;
+
     /// <param name="version">Of the text, as the loan has it.</param>
     /// <param name="lender">The organization.</param>
     /// <param name="lenderDid">What it signs with.</param>
@@ -22,7 +25,7 @@ internal static class PlainLoanAgreement
     /// <param name="loan">Applied for or approved.</param>
     public static SignableDocument Of(int version, Organization lender, string lenderDid, string project, LoanView loan)
     {
-        if (version is not (4 or CappedVersion))
+        if (version is not (4 or CappedVersion or LimitedVersion))
             throw new UnreachableException($"There is no loan agreement of version {version}.");
         var words = new LoanInWords(LoanAgreement.ContractOf(loan), LoanAgreement.TableDayOf(loan));
         var names = $"{lender.LegalName}{lender.Name}{project}{lender.HelpContact}{words.DaysOff}";

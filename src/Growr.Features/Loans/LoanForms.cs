@@ -91,7 +91,7 @@ public sealed record LoanQuote(ProjectKey ProjectKey, Money Amount, int Duration
     public static LoanQuote Of(ProjectKey project, LoanContract contract, DateOnly on)
     {
         var schedule = RepaymentSchedule.Of(contract, on);
-        var back = contract.Amount.Share(contract.Terms.CashBackRate, RoundingMode.Down);
+        var back = contract.CashBackFor(schedule.Total);
         var cost = CostDisclosure.Of(schedule, back, contract.RiskDeposit);
         var plain = back.IsZero ? cost : CostDisclosure.Of(schedule, deposit: contract.RiskDeposit);
         return new LoanQuote(project, contract.Amount, contract.DurationPeriods, contract.Payout,

@@ -21,6 +21,7 @@ internal sealed class MoneyInvariants(SimulatedNode node, SimulatedPeople people
     private FundingAccount Funds => node.State<FundingAccount>(Account)!;
     private List<Loan> Loans => [.. States<Loan>().Where(loan => loan.Status is not null)];
     private List<Payment> Payments => [.. States<Payment>().Where(payment => payment.Facts is not null)];
+    private Money CashBackOwed => Sum(Loans, loan => loan.Account?.CashBackOwed ?? Kes(0));
 
     public void Check()
     {
@@ -101,7 +102,7 @@ internal sealed class MoneyInvariants(SimulatedNode node, SimulatedPeople people
             .Select(payment => $"{payment.Id.Key} {payment.Facts!.Amount} {(payment.Status == PaymentStatus.Pending ? CashBackState.Held : CashBackState.Paid)}");
         var counted = Funds.CashBacks.ByPayment.Where(one => one.Value.State is CashBackState.Held or CashBackState.Paid).ToList();
         AssertSame(wanted, counted.Select(one => $"{one.Key} {one.Value.Amount} {one.Value.State}"), "cash-backs");
-        Assert.Equal(Sum(counted, one => one.Value.Amount), Funds.Balance.CashBackOut);
+        Assert.Equal(Sum(counted, one => one.Value.Amount) - CashBackOwed, Funds.Balance.CashBackOut);
     }
 
     /// <summary>Who entered the right code, or the bank's reference, has handed the money over: it is in the loan until it is taken back.</summary>
@@ -132,7 +133,8 @@ internal sealed class MoneyInvariants(SimulatedNode node, SimulatedPeople people
             - Sum(Confirmed(PaymentDirection.Refund).Concat(Confirmed(PaymentDirection.DepositReturn)), payment => payment.Facts!.Amount);
         var heldForThem = Sum(Loans.Select(loan => loan.Account).OfType<LoanAccount>(), account => account.CreditBalance + account.RiskDeposit);
         var cash = balance.Incoming - balance.PrincipalOut - balance.HeldForRefunds - balance.Reserved - Sum(paidOut.Values, amount => amount)
-            + fromBorrowers - heldForThem + balance.DepositsUsed - balance.YieldOut - balance.CashBackOut;
+            + fromBorrowers - heldForThem + balance.DepositsUsed - balance.YieldOut - balance.CashBackOut
+            - CashBackOwed;
         Assert.Equal(Money.Max(Kes(0), Money.Min(earned, cash)), balance.Income);
         Assert.Equal(Money.Max(Kes(0), cash), balance.Available + balance.Income);
     }
@@ -149,14 +151,16 @@ internal sealed class MoneyInvariants(SimulatedNode node, SimulatedPeople people
                 .SelectMany(posting => posting.Lines).ToList();
             lines.AddRange(posted);
             var account = loan.Account;
-            Assert.Equal((account is null || loan.Status == LoanStatus.WrittenOff ? Kes(0) : account.OutstandingPrincipal, account is null ? Kes(0) : account.CreditReturned - account.Credited, account is null ? Kes(0) : account.DepositReturned - account.Deposited),
+            Assert.Equal((account is null || loan.Status == LoanStatus.WrittenOff ? Kes(0) : account.OutstandingPrincipal,
+                    account is null ? Kes(0) : account.CreditReturned + account.CashBackOwed - account.Credited,
+                    account is null ? Kes(0) : account.DepositReturned - account.Deposited),
                 (On(posted, LedgerAccount.Loans), On(posted, LedgerAccount.Credit), On(posted, LedgerAccount.Deposits)));
         }
         lines.AddRange(CapitalPostings.Of(new ProjectKey(Id.Key), [.. Funds.Rows.All]).SelectMany(posting => posting.Lines));
         lines.AddRange(CapitalPostings.OfDepositsUsed(Key, "deposits", day, Funds.Balance.DepositsUsed).Lines);
         var (balance, paidBack) = (Funds.Balance, Sum(Funds.CashBacks.ByPayment.Values.Where(one => one.State == CashBackState.Paid), one => one.Amount));
         var money = balance.Incoming - balance.PrincipalOut - balance.Disbursed + balance.RepaidPrincipal
-            + balance.Collected - balance.YieldOut - paidBack + balance.DepositsUsed
+            + balance.Collected - balance.YieldOut - paidBack + CashBackOwed + balance.DepositsUsed
             - On(lines, LedgerAccount.Credit) - On(lines, LedgerAccount.Deposits) - On(lines, LedgerAccount.Unassigned);
         Assert.Equal(money, Sum(lines.Where(line => line.Account.Number < LedgerAccount.Loans.Number), line => line.Amount));
         Assert.Equal(Kes(0), Sum(lines, line => line.Amount));
