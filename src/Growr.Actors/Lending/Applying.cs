@@ -85,7 +85,8 @@ internal static class Applying
         return new(meta, loan.Key, application.ProjectKey, contract.Terms, application.Amount, application.Duration,
             loan.CriteriaVersion, application.On)
         {
-            AgreementVersion = !contract.HasEarlierCashBack ? LimitedAgreementVersion
+            AgreementVersion = !contract.HasEarlierCashBack || contract.DueDates is { MovesPeriods: true }
+                ? LimitedAgreementVersion
                 : contract.HasEarlierRules ? AgreementVersion : CappedAgreementVersion,
         };
     }
@@ -172,7 +173,7 @@ internal static class Applying
     /// <summary>The same text with the cap, for loans that add interest to their balance.</summary>
     private const int CappedAgreementVersion = 5;
 
-    /// <summary>The same text with the limits of a cash-back.</summary>
+    /// <summary>The same text with the limits of a cash-back, and with one instalment a day at most.</summary>
     private const int LimitedAgreementVersion = 6;
     private const int DidLengthMax = 256;
     private const int FailuresMax = 64;

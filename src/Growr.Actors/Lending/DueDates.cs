@@ -25,6 +25,13 @@ public sealed record DueDates
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public WorkingDays? WorkingDays { get; init; }
 
+    /// <summary>
+    /// True if interest periods move with their due dates, for the same interest, and no two instalments share a day.
+    /// </summary>
+    [Since(Releases.Fourth)]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool MovesPeriods { get; init; }
+
     /// <summary>Null when there is nothing special about them.</summary>
     public static DueDates? Of(DateOnly? firstOn, int? dayOfMonth, WorkingDays? workingDays) =>
         (firstOn, dayOfMonth, workingDays) == (null, null, null)
@@ -38,6 +45,13 @@ public sealed record DueDates
 
     /// <summary>What somebody chose, without what the node adds.</summary>
     public DueDates? Chosen() => Of(FirstOn, DayOfMonth, null);
+
+    /// <summary>For a new plan. Its periods move where instalments could pile up, or would count as prepaid.</summary>
+    public DueDates For(LoanTerms terms) => this with
+    {
+        MovesPeriods = WorkingDays is { } days && (terms is { PeriodUnit: PeriodUnit.Day, PeriodEvery: < 7 }
+            || (days.DueOnDayOff == DueOnDayOff.Previous && !terms.IsFixedPlan)),
+    };
 
     /// <summary>Whether dates can be computed from them, whatever the plan.</summary>
     internal bool IsPossible =>

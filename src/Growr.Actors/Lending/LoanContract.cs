@@ -75,7 +75,23 @@ public sealed record LoanContract(LoanTerms Terms, Money Amount, int DurationPer
     }
 
     /// <summary>The interest periods of the plan; a loan without instalments before its end has one.</summary>
-    public IEnumerable<InterestPeriod> Periods(DateOnly disbursedOn, DateOnly anchorOn)
+    public IEnumerable<InterestPeriod> Periods(DateOnly disbursedOn, DateOnly anchorOn) =>
+        DueDates is { MovesPeriods: true, WorkingDays: { } days }
+            ? Moved(Planned(disbursedOn, anchorOn), days, disbursedOn)
+            : Planned(disbursedOn, anchorOn);
+
+    private static IEnumerable<InterestPeriod> Moved(
+        IEnumerable<InterestPeriod> periods, WorkingDays days, DateOnly fromOn)
+    {
+        foreach (var one in periods)
+        {
+            var dueOn = one.PayBy > fromOn ? one.PayBy : days.Move(fromOn.AddDays(1), after: fromOn);
+            yield return new(one.RegularFromOn, fromOn, dueOn, one.Months) { Planned = (one.FromOn, one.DueOn) };
+            fromOn = dueOn;
+        }
+    }
+
+    private IEnumerable<InterestPeriod> Planned(DateOnly disbursedOn, DateOnly anchorOn)
     {
         var months = Terms.PeriodUnit == PeriodUnit.Month ? Terms.PeriodEvery : 0;
         var due = DueDates.Plan(DueDates?.Chosen(), Terms, DurationPeriods, anchorOn);

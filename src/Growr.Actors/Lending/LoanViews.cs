@@ -109,7 +109,7 @@ public static class LoanViews
             one.PaidInterest, one.PaidFee, one.PaidPenalty, one.SettledOn)
     {
         DaysPastDue = account?.DaysPastDue(one, account.AsOf) ?? 0,
-        MovedFrom = one.Period.MovedTo is null ? null : one.DueOn,
+        MovedFrom = one.Period.MovedFrom,
     };
 
     private static PlanOffer OfferOf(LoanAccount account, OfferedPlan offer)

@@ -117,6 +117,9 @@ internal sealed class LoanInWords
                 .Select(one => $"{Day(one.On, one.IsYearly ? "d MMMM" : "d MMMM yyyy")} ({one.Name})"));
             return "If a payment day is a day off, you pay on the "
                 + (working.DueOnDayOff == DueOnDayOff.Next ? "next working day" : "last working day before it")
+                + (_contract.DueDates.MovesPeriods
+                    ? ". If that day already has a payment, you pay on the next free working day"
+                    : "")
                 + $". It costs the same. Days off are: {string.Join(", ", off)}.";
         }
     }

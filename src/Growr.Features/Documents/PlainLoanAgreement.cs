@@ -15,7 +15,7 @@ internal static class PlainLoanAgreement
     /// <summary>Differs from version 4 only in that the cap also limits interest that is added to the loan.</summary>
     public const int CappedVersion = 5;
 
-    /// <summary>Adds the limits of a cash-back.</summary>
+    /// <summary>Adds the limits of a cash-back, and that no two instalments share a day.</summary>
     public const int LimitedVersion = 6;
 
     /// <param name="version">Of the text, as the loan has it.</param>

@@ -98,7 +98,7 @@ public sealed record LoanQuote(ProjectKey ProjectKey, Money Amount, int Duration
             contract.DisbursementFee, Largest(schedule), schedule.Interest, schedule.Total, cost,
             [.. schedule.Rows.Select(row => new QuotedInstalment(
                 row.Number, row.PayBy, row.Principal, row.Interest, row.Fee, row.Total, row.BalanceAfter,
-                row.Period.MovedTo is null ? null : row.DueOn))])
+                row.Period.MovedFrom))])
         {
             YearlyRateWithoutCashBack = plain.EffectiveYearlyRate ?? plain.EffectiveYearlyRateByDate,
         };

@@ -29,7 +29,7 @@ internal static class PlannedLoan
     /// <exception cref="RefusedError">VALIDATION: the plan cannot have them.</exception>
     public static LoanContract Dated(LoanContract planned, Organization lender, DateOnly? firstOn, int? day, DateOnly today, bool isRepeat = false)
     {
-        var dates = DueDates.Of(firstOn, day, lender.WorkingDays?.KeptFrom(today));
+        var dates = DueDates.Of(firstOn, day, lender.WorkingDays?.KeptFrom(today))?.For(planned.Terms);
         if (!isRepeat && dates?.Fault(planned.Terms, planned.DurationPeriods, today) is { } fault) throw new RefusedError(fault);
         return planned with { DueDates = dates };
     }

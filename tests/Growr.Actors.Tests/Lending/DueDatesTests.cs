@@ -104,6 +104,30 @@ public sealed class DueDatesTests
     }
 
     /// <summary>Fineract once counted the next due date from the moved one, so that all later ones drifted.</summary>
+    [Theory]
+    [InlineData(DueOnDayOff.Next)]
+    [InlineData(DueOnDayOff.Previous)]
+    public void A_daily_loan_has_one_instalment_on_each_working_day(DueOnDayOff rule)
+    {
+        var (terms, thursday) = (Monthly with { PeriodUnit = PeriodUnit.Day }, new DateOnly(2026, 1, 1));
+        var days = new WorkingDays { DueOnDayOff = rule, DaysOff = [Weekday.Saturday, Weekday.Sunday] };
+        var plan = Plan(terms, 8, thursday, new DueDates { WorkingDays = days }.For(terms));
+        Assert.Equal([2, 5, 6, 7, 8, 9, 12, 13], plan.Rows.Select(row => row.PayBy.Day));
+        Assert.Equal(Plan(terms, 8, thursday, null).Rows.Select(row => row.Total), plan.Rows.Select(row => row.Total));
+    }
+
+    [Fact]
+    public void Paying_on_the_working_day_before_costs_what_the_table_says()
+    {
+        var (terms, on) = (Monthly with { Type = LoanType.Declining }, new DateOnly(2026, 1, 15));
+        var days = new WorkingDays { DueOnDayOff = DueOnDayOff.Previous, DaysOff = [Weekday.Saturday, Weekday.Sunday] };
+        var plan = Plan(terms, 12, on, new DueDates { WorkingDays = days }.For(terms));
+        var paid = plan.Rows.Aggregate(LoanAccount.Open(plan.Contract, on),
+            (account, row) => account.Add(new AccountFact.Repaid(row.PayBy, new($"p{row.Number}"), row.Total)));
+        Assert.Equal((13, 15), (plan.Rows[0].PayBy.Day, plan.Rows[0].Period.MovedFrom?.Day));
+        Assert.Equal((true, Plan(terms, 12, on, null).Total), (paid.IsRepaid, paid.Repaid));
+    }
+
     [Fact]
     public void Working_days_move_due_dates_and_no_money() =>
         Gen.Select(Gen.Int[0, 3000], Gen.Int[1, 24], Gen.Int[0, 3], Gen.Int[0, 2], Gen.Int[1, 127])

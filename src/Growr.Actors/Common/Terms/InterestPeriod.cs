@@ -12,6 +12,13 @@ public readonly record struct InterestPeriod(DateOnly RegularFromOn, DateOnly Fr
     /// <summary>The working day to which the due date moved; null when it stayed.</summary>
     public DateOnly? MovedTo { get; init; }
 
+    /// <summary>Its days before it moved as a whole. It earns the interest of those, spread over its own.</summary>
+    public (DateOnly FromOn, DateOnly DueOn)? Planned { get; init; }
+
+    /// <summary>The due date before it moved; null when it stayed.</summary>
+    public DateOnly? MovedFrom =>
+        Planned is { } planned && planned.DueOn != PayBy ? planned.DueOn : MovedTo is null ? null : DueOn;
+
     /// <summary>Later than this day the instalment is late.</summary>
     public DateOnly PayBy => MovedTo ?? DueOn;
 
@@ -20,6 +27,9 @@ public readonly record struct InterestPeriod(DateOnly RegularFromOn, DateOnly Fr
     /// <summary>The part of a year between two days of this period, by a convention.</summary>
     public Rational YearFraction(DayCount dayCount, DateOnly fromOn, DateOnly toOn)
     {
+        if (Planned is { } planned)
+            return new InterestPeriod(RegularFromOn, planned.FromOn, planned.DueOn, Months).YearFraction(dayCount)
+                * new Rational(toOn.DayNumber - fromOn.DayNumber, Days);
         // 30/360 knows months only; a plan in days or weeks counts its days against 360.
         if (dayCount == DayCount.Thirty360 && Months > 0)
             return new Rational(Months, 12) * new Rational(toOn.DayNumber - fromOn.DayNumber, DueOn.DayNumber - RegularFromOn.DayNumber);
