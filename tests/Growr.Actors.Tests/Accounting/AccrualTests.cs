@@ -118,7 +118,7 @@ public sealed class AccrualTests
         var february = loan.Journal(Day(2, 28));
         Assert.True(loan.Try(loan.Story.Correct(
             new(CorrectionKind.Waive) { Charge = WaivedCharge.Interest, Amount = Kesh("100") }, loan.Today)));
-        Assert.Equal((february, -140m), (loan.Journal(Day(2, 28)), loan.Of(Interest)));
+        Assert.Equal((february, -140m), (loan.Journal(Day(2, 28)), loan.Of(Interest) + loan.Of(InterestWaived)));
     }
 
     [Fact]

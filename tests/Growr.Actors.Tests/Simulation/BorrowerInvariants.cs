@@ -52,8 +52,8 @@ internal sealed class BorrowerInvariants(SimulatedNode node)
     private void EveryReportGivesTheSameFigure(Loan loan, List<ILoanEvent> events)
     {
         var (shown, postings) = (LoanViews.Of(loan), BookedLoan.AllOf(loan, events, _ => (PaymentRail.Bank, null)));
-        var waived = Money.Max(
-            Kes(0), loan.Contract!.Principal - Sum(loan.Account!.Instalments, one => one.Principal));
+        var waived = Money.Max(Kes(0),
+            loan.Contract!.Principal - loan.Account!.WaivedPrincipal - Sum(loan.Account.Instalments, one => one.Principal));
         var portfolio = new PortfolioQuality(shown.ContractAmount.Currency,
             [new(shown.Status, shown.OutstandingPrincipal, shown.DaysPastDue, shown.IsRescheduledNotCured)]);
         Assert.Equal(
