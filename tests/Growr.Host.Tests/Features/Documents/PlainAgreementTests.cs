@@ -109,6 +109,16 @@ public sealed class PlainAgreementTests
         Assert.Contains(sentence, Read(DocumentSamples.Loan(6) with { Terms = terms }), StringComparison.Ordinal);
 
     [Fact]
+    public void Version_6_names_the_limits_of_the_cash_back_and_version_4_keeps_its_promise()
+    {
+        var loan = DocumentSamples.Loan(6) with { AgreementVersion = 6 };
+        var text = DocumentSamples.TextOf(
+            LoanAgreement.Of(DocumentSamples.Organization, DocumentSamples.Lender.Did(), "Irrigation", loan));
+        Assert.Contains("You never get back more than the loan has cost you.", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("never get back", Read(loan), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Version_5_keeps_the_cap_also_where_interest_is_added_to_the_loan_and_version_4_keeps_its_table()
     {
         var terms =
