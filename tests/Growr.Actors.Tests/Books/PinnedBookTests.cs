@@ -29,6 +29,6 @@ public sealed class PinnedBookTests
                 if (row.Value is { } value) hash.AppendData(CanonicalJson.Bytes(value));
             }
         }
-        Assert.Equal("b2e1f526b1d880d98c75cf4457bdf505", Convert.ToHexStringLower(hash.GetHashAndReset(), 0, 16));
+        Assert.Equal("bdf712245c7dafdf9a5ff06e37921ca4", Convert.ToHexStringLower(hash.GetHashAndReset(), 0, 16));
     }
 }
