@@ -1,10 +1,9 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
-using Growr.Actors.Payments;
 
 namespace Growr.Actors.Accounting;
 
-/// <summary>The postings of capital that comes and goes, and of cash that is brought to the bank.</summary>
+/// <summary>The postings of capital that comes and goes.</summary>
 public static class CapitalPostings
 {
     /// <param name="project">Whose capital it is.</param>
@@ -35,19 +34,6 @@ public static class CapitalPostings
             };
         }
     }
-
-    /// <summary>Cash that somebody has brought to the bank.</summary>
-    public static Posting Of(CashDeposit deposit) =>
-        Posting.Of(
-            deposit.On,
-            "Cash brought to the bank",
-            deposit.Key,
-            new PostingLine(LedgerAccount.Bank, deposit.Amount),
-            new PostingLine(LedgerAccount.Cash, -deposit.Amount)
-        ) with
-        {
-            Reference = deposit.Reference,
-        };
 
     /// <summary>Risk deposits that cover loans that were written off; below zero, that no longer have to.</summary>
     public static Posting OfDepositsUsed(ProjectKey project, string document, DateOnly on, Money amount) =>

@@ -7,8 +7,30 @@ namespace Growr.Actors.Accounting;
 /// <summary>The postings of money that belongs to no project yet.</summary>
 public static class OfficePostings
 {
-    public static Posting OfWithdrawal(CashDeposit slip) =>
-        CapitalPostings.Of(slip).Reversed(slip.On, "Cash drawn from the bank");
+    /// <summary>An entry of the cash book and, on the same day, its reversal.</summary>
+    public static IEnumerable<Posting> Of(CashEntry entry)
+    {
+        var (text, against) = entry.Facts.Kind switch
+        {
+            CashEntryKind.Deposit => ("Cash brought to the bank", null),
+            CashEntryKind.Withdrawal => ("Cash drawn from the bank", null),
+            CashEntryKind.Transfer => ("Transfer between own accounts", null),
+            CashEntryKind.Charge => ("Charge of a bank or provider", LedgerAccount.Charges),
+            CashEntryKind.Income => ("Income from a bank or provider", LedgerAccount.BankIncome),
+            _ => ("Opening balance", LedgerAccount.Opening),
+        };
+        var lines = entry.Facts.Changes().OrderBy(one => one.Account != PaymentRail.Bank)
+            .Select(one => new PostingLine(LedgerAccount.Of(one.Account), one.Amount)).ToList();
+        if (against is not null)
+            lines.Add(new(against, -lines[0].Amount));
+        var posting = Posting.Of(entry.Facts.On, text, entry.Key, lines) with { Reference = entry.Facts.Reference };
+        return entry.Status switch
+        {
+            CashEntryStatus.Posted => [posting],
+            CashEntryStatus.Reversed => [posting, posting.Reversed(posting.On, $"Taken back: {text}")],
+            _ => [],
+        };
+    }
 
     /// <summary>Whether the provider holds the money, as far as is known, and no loan has it.</summary>
     public static bool IsWaiting(ArrivalView arrival) =>

@@ -6,9 +6,11 @@ using static Growr.Actors.Common.Decision;
 namespace Growr.Actors.Payments;
 
 /// <summary>
-/// What one person has brought to the bank of the cash taken from borrowers. What was taken the payments know; nobody deposits more than that. Rebuilt from its events.
+/// The cash book of one person, or of the office. The payments know what cash a person has taken from borrowers, and
+/// nobody deposits more than that. It is rebuilt from its events.
 /// </summary>
-public sealed record CashFloat(EntityId Id, ImmutableArray<CashDeposit> Deposits) : IAggregate<CashFloat, ICashFloatCommand, ICashFloatEvent>
+public sealed record CashFloat(EntityId Id, ImmutableList<CashEntry> Entries)
+    : IAggregate<CashFloat, ICashFloatCommand, ICashFloatEvent>
 {
     public const int ReferenceLengthMax = 140;
 
@@ -16,7 +18,8 @@ public sealed record CashFloat(EntityId Id, ImmutableArray<CashDeposit> Deposits
     /// </summary>
     public static readonly ActorId Office = new("office");
 
-    public ImmutableArray<CashDeposit> Withdrawals { get; init; } = [];
+    /// <summary>The deposits that count.</summary>
+    public ImmutableArray<CashDeposit> Deposits => Slips(CashEntryKind.Deposit);
 
     public static EntityId IdOf(TenantId tenant, ActorId person) => EntityId.Of(tenant, EntityKinds.Floats, person.Value);
 
@@ -26,22 +29,33 @@ public sealed record CashFloat(EntityId Id, ImmutableArray<CashDeposit> Deposits
     {
         CashFloatCommands.DepositCash deposit => Deposit(deposit, meta),
         CashFloatCommands.WithdrawCash withdrawal => Withdraw(withdrawal, meta),
-        _ => throw new UnreachableException(command.GetType().Name),
+        _ => CashProposals.Decide(this, command, meta),
     };
 
     public CashFloat Apply(ICashFloatEvent @event) => @event switch
     {
-        CashFloatEvents.CashDeposited deposited => this with { Deposits = Deposits.Add(deposited.Deposit) },
-        CashFloatEvents.CashWithdrawn drawn => this with { Withdrawals = Withdrawals.Add(drawn.Withdrawal) },
+        CashFloatEvents.CashDeposited { Deposit: var slip } => With(EntryOf(slip.Key, @event.Meta,
+            new(CashEntryKind.Deposit, PaymentRail.Cash, PaymentRail.Bank, slip.Amount, slip.Reference, slip.On))),
+        CashFloatEvents.CashWithdrawn { Withdrawal: var slip } => With(EntryOf(slip.Key, @event.Meta,
+            new(CashEntryKind.Withdrawal, PaymentRail.Bank, PaymentRail.Cash, slip.Amount, slip.Reference, slip.On))),
+        CashFloatEvents.EntryProposed e => With(EntryOf(e.Key, e.Meta, e.Facts) with
+        {
+            Status = CashEntryStatus.Proposed,
+            Proposal = new(e.Key, e.Meta.By, null, null),
+        }),
+        CashFloatEvents.ReversalProposed e =>
+            Changed(e.Key, entry => entry with { Proposal = new(e.ProposalId, e.Meta.By, e.Reason, null) }),
+        CashFloatEvents.ProposalDecided e => Changed(e.Key, entry => CashProposals.After(entry, e)),
         _ => throw new UnreachableException(@event.GetType().Name),
     };
 
     public IWire Answer(IEntityQuery query) => query switch
     {
-        CashFloatQueries.GetCashFloat when Deposits.IsEmpty && Withdrawals.IsEmpty => new Replies.Absent(Id),
-        CashFloatQueries.GetCashFloat => new CashFloatView(Deposits, Deposits.Length + Withdrawals.Length)
+        CashFloatQueries.GetCashFloat or CashFloatQueries.GetCashBook when Entries.IsEmpty => new Replies.Absent(Id),
+        CashFloatQueries.GetCashBook => new CashBookView([.. Entries]),
+        CashFloatQueries.GetCashFloat => new CashFloatView(Deposits, Entries.Count)
         {
-            Withdrawals = Withdrawals.IsEmpty ? null : Withdrawals,
+            Withdrawals = Slips(CashEntryKind.Withdrawal) is [_, ..] some ? some : null,
         },
         _ => new Replies.NotUnderstood(Id, query.GetType().Name),
     };
@@ -52,16 +66,15 @@ public sealed record CashFloat(EntityId Id, ImmutableArray<CashDeposit> Deposits
 
     private Decision<ICashFloatEvent> Deposit(CashFloatCommands.DepositCash wanted, EventMeta meta)
     {
-        var deposit = new CashDeposit(wanted.DepositKey, wanted.Amount, wanted.Reference.Trim(), wanted.On);
-        if (Deposits.FirstOrDefault(known => known.Key == deposit.Key) is { } known)
-            return known == deposit
+        var on = wanted.ValueDate ?? wanted.On;
+        var deposit = new CashDeposit(wanted.DepositKey, wanted.Amount, wanted.Reference.Trim(), on);
+        if (Entries.Find(known => known.Key == deposit.Key) is { Facts: var known })
+            return new CashDeposit(deposit.Key, known.Amount, known.Reference, known.On) == deposit
                 ? AlreadyDone<ICashFloatEvent>()
                 : Refuse(Codes.Conflict, $"Deposit {deposit.Key} was entered with another amount, reference or day. "
                     + $"Enter a new one.");
-        if (FaultOf(deposit.Reference) is { } fault)
+        if ((FaultOf(deposit.Amount, deposit.Reference, on, wanted.On) ?? IfUsed(deposit.Reference)) is { } fault)
             return fault;
-        if (!deposit.Amount.IsPositive)
-            return Refuse(Codes.Validation, $"{deposit.Amount} cannot be deposited. Give an amount above zero.");
         var held = wanted.Collected - Sum(Deposits, deposit.Amount.Currency);
         return deposit.Amount > held
             ? Refuse(Codes.Validation, $"{deposit.Amount} is more than the cash that is still to be deposited. Give "
@@ -72,22 +85,44 @@ public sealed record CashFloat(EntityId Id, ImmutableArray<CashDeposit> Deposits
     private Decision<ICashFloatEvent> Withdraw(CashFloatCommands.WithdrawCash wanted, EventMeta meta)
     {
         var slip = new CashDeposit(wanted.Key, wanted.Amount, wanted.Reference.Trim(), wanted.ValueDate ?? wanted.On);
-        if ((FaultOf(slip.Reference) ?? ValueDates.Fault(slip.On, wanted.On)) is { } fault)
+        if ((FaultOf(slip.Amount, slip.Reference, slip.On, wanted.On) ?? IfUsed(slip.Reference)) is { } fault)
             return fault;
-        if (!Calendar.IsBusinessDate(slip.On))
-            return ValueDate.Refused(ValueDate.OutOfRange(slip.On));
-        return slip.Amount.IsPositive
-            ? Accept<ICashFloatEvent>(new CashFloatEvents.CashWithdrawn(meta, slip))
-            : Refuse(Codes.Validation, $"{slip.Amount} cannot be entered. Give an amount above zero.");
+        return Accept<ICashFloatEvent>(new CashFloatEvents.CashWithdrawn(meta, slip));
     }
 
-    private Refusal? FaultOf(string reference) =>
+    internal static Refusal? FaultOf(Money amount, string reference, DateOnly on, DateOnly today) =>
         reference.Length > ReferenceLengthMax || Reference.Canonical(reference).Length == 0
             ? Refuse(Codes.Validation, $"{TypedText.Quoted(reference)} is not a reference. Give the one "
                 + $"on the bank's receipt, such as DEP-2041, with at most {ReferenceLengthMax} characters.")
-        : Deposits.Any(known => Reference.IsSame(known.Reference, reference))
-            ? Refuse(Codes.Duplicate, $"The reference {TypedText.Quoted(reference)} belongs to an "
-                + $"earlier deposit. Check the bank's receipt.")
-        : Withdrawals.Any(known => Reference.IsSame(known.Reference, reference)) ? Proof.Used
-        : null;
+        : !amount.IsPositive ? Refuse(Codes.Validation, $"{amount} cannot be entered. Give an amount above zero.")
+        : ValueDates.Fault(on, today)
+            ?? (Calendar.IsBusinessDate(on) ? null : ValueDate.Refused(ValueDate.OutOfRange(on)));
+
+    internal Refusal? IfUsed(string reference) =>
+        Entries.Find(known => known.HoldsReference() && Reference.IsSame(known.Facts.Reference, reference)) switch
+        {
+            null => null,
+            { Facts.Kind: CashEntryKind.Deposit } => Refuse(Codes.Duplicate,
+                $"The reference {TypedText.Quoted(reference)} belongs to an "
+                + $"earlier deposit. Check the bank's receipt."),
+            _ => Proof.Used,
+        };
+
+    private ImmutableArray<CashDeposit> Slips(CashEntryKind kind) =>
+    [
+        .. from entry in Entries
+           where entry.Status == CashEntryStatus.Posted && entry.Facts.Kind == kind
+           select new CashDeposit(entry.Key, entry.Facts.Amount, entry.Facts.Reference, entry.Facts.On),
+    ];
+
+    private CashEntry EntryOf(string key, EventMeta meta, CashFacts facts) =>
+        new(key, facts, CashEntryStatus.Posted, Id.Key == Office.Value ? null : new ActorId(Id.Key), meta.By, meta.At);
+
+    private CashFloat With(CashEntry entry) => this with { Entries = Entries.Add(entry) };
+
+    private CashFloat Changed(string key, Func<CashEntry, CashEntry> change)
+    {
+        var place = Entries.FindLastIndex(entry => entry.Key == key);
+        return this with { Entries = Entries.SetItem(place, change(Entries[place])) };
+    }
 }

@@ -23,6 +23,9 @@ public static class CashFloatCommands
     /// <param name="Collected">All cash the person has taken in this currency so far, as the payments say.</param>
     public sealed record DepositCash(EntityId EntityId, CommandId CommandId, ActorId By, string DepositKey, Money Amount, string Reference, DateOnly On, Money Collected) : ICashFloatCommand
     {
+        /// <summary>The day of the deposit; null for <see cref="On"/>.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? ValueDate { get; init; }
+
         IEntityCommand IEntityCommand.AsMeant => this with { On = default, Collected = Money.Zero(Collected.Currency) };
     }
 
@@ -41,6 +44,23 @@ public static class CashFloatCommands
     {
         IEntityCommand IEntityCommand.AsMeant => this with { On = default };
     }
+
+    /// <summary>Proposes a manual entry to the float of the office. Its key is also the ID of the proposal.</summary>
+    public sealed record ProposeEntry(
+        EntityId EntityId, CommandId CommandId, ActorId By, string Key, CashFacts Facts, DateOnly Today)
+        : ICashFloatCommand
+    {
+        IEntityCommand IEntityCommand.AsMeant => this with { Today = default };
+    }
+
+    /// <summary>Proposes to reverse an entry that counts.</summary>
+    public sealed record ProposeReversal(
+        EntityId EntityId, CommandId CommandId, ActorId By, string Key, string ProposalId, string Reason)
+        : ICashFloatCommand;
+
+    /// <summary>Confirms or rejects a proposal that waits. The sender has checked the approval.</summary>
+    public sealed record DecideProposal(
+        EntityId EntityId, CommandId CommandId, ActorId By, string ProposalId, bool IsConfirmed) : ICashFloatCommand;
 }
 
 public interface ICashFloatEvent : IDomainEvent;
@@ -51,29 +71,50 @@ public static class CashFloatEvents
 
     [Since(Releases.Third)]
     public sealed record CashWithdrawn(EventMeta Meta, CashDeposit Withdrawal) : ICashFloatEvent;
+
+    [Since(Releases.Fourth)]
+    public sealed record EntryProposed(EventMeta Meta, string Key, CashFacts Facts) : ICashFloatEvent;
+
+    [Since(Releases.Fourth)]
+    public sealed record ReversalProposed(EventMeta Meta, string Key, string ProposalId, string Reason)
+        : ICashFloatEvent;
+
+    [Since(Releases.Fourth)]
+    public sealed record ProposalDecided(EventMeta Meta, string Key, bool IsConfirmed) : ICashFloatEvent;
+
+    /// <summary>The key of the entry that an event posts or reverses; null if it does neither.</summary>
+    public static string? PostedBy(object @event) => @event switch
+    {
+        CashDeposited e => e.Deposit.Key,
+        CashWithdrawn e => e.Withdrawal.Key,
+        ProposalDecided { IsConfirmed: true } e => e.Key,
+        _ => null,
+    };
 }
 
 /// <summary>Cash that was brought to the bank.</summary>
 /// <param name="Key">Key of the deposit.</param>
 /// <param name="Amount">The amount, always above zero.</param>
 /// <param name="Reference">The bank's reference for the deposit.</param>
-/// <param name="On">Business date on which the deposit was entered.</param>
+/// <param name="On">The day of the deposit.</param>
 public sealed record CashDeposit(string Key, Money Amount, string Reference, DateOnly On);
 
 public static class CashFloatQueries
 {
     /// <summary>Answered with <see cref="CashFloatView"/> or <see cref="Replies.Absent"/>.</summary>
     public sealed record GetCashFloat(EntityId EntityId) : IEntityQuery;
+
+    /// <summary>Answered with <see cref="CashBookView"/> or <see cref="Replies.Absent"/>.</summary>
+    public sealed record GetCashBook(EntityId EntityId) : IEntityQuery;
 }
 
-/// <summary>Deposits, oldest first.</summary>
+/// <summary>All entries of one float, oldest first.</summary>
+public sealed record CashBookView(ImmutableArray<CashEntry> Entries) : IWire;
+
+/// <summary>Deposits that count, oldest first.</summary>
 public sealed record CashFloatView(ImmutableArray<CashDeposit> Deposits, long Version) : IWire
 {
     /// <summary>Cash that was drawn from the bank, oldest first; null for none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<CashDeposit>? Withdrawals { get; init; }
-
-    /// <summary>Deposits and withdrawals.</summary>
-    [JsonIgnore]
-    public IEnumerable<CashDeposit> Slips => Deposits.Concat(Withdrawals ?? []);
 }

@@ -38,8 +38,12 @@ public sealed class ProofHolders(EntityGateway entities, Database journal)
             EntityKinds.Funding when (await entities.Query<FundingView>(new FundingQueries.GetFunding(id)))?.Rows
                 .FirstOrDefault(one => one.Row.Key.Value == parts[^1]) is { Row.Proof: { } proof } entry =>
                 [(proof, entry.Status != FundingRowStatus.Reverted)],
-            EntityKinds.Floats when await entities.Query<CashFloatView>(new CashFloatQueries.GetCashFloat(id))
-                is { } cash => [.. cash.Slips.Select(slip => (slip.Reference, true))],
+            EntityKinds.Floats when await entities.Query<CashBookView>(new CashFloatQueries.GetCashBook(id))
+                is { } book =>
+                // A manual entry must not explain away money that has left a wallet, which takes another approval.
+                [.. from entry in book.Entries
+                    where entry.HoldsReference()
+                    select (entry.Facts.Reference, !entry.Facts.IsManual())],
             _ => [],
         };
     }

@@ -16,6 +16,9 @@ public enum MovementKind
 
     /// <summary>Cash that was brought to the bank, or drawn from it.</summary>
     Cash,
+
+    /// <summary>A manual entry of the cash book.</summary>
+    Manual,
 }
 
 /// <summary>Whether the books contain an entry of a statement.</summary>
@@ -42,8 +45,8 @@ public enum ReconciledAs
 }
 
 /// <summary>A movement of money that the books contain. Cash is left out until it reaches the bank.</summary>
-/// <param name="Kind">Whether it is a borrower's payment, capital, or cash at the bank.</param>
-/// <param name="Key">Key of the payment, the entry of capital, the deposit or the withdrawal.</param>
+/// <param name="Kind">Whether it is a borrower's payment, capital, cash at the bank, or a manual entry.</param>
+/// <param name="Key">Key of the payment, the entry of capital, or the entry of the cash book.</param>
 /// <param name="IsIncoming">True if money came in.</param>
 /// <param name="Amount">The amount, always above zero.</param>
 /// <param name="On">The day from which the money counts.</param>
@@ -55,18 +58,29 @@ public sealed record BookedMovement(
     Money Amount,
     DateOnly On,
     string? Proof
-);
+)
+{
+    /// <summary>The account in which the books have it; null for Liquid.</summary>
+    public PaymentRail? Account { get; init; }
+}
 
 /// <summary>An entry of a statement, compared with the books.</summary>
 /// <param name="Entry">The entry of the statement.</param>
 /// <param name="Outcome">Whether the books contain it.</param>
 /// <param name="Booked">The movement in the books that has the entry's reference; null if there is none.</param>
-public sealed record ReconciledEntry(StatementEntry Entry, ReconciledAs Outcome, BookedMovement? Booked);
+public sealed record ReconciledEntry(StatementEntry Entry, ReconciledAs Outcome, BookedMovement? Booked)
+{
+    /// <summary>
+    /// By how many days the books have a matched entry later than the statement; below zero if earlier. Unless it is
+    /// 0, a late fee or a month's balance can be wrong.
+    /// </summary>
+    public int DaysApart => Outcome == ReconciledAs.Matched ? Booked!.On.DayNumber - Entry.On.DayNumber : 0;
+}
 
 /// <summary>
 /// A statement, compared with the books. This changes nothing. An entry is matched by its references: one of them is
 /// the proof or the key of a payment. Spaces, punctuation and capitals make no difference, and a reference can be part
-/// of a longer text. An equal amount alone is not a match.
+/// of a longer text. An equal amount alone is not a match, except for a manual entry of the same account and day.
 /// </summary>
 /// <param name="Entries">All entries, in the order of the statement.</param>
 /// <param name="Missing">Movements that the books contain with a proof for the days of the statement, but that are not
@@ -78,12 +92,16 @@ public sealed record Reconciliation(
     ImmutableArray<SkippedLine> Skipped
 )
 {
+    /// <summary>Its balances beside those of the ledger; none if it has none, or no `account` was named.</summary>
+    public ImmutableArray<BalanceCheck> Balances { get; init; } = [];
+
     /// <summary>A movement of another day matters only if its canonical proof or key is one of these.</summary>
     public static IEnumerable<string> NamedIn(Statement statement) => statement.Entries.SelectMany(entry => entry
         .References.Select(Reference.Canonical).Where(name => name.Length > 0)
         .Union(KnownMovements.PhrasesIn(entry).Select(phrase => phrase.Canonical)));
 
-    public static Reconciliation Of(Statement statement, IReadOnlyCollection<BookedMovement> booked)
+    public static Reconciliation Of(
+        Statement statement, IReadOnlyCollection<BookedMovement> booked, PaymentRail? account = null)
     {
         var (known, taken) = (
             new KnownMovements(booked),
@@ -96,10 +114,14 @@ public sealed record Reconciliation(
                 entries[i] = Reconciled(entries[i].Entry, known.In(entries[i].Entry), taken);
             else if (entries[i].Outcome == ReconciledAs.AmountMismatch && IsCharge(entries[i], taken))
                 entries[i] = entries[i] with { Outcome = ReconciledAs.Charge };
+        var ofAccount = booked.Where(one => account is null || one.Account == account).ToList();
+        if (account is not null)
+            MatchManual(entries, ofAccount.FindAll(one =>
+                one.Kind == MovementKind.Manual && statement.Periods.Any(period => period.Has(one.On))), taken);
         return new Reconciliation(
             [.. entries],
             [
-                .. booked
+                .. ofAccount
                     .Where(one =>
                         one.Proof is not null
                         && statement.Periods.Any(period => period.Has(one.On))
@@ -129,18 +151,39 @@ public sealed record Reconciliation(
         return [.. going.Concat(unread).ExceptBy(except.Select(Reference.Canonical), Reference.Canonical)];
     }
 
+    /// <summary>
+    /// A charge often has no reference, and a transfer has another one in each of its accounts. One entry can also
+    /// stand for all the fees of a statement's payments.
+    /// </summary>
+    private static void MatchManual(
+        ReconciledEntry[] entries, List<BookedMovement> manual, HashSet<BookedMovement> taken)
+    {
+        var alike = manual.ToLookup(one => (one.On, one.IsIncoming, one.Amount));
+        for (var i = 0; i < entries.Length; i++)
+            if (entries[i] is { Outcome: ReconciledAs.Unmatched or ReconciledAs.Charge, Entry: var entry }
+                && alike[(entry.On, entry.IsCredit, entry.Amount)].FirstOrDefault(taken.Add) is { } same)
+                entries[i] = new(entry, ReconciledAs.Matched, same);
+        var fees = entries.Where(one => one.Outcome == ReconciledAs.Charge)
+            .Sum(one => (decimal)one.Entry.Amount.MinorUnits);
+        if (manual.Find(one => !one.IsIncoming && one.Amount.MinorUnits == fees && !taken.Contains(one)) is { } sum)
+            taken.Add(sum);
+    }
+
     private static ReconciledEntry Reconciled(
         StatementEntry entry,
         List<BookedMovement> known,
         HashSet<BookedMovement> taken
     )
     {
+        // A bank gives its charge of each month the same reference.
+        known.RemoveAll(one =>
+            one.Kind == MovementKind.Manual && Math.Abs(one.On.DayNumber - entry.On.DayNumber) > ManualWithinDays);
         if (known.Count == 0)
             return new ReconciledEntry(entry, ReconciledAs.Unmatched, null);
         var fitting = known.FindAll(one => one.IsIncoming == entry.IsCredit && one.Amount == entry.Amount);
         if (fitting.Count == 0)
             return new ReconciledEntry(entry, ReconciledAs.AmountMismatch, known[0]);
-        if (fitting.Find(one => !taken.Contains(one)) is not { } free)
+        if (fitting.OrderBy(one => one.On != entry.On).FirstOrDefault(one => !taken.Contains(one)) is not { } free)
             return new ReconciledEntry(entry, ReconciledAs.Repeated, fitting[0]);
         taken.Add(free);
         return new ReconciledEntry(entry, free.Proof is null ? ReconciledAs.Awaited : ReconciledAs.Matched, free);
@@ -152,4 +195,6 @@ public sealed record Reconciliation(
         && one.Entry.Amount.Currency == one.Booked!.Amount.Currency
         && one.Entry.Amount < one.Booked.Amount
         && Headings.Words(one.Entry.Text).Any(word => Headings.Of(word, out _) == StatementColumn.Fee);
+
+    private const int ManualWithinDays = 4;
 }

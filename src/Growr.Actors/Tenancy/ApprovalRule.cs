@@ -21,6 +21,7 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         AssigningArrival = new(Approvers.TwoPersons) { IfGone = ProposerIsGone with { Code = Codes.Forbidden } },
         SettingRate = new(Approvers.TwoPersons),
         ClosingMonth = new(Approvers.TwoPersons),
+        ChangingCashBook = new(Approvers.TwoAccounts),
         RecordingRepayment = new(Approvers.TwoAccounts) { IfGone = OrdererIsGone },
         ReversingPayment = new(Approvers.TwoAccounts),
         ChangingLoan = new(Approvers.TwoAccounts),

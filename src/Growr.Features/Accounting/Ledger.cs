@@ -19,7 +19,7 @@ internal sealed class Ledger(GrowrNode node, Months months, IEnumerable<ILedgerS
         var others = new OtherPostings(loans, await node.Dates.DaysOfAsync(organization))
         {
             Funding = node.BooksOf(tenant).Read("funding"),
-            Floats = await CashSlips.AllAsync(node, tenant),
+            Cash = await CashBook.AllAsync(node, tenant),
             Closed = await months.PostingsAsync(tenant, loans.Calendar.Closings.Length),
         };
         foreach (var source in sources)

@@ -9,7 +9,7 @@ using Growr.Features.Registers;
 namespace Growr.Features.Accounting;
 
 /// <summary>
-/// The postings that belong to no loan: capital, cash at the bank, and mobile money that waits. Their sources keep no
+/// The postings that belong to no loan: capital, the cash book, and mobile money that waits. Their sources keep no
 /// history, so a closed month stores them. What has changed since then is booked on the day of the change.
 /// </summary>
 /// <param name="loans">Of the same moment.</param>
@@ -24,7 +24,7 @@ internal sealed class OtherPostings(PastLoans loans, Func<DateTimeOffset, DateOn
 
     public ulong FundingBlocks { get; private init; }
 
-    public required List<CashFloatView> Floats { get; init; }
+    public required List<CashEntry> Cash { get; init; }
 
     /// <summary>Money that waits for an admin, with the day on which it came.</summary>
     public OrderedDictionary<EntityId, (ArrivalView Arrival, DateOnly On)> Waiting { get; } = [];
@@ -70,12 +70,12 @@ internal sealed class OtherPostings(PastLoans loans, Func<DateTimeOffset, DateOn
 
     private IEnumerable<PlacedPosting> Present() =>
     [
-        .. Floats.SelectMany(one => one.Withdrawals ?? [])
-            .Select(slip => new PlacedPosting(OfficePostings.OfWithdrawal(slip), Drawn)),
+        .. from entry in Cash
+           from posting in OfficePostings.Of(entry)
+           select entry.Facts.Kind == CashEntryKind.Withdrawal ? new(posting, Drawn) : PlacedPosting.Of(posting),
         .. Rows(BookKeys.AllDepositsUsed).Select(LedgerRows.DepositsUsedOf)
             .Concat(Capital.GroupBy(row => row.Text("projectKey"), LedgerRows.CapitalOf)
                 .SelectMany(project => CapitalPostings.Of(new ProjectKey(project.Key), [.. project])))
-            .Concat(Floats.SelectMany(one => one.Deposits).Select(CapitalPostings.Of))
             .Concat(Fees).Select(PlacedPosting.Of),
         .. Waiting.Values.Select(one => new PlacedPosting(OfficePostings.Of(one.Arrival, one.On), Waits)),
     ];
@@ -86,10 +86,11 @@ internal sealed class OtherPostings(PastLoans loans, Func<DateTimeOffset, DateOn
         if (one.Posting.ProjectKey is not null)
             return Capital.Where(row => row.Text("key") == document || row.TextOrNull("reverts") == document)
                 .Select(row => dayOf(row["at"]!.GetValue<DateTimeOffset>())).DefaultIfEmpty().Max();
+        var holder = Cash.Find(entry => entry.Key == document)?.AgentId ?? CashFloat.Office;
         var events = one.Place == Waits
             ? loans.EventsOf(new(loans.Tenant, EntityKinds.Arrivals, document))
-            : loans.EventsOf(CashFloat.IdOf(loans.Tenant, CashFloat.Office))
-                .Where(stored => (stored.Event as CashFloatEvents.CashWithdrawn)?.Withdrawal.Key == document);
+            : loans.EventsOf(CashFloat.IdOf(loans.Tenant, holder))
+                .Where(stored => CashFloatEvents.PostedBy(stored.Event) == document);
         return loans.Calendar.EnteredOn(events.LastOrDefault()?.Offset ?? 0);
     }
 

@@ -7,8 +7,10 @@ namespace Growr.Features.Payments;
 /// <param name="Amount">The amount, more than zero.</param>
 /// <param name="Reference">The bank's reference for the deposit. Each counts once.</param>
 /// <param name="AgentId">The person whose cash it was, also one who has left; by default yourself.</param>
+/// <param name="ValueDate">The day of the deposit; by default the business date. Not in the future.</param>
 [Needs(Act.CollectCash), Essential]
-internal sealed record DepositCash(Money Amount, string Reference, ActorId? AgentId = null) : Command<CashFloatOf>
+internal sealed record DepositCash(Money Amount, string Reference, ActorId? AgentId = null, DateOnly? ValueDate = null)
+    : Command<CashFloatOf>
 {
     protected override async Task<CashFloatOf> RunAsync(Call call)
     {
@@ -18,7 +20,10 @@ internal sealed record DepositCash(Money Amount, string Reference, ActorId? Agen
             throw RefusedError.NotFound("No such agent.");
         await call.EnterSlipAsync(reference, new CashFloatCommands.DepositCash(
             CashFloat.IdOf(tenant, person), call.Command, call.User, call.NewId("deposit"), Amount, reference,
-            await call.TodayAsync(), (await CashMovements.ReadAsync(call)).NetOf(person, Amount.Currency)));
+            await call.TodayAsync(), (await CashMovements.ReadAsync(call)).NetOf(person, Amount.Currency))
+        {
+            ValueDate = ValueDate,
+        });
         var floats = await (await CashMovements.ReadAsync(call)).OfAsync(person);
         return floats.First(one => one.Held.Currency == Amount.Currency);
     }

@@ -3,18 +3,28 @@ using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Payments;
 
-/// <summary>Enters cash from `withdrawCash` that was brought back to the bank.</summary>
-/// <param name="Amount">The amount, more than zero and at most what was drawn and not brought back.</param>
+/// <summary>Enters cash from `withdrawCash` or a manual entry that was brought to the bank.</summary>
+/// <param name="Amount">The amount, more than zero and at most what the office has got and not brought back.</param>
 /// <param name="Reference">The bank's reference for the deposit. Each counts once.</param>
+/// <param name="ValueDate">The day of the deposit; by default the business date. Not in the future.</param>
 [Needs(Act.MoveLoans)]
-internal sealed record DepositOfficeCash(Money Amount, string Reference) : Command<OfficeCash>
+internal sealed record DepositOfficeCash(Money Amount, string Reference, DateOnly? ValueDate = null)
+    : Command<OfficeCash>
 {
     protected override async Task<OfficeCash> RunAsync(Call call)
     {
         var reference = Input.Words(Reference);
+        var got = (await CashBook.OfAsync(call.Node, call.FloatOf(null)))
+            .Where(entry => entry is { Status: CashEntryStatus.Posted, Facts.Kind: not CashEntryKind.Deposit })
+            .SelectMany(entry => entry.Facts.Changes())
+            .Where(one => one.Account == PaymentRail.Cash && one.Amount.Currency == Amount.Currency)
+            .Aggregate(Money.Zero(Amount.Currency), (sum, one) => sum + one.Amount);
         await call.EnterSlipAsync(reference, new CashFloatCommands.DepositCash(
             CashFloat.IdOf(call.OwnTenant, CashFloat.Office), call.Command, call.User, call.NewId("deposit"), Amount,
-            reference, await call.TodayAsync(), (await OfficeCash.ReadAsync(call, Amount.Currency)).Withdrawn));
+            reference, await call.TodayAsync(), got)
+        {
+            ValueDate = ValueDate,
+        });
         return await OfficeCash.ReadAsync(call, Amount.Currency);
     }
 }

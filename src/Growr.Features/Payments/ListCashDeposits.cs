@@ -5,7 +5,7 @@ namespace Growr.Features.Payments;
 
 /// <summary>
 /// Cash that a person has brought to the bank, oldest first: your own, or for admins that of anybody in their
-/// organization.
+/// organization. Reversed deposits are only in `cashEntries`.
 /// </summary>
 /// <param name="AgentId">The person; by default yourself.</param>
 [Named("cashDeposits"), Needs(Act.CollectCash)]

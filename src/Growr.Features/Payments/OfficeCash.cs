@@ -9,7 +9,8 @@ internal sealed record OfficeCash(Money Withdrawn, Money Deposited)
 {
     public static async Task<OfficeCash> ReadAsync(Call call, Currency currency)
     {
-        var office = (await CashSlips.OfAsync(call.Node, call.OwnTenant, [])).SingleOrDefault();
+        var office =
+            await call.Node.Entities.Query<CashFloatView>(new CashFloatQueries.GetCashFloat(call.FloatOf(null)));
         return new(CashFloat.Sum(office?.Withdrawals ?? [], currency), CashFloat.Sum(office?.Deposits ?? [], currency));
     }
 }

@@ -6,17 +6,20 @@ namespace Growr.Features.Statements;
 /// <summary>
 /// Compares a statement with the books: which of its entries the books have or wait for, which not, and what the
 /// statement lacks. Nothing is changed, and nothing of the statement is kept. Reads camt.052, camt.053, camt.054,
-/// MT940, and tables with a line of headings. Larger files and workbooks: POST them to /statements.
+/// MT940, OFX, and tables with a line of headings. Larger files and workbooks: POST them to /statements.
 /// </summary>
 /// <param name="Statement">The statement, at most 200000 characters and 1000 entries.</param>
 /// <param name="Format">You can leave this out: the node recognizes the format.</param>
 /// <param name="DateOrder">Order of day and month in dates such as 03/04/2026, if nothing in the file shows it.</param>
 /// <param name="DecimalSeparator">Decimal separator of amounts such as 10.000, if nothing in the file shows it.</param>
 /// <param name="Currency">Currency of amounts that name none; by default the organization's.</param>
+/// <param name="Account">The account that the statement is of. With it, `balances` are compared, and `missing` has only
+/// the movements of that account.</param>
 [Needs(Act.MoveLoans), Costly]
 internal sealed record Reconcile(
     string Statement, StatementFormat? Format = null, DateOrder? DateOrder = null,
-    DecimalSeparator? DecimalSeparator = null, Currency? Currency = null) : Query<Reconciliation>
+    DecimalSeparator? DecimalSeparator = null, Currency? Currency = null, PaymentRail? Account = null)
+    : Query<Reconciliation>
 {
     protected override Task<Reconciliation> RunAsync(Call call)
     {
@@ -28,10 +31,12 @@ internal sealed record Reconcile(
             DateOrder = DateOrder,
             DecimalSeparator = DecimalSeparator,
             Currency = Currency,
+            Account = Account,
             EntriesMax = EntriesMax,
         };
         return new StatementDesk(call.Node).ReconcileAsync(call.Caller,
-            hints => Task.FromResult(StatementFile.Read(Statement, hints with { Stop = call.Stop })), wishes);
+            hints => Task.FromResult(StatementFile.Read(Statement, hints with { Stop = call.Stop })), wishes,
+            call.Stop);
     }
 
     private const int CharactersMax = 200_000;

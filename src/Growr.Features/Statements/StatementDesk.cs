@@ -1,8 +1,11 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Growr.Actors.Accounting;
 using Growr.Actors.Payments;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounting;
 using Growr.Features.Payments;
 
 namespace Growr.Features.Statements;
@@ -18,12 +21,14 @@ internal sealed class StatementDesk(GrowrNode node)
     /// <param name="caller">Whose organization it is.</param>
     /// <param name="read">Reads the statement.</param>
     /// <param name="wishes">What the caller says of it.</param>
+    /// <param name="stop">Ends the reading of the ledger.</param>
     /// <exception cref="RefusedError">VALIDATION: the statement cannot be read, or not before the caller says
     /// more.</exception>
     public async Task<Reconciliation> ReconcileAsync(
         Caller caller,
         Func<StatementHints, Task<Statement>> read,
-        StatementWishes wishes
+        StatementWishes wishes,
+        CancellationToken stop = default
     )
     {
         if (!node.Has(caller.Tenant))
@@ -45,7 +50,12 @@ internal sealed class StatementDesk(GrowrNode node)
             var statement = await read(hints);
             var skipped = statement.Skipped.Select(line => line with { Reason = caller.Language.Say(line.Reason) });
             var booked = await BookedAsync(caller.Tenant, statement);
-            return Reconciliation.Of(statement with { Skipped = [.. skipped] }, booked);
+            return Reconciliation.Of(statement with { Skipped = [.. skipped] }, booked, wishes.Account) with
+            {
+                Balances = wishes.Account is { } account && !statement.Balances.IsEmpty
+                    ? await BalancesAsync(organization, LedgerAccount.Of(account), statement.Balances, stop)
+                    : [],
+            };
         }
         catch (StatementException wrong)
         {
@@ -53,17 +63,37 @@ internal sealed class StatementDesk(GrowrNode node)
         }
     }
 
+    private async Task<ImmutableArray<BalanceCheck>> BalancesAsync(
+        Organization organization, LedgerAccount account, ImmutableArray<StatementBalances> stated,
+        CancellationToken stop)
+    {
+        var ledger = await node.Get<Ledger>().OpenAsync(organization);
+        var today = ledger.Loans.Calendar.Today;
+        var changes =
+            from one in ledger.Postings(today, today, null, stop)
+            from line in one.Posting.Lines
+            where line.Account == account
+            let isOpening = one.Posting.Lines.Any(other => other.Account == LedgerAccount.Opening)
+            select (Key: (one.Posting.On, IsOpening: isOpening, line.Amount.Currency), line.Amount);
+        var days = changes.AggregateBy(one => one.Key, key => Money.Zero(key.Currency), (sum, one) => sum + one.Amount)
+            .ToList();
+        // An opening balance comes before the other postings of its day.
+        return BalanceCheck.Of(stated, (on, isOpening, currency) => days
+            .Where(day => day.Key.Currency == currency
+                && (isOpening && !day.Key.IsOpening ? day.Key.On < on : day.Key.On <= on))
+            .Aggregate(Money.Zero(currency), (sum, day) => sum + day.Value));
+    }
+
     private async Task<IReadOnlyCollection<BookedMovement>> BookedAsync(TenantId tenant, Statement statement)
     {
         var (books, lists) = (node.BooksOf(tenant), await node.ListsAsync(tenant));
-        var floats = await CashSlips.AllAsync(node, tenant);
+        var cash = await CashBook.AllAsync(node, tenant);
         return
         [
             .. PaymentsOf(statement, lists).Select(one => new BookedMovement(
                 MovementKind.Payment, one.Key.Value, one.Direction == PaymentDirection.Repayment, one.Amount, one.On,
-                one.Proof)),
-            .. floats.SelectMany(cash => cash.Deposits).Select(slip => Of(slip, isIncoming: true)),
-            .. floats.SelectMany(cash => cash.Withdrawals ?? []).Select(slip => Of(slip, isIncoming: false)),
+                one.Proof) { Account = one.Rail }),
+            .. cash.Where(entry => entry.Status == CashEntryStatus.Posted).SelectMany(MovementsOf),
             .. from row in books.Read("funding").Rows("f/").Select(row => row.Value)
             where row["reverts"] is null && Text(row, "status") is "CONFIRMED" or "UNMATCHED"
             select Of(MovementKind.Funding, row, Text(row, "paymentType") == "INCOMING"),
@@ -82,8 +112,15 @@ internal sealed class StatementDesk(GrowrNode node)
         .Where(one => one is { Rail: not PaymentRail.Cash, Status: PaymentStatus.Confirmed or PaymentStatus.Pending })
         .DistinctBy(one => one.Id).OrderBy(one => one.Id, StringComparer.Ordinal);
 
-    private static BookedMovement Of(CashDeposit slip, bool isIncoming) =>
-        new(MovementKind.Cash, slip.Key, isIncoming, slip.Amount, slip.On, slip.Reference);
+    private static IEnumerable<BookedMovement> MovementsOf(CashEntry entry) =>
+        from change in entry.Facts.Changes()
+        where change.Account != PaymentRail.Cash
+            && entry.Facts.Kind is not (CashEntryKind.OpeningBalance or CashEntryKind.OpeningOverdraft)
+        select new BookedMovement(entry.Facts.IsManual() ? MovementKind.Manual : MovementKind.Cash, entry.Key,
+            change.Amount.IsPositive, entry.Facts.Amount, entry.Facts.On, entry.Facts.Reference)
+        {
+            Account = change.Account,
+        };
 
     private static BookedMovement Of(MovementKind kind, JsonObject row, bool isIncoming) =>
         new(
@@ -93,7 +130,10 @@ internal sealed class StatementDesk(GrowrNode node)
             Money.Parse(Text(row, "amount")!, Currency.Parse(Text(row, "currency")!)),
             DateOnly.ParseExact(Text(row, "valueDate")!, "yyyy-MM-dd", CultureInfo.InvariantCulture),
             Text(row, "proof")
-        );
+        )
+        {
+            Account = Enum.TryParse(Text(row, "fundingNetwork"), ignoreCase: true, out PaymentRail rail) ? rail : null,
+        };
 
     private static string? Text(JsonObject row, string name) => row[name]?.GetValue<string>();
 }

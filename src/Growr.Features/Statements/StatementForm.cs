@@ -20,6 +20,7 @@ internal sealed record StatementForm(StatementWishes Wishes, int First, int Afte
                 DecimalSeparator = fields("decimalSeparator") is { } separator
                     ? Code<DecimalSeparator>("decimalSeparator", separator)
                     : null,
+                Account = fields("account") is { } account ? Code<PaymentRail>("account", account) : null,
                 Currency = fields("currency") is { } currency ? StatementWishes.CurrencyOf(currency) : null,
             },
             Number(fields, "first", FirstDefault, 1),

@@ -11,6 +11,9 @@ internal sealed record StatementWishes
     /// <summary>Of amounts that name none; null for the organization's.</summary>
     public Currency? Currency { get; init; }
 
+    /// <summary>The account that the statement is of. Without it, no balance is compared.</summary>
+    public PaymentRail? Account { get; init; }
+
     public int EntriesMax { get; init; } = StatementHints.FileEntriesMax;
 
     /// <exception cref="RefusedError">VALIDATION: no such currency.</exception>

@@ -26,6 +26,7 @@ internal sealed record StatementAnswer(Reconciliation Found, StatementForm Form)
         json.WriteNumber("MISSING", Found.Missing.Length);
         json.WriteNumber("SKIPPED", Found.Skipped.Length);
         json.WriteEndObject();
+        json.WriteNumber("ofOtherDays", Found.Entries.Count(one => one.DaysApart != 0));
         var rest = Found
             .Entries.Where(one =>
                 one.Entry.Number > Form.After && (Form.Outcomes.Count == 0 || Form.Outcomes.Contains(one.Outcome))
@@ -36,6 +37,7 @@ internal sealed record StatementAnswer(Reconciliation Found, StatementForm Form)
         await ListAsync(http, json, "entries", shown);
         await ListAsync(http, json, "missing", Found.Missing.Take(Form.First));
         await ListAsync(http, json, "skipped", Found.Skipped.Take(Form.First));
+        await ListAsync(http, json, "balances", Found.Balances);
         if (rest.Count > Form.First)
             json.WriteNumber("next", shown[^1].Entry.Number);
         else

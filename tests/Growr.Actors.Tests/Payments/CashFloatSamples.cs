@@ -10,6 +10,10 @@ public sealed class CashFloatSamples : IJournalSamples
     [
         new CashFloatEvents.CashDeposited(Samples.Meta("coop"), Slip),
         new CashFloatEvents.CashWithdrawn(Samples.Meta("coop"), Slip),
+        new CashFloatEvents.EntryProposed(Samples.Meta("coop"), "m1",
+            new(CashEntryKind.Transfer, PaymentRail.MobileMoney, PaymentRail.Bank, Slip.Amount, "TR 1", Slip.On)),
+        new CashFloatEvents.ReversalProposed(Samples.Meta("coop"), "d1", "r1", "Mistyped"),
+        new CashFloatEvents.ProposalDecided(Samples.Meta("coop"), "d1", IsConfirmed: true),
     ];
 
     private static CashDeposit Slip =>

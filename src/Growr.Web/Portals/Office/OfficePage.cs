@@ -40,6 +40,11 @@ public abstract class OfficePage : PortalPage
         _ => throw form.Unknown,
     });
 
+    /// <summary>An agent may not look up colleagues.</summary>
+    internal async Task<string> StaffNameAsync(ActorId id) => id != Visit.Caller.User && !IsAdmin
+        ? T["The office"]
+        : (id == Visit.Caller.User ? Visit.Me : await Visit.AskAsync(new GetUser(id)))?.Name ?? T["Name erased"];
+
     /// <summary>None for an agent, who may not list colleagues.</summary>
     internal async Task<List<User>> AgentsAsync()
     {

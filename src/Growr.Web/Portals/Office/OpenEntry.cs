@@ -30,12 +30,6 @@ internal sealed record OpenEntry(int Number, Money Amount, DateOnly On, string P
         found is { Outcome: ReconciledAs.Unmatched, Entry: { IsCredit: true } entry } && deposits.Any(deposit =>
             deposit.Amount == entry.Amount && IsNear(deposit.On, entry.On));
 
-    /// <summary>
-    /// Next month's instalment, with the same amount and reference, looks like the one that is booked.
-    /// </summary>
-    public static bool IsOfAnotherDay(ReconciledEntry found) =>
-        found is { Outcome: ReconciledAs.Matched, Booked: { } booked } && !IsNear(booked.On, found.Entry.On);
-
     public static IEnumerable<OpenEntry> In(SentForm form) =>
         from number in form.Numbers("entries").Distinct().Take(FormMax)
         let currency = Currency.TryParse(form[$"currency{number}"], out var named) ? named : throw form.Unknown

@@ -26,6 +26,8 @@ public sealed class ForeignIdTests
         "reversalRequests", "timeline", "round", "assignBorrowers", "borrowerDebts", "publicContact",
         // These need a wallet, and are asked in ForeignWalletTests.
         "confirmRail", "rejectRail", "orderRefund", "raiseFee", "renewPayout", "submitSigned",
+        // These are asked in CashBookTests.
+        "cashEntries", "reverseCashEntry", "confirmCashEntry", "rejectCashEntry",
         // Its code is the only way to it.
         "payLink",
         // These need a network, and are asked in its tests.

@@ -218,6 +218,7 @@ public sealed class FormTests(LendingHouse house) : IClassFixture<LendingHouse>
         var form = await agent.FillAsync($"office/loans/{key}", "confirm:");
         form["code"] = await LendingHouse.CodeAsync(borrower, form["form"].Split(':')[1]);
         await agent.PostAsync($"office/loans/{key}", form);
+        Assert.DoesNotMatch("name=\"amount\"[^>]* value=\"[0-9]", (await agent.GetAsync("office/money")).Html);
         Assert.Equal(303, (await agent.PostAsync("office/money", "deposit:", $"amount={amount}", "reference=SLIP-9"))
             .Status);
     }

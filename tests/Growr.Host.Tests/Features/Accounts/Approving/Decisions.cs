@@ -43,6 +43,7 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
         ["assign dismissed money"] = new(ApprovalRule.AssigningArrival, false, one => one.ArrivalAsync()),
         ["set a rate"] = new(ApprovalRule.SettingRate, false, one => one.RateAsync()),
         ["close a month"] = new(ApprovalRule.ClosingMonth, false, one => one.MonthAsync()),
+        ["post a manual entry"] = new(ApprovalRule.ChangingCashBook, true, one => one.ManualEntryAsync()),
         ["record a repayment"] = new(ApprovalRule.RecordingRepayment, true, one => one.RepaymentAsync()),
         ["reverse a payment"] = new(ApprovalRule.ReversingPayment, true, one => one.ReversalAsync()),
         ["change a loan"] = new(ApprovalRule.ChangingLoan, true, one => one.ChangeAsync()),
@@ -97,6 +98,13 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
     {
         var month = await DoAsync(new ProposeMonthClosing((await Office.TodayAsync()).AddMonths(-1)));
         return By(new ConfirmMonthClosing(month.Id), now => now.ClosedBy is not null);
+    }
+
+    private async Task<Confirm> ManualEntryAsync()
+    {
+        var entry = await DoAsync(new ProposeManualEntry(
+            CashEntryKind.Charge, PaymentRail.Bank, Office.Of(35), "FEE", await Office.TodayAsync()));
+        return By(new ConfirmCashEntry(entry.Proposal!.Id), now => now.Status == CashEntryStatus.Posted);
     }
 
     private async Task<Confirm> RepaymentAsync()

@@ -1,4 +1,5 @@
 using Growr.Actors.Common;
+using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
@@ -83,6 +84,14 @@ internal static class MoneyScenes
         await scene.SeeAsync(loan);
         await lender.DoAsync(new WriteOffLoan(key, "Moved away"));
         await scene.SendAsync(admin, loan, "accept");
+    }
+
+    public static async Task CashBookAsync(Scene scene)
+    {
+        await scene.Lender.DoAsync(new WithdrawCash(Kes("700"), "CHQ-7"));
+        await scene.Lender.DoAsync(
+            new ProposeManualEntry(CashEntryKind.Charge, PaymentRail.Bank, Kes("35"), "FEE-7", scene.Today));
+        await scene.SeeAsync("office/money/book");
     }
 
     public static async Task MonthAsync(Scene scene)

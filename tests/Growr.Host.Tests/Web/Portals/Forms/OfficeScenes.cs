@@ -25,6 +25,7 @@ internal static class OfficeScenes
         await MoneyScenes.CashLoanAsync(scene);
         await MoneyScenes.OverpaidLoanAsync(scene);
         await MoneyScenes.LateLoanAsync(scene);
+        await MoneyScenes.CashBookAsync(scene);
         await MoneyScenes.MonthAsync(scene);
         await walk.FromAsync(await scene.BrowserAsync(), "office");
         await walk.FromAsync(await scene.BrowserAsync(scene.Lender.Agent.Caller), "office");

@@ -81,6 +81,25 @@ public sealed class BookingTests(LendingHouse house)
     }
 
     [Fact]
+    public async Task Two_admins_post_a_charge_find_it_by_its_reference_and_reverse_it()
+    {
+        const string book = "office/money/book?reference=FEE-31";
+        var desk = await OpenAsync(house);
+        (await desk.Admin.DoAsync(book, "propose",
+                "kind=Charge", "account=Bank", "amount=35", "reference=FEE-31", "valueDate=2026-01-02"))
+            .Reads("(not posted): KES 35.00", "Another person must confirm it.");
+        (await desk.Second.GetAsync("office/inbox")).Says("An entry of the cash book is to be posted");
+        (await desk.Second.DoAsync(book, "confirm:")).Says("The entry is posted.");
+        (await desk.Admin.GetAsync("office/search?q=fee31")).Says("KES 35.00");
+        (await desk.Agent.GetAsync(book)).Says("There are no entries yet.");
+        await desk.Admin.DoAsync(book, "reverse:", "reason=It was refunded");
+        (await desk.Second.DoAsync(book, "confirm:")).Reads("(reversed): KES 35.00", "It was refunded");
+        (await desk.Admin.UploadAsync("office/money/statement", "upload",
+            "Date,Reference,Amount,Balance\n2020-01-02,A,-5.00,95.00\n2020-01-03,B,-5.00,90.00\n"))
+            .Reads("KES 90.00 KES 0.00 KES 90.00", "End of 3 Jan 2020: The balances differ KES 90.00");
+    }
+
+    [Fact]
     public async Task The_second_admin_takes_a_payment_back_as_it_was_asked_for_or_not_at_all()
     {
         var desk = await OpenAsync(house);

@@ -1,0 +1,91 @@
+using System.Text.Json.Serialization;
+using Growr.Actors.Common;
+
+namespace Growr.Actors.Payments;
+
+/// <summary>An entry of the cash book, which has the money that belongs to no loan and no project.</summary>
+/// <param name="Key">Key of the entry.</param>
+/// <param name="Facts">What was entered.</param>
+/// <param name="Status">Whether it counts.</param>
+/// <param name="AgentId">ID of the person whose cash was deposited; null for the money of the office.</param>
+/// <param name="By">ID of the person who entered or proposed it.</param>
+/// <param name="At">When that was.</param>
+public sealed record CashEntry(
+    string Key, CashFacts Facts, CashEntryStatus Status, ActorId? AgentId, ActorId By, DateTimeOffset At)
+{
+    /// <summary>The last proposal to post or reverse it; null if there was none.</summary>
+    public CashProposal? Proposal { get; init; }
+
+    /// <summary>True if its reference proves this movement only. A charge can share that of its payment.</summary>
+    public bool HoldsReference() => Status is CashEntryStatus.Proposed or CashEntryStatus.Posted
+        && Facts.Kind is CashEntryKind.Deposit or CashEntryKind.Withdrawal or CashEntryKind.Transfer;
+}
+
+/// <summary>What an entry of the cash book says.</summary>
+/// <param name="Kind">What happened.</param>
+/// <param name="Account">The account that it is about. Money that moves between two accounts leaves this one.</param>
+/// <param name="To">The account that the money goes to; null unless it moves between two.</param>
+/// <param name="Amount">The amount, always above zero.</param>
+/// <param name="Reference">The reference of the bank or provider.</param>
+/// <param name="On">The value date.</param>
+public sealed record CashFacts(
+    CashEntryKind Kind, PaymentRail Account, PaymentRail? To, Money Amount, string Reference, DateOnly On)
+{
+    /// <summary>What each account gains, or below zero loses.</summary>
+    public (PaymentRail Account, Money Amount)[] Changes() => To is { } to
+        ? [(to, Amount), (Account, -Amount)]
+        : [(Account, Kind is CashEntryKind.Income or CashEntryKind.OpeningBalance ? Amount : -Amount)];
+
+    /// <summary>False for deposits and withdrawals, which need no approval.</summary>
+    public bool IsManual() => Kind is not (CashEntryKind.Deposit or CashEntryKind.Withdrawal);
+}
+
+/// <summary>An admin's proposal to post or reverse an entry of the cash book.</summary>
+/// <param name="Id">ID of the proposal, to send with `confirmCashEntry` or `rejectCashEntry`.</param>
+/// <param name="By">ID of the admin who proposed it.</param>
+/// <param name="Reason">Why the entry is to be reversed; null for a proposal to post it.</param>
+/// <param name="DecidedBy">ID of the admin who confirmed or rejected it; null while it waits.</param>
+public sealed record CashProposal(string Id, ActorId By, string? Reason, ActorId? DecidedBy);
+
+/// <summary>What an entry of the cash book records.</summary>
+[JsonConverter(typeof(CodeEnumConverter<CashEntryKind>))]
+public enum CashEntryKind
+{
+    /// <summary>Cash was brought to the bank.</summary>
+    Deposit,
+
+    /// <summary>Cash was drawn from the bank.</summary>
+    Withdrawal,
+
+    /// <summary>The bank or provider has taken a fee or a tax.</summary>
+    Charge,
+
+    /// <summary>The bank or provider has paid interest, or refunded a charge.</summary>
+    Income,
+
+    /// <summary>Money went from one of the organization's accounts to another.</summary>
+    Transfer,
+
+    /// <summary>The account held this money at the start, apart from what was entered as capital.</summary>
+    OpeningBalance,
+
+    /// <summary>The account was overdrawn by this amount at the start.</summary>
+    OpeningOverdraft,
+}
+
+/// <summary>Whether an entry of the cash book counts.</summary>
+[JsonConverter(typeof(CodeEnumConverter<CashEntryStatus>))]
+public enum CashEntryStatus
+{
+    /// <summary>It waits for approval.</summary>
+    Proposed,
+
+    /// <summary>It counts.</summary>
+    Posted,
+
+    /// <summary>It was rejected, and never counted.</summary>
+    Rejected,
+
+    /// <summary>It was reversed.</summary>
+    Reversed,
+}

@@ -1,0 +1,73 @@
+using System.Collections.Immutable;
+using Growr.Actors.Payments;
+
+namespace Growr.Features.Payments;
+
+/// <summary>Reads and changes the floats of an organization, and makes each of their references count once.</summary>
+internal static class CashBook
+{
+    /// <summary>The entries of all agents and admins, and those of the office.</summary>
+    public static async Task<List<CashEntry>> AllAsync(GrowrNode node, TenantId tenant)
+    {
+        var people = node.Tenancy.Tables.Accounts.Use(connection => connection.Rows(
+            """SELECT "Id" FROM users WHERE "TenantId" = @p1 AND "Type" IN ('ORIGINATOR_AGENT', 'ORIGINATOR_ADMIN')""",
+            row => new ActorId(row.GetString(0)), tenant.Value));
+        var floats = await Task.WhenAll(
+            people.Append(CashFloat.Office).Select(person => OfAsync(node, CashFloat.IdOf(tenant, person))));
+        return [.. floats.SelectMany(entries => entries)];
+    }
+
+    public static async Task<ImmutableArray<CashEntry>> OfAsync(GrowrNode node, EntityId id) =>
+        (await node.Entities.Query<CashBookView>(new CashFloatQueries.GetCashBook(id)))?.Entries ?? [];
+
+    /// <summary>The float of a person, or for null that of the office.</summary>
+    public static EntityId FloatOf(this Call call, ActorId? person) =>
+        CashFloat.IdOf(call.OwnTenant, person ?? CashFloat.Office);
+
+    public static async Task<CashEntry> EntryAsync(Call call, EntityId id, string key) =>
+        (await OfAsync(call.Node, id)).First(entry => entry.Key == key);
+
+    /// <exception cref="RefusedError">NOT_FOUND.</exception>
+    public static async Task<CashEntry> ProposedAsync(Call call, string id) =>
+        (await AllAsync(call.Node, call.OwnTenant)).Find(entry => entry.Proposal?.Id == id)
+        ?? throw new RefusedError(CashProposals.Gone);
+
+    /// <summary>Decides an entry's proposal. What no longer counts gives up its reference.</summary>
+    public static async Task<CashEntry> DecideAsync(Call call, CashEntry entry, bool isConfirmed)
+    {
+        var id = call.FloatOf(entry.AgentId);
+        (await call.Node.Entities.Send(
+            new CashFloatCommands.DecideProposal(id, call.Command, call.User, entry.Proposal!.Id, isConfirmed)))
+            .OrThrow();
+        await ReleaseIfUnusedAsync(call, id, entry.Facts.Reference);
+        return await EntryAsync(call, id, entry.Key);
+    }
+
+    /// <summary>Claims a reference for a float, and sends the command that uses it.</summary>
+    /// <exception cref="RefusedError">DUPLICATE, or as the float refuses.</exception>
+    public static async Task EnterSlipAsync(this Call call, string reference, ICashFloatCommand command)
+    {
+        var (node, holder) = (call.Node, $"{command.EntityId}");
+        var claim = new ProofCommands.ClaimProof(SlipOf(call, reference), new(Ids.NewRandom()), call.User, holder);
+        // One slip belongs to one float, which knows whether it has had it before. A repeat claims nothing, because
+        // its entry may have been reversed since.
+        if (!await node.Entities.HasDone(command.EntityId, command.CommandId))
+            (await node.ProofGuard.ClaimAsync(node.Entities, claim, reference)).OrThrow();
+        var reply = await node.Entities.Send(command);
+        if (reply is Replies.Refused)
+            await ReleaseIfUnusedAsync(call, command.EntityId, reference);
+        reply.OrThrow();
+    }
+
+    private static async Task ReleaseIfUnusedAsync(Call call, EntityId id, string reference)
+    {
+        var slip = SlipOf(call, reference);
+        if (!(await OfAsync(call.Node, id)).Any(entry =>
+            entry.HoldsReference() && Reference.Canonical(entry.Facts.Reference) == Reference.Canonical(reference)))
+            (await call.Node.Entities.Send(
+                new ProofCommands.ReleaseProof(slip, new(Ids.NewRandom()), call.User, $"{id}"))).OrThrow();
+    }
+
+    private static EntityId SlipOf(Call call, string reference) =>
+        ProofIds.Of(call.OwnTenant, ProofIds.CashDeposit, reference);
+}

@@ -1,0 +1,24 @@
+using Growr.Actors.Payments;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Features.Payments;
+
+/// <summary>
+/// Proposes to reverse a deposit, a withdrawal or a manual entry. Once `confirmCashEntry` has approved it, an open
+/// month is corrected on the entry's own day, and the reference can be used again.
+/// </summary>
+/// <param name="Key">Key of the entry in `cashEntries`.</param>
+/// <param name="Reason">The reason in words, up to 500 characters. It is kept for good, so name no borrower.</param>
+[Needs(Act.MoveLoans)]
+internal sealed record ReverseCashEntry(string Key, string Reason) : Command<CashEntry>
+{
+    protected override async Task<CashEntry> RunAsync(Call call)
+    {
+        var entry = (await CashBook.AllAsync(call.Node, call.OwnTenant)).Find(one => one.Key == Key)
+            ?? throw RefusedError.NotFound("No such entry.");
+        var id = call.FloatOf(entry.AgentId);
+        (await call.Node.Entities.Send(new CashFloatCommands.ProposeReversal(
+            id, call.Command, call.User, Key, call.NewId("cash reversal"), Input.Words(Reason)))).OrThrow();
+        return await CashBook.EntryAsync(call, id, Key);
+    }
+}

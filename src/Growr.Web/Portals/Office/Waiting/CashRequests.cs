@@ -1,0 +1,28 @@
+using Growr.Actors.Tenancy;
+using Growr.Features.Payments;
+using Growr.Node.Hosting;
+
+namespace Growr.Web.Portals.Office.Waiting;
+
+/// <summary>Entries of the cash book that wait to be posted or reversed.</summary>
+internal sealed class CashRequests : IFeature
+{
+    public void AddTo(NodeBuilder node) => node
+        .Add(new InboxSource(FindAsync));
+
+    private static async Task FindAsync(InboxItems inbox)
+    {
+        var T = inbox.Visit.Words;
+        var waiting = await inbox.Visit.AskAsync(new ListCashEntries(Waiting: true) { First = InboxItems.KindMax });
+        foreach (var entry in inbox.Some(waiting))
+        {
+            var (facts, proposal) = (entry.Facts, entry.Proposal!);
+            var what = $"{CashTable.KindOf(T, facts.Kind)}: {T.Of(facts.Amount)}, {T.Of(facts.On)}";
+            await inbox.AddAsync(ApprovalRule.ChangingCashBook, proposal.By,
+                proposal.Reason is null
+                    ? T["An entry of the cash book is to be posted"]
+                    : T["An entry of the cash book is to be reversed"],
+                CashTable.PathOf(entry), new InboxDetails(what, proposal.Reason));
+        }
+    }
+}

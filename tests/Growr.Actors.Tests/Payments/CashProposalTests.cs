@@ -1,0 +1,72 @@
+using Growr.Actors.Accounting;
+using Growr.Actors.Common;
+using Growr.Actors.Payments;
+using Growr.Actors.Tests.Support;
+using static Growr.Actors.Payments.CashEntryKind;
+using static Growr.Actors.Payments.CashFloatCommands;
+using static Growr.Actors.Tests.Projects.ProjectExamples;
+
+namespace Growr.Actors.Tests.Payments;
+
+public sealed class CashProposalTests
+{
+    private static readonly CashFloat Empty = CashFloat.Empty(CashFloat.IdOf(new("coop"), CashFloat.Office));
+    private static readonly CashFacts Fee = new(Charge, PaymentRail.Bank, null, Kes(35), "FEE", new(2026, 1, 15));
+
+    [Theory]
+    [InlineData(Charge, 5050, 1020)]
+    [InlineData(Income, 1020, 4050)]
+    [InlineData(Transfer, 1010, 1020)]
+    [InlineData(OpeningBalance, 1020, 3000)]
+    [InlineData(OpeningOverdraft, 3000, 1020)]
+    public void A_manual_entry_is_posted_only_when_it_is_confirmed(CashEntryKind kind, int debit, int credit)
+    {
+        PaymentRail? to = kind == Transfer ? PaymentRail.MobileMoney : null;
+        var book = Empty.After(Propose(Fee with { Kind = kind, To = to }));
+        Assert.Empty(book.Entries.Concat(book.After(Decide("m1", false)).Entries).SelectMany(OfficePostings.Of));
+        Assert.Equal([credit, debit], OfficePostings.Of(book.After(Decide("m1", true)).Entries[0]).Single().Lines
+            .OrderBy(line => line.Amount.IsPositive).Select(line => line.Account.Number));
+    }
+
+    [Fact]
+    public void An_impossible_entry_is_refused() => Assert.All(
+        [
+            Fee with { Amount = Kes(0) }, Fee with { Reference = "-" }, Fee with { On = Fee.On.AddDays(1) },
+            Fee with { On = default }, Fee with { Kind = Deposit }, Fee with { To = PaymentRail.MobileMoney },
+            Fee with { Kind = Transfer }, Fee with { Kind = Transfer, To = PaymentRail.Bank },
+            Fee with { Kind = Transfer, To = PaymentRail.Cash },
+        ],
+        facts => Assert.Equal(Codes.Validation, CodeOf(Empty, Propose(facts))));
+
+    [Fact]
+    public void A_charge_counts_once_but_its_reference_can_return_on_another_day()
+    {
+        var book = Empty.After(Propose(Fee));
+        Assert.Equal(Codes.Duplicate, CodeOf(book, Propose(Fee with { Reference = "fee" }, "m2")));
+        Assert.Equal(2, book.After(Propose(Fee with { On = Fee.On.AddMonths(-1) }, "m2")).Entries.Count);
+    }
+
+    [Fact]
+    public void An_entry_is_reversed_once_and_an_old_page_cannot_decide_a_newer_proposal()
+    {
+        var book = Empty.After(Propose(Fee));
+        Assert.Equal(Codes.IllegalState, CodeOf(book, Reverse("r1")));
+        book = book.After(Decide("m1", true)).After(Reverse("r1")).After(Decide("r1", false)).After(Reverse("r2"));
+        Assert.All(["m1", "r1"], old => Assert.Equal(Codes.NotFound, CodeOf(book, Decide(old, true))));
+        Assert.Equal(Codes.IllegalState, CodeOf(book, Reverse("r3")));
+        book = book.After(Decide("r2", true));
+        Assert.Equal(Codes.IllegalState, CodeOf(book, Reverse("r3")));
+        Assert.Equal(Codes.NotFound, CodeOf(book, Decide("r2", false)));
+    }
+
+    private static ProposeEntry Propose(CashFacts facts, string key = "m1") =>
+        new(Empty.Id, new(key), new("first"), key, facts, Fee.On);
+
+    private static ProposeReversal Reverse(string id) => new(Empty.Id, new(id), new("first"), "m1", id, "Mistyped");
+
+    private static DecideProposal Decide(string id, bool isConfirmed) =>
+        new(Empty.Id, new($"decide-{id}"), new("second"), id, isConfirmed);
+
+    private static string CodeOf(CashFloat book, ICashFloatCommand command) =>
+        Decisions.RefusalOf(book.Decide(command, Decisions.Meta(command))).Code;
+}
