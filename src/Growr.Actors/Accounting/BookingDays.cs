@@ -39,7 +39,9 @@ internal sealed class BookingDays(BookingCalendar calendar)
                 return _statusOn = BeginOn(calendar.BookedOn(Later(lastMoneyOn, DayOf(@event, offset)), offset));
             case RepaymentReversed { On: not null } or ReturnReversed { On: not null }:
                 return Reverse(@event, offset);
-            case DelinquencyPaused or RepaymentReversed { Reason: ArrivalProcess.TakenBack }:
+            case RepaymentReversed { Reason: ArrivalProcess.TakenBack }:
+                return _correctedOn = Reverse(@event, offset);
+            case DelinquencyPaused:
                 return _correctedOn = Today(offset);
             case WriteOffUndone:
                 ForgetWriteOff(_statusOn = _correctedOn = Today(offset));
@@ -66,7 +68,7 @@ internal sealed class BookingDays(BookingCalendar calendar)
     private DateOnly Reverse(ILoanEvent reversal, long offset)
     {
         var entry = Booked.First(one => PaymentOf(one.Event) == PaymentOf(reversal));
-        var day = Later(entry.On, ValueDateOf(reversal)!.Value);
+        var day = Later(entry.On, ValueDateOf(reversal) ?? Today(offset));
         return calendar.WasClosed(day, offset)
             ? _earliest = Today(offset)
             : _countedUntil[ValueDateOf(entry.Event)!.Value] = day;
