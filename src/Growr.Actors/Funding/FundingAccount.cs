@@ -21,6 +21,7 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
     public CashBacks CashBacks { get; init; } = CashBacks.None;
     public ImmutableList<OutOfOrderRefund> OutOfOrder { get; init; } = [];
     public ImmutableList<FundingRow> Held { get; init; } = [];
+    public ImmutableList<ProposedEntry> Proposed { get; init; } = [];
     public bool IsClosed { get; init; }
     public long Version { get; init; }
 
@@ -42,6 +43,7 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
         ProposeRefund or ConfirmRefund or RejectRefund => OutOfOrderRefunds.Decide(this, command, meta),
         HeldRefundCommands.HoldRefund hold => HeldRefunds.Hold(this, hold, meta),
         HeldRefundCommands.ReleaseRefund release => HeldRefunds.Release(this, release, meta),
+        ProposedEntryCommands.RejectEntry reject => ProposedEntries.Reject(this, reject.FundingKey, meta),
         UseDeposits use => Use(use, Capital, meta),
         CloseAccount close => Close(close, Capital, meta),
         ReserveCashBack or ReleaseCashBack or ConfirmCashBack or ReverseCashBack => CashBacks.Decide(this, command, meta),
@@ -99,6 +101,7 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
         Held = Held.IsEmpty ? null : Held.Select(row => row.Amount).Aggregate((sum, one) => sum + one),
         OutOfOrder = OutOfOrder.FindAll(one => Rows.Find(one.Row.Key)?.Status != FundingRowStatus.Reverted)
             is { IsEmpty: false } some ? some.ToImmutableArray() : null,
+        Proposed = Proposed.IsEmpty ? null : Proposed.ToImmutableArray(),
     };
 
     /// <summary>
@@ -185,6 +188,10 @@ public sealed record FundingAccount(EntityId Id) : IAggregate<FundingAccount, IF
             FundingRowRules.Apply(this, @event),
         RefundProposed or RefundConfirmed or RefundRejected =>
             this with { OutOfOrder = OutOfOrderRefunds.Apply(OutOfOrder, @event) },
+        ProposedEntryEvents.EntryProposed e =>
+            this with { Proposed = Proposed.Add(new(Key, e.Row, e.Meta.By, e.Meta.At, e.Note)) },
+        ProposedEntryEvents.EntryRejected e =>
+            this with { Proposed = Proposed.RemoveAll(one => one.Row.Key == e.FundingKey) },
         DepositsUsed e => this with { Balance = Balance with { DepositsUsed = e.Amount } },
         AccountClosed => this with
         {

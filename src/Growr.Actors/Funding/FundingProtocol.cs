@@ -45,6 +45,9 @@ public enum FundingRowStatus
 
     /// <summary>No: another entry took it back, or its proof belongs to another entry.</summary>
     Reverted,
+
+    /// <summary>Not yet: it waits for `confirmFunding`. This never happens under the approval policy BASIC.</summary>
+    Proposed,
 }
 
 /// <summary>Principal, interest, fees and penalties of one repayment.</summary>
@@ -124,8 +127,15 @@ public static class FundingCommands
         /// <summary>What arrived on a watched rail.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public TokenValue? Token { get; init; }
 
+        /// <summary>With a note, the entry is only proposed.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public EntryNote? Proposal { get; init; }
+
+        /// <summary>The day on which the contract was signed, if that is after the value date.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? EarnsFrom { get; init; }
+
         // The node looks the contract up, and it may be another one when the command is sent again.
-        IEntityCommand IEntityCommand.AsMeant => this with { ContractHash = null, Agreed = null, Loans = null };
+        IEntityCommand IEntityCommand.AsMeant =>
+            this with { ContractHash = null, Agreed = null, Loans = null, Proposal = null, EarnsFrom = null };
     }
 
     /// <summary>Money went back to an investor. INSUFFICIENT_FUNDS beyond what the repayment plan gives them;
@@ -139,7 +149,10 @@ public static class FundingCommands
         /// <summary>How the project's loans stand.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public LoanSums? Loans { get; init; }
 
-        IEntityCommand IEntityCommand.AsMeant => this with { Loans = null };
+        /// <summary>With a note, the entry is only proposed.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public EntryNote? Proposal { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with { Loans = null, Proposal = null };
     }
 
     /// <summary>An outgoing row that does not keep the order of the plan. It counts once another admin has confirmed
@@ -171,7 +184,13 @@ public static class FundingCommands
     /// <summary>Takes a row back, once. Granted even when its money was spent meanwhile: it has happened; nothing is free to lend until the lack
     /// is filled.</summary>
     public sealed record Revert(EntityId EntityId, CommandId CommandId, ActorId By, FundingKey FundingKey, FundingKey Reverts, string Reason,
-        DateOnly ValueDate) : IFundingCommand;
+        DateOnly ValueDate) : IFundingCommand
+    {
+        /// <summary>With a note, the entry is only proposed.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public EntryNote? Proposal { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with { Proposal = null };
+    }
 
     /// <summary>Gives unmatched money to a source. LIMIT_EXCEEDED while it does not fit; DUPLICATE when its proof
     /// was used on that source's network, and the row is void then.</summary>
@@ -314,8 +333,8 @@ public sealed record FundingRow
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? ContractHash { get; init; }
 
     /// <summary>
-    /// For senior capital that waited as unmatched: the day on which it was assigned, and from which it earns. Null for
-    /// other entries.
+    /// The day from which senior capital earns, if it waited as unmatched or is dated before its contract was signed.
+    /// Null for other entries.
     /// </summary>
     [Since(Releases.Third)]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? AssignedOn { get; init; }
@@ -368,6 +387,10 @@ public sealed record FundingView(ProjectKey ProjectKey, Currency Currency, Money
     /// <summary>Those that count or wait for a second admin, oldest first; null if there are none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableArray<OutOfOrderRefund>? OutOfOrder { get; init; }
+
+    /// <summary>Entries that wait for approval or have got it, oldest first; null if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<ProposedEntry>? Proposed { get; init; }
 }
 
 /// <summary>A movement of capital, and whether it counts.</summary>

@@ -37,7 +37,7 @@ internal static class FundingRowRules
     {
         Key = fund.FundingKey, PaymentType = FundingDirection.Incoming, Amount = fund.Amount, Kind = fund.Kind, FundingId = fund.FundingId,
         InvestorRef = fund.InvestorRef, IntentId = fund.IntentId, Proof = fund.Proof, ValueDate = fund.ValueDate,
-        ContractHash = fund.ContractHash, Token = fund.Token,
+        ContractHash = fund.ContractHash, Token = fund.Token, AssignedOn = fund.EarnsFrom,
     }, capital);
 
     private static FundingRow Outgoing(Refund refund, Capital capital) => Described(new FundingRow
@@ -63,7 +63,9 @@ internal static class FundingRowRules
     private static Decision<IFundingEvent> Receive(FundingAccount account, Capital capital, Fund fund, EventMeta meta)
     {
         var row = Incoming(fund, capital);
-        return Unfit(account, capital, row) ?? Accept<IFundingEvent>(new FundingAnnounced(meta, account.Key, row)
+        if (Unfit(account, capital, row) is { } answer) return answer;
+        if (fund.Proposal is { } note) return ProposedEntries.Propose(account, row, note, meta);
+        return Accept<IFundingEvent>(new FundingAnnounced(meta, account.Key, row)
         {
             Misfit = IncomingRules.Misfit(account, row, fund.Agreed, fund.Loans),
         });
@@ -74,7 +76,10 @@ internal static class FundingRowRules
     {
         var row = Outgoing(refund, capital);
         if (Unfit(account, capital, row) is { } answer) return answer;
-        return RefundRules.Fault(account, row, refund.Loans) is { } fault ? fault : Accept(Entered(account, row, meta));
+        if (RefundRules.Fault(account, row, refund.Loans) is { } fault) return fault;
+        return refund.Proposal is { } note
+            ? ProposedEntries.Propose(account, row, note, meta)
+            : Accept(Entered(account, row, meta));
     }
 
     /// <summary>The answer to a row that is not new or not valid; null for one that is both.</summary>
@@ -159,6 +164,7 @@ internal static class FundingRowRules
             return Invalid("valueDate", ValueDate.OutOfRange(revert.ValueDate));
         var back = target.Row.PaymentType == FundingDirection.Incoming ? FundingDirection.Outgoing : FundingDirection.Incoming;
         var row = target.Row with { Key = revert.FundingKey, PaymentType = back, Proof = null, ValueDate = revert.ValueDate, Reverts = revert.Reverts };
+        if (revert.Proposal is { } note) return ProposedEntries.Propose(account, row, note, meta);
         return Accept<IFundingEvent>(new FundingReverted(meta, account.Key, row, revert.Reason));
     }
 

@@ -16,6 +16,10 @@ public static class InvestedCapital
         if (rows.Count == 0) return null;
         var counted = rows.Where(row => row.Status == FundingRowStatus.Confirmed).Select(row => row.Row).ToList();
         var asOf = counted.Select(InvestorClaim.DayOf).Append(today).Max();
+        var unnamed = account.Rows.Where(one => one is { Status: FundingRowStatus.Confirmed, Row.IntentId: null })
+            .Select(one => one.Row.Key).ToHashSet();
+        counted.AddRange(InvestorClaim.Of(account, asOf).Where(claim => claim.IntentId == intent.Value)
+            .SelectMany(claim => claim.Entries).Where(row => unnamed.Contains(row.Key)));
         var isOwed = RepaymentPlan.Of(account, asOf)
             .Lines.Any(line => line.IntentId == intent.Value && line.Expected.IsPositive);
         var funded = Sum(FundingDirection.Incoming, FundingKind.Principal);

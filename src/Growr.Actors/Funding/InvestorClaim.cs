@@ -6,6 +6,7 @@ namespace Growr.Actors.Funding;
 /// <summary>What a source owes to an intent, or for all money that came without one, followed from day to day.</summary>
 internal sealed class InvestorClaim(FundingSource? source, string? intentId, Money none)
 {
+    private readonly List<FundingRow> _entries = [];
     private Rational _moneyDays;
     private DateOnly _since;
 
@@ -28,6 +29,9 @@ internal sealed class InvestorClaim(FundingSource? source, string? intentId, Mon
     public Money Given { get; private set; } = none;
 
     public Money YieldPaid { get; private set; } = none;
+
+    /// <summary>By day. A refund that was shared among several claims has the amount of this one's part.</summary>
+    public IEnumerable<FundingRow> Entries => _entries.Where(row => row.Amount.IsPositive);
 
     /// <returns>Source by source, money without an intent first; that of imported loans last.</returns>
     public static List<InvestorClaim> Of(FundingView account, DateOnly asOf)
@@ -88,6 +92,7 @@ internal sealed class InvestorClaim(FundingSource? source, string? intentId, Mon
         var amount = row.PaymentType == FundingDirection.Incoming ? row.Amount : -row.Amount;
         if (row.Kind == FundingKind.Principal) Move(amount, on);
         if (row.Kind == FundingKind.Yield) YieldPaid -= amount;
+        _entries.Add(row);
     }
 
     /// <summary>What went back without an intent, beyond what came without one, went to all intents that were owed something on its day. Who invests later has no part in it.</summary>
@@ -102,6 +107,7 @@ internal sealed class InvestorClaim(FundingSource? source, string? intentId, Mon
             {
                 claim.Move(-part, on);
                 Move(part, on);
+                PassEntries(claim, FundingKind.Principal, part);
             }
         }
         if (YieldOn(on) is { IsNegative: true } lack)
@@ -110,7 +116,19 @@ internal sealed class InvestorClaim(FundingSource? source, string? intentId, Mon
             {
                 claim.YieldPaid += part;
                 YieldPaid -= part;
+                PassEntries(claim, FundingKind.Yield, part);
             }
+        }
+    }
+
+    private void PassEntries(InvestorClaim to, FundingKind kind, Money amount)
+    {
+        for (var at = _entries.Count - 1; at >= 0 && amount.IsPositive; at--)
+        {
+            if (_entries[at] is not { PaymentType: FundingDirection.Outgoing } row || row.Kind != kind) continue;
+            var part = Money.Min(amount, row.Amount);
+            to._entries.Add(row with { Amount = part, IntentId = to.IntentId });
+            (_entries[at], amount) = (row with { Amount = row.Amount - part }, amount - part);
         }
     }
 
@@ -121,7 +139,9 @@ internal sealed class InvestorClaim(FundingSource? source, string? intentId, Mon
         (Ahead, Given) = (Principal.IsPositive ? Money.Max(none, Ahead - amount) : none, Money.Max(Given, Principal));
     }
 
-    private Rational MoneyDaysUntil(DateOnly day) => _moneyDays + Principal.Exact() * (day.DayNumber - _since.DayNumber);
+    // A refund that is dated before its capital must not take away the yield of other days.
+    private Rational MoneyDaysUntil(DateOnly day) =>
+        Principal.IsPositive ? _moneyDays + Principal.Exact() * (day.DayNumber - _since.DayNumber) : _moneyDays;
 
     private const int DaysOfYear = 360;
 }

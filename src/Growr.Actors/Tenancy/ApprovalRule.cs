@@ -27,6 +27,10 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         ChangingLoan = new(Approvers.TwoAccounts),
         PausingLoan = new(Approvers.OneAdmin),
         SettingProvisions = new(Approvers.OneAdmin),
+        ReversingCapital = new(Approvers.OneAdmin),
+        BackdatingCapital = new(Approvers.OneAdmin),
+        // The other policies refuse it, and leave it to a refund out of order.
+        RefundingWithoutProof = new(Approvers.OneAdmin),
         RefundingOutOfOrder = new(Approvers.TwoAccounts),
         RelaxingPolicy = new(Approvers.TwoPersons);
 

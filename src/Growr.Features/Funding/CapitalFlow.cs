@@ -1,5 +1,4 @@
 using Growr.Actors.Funding;
-using Growr.Features.Registers;
 
 namespace Growr.Features.Funding;
 
@@ -21,24 +20,24 @@ internal sealed record CapitalFlow(
     /// <summary>When the lender last sent a statement; null for a lender of this node.</summary>
     public DateTimeOffset? HeardAt { get; init; }
 
-    /// <summary>The caller's, oldest first, if wanted with those on other nodes.</summary>
-    public static async Task<List<CapitalFlow>> OfAsync(Call call, bool network) =>
-        [.. Of(call).Concat((await Holdings.OfAsync(call, network)).Flows).OrderBy(flow => flow.On)];
-
-    /// <summary>The caller's on this node, oldest first.</summary>
-    public static List<CapitalFlow> Of(Call call)
+    /// <summary>The caller's, oldest first.</summary>
+    /// <param name="call">The investor's.</param>
+    /// <param name="network">True to include those on other nodes.</param>
+    /// <param name="reversed">True for the payments that got a receipt and no longer count, instead.</param>
+    public static async Task<List<CapitalFlow>> OfAsync(Call call, bool network, bool reversed = false)
     {
         call.Needs(Actors.Tenancy.Scope.ReadOwn);
-        return
-        [
-            .. from one in Positions.Rows(call)
-               where one.Row.Text("status") == "CONFIRMED"
-               let amount = Money.Parse(one.Row.Text("amount"), Currency.Parse(one.Row.Text("currency")))
-               orderby one.Row.Day("valueDate")
-               select new CapitalFlow(
-                   new(one.Row.Text("key")), one.Row.Day("valueDate"), one.Lender.Name, new(one.Row.Text("projectKey")),
-                   one.Row.Code<FundingKind>("kind"), one.Row.Text("paymentType") == "INCOMING" ? -amount : amount,
-                   one.Lender.IsSandbox),
-        ];
+        var here =
+            from project in await Positions.EntriesAsync(call)
+            from entry in project.Entries
+            where IsListed(entry.Status, entry.Receipt, reversed)
+            let row = entry.Row
+            select new CapitalFlow(row.Key, row.ValueDate, project.Lender.Name, project.Key, row.Kind,
+                row.PaymentType == FundingDirection.Incoming ? -row.Amount : row.Amount, project.Lender.IsSandbox);
+        var elsewhere = await Holdings.OfAsync(call, network);
+        return [.. here.Concat(reversed ? elsewhere.Reversed : elsewhere.Flows).OrderBy(flow => flow.On)];
     }
+
+    public static bool IsListed(FundingRowStatus status, string? receipt, bool reversed) =>
+        reversed ? status == FundingRowStatus.Reverted && receipt is not null : status == FundingRowStatus.Confirmed;
 }

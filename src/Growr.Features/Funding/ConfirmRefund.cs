@@ -28,6 +28,6 @@ internal sealed record ConfirmRefund(ProjectKey ProjectKey, FundingKey FundingKe
         var confirm = new FundingCommands.ConfirmRefund(call.FundsOf(ProjectKey), call.Command, call.User, FundingKey);
         confirm = confirm with { IsAlone = isAlone, Loans = await call.UseDepositsAsync(account) };
         (await call.Node.Funding.Send(confirm)).OrThrow();
-        return await call.ShownAsync(ProjectKey, FundingKey, proposal.Row.IntentId);
+        return await call.ShownAsync(ProjectKey, FundingKey, account.IntentsIn(proposal.Row));
     }
 }

@@ -1,4 +1,5 @@
 using Growr.Actors.Funding;
+using Growr.Actors.Investing;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Payments;
@@ -7,17 +8,23 @@ namespace Growr.Features.Funding;
 
 /// <summary>
 /// Enters money that arrived by bank. What cannot be assigned is kept as UNMATCHED, never refused; what counts gets a
-/// signed receipt.
+/// signed receipt. An investor's money that is dated over 35 days back needs `confirmFunding`, except under BASIC.
 /// </summary>
 [Needs(Act.HandleFunding), ForKeys(ApiRight.RecordFunding)]
 internal sealed record Fund(ProjectKey ProjectKey, IncomingFunding Funding) : Command<FundingRowView>
 {
-    protected override async Task<FundingRowView> RunAsync(Call call)
+    protected override Task<FundingRowView> RunAsync(Call call) => PostAsync(call, approved: null);
+
+    /// <summary>With the key of a proposal, this enters it.</summary>
+    internal async Task<FundingRowView> PostAsync(Call call, FundingKey? approved)
     {
-        var (account, key) = (await call.AccountAsync(ProjectKey), call.NewEntry());
+        var (account, key) = (await call.AccountAsync(ProjectKey), approved ?? call.NewEntry());
         var intent = await call.IntentOfAsync(account, Funding.IntentId);
         FundingAccess.CheckInvestor(intent, Funding.InvestorRef, "funding.investorRef");
         await call.CheckValueDateAsync(Funding.ValueDate);
+        var isSenior = account.IsSenior(Funding.SourceId);
+        var needsApproval = approved is null && Funding.Kind == FundingKind.Principal
+            && (isSenior || intent is not null) && await call.IsFarBackAsync(Funding.ValueDate);
         var entry = new FundingCommands.Fund(
             call.FundsOf(ProjectKey), call.Command, call.User, key, Funding.SourceId, Funding.Amount, Funding.Kind,
             Funding.InvestorRef ?? intent?.Investor.Value, Funding.IntentId, Funding.Proof, Funding.ValueDate,
@@ -25,11 +32,29 @@ internal sealed record Fund(ProjectKey ProjectKey, IncomingFunding Funding) : Co
         {
             Agreed = FundingAccess.AgreedBy(intent, account.Currency),
             Loans = await call.SumsForAsync(account, Funding.SourceId),
+            EarnsFrom = isSenior ? await LaterSigningDayAsync(call, intent) : null,
+            Proposal = needsApproval && call.MustPropose() ? new(IsSeparate: Funding.IsSeparate) : null,
         };
         var purpose = new PlacePurpose(ProjectKey, null, Funding.SourceId, intent?.Id, IsGift: false);
         var money = new HandEntry.Incoming(
             entry.EntityId, purpose, Funding.Amount, Funding.ValueDate, Funding.Proof, Funding.IsSeparate);
         (await call.Get<HandEntries>().EnterAsync(call, money, () => call.Node.Funding.Fund(entry))).Reply.OrThrow();
-        return await call.ShownAsync(ProjectKey, key, Funding.IntentId);
+        var shown = await call.ShownAsync(ProjectKey, key, Funding.IntentId);
+        if (needsApproval)
+            await call.TellAsync(ApprovalRule.BackdatingCapital, account, shown.Row);
+        return shown;
+    }
+
+    private async Task<DateOnly?> LaterSigningDayAsync(Call call, Intent? intent)
+    {
+        if (intent?.Contract?.Investor is not { } signature || Funding.Kind != FundingKind.Principal)
+            return null;
+        var signedOn = (await call.Node.Dates.DaysOfAsync(call.Organization))(signature.At);
+        // The calendar is ahead of the business date until the day before has been closed.
+        var from = DateOnly.FromDayNumber(Math.Min(signedOn.DayNumber, (await call.TodayAsync()).DayNumber));
+        if (from <= Funding.ValueDate)
+            return null;
+        call.Node.Release.Require(Releases.Fourth);
+        return from;
     }
 }

@@ -1,6 +1,5 @@
 using Growr.Actors.Funding;
 using Growr.Actors.Investing;
-using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 
 namespace Growr.Features.Funding;
@@ -55,6 +54,17 @@ internal static class FundingAccess
     public static IEnumerable<FundingRowView> Entries(this FundingView account) =>
         account.Rows.Select(entry => entry with { ProjectKey = account.ProjectKey });
 
+    /// <summary>The entry with a key, even if it is only proposed; null if there is none.</summary>
+    public static FundingRowView? Find(this FundingView account, FundingKey key) => account.Rows
+        .Concat((account.Proposed ?? []).Select(one =>
+            new FundingRowView(one.Row, FundingRowStatus.Proposed, null, null, one.ProposedAt)))
+        .FirstOrDefault(one => one.Row.Key == key) is { } entry ? entry with { ProjectKey = account.ProjectKey } : null;
+
+    /// <summary>The intents whose capital an entry changes.</summary>
+    public static IEnumerable<string?> IntentsIn(this FundingView account, FundingRow row) => row.IntentId is null
+        ? InvestorEntries.PartsOf(account, row).Select(one => one.Part.IntentId)
+        : [row.IntentId];
+
     /// <summary>The intent that money is for; null for none, and for a deal from before there were intents.</summary>
     /// <exception cref="RefusedError">NOT_FOUND: nobody here means to invest under this ID.</exception>
     public static async Task<Intent?> IntentOfAsync(this Call call, FundingView account, string? id)
@@ -102,19 +112,19 @@ internal static class FundingAccess
 
     /// <summary>Only senior capital that comes in depends on how the loans stand.</summary>
     public static async Task<LoanSums?> SumsForAsync(this Call call, FundingView account, string? source) =>
-        account.Sources.Any(one => one.Source.Id == source && one.Source.Tranche == Tranche.Senior)
+        account.IsSenior(source)
             ? (await call.Get<FundedLoans>().RiskAsync(call.Tenant, account)).Impaired()
             : null;
 
-    /// <summary>An entry as it is now; lists show it, and its intent knows of it.</summary>
+    /// <summary>An entry as it is now; lists show it, and its intents know of it.</summary>
     public static async Task<FundingRowView> ShownAsync(this Call call, ProjectKey project, FundingKey key,
-        string? intent)
+        params IEnumerable<string?> intents)
     {
         var account = await call.AccountAsync(project);
-        if (Ids.IsValid(intent))
+        foreach (var intent in intents.Where(one => Ids.IsValid(one)))
             (await IntentMoney.TellAsync(call.Node, call.Tenant, project, new(intent!),
                 await call.TodayAsync()))?.OrThrow();
         await call.Books.ShowAsync(call.FundsOf(project), account.Version);
-        return account.Entries().First(row => row.Row.Key == key);
+        return account.Find(key) ?? throw new RefusedError(ProposedEntries.NothingWaits);
     }
 }

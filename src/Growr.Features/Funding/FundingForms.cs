@@ -62,5 +62,18 @@ internal sealed record OutgoingFunding
     /// </summary>
     public bool OfImportedLoans { get; init; }
 
+    internal FundingRow AsRow(FundingKey key) => new()
+    {
+        Key = key,
+        PaymentType = FundingDirection.Outgoing,
+        Amount = Amount,
+        Kind = Kind,
+        FundingId = SourceId,
+        IntentId = IntentId,
+        Proof = Proof,
+        ValueDate = ValueDate,
+        OfImportedLoans = OfImportedLoans,
+    };
+
     public override string ToString() => "money that went back";
 }

@@ -32,13 +32,17 @@ internal sealed record GetInvestorStatement(int Year, bool Network = false) : Qu
             pdf.Row("Capital received back", $"{Sum(flows, FundingKind.Principal, flow => flow.IsPositive)}");
             pdf.Row("Yield received", $"{Sum(flows, FundingKind.Yield, _ => true)}");
             pdf.Row("Capital not paid back at the end", $"{-Sum(all, FundingKind.Principal, _ => true)}");
-            pdf.Table(["Day", "Organization", "Kind", "Amount"],
-                [.. flows.Select(flow =>
-                    (string[])[$"{flow.On:O}", flow.Organization, $"{flow.Kind}", $"{flow.Amount}"])]);
+            List(pdf, flows);
 
             Money Sum(IEnumerable<CapitalFlow> some, FundingKind kind, Func<Money, bool> counts) => some
                 .Where(flow => flow.Kind == kind && counts(flow.Amount))
                 .Aggregate(Money.Zero(all.Key), (sum, flow) => sum + flow.Amount);
+        }
+        if ((await CapitalFlow.OfAsync(call, Network, reversed: true))
+            .FindAll(flow => !flow.IsSandbox && flow.On.Year <= Year) is [_, ..] reversed)
+        {
+            pdf.Heading("Payments that the lender has reversed");
+            List(pdf, reversed);
         }
         var elsewhere = currencies.SelectMany(all => all).Where(flow => flow.HeardAt is not null)
             .OrderBy(flow => flow.HeardAt).DistinctBy(flow => flow.OrganizationDid).ToList();
@@ -49,4 +53,8 @@ internal sealed record GetInvestorStatement(int Year, bool Network = false) : Qu
                 $"{flow.Organization}, {flow.OrganizationDid}");
         return DocumentView.Of(new SignableDocument(title, pdf.Write(title, call.Now)));
     }
+
+    private static void List(PdfDocument pdf, List<CapitalFlow> flows) => pdf.Table(
+        ["Day", "Organization", "Kind", "Amount"],
+        [.. flows.Select(flow => (string[])[$"{flow.On:O}", flow.Organization, $"{flow.Kind}", $"{flow.Amount}"])]);
 }

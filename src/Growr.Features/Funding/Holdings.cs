@@ -10,6 +10,8 @@ internal sealed class Holdings
 
     public List<CapitalFlow> Flows { get; } = [];
 
+    public List<CapitalFlow> Reversed { get; } = [];
+
     public List<ProjectReturn> Returns { get; } = [];
 
     /// <summary>The caller's, or none if they are not wanted.</summary>

@@ -33,7 +33,7 @@ internal sealed record ListFundedLoans(ProjectKey ProjectKey) : ListQuery<Page<F
     {
         call.Needs(Scope.FundedPseudonymously);
         // Of a project that one has not funded there are none, whether it exists or not.
-        if (Positions.Of(call)
+        if ((await Positions.OfAsync(call))
             .FirstOrDefault(one => one.ProjectKey == ProjectKey && one.PaidIn.IsPositive) is not { } own
             || !await HasMoneyInAsync(call, own.OrganizationId))
             return null;

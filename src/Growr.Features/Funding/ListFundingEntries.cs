@@ -15,9 +15,8 @@ internal sealed record ListFundingEntries(ProjectKey ProjectKey) : ListQuery<Pag
                 : this.EmptyPage<FundingRowView>();
         if (await call.FindAnyAccountAsync(ProjectKey) is not { Account: var account })
             return this.EmptyPage<FundingRowView>();
-        // What the investor paid in, and what else moved for an intent that it was for.
-        var intents = account.IntentsOf(call.User);
-        return this.EntriesOf(account, one =>
-            one.Row.InvestorRef is { } investor ? investor == call.User.Value : intents.Contains(one.Row.IntentId));
+        var parts = InvestorEntries.Of(account, call.User.Value).ToDictionary(one => one.Row.Key);
+        var seen = account with { Rows = [.. account.Rows.Select(one => parts.GetValueOrDefault(one.Row.Key, one))] };
+        return this.EntriesOf(seen, one => parts.ContainsKey(one.Row.Key));
     }
 }

@@ -11,7 +11,7 @@ internal sealed record ListPortfolio(bool Network = false) : ListQuery<Page<Posi
     {
         call.Needs(Scope.ReadOwn);
         var elsewhere = (await Holdings.OfAsync(call, Network)).Positions;
-        return this.PageOf(Positions.Of(call).Concat(elsewhere), "position/", one =>
+        return this.PageOf((await Positions.OfAsync(call)).Concat(elsewhere), "position/", one =>
             one.HeardAt is null ? KeyOf(one) : Holdings.KeyAt(one.OrganizationDid, KeyOf(one)));
 
         static string KeyOf(Position one) =>

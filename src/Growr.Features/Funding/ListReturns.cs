@@ -13,8 +13,8 @@ internal sealed record ListReturns(bool Network = false) : ListQuery<Page<Projec
     protected override async Task<Page<ProjectReturn>> RunAsync(Call call)
     {
         var rows = new List<(string Key, Func<Task<ProjectReturn>> Read)>();
-        foreach (var flows in CapitalFlow.Of(call).Where(flow => flow.Kind != FundingKind.Donation)
-            .GroupBy(flow => flow.ProjectKey))
+        foreach (var flows in (await CapitalFlow.OfAsync(call, network: false))
+            .Where(flow => flow.Kind != FundingKind.Donation).GroupBy(flow => flow.ProjectKey))
             rows.Add((flows.Key.Value, () => OfAsync(call, [.. flows])));
         foreach (var stated in (await Holdings.OfAsync(call, Network)).Returns)
             rows.Add((Holdings.KeyAt(stated.OrganizationDid!, stated.ProjectKey.Value), () => Task.FromResult(stated)));
@@ -28,8 +28,9 @@ internal sealed record ListReturns(bool Network = false) : ListQuery<Page<Projec
         var (today, intents) = (await call.Node.TodayAsync(tenant), account.IntentsOf(call.User));
         var (project, lender) =
             ((await call.Node.Projects.Find(tenant, first.ProjectKey))!, call.Node.FindOrganization(tenant)!);
+        var entries = InvestorEntries.Of(account, call.User.Value);
         var ahead = today.AddDays(Math.Clamp(project.Offer.EndDate.DayNumber - today.DayNumber, 0, 365));
-        // What was paid back without naming an intent is shared by all investors, and is in nobody's flows.
+        // What was paid back without naming an intent is shared by all investors, whoever really got it.
         var isKnown = !account.Rows.Any(one => one is
         {
             Status: FundingRowStatus.Confirmed,
@@ -79,14 +80,10 @@ internal sealed record ListReturns(bool Network = false) : ListQuery<Page<Projec
             if (intent is not null) return intents.Contains(intent) ? whole : none;
             var all = plan.Lines.FirstOrDefault(line => line.SourceId == source && line.IntentId is null)?.Principal;
             var own = Total(
-                from one in account.Rows
+                from one in entries
                 where one.Status == FundingRowStatus.Confirmed && one.Row.FundingId == source
-                    && one.Row.InvestorRef == call.User.Value && one.Row is
-                    {
-                        IntentId: null, Reverts: null, Kind: FundingKind.Principal,
-                        PaymentType: FundingDirection.Incoming
-                    }
-                select one.Row.Amount);
+                    && one.Row is { IntentId: null, Reverts: null, Kind: FundingKind.Principal }
+                select one.Row.PaymentType == FundingDirection.Incoming ? one.Row.Amount : -one.Row.Amount);
             return all is { IsPositive: true } inPlace
                 ? (whole.Exact() * Money.Min(own, inPlace).Exact() / inPlace.Exact())
                     .RoundTo(none.Currency, RoundingMode.Down)

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Growr.Actors.Funding;
 using Growr.Actors.Lending;
 using Growr.Actors.Tenancy;
 
@@ -21,18 +22,16 @@ internal sealed record Position(TenantId OrganizationId, string Organization, Pr
     /// <summary>When the lender last sent a statement; null for a lender of this node.</summary>
     public DateTimeOffset? HeardAt { get; init; }
 
-    public static Position Of(Organization organization, string project, string? source, IReadOnlyList<JsonObject> entries)
+    public static Position Of(Organization lender, ProjectKey project, string? source, List<FundingRowView> entries)
     {
-        return new Position(organization.Id, organization.Name, new ProjectKey(project), source, Sum(row => IsIncoming(row)), Sum(row => !IsIncoming(row) && !IsYield(row)), Sum(row => !IsIncoming(row) && IsYield(row)), organization.IsSandbox);
+        return new(lender.Id, lender.Name, project, source, Sum(row => row.PaymentType == FundingDirection.Incoming),
+            Sum(row => row is { PaymentType: FundingDirection.Outgoing, Kind: FundingKind.Principal }),
+            Sum(row => row.Kind == FundingKind.Yield), lender.IsSandbox);
 
-        Money Sum(Func<JsonObject, bool> isMeant) =>
-            entries.Where(row => Text(row, "status") == "CONFIRMED" && isMeant(row)).Aggregate(Money.Zero(Currency.Parse(Text(entries[0], "currency"))), (sum, row) => sum + Money.Parse(Text(row, "amount"), sum.Currency));
-
-        static bool IsIncoming(JsonObject row) => Text(row, "paymentType") == "INCOMING";
-        static bool IsYield(JsonObject row) => Text(row, "kind") == "YIELD";
+        Money Sum(Func<FundingRow, bool> isMeant) => entries
+            .Where(one => one.Status == FundingRowStatus.Confirmed && isMeant(one.Row))
+            .Aggregate(Money.Zero(entries[0].Row.Amount.Currency), (sum, one) => sum + one.Row.Amount);
     }
-
-    private static string Text(JsonObject row, string name) => row[name]!.GetValue<string>();
 }
 
 /// <summary>

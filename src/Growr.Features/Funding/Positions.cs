@@ -1,4 +1,4 @@
-using System.Text.Json.Nodes;
+using Growr.Actors.Funding;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Tenancy;
 using Growr.Features.Registers;
@@ -8,31 +8,27 @@ namespace Growr.Features.Funding;
 /// <summary>What the caller has invested, in all organizations.</summary>
 internal static class Positions
 {
-    public static IEnumerable<Position> Of(Call call) =>
-        from one in Rows(call)
-        group one by (one.Lender.Id, Project: one.Row.Text("projectKey"),
-            Source: (string?)one.Row["fundingId"]) into some
-        select Position.Of(
-            some.First().Lender, some.Key.Project, some.Key.Source, [.. some.Select(one => one.Row)]) with
+    public static async Task<IEnumerable<Position>> OfAsync(Call call) =>
+        from project in await EntriesAsync(call)
+        from source in project.Entries.GroupBy(entry => entry.Row.FundingId)
+        select Position.Of(project.Lender, project.Key, source.Key, [.. source]) with
         {
-            OrganizationDid = call.Node.Verifiers.SignerOf(some.Key.Id).Did(),
+            OrganizationDid = call.Node.Verifiers.SignerOf(project.Lender.Id).Did(),
         };
 
+    /// <summary>By project. Reversals are left out, because a reversed entry says so itself.</summary>
+    public static Task<(Organization Lender, ProjectKey Key, List<FundingRowView> Entries)[]> EntriesAsync(Call call) =>
+        Task.WhenAll(Projects(call).Select(async one => (one.Lender, one.Key,
+            await call.Node.Funding.Find(one.Lender.Id, one.Key) is { } account
+                ? InvestorEntries.Of(account, call.User.Value).FindAll(entry => entry.Row.Reverts is null)
+                : [])));
+
     /// <summary>LIMIT: reads every movement of capital on the node; many of these need an index by investor.</summary>
-    public static IEnumerable<(Organization Lender, JsonObject Row)> Rows(Call call) =>
+    private static IEnumerable<(Organization Lender, ProjectKey Key)> Projects(Call call) =>
         from organization in call.Node.Organizations
         where call.Node.Has(organization.Id) && call.Caller.DealsWith(organization.Id)
-        // What was reverted says so itself.
-        let rows = call.Node.BooksOf(organization.Id).Read("funding").Rows("f/").Select(row => row.Value)
-            .Where(row => row["reverts"] is null).ToList()
-        let own = rows.Where(row => (string?)row["investorRef"] == call.User.Value).ToList()
-        let intents = own.Select(IntentOf).OfType<(string, string)>().ToHashSet()
-        from row in rows
-        where own.Contains(row)
-            || (row["investorRef"] is null && IntentOf(row) is { } intent && intents.Contains(intent))
-        select (organization, row);
-
-    /// <summary>With its project: each counts its own.</summary>
-    private static (string Project, string Intent)? IntentOf(JsonObject row) =>
-        (string?)row["intentId"] is { } intent ? (row.Text("projectKey"), intent) : null;
+        from project in call.Node.BooksOf(organization.Id).Read("funding").Rows("f/").Select(row => row.Value)
+            .Where(row => (string?)row["investorRef"] == call.User.Value).Select(row => row.Text("projectKey"))
+            .Distinct()
+        select (organization, new ProjectKey(project));
 }

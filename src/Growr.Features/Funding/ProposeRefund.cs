@@ -28,18 +28,7 @@ internal sealed record ProposeRefund(ProjectKey ProjectKey, OutgoingFunding Fund
     private async Task<OutOfOrderRefund> SendAsync(Call call, FundingView account, FundingKey key)
     {
         await call.UseDepositsAsync(account);
-        var row = new FundingRow
-        {
-            Key = key,
-            PaymentType = FundingDirection.Outgoing,
-            Amount = Funding.Amount,
-            Kind = Funding.Kind,
-            FundingId = Funding.SourceId,
-            IntentId = Funding.IntentId,
-            Proof = Funding.Proof,
-            ValueDate = Funding.ValueDate,
-            OfImportedLoans = Funding.OfImportedLoans,
-        };
+        var row = Funding.AsRow(key);
         (await call.Node.Funding.Send(new FundingCommands.ProposeRefund(
             call.FundsOf(ProjectKey), call.Command, call.User, row, Input.Words(Reason)))).OrThrow();
         return ((await call.AccountAsync(ProjectKey)).OutOfOrder ?? []).FirstOrDefault(one => one.Row.Key == key)

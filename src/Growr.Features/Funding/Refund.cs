@@ -6,29 +6,54 @@ namespace Growr.Features.Funding;
 
 /// <summary>
 /// Enters money that was paid back to an investor, up to what `planRepayment` gives them. For money that has left in
-/// another order there is `proposeRefund`.
+/// another order there is `proposeRefund`. Except under the approval policy BASIC, an investor's refund needs its
+/// `intentId` and a `proof`, and `confirmFunding` if it is dated over 35 days back.
 /// </summary>
 [Needs(Act.HandleFunding), Essential]
 internal sealed record Refund(ProjectKey ProjectKey, OutgoingFunding Funding) : Command<FundingRowView>
 {
-    protected override async Task<FundingRowView> RunAsync(Call call)
+    protected override Task<FundingRowView> RunAsync(Call call) => PostAsync(call, approved: null);
+
+    /// <summary>With the key of a proposal, this enters it.</summary>
+    internal async Task<FundingRowView> PostAsync(Call call, FundingKey? approved)
     {
-        var (account, key) = (await call.AccountAsync(ProjectKey), call.NewEntry());
+        var (account, row) = (await call.AccountAsync(ProjectKey), Funding.AsRow(approved ?? call.NewEntry()));
         await call.IntentOfAsync(account, Funding.IntentId);
         await call.CheckValueDateAsync(Funding.ValueDate);
+        var rule = approved is null ? await RuleAsync(call, account, row) : null;
         var entry = new HandEntry.Refund(call.FundsOf(ProjectKey), Funding.Proof);
-        return await call.Get<HandEntries>().EnterAsync(call, entry, () => SendAsync(call, account, key));
+        var shown = await call.Get<HandEntries>().EnterAsync(call, entry, () => SendAsync(call, account, row, rule));
+        if (rule is not null)
+            await call.TellAsync(rule, account, row);
+        return shown;
     }
 
-    private async Task<FundingRowView> SendAsync(Call call, FundingView account, FundingKey key)
+    private async Task<ApprovalRule?> RuleAsync(Call call, FundingView account, FundingRow row)
+    {
+        var parts = InvestorEntries.PartsOf(account, row);
+        if (parts is [] && !account.IsSenior(Funding.SourceId))
+            return null;
+        var lack = parts.Exists(one => one.Part.IntentId != Funding.IntentId)
+            ? RefusedError.Invalid("funding.intentId", "This money belongs to an investor's contract. Enter the "
+                + "refund for that contract.")
+            : Funding.Proof is null
+                ? RefusedError.Invalid("funding.proof", "A refund to an investor needs the reference of its transfer.")
+                : null;
+        if (lack is null)
+            return await call.IsFarBackAsync(Funding.ValueDate) ? ApprovalRule.BackdatingCapital : null;
+        return call.MustPropose() && account.Find(row.Key) is null ? throw lack : ApprovalRule.RefundingWithoutProof;
+    }
+
+    private async Task<FundingRowView> SendAsync(Call call, FundingView account, FundingRow row, ApprovalRule? rule)
     {
         (await call.Node.Funding.Send(new FundingCommands.Refund(
-            call.FundsOf(ProjectKey), call.Command, call.User, key, Funding.SourceId, Funding.Amount, Funding.Kind,
+            call.FundsOf(ProjectKey), call.Command, call.User, row.Key, Funding.SourceId, Funding.Amount, Funding.Kind,
             Funding.IntentId, Funding.Proof, Funding.ValueDate)
         {
             OfImportedLoans = Funding.OfImportedLoans,
             Loans = await call.UseDepositsAsync(account),
+            Proposal = rule is not null && call.MustPropose() ? new() : null,
         })).OrThrow();
-        return await call.ShownAsync(ProjectKey, key, Funding.IntentId);
+        return await call.ShownAsync(ProjectKey, row.Key, account.IntentsIn(row));
     }
 }

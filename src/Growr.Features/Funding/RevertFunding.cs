@@ -5,37 +5,56 @@ using Growr.Features.Payments;
 
 namespace Growr.Features.Funding;
 
-/// <summary>Reverses an entry, once, by adding another one. Money from a wallet is then unmatched again.</summary>
+/// <summary>
+/// Reverses an entry, once, by adding another one. Money from a wallet is then unmatched again. Except under the
+/// approval policy BASIC, the reversal waits for `confirmFunding`.
+/// </summary>
 /// <param name="ProjectKey">Key of the project.</param>
 /// <param name="FundingKey">The entry: `key` of its row in `fundingEntries`.</param>
 /// <param name="Reason">The reason in words, up to 500 characters.</param>
-/// <param name="EnteredWrongly">True if the money did arrive but was entered for the wrong purpose: its reference can
-/// then be used again. False for money that bounced.</param>
+/// <param name="EnteredWrongly">True if the entry was a mistake: the reversal then has its day, and its reference can
+/// be used again. False for money that bounced.</param>
+/// <param name="ValueDate">The day on which the money bounced; by default today.</param>
 [Needs(Act.HandleFunding)]
 internal sealed record RevertFunding(
-    ProjectKey ProjectKey, FundingKey FundingKey, string Reason, bool EnteredWrongly = false) : Command<FundingRowView>
+    ProjectKey ProjectKey, FundingKey FundingKey, string Reason, bool EnteredWrongly = false,
+    DateOnly? ValueDate = null) : Command<FundingRowView>
 {
-    protected override async Task<FundingRowView> RunAsync(Call call)
+    protected override Task<FundingRowView> RunAsync(Call call) => PostAsync(call, approved: null);
+
+    /// <summary>With the key of a proposal, this enters it.</summary>
+    internal async Task<FundingRowView> PostAsync(Call call, FundingKey? approved)
     {
-        var (account, today) = (await call.AccountAsync(ProjectKey), await call.TodayAsync());
+        var account = await call.AccountAsync(ProjectKey);
         var entry = new HandEntry.FundingReversal(call.FundsOf(ProjectKey), FundingKey);
-        return await call.Get<HandEntries>().EnterAsync(call, entry, () => SendAsync(call, account, today));
+        return await call.Get<HandEntries>().EnterAsync(call, entry, () => SendAsync(call, account, approved));
     }
 
-    private async Task<FundingRowView> SendAsync(Call call, FundingView account, DateOnly today)
+    private async Task<FundingRowView> SendAsync(Call call, FundingView account, FundingKey? approved)
     {
-        var (funds, key, reverted) = (call.FundsOf(ProjectKey), call.NewEntry(), RowOf(FundingKey));
-        // A repeat has the day of the first time.
-        (await call.Node.Funding.Send(new FundingCommands.Revert(
-            funds, call.Command, call.User, key, FundingKey, Input.Words(Reason), RowOf(key)?.ValueDate ?? today)))
-                .OrThrow();
-        var entry = await call.ShownAsync(ProjectKey, key, reverted?.IntentId);
+        var (funds, key, reason) = (call.FundsOf(ProjectKey), approved ?? call.NewEntry(), Input.Words(Reason));
+        var reverted = account.Find(FundingKey)?.Row
+            ?? throw RefusedError.NotFound($"There is no entry {FundingKey} of capital in this project.");
+        // A repeat and a confirmation have the day of the first request.
+        var on = account.Find(key)?.Row.ValueDate ?? DayOf(reverted.ValueDate, await call.TodayAsync());
+        var revert = new FundingCommands.Revert(funds, call.Command, call.User, key, FundingKey, reason, on)
+        {
+            Proposal = approved is null && call.MustPropose() ? new(reason, EnteredWrongly) : null,
+        };
+        (await call.Node.Funding.Send(revert)).OrThrow();
+        var entry = await call.ShownAsync(ProjectKey, key, account.IntentsIn(reverted));
+        if (entry.Status == FundingRowStatus.Proposed)
+            return entry;
         // Money that was assigned to another network holds its proof on both.
         if (EnteredWrongly)
             foreach (var network in Enum.GetValues<FundingNetwork>())
-                await call.ReleaseProofAsync($"{network}", reverted!.Proof, $"{funds}/{FundingKey}");
+                await call.ReleaseProofAsync($"{network}", reverted.Proof, $"{funds}/{FundingKey}");
+        await call.TellAsync(ApprovalRule.ReversingCapital, account, reverted);
         return entry;
-
-        FundingRow? RowOf(FundingKey wanted) => account.Rows.FirstOrDefault(one => one.Row.Key == wanted)?.Row;
     }
+
+    private DateOnly DayOf(DateOnly entryOn, DateOnly today) =>
+        Actors.Common.ValueDate.ReversalFault(entryOn, today, EnteredWrongly, ValueDate) is { } fault
+            ? throw new RefusedError(fault)
+            : Actors.Common.ValueDate.OfReversal(entryOn, today, EnteredWrongly, ValueDate);
 }

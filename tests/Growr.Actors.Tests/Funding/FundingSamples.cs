@@ -37,6 +37,8 @@ public sealed class FundingSamples : IJournalSamples
             IsOutOfOrder = true }, "Paid early."),
         new RefundConfirmed(Meta, P, Row.Key, [new InvestorLoss("senior", "i2", Kes(500))]),
         new RefundRejected(Meta, P, Row.Key),
+        new ProposedEntryEvents.EntryProposed(Meta, P, Row, new("Mistyped.", EnteredWrongly: true)),
+        new ProposedEntryEvents.EntryRejected(Meta, P, Row.Key),
         new DepositsUsed(Meta, P, Kes(0), Kes(600), Today),
         new FundingRejected(Meta, P, Row.Key, new CommandId("c1"), new Refusal(Codes.Duplicate, "Used.")),
         new FundingReverted(Meta, P, Row with { Key = new FundingKey("f2"), Reverts = Row.Key, Proof = null }, "Bank return."),

@@ -73,28 +73,20 @@ internal sealed class GuestStatements(GrowrNode node, IntentDesk desk, FundingPr
         Messages = [.. intent.Messages.Select(one => new StatedMessage(one.At, one.By == intent.InvestorId, one.Text))],
     };
 
-    private static List<StatedEntry> EntriesOf(FundingView account, ActorId investor)
-    {
-        var intents = account.IntentsOf(investor);
-        return
-        [
-            .. from entry in account.Rows
-               let row = entry.Row
-               where row.Reverts is null
-                   && (row.InvestorRef is null ? intents.Contains(row.IntentId) : row.InvestorRef == investor.Value)
-               select new StatedEntry(row.Key, row.PaymentType, row.Kind, entry.Status, row.Amount, row.ValueDate)
-               {
-                   IntentId = Ids.IsValid(row.IntentId) ? new IntentId(row.IntentId!) : null,
-                   SourceId = Ids.IsValid(row.FundingId) ? row.FundingId : null,
-                   Proof = row.Proof,
-                   Receipt = entry.Receipt,
-               }
-               into stated
-               // Money in another currency never counts, and would make the statement unreadable.
-               where stated.Amount.Currency == account.Currency
-               select stated,
-        ];
-    }
+    // Money in another currency never counts, and would make the statement unreadable.
+    private static List<StatedEntry> EntriesOf(FundingView account, ActorId investor) =>
+    [
+        .. from entry in InvestorEntries.Of(account, investor.Value)
+           let row = entry.Row
+           where row.Reverts is null && row.Amount.Currency == account.Currency
+           select new StatedEntry(row.Key, row.PaymentType, row.Kind, entry.Status, row.Amount, row.ValueDate)
+           {
+               IntentId = Ids.IsValid(row.IntentId) ? new IntentId(row.IntentId!) : null,
+               SourceId = Ids.IsValid(row.FundingId) ? row.FundingId : null,
+               Proof = row.Proof,
+               Receipt = entry.Receipt,
+           },
+    ];
 
     private static async Task<Dictionary<ProjectKey, StatedReturns>> ReturnsAsync(Call call)
     {

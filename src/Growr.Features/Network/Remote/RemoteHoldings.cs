@@ -20,7 +20,8 @@ internal sealed class RemoteHoldings(RemoteIntents intents, RemotePapers papers,
         {
             if (await papers.StatementAsync(deal, deal.State.Kept) is not { } statement)
                 continue;
-            var flows = FlowsOf(deal, statement).ToList();
+            var flows = FlowsOf(deal, statement, reversed: false).ToList();
+            all.Reversed.AddRange(FlowsOf(deal, statement, reversed: true));
             all.Flows.AddRange(flows);
             all.Positions.AddRange(PositionsOf(deal, statement));
             if (flows.FindAll(flow => flow.Kind != FundingKind.Donation) is [_, ..] invested)
@@ -45,9 +46,9 @@ internal sealed class RemoteHoldings(RemoteIntents intents, RemotePapers papers,
             : known.Sums;
     }
 
-    private static IEnumerable<CapitalFlow> FlowsOf(RemoteDeal deal, Statement statement) =>
+    private static IEnumerable<CapitalFlow> FlowsOf(RemoteDeal deal, Statement statement, bool reversed) =>
         from entry in statement.Entries
-        where entry.Status == FundingRowStatus.Confirmed
+        where CapitalFlow.IsListed(entry.Status, entry.Receipt, reversed)
         select new CapitalFlow(
             entry.Key, entry.ValueDate, deal.Lender.Manifest.Name, deal.ProjectKey, entry.Kind,
             IsIncoming(entry) ? -entry.Amount : entry.Amount, IsSandbox: false)

@@ -15,10 +15,18 @@ internal static class ProjectSteps
         return visit.Words["{0} is open for applications.", project.Offer.Name];
     }
 
-    public static async Task<string> FundAsync(this Visit visit, ProjectKey key, IncomingFunding funding) =>
-        (await visit.DoAsync(new Fund(key, funding))).Status == FundingRowStatus.Unmatched
-            ? visit.Words["{0} was entered, but is not posted yet. The page Capital says why.", funding.Amount]
-            : visit.Words["{0} was added to the capital.", funding.Amount];
+    public static Task<string> FundAsync(this Visit visit, ProjectKey key, IncomingFunding funding) =>
+        visit.EnterAsync(new Fund(key, funding), visit.Words["{0} was added to the capital.", funding.Amount]);
+
+    /// <summary>Makes an entry of capital, and says that it is done only if it counts.</summary>
+    public static async Task<string> EnterAsync(this Visit visit, Command<FundingRowView> entry, string done) =>
+        await visit.DoAsync(entry) switch
+        {
+            { Status: FundingRowStatus.Unmatched, Row.Amount: var amount } =>
+                visit.Words["{0} was entered, but is not posted yet. The page Capital says why.", amount],
+            { Status: FundingRowStatus.Proposed } => visit.Words["It is proposed, and waits for approval."],
+            _ => done,
+        };
 
     /// <summary>Reads a form with <see cref="MoneyFields"/> and a source.</summary>
     public static IncomingFunding Incoming(this SentForm form, Currency currency) => new()

@@ -1,5 +1,6 @@
 using Growr.Actors.Accounting;
 using Growr.Actors.Common;
+using Growr.Actors.Funding;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
@@ -49,6 +50,8 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
         ["change a loan"] = new(ApprovalRule.ChangingLoan, true, one => one.ChangeAsync()),
         ["pause a loan"] = new(ApprovalRule.PausingLoan, true, one => one.PauseAsync()),
         ["set the provisions"] = new(ApprovalRule.SettingProvisions, true, one => one.ProvisionsAsync()),
+        ["reverse capital"] = new(ApprovalRule.ReversingCapital, true, one => one.CapitalReversalAsync()),
+        ["date capital back"] = new(ApprovalRule.BackdatingCapital, true, one => one.OldRefundAsync()),
         ["refund out of order"] = new(ApprovalRule.RefundingOutOfOrder, true, one => one.RefundAsync()),
     };
 
@@ -138,6 +141,27 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
 
     private Task<Confirm> ProvisionsAsync() => TwiceAsync(
         new SetProvisionTable(new([new(LoanClass.Performing, 0, RateE4.Zero)], 31)), now => now.Classes.Length == 1);
+
+    private async Task<Confirm> CapitalReversalAsync() =>
+        await CapitalAsync(new RevertFunding(Office.Project, (await Office.AccountAsync()).Rows[0].Row.Key, "Typo."));
+
+    private async Task<Confirm> OldRefundAsync()
+    {
+        var intent = (await paying.InvestedAsync()).Id.Value;
+        var paid = (await Office.AccountAsync()).Rows.Last(one => one.Row.IntentId == intent).Row;
+        return await CapitalAsync(new Refund(Office.Project, new()
+        {
+            SourceId = paid.FundingId!,
+            IntentId = intent,
+            Amount = Office.Of(900),
+            Proof = MemoryRail.NewHash(),
+            ValueDate = paid.ValueDate.AddDays(-40),
+        }));
+    }
+
+    private async Task<Confirm> CapitalAsync(Command<FundingRowView> entry) => By(
+        new ConfirmFunding(Office.Project, (await DoAsync(entry)).Row.Key),
+        now => now.Status == FundingRowStatus.Confirmed);
 
     private async Task<Confirm> RefundAsync()
     {

@@ -29,10 +29,10 @@ public sealed class EveryDecisionTests(PayingHouse house) : IClassFixture<Paying
         where one.Value.Rule.Under(policy) != Approvers.OneAdmin
         select (one.Key, policy));
 
-    // PolicyTests has the relaxing, which does not exist under SOLE.
+    // PolicyTests has the relaxing, which does not exist under SOLE. A refund without a proof exists only under BASIC.
     [Fact]
     public void Every_rule_has_a_row() => Assert.Equal(
-        [ApprovalRule.RelaxingPolicy],
+        [ApprovalRule.RefundingWithoutProof, ApprovalRule.RelaxingPolicy],
         typeof(ApprovalRule).GetFields().Select(field => (ApprovalRule)field.GetValue(null)!)
             .Except(Decisions.All.Values.Select(one => one.Rule)));
 

@@ -4,6 +4,7 @@ using Growr.Features.Accounts;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core;
+using Growr.Features.Funding;
 using Growr.Features.Investing;
 using Growr.Features.Tenancy;
 using Growr.Host.Tests.Features.Rails.Watching;
@@ -133,7 +134,7 @@ public sealed class PolicyTests(WalletHouse house) : IClassFixture<WalletHouse>
     }
 
     [Fact]
-    public async Task Admins_and_investors_get_the_notice_and_are_told_of_the_relaxing()
+    public async Task Admins_and_investors_are_told_of_a_sole_decision_of_the_notice_and_of_the_relaxing()
     {
         await using var mail = new MailInbox();
         await using var own =
@@ -146,15 +147,24 @@ public sealed class PolicyTests(WalletHouse house) : IClassFixture<WalletHouse>
         _admin = _lender.Admin with { User = await JoinAsync(people[0]) };
         await _lender.DoAsync(new InviteInvestor(office.Project, Email: people[1], Name: "Ines"));
         await JoinAsync(people[1]);
+        var reversal = new RevertFunding(office.Project, (await office.AccountAsync()).Rows[0].Row.Key, "Bounced.");
+        await _lender.Gate.DoAsync(_admin, "answer-lost", reversal);
+        await AllReadAsync("without a second approval");
+        await _lender.Gate.DoAsync(_admin, "answer-lost", reversal);
         await AsOperatorAsync(new DeclareOperator(_admin.User));
         var confirm = (await _lender.WishAsync(Sole, _admin))!;
 
         foreach (var subject in (string[])["Seven days' notice", "now need less approval"])
         {
             await AsOperatorAsync(confirm);
+            await AllReadAsync(subject);
+            own.Portal.Clock.Advance(Week);
+        }
+
+        async Task AllReadAsync(string subject)
+        {
             string[] letters = [await mail.NextAsync(), await mail.NextAsync()];
             Assert.All(people, one => Assert.Contains(subject, Assert.Single(letters, text => text.Contains(one))));
-            own.Portal.Clock.Advance(Week);
         }
 
         async Task<ActorId> JoinAsync(string email) => (await _lender.DoAsync(

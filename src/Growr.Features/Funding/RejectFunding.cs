@@ -1,0 +1,22 @@
+using Growr.Actors.Funding;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Features.Funding;
+
+/// <summary>Drops an entry of capital that waits for approval.</summary>
+/// <param name="ProjectKey">Key of the project.</param>
+/// <param name="FundingKey">The entry: `key` of its row in `proposedFunding`.</param>
+[Needs(Act.HandleFunding)]
+internal sealed record RejectFunding(ProjectKey ProjectKey, FundingKey FundingKey) : Command<CapitalView>
+{
+    protected override async Task<CapitalView> RunAsync(Call call)
+    {
+        var account = await call.AccountAsync(ProjectKey);
+        // Nothing can have been proposed while older members, which do not know this command, may be running.
+        if (account.Proposed is null && !call.Node.Release.Needs(Releases.Fourth))
+            throw new RefusedError(ProposedEntries.NothingWaits);
+        (await call.Node.Funding.Send(new ProposedEntryCommands.RejectEntry(
+            call.FundsOf(ProjectKey), call.Command, call.User, FundingKey))).OrThrow();
+        return await CapitalView.OfAsync(call, await call.AccountAsync(ProjectKey));
+    }
+}

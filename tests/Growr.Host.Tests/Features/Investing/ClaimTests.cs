@@ -1,0 +1,145 @@
+using System.Text;
+using Growr.Actors.Accounting;
+using Growr.Actors.Common;
+using Growr.Actors.Funding;
+using Growr.Actors.Investing;
+using Growr.Actors.Projects;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
+using Growr.Features.Core;
+using Growr.Features.Funding;
+using Growr.Features.Projects;
+using Growr.Host.Tests.Features.Accounts.Approving;
+using Growr.Host.Tests.Features.Rails.Watching;
+using static Growr.Actors.Funding.FundingRowStatus;
+using static Growr.Host.Tests.Features.Rails.ArrivalTests;
+
+namespace Growr.Host.Tests.Features.Investing;
+
+/// <summary>What one admin can do to an investor's claim: 100,000 of senior capital beside 50,000 of junior.</summary>
+public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
+{
+    private WalletOffice _office = null!;
+    private Caller _investor = null!;
+    private IntentId _intent;
+    private DateOnly _today;
+
+    [Fact]
+    public async Task A_refund_that_names_no_contract_shows_in_all_lists_of_the_investor_until_it_is_reversed()
+    {
+        await SignAsync();
+        await FundAsync();
+        var refund = await _office.DoAsync(Refund(one => one with { IntentId = null, Proof = null }));
+
+        Assert.Equal((Kes(100_000), Kes(0)), ((await ReturnAsync()).Received, (await ReturnAsync()).Owed));
+        Assert.Equal(Kes(100_000), (await SeenAsync(new ListPortfolio()))[0].Returned);
+        Assert.Equal(refund.Row.Key, (await SeenAsync(new ListFundingEntries(_office.Project)))[^1].Row.Key);
+        Assert.Equal(Kes(100_000), (await IntentAsync()).Capital!.RepaidPrincipal);
+        var listed = Assert.Single((await _office.AskAsync(new ListSoleDecisions())).Edges).Node;
+        Assert.Equal(("RefundingWithoutProof", null, true), (listed.Decision, listed.Reason, listed.IsDone));
+
+        await _office.DoAsync(new RevertFunding(_office.Project, refund.Row.Key, "Never sent.", EnteredWrongly: true));
+        Assert.Equal((Kes(100_000), IntentStatus.Funded), ((await ReturnAsync()).Owed, (await IntentAsync()).Status));
+    }
+
+    [Fact]
+    public async Task Under_STRICT_one_admin_lowers_a_claim_only_by_a_recent_refund_with_contract_and_proof()
+    {
+        await SignAsync(ApprovalPolicy.Strict);
+        var reversal = new RevertFunding(_office.Project, (await FundAsync()).Row.Key, "Mine.", EnteredWrongly: true);
+        await RefusesAsync(Codes.Validation, _office.DoAsync(Refund(one => one with { IntentId = null })));
+        await RefusesAsync(Codes.Validation, _office.DoAsync(Refund(one => one with { Proof = null })));
+        var old = Refund(one => one with { ValueDate = _today.AddDays(-36) });
+        foreach (var entry in (Command<FundingRowView>[])[reversal, old])
+        {
+            var id = Ids.NewRandom();
+            var proposed = await _office.Gate.DoAsync(_office.Lender.Admin, id, entry);
+            Assert.Equal(proposed, await _office.Gate.DoAsync(_office.Lender.Admin, id, entry));
+            Assert.Equal((FundingRowStatus.Proposed, Kes(100_000)), (proposed.Status, (await ReturnAsync()).Owed));
+            await _office.DoAsync(new RejectFunding(_office.Project, proposed.Row.Key));
+            await RefusesAsync(Codes.NotFound, ConfirmAsync(proposed));
+        }
+        await RefusesAsync(Codes.Duplicate, FundAsync());
+        Assert.Equal(Confirmed, (await _office.DoAsync(Refund(one => one))).Status);
+    }
+
+    [Theory]
+    [InlineData(ApprovalPolicy.Basic)]
+    [InlineData(ApprovalPolicy.Strict)]
+    public async Task Nothing_earns_before_its_contract(ApprovalPolicy policy)
+    {
+        await SignAsync(policy);
+        var entry = await FundAsync(daysAgo: 730);
+        Assert.Equal(policy == ApprovalPolicy.Strict ? FundingRowStatus.Proposed : Confirmed, entry.Status);
+        Assert.NotNull((entry.Status == Confirmed ? entry : await ConfirmAsync(entry)).Receipt);
+        Assert.Equal(Kes(100_000), (await ReturnAsync()).Owed);
+    }
+
+    [Fact]
+    public async Task A_wrong_entry_is_reversed_on_its_day_a_bounce_on_that_of_the_bank_and_the_investor_sees_both()
+    {
+        await SignAsync();
+        var wrong = await FundAsync(daysAgo: 20);
+        await _office.DoAsync(new RevertFunding(_office.Project, wrong.Row.Key, "Mistyped.", EnteredWrongly: true));
+        var bounce = new RevertFunding(_office.Project, (await FundAsync(daysAgo: 20, 10_000)).Row.Key, "Bounced.");
+        await RefusesAsync(Codes.Validation, _office.DoAsync(bounce with { ValueDate = _today.AddDays(-21) }));
+        await _office.DoAsync(bounce with { ValueDate = _today.AddDays(-3) });
+
+        Assert.Equal([(_today.AddDays(-20), Kes(10_000)), (_today.AddDays(-3), Kes(-10_000))],
+            from posting in await _office.Lender.JournalAsync()
+            from line in posting.Lines
+            where line.Account == LedgerAccount.Bank && posting.On < _today
+            group line.Amount by posting.On into day
+            select (day.Key, day.Aggregate((sum, one) => sum + one)));
+        Assert.Equal(2, (await SeenAsync(new ListCashFlows(Reversed: true))).Count);
+        var statement = await _office.AskAsync(new GetInvestorStatement(_today.Year), _investor);
+        Assert.Contains("has reversed", Encoding.Latin1.GetString(Convert.FromBase64String(statement.Content)));
+    }
+
+    private async Task SignAsync(ApprovalPolicy policy = ApprovalPolicy.Basic)
+    {
+        _office = await (await house.OfficeAsync()).WithProjectAsync("KES", funds: 50_000);
+        await _office.DoAsync(new AddProjectFunding(_office.Project,
+            (await _office.AccountAsync()).Sources[0].Source with
+            {
+                Id = "senior",
+                Tranche = Tranche.Senior,
+                InterestRate = RateE4.FromPercent(10),
+                LeverageFactor = FactorE4.Parse("4"),
+            }));
+        (_intent, _investor) = await _office.IntentAsync("senior", 100_000, "7788");
+        _today = await _office.TodayAsync();
+        await _office.Lender.ChooseAsync(policy);
+    }
+
+    private Task<FundingRowView> FundAsync(int daysAgo = 0, long amount = 100_000) =>
+        _office.DoAsync(new Fund(_office.Project, new()
+        {
+            SourceId = "senior",
+            IntentId = _intent.Value,
+            Amount = Kes(amount),
+            Proof = "RF18 IN",
+            ValueDate = _today.AddDays(-daysAgo),
+        }));
+
+    private Refund Refund(Func<OutgoingFunding, OutgoingFunding> changed) => new(_office.Project, changed(new()
+    {
+        SourceId = "senior",
+        IntentId = _intent.Value,
+        Amount = Kes(100_000),
+        Proof = "RF18 OUT",
+        ValueDate = _today,
+    }));
+
+    private Task<FundingRowView> ConfirmAsync(FundingRowView entry) =>
+        _office.DoAsync(new ConfirmFunding(_office.Project, entry.Row.Key), _office.Lender.SecondAdmin);
+
+    private async Task<Intent> IntentAsync() => (await _office.Gate.Node.Intents.Find(_office.Tenant, _intent))!;
+
+    private async Task<ProjectReturn> ReturnAsync() => Assert.Single(await SeenAsync(new ListReturns()));
+
+    private async Task<List<T>> SeenAsync<T>(Query<Page<T>> list) where T : class =>
+        [.. (await _office.AskAsync(list, _investor)).Edges.Select(edge => edge.Node)];
+
+    private Money Kes(long shillings) => _office.Of(shillings);
+}
