@@ -60,7 +60,12 @@ public sealed record CollectedParts(Money Principal, Money Interest, Money Fee, 
 /// <param name="Lost">Principal that was written off and has not come back.</param>
 /// <param name="CashBack">Earned and not paid, or promised to running loans.</param>
 /// <param name="DepositsUsed">Risk deposits that cover what is lost.</param>
-public sealed record LoanSums(DateOnly On, Money Lent, Money Lost, Money CashBack, Money DepositsUsed);
+public sealed record LoanSums(DateOnly On, Money Lent, Money Lost, Money CashBack, Money DepositsUsed)
+{
+    /// <summary>For an entry of junior capital in a project that shares profit and loss by time.</summary>
+    [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public JuniorResult? Junior { get; init; }
+}
 
 /// <summary>What an investor has signed to pay in.</summary>
 /// <param name="SourceId">Null while no signed contract is open.</param>
@@ -350,6 +355,10 @@ public sealed record FundingRow
     /// <summary>What the node saw arrive on a chain or by Lightning; null for other money.</summary>
     [Since(Releases.Third), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public TokenValue? Token { get; init; }
+
+    /// <summary>The result that was shared before this entry; null unless junior capital is shared by time.</summary>
+    [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public JuniorResult? JuniorResult { get; init; }
 }
 
 public static class FundingReplies

@@ -50,12 +50,7 @@ internal sealed class InvestorClaim(FundingSource? source, string? intentId, Mon
         foreach (var on in byDay.Select(day => day.Key).Append(asOf).Distinct().Order())
         {
             foreach (var row in byDay[on])
-            {
-                var claim = row.OfImportedLoans ? imported : byName[(row.FundingId, row.IntentId)];
-                if (row is { Kind: FundingKind.Principal, PaymentType: FundingDirection.Incoming })
-                    DrawLevel(claims, claim.Tranche);
-                claim.Take(row, on);
-            }
+                (row.OfImportedLoans ? imported : byName[(row.FundingId, row.IntentId)]).Take(row, on, claims);
             foreach (var some in sources)
                 if (some is [{ IntentId: null } shared, ..]) shared.PassOn(some[1..], on);
         }
@@ -87,8 +82,9 @@ internal sealed class InvestorClaim(FundingSource? source, string? intentId, Mon
                 .RoundTo(claim.Ahead.Currency, RoundingMode.Down);
     }
 
-    private void Take(FundingRow row, DateOnly on)
+    public void Take(FundingRow row, DateOnly on, List<InvestorClaim> all)
     {
+        if (row is { Kind: FundingKind.Principal, PaymentType: FundingDirection.Incoming }) DrawLevel(all, Tranche);
         var amount = row.PaymentType == FundingDirection.Incoming ? row.Amount : -row.Amount;
         if (row.Kind == FundingKind.Principal) Move(amount, on);
         if (row.Kind == FundingKind.Yield) YieldPaid -= amount;
@@ -132,7 +128,7 @@ internal sealed class InvestorClaim(FundingSource? source, string? intentId, Mon
         }
     }
 
-    private void Move(Money amount, DateOnly on)
+    public void Move(Money amount, DateOnly on)
     {
         (_moneyDays, _since, Principal) = (MoneyDaysUntil(on), on, Principal + amount);
         var none = Money.Zero(amount.Currency);

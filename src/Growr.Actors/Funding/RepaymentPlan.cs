@@ -45,11 +45,8 @@ public sealed record RepaymentPlan(DateOnly AsOf, Money Cash, Waterfall Waterfal
     /// <param name="loans">Without them nothing is set aside, and nothing is lost.</param>
     public static RepaymentPlan Of(FundingView account, DateOnly asOf, LoanSums? loans = null)
     {
-        var claims = InvestorClaim.Of(account, asOf);
-        var plan = Divide(account, claims, asOf, CashOf(account, loans));
-        // Senior yield grows by the day, and the interest of loans only when it is paid: the gap is not a loss.
-        if (loans is null || (loans.Lost.IsZero && (loans.Lent + account.Reserved).IsPositive)) return plan;
-        var covered = Divide(account, claims, asOf, AssetsOf(account, loans));
+        var (plan, covered) = Plans(account, asOf, loans);
+        if (loans is null || !ShowsLosses(account, loans)) return plan;
         return plan with
         {
             Lines = [.. plan.Lines.Zip(covered.Lines, WithLoss)],
@@ -59,13 +56,50 @@ public sealed record RepaymentPlan(DateOnly AsOf, Money Cash, Waterfall Waterfal
 
     /// <summary>The plan as it would be if the principal of all running loans were back.</summary>
     internal static RepaymentPlan AtBookValue(FundingView account, DateOnly asOf, LoanSums loans) =>
-        Divide(account, InvestorClaim.Of(account, asOf), asOf, AssetsOf(account, loans));
+        Plans(account, asOf, loans).AtBookValue;
+
+    // Senior yield grows by the day, and the interest of loans only when it is paid: the gap is not a loss.
+    internal static bool ShowsLosses(FundingView account, LoanSums loans) =>
+        !loans.Lost.IsZero || !(loans.Lent + account.Reserved).IsPositive;
 
     /// <summary>A day, or that of the last movement if it is later: an earlier one would hide claims and
     /// payments.</summary>
     public static DateOnly LastDay(FundingView account, DateOnly on) => account.Rows
         .Where(one => one.Status != FundingRowStatus.Reverted).Select(one => InvestorClaim.DayOf(one.Row)).Append(on)
             .Max();
+
+    private static (RepaymentPlan OfCash, RepaymentPlan AtBookValue) Plans(
+        FundingView account, DateOnly asOf, LoanSums? loans)
+    {
+        var claims = InvestorClaim.Of(account, asOf);
+        var cash = Divide(account, claims, asOf, CashOf(account, loans));
+        var book = loans is null ? cash : Divide(account, claims, asOf, AssetsOf(account, loans));
+        var junior = claims.FindAll(claim => claim.Tranche == Tranche.Junior);
+        return JuniorShares.Of(junior, book.ForJunior, loans?.Lost - loans?.DepositsUsed) is { } worth
+            ? (cash.ByWorth(junior, worth), book.ByWorth(junior, worth))
+            : (cash, book);
+    }
+
+    private Money ForJunior => Waterfall.JuniorPrincipal + Waterfall.JuniorYield;
+
+    /// <summary>Shares the junior part again: first the principal that each has left, then each one's profit.</summary>
+    private RepaymentPlan ByWorth(List<InvestorClaim> claims, Money[] worth)
+    {
+        var byTranche = Lines.Append(Imported).ToLookup(line => line.Tranche);
+        var left = byTranche[Tranche.Junior].Zip(worth, (line, all) => Money.Min(line.Principal, all)).ToList();
+        var principal = Money.Min(ForJunior, left.Aggregate((sum, one) => sum + one));
+        var principals = FairShares.Of(principal, [.. claims.Select((one, at) => (left[at] + one.Ahead, one.Ahead))]);
+        var yields = FairShares.Of(ForJunior - principal,
+            [.. claims.Select((one, at) => (worth[at] - left[at] + one.YieldPaid, one.YieldPaid))]);
+        var lines = byTranche[Tranche.Junior]
+            .Select((line, at) => line with { PrincipalNow = principals[at], YieldNow = yields[at] }).ToList();
+        return this with
+        {
+            Waterfall = Waterfall with { JuniorPrincipal = principal, JuniorYield = ForJunior - principal },
+            Lines = [.. byTranche[Tranche.Senior], .. lines[..^1]],
+            Imported = lines[^1],
+        };
+    }
 
     private static Money CashOf(FundingView account, LoanSums? loans)
     {

@@ -23,6 +23,15 @@ internal static class PlainInvestorContract
     /// <summary>Its predecessor, which sets no time by which a payment must be mined.</summary>
     public const int FirstWatchedVersion = 4;
 
+    /// <summary>Versions 3 and 5 for junior capital that shares profit and loss by time.</summary>
+    public const int ByTimeVersion = 6, WatchedByTimeVersion = 7;
+
+    public static int VersionFor(bool isWatched, bool sharesByTime) => sharesByTime
+        ? isWatched ? WatchedByTimeVersion : ByTimeVersion
+        : isWatched ? WatchedVersion : Version;
+
+    public static bool SharesByTime(int? version) => version is ByTimeVersion or WatchedByTimeVersion;
+
     /// <param name="version">Of the text, as the contract has it.</param>
     /// <param name="contract">Who gives how much.</param>
     /// <param name="taker">The organization.</param>
@@ -32,7 +41,7 @@ internal static class PlainInvestorContract
     public static SignableDocument Of(int version, InvestorContract contract, Organization taker, string takerDid,
         ProjectView project, FundingSource source)
     {
-        if (version is not (Version or FirstWatchedVersion or WatchedVersion))
+        if (version is < Version or > WatchedByTimeVersion)
             throw new UnreachableException($"There is no investor contract of version {version}.");
         var names = $"{taker.LegalName}{taker.Name}{taker.HelpContact}{project.Offer.Name}{source.Terms}"
             + $"{source.Bank?.Name}{source.Bank?.Account}{source.FundingAddress}{source.TokenName}";
@@ -49,10 +58,11 @@ internal static class PlainInvestorContract
             "You may not get your money when you need it: nobody has to pay you early or to take over this contract.");
         Facts(pdf, contract.Amount, project.Offer, source);
         Paying(pdf, contract, project.Offer, source);
-        if (version >= FirstWatchedVersion)
+        if (IsWatched(version))
             pdf.Section("When and how your payment counts", Counting(version, contract.Amount.Currency));
-        if (version >= FirstWatchedVersion && source.ArbiterKey is { } arbiter) Escrowing(pdf, arbiter);
-        if (Earning(contract.Amount, source) is { Count: > 0 } earning) pdf.Section("What you can earn", earning);
+        if (IsWatched(version) && source.ArbiterKey is { } arbiter) Escrowing(pdf, arbiter);
+        if ((SharesByTime(version) ? Sharing : Earning(contract.Amount, source)) is { Count: > 0 } earning)
+            pdf.Section("What you can earn", earning);
         Ranks(pdf, contract.Amount.Currency, project, source);
         pdf.Section("When and how you get money back", Returning(project.Offer));
         Terms(pdf, source.Terms);
@@ -67,6 +77,9 @@ internal static class PlainInvestorContract
         var at = new DateTimeOffset(contract.On, TimeOnly.MinValue, TimeSpan.Zero);
         return new SignableDocument(title, pdf.Write(title, at));
     }
+
+    private static bool IsWatched(int? version) =>
+        version is FirstWatchedVersion or WatchedVersion or WatchedByTimeVersion;
 
     private static void Facts(PdfDocument pdf, Money amount, ProjectOffer offer, FundingSource source)
     {
@@ -90,7 +103,7 @@ internal static class PlainInvestorContract
     {
         pdf.Keep(lines: 14);
         pdf.Heading("How to pay");
-        var isWatched = contract.TextVersion >= FirstWatchedVersion;
+        var isWatched = IsWatched(contract.TextVersion);
         var (amount, smallest, network) = (contract.Amount, source.FundingMinAmount, source.NetworkName);
         pdf.Paragraph($"Pay {LoanInWords.Text(amount)} " + (amount.MinorUnits / 2 < smallest.MinorUnits
             ? "in one payment"
@@ -154,6 +167,19 @@ internal static class PlainInvestorContract
         ]);
         pdf.Row("Key of the arbiter", arbiterKey);
     }
+
+    private static IReadOnlyList<string> Sharing =>
+    [
+        "There is no fixed yield. Senior capital gets its yield first. The remaining profit or loss belongs to junior "
+            + "capital.",
+        "You share only the profit and loss of the time in which your money is in the project. Whenever we enter "
+            + "junior capital that comes or goes, the result until then is shared by what each part is worth.",
+        "Interest counts when a borrower pays it, and a loan counts as lost when we write it off. So you can lose by "
+            + "loans that are late already, and your money covers whatever senior capital still lacks.",
+        "If a lost loan is paid after all, it first restores capital that was lost. If you got a part of your money "
+            + "back before the others, that part still counts when a loss is shared.",
+        Tax,
+    ];
 
     private static IReadOnlyList<string> Earning(Money amount, FundingSource source)
     {

@@ -28,7 +28,7 @@ internal sealed record AssignUnmatched(
             InvestorRef = intent?.Investor.Value,
             ContractHash = FundingAccess.SignedHash(intent),
             Agreed = FundingAccess.AgreedBy(intent, account.Currency),
-            Loans = await call.SumsForAsync(account, SourceId),
+            Loans = await call.SumsForAsync(account, SourceId, intent?.Id.Value),
         });
         assigned.Reply.OrThrow();
         return await call.ShownAsync(ProjectKey, FundingKey, IntentId?.Value ?? entry.IntentId);

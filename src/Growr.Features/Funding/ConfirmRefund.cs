@@ -26,7 +26,8 @@ internal sealed record ConfirmRefund(ProjectKey ProjectKey, FundingKey FundingKe
         var isAlone = proposal.ConfirmedBy is null && await call.Get<Approvals>()
             .RequireAsync(call, ApprovalRule.RefundingOutOfOrder, proposal.ProposedBy) == Approved.Alone;
         var confirm = new FundingCommands.ConfirmRefund(call.FundsOf(ProjectKey), call.Command, call.User, FundingKey);
-        confirm = confirm with { IsAlone = isAlone, Loans = await call.UseDepositsAsync(account) };
+        var loans = await call.RefundSumsAsync(account, proposal.Row.FundingId);
+        confirm = confirm with { IsAlone = isAlone, Loans = loans };
         (await call.Node.Funding.Send(confirm)).OrThrow();
         return await call.ShownAsync(ProjectKey, FundingKey, account.IntentsIn(proposal.Row));
     }

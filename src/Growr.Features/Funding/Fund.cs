@@ -31,7 +31,7 @@ internal sealed record Fund(ProjectKey ProjectKey, IncomingFunding Funding) : Co
             FundingAccess.SignedHash(intent))
         {
             Agreed = FundingAccess.AgreedBy(intent, account.Currency),
-            Loans = await call.SumsForAsync(account, Funding.SourceId),
+            Loans = await call.SumsForAsync(account, Funding.SourceId, Funding.IntentId),
             EarnsFrom = isSenior ? await LaterSigningDayAsync(call, intent) : null,
             Proposal = needsApproval && call.MustPropose() ? new(IsSeparate: Funding.IsSeparate) : null,
         };

@@ -110,11 +110,19 @@ internal static class FundingAccess
         _ => new(null, Money.Zero(currency)),
     };
 
-    /// <summary>Only senior capital that comes in depends on how the loans stand.</summary>
-    public static async Task<LoanSums?> SumsForAsync(this Call call, FundingView account, string? source) =>
+    /// <summary>How the loans stand, if capital that comes in depends on it.</summary>
+    public static async Task<LoanSums?> SumsForAsync(
+        this Call call, FundingView account, string? source, string? intent) =>
         account.IsSenior(source)
             ? (await call.Get<FundedLoans>().RiskAsync(call.Tenant, account)).Impaired()
-            : null;
+            : await call.Get<JuniorResults>().SumsAsync(call.Tenant, account, source, intent);
+
+    /// <summary>How the loans stand for a refund. The account first gets the deposits that cover its losses.</summary>
+    public static async Task<LoanSums> RefundSumsAsync(this Call call, FundingView account, string? source)
+    {
+        var loans = await call.UseDepositsAsync(account);
+        return await call.Get<JuniorResults>().SumsAsync(call.Tenant, account, source, intent: null) ?? loans;
+    }
 
     /// <summary>An entry as it is now; lists show it, and its intents know of it.</summary>
     public static async Task<FundingRowView> ShownAsync(this Call call, ProjectKey project, FundingKey key,

@@ -5,5 +5,5 @@ namespace Growr.Features.Funding;
 /// <summary>The capital of projects.</summary>
 internal sealed class FundingFeature : IFeature
 {
-    public void AddTo(NodeBuilder node) => node.Service<FundedLoans>();
+    public void AddTo(NodeBuilder node) => node.Service<FundedLoans>().Service<JuniorResults>();
 }

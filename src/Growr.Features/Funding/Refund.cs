@@ -51,7 +51,7 @@ internal sealed record Refund(ProjectKey ProjectKey, OutgoingFunding Funding) : 
             Funding.IntentId, Funding.Proof, Funding.ValueDate)
         {
             OfImportedLoans = Funding.OfImportedLoans,
-            Loans = await call.UseDepositsAsync(account),
+            Loans = await call.RefundSumsAsync(account, Funding.SourceId),
             Proposal = rule is not null && call.MustPropose() ? new() : null,
         })).OrThrow();
         return await call.ShownAsync(ProjectKey, row.Key, account.IntentsIn(row));

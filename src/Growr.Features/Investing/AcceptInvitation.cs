@@ -4,6 +4,7 @@ using Growr.Actors.Investing;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Documents;
+using Growr.Features.Funding;
 using Growr.Features.Loans;
 using Growr.Features.Projects;
 
@@ -40,8 +41,9 @@ internal sealed record AcceptInvitation(IntentId IntentId, CommitmentForm Commit
         var did = form.InvestorDid ?? desk.KeptKeyOf(IntentId).Did();
         // A repeat gives the text that was offered, also after an update.
         var text = isRepeat ? intent.Contract?.Commitment.TextVersion
-            : !sources.IsWatched(source) ? PlainInvestorContract.Version
-            : PlainInvestorContract.WatchedVersion;
+            : PlainInvestorContract.VersionFor(sources.IsWatched(source), source.Tranche == Tranche.Junior
+                && await call.Get<JuniorResults>()
+                    .AreByTimeAsync(id.Tenant, (await node.Funding.Find(id.Tenant, project.Key))!, IntentId));
         if (text == PlainInvestorContract.WatchedVersion)
             node.Release.Require(Releases.Fourth);
         var today = await call.Node.TodayAsync(id.Tenant);

@@ -14,6 +14,7 @@ namespace Growr.Features.Rails.Watching;
 
 /// <summary>Finds what confirmed money is for and what it is worth, and has it booked or left to an admin.</summary>
 internal sealed class Bookings(
+    JuniorResults junior,
     GrowrNode node, PayPlaces places, QuotedValues values, HandEntries hand, FundedLoans funded, RailReports reports,
     AccountsStore store, Escrows escrows, SightingGuard guard)
 {
@@ -135,7 +136,8 @@ internal sealed class Bookings(
         var isSenior = account.Sources.Any(one => one.Source.Id == to.SourceId && one.Source.Tranche == Tranche.Senior);
         return new(
             intent?.Investor.Value, FundingAccess.SignedHash(intent), FundingAccess.AgreedBy(intent, account.Currency),
-            isSenior ? (await funded.RiskAsync(tenant, account)).Impaired() : null);
+            isSenior ? (await funded.RiskAsync(tenant, account)).Impaired()
+                : to.IsGift ? null : await junior.SumsAsync(tenant, account, to.SourceId, to.IntentId?.Value));
     }
 
     // A reorganization can give the same transfer another number in its block, and so another proof.

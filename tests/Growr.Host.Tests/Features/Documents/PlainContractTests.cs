@@ -43,6 +43,16 @@ public sealed partial class PlainContractTests
     public void Those_with_further_letters_keep_theirs() =>
         Assert.Equal("4b442197e7090be9979765df9161ca95", Contract(Senior, version: 3, project: "تعاونية, किसान समूह").Hash[..32]);
 
+    [Theory]
+    [InlineData(3, false, false)]
+    [InlineData(6, true, false)]
+    [InlineData(7, true, true)]
+    public void The_version_says_how_junior_capital_shares(int version, bool isByTime, bool isWatched)
+    {
+        var text = TextOf(Contract(Junior, version));
+        Assert.Equal((isByTime, isWatched), (text.Contains("You share only"), text.Contains("your payment counts")));
+    }
+
     /// <summary>What others got wrong: a rate in large letters, and the loss in small ones at the end.</summary>
     [Fact]
     public void The_loss_is_named_before_anything_that_can_be_earned()

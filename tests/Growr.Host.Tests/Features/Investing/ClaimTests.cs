@@ -96,6 +96,23 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
         Assert.Contains("has reversed", Encoding.Latin1.GetString(Convert.FromBase64String(statement.Content)));
     }
 
+    [Theory]
+    [InlineData(null, 0)]
+    [InlineData(3, 10_800)]
+    public async Task Junior_profit_goes_by_time_unless_an_older_contract_says_otherwise(int? version, int share)
+    {
+        await SignAsync();
+        var source = await _office.SourceAsync(FundingNetwork.Bank, "KES");
+        Assert.IsType<Replies.Done>(await _office.Gate.Node.Funding.Send(new FundingCommands.RegisterCollection(
+            FundingGateway.IdOf(_office.Tenant, _office.Project), new("earn"), ActorId.System, new("p"), new("l"),
+            new(Kes(0), Kes(12_000), Kes(0), Kes(0)))));
+        await _office.IntentAsync(source, 1_000, "7788", version);
+        (_intent, _investor) = await _office.IntentAsync(source, 450_000, "7788");
+        await FundAsync(amount: 450_000, source: source);
+        Assert.Equal(Kes(450_000 + share), (await ReturnAsync()).Owed);
+        Assert.Equal(version ?? 6, (await IntentAsync()).Contract!.Commitment.TextVersion);
+    }
+
     private async Task SignAsync(ApprovalPolicy policy = ApprovalPolicy.Basic)
     {
         _office = await (await house.OfficeAsync()).WithProjectAsync("KES", funds: 50_000);
@@ -112,10 +129,10 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
         await _office.Lender.ChooseAsync(policy);
     }
 
-    private Task<FundingRowView> FundAsync(int daysAgo = 0, long amount = 100_000) =>
+    private Task<FundingRowView> FundAsync(int daysAgo = 0, long amount = 100_000, string source = "senior") =>
         _office.DoAsync(new Fund(_office.Project, new()
         {
-            SourceId = "senior",
+            SourceId = source,
             IntentId = _intent.Value,
             Amount = Kes(amount),
             Proof = "RF18 IN",
