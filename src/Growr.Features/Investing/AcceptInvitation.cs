@@ -28,7 +28,7 @@ internal sealed record AcceptInvitation(IntentId IntentId, CommitmentForm Commit
             : await call.TakingMoneyAsync(id.Tenant, intent);
         var source = project.Funding
             .FirstOrDefault(one => one.Source.Id == form.SourceId
-                && (isRepeat || one.Status == FundingStatus.Active))?.Source
+                && (isRepeat || (one.Status == FundingStatus.Active && !OwnSource.Is(one.Source))))?.Source
             ?? throw new RefusedError(
                 Codes.NotFound, "The project has no open source of capital with this ID.", "commitment.sourceId");
         Check(source);

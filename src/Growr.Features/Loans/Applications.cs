@@ -69,8 +69,8 @@ internal sealed class Applications(
         LoanApplication application, List<string> identities)
     {
         var failures = new List<FailedCheck>();
-        if (project.Offer.ApprovalMode == ApprovalMode.Auto && await FreeAsync(tenant, project) is var free
-            && new LoanContract(project.Offer.LoanTerms, application.Amount, application.Duration).Payout > free)
+        if (project.Offer.ApprovalMode == ApprovalMode.Auto && await FreeCapital.ShortOfAsync(node, tenant, project.Key,
+            new LoanContract(project.Offer.LoanTerms, application.Amount, application.Duration).Payout) is { } free)
             failures.Add(new FailedCheck(Checks.Funds, Codes.InsufficientFunds, $"Only {free} is free."));
         // Read anew in her turn: applications that came first are noted now. Whoever erases her waits for this turn, or
         // has ended before; then her name here leads nowhere, whether or not she has begun another record.
@@ -89,11 +89,6 @@ internal sealed class Applications(
         }
         return failures;
     }
-
-    private async Task<Money> FreeAsync(TenantId tenant, ProjectView project) =>
-        await node.Funding.Find(tenant, project.Key) is { } funds
-            ? funds.Available
-            : Money.Zero(project.Offer.Amount.Currency);
 
     private Task<PersonNames?> NamesAsync(TenantId tenant, ActorId person) =>
         node.Wallets.NamesAsync(WalletGateway.IdOf(tenant, person));

@@ -113,6 +113,27 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
         Assert.Equal(version ?? 6, (await IntentAsync()).Contract!.Commitment.TextVersion);
     }
 
+    [Fact]
+    public async Task An_investor_cannot_name_the_source_of_the_organizations_own_money()
+    {
+        await SignAsync();
+        var offer = (await _office.AskAsync(new GetProject(_office.Project)))!.Offer;
+        await _office.DoAsync(new AddProjectFunding(_office.Project, OwnSource.For(offer)));
+        await RefusesAsync(Codes.NotFound, _office.IntentAsync(OwnSource.Id, 1_000, "7788"));
+    }
+
+    [Fact]
+    public async Task Cash_back_that_is_set_aside_is_not_lent()
+    {
+        _office = await house.OfficeAsync("KES");
+        _office = _office with { Project = _office.Lender.Project };
+        await _office.DoAsync(new Refund(_office.Project,
+            new() { SourceId = "own", Amount = Kes(99_988_000), ValueDate = await _office.TodayAsync() }));
+        await _office.LoanAsync(6_000);
+        await RefusesAsync(Codes.InsufficientFunds, _office.SignedAsync(5_941));
+        await _office.SignedAsync(5_940);
+    }
+
     private async Task SignAsync(ApprovalPolicy policy = ApprovalPolicy.Basic)
     {
         _office = await (await house.OfficeAsync()).WithProjectAsync("KES", funds: 50_000);
