@@ -1,5 +1,6 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
+using Growr.Actors.Projects;
 
 namespace Growr.Actors.Accounting;
 
@@ -8,7 +9,9 @@ public static class CapitalPostings
 {
     /// <param name="project">Whose capital it is.</param>
     /// <param name="rows">All movements of it.</param>
-    public static IEnumerable<Posting> Of(ProjectKey project, IReadOnlyCollection<FundingRowView> rows)
+    /// <param name="equityFrom">Own capital of earlier days is posted as a liability, as release 1.2.0 did.</param>
+    public static IEnumerable<Posting> Of(
+        ProjectKey project, IReadOnlyCollection<FundingRowView> rows, DateOnly equityFrom = default)
     {
         var takenBack = rows.Select(row => row.Row.Reverts).OfType<FundingKey>().ToHashSet();
         foreach (var (row, status) in rows.Select(view => (view.Row, view.Status)))
@@ -26,7 +29,7 @@ public static class CapitalPostings
                 isReversal ? $"Taken back: {TextOf(row.Kind, !isIncoming)}" : TextOf(row.Kind, isIncoming),
                 row.Key.Value,
                 new PostingLine(LedgerAccount.Of(row.FundingNetwork), money),
-                new PostingLine(AccountOf(row, status), -money)
+                new PostingLine(AccountOf(row, status, IsOwn(row) && row.ValueDate >= equityFrom), -money)
             ) with
             {
                 ProjectKey = project,
@@ -48,15 +51,18 @@ public static class CapitalPostings
             ProjectKey = project,
         };
 
-    private static LedgerAccount AccountOf(FundingRow row, FundingRowStatus status) =>
+    /// <summary>Junior capital without a contract is the organization's own.</summary>
+    public static bool IsOwn(FundingRow row) => row is { Tranche: Tranche.Junior, IntentId: null };
+
+    private static LedgerAccount AccountOf(FundingRow row, FundingRowStatus status, bool isEquity) =>
         row.FundingId is null || status == FundingRowStatus.Unmatched
             ? LedgerAccount.Unassigned
             : row.Kind switch
             {
                 FundingKind.Donation => LedgerAccount.Donations,
-                FundingKind.Yield => LedgerAccount.Yield,
+                FundingKind.Yield => isEquity ? LedgerAccount.Drawings : LedgerAccount.Yield,
                 _ when row.OfImportedLoans => LedgerAccount.Opening,
-                _ => LedgerAccount.Capital,
+                _ => isEquity ? LedgerAccount.OwnCapital : LedgerAccount.Capital,
             };
 
     private static string TextOf(FundingKind kind, bool isIncoming) =>

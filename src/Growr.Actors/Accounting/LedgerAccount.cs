@@ -45,6 +45,13 @@ public sealed record LedgerAccount(int Number, string Name)
     public static readonly LedgerAccount InterestWaived = Added(5060, "Interest waived", nearest: Interest);
     public static readonly LedgerAccount PenaltiesWaived = Added(5061, "Penalties waived", nearest: Penalties);
 
+    public static readonly LedgerAccount
+        YieldOwed = Added(2030, "Yield owed to investors", nearest: Capital, accrues: Yield),
+        CashBackOwed = Added(2130, "Cash-back owed to borrowers", nearest: Credit, accrues: CashBack),
+        OwnCapital = Added(3100, "Own capital", nearest: Capital),
+        Drawings = Added(3110, "Profit taken out", nearest: Yield),
+        InvestorLosses = Added(4060, "Losses that investors bear", nearest: Recoveries, accrues: Capital);
+
     /// <summary>This account if release 1.2.0 had it, or else the nearest one that it had.</summary>
     internal LedgerAccount Basic => Nearest.GetValueOrDefault(Number, this);
 

@@ -12,13 +12,18 @@ public sealed class PortfolioPostings(BookingCalendar calendar, DateOnly from, D
     private readonly Dictionary<(DateOnly On, ProjectKey Project), Valuation> _changes = [];
     private readonly DateOnly _last = until < calendar.Today ? until : calendar.Today;
 
+    /// <summary>Books the costs of capital on the same days; null to leave them out.</summary>
+    public CapitalAccruals? Capital { get; init; }
+
     /// <summary>Takes a loan from its beginning to the last day, or to today.</summary>
     public List<Posting> Of(PastLoan loan, Func<PaymentKey, (PaymentRail Rail, string? Proof)> wayOf)
     {
         var (books, postings) = (new LoanPostings(loan, calendar, wayOf), new List<Posting>());
+        var funds = default(LoanFunds);
         foreach (var day in DaysFrom(loan.Events[0].On).TakeWhile(_ => !loan.HasEnded))
         {
             postings.AddRange(books.Until(day));
+            funds = Capital?.Note(loan, postings, funds) ?? funds;
             if (books.Revalue() is not { } change)
                 continue;
             var key = (day, loan.State.Application!.ProjectKey);
@@ -31,7 +36,8 @@ public sealed class PortfolioPostings(BookingCalendar calendar, DateOnly from, D
     /// <summary>To be read after the last loan.</summary>
     public IEnumerable<Posting> Valuations() => _changes.SelectMany(change => change.Value
         .Postings(change.Key.On, change.Key.Project.Value)
-        .Select(posting => posting with { ProjectKey = change.Key.Project }));
+        .Select(posting => posting with { ProjectKey = change.Key.Project }))
+        .Concat(Capital?.Postings(DaysFrom).Where(posting => posting.On <= until) ?? []);
 
     private IEnumerable<DateOnly> DaysFrom(DateOnly first)
     {

@@ -24,7 +24,7 @@ internal sealed class Ledger(GrowrNode node, Months months, IEnumerable<ILedgerS
         };
         foreach (var source in sources)
             await source.AddToAsync(others, tenant);
-        return new(loans, others) { View = view };
+        return new(loans, others, await PastCapital.OpenAsync(node, loans, others)) { View = view };
     }
 
     /// <returns>The postings of a period, in the order of their days.</returns>

@@ -3,7 +3,7 @@ using Growr.Actors.Accounting;
 namespace Growr.Features.Accounting;
 
 /// <summary>The journal of an organization at one moment. For one thread.</summary>
-internal sealed record LedgerReading(PastLoans Loans, OtherPostings Others)
+internal sealed record LedgerReading(PastLoans Loans, OtherPostings Others, PastCapital Capital)
 {
     public LedgerView View { get; init; }
 
@@ -20,7 +20,7 @@ internal sealed record LedgerReading(PastLoans Loans, OtherPostings Others)
 
         IEnumerable<PlacedPosting> All()
         {
-            var portfolio = new PortfolioPostings(Loans.Calendar, from, until);
+            var portfolio = new PortfolioPostings(Loans.Calendar, from, until) { Capital = Capital.Accruals() };
             foreach (var loan in Loans.All(stop))
             {
                 foreach (var posting in portfolio.Of(loan, Loans.WaysOf(loan.State.Key)))
@@ -29,7 +29,11 @@ internal sealed record LedgerReading(PastLoans Loans, OtherPostings Others)
                 see?.Invoke(loan);
             }
             foreach (var other in Others.Closed.Concat(Others.Open()))
+            {
+                if (Capital.IsOwn(other.Posting))
+                    portfolio.Capital.NoteOwn(other.Posting);
                 yield return other;
+            }
             foreach (var posting in portfolio.Valuations())
                 yield return new(posting, $"4 {posting.Document}");
         }

@@ -61,6 +61,8 @@ internal static class LedgerRows
                 Kind = row.Code<FundingKind>("kind"),
                 FundingId = row.TextOrNull("fundingId"),
                 FundingNetwork = row.Code<FundingNetwork>("fundingNetwork"),
+                Tranche = row["tranche"] is null ? null : row.Code<Tranche>("tranche"),
+                IntentId = row.TextOrNull("intentId"),
                 Proof = row.TextOrNull("proof"),
                 ValueDate = row.Day("valueDate"),
                 Reverts = row.TextOrNull("reverts") is { } other ? new FundingKey(other) : null,

@@ -75,7 +75,8 @@ internal sealed class OtherPostings(PastLoans loans, Func<DateTimeOffset, DateOn
            select entry.Facts.Kind == CashEntryKind.Withdrawal ? new(posting, Drawn) : PlacedPosting.Of(posting),
         .. Rows(BookKeys.AllDepositsUsed).Select(LedgerRows.DepositsUsedOf)
             .Concat(Capital.GroupBy(row => row.Text("projectKey"), LedgerRows.CapitalOf)
-                .SelectMany(project => CapitalPostings.Of(new ProjectKey(project.Key), [.. project])))
+                .SelectMany(project =>
+                    CapitalPostings.Of(new ProjectKey(project.Key), [.. project], loans.Calendar.PresentRulesFrom)))
             .Concat(Fees).Select(PlacedPosting.Of),
         .. Waiting.Values.Select(one => new PlacedPosting(OfficePostings.Of(one.Arrival, one.On), Waits)),
     ];

@@ -14,6 +14,8 @@ internal sealed class BookedLoan(DateOnly first)
 
     public BookingCalendar Calendar { get; set; } = new([(0, first)], [], ProvisionTable.Kenya);
 
+    public Func<CapitalAccruals>? Capital { get; set; }
+
     public DateOnly Today => Calendar.Today;
 
     // Events have the odd offsets.
@@ -68,7 +70,7 @@ internal sealed class BookedLoan(DateOnly first)
 
     public List<Posting> Postings(DateOnly from, DateOnly until)
     {
-        var all = new PortfolioPostings(Calendar, from, until);
+        var all = new PortfolioPostings(Calendar, from, until) { Capital = Capital?.Invoke() };
         return [.. all.Of(Past(), _ => (PaymentRail.Bank, null)).Concat(all.Valuations()).Where(one => one.On >= from)];
     }
 

@@ -9,6 +9,7 @@ using Growr.Features.Accounts.Approving;
 using Growr.Features.Core;
 using Growr.Features.Funding;
 using Growr.Features.Projects;
+using Growr.Features.Reports;
 using Growr.Host.Tests.Features.Accounts.Approving;
 using Growr.Host.Tests.Features.Rails.Watching;
 using static Growr.Actors.Funding.FundingRowStatus;
@@ -132,6 +133,30 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
         await _office.LoanAsync(6_000);
         await RefusesAsync(Codes.InsufficientFunds, _office.SignedAsync(5_941));
         await _office.SignedAsync(5_940);
+    }
+
+    [Fact]
+    public async Task Own_capital_is_equity_and_a_closed_month_keeps_the_yield_of_an_entry_that_is_reversed_later()
+    {
+        await SignAsync();
+        var (lender, end) = (_office.Lender, _today.AddDays(-_today.Day));
+        var entry = await _office.DoAsync(new Fund(_office.Project,
+            new() { SourceId = "senior", Amount = Kes(36_000), Proof = "RF18 OLD", ValueDate = end.AddDays(-10) }));
+        await _office.DoAsync(new Fund(_office.Project, new()
+        {
+            SourceId = (await _office.AccountAsync()).Rows[0].Row.FundingId,
+            Amount = Kes(9_000),
+            Proof = "RF18 OWN",
+            ValueDate = end,
+        }));
+        await _office.DoAsync(new ProposeMonthClosing(end));
+        await _office.DoAsync(new RevertFunding(_office.Project, entry.Row.Key, "Mistyped.", EnteredWrongly: true));
+
+        var lines = (await lender.JournalAsync()).Where(one => one.ProjectKey == _office.Project)
+            .SelectMany(one => one.Lines, (one, line) => (one.On, line))
+            .ToLookup(one => one.line.Account, one => (one.On, one.line.Amount));
+        Assert.Equal([(end, Kes(100)), (_today, Kes(-100))], lines[LedgerAccount.Yield]);
+        Assert.Equal([(end, Kes(-9_000)), (_today, Kes(-50_000))], lines[LedgerAccount.OwnCapital]);
     }
 
     private async Task SignAsync(ApprovalPolicy policy = ApprovalPolicy.Basic)

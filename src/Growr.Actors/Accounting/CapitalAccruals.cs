@@ -1,0 +1,83 @@
+using Growr.Actors.Common;
+using Growr.Actors.Funding;
+
+namespace Growr.Actors.Accounting;
+
+/// <summary>
+/// Books the <see cref="CapitalValuation"/> of each project on the days on which its loans are valued. The months that
+/// release 1.2.0 has closed get none; what they lack is one posting on the day after them.
+/// </summary>
+/// <param name="calendar">Of the organization.</param>
+/// <param name="invested">The accounts of the projects that have had investors.</param>
+/// <param name="countingOn">The entries that count for a day: for a closed one, those that did at its closing.</param>
+public sealed class CapitalAccruals(
+    BookingCalendar calendar, IReadOnlyDictionary<ProjectKey, FundingView> invested,
+    Func<DateOnly, IReadOnlySet<FundingKey>> countingOn)
+{
+    private readonly Dictionary<(ProjectKey Project, Currency Currency, DateOnly On), (LoanFunds Loans, long Own)>
+        _changes = [];
+
+    /// <summary>Notes a posting of the organization's own capital.</summary>
+    public void NoteOwn(Posting posting)
+    {
+        foreach (var (_, amount) in posting.Lines.Where(line => line.Account == LedgerAccount.Capital))
+            Add((posting.ProjectKey!.Value, amount.Currency, posting.On), default, -amount.MinorUnits);
+    }
+
+    /// <summary>Notes a loan on the day that it has reached, with all its postings so far.</summary>
+    /// <returns>What to pass as <paramref name="before"/> on its next day.</returns>
+    internal LoanFunds Note(PastLoan loan, List<Posting> postings, LoanFunds before)
+    {
+        if (loan.State.Application is not { ProjectKey: var project, Amount.Currency: var currency })
+            return before;
+        var now = LoanFunds.Of(loan, postings, invested.ContainsKey(project));
+        if (now != before)
+            Add((project, currency, loan.On), now.Plus(before, sign: -1));
+        return now;
+    }
+
+    /// <summary>To be read after everything was noted.</summary>
+    internal IEnumerable<Posting> Postings(Func<DateOnly, IEnumerable<DateOnly>> daysFrom)
+    {
+        // Yield accrues even before the first loan.
+        foreach (var (project, account) in invested)
+            Add((project, account.Currency, account.Rows.Min(one => one.Row.ValueDate)), default);
+        foreach (var changes in _changes.GroupBy(change => (change.Key.Project, change.Key.Currency)))
+        {
+            var ((project, currency), before) = (changes.Key, (CapitalValuation?)null);
+            foreach (var day in daysFrom(changes.Min(change => change.Key.On))
+                .Where(day => day.AddDays(1) >= calendar.PresentRulesFrom))
+            {
+                var past = changes.Where(change => change.Key.On <= day).Select(change => change.Value).ToList();
+                var loans = past.Aggregate(default(LoanFunds), (sum, one) => sum.Plus(one.Loans));
+                var own = new Money(past.Sum(one => one.Own), currency);
+                var now = CapitalValuation.Of(AccountOn(project, day), loans, own, day);
+                foreach (var posting in Booked(now.Since(before), day, project.Value))
+                    yield return posting with { ProjectKey = project };
+                before = now;
+            }
+        }
+    }
+
+    private IEnumerable<Posting> Booked(CapitalValuation change, DateOnly day, string document) =>
+        day >= calendar.PresentRulesFrom ? change.Postings(day, document) :
+        [
+            Posting.Of(calendar.PresentRulesFrom, "For closed months: accrued costs, investors' losses and own capital",
+                document, change.Postings(day, document).SelectMany(posting => posting.Lines)),
+        ];
+
+    private FundingView? AccountOn(ProjectKey project, DateOnly day)
+    {
+        if (!invested.TryGetValue(project, out var account))
+            return null;
+        var counting = countingOn(day);
+        var rows = account.Rows.Where(one => one.Row.Reverts is null && counting.Contains(one.Row.Key));
+        return account with { Rows = [.. rows.Select(one => one with { Status = FundingRowStatus.Confirmed })] };
+    }
+
+    private void Add((ProjectKey, Currency, DateOnly) key, LoanFunds loans, long own = 0)
+    {
+        var known = _changes.GetValueOrDefault(key);
+        _changes[key] = (known.Loans.Plus(loans), checked(known.Own + own));
+    }
+}

@@ -1,0 +1,75 @@
+using Growr.Actors.Common;
+using Growr.Actors.Funding;
+using Growr.Actors.Projects;
+
+namespace Growr.Actors.Accounting;
+
+/// <summary>What a project owes on a day beyond what its entries of capital show, or a change of that.</summary>
+/// <param name="Yield">Earned by investors, and neither paid nor lost.</param>
+/// <param name="Lost">Investors' principal that is no longer owed.</param>
+/// <param name="CashBack">Earned by borrowers and not paid.</param>
+/// <param name="Own">The organization's own capital that its entries have left among the liabilities.</param>
+internal sealed record CapitalValuation(Money Yield, Money Lost, Money CashBack, Money Own)
+{
+    /// <param name="account">With the entries that count for the day; null for a project without investors.</param>
+    /// <param name="loans">All of the project.</param>
+    /// <param name="own">Own capital that was posted as a liability, by the rules of release 1.2.0.</param>
+    /// <param name="on">The day.</param>
+    public static CapitalValuation Of(FundingView? account, LoanFunds loans, Money own, DateOnly on)
+    {
+        var (none, cashBack) = (In(0), In(loans.CashBackAccrued));
+        if (account is null)
+            return new(none, none, cashBack, own);
+        var rows = account.Rows.RemoveAll(one => InvestorClaim.DayOf(one.Row) > on);
+        var cash = In(loans.Cash) + Sum(rows.Select(one =>
+            one.Row.PaymentType == FundingDirection.Incoming ? one.Row.Amount : -one.Row.Amount));
+        var then = account with
+        {
+            Rows = rows,
+            Available = cash,
+            Income = none,
+            Reserved = none,
+            Held = null,
+            DepositsUsed = null,
+            ImportedBack = In(loans.ImportedBack),
+        };
+        var sums = new LoanSums(
+            on, In(loans.Lent), In(loans.Lost), In(loans.SetAside), In(Math.Min(loans.Lost, loans.Deposits)));
+        // A junior investor's profit is owed even while it is lent again.
+        var lines = RepaymentPlan.AtBookValue(then, on, sums).Lines
+            .Zip(RepaymentPlan.Of(then, on, sums).Lines, (book, line) => book with { Lost = line.Lost })
+            .Where(line => line.Tranche == Tranche.Senior || line.IntentId is not null).ToList();
+        var lost = Sum(lines.Select(line => Money.Min(line.Lost, line.Principal)));
+        var yield = Sum(lines.Select(line => line.Expected - line.Principal)) + lost;
+        return new(yield, lost, cashBack, own + Sum(Passed(then, on)));
+
+        Money In(long minorUnits) => new(minorUnits, own.Currency);
+
+        Money Sum(IEnumerable<Money> amounts) => amounts.Aggregate(none, (sum, one) => sum + one);
+    }
+
+    public CapitalValuation Since(CapitalValuation? before) => before is null
+        ? this
+        : new(Yield - before.Yield, Lost - before.Lost, CashBack - before.CashBack, Own - before.Own);
+
+    public IEnumerable<Posting> Postings(DateOnly on, string document) =>
+    [
+        Posting.Of(on, "Change of yield earned and not paid", document,
+            [new(LedgerAccount.Yield, Yield), new(LedgerAccount.YieldOwed, -Yield)]),
+        Posting.Of(on, "Change of cash-back earned and not paid", document,
+            [new(LedgerAccount.CashBack, CashBack), new(LedgerAccount.CashBackOwed, -CashBack)]),
+        Posting.Of(on, "Change of losses that investors bear", document,
+            [new(LedgerAccount.Capital, Lost), new(LedgerAccount.InvestorLosses, -Lost)]),
+        Posting.Of(on, "Own capital moved to equity", document,
+            [new(LedgerAccount.Capital, Own), new(LedgerAccount.OwnCapital, -Own)]),
+    ];
+
+    /// <summary>The parts of refunds that were posted as own capital, and have reached contracts.</summary>
+    private static IEnumerable<Money> Passed(FundingView account, DateOnly on)
+    {
+        var own = account.Rows.Where(one => CapitalPostings.IsOwn(one.Row)).Select(one => one.Row.Key).ToHashSet();
+        return InvestorClaim.Of(account, on).SelectMany(claim => claim.Entries)
+            .Where(row => row is { IntentId: not null, Kind: FundingKind.Principal } && own.Contains(row.Key))
+            .Select(row => row.Amount);
+    }
+}
