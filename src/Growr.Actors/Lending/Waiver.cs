@@ -24,6 +24,10 @@ internal static class Waiver
             account = fact.Charge == WaivedCharge.Principal
                 ? OfLaterPrincipal(account, fact.On, ref left)
                 : OfPaid(account, fact, ref left);
+        // A waiver that settles a fixed plan early earns the rebate, as a payment would.
+        if (!fact.IsOfUnpaidOnly && !account.IsRecalculating && !account.IsStopped
+            && !Payoff.Of(account, fact.On).IsPositive)
+            account = Payoff.WaiveRebate(account, fact.On);
         return account with
         {
             Waivers = account.Waivers.Add(new(fact.Number, fact.On, fact.Charge, fact.Amount, fact.Amount - left)),
@@ -80,7 +84,9 @@ internal static class Waiver
     /// <summary>Principal that is not due yet comes off the last instalments.</summary>
     private static LoanAccount OfLaterPrincipal(LoanAccount account, DateOnly on, ref Money left)
     {
-        var part = Money.Min(left, account.IsRecalculating ? account.Held.Balance : account.PrincipalOn(on));
+        var part = Money.Min(left, account.IsRecalculating
+            ? account.Held.Balance
+            : Money.Min(account.PrincipalOn(on), Payoff.Of(account, on)));
         if (!part.IsPositive)
             return account;
         left -= part;

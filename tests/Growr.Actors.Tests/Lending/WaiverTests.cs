@@ -99,6 +99,37 @@ public sealed class WaiverTests
             (View.Status, View.CreditBalance, _loan.Of(LedgerAccount.Losses)));
     }
 
+    [Fact]
+    public void Any_waivers_keep_the_money_whole_and_the_payoff_exact() => Worlds.Play(300, seed =>
+    {
+        var random = new Random(seed);
+        var terms = Flat with
+        {
+            Type = (LoanType)random.Next(4),
+            GracePeriod = random.Next(3),
+            GraceMode = (GraceMode)random.Next(4),
+            PrepaymentMode = (PrepaymentMode)random.Next(3),
+            EarlySettlementRebate = (EarlySettlementRebate)random.Next(3),
+        };
+        var (account, paid) = (LoanAccount.Open(new(terms, Kesh("12000"), 6), On), Kesh("0"));
+        for (var step = 1; step <= 6; step++)
+        {
+            var (on, amount) = (On.AddDays(random.Next(200)), Kesh($"{random.Next(1, 8000)}"));
+            var kind = random.Next(5);
+            account = account.Add(kind < 3
+                ? new AccountFact.Waived(on, (WaivedCharge)kind, amount, step)
+                : new AccountFact.Repaid(on, new($"p{step}"), amount));
+            paid += kind < 3 ? account.Zero : amount;
+            Assert.Equal((paid, paid), (account.Repaid + account.Credited,
+                account.Allocations.Values.Aggregate(account.Zero, (sum, one) => sum + one.Total)));
+            Assert.DoesNotContain(account.Instalments, one => one.UnpaidInterest.IsNegative || one.Total.IsNegative);
+            var payoff = account.PayoffOn(account.AsOf);
+            Assert.True(account.IsRepaid ? payoff.IsZero : payoff.IsPositive, $"The payoff is {payoff}.");
+            var settled = account.Add(new AccountFact.Repaid(account.AsOf, new("all"), payoff));
+            Assert.Equal((true, account.Credited), (settled.IsRepaid, settled.Credited));
+        }
+    });
+
     private void Waive(WaivedCharge charge, string amount, DateOnly? on = null) =>
         Assert.True(_loan.Try(Proposal(charge, amount, on)));
 
