@@ -40,6 +40,8 @@ internal sealed class LoanFinder(GrowrNode node, PeopleIndex index, LoanLookup l
         var people = await index.OfAsync(tenant);
         var (typed, phone) =
             (Reference.Canonical(payer.Reference), Contact.Phone(payer.Reference, node.CountryOf(tenant)));
+        // The digits of a national ID can pass for the number of a landline.
+        var isPhone = phone is not null && TypedPhone.IsMobile(phone.Value);
         var named = people.WithContact(phone?.Value ?? "").Union(people.WithNumber(typed)).Where(IsBorrower).ToList();
         var numbered = lookup.ImportedKeyOf(tenant, payer.Reference) is { } key
             ? await node.Lending.Find(tenant, key, null)
@@ -47,7 +49,7 @@ internal sealed class LoanFinder(GrowrNode node, PeopleIndex index, LoanLookup l
         if (numbered is null && named is [])
         {
             // Somebody who has typed another's number does not mean their own loan, also if that is nobody's here.
-            if (phone is not null)
+            if (isPhone)
                 return (null, ArrivalDoubt.UnknownPayer);
             // A mask fits strangers too, so it only suggests a loan.
             if (Paying() is not { } own)
@@ -58,7 +60,7 @@ internal sealed class LoanFinder(GrowrNode node, PeopleIndex index, LoanLookup l
         var meant = numbered is null ? named[0].Id : (await lookup.BorrowerOfAsync(tenant, numbered))?.Id;
         // From another borrower, bare digits may be anything, such as the number of an instalment.
         var isUnclear = named.Exists(one => one.Id != meant)
-            || (phone is null && typed.All(char.IsAsciiDigit) && Paying() is { } other && other.Id != meant);
+            || (!isPhone && typed.All(char.IsAsciiDigit) && Paying() is { } other && other.Id != meant);
         return Doubted(
             numbered is null ? await LoanOfAsync(tenant, named[0].Id)
             : (numbered, IsBeingRepaid(numbered) ? null : ArrivalDoubt.NoOpenLoan), isUnclear);

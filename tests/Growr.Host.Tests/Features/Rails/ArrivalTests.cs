@@ -82,6 +82,20 @@ public sealed partial class ArrivalTests(PhoneHouse house) : IClassFixture<Phone
         Assert.Empty(await RepaidAsync(own));
     }
 
+    [Theory]
+    [InlineData("2045678", true)]
+    [InlineData("20456789", true)]
+    [InlineData("34567890", true)]
+    [InlineData("0799000123", false)]
+    public async Task A_national_ID_suggests_the_payers_loan_and_a_strangers_phone_does_not(string typed, bool isId)
+    {
+        var (payer, own) = await LoanAsync();
+        var proof = await house.PayAsync(new { @ref = typed, amount = 90, msisdn = payer.Phone });
+        var waiting = await house.ArrivalAsync(proof, ArrivalStatus.Unmatched);
+        Assert.Equal(isId ? ArrivalDoubt.UnclearAccount : ArrivalDoubt.UnknownPayer, waiting.Doubt);
+        Assert.Equal(isId ? own : (LoanKey?)null, waiting.LoanKey);
+    }
+
     [Fact]
     public async Task A_mistyped_code_is_refused_before_money_moves_and_a_name_is_not()
     {
