@@ -289,7 +289,8 @@ function momo({ url, method, headers }, body, product) {
   if (tokens.get(headers.authorization) !== product) return [401];
   const currency = { sandbox: 'EUR', mtnsim: 'KES' }[headers['x-target-environment']];
   if (!currency) return [500, { code: 'NOT_ALLOWED_TARGET_ENVIRONMENT' }];
-  if (isBalance) return [200, { availableBalance: '1000000', currency }];
+  const collected = () => payments.filter(one => !one.reversed).reduce((sum, one) => sum + one.amount, 0).toFixed(2);
+  if (isBalance) return [200, { availableBalance: product === 'collection' ? collected() : '1000000', currency }];
   if (!id) return takeOrder(kind, headers, body, currency);
   return orders.get(id)?.kind === kind ? [200, orders.get(id).view] : [404, { code: 'RESOURCE_NOT_FOUND' }];
 }

@@ -12,10 +12,14 @@ internal static partial class PaymentStatus
         var words = Headings.Words(status);
         if (words.Length == 0)
             return true; // only what went wrong is marked
-        if (words.Any(Open.Contains))
+        if (words.Any(Open.Contains) || words.Any(Failed.Contains))
             return false;
         return words.Any(Done.Contains) ? true : null;
     }
+
+    /// <summary>Whether a payment that is not completed has ended for good.</summary>
+    public static bool HasFailed(string status) =>
+        Headings.Words(status) is var words && words.Any(Failed.Contains) && !words.Any(Open.Contains);
 
     /// <summary>The words by which a free text calls a payment pending; null if it has none.</summary>
     public static string? PendingIn(string text) => Pending().Match(text) is { Success: true } mark ? mark.Value : null;
@@ -42,17 +46,20 @@ internal static partial class PaymentStatus
 
     private static readonly FrozenSet<string> Open = Set(
         """
-        not un failed fail failure unsuccessful incomplete declined reversed reversal cancelled canceled pending
-        rejected expired timeout timed initiated submitted processing progress error void voided
-        returned refunded refused aborted authorised authorized hold held unpaid tf ta tip pdng info futr
-        echec echoue echouee annule annulee rejete rejetee refuse refusee attente cours expire expiree
-        fallido fallida fallo rechazado rechazada cancelado cancelada pendiente anulado anulada revertido revertida
-        devuelto devuelta proceso
-        falhou falhado falhada falha recusado recusada rejeitado rejeitada pendente estornado estornada anulada
-        revertida devolvido
-        fehlgeschlagen abgelehnt storniert vorgemerkt offen ausstehend abgebrochen
-        imeshindikana umeshindikana haikufanikiwa imekataliwa imefutwa imerudishwa inasubiri inashughulikiwa
-        haijakamilika
+        not un incomplete pending timeout timed initiated submitted processing progress authorised authorized hold
+        held unpaid ta tip pdng info futr attente cours pendiente proceso pendente vorgemerkt offen ausstehend
+        inasubiri inashughulikiwa haijakamilika
+        """
+    );
+
+    private static readonly FrozenSet<string> Failed = Set(
+        """
+        failed fail failure unsuccessful declined reversed reversal cancelled canceled rejected expired error void
+        voided returned refunded refused aborted tf echec echoue echouee annule annulee rejete rejetee refuse refusee
+        expire expiree fallido fallida fallo rechazado rechazada cancelado cancelada anulado anulada revertido
+        revertida devuelto devuelta falhou falhado falhada falha recusado recusada rejeitado rejeitada estornado
+        estornada devolvido fehlgeschlagen abgelehnt storniert abgebrochen imeshindikana umeshindikana haikufanikiwa
+        imekataliwa imefutwa imerudishwa
         """
     );
 

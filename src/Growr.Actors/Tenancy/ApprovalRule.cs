@@ -18,6 +18,7 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         SettlingPayout = new(Approvers.TwoPersons),
         DismissingSpend = new(Approvers.TwoPersons),
         ConnectingWallet = new(Approvers.TwoPersons) { IfGone = ProposerIsGone with { Code = Codes.Forbidden } },
+        ConnectingProvider = new(Approvers.OneAdmin),
         AssigningArrival = new(Approvers.TwoPersons) { IfGone = ProposerIsGone with { Code = Codes.Forbidden } },
         SettingRate = new(Approvers.TwoPersons),
         ClosingMonth = new(Approvers.TwoPersons),

@@ -11,7 +11,8 @@ namespace Growr.Features.Rails;
 /// Connects your organization's account with a provider of mobile money, or replaces its settings. Give all settings
 /// each time, also the secrets. The node tries them, and tells the provider where to report payments. Some
 /// answers take a moment: read `refusals` in `rails` afterwards. A wallet, such as for BITCOIN, is only proposed: a
-/// second admin connects it with `confirmRail`.
+/// second admin connects it with `confirmRail`. Under the policies STRICT and SOLE, so is a provider with a new account
+/// or `url`: see `proposal` in the answer.
 /// </summary>
 /// <param name="Provider">Name of the provider, as `rails` lists it.</param>
 /// <param name="Url">Address of the provider's API, with https; not for a wallet.</param>
@@ -55,14 +56,7 @@ internal sealed record ConnectRail(
         call.Node.Release.Require(PayoutsOnly ? Releases.Third : Releases.Second);
         foreach (var setting in kind.Settings.Where(one => setup.Settings.ContainsKey(one.Name)))
             call.Node.Release.Require(setting.Since);
-        // A try whose answer was lost has made the address, and nobody has seen it yet.
-        var made = (await call.RailsAsync()).Find(rail => rail.Kind == kind && rail.Setup.FormerAddressId is not null)
-            ?.Row.AddressId ?? call.NewId("rail");
-        if (await call.Get<RailAccounts>()
-            .ConnectAsync(own.Id, kind, setup, call.NewId("rail"), RenewAddress) is { } fault)
-            throw new RefusedError(Codes.RailUnavailable, fault);
-        var connected = await call.RailAsync(kind.Name, _ => true);
-        return RailView.Of(kind, connected, await call.TryAsync(connected), made);
+        return await call.Get<ProviderConnections>().RequestAsync(call, kind, setup, RenewAddress);
     }
 
     private Dictionary<string, string> Checked(IReadOnlyList<ProviderSetting> known)

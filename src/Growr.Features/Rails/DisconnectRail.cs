@@ -4,8 +4,8 @@ using Growr.Features.Rails.Watching;
 namespace Growr.Features.Rails;
 
 /// <summary>
-/// Removes the credentials of a provider. From then on its callbacks are refused: money that still comes is found only
-/// in statements, and payouts that are under way wait for an admin. A wallet only stops giving addresses and
+/// Removes the credentials of a provider. Money that still comes to its paybill waits in `unmatchedRepayments`,
+/// and payouts that are under way wait for an admin. A wallet only stops giving addresses and
 /// invoices: those that it has given stay watched.
 /// </summary>
 /// <param name="Provider">Name of the provider, as `rails` lists it.</param>
@@ -22,6 +22,6 @@ internal sealed record DisconnectRail(string Provider) : Command<RailView>
         var kind = RailAccess.KindOf(Provider);
         await call.Get<RailAccounts>().DisconnectAsync(call.OwnTenant, kind.Name);
         await call.Get<RailRefusals>().ResumeAsync(call.OwnTenant, kind.Name);
-        return RailView.Of(kind, null);
+        return await call.Get<ProviderConnections>().ShownAsync(call, kind);
     }
 }

@@ -11,10 +11,10 @@ internal sealed record ListRails : Query<IReadOnlyList<RailView>>
 {
     protected override async Task<IReadOnlyList<RailView>> RunAsync(Call call)
     {
-        var (rails, notes) = (await call.RailsAsync(), await call.RefusalsAsync());
+        var providers = call.Get<ProviderConnections>();
         return
         [
-            .. MoneyProviders.All.Select(kind => RailView.Of(kind, rails.Find(rail => rail.Kind == kind), notes)),
+            .. await Task.WhenAll(MoneyProviders.All.Select(kind => providers.ShownAsync(call, kind))),
             .. await Task.WhenAll((await call.Get<Wallets>().KnownAsync(call.Tenant))
                 .Select(kind => call.Get<WalletStates>().ShownAsync(call.Tenant, kind))),
         ];

@@ -15,7 +15,8 @@ namespace Growr.Features.Rails;
 /// </summary>
 internal sealed class MobileMoney(
     GrowrNode node, AccountsStore store, RailAccounts accounts, RailReports reports, ArrivalProcessor arrivals,
-    PayoutProcessor payouts, PromptProcessor prompts, RailRefusals refusals, ILogger<MobileMoney> log)
+    PayoutProcessor payouts, PromptProcessor prompts, RailRefusals refusals, CollectedBalance balance,
+    ILogger<MobileMoney> log)
     : DueQueue<TenantId, RailItemRow>("mobile-money", AtOnceMax, store, node.Settings.Clock)
 {
     public static readonly Mark<long> Cursor = Mark.Position("rails");
@@ -125,6 +126,7 @@ internal sealed class MobileMoney(
         if (now < tried + FetchedEvery)
             return;
         _listed[name] = (now, until);
+        await balance.CheckAsync(rail, stop);
         var from = new[] { rail.Row.ConnectedAt, now - ListedFor, until == default ? until : until - Overlap }.Max();
         if (await rail.Provider.ListAsync(from, now, stop) is not { } payments)
         {

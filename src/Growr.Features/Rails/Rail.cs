@@ -48,13 +48,16 @@ internal sealed class Rail(RailRow row, ProviderKind kind, RailSetup setup, IMon
     public required string? NodeUrl { private get; init; }
 
     /// <summary>Whether the provider is spoken to.</summary>
-    public bool IsWorking => !row.IsPaused && NodeUrl is not null;
+    public bool IsWorking => row is { Setup: not null, IsPaused: false } && NodeUrl is not null;
 
     /// <summary>Whether a former admin may know where payments are reported, so that no report is believed.</summary>
     public bool IsAddressExposed => provider.Paybill is not null && row.ExposedAddressId == row.AddressId;
 
     /// <summary>See <see cref="PayoutOrder.Account"/>.</summary>
     public string Account => keys.Lookup("rail account", $"{setup.Url}\0{provider.PayingAccount}")[..16];
+
+    /// <summary>The same for the account that repayments go to.</summary>
+    public string CollectingAccount => keys.Lookup("rail account", $"{setup.Url}\0{provider.CollectingAccount}")[..16];
 
     public Uri AddressOf(string subject, string ending = "") =>
         new($"{NodeUrl}{Path}/{row.TenantId}/{TokenOf(subject, row.AddressId)}/{subject}/{ending}");

@@ -40,6 +40,22 @@ internal sealed class RailAccounts(GrowrNode node, AccountsStore store, AccountK
                 (_, known) => known.Row.Version == row.Version ? known : Open(row))),
     ];
 
+    /// <summary>Disconnected paybills, whose providers still report payments. They have no credentials.</summary>
+    public async Task<List<Rail>> FormerAsync(TenantId tenant) =>
+        (await store.DoAsync(db => db.Rails.AsNoTracking()
+            .Where(row => row.TenantId == tenant.Value && row.Setup == null && row.FormerSetup != null).ToListAsync()))
+        .ConvertAll(row => Open(row));
+
+    /// <summary>Whether a setup moves money only through accounts that are connected already.</summary>
+    public async Task<bool> HasAccountsOfAsync(TenantId tenant, ProviderKind kind, RailSetup setup)
+    {
+        var wanted = kind.Open(new(setup.Url, setup.Settings, _web, node.Settings.Clock));
+        return (await OfAsync(tenant)).Exists(rail => rail.Kind == kind && rail.Setup.Url == setup.Url
+            && rail.Provider.PayingAccount == wanted.PayingAccount
+            && rail.Provider.CollectingAccount == wanted.CollectingAccount
+            && (setup.IsPayoutsOnly || !rail.Setup.IsPayoutsOnly));
+    }
+
     /// <summary>Has the provider try a setup, and stores it unless the provider refuses.</summary>
     /// <param name="tenant">Whose.</param>
     /// <param name="kind">With whom.</param>
@@ -53,7 +69,7 @@ internal sealed class RailAccounts(GrowrNode node, AccountsStore store, AccountK
         var known = await store.DoAsync(db => db.Rails.AsNoTracking()
             .FirstOrDefaultAsync(row => row.TenantId == tenant.Value && row.Provider == kind.Name))
             ?? new() { TenantId = tenant.Value, Provider = kind.Name, AddressId = addressId };
-        var before = known.Setup is null ? null : Open(known);
+        var before = (known.Setup ?? known.FormerSetup) is null ? null : Open(known);
         // A renewal whose answer was lost goes on with its address.
         var address = isRenewed && before?.Setup.FormerAddressId is null ? addressId : known.AddressId;
         var (wanted, isMoved) = (RowOf(setup, isPaused: false), address != known.AddressId);
@@ -81,17 +97,17 @@ internal sealed class RailAccounts(GrowrNode node, AccountsStore store, AccountK
         {
             TenantId = tenant.Value,
             Provider = kind.Name,
-            Setup = keys.SealAlike($"rail|{tenant}", kind.Name, JsonSerializer.Serialize(entered)),
+            Setup = Sealed(tenant, kind, entered),
             AddressId = address,
-            ConnectedAt = before is null ? node.Settings.Clock.GetUtcNow() : known.ConnectedAt,
+            ConnectedAt = known.Setup is null ? node.Settings.Clock.GetUtcNow() : known.ConnectedAt,
             IsPaused = isPaused,
         };
     }
 
     public Task DisconnectAsync(TenantId tenant, string provider) => store.DoAsync(async db =>
     {
-        if (await db.Rails.FindAsync(tenant.Value, provider) is { } row)
-            (row.Setup, row.Version) = (null, row.Version + 1);
+        if (await db.Rails.FindAsync(tenant.Value, provider) is { Setup: not null } row)
+            (row.FormerSetup, row.Setup, row.Version) = (WithoutSecrets(Open(row)), null, row.Version + 1);
         return _open.TryRemove((tenant.Value, provider), out _);
     });
 
@@ -102,15 +118,25 @@ internal sealed class RailAccounts(GrowrNode node, AccountsStore store, AccountK
         var row = await db.Rails.FindAsync(wanted.TenantId, wanted.Provider)
             ?? db.Rails.Add(new() { TenantId = wanted.TenantId, Provider = wanted.Provider }).Entity;
         (row.Setup, row.AddressId, row.ConnectedAt) = (wanted.Setup, wanted.AddressId, wanted.ConnectedAt);
-        (row.IsPaused, row.Version) = (wanted.IsPaused, row.Version + 1);
+        (row.FormerSetup, row.IsPaused, row.Version) = (wanted.FormerSetup, wanted.IsPaused, row.Version + 1);
         return true;
     });
+
+    private string? WithoutSecrets(Rail rail)
+    {
+        var shown = rail.Kind.Settings.Where(one => !one.IsSecret).Select(one => one.Name);
+        var kept = rail.Setup with { Settings = rail.Setup.Settings.IntersectBy(shown, one => one.Key).ToDictionary() };
+        return rail.Provider.Paybill is null ? null : Sealed(rail.Tenant, rail.Kind, kept);
+    }
+
+    private string Sealed(TenantId tenant, ProviderKind kind, RailSetup setup) =>
+        keys.SealAlike($"rail|{tenant}", kind.Name, JsonSerializer.Serialize(setup));
 
     private Rail Open(RailRow row, bool isRegistered = false)
     {
         var kind = MoneyProviders.Named(row.Provider)!;
         var setup = JsonSerializer.Deserialize<RailSetup>(
-            keys.OpenAlike($"rail|{row.TenantId}", row.Provider, row.Setup!))!;
+            keys.OpenAlike($"rail|{row.TenantId}", row.Provider, row.Setup ?? row.FormerSetup!))!;
         var provider = kind.Open(new(setup.Url, setup.Settings, _web, node.Settings.Clock)
         {
             IsRegistered = isRegistered,

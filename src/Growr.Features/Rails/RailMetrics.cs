@@ -36,7 +36,7 @@ internal sealed class RailMetrics : Job<WholeNode>
                 if (rail.IsPaused || await new RestoreHolds(_store).SinceAsync(tenant, rail.Provider) is not null)
                     paused++;
             var notes = await _refusals.OfAsync(tenant);
-            refused += notes.All.Count(note => note.IsOfAccount);
+            refused += notes.All.Count(note => note is { IsOfAccount: true, Subject: not RefusalNote.Balance });
             foreach (var row in await _store.DoAsync(db => db.RailItems.AsNoTracking()
                 .Where(row => row.TenantId == tenant.Value && row.IsListed && row.Kind == EntityKinds.Payouts)
                 .ToListAsync()))

@@ -42,7 +42,7 @@ internal sealed class RailReports(GrowrNode node, AccountsStore store, AccountKe
         if (paid.HasOtherPayee)
             await refusals.NoteAsync(rail, RefusalNote.Report, RefusalCause.OtherPayee);
         var trust = isProven ? ReportTrust.Proven
-            : rail.IsAddressExposed || paid.HasOtherPayee ? ReportTrust.ToCheck
+            : rail.IsAddressExposed || rail.Row.Setup is null || paid.HasOtherPayee ? ReportTrust.ToCheck
             : TrustOf(rail, paid.Amount, at);
         var facts = new ArrivalFacts(
             rail.Kind.Name, paid.Proof, paid.Amount, at, PaybillCode.Read(paid.Reference), Ticket: null);

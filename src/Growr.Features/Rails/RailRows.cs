@@ -11,6 +11,9 @@ internal sealed class RailRow
     /// <summary>A <see cref="RailSetup"/>, sealed; null while it is disconnected.</summary>
     public string? Setup { get; set; }
 
+    /// <summary>The same without secrets, of a disconnected paybill. Its provider still reports to the node.</summary>
+    public string? FormerSetup { get; set; }
+
     /// <summary>From it follows the secret address at which payments are reported.</summary>
     public string AddressId { get; set; } = "";
 

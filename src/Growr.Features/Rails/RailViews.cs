@@ -14,7 +14,7 @@ namespace Growr.Features.Rails;
 /// <param name="TrustedUpTo">Larger payments count only once the provider has confirmed them.</param>
 /// <param name="Callers">Networks from which callbacks are taken; empty for all.</param>
 /// <param name="ConfirmationUrl">Where the provider reports payments. Keep it secret. It is only in the answer of the
-/// `connectRail` that makes it, and null elsewhere.</param>
+/// `connectRail` or `confirmRail` that makes it, and null elsewhere.</param>
 /// <param name="TakesReports">True if the provider reports payments at such an address.</param>
 /// <param name="NeedsNewAddress">True once an admin who may know that address was removed or blocked. Every payment
 /// then counts only when the provider has confirmed it, until you connect with `renewAddress`.</param>
@@ -25,6 +25,9 @@ internal sealed record RailView(
 {
     /// <summary>How a rail with wallets stands, such as BITCOIN; null for mobile money.</summary>
     public RailWallet? Wallet { get; init; }
+
+    /// <summary>An account for mobile money that waits for `confirmRail`; null if none does.</summary>
+    public ProviderProposal? Proposal { get; init; }
 
     /// <summary>True if the node only pays out through it, and takes no repayments.</summary>
     public bool IsPayoutsOnly { get; init; }
@@ -38,11 +41,7 @@ internal sealed record RailView(
     /// <param name="madeAddress">The ID of an address that the caller's command would have made.</param>
     public static RailView Of(
         ProviderKind kind, Rail? rail, RefusalNotes? notes = null, string? madeAddress = null) => new(
-        kind.Name, kind.Title,
-        [
-            .. kind.Settings.Select(one => new RailSettingView(one.Name, one.IsSecret, one.IsRequired,
-                one.IsSecret ? null : rail?.Setup.Settings.GetValueOrDefault(one.Name))),
-        ],
+        kind.Name, kind.Title, SettingsOf(kind, rail?.Setup),
         rail?.Setup.Url.AbsoluteUri, rail?.Row.IsPaused == true, rail?.Setup.TrustedUpTo,
         [.. rail?.Setup.Callers ?? []],
         rail is { IsWorking: true, Provider.Paybill: not null } && rail.Row.AddressId == madeAddress
@@ -58,8 +57,23 @@ internal sealed record RailView(
         ],
         };
 
+    public static ImmutableArray<RailSettingView> SettingsOf(ProviderKind kind, RailSetup? setup) =>
+    [
+        .. kind.Settings.Select(one => new RailSettingView(
+            one.Name, one.IsSecret, one.IsRequired, one.IsSecret ? null : setup?.Settings.GetValueOrDefault(one.Name))),
+    ];
+
     public override string ToString() => Provider;
 }
+
+/// <summary>An account with a provider of mobile money that is not approved yet.</summary>
+/// <param name="Id">ID of the proposal, for `confirmRail` and `rejectRail`.</param>
+/// <param name="ProposedBy">ID of the admin who proposed it.</param>
+/// <param name="ProposedAt">When it was proposed.</param>
+/// <param name="Url">Address of the provider's API.</param>
+/// <param name="Settings">What was entered, without the secrets.</param>
+internal sealed record ProviderProposal(
+    string Id, ActorId ProposedBy, DateTimeOffset ProposedAt, string Url, ImmutableArray<RailSettingView> Settings);
 
 /// <summary>Something that a provider refuses, and that an admin can fix.</summary>
 /// <param name="Code">The provider's code; null if it gave none.</param>

@@ -5,14 +5,14 @@ namespace Growr.Features.Rails;
 
 /// <summary>One refusal that stands.</summary>
 /// <param name="Provider">Whose.</param>
-/// <param name="Subject">An <see cref="OrderKind"/>, <see cref="Pull"/>, <see cref="Report"/>, or one payout.</param>
+/// <param name="Subject">An <see cref="OrderKind"/>, one of the constants below, or one payout.</param>
 /// <param name="Cause">What it means.</param>
 /// <param name="Code">The provider's; empty if it gave none.</param>
 /// <param name="Since">When it was first heard.</param>
 internal sealed record RefusalNote(
     string Provider, string Subject, RefusalCause Cause, string Code, DateTimeOffset Since)
 {
-    public const string Pull = "Pull", Report = "Report";
+    public const string Pull = "Pull", Report = "Report", Balance = "Balance";
 
     public bool IsOfAccount => !Subject.StartsWith('#');
 

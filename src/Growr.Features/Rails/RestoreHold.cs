@@ -1,4 +1,5 @@
 using Growr.Actors.Statements;
+using Growr.Actors.Tenancy;
 using Growr.Features.Rails.Providers;
 using Growr.Features.Statements;
 
@@ -21,15 +22,17 @@ internal sealed record RestoreHold(string Provider, string Title, DateOnly Since
     /// <param name="read">Reads the statement.</param>
     /// <param name="wishes">What the caller says of it.</param>
     /// <param name="notForLoans">Lines that do not belong in the books, as the refusal names them.</param>
+    /// <param name="isComplete">See <see cref="ResumePayouts.IsComplete"/>.</param>
     /// <exception cref="RefusedError">VALIDATION, or ILLEGAL_STATE with the lines that the books lack.</exception>
     public static async Task<bool> EndAsync(
         Call call, string provider, Func<StatementHints, Task<Statement>> read, StatementWishes wishes,
-        IEnumerable<string> notForLoans)
+        IReadOnlyCollection<string> notForLoans, bool? isComplete)
     {
         if (await FindAsync(call, RailAccess.KindOf(provider)) is not { Since: var since })
             return true;
+        var today = (await call.Node.Dates.DaysOfAsync(call.Organization))(call.Now);
         var found = await new StatementDesk(call.Node)
-            .ReconcileAsync(call.Caller, async hints => Recent(await read(hints)), wishes);
+            .ReconcileAsync(call.Caller, async hints => Checked(await read(hints)), wishes);
         if (found.UnknownPayouts(since, notForLoans) is [_, ..] lines)
             throw new RefusedError(Codes.IllegalState, "The statement shows money going out that the books do not "
                 + $"have: {string.Join(", ", lines.Take(NamedMax))}. Confirm each payout of a loan with its reference, "
@@ -38,11 +41,25 @@ internal sealed record RestoreHold(string Provider, string Title, DateOnly Since
         call.Get<MobileMoney>().Wake(call.Tenant);
         return true;
 
-        Statement Recent(Statement statement) =>
-            statement.Periods.IsEmpty || statement.Periods.Any(period => period.Until >= since)
-                ? statement
-                : throw RefusedError.Invalid(
+        Statement Checked(Statement statement)
+        {
+            if (!statement.Periods.IsEmpty && statement.Periods.All(period => period.Until < since))
+                throw RefusedError.Invalid(
                     "statement", $"This statement ends before the backup. Send the one from {since:O} until today.");
+            if (isComplete != true && statement.Balances.Any(one => one.HasGap))
+                throw RefusedError.Invalid("isComplete", "The entries of this statement do not add up to its balances, "
+                    + "so rows may be missing. Download it again without a filter, or confirm that it is complete.");
+            // Programs of release 1.2.0 cannot confirm that days without entries had none.
+            if (!(isComplete ?? call.Organization.ApprovalPolicy == ApprovalPolicy.Basic)
+                && statement.FirstUncoveredIn(new(since, today)) is { } day)
+                throw RefusedError.Invalid("isComplete", $"This statement does not show that it covers {day:O}. Send "
+                    + $"the one from {since:O} until today, or confirm that it is complete.");
+            var pending = statement.PendingLines().Select(line => $"#{line}")
+                .ExceptBy(notForLoans.Select(Reference.Canonical), Reference.Canonical).Take(NamedMax).ToList();
+            return pending is [] ? statement : throw new RefusedError(Codes.IllegalState,
+                $"The payments in these lines are not final yet: {string.Join(", ", pending)}. Send a later statement, "
+                + $"or name them as not for loans.");
+        }
     }
 
     private const int NamedMax = 50;

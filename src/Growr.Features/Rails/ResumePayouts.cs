@@ -16,16 +16,20 @@ namespace Growr.Features.Rails;
 /// <param name="NotForLoans">Those of the named payments that do not belong in the books, such as rent.</param>
 /// <param name="DateOrder">Order of day and month in dates such as 03/04/2026, if nothing in the file shows it.</param>
 /// <param name="DecimalSeparator">Decimal separator of amounts such as 10.000, if nothing in the file shows it.</param>
+/// <param name="IsComplete">True confirms that no payout is missing from a statement whose days or balances do not show
+/// that. With false, such a statement is refused. If you leave it out, the policy BASIC checks only the balances.
+/// </param>
 [Needs(Act.MoveLoans)]
 internal sealed record ResumePayouts(
     string Provider, string Statement, ImmutableArray<string>? NotForLoans = null, DateOrder? DateOrder = null,
-    DecimalSeparator? DecimalSeparator = null) : Command<bool>
+    DecimalSeparator? DecimalSeparator = null, bool? IsComplete = null) : Command<bool>
 {
     protected override Task<bool> RunAsync(Call call) => Statement.Length > CharactersMax
         ? throw RefusedError.Invalid("statement", $"At most {CharactersMax} characters are read from this argument. "
             + "Send the file under Mobile money in the office.")
         : RestoreHold.EndAsync(call, Provider, hints => Task.FromResult(StatementFile.Read(Statement, hints)),
-            new StatementWishes { DateOrder = DateOrder, DecimalSeparator = DecimalSeparator }, NotForLoans ?? []);
+            new StatementWishes { DateOrder = DateOrder, DecimalSeparator = DecimalSeparator }, NotForLoans ?? [],
+            IsComplete);
 
     private const int CharactersMax = 200_000;
 }

@@ -23,10 +23,14 @@ internal sealed class RailEndpoint(
 
     /// <summary>The provider that calls; null for an address that is none of a provider, or a caller that is not.
     /// </summary>
-    private async Task<Rail?> FindAsync(HttpContext http) => node.Has(new(http.Value("tenant")))
-        ? (await rails.OfAsync(new(http.Value("tenant"))))
-            .Find(rail => rail.Opens(http.Value("token"), http.Value("subject"), http.Connection.RemoteIpAddress))
-        : null;
+    private async Task<Rail?> FindAsync(HttpContext http)
+    {
+        var (tenant, subject) = (new TenantId(http.Value("tenant")), http.Value("subject"));
+        return !node.Has(tenant) ? null : (await rails.OfAsync(tenant)).Find(Opens)
+            ?? (subject == Rail.Payments ? (await rails.FormerAsync(tenant)).Find(Opens) : null);
+
+        bool Opens(Rail rail) => rail.Opens(http.Value("token"), subject, http.Connection.RemoteIpAddress);
+    }
 
     private async Task HandleAsync(HttpContext http)
     {

@@ -24,6 +24,9 @@ internal sealed class Approvals(
             throw new RefusedError(gone);
         if (call.Organization.ApprovalPolicy == ApprovalPolicy.Sole)
             await ProveAsync(call, rule, loan);
+        if (rule.Under(call.Organization.ApprovalPolicy) == Approvers.TwoAccounts
+            && !(await admins.FindAsync(first)).IsApartFrom(await admins.FindAsync(call.User)))
+            await TellOfOnePersonAsync(call, rule, loan);
         return first == call.User ? Approved.Alone : Approved.ByTwo;
     }
 
@@ -53,8 +56,7 @@ internal sealed class Approvals(
             || await decisions.IsDoneAsync(call))
             return;
         await decisions.KeepAsync(call, rule, reason: null, loan);
-        // Older members of a cluster could not read these letters.
-        if (!outbox.Has(Channel.Email) || !call.Node.Release.TryRequire(Releases.Fourth))
+        if (!CanMail(call))
             return;
         await outbox.TellAsync(Notice.DecidedAlone, null, call.Tenant, call.Command);
         await call.Books.CaughtUpIfHereAsync();
@@ -75,6 +77,21 @@ internal sealed class Approvals(
     /// <summary>An admin's word no longer counts once they were removed, blocked or erased.</summary>
     public async Task<bool> CountsAsync(ActorId admin) =>
         await users.FindAsync(admin) is not { Status: not UserStatus.Active };
+
+    /// <summary>
+    /// BASIC accepts two accounts that one person may hold. Each such approval is listed. An office may confirm all its
+    /// payouts that way, so the admins get an e-mail only for the first of a kind in a day.
+    /// </summary>
+    private async Task TellOfOnePersonAsync(Call call, ApprovalRule rule, LoanKey? loan)
+    {
+        var isFirst = !await decisions.HasAnyTodayAsync(call, rule);
+        await decisions.KeepAsync(call, rule, reason: null, loan);
+        if (isFirst && CanMail(call))
+            await outbox.TellAsync(Notice.DecidedAlone, null, call.Tenant, call.Command);
+    }
+
+    // Older members of a cluster could not read these letters.
+    private bool CanMail(Call call) => outbox.Has(Channel.Email) && call.Node.Release.TryRequire(Releases.Fourth);
 
     private async Task ProveAsync(Call call, ApprovalRule rule, LoanKey? loan)
     {

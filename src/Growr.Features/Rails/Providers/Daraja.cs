@@ -43,6 +43,8 @@ internal sealed class Daraja : IMoneyProvider
 
     public string PayingAccount => PayoutShortCode;
 
+    public string CollectingAccount => ShortCode;
+
     public bool MayPayFailed => false;
 
     private string ShortCode => _account.Settings["shortCode"];
@@ -203,6 +205,8 @@ internal sealed class Daraja : IMoneyProvider
         }
         return null;
     }
+
+    public Task<Money?> CollectedAsync(CancellationToken stop) => Task.FromResult<Money?>(null);
 
     public RailNews? ReadNews(OrderKind kind, string ending, JsonElement body) => (kind, ending) switch
     {

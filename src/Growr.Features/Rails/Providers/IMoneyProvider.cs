@@ -16,6 +16,9 @@ internal interface IMoneyProvider
     /// <summary>Tells the account that payouts come from apart from others at the same address.</summary>
     string PayingAccount { get; }
 
+    /// <summary>The same for the account that repayments go to.</summary>
+    string CollectingAccount { get; }
+
     /// <summary>Whether a payout that it has called failed may turn out to be paid. It must answer questions at once.
     /// </summary>
     bool MayPayFailed { get; }
@@ -56,6 +59,9 @@ internal interface IMoneyProvider
 
     /// <summary>Payments to <see cref="Paybill"/> in a span of time; null if they could not be had.</summary>
     Task<IReadOnlyList<RailPayment>?> ListAsync(DateTimeOffset from, DateTimeOffset to, CancellationToken stop);
+
+    /// <summary>The balance of the account for repayments; null if it is not told, or checks show reversals.</summary>
+    Task<Money?> CollectedAsync(CancellationToken stop);
 
     /// <summary>Reads a callback to the address of an order.</summary>
     /// <param name="kind">Of the order.</param>

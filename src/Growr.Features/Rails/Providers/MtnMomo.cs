@@ -43,6 +43,8 @@ internal sealed class MtnMomo : IMoneyProvider
     public string PayingAccount =>
         $"{_account.Settings["environment"]} {_account.Settings.GetValueOrDefault("disbursementUser")}";
 
+    public string CollectingAccount => $"{_account.Settings["environment"]} {_account.Settings["collectionUser"]}";
+
     public bool Takes(OrderKind kind) => ProductOf(kind) == Collection
         ? kind != OrderKind.Prompt || !_account.IsPayoutsOnly
         : DisbursementSettings.All(_account.Settings.ContainsKey);
@@ -114,6 +116,17 @@ internal sealed class MtnMomo : IMoneyProvider
         DateTimeOffset from, DateTimeOffset to, CancellationToken stop) =>
         Task.FromResult<IReadOnlyList<RailPayment>?>(Array.Empty<RailPayment>());
 
+    public async Task<Money?> CollectedAsync(CancellationToken stop)
+    {
+        if (_account.IsPayoutsOnly || await AskBalanceAsync(OrderKind.Prompt, stop) is not { IsSuccess: true } answer
+            || answer.Body.TextOf("currency") != WireCurrency)
+            return null;
+        var (text, currency) = (answer.Body.TextOf("availableBalance"), Currency.Parse(CurrencyCode));
+        return text is ['0', ..] && text.Trim('0', '.') is ""
+            ? Money.Zero(currency)
+            : ProviderJson.AmountOf(text, currency);
+    }
+
     // A callback is not signed, and asking is cheap.
     public RailNews? ReadNews(OrderKind kind, string ending, JsonElement body) =>
         body.ValueKind == JsonValueKind.Object ? new RailNews(RailOutcome.Unknown) { CallsForQuestion = true } : null;
@@ -126,12 +139,14 @@ internal sealed class MtnMomo : IMoneyProvider
     private async Task<string?> FaultOfProductAsync(OrderKind kind, CancellationToken stop)
     {
         if (!await ApiOf(kind).SignInAsync(stop)) return NoToken(ProductOf(kind));
-        var answer = await ApiOf(kind).SendAsync(
-            () => Request(HttpMethod.Get, ProductOf(kind), "v1_0/account/balance"), stop);
+        var answer = await AskBalanceAsync(kind, stop);
         if (answer.IsSuccess && answer.Body.TextOf("currency") is { } currency && currency != WireCurrency)
             return RefusalCause.Currency.Advice();
         return NotAccepted(answer).Cause == RefusalCause.Environment ? RefusalCause.Environment.Advice() : null;
     }
+
+    private Task<ProviderAnswer> AskBalanceAsync(OrderKind kind, CancellationToken stop) =>
+        ApiOf(kind).SendAsync(() => Request(HttpMethod.Get, ProductOf(kind), "v1_0/account/balance"), stop);
 
     private string? WhyNot(RailOrder order) => order.Kind switch
     {

@@ -21,6 +21,7 @@ internal enum RefusalCause
     Limit,
     Lost,
     Unclear,
+    MoneyLeft,
 }
 
 internal static class RefusalCauses
@@ -66,6 +67,9 @@ internal static class RefusalCauses
         RefusalCause.OtherPayee =>
             "Money was reported for another short code, such as a till. Find it in the statement before you book "
             + "it, and ask borrowers to use the paybill.",
+        RefusalCause.MoneyLeft =>
+            "Money has left the account for repayments. Unless you moved it yourselves, the provider may have taken a "
+            + "repayment back. Reconcile its statement, and reverse that repayment.",
         RefusalCause.Recipient =>
             "This phone number cannot receive mobile money. Check it with the borrower, or pay in another way.",
         RefusalCause.Limit =>

@@ -1,11 +1,12 @@
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
+using Growr.Features.Rails.Providers;
 
 namespace Growr.Features.Rails.Watching;
 
 /// <summary>
-/// Connects a wallet that another admin has proposed with `connectRail`. Both must be two persons: see `confirmAdmin`.
-/// All admins are told. CONFLICT if the proposal is another one by now.
+/// Connects a wallet or a provider that another admin has proposed with `connectRail`. Both must be two persons: see
+/// `confirmAdmin`. All admins are told of a wallet. CONFLICT if the proposal is another one by now.
 /// </summary>
 /// <param name="Provider">Name of the rail, such as BITCOIN.</param>
 /// <param name="ProposalId">ID of the proposal that you have checked, as `rails` shows it.</param>
@@ -19,6 +20,8 @@ internal sealed record ConfirmRail(
 {
     protected override async Task<RailView> RunAsync(Call call)
     {
+        if (MoneyProviders.Named(Provider) is { } provider)
+            return await call.Get<ProviderConnections>().ConfirmAsync(call, provider, ProposalId);
         var kind = call.Get<Wallets>().Asked(Provider) ?? throw Wallets.NoWallet;
         await call.Get<WalletProposals>().ConfirmAsync(call, kind, this);
         return await call.ShownAsync(kind);

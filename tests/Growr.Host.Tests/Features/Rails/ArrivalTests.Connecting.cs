@@ -44,7 +44,7 @@ public sealed partial class ArrivalTests
         Assert.Equal(HttpStatusCode.NotFound, await ReportAsync("A1", "5", "", own.Rail.ConfirmationUrl));
         Assert.Equal(HttpStatusCode.OK, await ReportAsync("A1", "5", "", renewed.ConfirmationUrl));
         await own.Lender.DoAsync(new DisconnectRail("MPESA"));
-        Assert.Equal(HttpStatusCode.NotFound, await ReportAsync("A2", "5", "", renewed.ConfirmationUrl));
+        Assert.Equal(HttpStatusCode.NotFound, await ReportAsync("A2", "5", "", own.Rail.ConfirmationUrl));
     }
 
     [Fact, Slow]

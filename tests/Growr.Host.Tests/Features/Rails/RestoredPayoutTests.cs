@@ -48,8 +48,10 @@ public sealed class RestoredPayoutTests : IDisposable
         var refused = await Assert.ThrowsAsync<RefusedError>(() => lender.DoAsync(resume));
         Assert.Contains($"have: {receipts[0]}, {receipts[1]}.", refused.Refusal.Message, StringComparison.Ordinal);
 
+        await IncompleteOnesAreRefusedAsync(lender, provider);
+
         // An admin wrongly says that these two were not for loans. The provider still knows their orders.
-        await lender.DoAsync(resume with { NotForLoans = [receipts[0], receipts[1]] });
+        await lender.DoAsync(resume with { NotForLoans = [receipts[0], receipts[1]], IsComplete = false });
         Assert.Equal(receipts[0], (await PayOutAsync(house, plain)).Proof);
         Assert.Equal(PayoutStatus.Failed, (await PayOutAsync(house, retried)).Status);
         Assert.Equal(receipts[1], (await PayOutAsync(house, retried)).Proof);
@@ -94,11 +96,28 @@ public sealed class RestoredPayoutTests : IDisposable
             "join", "join", "contact=grace@ahero.example", $"otp={invited.Otp}", $"secret={password}",
             $"again={password}");
         (await admin.GetAsync("office")).Says("Payouts are held until you reconcile a statement");
+        (await admin.UploadAsync(page, "resume:", Statement([]))).Says("I have checked with the provider");
         (await admin.UploadAsync(page, "resume:", statement)).Says("the books do not have: RENT000001.");
         await admin.UploadAsync(page, "resume:", statement, "notForLoans=RENT000001");
         (await admin.GetAsync(page)).Says("No payouts are held.");
         await house.PayoutAsync(payment.Key, one => one.Status == PayoutStatus.Paid, seconds: 30);
         Assert.Single(await house.SimsAsync("payouts"));
+    }
+
+    private static async Task IncompleteOnesAreRefusedAsync(Lender lender, string provider)
+    {
+        const string gap = "2026-01-12,A,50,,9050\n2026-01-12,C,50,,3100";
+        await RefusedAsync("", false, "does not show that it covers 2026-01-12");
+        await RefusedAsync("2026-01-13,A,50,,50", false, "does not show that it covers 2026-01-12");
+        await RefusedAsync(gap, null, "do not add up");
+        await RefusedAsync($"{gap}\n2026-01-12,D,-60,Failed,\n2026-01-12,E,-60,Processing,", true, "final yet: #5.");
+
+        async Task RefusedAsync(string rows, bool? isComplete, string said)
+        {
+            var refused = await Assert.ThrowsAsync<RefusedError>(() => lender.DoAsync(
+                new ResumePayouts(provider, $"Date,Reference,Amount,Status,Balance\n{rows}", IsComplete: isComplete)));
+            Assert.Contains(said, refused.Refusal.Message, StringComparison.Ordinal);
+        }
     }
 
     private static string Statement(IEnumerable<string> receipts, string day = "01-12") =>

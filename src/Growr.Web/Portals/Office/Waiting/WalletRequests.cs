@@ -9,7 +9,7 @@ using Growr.Web.Portals.Office.Spending;
 
 namespace Growr.Web.Portals.Office.Waiting;
 
-/// <summary>Wallets, their money and exchange rates that wait for approval.</summary>
+/// <summary>Providers, wallets, their money and exchange rates that wait for approval.</summary>
 internal sealed class WalletRequests : IFeature
 {
     public void AddTo(NodeBuilder node) => node
@@ -20,12 +20,17 @@ internal sealed class WalletRequests : IFeature
     private static async Task FindIncomingAsync(InboxItems inbox)
     {
         var (visit, T) = (inbox.Visit, inbox.Visit.Words);
-        var rails = visit.Caller.IsSuspended || !visit.OffersWallets ? [] : await visit.AskAsync(new ListRails());
+        var rails = visit.Caller.IsSuspended ? [] : await visit.AskAsync(new ListRails());
         foreach (var rail in rails)
             if (rail.Wallet?.Proposal is { } proposal)
                 await inbox.AddAsync(ApprovalRule.ConnectingWallet, proposal.ProposedBy,
                     T["A wallet for {0} is proposed", rail.Title], WalletTasks.Path,
                     new InboxDetails(WalletTasks.EffectOf(T, proposal), null));
+            else if (rail.Proposal is { } account)
+                await inbox.AddAsync(ApprovalRule.ConnectingProvider, account.ProposedBy,
+                    T["A new account for {0} is proposed", rail.Title], "office/money/providers",
+                    new InboxDetails(
+                        T["Repayments and payouts will use this account. Confirm it only if it is ours."], null));
         foreach (var money in (await visit.AskAsync(new GetPayments(Unmatched: true))).Items())
             if (money.Wish is { } wish)
                 await inbox.AddAsync(ApprovalRule.AssigningArrival, wish.By,

@@ -30,9 +30,10 @@ public sealed class EveryDecisionTests(PayingHouse house) : IClassFixture<Paying
         select (one.Key, policy));
 
     // PolicyTests has the relaxing, which does not exist under SOLE. A refund without a proof exists only under BASIC.
+    // A provider needs its simulator, and is in ProviderAccountTests.
     [Fact]
     public void Every_rule_has_a_row() => Assert.Equal(
-        [ApprovalRule.RefundingWithoutProof, ApprovalRule.RelaxingPolicy],
+        [ApprovalRule.ConnectingProvider, ApprovalRule.RefundingWithoutProof, ApprovalRule.RelaxingPolicy],
         typeof(ApprovalRule).GetFields().Select(field => (ApprovalRule)field.GetValue(null)!)
             .Except(Decisions.All.Values.Select(one => one.Rule)));
 
@@ -49,7 +50,8 @@ public sealed class EveryDecisionTests(PayingHouse house) : IClassFixture<Paying
         Assert.Equal(isEnough ? Counts : Codes.Forbidden, await TryAsync(await _lender.AdminAsync(by: _first), Right));
         if (!isEnough)
             Assert.Equal(Counts, await TryAsync(_lender.SecondAdmin));
-        Assert.Empty((await _lender.AskAsync(new ListSoleDecisions())).Edges);
+        Assert.Equal(isEnough ? [decision.Rule.Name] : [],
+            (await _lender.AskAsync(new ListSoleDecisions())).Edges.Select(edge => edge.Node.Decision));
     }
 
     [Theory]

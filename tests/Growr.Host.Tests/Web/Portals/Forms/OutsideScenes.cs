@@ -4,9 +4,12 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core.Store;
 using Growr.Features.Rails;
+using Growr.Features.Rails.Providers;
+using Growr.Host.Tests.Features.Accounts.Approving;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Features.Network;
 using Growr.Host.Tests.Features.Network.Remote;
+using Growr.Host.Tests.Features.Rails;
 using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Web.Portals.Forms;
@@ -41,6 +44,10 @@ internal static class OutsideScenes
         await house.Gate.Get<AccountsStore>().DoAsync(db =>
             RestoreHolds.Of("MPESA").MoveAsync(db, lender.Tenant, null, DateTimeOffset.UnixEpoch.AddSeconds(1)));
         await scene.SeeAsync("office/money/held");
+
+        await lender.ChooseAsync(ApprovalPolicy.Strict);
+        await lender.ConnectAsync(MtnMomo.Kind, house.Sim.Url, MomoSim.MomoSettings);
+        await scene.SeeAsync("office/money/providers");
 
         house.Inbox.IsAway = true;
         await lender.DoAsync(new AddMember(new() { Type = UserType.Borrower, Name = "Pendo", Phone = "0722000113" }));

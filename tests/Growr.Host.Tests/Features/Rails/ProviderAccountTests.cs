@@ -1,0 +1,121 @@
+using Growr.Actors.Common;
+using Growr.Actors.Rails;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
+using Growr.Features.Rails;
+using Growr.Features.Rails.Providers;
+using Growr.Features.Rails.Watching;
+using Growr.Host.Tests.Features.Accounts.Approving;
+using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
+using Growr.Host.Tests.Web.Portals.Forms;
+using static Growr.Host.Tests.Features.Rails.ArrivalTests;
+
+namespace Growr.Host.Tests.Features.Rails;
+
+/// <summary>An organization changes, disconnects and watches its account with a provider.</summary>
+[Requires(Need.Node)]
+public sealed class ProviderAccountTests
+{
+    [Fact]
+    public async Task A_new_account_is_listed_under_BASIC_and_waits_for_approval_under_the_other_policies()
+    {
+        await using var house = await PhoneHouse.StartAsync();
+        var lender = house.Lender;
+        await house.ConnectAsync();
+        Assert.Equal(
+            "ConnectingProvider", Assert.Single((await lender.AskAsync(new ListSoleDecisions())).Edges).Node.Decision);
+
+        var first = await lender.AdminAsync(by: lender.Operator);
+        await lender.ChooseAsync(ApprovalPolicy.Strict);
+        var newKeys = Connect(house, "securityCredential", "renewed");
+        Assert.Null((await lender.DoAsync(newKeys, first)).Proposal);
+        var moved = await lender.DoAsync(newKeys with { Url = $"{house.Sim.Url}other" }, first);
+        var paybill = await lender.DoAsync(Connect(house, "shortCode", "600555"), first);
+        Assert.Equal(($"{house.Sim.Url}", "600999"), (moved.Url, paybill.Settings[0].Value));
+        Assert.Equal(["600555", null], paybill.Proposal!.Settings.Take(2).Select(one => one.Value));
+        await RefusesAsync(Codes.Conflict, lender.DoAsync(new ConfirmRail("MPESA", moved.Proposal!.Id)));
+        await lender.DoAsync(new RejectRail("MPESA", paybill.Proposal.Id));
+        await RefusesAsync(Codes.Conflict, lender.DoAsync(new ConfirmRail("MPESA", paybill.Proposal.Id)));
+
+        var confirm = new ConfirmRail(
+            "MPESA", (await lender.DoAsync(Connect(house, "payoutShortCode", "600777"), first)).Proposal!.Id);
+        await RefusesAsync(Codes.Forbidden, lender.DoAsync(confirm, first));
+        await RefusesAsync(Codes.Forbidden, lender.DoAsync(confirm, await lender.AdminAsync(by: first)));
+        Assert.Contains((await lender.DoAsync(confirm)).Settings, one => one.Value == "600777");
+        Assert.Null((await lender.DoAsync(confirm)).Proposal);
+
+        const string page = "office/money/providers";
+        var browser = await (await new Scene(new(), house.Portal, lender).OpenAsync()).BrowserAsync();
+        await lender.ChooseAsync(ApprovalPolicy.Sole);
+        (await browser.DoAsync(page, "connect:MTN_MOMO",
+            [$"url={house.Sim.Url}", .. MomoSim.MomoSettings.Select(one => $"{one.Key}={one.Value}")]))
+            .Says("Now confirm it with your password.");
+        (await browser.GetAsync("office/inbox")).Says("A new account for MTN MoMo is proposed");
+        (await browser.DoAsync(page, "confirm:", "approval.reason=Ours", $"password={ApiClient.Password}"))
+            .Says("MTN MoMo is connected.");
+    }
+
+    [Fact]
+    public async Task A_disconnected_paybill_lists_what_still_comes_and_can_be_connected_again()
+    {
+        await using var house = await PhoneHouse.StartAsync();
+        var (lender, member) = (house.Lender, await house.Lender.BorrowerAsync());
+        var loan = await lender.LendAsync(member);
+        await house.Sim.ModeAsync(new { register = "once" });
+        await lender.DoAsync(new DisconnectRail("MPESA"));
+        await lender.DoAsync(new DisconnectRail("MPESA"));
+        var proof = await house.PayAsync(new { amount = 500, msisdn = member.Phone });
+        var waiting = await house.ArrivalAsync(proof, ArrivalStatus.Unmatched);
+        Assert.Single((await lender.AskAsync(new ListUnmatchedRepayments())).Edges);
+        var former = Assert.Single(await house.Gate.Get<RailAccounts>().FormerAsync(lender.Tenant));
+        Assert.Equal(["initiatorName", "pullNumber", "shortCode"], former.Setup.Settings.Keys.Order());
+
+        await RefusesAsync(
+            Codes.RailUnavailable, lender.DoAsync(Connect(house, "shortCode", "600999") with { RenewAddress = true }));
+        await house.ConnectAsync();
+        await lender.DoAsync(new CheckArrival(waiting.Key));
+        Assert.Equal(loan, (await house.ArrivalAsync(proof, ArrivalStatus.Booked)).LoanKey);
+    }
+
+    [Fact]
+    public async Task A_repayment_that_MTN_takes_back_is_noticed_also_behind_a_larger_one()
+    {
+        await using var house = await PhoneHouse.StartAsync(new() { Provider = MtnMomo.Kind });
+        var (lender, member) = (house.Lender, await house.Lender.BorrowerAsync());
+        var loan = await lender.LendAsync(member);
+        var first = await RepayAsync("500");
+        Assert.False(await WarnsAsync());
+
+        var second = await RepayAsync("900");
+        await house.Sim.ReverseAsync(first);
+        Assert.True(await WarnsAsync());
+        Assert.True(await WarnsAsync());
+        await lender.DoAsync(new RetryRail("MTN_MOMO"));
+        Assert.False(await WarnsAsync());
+        await house.Sim.ReverseAsync(second);
+        Assert.True(await WarnsAsync());
+
+        async Task<string> RepayAsync(string amount)
+        {
+            await house.PassAsync(TimeSpan.FromSeconds(1));
+            await lender.DoAsync(new AnnouncePayment(loan, Lender.Kes(amount), Prompt: true), member.Caller);
+            await house.PassAsync(TimeSpan.FromSeconds(5));
+            var proof = (await house.SimsAsync("payments"))[^1].GetProperty("id").GetString()!;
+            return (await house.ArrivalAsync(proof, ArrivalStatus.Booked)).Proof;
+        }
+
+        async Task<bool> WarnsAsync()
+        {
+            await house.PassAsync(TimeSpan.FromMinutes(10));
+            return (await lender.AskAsync(new ListRails())).SelectMany(rail => rail.Refusals)
+                .Any(one => one.Advice == RefusalCause.MoneyLeft.Advice());
+        }
+    }
+
+    private static ConnectRail Connect(PhoneHouse house, string name, string value) => new("MPESA", $"{house.Sim.Url}",
+    [
+        .. MomoSim.MpesaSettings.Where(one => one.Key != name).Select(one => new RailSetting(one.Key, one.Value)),
+        new(name, value),
+    ]);
+}
