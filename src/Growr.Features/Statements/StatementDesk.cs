@@ -50,6 +50,9 @@ internal sealed class StatementDesk(GrowrNode node)
             var statement = await read(hints);
             var skipped = statement.Skipped.Select(line => line with { Reason = caller.Language.Say(line.Reason) });
             var booked = await BookedAsync(caller.Tenant, statement);
+            // The check after a restore names no account, and must not take a reversed payout for a known one.
+            if (wishes.Account is not null)
+                booked = [.. booked, .. Bounce.MovementsOf(await BouncesAsync(organization), booked, statement)];
             return Reconciliation.Of(statement with { Skipped = [.. skipped] }, booked, wishes.Account) with
             {
                 Balances = wishes.Account is { } account && !statement.Balances.IsEmpty
@@ -90,13 +93,31 @@ internal sealed class StatementDesk(GrowrNode node)
         var cash = await CashBook.AllAsync(node, tenant);
         return
         [
-            .. PaymentsOf(statement, lists).Select(one => new BookedMovement(
-                MovementKind.Payment, one.Key.Value, one.Direction == PaymentDirection.Repayment, one.Amount, one.On,
-                one.Proof) { Account = one.Rail }),
+            .. PaymentsOf(statement, lists).Select(Of),
             .. cash.Where(entry => entry.Status == CashEntryStatus.Posted).SelectMany(MovementsOf),
             .. from row in books.Read("funding").Rows("f/").Select(row => row.Value)
             where row["reverts"] is null && Text(row, "status") is "CONFIRMED" or "UNMATCHED"
-            select Of(MovementKind.Funding, row, Text(row, "paymentType") == "INCOMING"),
+            select Of(row),
+        ];
+    }
+
+    private async Task<List<Bounce>> BouncesAsync(Organization organization)
+    {
+        var (tenant, dayOf) = (organization.Id, await node.Dates.DaysOfAsync(organization));
+        var payments = (await node.ListsAsync(tenant))
+            .Payments(new() { Status = PaymentStatus.Reversed }, PaymentOrder.On).ToList();
+        var capital = node.BooksOf(tenant).Read("funding").Rows("f/").Select(row => row.Value).ToList();
+        return
+        [
+            .. from payment in payments
+               where payment.Rail != PaymentRail.Cash
+               let reversal = node.Journal.ReadOf([PaymentGateway.IdOf(tenant, payment.Key)], long.MaxValue)
+                   .Select(stored => stored.Event).OfType<PaymentEvents.ReversalBegun>().Last()
+               select new Bounce(Of(payment), reversal.On ?? dayOf(reversal.Meta.At)),
+            .. from row in capital
+               join back in capital on Text(row, "key") equals Text(back, "reverts")
+               where Text(row, "status") == "REVERTED"
+               select new Bounce(Of(row), Of(back).On),
         ];
     }
 
@@ -122,11 +143,17 @@ internal sealed class StatementDesk(GrowrNode node)
             Account = change.Account,
         };
 
-    private static BookedMovement Of(MovementKind kind, JsonObject row, bool isIncoming) =>
+    private static BookedMovement Of(PaymentEntry one) => new(
+        MovementKind.Payment, one.Key.Value, one.Direction == PaymentDirection.Repayment, one.Amount, one.On, one.Proof)
+    {
+        Account = one.Rail,
+    };
+
+    private static BookedMovement Of(JsonObject row) =>
         new(
-            kind,
+            MovementKind.Funding,
             Text(row, "key")!,
-            isIncoming,
+            Text(row, "paymentType") == "INCOMING",
             Money.Parse(Text(row, "amount")!, Currency.Parse(Text(row, "currency")!)),
             DateOnly.ParseExact(Text(row, "valueDate")!, "yyyy-MM-dd", CultureInfo.InvariantCulture),
             Text(row, "proof")

@@ -1,6 +1,9 @@
 using Growr.Actors.Common;
+using Growr.Actors.Statements;
 using Growr.Features.Exports;
+using Growr.Features.Funding;
 using Growr.Features.Payments;
+using Growr.Features.Statements;
 using static Growr.Actors.Accounting.LedgerAccount;
 using static Growr.Host.Tests.Features.Accounting.LedgerHouse;
 using static Growr.Host.Tests.Support.Lender;
@@ -41,6 +44,28 @@ public sealed class CorrectionDayTests(LedgerHouse house)
         await lender.DoAsync(bounce with { ValueDate = null }, lender.SecondAdmin);
         Assert.Equal(2_120, await house.BalanceAsync(Bank, house.MonthEnd.AddDays(-1)));
         Assert.Equal(0, await house.BalanceAsync(Bank, house.MonthEnd));
+    }
+
+    [Fact]
+    public async Task Money_that_bounced_is_expected_in_the_statement_in_both_directions()
+    {
+        var (lender, began) = (await house.FoundAsync(), house.Today);
+        var bounce = new ReversePayment(await PayAsync(), "Bounced", ValueDate: house.MonthEnd);
+        var capital = await lender.DoAsync(
+            new Fund(lender.Project, new() { SourceId = "own", Amount = Kes("900"), Proof = "C1", ValueDate = began }));
+        await house.PassMonthEndAsync();
+        await lender.DoAsync(bounce);
+        await lender.DoAsync(bounce, lender.SecondAdmin);
+        await lender.DoAsync(new RevertFunding(lender.Project, capital.Row.Key, "Bounced"));
+        var found = await lender.AskAsync(new Reconcile($"""
+            Date,Reference,Amount
+            {began:O},QK1,2120.00
+            {began:O},C1,900.00
+            {house.Today:O},C1,-900.00
+            """, Account: PaymentRail.Bank));
+        Assert.All(found.Entries, one => Assert.Equal((ReconciledAs.Matched, 0), (one.Outcome, one.DaysApart)));
+        var missing = Assert.Single(found.Missing, one => one.Proof == "QK1");
+        Assert.Equal((false, house.MonthEnd), (missing.IsIncoming, missing.On));
     }
 
     [Fact]
