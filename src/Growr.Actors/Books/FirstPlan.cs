@@ -11,6 +11,7 @@ internal static class FirstPlan
 {
     public static ImmutableArray<PublicLoan.Line> LinesOf(LoanAccount account)
     {
+        account = Lateness.Unforgiven(account, account.Waivers);
         var first = account = account is { IsStopped: true, IsRepaid: false } ? account.Resumed() : account;
         while (first.Replaced is { } earlier)
             first = earlier;

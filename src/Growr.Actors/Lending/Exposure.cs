@@ -15,7 +15,7 @@ public sealed record Exposure(DateOnly From, ExposureKind Kind, Lateness Latenes
     /// <summary>The exposures of a loan on all days since its last change.</summary>
     public static ImmutableArray<Exposure> Of(LoanAccount? account) => account is null ? [] :
     [
-        .. Running(account).Concat(WrittenOff(account)).Where(one => !one.Amount.IsZero)
+        .. Running(account).Concat(WrittenOff(account)).Concat(Waived(account)).Where(one => !one.Amount.IsZero)
             .Select(one => one with { IsImported = account.IsImported }),
     ];
 
@@ -49,7 +49,7 @@ public sealed record Exposure(DateOnly From, ExposureKind Kind, Lateness Latenes
     {
         for (var day = account.AsOf; account.NextCapitalisedOn(day) is { } next; day = next)
             yield return next;
-        if (Lateness.KeptOn(account) is { } kept && kept > account.AsOf)
+        if (Lateness.KeptOn(Lateness.Unforgiven(account)) is { } kept && kept > account.AsOf)
             yield return kept;
     }
 
@@ -57,6 +57,9 @@ public sealed record Exposure(DateOnly From, ExposureKind Kind, Lateness Latenes
         account.IsStopped
             ? Loss(account.Facts.OfType<AccountFact.WrittenOff>().Last().On, account.OutstandingPrincipal)
             : [];
+
+    private static IEnumerable<Exposure> Waived(LoanAccount account) => account.Waivers
+        .Where(one => one.Charge == WaivedCharge.Principal).SelectMany(one => Loss(one.On, one.Applied));
 
     private static Exposure[] Loss(DateOnly on, Money amount) =>
     [

@@ -13,18 +13,7 @@ namespace Growr.Actors.Lending;
 /// <param name="IsRescheduledNotCured">Whether the loan has a new plan that has not been kept yet.</param>
 public readonly record struct Lateness(DateOnly DueOn, int Unpaid, int PeriodDays, bool IsRescheduledNotCured)
 {
-    public static Lateness Of(LoanAccount account, DateOnly on)
-    {
-        var unpaid = account.Instalments.RemoveAll(one => !IsUnpaid(account, one));
-        // What late charges have left unpaid is due when the plan ends.
-        var dueOn = !unpaid.IsEmpty ? unpaid.Min(one => one.PayBy)
-            : account.Instalments.Any(one => !account.IsWithinTolerance(one.Outstanding)) ? account.EndsOn
-            : account.OverdrawnDueOn ?? DateOnly.MaxValue;
-        if (account.Replaced is not { } replaced || KeptOn(account) <= on)
-            return new(dueOn, unpaid.Length, PeriodOf(account.Terms), IsRescheduledNotCured: false);
-        var before = Of(replaced, replaced.AsOf);
-        return before with { DueOn = before.DueOn < dueOn ? before.DueOn : dueOn, IsRescheduledNotCured = true };
-    }
+    public static Lateness Of(LoanAccount account, DateOnly on) => OfPlans(Unforgiven(account), on);
 
     public int DaysOn(DateOnly on) => Math.Max(0, on.DayNumber - DueOn.DayNumber);
 
@@ -57,6 +46,27 @@ public readonly record struct Lateness(DateOnly DueOn, int Unpaid, int PeriodDay
 
     internal static bool IsOnTime(LoanAccount account, Instalment one, DateOnly? paidOn) =>
         paidOn <= one.PayBy.AddDays(Math.Min(account.Contract.Terms.ToleranceDays, SafeDaysMax));
+
+    /// <summary>The loan without the waivers of principal under its present plan, which would end arrears.</summary>
+    internal static LoanAccount Unforgiven(LoanAccount account) =>
+        Unforgiven(account, account.Waivers.Skip(account.Replaced?.Waivers.Length ?? 0));
+
+    internal static LoanAccount Unforgiven(LoanAccount account, IEnumerable<LoanWaiver> waivers) => waivers
+        .Where(one => one.Charge == WaivedCharge.Principal)
+        .Aggregate(account, (rest, one) => rest.UndoWaiver(one.Number));
+
+    private static Lateness OfPlans(LoanAccount account, DateOnly on)
+    {
+        var unpaid = account.Instalments.RemoveAll(one => !IsUnpaid(account, one));
+        // What late charges have left unpaid is due when the plan ends.
+        var dueOn = !unpaid.IsEmpty ? unpaid.Min(one => one.PayBy)
+            : account.Instalments.Any(one => !account.IsWithinTolerance(one.Outstanding)) ? account.EndsOn
+            : account.OverdrawnDueOn ?? DateOnly.MaxValue;
+        if (account.Replaced is not { } replaced || KeptOn(account) <= on)
+            return new(dueOn, unpaid.Length, PeriodOf(account.Terms), IsRescheduledNotCured: false);
+        var before = OfPlans(replaced, replaced.AsOf);
+        return before with { DueOn = before.DueOn < dueOn ? before.DueOn : dueOn, IsRescheduledNotCured = true };
+    }
 
     // A tolerated amount can be set above a whole instalment.
     private static bool IsUnpaid(LoanAccount account, Instalment one) =>

@@ -126,6 +126,16 @@ public sealed class RiskTests
     }
 
     [Fact]
+    public void Waived_principal_is_at_risk_like_a_write_off_and_the_rest_stays_late()
+    {
+        var loan = Unpaid(Flat with { InterestRate = RateE4.Zero }).On(Day(4, 1));
+        Assert.True(loan.Try(loan.Story.Correct(
+            new(CorrectionKind.Waive) { Charge = WaivedCharge.Principal, Amount = Kesh("20000") }, loan.Today)));
+        Assert.Equal(new(Kesh("40000"), Kesh("20000"), Kesh("60000")), RiskOf(loan));
+        Assert.Equal(10_000, ProvisionOf(loan));
+    }
+
+    [Fact]
     public void The_share_includes_write_offs_on_both_sides_and_is_rounded_up() =>
         Assert.Equal(14, new PortfolioRisk(Kesh("320000"), Kesh("16000"), Kesh("46000")).AtRiskPercent);
 

@@ -66,6 +66,20 @@ public sealed class PublicRiskTests
     }
 
     [Fact]
+    public void Waived_principal_does_not_count_as_paid()
+    {
+        var coop = PaidOnce();
+        var waiver = new LoanCorrection(CorrectionKind.Waive)
+        {
+            Charge = WaivedCharge.Principal,
+            Amount = Shillings(4_000_00),
+        };
+        coop.Loans.ForEach(loan => Confirm(coop, new LoanCommands.ProposeCorrection(
+            Id(loan), coop.Ledger.Next(), Ledger.Admin, coop.Ledger.Today, waiver, "ill")));
+        Assert.Equal(33, MonthOf(coop, 4).RepaymentRatePercent);
+    }
+
+    [Fact]
     public void The_share_is_a_band_where_its_gap_to_PAR_30_is_one_persons_loan()
     {
         var coop = PaidOnce();
