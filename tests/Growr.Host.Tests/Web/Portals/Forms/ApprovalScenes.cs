@@ -38,15 +38,15 @@ internal static class ApprovalScenes
         await office.DoAsync(new SetProvisionTable(ProvisionTable.Kenya with { SuspendFromDays = 91 }));
         await scene.SendAsync(scene.Admin, "office/month", "keepProvisions");
         await CorrectAloneAsync(office, browser);
-        await ReverseCapitalAsync(office, browser);
+        await ReverseCapitalAsync(scene, office, browser);
     }
 
-    private static async Task ReverseCapitalAsync(WalletOffice office, PageClient browser)
+    private static async Task ReverseCapitalAsync(Scene scene, WalletOffice office, PageClient browser)
     {
         var (page, entry) = ($"office/projects/{office.Project}/capital", (await office.AccountAsync()).Rows[0].Row);
         await browser.DoAsync(page, "revert", $"fundingKey={entry.Key}", "reason=Bounced");
         (await browser.GetAsync("office/inbox")).Says("An entry of capital waits for approval");
-        await browser.DoAsync(page, "drop:");
+        await scene.SendAsync(scene.Admin, page, "drop");
         (await browser.DoAsync(page, "revert", $"fundingKey={entry.Key}", "reason=Bounced")).Says("is to be reversed");
         await browser.DoAsync(page, "approve:", "approval.reason=Checked", $"password={ApiClient.Password}");
         Assert.Equal(entry.Key, (await office.AccountAsync()).Rows[^1].Row.Reverts);
