@@ -43,9 +43,11 @@ internal sealed class TwilioSms : ISmsGateway
             return IsFailure(body.TextAt("status"))
                 ? Failed(body.NumberAt("error_code"), MessageProblem.Rejected)
                 : new SmsAnswer.Taken(id);
-        // The node's requests differ only in number and text, so other refusals come from its settings.
-        return body.NumberAt("status") is >= 400 and < 500 and not 429 && body.NumberAt("code") is { } code
-            ? Failed(code, MessageProblem.WrongSettings)
+        // Twilio keeps adding codes, and one that concerns a single number must not count against the account.
+        return body.NumberAt("status") is >= 400 and < 500 and not 429 and var status
+            && body.NumberAt("code") is { } code
+            ? Failed(code,
+                status == 400 && Explained(code) is "" ? MessageProblem.Rejected : MessageProblem.WrongSettings)
             : null;
     }
 
@@ -73,18 +75,20 @@ internal sealed class TwilioSms : ISmsGateway
     private static MessageProblem? ProblemOf(string? code) => code switch
     {
         "21610" or "30004" => MessageProblem.Blocked,
-        "21211" or "21614" or "30005" or "30006" => MessageProblem.InvalidNumber,
+        "21211" or "21614" or "21635" or "30005" or "30006" => MessageProblem.InvalidNumber,
         "30003" => MessageProblem.PhoneUnreachable,
         "21612" => MessageProblem.Rejected,
         "10001" or "30002" => MessageProblem.NoCredit,
         _ => null,
     };
 
+    /// <summary>What is wrong with the settings; empty for a code that is not known to concern them.</summary>
     private static string Explained(int? code) => code switch
     {
         20003 => ", wrong account SID or auth token",
         21408 => ", the account's geo permissions do not allow this country",
-        21606 => ", the account cannot send from this sender",
+        21212 or 21267 or 21603 or 21606 or 21659 or 21660 or 21661 => ", the account cannot send from this sender",
+        21701 or 21704 => ", the messaging service does not exist or has no sender",
         21608 => ", a trial account sends only to verified numbers",
         21609 => ", delivery reports cannot be sent to --public-url",
         _ => "",
