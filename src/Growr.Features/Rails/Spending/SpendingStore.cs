@@ -121,7 +121,7 @@ internal sealed class SpendingStore(GrowrNode node, AccountsStore store, Account
                 || seen.Confirmations == 0))
                 continue;
             (row.Target, row.Token, row.Units) = (HashOf(rail.Tenant, seen.Place), seen.Token, seen.Units);
-            row.Digits = kind.Tokens.FirstOrDefault(token => token.Name == seen.Token)?.Digits ?? row.Digits;
+            row.Digits = kind.SeenToken(seen.Token)?.Digits ?? row.Digits;
             row.Inputs = string.Join(' ', row.Coins().Union(seen.Inputs));
             (row.FeeSat, row.IsGone) = (seen.FeeSat, seen.IsGone);
             row.Confirmations = seen.IsGone || seen.IsUnsure ? 0 : seen.Confirmations;

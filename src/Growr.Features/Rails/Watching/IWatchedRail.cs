@@ -32,6 +32,9 @@ internal interface IWatchedRail
     /// <summary>The first is the default.</summary>
     IReadOnlyList<RailToken> Tokens { get; }
 
+    /// <summary>The token of a sighting, which may be one that no payer is asked for; null if it is unknown.</summary>
+    RailToken? SeenToken(string name) => Tokens.FirstOrDefault(token => token.Name == name);
+
     /// <summary>The one form of a typed address, as sightings have it; null if it is not one of this network.</summary>
     string? AddressOf(string typed);
 
@@ -100,7 +103,7 @@ internal enum Branch
     Capital,
     Loans,
 
-    /// <summary>Change is watched, but never given to a payer, and never an arrival.</summary>
+    /// <summary>Change addresses are never given to a payer. Only money from outside is an arrival there.</summary>
     CapitalChange,
     LoansChange,
 }

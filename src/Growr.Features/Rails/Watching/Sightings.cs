@@ -19,7 +19,7 @@ internal static class Sightings
             (place.IsPaid, line.PlacesVersion) = (true, line.PlacesVersion + 1);
         var key = Arrival.IdOf(new(line.TenantId), line.Provider, seen.Proof).Key;
         var row = await db.Sightings.FindAsync(line.TenantId, key);
-        if (row is null && (seen.IsGone || place is { Branch: > Branch.Loans, Owner: null }))
+        if (row is null && (seen.IsGone || (seen.IsOwn && place is { Branch: > Branch.Loans, Owner: null })))
             return false;
         row ??= db.Sightings.Add(new()
         {
@@ -76,7 +76,7 @@ internal static class Sightings
 
     private static void Describe(SightingRow row, IWatchedRail kind, Sighting seen)
     {
-        if (kind.Tokens.FirstOrDefault(one => one.Name == seen.Token) is not { } token
+        if (kind.SeenToken(seen.Token) is not { } token
             || seen.Units.Length is 0 or > UnitsLengthMax || !seen.Units.All(char.IsAsciiDigit))
             throw new RailTroubleException("A payment has an unknown token or amount. Tell the operator of the node.");
         (row.Place, row.Token, row.Units, row.Digits) = (seen.Place, seen.Token, seen.Units, token.Digits);

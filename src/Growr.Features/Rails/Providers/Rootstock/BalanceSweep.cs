@@ -12,16 +12,19 @@ namespace Growr.Features.Rails.Providers.Rootstock;
 internal sealed class BalanceSweep(
     RootstockChain chain, IReadOnlyDictionary<string, WatchedPlace> places, CancellationToken stop)
 {
-    public const int BlocksMin = 60, AddressesAtOnceMax = 50;
+    // An address costs two to four requests, so passes get rarer as addresses are added, down to about one a day.
+    private const int BlocksPerAddress = 2, BlocksMin = 60, BlocksMax = 3_000;
+    private const int AddressesAtOnceMax = 50;
     private static readonly TimeSpan PortionMax = TimeSpan.FromSeconds(10);
 
     private readonly List<FoundPayment> _found = [];
 
     /// <summary>Does the next portion, if one is due.</summary>
-    public async Task<RootstockCursor> GoOnAsync(RootstockCursor cursor)
+    public async Task<RootstockCursor> GoOnAsync(RootstockCursor cursor, int addressesInAll)
     {
         var (sweep, confirmed) = (cursor.Sweep, cursor.Height - RootstockCursor.Confirmations + 1);
-        if (sweep.From == sweep.To && confirmed - sweep.From >= BlocksMin)
+        if (sweep.From == sweep.To
+            && confirmed - sweep.From >= Math.Clamp(addressesInAll * BlocksPerAddress, BlocksMin, BlocksMax))
             sweep = sweep with { To = confirmed };
         if (sweep.From == sweep.To || sweep.Tip == cursor.Height)
             return cursor;
@@ -32,7 +35,7 @@ internal sealed class BalanceSweep(
         // It stays in the cursor, or the next block would end the warning.
         catch (RailTroubleException trouble)
         {
-            return cursor with { Sweep = sweep with { Trouble = trouble.Message } };
+            return cursor with { Sweep = sweep with { Trouble = trouble.Message, Tip = cursor.Height } };
         }
         // Balances are asked for by height, so they must still be those of the cursor's fork.
         return cursor.EndsWith((await chain.HeadAsync(cursor.Height, stop)).Hash)

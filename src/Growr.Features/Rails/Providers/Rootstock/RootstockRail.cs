@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Growr.Actors.Investing;
 using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
@@ -14,6 +15,7 @@ internal sealed class RootstockRail(RootstockSettings options, TimeProvider cloc
     private const int AddressesChecked = 20;
 
     private readonly RootstockChain? _chain = options.Rpc is null ? null : new(options, clock);
+    private readonly ConcurrentDictionary<Opened, int> _addressCounts = [];
 
     public string Name => "ROOTSTOCK";
     public string Title => "Rootstock";
@@ -30,10 +32,14 @@ internal sealed class RootstockRail(RootstockSettings options, TimeProvider cloc
         new(TokenAmount.RootstockBitcoin, 18) { UnitsMin = OwnTransfers.PaymentWeiMin },
     ];
 
+    public RailToken? SeenToken(string name) => options.WatchedTokens().Find(token => token.Name == name) is { } dollar
+        ? new(name, dollar.Digits, IsDollar: true)
+        : Tokens.FirstOrDefault(token => token.Name == name);
+
     // In lower case, which every wallet takes. What is sent to a token's own contract is lost.
     public string? AddressOf(string typed) =>
         RootstockAddress.IsValid(typed, options.Chain) && typed.ToLowerInvariant() is var address
-        && options.Tokens.All(token => token.Contract != address)
+        && options.WatchedTokens().TrueForAll(token => token.Contract != address)
             ? address
             : null;
 
@@ -45,7 +51,7 @@ internal sealed class RootstockRail(RootstockSettings options, TimeProvider cloc
     public async Task<WalletCheck> CheckAsync(IReadOnlyDictionary<string, string> settings, CancellationToken stop)
     {
         var first = new RootstockKey(settings[RootstockKey.Setting]).AddressAt(0);
-        try { await _chain!.TipAsync(stop); }
+        try { await _chain!.TryMethodsAsync(first, stop); }
         catch (RailTroubleException trouble) { throw new RefusedError(Codes.RailUnavailable, trouble.Message); }
         return new(first, new Dictionary<Branch, string> { [Branch.Capital] = first, [Branch.Loans] = first });
     }
@@ -68,7 +74,7 @@ internal sealed class RootstockRail(RootstockSettings options, TimeProvider cloc
 
     public void Dispose() => _chain?.Dispose();
 
-    private sealed class Opened(RootstockRail rail, RootstockKey? key) : IWatched, IPaying
+    private sealed class Opened(RootstockRail rail, RootstockKey? key) : IWatched, IPaying, IDisposable
     {
         public IReadOnlyList<string> Tokens => [.. rail.Tokens.Select(token => token.Name)];
 
@@ -77,7 +83,12 @@ internal sealed class RootstockRail(RootstockSettings options, TimeProvider cloc
         public Task<PayPlace?> PlaceAsync(PlaceWish wish, CancellationToken stop) =>
             Task.FromResult<PayPlace?>(new(key!.AddressAt(wish.Number)));
 
-        public async Task<Sighted?> WatchAsync(Watch watch, CancellationToken stop) =>
-            await new RootstockWatcher(rail._chain!, watch, stop).PollAsync();
+        public async Task<Sighted?> WatchAsync(Watch watch, CancellationToken stop)
+        {
+            rail._addressCounts[this] = watch.Places.Count;
+            return await new RootstockWatcher(rail._chain!, watch, stop).PollAsync(rail._addressCounts.Values.Sum());
+        }
+
+        public void Dispose() => rail._addressCounts.TryRemove(this, out _);
     }
 }

@@ -23,26 +23,29 @@ internal sealed class RootstockRpc : IDisposable
     public static RailTroubleException Inconsistent() =>
         new("The answers of the Rootstock node do not fit together. If this lasts, tell the operator.");
 
+    public Task<T> AskAsync<T>(string method, object[] arguments, Func<JsonElement, T> read, CancellationToken stop) =>
+        AskAsync(method, arguments,
+            result => result.ValueKind == JsonValueKind.Null ? throw Inconsistent() : read(result),
+            () => throw new RailTroubleException(method == "eth_getBalance"
+                ? "The Rootstock node gives no earlier balances, so RBTC from contracts is not found. "
+                    + "Tell the operator."
+                : "The Rootstock node gives no usable answer. Tell the operator."),
+            stop);
+
+    /// <summary>Returns <paramref name="otherwise"/> for an error, or an answer that cannot be read.</summary>
     public async Task<T> AskAsync<T>(
-        string method, object[] arguments, Func<JsonElement, T> read, CancellationToken stop)
+        string method, object[] arguments, Func<JsonElement, T> read, Func<T> otherwise, CancellationToken stop)
     {
         var body = await PostAsync(new { jsonrpc = "2.0", id = 1, method, @params = arguments }, stop);
         try
         {
             using var answer = JsonDocument.Parse(body);
-            var result = answer.RootElement.GetProperty("result");
-            return result.ValueKind == JsonValueKind.Null ? throw Inconsistent() : read(result);
+            return read(answer.RootElement.GetProperty("result"));
         }
         catch (Exception wrong) when (wrong is JsonException or KeyNotFoundException or InvalidOperationException
             or FormatException or OverflowException or ArgumentException)
         {
-            throw new RailTroubleException(method switch
-            {
-                "eth_getLogs" => "The Rootstock node gives no logs of tokens. Tell the operator.",
-                "eth_getBalance" => "The Rootstock node gives no earlier balances, so RBTC from contracts is not "
-                    + "found. Tell the operator.",
-                _ => "The Rootstock node gives no usable answer. Tell the operator.",
-            });
+            return otherwise();
         }
     }
 

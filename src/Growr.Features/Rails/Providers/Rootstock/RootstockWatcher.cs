@@ -10,7 +10,8 @@ internal sealed class RootstockWatcher(RootstockChain chain, Watch watch, Cancel
     private const int BlocksAtOnceMax = 200;
     private static readonly TimeSpan ReadingMax = TimeSpan.FromSeconds(20), ClockMargin = TimeSpan.FromMinutes(30);
 
-    public async Task<Sighted> PollAsync()
+    /// <param name="addressesInAll">How many addresses the organizations of this process watch together.</param>
+    public async Task<Sighted> PollAsync(int addressesInAll)
     {
         var tip = await chain.TipAsync(stop);
         var before = watch.Cursor is { } text
@@ -21,7 +22,7 @@ internal sealed class RootstockWatcher(RootstockChain chain, Watch watch, Cancel
             throw RootstockChain.Behind();
         // Balances wait for a poll without new blocks, so that their failure holds up no other payment.
         var after = before.EndsWith(tip.Hash)
-            ? await new BalanceSweep(chain, watch.Places, stop).GoOnAsync(before)
+            ? await new BalanceSweep(chain, watch.Places, stop).GoOnAsync(before, addressesInAll)
             : await FollowAsync(before, tip);
         return new(JsonSerializer.Serialize(after.Trimmed()), after.NewsSince(before))
         {
@@ -41,13 +42,14 @@ internal sealed class RootstockWatcher(RootstockChain chain, Watch watch, Cancel
     private async Task<RootstockCursor> FollowAsync(RootstockCursor cursor, BlockHead tip)
     {
         var (known, began) = (cursor.Height, Stopwatch.GetTimestamp());
-        while (!cursor.EndsWith((await chain.HeadAsync(cursor.Height, stop)).Hash))
+        while (!cursor.EndsWith(tip.Parent)
+            && !cursor.EndsWith((await chain.SharedHeadAsync(cursor.Height, stop)).Hash))
             cursor = cursor.Back();
         // Never stops below the former height, which would take confirmations from payments that have not moved.
         while (cursor.Height < Math.Min(tip.Height, known + BlocksAtOnceMax)
             && (cursor.Height <= known || Stopwatch.GetElapsedTime(began) < ReadingMax))
         {
-            var head = await chain.HeadAsync(cursor.Height + 1, stop);
+            var head = cursor.Height + 1 == tip.Height ? tip : await chain.SharedHeadAsync(cursor.Height + 1, stop);
             cursor = cursor.Next(head, await PaymentsAsync(await chain.BlockAsync(head, stop)));
         }
         return cursor;

@@ -9,7 +9,7 @@ using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Features.Rails.Rootstock;
 
-/// <summary>Foundry's anvil as chain 33, with two tokens that are both called DOC. It mines only when told.</summary>
+/// <summary>Foundry's anvil as chain 33, with three tokens that are all called DOC. It mines only when told.</summary>
 public sealed class Anvil : IAsyncLifetime
 {
     /// <summary>m/44'/137'/0' of anvil's well-known test words, by @scure/bip32.</summary>
@@ -30,10 +30,15 @@ public sealed class Anvil : IAsyncLifetime
     public string Payer => Accounts[^1];
 
     public string Doc { get; private set; } = "";
+    public string OtherDollar { get; private set; } = "";
     public string FalseDoc { get; private set; } = "";
 
-    internal RootstockSettings Settings =>
-        new(_http.BaseAddress, 33, [new("DOC", Doc, 18)]) { Within = TimeSpan.FromMinutes(1) };
+    internal RootstockSettings Settings => new(_http.BaseAddress, 33, [new("DOC", Doc, 18)])
+    {
+        Within = TimeSpan.FromMinutes(1),
+        TipKeptFor = TimeSpan.Zero,
+        OtherTokens = [new("RUSDT", OtherDollar, 18)],
+    };
 
     public static string NewAddress() => "0x" + RandomNumberGenerator.GetHexString(40, lowercase: true);
 
@@ -64,7 +69,7 @@ public sealed class Anvil : IAsyncLifetime
         _http.BaseAddress = new($"http://{await listening.Task.WaitAsync(TimeSpan.FromMinutes(1))}");
         Accounts = [.. (await AskAsync("eth_accounts"))!.AsArray().Select(one => $"{one}")];
         await AskAsync("anvil_setBalance", Payer, $"0x{1000 * One:x}");
-        (Doc, FalseDoc) = (await DeployAsync(), await DeployAsync());
+        (Doc, FalseDoc, OtherDollar) = (await DeployAsync(), await DeployAsync(), await DeployAsync());
     }
 
     public async Task<JsonNode> PassAsync(string request)

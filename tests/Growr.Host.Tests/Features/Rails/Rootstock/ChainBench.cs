@@ -20,6 +20,7 @@ public abstract class ChainBench(Anvil anvil) : IClassFixture<Anvil>, IAsyncLife
     internal Dictionary<string, WatchedPlace> Places { get; } = [];
     internal ConcurrentQueue<string> Asked { get; } = [];
     internal Dictionary<string, Func<JsonNode, JsonNode?>> Lies { get; } = [];
+    internal string? RefusedMethod { get; set; }
     internal string? Cursor { get; set; }
     internal string? Trouble { get; private set; }
     internal DateTimeOffset Since { get; set; }
@@ -31,8 +32,11 @@ public abstract class ChainBench(Anvil anvil) : IClassFixture<Anvil>, IAsyncLife
         Proxy.Answer = async (heard, http) =>
         {
             Asked.Enqueue(heard.Body);
-            var answer = await anvil.PassAsync(heard.Body);
-            if (Lies.TryGetValue($"{JsonNode.Parse(heard.Body)!["method"]}", out var lie))
+            var method = $"{JsonNode.Parse(heard.Body)!["method"]}";
+            var answer = method == RefusedMethod
+                ? JsonNode.Parse("""{"error":{"code":-32601,"message":"No such method."}}""")!
+                : await anvil.PassAsync(heard.Body);
+            if (Lies.TryGetValue(method, out var lie))
                 answer["result"] = lie(answer["result"]!.DeepClone());
             await http.WriteAsync(answer.ToJsonString());
         };
@@ -56,7 +60,7 @@ public abstract class ChainBench(Anvil anvil) : IClassFixture<Anvil>, IAsyncLife
     internal async Task<List<Sighting>> PollAsync(int afterBlocks = 0)
     {
         if (afterBlocks > 0) await anvil.MineAsync(afterBlocks);
-        var sighted = await new RootstockWatcher(_chain!, new(Cursor, Since, Places), default).PollAsync();
+        var sighted = await new RootstockWatcher(_chain!, new(Cursor, Since, Places), default).PollAsync(0);
         (Cursor, Trouble) = (sighted.Cursor, sighted.Trouble);
         return [.. sighted.News, .. sighted.HasMore ? await PollAsync() : []];
     }

@@ -105,12 +105,26 @@ public sealed class RootstockStoryTests(RootstockStoryTests.House house, ITestOu
     }
 
     [Fact]
+    public async Task Another_dollar_token_is_listed_and_counts_only_when_an_admin_assigns_it()
+    {
+        var (loan, _) = await Office.LoanAsync(6_000);
+        await Assert.ThrowsAsync<RefusedError>(() => Office.PayToAsync(Rail, loan, 1310, "RUSDT"));
+        var address = (await Office.PayToAsync(Rail, loan, 1310)).Address!;
+        await Chain.TransferAsync(address, 10 * One, token: Chain.OtherDollar);
+        await MineAsync(12);
+        var money = Assert.Single(await AtAsync(address));
+        Assert.Equal((ArrivalDoubt.OtherToken, Office.Of(0)), (money.Doubt, await Office.RepaidAsync(loan)));
+        await Office.DoAsync(new AssignArrival(money.Key, loan));
+        Assert.Equal(Office.Of(1310), await Office.RepaidAsync(loan));
+    }
+
+    [Fact]
     public async Task RBTC_from_a_contract_counts_once_also_when_the_chain_is_read_again()
     {
         var (loan, _) = await Office.LoanAsync(6_000);
         var address = (await Office.PayToAsync(Rail, loan, 1310, "RBTC")).Address!;
         await Chain.ForwardAsync(address, One / 10_000);
-        await MineAsync(72);
+        await MineAsync(100);
         var money = Assert.Single(await AtAsync(address));
         Assert.Equal(ArrivalDoubt.UnsurePayment, money.Doubt);
         await Office.DoAsync(new AssignArrival(money.Key, loan));

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Growr.Features.Rails.Providers.Rootstock;
+using Growr.Node.Running;
 using Microsoft.AspNetCore.Http;
 
 namespace Growr.Host.Tests.Features.Rails.Rootstock;
@@ -40,9 +41,30 @@ public sealed class RootstockTroubleTests(Anvil anvil) : ChainBench(anvil)
     }
 
     [Fact]
+    public async Task A_chain_node_without_logs_is_connected_and_read()
+    {
+        RefusedMethod = "eth_getLogs";
+        await ConnectAsync();
+        await Peer.TransferAsync(Place, 250);
+        Assert.Equal("250", Assert.Single(await PollAsync(1)).Units);
+    }
+
+    [Theory]
+    [InlineData("eth_getBlockByHash")]
+    [InlineData("eth_getTransactionReceipt")]
+    [InlineData("eth_getBalance")]
+    [InlineData("eth_getTransactionCount")]
+    public async Task Connecting_names_a_needed_method_that_the_chain_node_refuses(string method)
+    {
+        RefusedMethod = method;
+        Assert.Contains(method, (await Assert.ThrowsAsync<RefusedError>(ConnectAsync)).Message);
+    }
+
+    [Fact]
     public async Task Another_chain_an_old_tip_and_other_decimals_are_refused()
     {
         Lies["eth_chainId"] = _ => "0x1e";
+        Restart(Peer.Settings);
         await WaitsAsync("is on chain 30, not on chain 33");
         Restart(Peer.Settings with { Chain = 30 });
         await WaitsAsync("behind");
@@ -88,5 +110,11 @@ public sealed class RootstockTroubleTests(Anvil anvil) : ChainBench(anvil)
         Assert.Equal(["1", "2", "3"], (await PollAsync(1)).Select(one => one.Units));
         await Peer.ReorganizeAsync(145);
         await WaitsAsync("more blocks than the node remembers");
+    }
+
+    private async Task ConnectAsync()
+    {
+        using var rail = new RootstockRail(Peer.Settings with { Rpc = Proxy.Url }, TimeProvider.System);
+        await rail.CheckAsync(new Dictionary<string, string> { ["xpub"] = Anvil.Xpub }, default);
     }
 }

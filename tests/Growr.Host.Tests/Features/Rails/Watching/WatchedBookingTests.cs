@@ -209,7 +209,9 @@ public sealed class WatchedBookingTests(WalletHouse house) : WatchedTests(house)
         var (intent, paid) = await CapitalAsync();
         var older = Payment(paid.Place, 500) with { At = Office.Gate.Node.Now.AddDays(-1) };
 
-        Assert.Null(await SeeAsync(Payment(AddressAt(Xpub, Branch.CapitalChange, 0), 500)));
+        Assert.Null(await SeeAsync(Payment(AddressAt(Xpub, Branch.CapitalChange, 0), 500) with { IsOwn = true }));
+        var sentBack = await SeeAsync(Payment(AddressAt(Xpub, Branch.CapitalChange, 0), 300_000));
+        Assert.Equal(ArrivalDoubt.UnknownPlace, sentBack?.Doubt);
         Assert.Equal(ArrivalDoubt.OwnTransfer, (await SeeAsync(paid with { IsOwn = true })).Doubt);
         Assert.Equal(ArrivalDoubt.UnknownPlace, (await SeeAsync(older)).Doubt);
         Assert.Equal(
