@@ -27,7 +27,7 @@ internal sealed class EscrowKeys(BitcoinSettings settings, BitcoinRail rail, Wal
             return;
         if (!isBitcoin || !source.HasPlaces())
             throw RefusedError.Invalid(Field, "An escrow needs a connected Bitcoin wallet, and no typed address.");
-        RequireApart(Read(key, settings.Network, Field), KeysOf(await wallets.OfAsync(tenant, rail)), Field);
+        RequireApart(Read(key, settings.Network, Field).Keys[0], KeysOf(await wallets.OfAsync(tenant, rail)), Field);
     }
 
     /// <summary>One for each wallet of the office. The first is that of the contract, also if it was replaced.
@@ -37,7 +37,8 @@ internal sealed class EscrowKeys(BitcoinSettings settings, BitcoinRail rail, Wal
     {
         const string Field = "investorKey";
         var (network, all) = (settings.Network, await wallets.OfAsync(tenant, rail));
-        var (investor, arbiter) = (Read(investorKey, network, Field), Read(arbiterKey, network, Field));
+        var (investor, arbiter) =
+            (Read(investorKey, network, Field).Keys[0], Read(arbiterKey, network, Field).Keys[0]);
         RequireApart(investor, KeysOf(all).Append(arbiter), Field);
         // The office may have connected the arbiter's wallet since.
         RequireApart(arbiter, KeysOf(all), Field);
@@ -48,16 +49,16 @@ internal sealed class EscrowKeys(BitcoinSettings settings, BitcoinRail rail, Wal
         [
             .. from wallet in all
                orderby wallet.Number != place.Wallet
-               let office = WalletAccounts.Read(wallet.Settings, network).Capital
+               let office = WalletAccounts.Read(wallet.Settings, network).Capital.Keys[0]
                select new EscrowScript(new(investor.Key, office.Key, arbiter.Key, claimTo, back), network).Open(),
         ];
     }
 
-    private IEnumerable<Descriptor> KeysOf(List<Wallet> all) => all
+    private IEnumerable<AccountKey> KeysOf(List<Wallet> all) => all
         .Select(one => WalletAccounts.Read(one.Settings, settings.Network))
-        .SelectMany(one => new[] { one.Capital, one.Loans });
+        .SelectMany(one => one.Capital.Keys.Concat(one.Loans.Keys));
 
-    private static void RequireApart(Descriptor key, IEnumerable<Descriptor> others, string field)
+    private static void RequireApart(AccountKey key, IEnumerable<AccountKey> others, string field)
     {
         if (others.Any(key.IsOfSameWallet))
             throw RefusedError.Invalid(

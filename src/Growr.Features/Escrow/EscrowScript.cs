@@ -40,7 +40,7 @@ internal sealed class EscrowScript(EscrowTerms terms, BitcoinNetwork network)
             input.WitnessUtxo = new(NBitcoin.Money.Satoshis(coin.Sat), Script.WitHash.ScriptPubKey);
             input.WitnessScript = Script;
             foreach (var key in SignersOf(plan.Kind))
-                input.AddKeyPath(key.Public, key.Path);
+                key.NameIn(input);
         }
         return new(plan.Kind, $"{unsigned.GetHash()}", psbt.ToBase64(), [.. plan.Coins.Select(one => one.Coin)],
             plan.ClaimSat, plan.RefundSat, plan.FeeSat);
@@ -51,7 +51,7 @@ internal sealed class EscrowScript(EscrowTerms terms, BitcoinNetwork network)
     /// <exception cref="RefusedError">VALIDATION.</exception>
     public EscrowDraft Signed(IEnumerable<EscrowDraft> drafts, string text)
     {
-        var theirs = (text.Length > SignedCharsMax ? null : Malformed.AsNull(() => WithSignatures(text)))
+        var theirs = (text.Length > SignedCharsMax ? null : Malformed.AsNull(() => Psbts.WithWitnesses(text, network)))
             ?? throw RefusedError.Invalid("psbt", "This is not a PSBT. Copy it whole from the wallet after signing.");
         var draft = drafts.FirstOrDefault(one => one.Id == $"{theirs.GetHash()}") ?? throw RefusedError.Invalid(
             "psbt", "This is not a transaction that was prepared for this escrow. Sign the PSBT without changing it.");
@@ -95,14 +95,9 @@ internal sealed class EscrowScript(EscrowTerms terms, BitcoinNetwork network)
         var hash =
             theirs.GetSignatureHash(Script, (int)ours.Index, SigHash.All, ours.GetTxOut()!, HashVersion.WitnessV0);
         return theirs.Inputs[ours.Index].WitScript.Pushes.Take(PushesMax)
-            .Where(bytes => bytes is [.., (byte)SigHash.All]
-                && Malformed.AsNull(() => new TransactionSignature(bytes)) is { Signature.IsLowS: true } read
-                && read.ToBytes().SequenceEqual(bytes) && key.Public.Verify(hash, read.Signature))
+            .Where(bytes => InputSigners.IsValid(bytes, key.Public, hash))
             .Select(bytes => Convert.ToHexString(bytes)).FirstOrDefault();
     }
-
-    private Transaction WithSignatures(string text) => Psbts.WithWitnesses(
-        text, network, input => new WitScript(input.PartialSigs.Values.Select(one => one.ToBytes()).ToArray()));
 
     private const uint Replaceable = 0xfffffffd;
     private const int RefundBranch = 2, PushesMax = 5, SignedCharsMax = 1_000_000;

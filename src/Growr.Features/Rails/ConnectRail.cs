@@ -64,9 +64,11 @@ internal sealed record ConnectRail(
         var given = new Dictionary<string, string>();
         // Pasted values bring spaces and line ends, which headers cannot have.
         foreach (var (name, value) in Settings.Select(one => (one.Name, TypedText.Visible(one.Value).Trim())))
-            if (!known.Any(one => one.Name == name) || given.ContainsKey(name))
+            if (known.FirstOrDefault(one => one.Name == name) is not { } setting || given.ContainsKey(name))
                 throw RefusedError.Invalid(
                     "settings", $"{TypedText.Quoted(name)} is not a setting, or is given twice.");
+            else if (value.Length > 0 && setting.Extract is { } extract)
+                given[name] = extract(value);
             else if (value.Length > ValueLengthMax || value.Any(letter => letter is < ' ' or > '~'))
                 throw RefusedError.Invalid(name, $"{name} is too long or has unusual characters. Copy it again.");
             else if (value.Length > 0)

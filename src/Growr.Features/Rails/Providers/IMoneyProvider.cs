@@ -176,7 +176,11 @@ internal sealed record ProviderKind(
 /// <param name="IsRequired">False if only some orders need it.</param>
 /// <param name="Since">The first release that knows it.</param>
 internal sealed record ProviderSetting(
-    string Name, bool IsSecret = false, bool IsRequired = true, string Since = Releases.Second);
+    string Name, bool IsSecret = false, bool IsRequired = true, string Since = Releases.Second)
+{
+    /// <summary>Takes the value out of a pasted file, or refuses it; null if the value is entered by itself.</summary>
+    public Func<string, string>? Extract { get; init; }
+}
 
 /// <summary>What an adapter works with.</summary>
 /// <param name="Url">The provider's API, with a slash at the end.</param>

@@ -68,6 +68,13 @@ internal interface IPayingByInvoice : IPaying
 /// <param name="Sat">What the target gets; the fee comes on top.</param>
 internal sealed record SpendWish(string Target, long Sat)
 {
+    /// <summary>What the same PSBT pays besides, to different targets.</summary>
+    public IReadOnlyList<(string Target, long Sat)> Others { get; init; } = [];
+
+    public IReadOnlyList<(string Target, long Sat)> Outputs => [(Target, Sat), .. Others];
+
+    public long TotalSat => Outputs.Sum(output => output.Sat);
+
     /// <summary>True for a refund to an investor, false for money to a borrower. Their coins are not mixed.</summary>
     public bool IsCapital { get; init; }
 
@@ -94,6 +101,9 @@ internal sealed record SpendWish(string Target, long Sat)
 /// <param name="Proof">That of its sighting: txid:vout of the target's output, or the payment hash.</param>
 internal sealed record Prepared(string Text, string Proof)
 {
+    /// <summary>The proofs of <see cref="SpendWish.Others"/>, in their order.</summary>
+    public IReadOnlyList<string> OtherProofs { get; init; } = [];
+
     /// <summary>The coins of a PSBT, as txid:vout.</summary>
     public IReadOnlyList<string> Inputs { get; init; } = [];
 

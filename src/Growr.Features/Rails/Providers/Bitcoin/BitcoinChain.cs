@@ -34,6 +34,24 @@ internal sealed class BitcoinChain(BitcoinRpc rpc, BitcoinNetwork network, TimeP
         return isStale || isSyncing ? throw new ChainException(ChainFault.Behind) : tip;
     }
 
+    /// <summary>Calls each method without arguments, which changes nothing.</summary>
+    /// <returns>The first that is forbidden, or that is needed and unknown; null if there is none.</returns>
+    public async Task<string?> RefusedMethodAsync(CancellationToken stop)
+    {
+        foreach (var method in NeededMethods.Concat(OptionalMethods))
+            try
+            {
+                if ((await rpc.CallAsync(method, [], stop)).Error == RpcAnswer.NoSuchMethod
+                    && NeededMethods.Contains(method))
+                    return method;
+            }
+            catch (ChainException failed) when (failed.Fault == ChainFault.Unauthorized)
+            {
+                return method;
+            }
+        return null;
+    }
+
     public async Task<string> HashAtAsync(int height, CancellationToken stop) =>
         RpcJson.Hash((await rpc.CallAsync("getblockhash", [height], stop)).Text);
 
@@ -153,6 +171,15 @@ internal sealed class BitcoinChain(BitcoinRpc rpc, BitcoinNetwork network, TimeP
         uint.TryParse(block.TextOf("mediantime"), provider: null, out var seconds)
             ? at.ToUnixTimeSeconds() - seconds
             : throw new ChainException(ChainFault.Unreadable);
+
+    private static readonly string[] NeededMethods =
+    [
+        "getblockhash", "getblockheader", "getblock", "getrawtransaction", "getmempoolentry", "gettxout",
+        "sendrawtransaction",
+    ];
+
+    private static readonly string[] OptionalMethods =
+        ["getchaintips", "getrawmempool", "scantxoutset", "estimatesmartfee"];
 
     public const int CoinbaseMaturityBlocks = 100;
 

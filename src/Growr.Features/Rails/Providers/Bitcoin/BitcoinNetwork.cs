@@ -36,5 +36,17 @@ internal static class BitcoinNetworks
         ? null
         : Malformed.AsNull(() => network.AddressOf(network.ScriptOf(typed.Trim())));
 
+    /// <summary>The same for an address or a bitcoin: link (BIP-21), whose amount is ignored.</summary>
+    public static string? TargetIn(this BitcoinNetwork network, string typed)
+    {
+        const string Scheme = "bitcoin:";
+        if (!typed.StartsWith(Scheme, StringComparison.OrdinalIgnoreCase)) return network.Canonical(typed);
+        var parts = typed[Scheme.Length..].Split('?', '&');
+        // Such a parameter forbids paying the link without understanding it.
+        return parts.Any(part => part.StartsWith("req-", StringComparison.OrdinalIgnoreCase))
+            ? null
+            : network.Canonical(parts[0]);
+    }
+
     private const int AddressCharsMax = 140;
 }

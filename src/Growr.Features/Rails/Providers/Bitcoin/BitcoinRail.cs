@@ -1,4 +1,5 @@
 using Growr.Features.Core.Store;
+using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
 using Microsoft.Extensions.Logging;
 
@@ -7,7 +8,7 @@ namespace Growr.Features.Rails.Providers.Bitcoin;
 /// <summary>What the rail is called, what it asks for, and its adapters.</summary>
 internal sealed class BitcoinRail(
     BitcoinSettings options, GrowrNode node, AccountsStore store, Lazy<Wallets> wallets, ILogger<BitcoinRail> log)
-    : IWatchedRail, IDisposable
+    : IWatchedRail, IHasTargets, IDisposable
 {
     private readonly Lazy<BitcoinChain> _chain =
         new(() => new BitcoinChain(new BitcoinRpc(options), options.Network, node.Settings.Clock, log));
@@ -26,8 +27,11 @@ internal sealed class BitcoinRail(
 
     public IReadOnlyList<ProviderSetting> Settings { get; } =
     [
-        new(WalletAccounts.CapitalSetting, IsSecret: true, Since: Releases.Third),
-        new(WalletAccounts.LoansSetting, IsSecret: true, Since: Releases.Third),
+        .. from name in (string[])[WalletAccounts.CapitalSetting, WalletAccounts.LoansSetting]
+           select new ProviderSetting(name, IsSecret: true, Since: Releases.Third)
+           {
+               Extract = pasted => WalletExport.DescriptorIn(pasted, options.Network, name),
+           },
     ];
 
     public IReadOnlyList<RailToken> Tokens { get; } =
@@ -37,6 +41,8 @@ internal sealed class BitcoinRail(
     private Wallets Wallets => wallets.Value;
 
     public string? AddressOf(string typed) => options.Network.Canonical(typed);
+
+    public string? TargetOf(string typed) => options.Network.TargetIn(typed);
 
     public string UriOf(string place, string units) =>
         $"bitcoin:{place}?amount={TokenAmount.Satoshis(long.Parse(units, provider: null)).ToDecimalString()}";
@@ -51,9 +57,14 @@ internal sealed class BitcoinRail(
     public async Task<WalletCheck> CheckAsync(IReadOnlyDictionary<string, string> settings, CancellationToken stop)
     {
         var accounts = WalletAccounts.Read(settings, options.Network);
+        if (accounts.Capital.IsMultisig || accounts.Loans.IsMultisig)
+            node.Release.Require(Releases.Fourth);
         try
         {
             await Chain.TipAsync(stop);
+            if (await Chain.RefusedMethodAsync(stop) is { } method)
+                throw new RefusedError(
+                    Codes.RailUnavailable, $"The chain node refuses {method}. Ask the operator to allow it.");
         }
         catch (ChainException failed)
         {

@@ -16,7 +16,7 @@ internal sealed class BitcoinWallet(
 
     public IReadOnlyList<string> Tokens => [TokenAmount.Bitcoin];
 
-    public string? TargetOf(string typed) => chain.Network.Canonical(typed);
+    public string? TargetOf(string typed) => chain.Network.TargetIn(typed);
 
     public Task<PayPlace?> PlaceAsync(PlaceWish wish, CancellationToken stop) =>
         Task.FromResult<PayPlace?>(new(_accounts.KeyAt(wish.Branch, wish.Number).Address));
@@ -63,15 +63,17 @@ internal sealed class BitcoinWallet(
     private async Task<Prepared> MakeAsync(SpendWish wish, CancellationToken stop)
     {
         // Such as a borrower's address for repayments: nothing would be seen to leave.
-        if (await placeOf(wish.Target) is { Wallet: > 0 })
-            throw new RefusedError(
-                Codes.Validation, "This address belongs to the organization's own wallet. Ask for the receiver's.");
+        foreach (var (target, _) in wish.Outputs)
+            if (await placeOf(target) is { Wallet: > 0 })
+                throw new RefusedError(
+                    Codes.Validation, "This address belongs to the organization's own wallet. Ask for the receiver's.");
         // A node that is behind would call spent coins unspent.
-        await chain.TipAsync(stop);
+        var tip = await chain.TipAsync(stop);
         var (receiving, change) =
             wish.IsCapital ? (Branch.Capital, Branch.CapitalChange) : (Branch.Loans, Branch.LoansChange);
         var earlier = wish.Replaces is null ? null : Psbts.Read(wish.Replaces, chain.Network);
-        var choice = new CoinChoice(wish, wish.FeeRate ?? await chain.FeeRateAsync(stop), chain.Network, earlier);
+        var account = wish.IsCapital ? _accounts.Capital : _accounts.Loans;
+        var choice = new CoinChoice(wish, wish.FeeRate ?? await chain.FeeRateAsync(stop), account, earlier);
         var free = (await _coins.UnspentAsync(wallet.Number, receiving, change))
             .ExceptBy(wish.Reserved.Concat(earlier?.Inputs ?? []), row => row.Coin)
             .Select(row => new WalletCoin(row.Coin, _accounts.KeyAt(row.Branch, row.Number), row.Sat, row.Height));
@@ -82,7 +84,7 @@ internal sealed class BitcoinWallet(
                 previous[coin.Coin] = found.Bytes;
         // Payouts that wait together get different addresses, and abandoned ones never widen the wallet's gap.
         var number = await _coins.NextChangeAsync(wallet.Number, change) + (wish.Reserved.Count % ChangeAheadMax);
-        return Psbts.Make(wish, plan, _accounts.KeyAt(change, number), previous);
+        return Psbts.Make(wish, plan, _accounts.KeyAt(change, number), previous, tip.Height);
     }
 
     /// <summary>Chooses until the Bitcoin node agrees that each chosen coin can be spent.</summary>

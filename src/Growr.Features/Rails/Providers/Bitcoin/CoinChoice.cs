@@ -5,11 +5,12 @@ namespace Growr.Features.Rails.Providers.Bitcoin;
 /// <summary>Which coins pay a wish, and with what fee and change. Pure.</summary>
 /// <param name="wish">What is to be paid.</param>
 /// <param name="feeRate">In sat/vB, named or estimated; null if there is neither.</param>
-/// <param name="network">Of the target.</param>
+/// <param name="account">Whose coins are spent.</param>
 /// <param name="earlier">What is replaced. All its coins are spent again, so only one of the two can be mined.</param>
-internal sealed class CoinChoice(SpendWish wish, int? feeRate, BitcoinNetwork network, EarlierSpend? earlier = null)
+internal sealed class CoinChoice(SpendWish wish, int? feeRate, Descriptor account, EarlierSpend? earlier = null)
 {
-    private readonly byte[] _target = network.ScriptOf(wish.Target).ToBytes();
+    private readonly byte[][] _targets = [.. wish.Outputs.Select(to => account.Network.ScriptOf(to.Target).ToBytes())];
+    private readonly byte[] _change = new WalletKey(account, Descriptor.Change, 0).Script.ToBytes();
 
     /// <summary>Takes the smallest coin that is enough; while there is none, the largest.</summary>
     /// <exception cref="RefusedError">It cannot be paid so.</exception>
@@ -18,13 +19,13 @@ internal sealed class CoinChoice(SpendWish wish, int? feeRate, BitcoinNetwork ne
         if (feeRate is null) throw NameTheRate;
         if (feeRate is < 1 or > FeeRateMax)
             throw RefusedError.Invalid("feeRate", $"Enter a fee rate from 1 to {FeeRateMax} sat/vB.");
-        // Bitcoin Core's rule: 3 sat for each vB of the output and of an input that spends it.
-        var dust = 3 * (OutputVbytes + _target.Length + (_target is [0 or (>= 0x51 and <= 0x60), ..] ? 67 : 148));
-        if (wish.Sat < dust)
-            throw new RefusedError(Codes.Validation, $"Bitcoin does not carry less than {dust} sat to this address.");
-        var left = free.Where(coin => coin.Sat > InputVbytes * feeRate).OrderBy(coin => coin.Sat).ToList();
+        foreach (var (output, dust) in wish.Outputs.Zip(_targets.Select(DustOf)))
+            if (output.Sat < dust)
+                throw new RefusedError(
+                    Codes.Validation, $"Bitcoin does not carry less than {dust} sat to this address.");
+        var left = free.Where(coin => coin.Sat > account.InputVbytes * feeRate).OrderBy(coin => coin.Sat).ToList();
         var (added, inputs, spare) =
-            (new List<WalletCoin>(), earlier?.Inputs.Count ?? 0, (earlier?.InputsSat ?? 0) - wish.Sat);
+            (new List<WalletCoin>(), earlier?.Inputs.Count ?? 0, (earlier?.InputsSat ?? 0) - wish.TotalSat);
         while (spare < FeeOf(inputs, hasChange: false))
         {
             if (left is [])
@@ -39,9 +40,9 @@ internal sealed class CoinChoice(SpendWish wish, int? feeRate, BitcoinNetwork ne
             added.Add(coin);
             spare += coin.Sat;
         }
-        var change = spare - FeeOf(inputs, hasChange: true) is >= ChangeSatMin and var rest ? rest : 0;
+        var change = spare - FeeOf(inputs, hasChange: true) is var rest && rest >= DustOf(_change) ? rest : 0;
         // An estimate alone must not give away a tenth of a payment.
-        return wish.FeeRate is null && spare - change > wish.Sat / 10
+        return wish.FeeRate is null && spare - change > wish.TotalSat / 10
             ? throw NameTheRate
             : new(added, spare - change, change);
     }
@@ -49,10 +50,14 @@ internal sealed class CoinChoice(SpendWish wish, int? feeRate, BitcoinNetwork ne
     private static RefusedError NameTheRate => RefusedError.Invalid(
         "feeRate", "The Bitcoin node has no estimate of the fee, or a very high one. Enter a fee rate.");
 
+    // Bitcoin Core's rule: 3 sat for each vB of the output and of an input that spends it.
+    private static int DustOf(byte[] script) =>
+        3 * (OutputVbytes + script.Length + (script is [0 or (>= 0x51 and <= 0x60), ..] ? 67 : 148));
+
     private long FeeOf(int inputs, bool hasChange)
     {
-        long size = HeadVbytes + (inputs * InputVbytes) + OutputVbytes + _target.Length
-            + (hasChange ? ChangeVbytes : 0);
+        long size = HeadVbytes + (inputs * account.InputVbytes) + _targets.Sum(script => OutputVbytes + script.Length)
+            + (hasChange ? OutputVbytes + _change.Length : 0);
         var fee = size * feeRate!.Value;
         // A replacement pays more in all and more for each vB, by at least 1 sat/vB (BIP-125).
         return wish.RaisesFee && earlier is { FeeSat: var paid }
@@ -60,8 +65,7 @@ internal sealed class CoinChoice(SpendWish wish, int? feeRate, BitcoinNetwork ne
             : fee;
     }
 
-    private const int HeadVbytes = 11, InputVbytes = 68, OutputVbytes = 9, ChangeVbytes = 31;
-    private const int ChangeSatMin = 294;
+    private const int HeadVbytes = 11, OutputVbytes = 9;
     private const int FeeRateMax = 1000;
 
     // Each brings its previous transaction into the PSBT, which hardware wallets must hold.

@@ -22,7 +22,7 @@ internal sealed partial class CoinScan(BitcoinRpc rpc, BitcoinNetwork network, I
             var branches =
                 from account in accounts
                 from branch in (int[])[Descriptor.Receiving, Descriptor.Change]
-                select new { desc = account.ForSearch(branch), range = AddressesMax - 1 };
+                select new { desc = account.TextOf(branch), range = AddressesMax - 1 };
             var answer = await rpc.CallAsync("scantxoutset", ["start", branches], Within, CancellationToken.None);
             if (answer.Error == RpcAnswer.NoSuchMethod) return [];
             return answer.Result.Field("success").ValueKind == JsonValueKind.True

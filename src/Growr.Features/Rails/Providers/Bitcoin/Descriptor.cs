@@ -1,110 +1,112 @@
-using System.Buffers.Binary;
 using System.Text.RegularExpressions;
 using NBitcoin;
-using NBitcoin.DataEncoders;
 using NBitcoin.WalletPolicies;
 
 namespace Growr.Features.Rails.Providers.Bitcoin;
 
 /// <summary>
-/// The public keys of one account of a wallet. Only the branches 0 and 1 directly below the key are taken, so two
-/// descriptors share addresses exactly if they have the same <see cref="Id"/>.
+/// One native SegWit account of a wallet, with one key or several. Only the branches 0 and 1 directly below the keys
+/// are taken, so two descriptors share addresses exactly if they have the same <see cref="Id"/>.
 /// </summary>
-internal sealed partial class Descriptor
+internal sealed partial class Descriptor(IReadOnlyList<AccountKey> keys, int signatures, BitcoinNetwork network)
 {
     public const int Receiving = 0, Change = 1;
 
-    private readonly ExtPubKey _account;
-    private readonly ExtPubKey[] _branches;
-    private readonly RootedKeyPath _origin;
+    /// <summary>In the order in which they were entered.</summary>
+    public IReadOnlyList<AccountKey> Keys => keys;
 
-    private Descriptor(ExtPubKey account, RootedKeyPath? origin, BitcoinNetwork network)
-    {
-        (_account, _branches, Network) = (account, [account.Derive(Receiving), account.Derive(Change)], network);
-        _origin = origin ?? new(account.PubKey.GetHDFingerPrint(), KeyPath.Empty);
-        Id = Convert.ToHexStringLower(
-            NBitcoin.Crypto.Hashes.SHA256((byte[])[.. account.PubKey.ToBytes(), .. account.ChainCode]))[..32];
-    }
+    /// <summary>How many of the keys must sign.</summary>
+    public int Signatures => signatures;
 
-    /// <summary>The same for every way of writing the key. No address follows from it.</summary>
-    public string Id { get; }
+    public BitcoinNetwork Network => network;
+    public bool IsMultisig => keys.Count > 1;
 
-    public BitcoinNetwork Network { get; }
+    /// <summary>The same for every way of writing it. No address follows from it.</summary>
+    public string Id => IsMultisig
+        ? $"{signatures}:{string.Join(',', keys.Select(key => key.Id).Order(StringComparer.Ordinal))}"
+        : keys[0].Id;
 
-    /// <param name="typed">wpkh(…) with fingerprint and path, or a zpub.</param>
+    /// <summary>The largest size of a signed input. A byte of its witness counts as a quarter.</summary>
+    public int InputVbytes => IsMultisig ? 41 + ((11 + (73 * signatures) + (34 * keys.Count)) / 4) : 68;
+
+    /// <param name="typed">wpkh(…), wsh(sortedmulti(…)) or a zpub.</param>
     /// <param name="network">The node's.</param>
     /// <param name="fault">Why the result is null, in words that do not repeat what was typed.</param>
-    /// <param name="isCosigner">True for a key of a shared script, whose own kind of address does not matter.</param>
+    /// <param name="isCosigner">True for one key of a shared script, whose own kind of address does not matter.</param>
     public static Descriptor? Read(string typed, BitcoinNetwork network, out string? fault, bool isCosigner = false)
     {
         var text = typed.Length > CharsMax ? "" : string.Concat(typed.Where(letter => !char.IsWhiteSpace(letter)));
         var form = Form().Match(text).Groups;
-        var bytes = Malformed.AsNull(() => Encoders.Base58Check.DecodeData(form["key"].Value));
-        var version = bytes is { Length: 78 } ? BinaryPrimitives.ReadUInt32BigEndian(bytes) : 0;
-        var read = version is Xpub or Zpub or Tpub or Vpub
-            ? Malformed.AsNull(() => new Descriptor(new ExtPubKey(bytes![4..]), OriginOf(form["origin"]), network))
-            : null;
-        fault = version switch
+        var keys = form["key"].Captures.Select(key => AccountKey.Read(key.Value)).OfType<AccountKey>().ToList();
+        var signatures = form["signatures"].Success ? int.Parse(form["signatures"].Value, provider: null) : 1;
+        var isRead = keys.Count == form["key"].Captures.Count && keys.Count >= signatures;
+        fault = text switch
         {
-            _ when Private().IsMatch(text) =>
-                "This is a private key, which must stay in the wallet. Make a new wallet, and enter its descriptor.",
-            _ when read is null && isCosigner =>
+            _ when HasPrivateKey(text) => PrivateKeyFault,
+            _ when isCosigner && (!isRead || keys.Count > 1) =>
                 "Enter the xpub of an account, with its fingerprint and path. Copy it whole from the wallet.",
-            _ when read is null => "Enter the descriptor of a native SegWit account, with its fingerprint and path, "
-                + "or its zpub. Copy it whole from the wallet.",
-            _ when version is Xpub or Zpub != (network == BitcoinNetwork.Main) =>
+            _ when !isRead => "Enter the zpub or the descriptor of one native SegWit account, with its fingerprint "
+                + "and path. The descriptor begins with wpkh, or with wsh and sortedmulti for up to 15 keys.",
+            _ when keys.Exists(key => key.Network == BitcoinNetwork.Main != (network == BitcoinNetwork.Main)) =>
                 "This key belongs to another Bitcoin network than this node's.",
-            Xpub or Tpub when !isCosigner && !form["body"].Success =>
+            _ when !isCosigner && !form["body"].Success && !keys[0].IsZpub =>
                 "An xpub does not say which kind of address the wallet uses. Enter the descriptor or the zpub.",
             _ when form["sum"].Success && Miniscript.AddChecksum(form["body"].Value) != text =>
                 "The descriptor does not fit its checksum. Copy it again from the wallet.",
+            _ when keys.DistinctBy(key => key.Id).Count() < keys.Count =>
+                "The descriptor has the same key twice. Each signer needs a key of their own.",
             _ => null,
         };
-        return fault is null ? read : null;
+        return fault is null ? new(keys, signatures, network) : null;
     }
 
-    /// <summary>The key with its origin, as it stands in a descriptor.</summary>
-    public string Key => $"[{$"{_origin.MasterFingerprint}/{_origin.KeyPath}".TrimEnd('/').Replace('\'', 'h')}]"
-        + _account.ToString(Network.Rules());
-
-    /// <summary>As far as keys show it. Wallets that do not know their fingerprint write zeros.</summary>
-    public bool IsOfSameWallet(Descriptor other) => _account.PubKey == other._account.PubKey
-        || (_origin.MasterFingerprint == other._origin.MasterFingerprint && _origin.MasterFingerprint != default);
-
-    public PubKey KeyAt(int branch, int number) =>
-        (branch < _branches.Length ? _branches[branch] : _account.Derive((uint)branch)).Derive((uint)number).PubKey;
-
-    public RootedKeyPath PathOf(int branch, int number) => _origin.Derive(new KeyPath((uint)branch, (uint)number));
+    public static bool HasPrivateKey(string text) => Private().IsMatch(text);
 
     /// <summary>One branch as every version of Bitcoin Core reads it.</summary>
-    public string ForSearch(int branch) => $"wpkh({_account.ToString(Network.Rules())}/{branch}/*)";
+    public string TextOf(int branch)
+    {
+        var all = string.Join(',', keys.Select(key => $"{key.Key}/{branch}/*"));
+        return IsMultisig ? $"wsh(sortedmulti({signatures},{all}))" : $"wpkh({all})";
+    }
 
     public override string ToString() => Id;
 
-    private static RootedKeyPath? OriginOf(Group origin) => !origin.Success ? null : new(
-        new HDFingerprint(Convert.FromHexString(origin.Value[..8])),
-        KeyPath.Parse("m" + origin.Value[8..].Replace('h', '\'').Replace('H', '\'')));
-
-    [GeneratedRegex($@"^((?<body>wpkh\({Origin}{Base58}/(0/\*|<0;1>/\*|\*\*)\))(?<sum>#.*)?|({Origin})?{Base58})$")]
+    [GeneratedRegex($@"^((?<body>wpkh\({Key}\)|{Multisig})(?<sum>#.*)?|(?<key>[^(),]+))$")]
     private static partial Regex Form();
 
     [GeneratedRegex(@"\b([a-zA-Z]prv\w{20}|[KLc59]\w{50,51}\b)")]
     private static partial Regex Private();
 
-    private const string Origin = @"\[(?<origin>[0-9a-fA-F]{8}(/[0-9]{1,10}['hH]?){0,8})\]";
-    private const string Base58 = "(?<key>[0-9a-zA-Z]{111})";
+    public const string PrivateKeyFault =
+        "This is a private key, which must stay in the wallet. Make a new wallet, and enter its descriptor.";
 
-    // SLIP-132.
-    private const uint Xpub = 0x0488b21e, Zpub = 0x04b24746, Tpub = 0x043587cf, Vpub = 0x045f1cf6;
-    private const int CharsMax = 1000;
+    private const string Key = $"(?<key>[^(),]+{AccountKey.Branches})";
+    private const string Multisig = $@"wsh\(sortedmulti\((?<signatures>[1-9][0-9]?)(,{Key}){{2,15}}\)\)";
+    private const int CharsMax = 4000;
 }
 
 /// <summary>One address of an account.</summary>
 internal sealed record WalletKey(Descriptor Wallet, int Branch, int Number)
 {
-    public PubKey Public => Wallet.KeyAt(Branch, Number);
-    public RootedKeyPath Path => Wallet.PathOf(Branch, Number);
-    public string Address => Public.WitHash.GetAddress(Wallet.Network.Rules()).ToString();
+    /// <summary>Of an account with one key.</summary>
+    public PubKey Public => Wallet.Keys.Single().KeyAt(Branch, Number);
+
+    public Script Script => (WitnessScript?.WitHash.ScriptPubKey) ?? Public.WitHash.ScriptPubKey;
+    public string Address => Wallet.Network.AddressOf(Script)!;
+
+    // The keys are sorted for each address (BIP-67).
+    private Script? WitnessScript => Wallet.IsMultisig
+        ? PayToMultiSigTemplate.Instance.GenerateScriptPubKey(Wallet.Signatures,
+            [.. Wallet.Keys.Select(key => key.KeyAt(Branch, Number)).OrderBy(key => $"{key}", StringComparer.Ordinal)])
+        : null;
+
+    /// <summary>Adds what signers need to recognize an input or an output as theirs.</summary>
+    public void NameIn(PSBTCoin coin)
+    {
+        coin.WitnessScript ??= WitnessScript;
+        foreach (var key in Wallet.Keys)
+            coin.AddKeyPath(key.KeyAt(Branch, Number), key.PathOf(Branch, Number));
+    }
 
     public override string ToString() => $"{Wallet}/{Branch}/{Number}";
 }

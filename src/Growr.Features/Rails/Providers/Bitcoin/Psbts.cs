@@ -10,23 +10,26 @@ internal static class Psbts
     /// <param name="plan">With which coins.</param>
     /// <param name="change">Where the rest goes.</param>
     /// <param name="previous">For each added coin the transaction that made it, if that is known.</param>
+    /// <param name="tipHeight">The lock time. Coldcard counts its spending limits by it.</param>
     public static Prepared Make(
-        SpendWish wish, SpendPlan plan, WalletKey change, IReadOnlyDictionary<string, byte[]> previous)
+        SpendWish wish, SpendPlan plan, WalletKey change, IReadOnlyDictionary<string, byte[]> previous, int tipHeight)
     {
         var (network, rules) = (change.Wallet.Network, change.Wallet.Network.Rules());
         List<PSBTInput> kept = wish.Replaces is null ? [] : [.. PSBT.Parse(wish.Replaces, rules).Inputs];
         var unsigned = rules.CreateTransaction();
-        unsigned.Version = 2;
+        (unsigned.Version, unsigned.LockTime) = (2, tipHeight);
         foreach (var point in kept.Select(input => input.PrevOut).Concat(plan.Added.Select(PointOf)))
             unsigned.Inputs.Add(new TxIn(point) { Sequence = Replaceable });
-        var (paid, back) = (OutputOf(wish.Sat, wish.Target), OutputOf(plan.ChangeSat, change.Address));
+        var paid = wish.Outputs.Select(output => OutputOf(output.Sat, output.Target)).ToList();
+        var back = OutputOf(plan.ChangeSat, change.Address);
         // Sorted by amount, so that the order does not show which is the change.
-        List<TxOut> outputs = plan.ChangeSat == 0 ? [paid] : plan.ChangeSat < wish.Sat ? [back, paid] : [paid, back];
+        var outputs = (plan.ChangeSat == 0 ? paid : paid.Append(back)).OrderBy(output => output.Value).ToList();
         unsigned.Outputs.AddRange(outputs);
         var psbt = PSBT.FromTransaction(unsigned, rules);
         foreach (var (input, earlier) in psbt.Inputs.Zip(kept))
         {
             (input.NonWitnessUtxo, input.WitnessUtxo) = (earlier.NonWitnessUtxo, earlier.GetTxOut());
+            input.WitnessScript = earlier.WitnessScript;
             foreach (var (key, path) in earlier.HDKeyPaths) input.AddKeyPath(key, path);
         }
         foreach (var (input, coin) in psbt.Inputs.Skip(kept.Count).Zip(plan.Added))
@@ -35,11 +38,14 @@ internal static class Psbts
             if (previous.TryGetValue(coin.Coin, out var bytes))
                 input.NonWitnessUtxo = Transaction.Load(bytes, rules).WithOptions(TransactionOptions.None);
             input.WitnessUtxo = OutputOf(coin.Sat, coin.Key.Address);
-            input.AddKeyPath(coin.Key.Public, coin.Key.Path);
+            coin.Key.NameIn(input);
         }
-        if (plan.ChangeSat > 0) psbt.Outputs[outputs.IndexOf(back)].AddKeyPath(change.Public, change.Path);
-        return new(psbt.ToBase64(), $"{unsigned.GetHash()}:{outputs.IndexOf(paid)}")
+        if (plan.ChangeSat > 0) change.NameIn(psbt.Outputs[outputs.IndexOf(back)]);
+        foreach (var key in change.Wallet.IsMultisig ? change.Wallet.Keys : []) key.NameIn(psbt);
+        var proofs = paid.ConvertAll(output => $"{unsigned.GetHash()}:{outputs.IndexOf(output)}");
+        return new(psbt.ToBase64(), proofs[0])
         {
+            OtherProofs = proofs[1..],
             Inputs = CoinsOf(psbt),
             FeeSat = plan.FeeSat,
         };
@@ -52,7 +58,7 @@ internal static class Psbts
         var psbt = PSBT.Parse(prepared, network.Rules());
         var spent = psbt.Inputs.Sum(input => input.GetTxOut()!.Value.Satoshi);
         return new(CoinsOf(psbt), spent, spent - psbt.Outputs.Sum(output => output.Value.Satoshi),
-            psbt.GetGlobalTransaction().GetVirtualSize() + (psbt.Inputs.Count * WitnessVbytesMin));
+            psbt.GetGlobalTransaction().GetVirtualSize() + psbt.Inputs.Sum(input => new InputSigners(input).VbytesMin));
     }
 
     /// <summary>Takes only the signatures from what came back, and checks them against what was prepared.</summary>
@@ -70,45 +76,26 @@ internal static class Psbts
         else if (theirs.GetHash() != ours.GetGlobalTransaction().GetHash())
             fault = "This is not the transaction that was prepared. Sign the PSBT of this payout without changing it.";
         else
-            fault = ours.Inputs.Select(input => FaultOf(theirs, input)).FirstOrDefault(one => one is not null);
+            fault = ours.Inputs.Select(input => new InputSigners(input).Complete(theirs)).FirstOrDefault(
+                one => one is not null);
         return fault is null ? theirs!.ToHex() : null;
     }
 
-    private static Transaction WithWitnesses(string signed, BitcoinNetwork network) =>
-        WithWitnesses(signed, network, input => input.PartialSigs
-            .Select(one => PayToWitPubKeyHashTemplate.Instance.GenerateWitScript(one.Value, one.Key))
-            .FirstOrDefault(WitScript.Empty));
-
-    /// <summary>Reads a transaction, or a PSBT whose unfinished inputs get their witness from the caller.</summary>
-    public static Transaction WithWitnesses(string signed, BitcoinNetwork network, Func<PSBTInput, WitScript> witnessOf)
+    /// <summary>Reads a transaction, or a PSBT whose unfinished inputs get their signatures as a witness.</summary>
+    public static Transaction WithWitnesses(string signed, BitcoinNetwork network)
     {
         var text = string.Concat(signed.Where(letter => !char.IsWhiteSpace(letter)));
         var bytes = text.All(char.IsAsciiHexDigit) ? Convert.FromHexString(text) : Convert.FromBase64String(text);
         // A file may hold the text in place of the bytes.
         if (bytes is [_, ..] && System.Text.Ascii.IsValid(bytes))
-            return WithWitnesses(System.Text.Encoding.ASCII.GetString(bytes), network, witnessOf);
+            return WithWitnesses(System.Text.Encoding.ASCII.GetString(bytes), network);
         if (!bytes.AsSpan().StartsWith("psbt"u8)) return Transaction.Load(bytes, network.Rules());
         var psbt = PSBT.Load(bytes, network.Rules());
         var whole = psbt.GetGlobalTransaction();
         foreach (var (input, told) in whole.Inputs.Zip(psbt.Inputs))
-            input.WitScript = told.FinalScriptWitness ?? witnessOf(told);
+            input.WitScript = told.FinalScriptWitness
+                ?? new WitScript(told.PartialSigs.Values.Select(one => one.ToBytes()).ToArray());
         return whole;
-    }
-
-    private static string? FaultOf(Transaction theirs, PSBTInput ours)
-    {
-        var input = theirs.Inputs.AsIndexedInputs().ElementAt((int)ours.Index);
-        if (input.WitScript.PushCount != 2) return "The PSBT is not fully signed. Sign it in the wallet first.";
-        // With any other flag, whoever sees the transaction can change where the money goes, or reuse the signature.
-        if (input.WitScript[0] is not [.., (byte)SigHash.All])
-            return "A signature does not cover the whole payment. Sign again with the wallet's default settings.";
-        var (key, coin) = (ours.HDKeyPaths.Keys.Single(), new Coin(ours.PrevOut, ours.GetTxOut()!));
-        var signature = Malformed.AsNull(() => new TransactionSignature(input.WitScript[0]));
-        return signature is { Signature.IsLowS: true } && signature.ToBytes().SequenceEqual(input.WitScript[0])
-            && key.ToBytes().SequenceEqual(input.WitScript[1])
-            && key.Verify(input.GetSignatureHash(coin, SigHash.All), signature.Signature)
-                ? null
-                : "A signature is not valid. Sign with the wallet that is connected.";
     }
 
     private static List<string> CoinsOf(PSBT psbt) =>
@@ -117,6 +104,5 @@ internal static class Psbts
     private static OutPoint PointOf(WalletCoin coin) => OutPoint.Parse(coin.Coin.Replace(':', '-'));
 
     private const uint Replaceable = 0xfffffffd;
-    private const int WitnessVbytesMin = 26;
     private const int SignedCharsMax = 8_000_000;
 }

@@ -52,6 +52,16 @@ public sealed class BadChainNodeTests(RegtestChain regtest, AdapterTables tables
         return OnlyWaitsAsync(ChainFault.BadBlock);
     }
 
+    [Theory]
+    [InlineData("sendrawtransaction", 404, true)]
+    [InlineData("gettxout", 403, true)]
+    [InlineData("scantxoutset", 404, false)]
+    public async Task Connecting_finds_a_method_that_is_forbidden_or_missing(string method, int status, bool matters)
+    {
+        Tap.Answer(method, """{"error":{"code":-32601}}""", status);
+        Assert.Equal(matters ? method : null, await Chain.RefusedMethodAsync(default));
+    }
+
     [Fact]
     public Task An_answer_of_too_many_megabytes_is_not_read()
     {

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Lending;
@@ -12,6 +13,7 @@ using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
 using Growr.Host.Tests.Features.Rails.Spending;
 using Growr.Host.Tests.Features.Rails.Watching;
+using Growr.Host.Tests.Support;
 using Growr.Node.Running;
 
 namespace Growr.Host.Tests.Features.Rails.Bitcoin;
@@ -75,7 +77,7 @@ public sealed class BitcoinRailTests(RegtestChain regtest, BitcoinHouse house)
         await regtest.PayAsync(await regtest.Wallet.AddressAsync(Seed, 1), 1_000_000);
         await MineAsync(1);
         var target = RegtestChain.NewAddress();
-        var first = await PayOutAsync(target);
+        var first = await PayOutAsync($"bitcoin:{target}?label=Shop");
         await Assert.ThrowsAsync<RefusedError>(() => Office.DoAsync(new SubmitSigned(first.Key, first.Psbt!)));
         await SignAsync(first);
         await SignAsync(await Office.DoAsync(new RaiseFee(first.Key, 30)));
@@ -86,6 +88,33 @@ public sealed class BitcoinRailTests(RegtestChain regtest, BitcoinHouse house)
         Assert.Equal(Office.Of(30 * 141), paid.Fee);
         Assert.False(Assert.Single(await Office.PaymentsAsync()).IsCounted);
         Tell($"a payout of {paid.Amount}, signed by @scure/btc-signer; its fee rose from {first.Fee} to {paid.Fee}");
+    }
+
+    [Fact]
+    public async Task Two_of_three_signers_pay_from_a_shared_wallet()
+    {
+        var settings = new Dictionary<string, string>();
+        foreach (var (account, name) in ((string[])["capitalDescriptor", "loansDescriptor"]).Index())
+            settings[name] = $"wsh(sortedmulti(2,{await KeyAsync(0, account)},{await KeyAsync(1, account)},"
+                + $"{await KeyAsync(2, account)}))";
+        await Office.ConnectAsync(Rail, settings);
+        await PayByTwoAsync(WalletAccounts.Read(settings, BitcoinNetwork.Regtest).KeyAt(Branch.Loans, 0).Address,
+            (signer, psbt) => regtest.Wallet.SignAsync($"{Seed} {signer}", psbt));
+
+        async Task<string> KeyAsync(int signer, int account) =>
+            $"{await regtest.Wallet.KeyAsync($"{Seed} {signer}", account)}/<0;1>/*";
+    }
+
+    [Fact, Requires(Need.Deep)]
+    public async Task Electrum_signs_for_two_of_three()
+    {
+        var capital = (await ElectrumAsync("describe", "0")).Split(' ');
+        var loans = (await ElectrumAsync("describe", "1")).Split(' ');
+        var proposed = await Office.DoAsync(new ConnectRail(
+            Rail, null, [new("capitalDescriptor", $"# Capital:\n{capital[0]}\n"), new("loansDescriptor", loans[0])]));
+        await Office.DoAsync(
+            new ConfirmRail(Rail, proposed.Wallet!.Proposal!.Id, capital[1], loans[1]), Office.Lender.SecondAdmin);
+        await PayByTwoAsync(loans[1], (signer, psbt) => ElectrumAsync("sign", "1", $"{signer}", psbt));
     }
 
     [Fact]
@@ -202,6 +231,40 @@ public sealed class BitcoinRailTests(RegtestChain regtest, BitcoinHouse house)
                 Office.DoAsync(send, Office.Lender.SecondAdmin))).Message, StringComparison.Ordinal);
             Assert.Single(await Office.UnknownAsync());
         }
+    }
+
+    private async Task PayByTwoAsync(string firstAddress, Func<int, string, Task<string>> signAsync)
+    {
+        await regtest.PayAsync(firstAddress, 1_000_000);
+        await MineAsync(1);
+        var target = RegtestChain.NewAddress();
+        var payout = await PayOutAsync(target);
+        var half = await signAsync(2, payout.Psbt!);
+        Assert.Contains("1 of 2 signatures",
+            (await Assert.ThrowsAsync<RefusedError>(() => Office.DoAsync(new SubmitSigned(payout.Key, half)))).Message);
+        await Office.DoAsync(new SubmitSigned(payout.Key, await signAsync(0, half)));
+        await Office.SettleAsync();
+        var raised = await Office.DoAsync(new RaiseFee(payout.Key, 30));
+        await Office.DoAsync(new SubmitSigned(payout.Key, await signAsync(1, await signAsync(0, raised.Psbt!))));
+        await Office.SettleAsync();
+
+        Assert.Equal(Office.Of(30 * 190), (await PaidAsync(payout.Key, target, 600_000)).Fee);
+        Assert.Empty(await Office.UnknownAsync());
+        Assert.Single(await Office.PaymentsAsync());
+        var rail = Office.Gate.Get<BitcoinRail>();
+        var settings = (await Office.Gate.Get<Wallets>().CurrentAsync(Office.Tenant, rail))!.Settings;
+        Assert.True(await rail.ShowsUseAsync(settings, [Branch.LoansChange], default));
+    }
+
+    private async Task<string> ElectrumAsync(params string[] arguments)
+    {
+        var script = Path.Combine(Sources.Root, "tests/peers/rails/deep/electrum-signer.py");
+        using var python = Process.Start(
+            new ProcessStartInfo("/usr/bin/python3", [script, Seed, .. arguments]) { RedirectStandardOutput = true })!;
+        var printed = await python.StandardOutput.ReadToEndAsync();
+        await python.WaitForExitAsync();
+        Assert.Equal(0, python.ExitCode);
+        return printed.Trim();
     }
 
     private async Task<IntentId> IntentAsync(long sat) =>

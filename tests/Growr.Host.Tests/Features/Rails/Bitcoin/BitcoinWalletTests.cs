@@ -19,6 +19,8 @@ public sealed class BitcoinWalletTests(RegtestChain regtest, AdapterTables table
         var (coin, wish) = (await FundAsync(500_000), Wish(100_000));
         var prepared = await PrepareAsync(wish);
         Assert.True(Parse(prepared.Text).Inputs[0] is { NonWitnessUtxo: not null, WitnessUtxo: not null });
+        Assert.Equal(
+            (await Chain.TipAsync(default)).Height, Parse(prepared.Text).GetGlobalTransaction().LockTime.Height);
         Assert.Null(await SendAsync(prepared, form));
         await MineAsync();
         var left = Assert.Single(Out.Values);

@@ -12,8 +12,8 @@ public sealed class PsbtTests
     private static readonly WalletKey First = new(Descriptor.Read(DescriptorTests.Zpub, Main, out _)!, 0, 0);
     private static readonly SpendWish Wish =
         new("bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4", 100_000) { FeeRate = 20 };
-    private static readonly string Ours =
-        Psbts.Make(Wish, Plan(Wish, 60_000, 70_000), First with { Branch = 1 }, new Dictionary<string, byte[]>()).Text;
+    private static readonly string Ours = Psbts.Make(
+        Wish, Plan(Wish, 60_000, 70_000), First with { Branch = 1 }, new Dictionary<string, byte[]>(), 900_000).Text;
 
     [Theory]
     [InlineData(102_200, 2_200, 0)]
@@ -106,8 +106,9 @@ public sealed class PsbtTests
         Assert.Contains(Wish.Target, ChainTransaction.Load(odd.ToBytes(), Main).Addresses);
     }
 
-    private static SpendPlan Plan(SpendWish wish, params long[] coins) => new CoinChoice(wish, wish.FeeRate ?? 20, Main)
-        .From(coins.Select((sat, at) => new WalletCoin($"{at + 1:x64}:0", First, sat)));
+    private static SpendPlan Plan(SpendWish wish, params long[] coins) =>
+        new CoinChoice(wish, wish.FeeRate ?? 20, First.Wallet)
+            .From(coins.Select((sat, at) => new WalletCoin($"{at + 1:x64}:0", First, sat)));
 
     private static PSBT Parsed() => PSBT.Parse(Ours, Main.Rules());
 
