@@ -25,7 +25,7 @@ internal sealed record ListUnknownSpends : ListQuery<CountedPage<UnknownSpend>>
 /// <param name="Provider">Name of the rail, such as BITCOIN.</param>
 /// <param name="Proof">The transaction with the place in it, or the hash of the invoice.</param>
 /// <param name="Tokens">What has left. Null where it stands for a former wallet after a restore: on Lightning
-/// compare its history yourself, and on Bitcoin move its coins to the new wallet.</param>
+/// compare its history yourself, and on Bitcoin move its coins to the new wallet. Also null for pruned blocks.</param>
 /// <param name="At">When it left.</param>
 /// <param name="Confirmations">0 while it is on its way.</param>
 /// <param name="Doubt">Always UNKNOWN_SPEND.</param>
@@ -36,4 +36,9 @@ internal sealed record UnknownSpend(
 {
     /// <summary>Ends the proof that stands for the coins of a former wallet.</summary>
     public const string OldCoins = "-coins";
+
+    /// <summary>Ends the proof that stands for blocks which were pruned before they were read.</summary>
+    public const string Pruned = "-pruned";
+
+    internal static string OfPrunedBlocks(int? lastHeight) => $"{SpendingHolds.Unread}{lastHeight}{Pruned}";
 }

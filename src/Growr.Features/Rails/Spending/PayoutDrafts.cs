@@ -22,8 +22,8 @@ internal sealed class PayoutDrafts(
             throw RefusedError.Invalid("token", $"This wallet can pay in: {string.Join(", ", paying.Tokens)}.");
         var earlier = await rows.PayoutsAsync(rail, one => one.Debt == row.Debt && one.Key != row.Key);
         if (earlier.Exists(one => one.View.IsUnderWay() || one.View.Doubt == PayoutDoubt.PaidAfterAll)
-            || await rows.SpendsAsync(rail, one => one.State == SpendState.Unknown && one.Target == row.Target)
-                is not [])
+            || await rows.SpendsAsync(rail, one => one.State == SpendState.Unknown
+                && (one.Target == row.Target || one.Proof.EndsWith(UnknownSpend.Pruned))) is not [])
             throw new RefusedError(MayBePaid);
         var draft = await PricedAsync(wallet, order, token);
         var wish = await WishAsync(wallet, row, order, draft, feeRate);

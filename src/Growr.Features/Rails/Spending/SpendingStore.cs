@@ -22,13 +22,19 @@ internal sealed record KnownPayout(PayoutRow Row, WalletPayoutView View)
     [
         .. from spend in spends
            where !spend.IsGone
+           let isUnseen = MayHavePaidUnseen(spend)
            let isToTarget = spend.Target == Row.Target
            // What displaces a payout must be as deep as the payout would have had to be.
            let atStake = isToTarget || View.Drafts.IsEmpty ? spend.Tokens() : View.Drafts[0].Tokens
-           select new SeenSpend(spend.Proof, spend.Tokens(), [.. spend.Coins()], spend.FeeSat, spend.At, isToTarget,
+           select new SeenSpend(spend.Proof, spend.Tokens(), [.. spend.Coins()], spend.FeeSat, spend.At,
+               isToTarget || isUnseen,
                spend.Confirmations >= kind.ConfirmationsFor(atStake.Token, atStake.Units),
-               spend.State is SpendState.None or SpendState.Unknown || spend.PayoutKey == Row.Key),
+               spend.State is SpendState.None or SpendState.Unknown || spend.PayoutKey == Row.Key || isUnseen),
     ];
+
+    // Its coins have left in pruned blocks. Ending it as failed would let it be paid again, so admins decide.
+    private bool MayHavePaidUnseen(SpendRow spend) =>
+        spend.IsStandIn() && View.Drafts.Any(draft => draft.Inputs.Intersect(spend.Coins()).Any());
 }
 
 /// <summary>Reads and writes the rows of payouts and spends.</summary>

@@ -58,6 +58,11 @@ internal sealed class BitcoinChain(BitcoinRpc rpc, BitcoinNetwork network, TimeP
     public async Task<BlockMark> MarkAsync(int height, CancellationToken stop) =>
         new(height, await HashAtAsync(height, stop));
 
+    public async Task<DateTimeOffset> TimeOfAsync(BlockMark block, CancellationToken stop) =>
+        uint.TryParse((await rpc.AskAsync("getblockheader", [block.Hash], stop)).TextOf("time"), null, out var seconds)
+            ? DateTimeOffset.FromUnixTimeSeconds(seconds)
+            : throw new ChainException(ChainFault.Unreadable);
+
     /// <summary>A height whose block was mined before an instant, also if clocks are somewhat wrong.</summary>
     public async Task<int> HeightBeforeAsync(DateTimeOffset at, BlockMark tip, CancellationToken stop)
     {

@@ -87,7 +87,7 @@ internal sealed class BitcoinRail(
     }
 
     public IWatched Open(Wallet wallet) => wallet.Number == 0
-        ? new BitcoinWatcher(Chain, store, wallet.Tenant, () => Wallets.OfAsync(wallet.Tenant, this))
+        ? new BitcoinWatcher(Chain, store, wallet.Tenant, () => Wallets.OfAsync(wallet.Tenant, this), node.Release)
         : new BitcoinWallet(Chain, store, wallet, address => Wallets.FindPlaceAsync(wallet.Tenant, this, address));
 
     public void Dispose()

@@ -25,7 +25,7 @@ internal sealed class ChainTransactionRow
     public required string Id { get; init; }
 
     /// <summary>Hardware wallets need them to sign, and a pruned Bitcoin node forgets them.</summary>
-    public required byte[] Bytes { get; init; }
+    public required byte[] Bytes { get; set; }
 
     /// <inheritdoc cref="SeenTransaction.IsOwn"/>
     public bool? IsOwn { get; set; }

@@ -80,7 +80,7 @@ internal sealed class BitcoinWallet(
         var plan = await ChooseAsync(choice, [.. free], stop);
         var previous = new Dictionary<string, byte[]>();
         foreach (var coin in plan.Added)
-            if (await PreviousAsync(coin, stop) is { } found)
+            if (await PreviousAsync(coin, stop) is { IsPart: false } found)
                 previous[coin.Coin] = found.Bytes;
         // Payouts that wait together get different addresses, and abandoned ones never widen the wallet's gap.
         var number = await _coins.NextChangeAsync(wallet.Number, change) + (wish.Reserved.Count % ChangeAheadMax);

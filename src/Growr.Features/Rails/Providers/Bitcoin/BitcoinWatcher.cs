@@ -1,6 +1,8 @@
 using System.Diagnostics;
 using Growr.Features.Core.Store;
+using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
+using Growr.Node.Upgrades;
 
 namespace Growr.Features.Rails.Providers.Bitcoin;
 
@@ -9,7 +11,8 @@ namespace Growr.Features.Rails.Providers.Bitcoin;
 /// and the number of the last wallet whose older coins were searched for.
 /// </summary>
 internal sealed class BitcoinWatcher(
-    BitcoinChain chain, AccountsStore store, TenantId tenant, Func<Task<List<Wallet>>> wallets) : IWatched
+    BitcoinChain chain, AccountsStore store, TenantId tenant, Func<Task<List<Wallet>>> wallets,
+    DataRelease? release = null) : IWatched
 {
     public const string Follower = "wallets";
 
@@ -26,6 +29,8 @@ internal sealed class BitcoinWatcher(
     public async Task<Sighted?> WatchAsync(Watch watch, CancellationToken stop)
     {
         var cursor = watch.Cursor?.Split('/');
+        _follower.Pruned ??=
+            new(chain, _follower.Records, _coins, () => watch.Places.Keys.Concat(_scanned.Keys), release);
         try
         {
             var searched = await SearchAsync(int.Parse(cursor?[1] ?? "0", provider: null), watch.Places.Count, stop);
@@ -63,8 +68,8 @@ internal sealed class BitcoinWatcher(
     private static IEnumerable<Sighting> In(SeenTransaction seen, Func<string?, WatchedPlace?> placeOf, Watch watch)
     {
         // An input whose address is not known may be that of a typed taproot address.
-        var isUnsure = seen.IsOwn is null && watch.Places.Any(one =>
-            one.Value.Wallet == 0 && one.Key.Split('1') is ["bc" or "tb" or "bcrt", ['p', ..]]);
+        var isUnsure = seen.Transaction.IsPart || (seen.IsOwn is null && watch.Places.Any(one =>
+            one.Value.Wallet == 0 && one.Key.Split('1') is ["bc" or "tb" or "bcrt", ['p', ..]]));
         return seen.Transaction.Outputs.Where(output => output.Sat > 0 && placeOf(output.Address) is not null)
             .Select(output => SightingOf(seen, output) with { IsOwn = seen.IsOwn == true, IsUnsure = isUnsure });
     }
@@ -75,6 +80,8 @@ internal sealed class BitcoinWatcher(
     {
         var (_, inputs, outputs, _) = seen.Transaction;
         var ours = inputs.Where(input => placeOf(input.Address) is { Wallet: > 0 }).Select(one => one.Coin).ToList();
+        if (PrunedBlocks.IsStandIn(seen.Transaction))
+            return [SightingOf(seen, new(UnknownSpend.OfPrunedBlocks(seen.Height), null, 0)) with { IsOut = true }];
         if (ours is []) return [];
         // The amounts of other people's coins are not known, and then neither is the fee.
         var fee = inputs.All(input => amounts.ContainsKey(input.Coin))

@@ -26,8 +26,8 @@ internal sealed class ChainException(ChainFault fault) : Exception(Describe(faul
         ChainFault.Unauthorized => "The Bitcoin node refuses the password or the request. Tell the operator.",
         ChainFault.OtherNetwork => "The Bitcoin node is on another network. Tell the operator.",
         ChainFault.Behind => "The Bitcoin node has not caught up with the chain. Payments count when it has.",
-        ChainFault.Pruned =>
-            "The Bitcoin node has deleted blocks that were not read yet. The operator must use one that has them.",
+        ChainFault.Pruned => "The Bitcoin node has deleted blocks that were not read yet. If this lasts for an hour, "
+            + "the operator must use one that has them.",
         ChainFault.BadBlock => "The Bitcoin node has sent a damaged block. Tell the operator.",
         ChainFault.TooDeep => "More than 144 blocks were replaced, so reading has stopped. When the operator has "
             + "checked the Bitcoin node, have the chain read again.",

@@ -18,6 +18,9 @@ internal sealed class ChainFollower(BitcoinChain chain, AccountsStore store, Ten
 
     public ChainRecords Records { get; } = new(store, tenant.Value, name, chain.Network);
 
+    /// <summary>Without it, reading stops at blocks that were pruned before they were read.</summary>
+    public PrunedBlocks? Pruned { get; set; }
+
     /// <param name="cursor">Of the last news that were dealt with. The blocks after it are read again, also if they
     /// were read before. Null reports everything, and accepts a reorganization of any depth.</param>
     /// <param name="since">Without a cursor, reading begins no later than this.</param>
@@ -46,6 +49,9 @@ internal sealed class ChainFollower(BitcoinChain chain, AccountsStore store, Ten
         // Pruned blocks that were read once must not stop the reading for ever.
         if (from < fork.Height) from = Math.Max(from, await chain.OldestHeightAsync(stop) - 1);
         var start = from < fork.Height ? await chain.MarkAsync(from, stop) : fork;
+        if (Pruned is not null && start != tip && await chain.OldestHeightAsync(stop) - 1 is var lastPruned
+            && lastPruned > start.Height)
+            await Pruned.PassAsync(changes, start = await chain.MarkAsync(lastPruned, stop), stop);
         if (await ReadBlocksAsync(changes, start, tip, isWatched, stop) is not { } read) return null;
         // The tip gives the confirmations, so what was read must lead to it.
         if (read != tip && !await IsOnChainAsync(tip, tip, stop)) return null;
@@ -126,10 +132,10 @@ internal sealed class ChainFollower(BitcoinChain chain, AccountsStore store, Ten
         var isUnclear = false;
         foreach (var input in inputs.Where(input => input.Address is null))
         {
-            var (id, number) = ChainTransaction.Split(input.Coin);
+            var id = ChainTransaction.Split(input.Coin).Id;
             var earlier = changes.Found.GetValueOrDefault(id)?.Transaction
                 ?? (await Records.FindAsync(id))?.Transaction;
-            var spent = earlier?.Outputs.ElementAtOrDefault((int)number);
+            var spent = earlier?.Outputs.FirstOrDefault(output => output.Coin == input.Coin);
             if (spent?.Address is { } address && isWatched(address)) return true;
             isUnclear |= spent is null;
         }

@@ -46,7 +46,7 @@ internal sealed class ChainRecords(AccountsStore store, string tenant, string fo
         {
             var row = rows.GetValueOrDefault(id) ?? db.ChainTransactions.Add(
                 new() { TenantId = tenant, Follower = follower, Id = id, Bytes = found.Bytes }).Entity;
-            (row.IsGone, row.Version) = (false, position.Version);
+            (row.Bytes, row.IsGone, row.Version) = (found.Bytes, false, position.Version);
             row.IsOwn = isOwn == true ? true : row.IsOwn ?? isOwn;
             row.At ??= at;
             if (block is not null)

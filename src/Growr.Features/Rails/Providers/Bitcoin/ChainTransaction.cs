@@ -1,3 +1,4 @@
+using System.Text.Json;
 using NBitcoin;
 
 namespace Growr.Features.Rails.Providers.Bitcoin;
@@ -9,7 +10,13 @@ namespace Growr.Features.Rails.Providers.Bitcoin;
 /// <param name="Bytes">As it is sent.</param>
 internal sealed record ChainTransaction(string Id, ChainInput[] Inputs, ChainOutput[] Outputs, byte[] Bytes)
 {
-    public bool IsCoinbase => Inputs is [];
+    // No transaction begins like this, because it would have neither inputs nor outputs.
+    private static readonly byte[] PartMark = new byte[10];
+
+    /// <summary>True if its block was pruned, so that only some of its coins are known.</summary>
+    public bool IsPart => Bytes.AsSpan().StartsWith(PartMark);
+
+    public bool IsCoinbase => Inputs is [] && !IsPart;
 
     /// <summary>The addresses that it pays, and those that it visibly spends from.</summary>
     public IEnumerable<string> Addresses =>
@@ -17,10 +24,16 @@ internal sealed record ChainTransaction(string Id, ChainInput[] Inputs, ChainOut
 
     /// <summary>Null for anything but a transaction.</summary>
     public static ChainTransaction? Parse(string? hex, BitcoinNetwork network) =>
-        hex is null ? null : Malformed.AsNull(() => Load(Convert.FromHexString(hex), network));
+        hex is null ? null : Malformed.AsNull(() => Of(Transaction.Parse(hex, network.Rules()), network));
 
-    public static ChainTransaction Load(byte[] bytes, BitcoinNetwork network) =>
-        Of(Transaction.Load(bytes, network.Rules()), network);
+    public static ChainTransaction Load(byte[] bytes, BitcoinNetwork network) => bytes.AsSpan().StartsWith(PartMark)
+        ? JsonSerializer.Deserialize<ChainTransaction>(bytes.AsSpan(PartMark.Length))! with { Bytes = bytes }
+        : Of(Transaction.Load(bytes, network.Rules()), network);
+
+    /// <summary>See <see cref="IsPart"/>.</summary>
+    public static ChainTransaction Part(string id, ChainInput[] inputs, ChainOutput[] outputs) => new(
+        id, inputs, outputs,
+        [.. PartMark, .. JsonSerializer.SerializeToUtf8Bytes(new { Id = id, Inputs = inputs, Outputs = outputs })]);
 
     public static ChainTransaction Of(Transaction read, BitcoinNetwork network)
     {

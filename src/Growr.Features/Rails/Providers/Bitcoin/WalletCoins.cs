@@ -56,14 +56,12 @@ internal sealed class WalletCoins(AccountsStore store, string tenant)
         store.DoAsync(db => Rows(db).Where(row => row.SpentBy == null).Select(row => row.Coin).ToListAsync());
 
     /// <summary>Whether a wallet had a coin at one height that no block up to another height has spent.</summary>
-    public Task<bool> HasAnyAsync(int wallet, long minedUntil, long spentUntil) => store.DoAsync(db =>
-    {
-        var seen = db.ChainTransactions.Where(row => row.TenantId == tenant && row.Follower == BitcoinWatcher.Follower);
-        return Rows(db).AnyAsync(coin => coin.Wallet == wallet
-            && (coin.Height <= minedUntil
-                || seen.Any(row => row.Id == coin.Coin.Substring(0, IdLength) && row.Height <= minedUntil))
-            && !seen.Any(row => row.Id == coin.SpentBy && row.Height <= spentUntil));
-    });
+    public Task<bool> HasAnyAsync(int wallet, long minedUntil, long spentUntil) =>
+        store.DoAsync(db => Held(db, minedUntil, spentUntil).AnyAsync(coin => coin.Wallet == wallet));
+
+    /// <summary>The coins that all wallets had after a block.</summary>
+    public Task<List<ChainInput>> HeldAtAsync(int height) => store.DoAsync(db =>
+        Held(db, height, height).Select(row => new ChainInput(row.Coin, row.Address)).ToListAsync());
 
     /// <summary>The number after the last change address that was seen to be paid.</summary>
     public async Task<int> NextChangeAsync(int wallet, Branch change) => await store.DoAsync(db => Rows(db)
@@ -77,6 +75,14 @@ internal sealed class WalletCoins(AccountsStore store, string tenant)
             foreach (var row in await Rows(db).Where(row => some.Contains(row.Coin)).ToListAsync())
                 rows[row.Coin] = row;
         return rows;
+    }
+
+    private IQueryable<CoinRow> Held(AccountsDb db, long minedUntil, long spentUntil)
+    {
+        var seen = db.ChainTransactions.Where(row => row.TenantId == tenant && row.Follower == BitcoinWatcher.Follower);
+        return Rows(db).Where(coin => (coin.Height <= minedUntil
+                || seen.Any(row => row.Id == coin.Coin.Substring(0, IdLength) && row.Height <= minedUntil))
+            && !seen.Any(row => row.Id == coin.SpentBy && row.Height <= spentUntil));
     }
 
     private IQueryable<CoinRow> Rows(AccountsDb db) => db.Coins.Where(row => row.TenantId == tenant);

@@ -122,6 +122,30 @@ public sealed class BadChainNodeTests(RegtestChain regtest, AdapterTables tables
         Assert.Empty(await PollAsync());
     }
 
+    [Fact]
+    public async Task Blocks_that_were_pruned_unread_are_passed_by_the_coins_that_came_and_went()
+    {
+        var spent = await FundAsync(102_300);
+        var waiting = await Regtest.PayAsync(Address(Branch.Capital, 1), 60_000);
+        await PollUntilAsync(() => In.ContainsKey(waiting));
+        await SendAsync(await PrepareAsync(Wish(100_000)));
+        var unseen = await Regtest.PayAsync(Address(Branch.Loans, 2), 70_000);
+        await Regtest.MineAsync(6);
+        var later = await Regtest.PayAsync(Address(Branch.Capital, 3), 80_000);
+        await Regtest.MineAsync();
+        var oldest = (await Chain.TipAsync(default)).Height;
+        Tap.Changes[Info] = answer => (answer["result"]!["pruned"], answer["result"]!["pruneheight"]) = (true, oldest);
+
+        await Wait.UntilAsync(async () => await Record.ExceptionAsync(PollAsync) is not RailTroubleException);
+
+        Assert.Equal([("60000", 7, false), ("70000", 7, true), ("80000", 1, false)],
+            new[] { In[waiting], In[unseen], In[later] }.Select(one => (one.Units, one.Confirmations, one.IsUnsure)));
+        Assert.Equal([spent], Out[$"wallet-{oldest - 1}-pruned"].Inputs);
+        Assert.Null(await SendAsync(await PrepareAsync(Wish(10_000))));
+        Cursor = null;
+        Assert.Contains(await PollAsync(), one => one.Proof == unseen);
+    }
+
     private async Task OnlyWaitsAsync(ChainFault why)
     {
         var proof = await Regtest.PayAsync(Address(Branch.Capital), 70_000);

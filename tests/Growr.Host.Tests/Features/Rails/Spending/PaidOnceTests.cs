@@ -6,6 +6,7 @@ using Growr.Features.Payments;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Spending;
 using Growr.Host.Tests.Web.Api;
+using Growr.Node.Running;
 using static Growr.Actors.Rails.PayoutDoubt;
 using static Growr.Actors.Rails.PayoutManner;
 using static Growr.Actors.Rails.PayoutStatus;
@@ -18,6 +19,23 @@ namespace Growr.Host.Tests.Features.Rails.Spending;
 [Slow]
 public sealed class PaidOnceTests(PayingHouse house) : IClassFixture<PayingHouse>
 {
+    [Fact]
+    public async Task A_payout_whose_coins_left_in_pruned_blocks_waits_for_admins_and_so_do_new_ones()
+    {
+        var office = await house.OfficeAsync(Signature);
+        var (sent, next) = (await office.SendAsync(), new SendPayout(await office.WaitingAsync()));
+        await office.FirstAsync(new SubmitSigned(sent.Key, sent.Psbt!));
+        var gap = Mined(sent) with { Proof = "wallet-900-pruned", Place = "", Units = "0", FeeSat = 0 };
+        await office.SeeAsync(gap);
+        Assert.Equal(
+            PayoutDrafts.MayBePaid, (await Assert.ThrowsAsync<RefusedError>(() => office.SecondAsync(next))).Refusal);
+        await office.BothAsync(new DismissSpend(office.Rail.Name, gap.Proof));
+        await office.IsAsync(sent, Sending, OtherTransfer);
+        await office.BothAsync(new SettlePayout(sent.Key, Mined(sent).Proof));
+        await office.IsAsync(sent, Paid);
+        Assert.NotNull((await office.SecondAsync(next)).Psbt);
+    }
+
     [Fact]
     public async Task A_transfer_from_before_the_order_does_not_pay_it_when_the_chain_is_read_again()
     {
