@@ -58,6 +58,10 @@ public sealed record PayoutDraft(PayoutManner Manner, int Wallet, TokenAmount To
 
     /// <summary>When the invoice expires, or the rate is too old to begin paying; null for never.</summary>
     public DateTimeOffset? Until { get; init; }
+
+    /// <summary>All payouts that its PSBT pays; null if that is only this one.</summary>
+    [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ImmutableArray<PaymentKey>? Batch { get; init; }
 }
 
 /// <summary>Money that has left a wallet, as one payout sees it.</summary>

@@ -51,6 +51,12 @@ public static class WalletPayoutTerms
     public static string? UnansweredRequest(this WalletPayoutView payout) =>
         payout.Answer is null ? payout.Request : null;
 
+    /// <summary>Payouts in one transaction have equal parts of its fee. The first ones take the remainder.</summary>
+    public static long ShareOf(this WalletPayoutView payout, long feeSat) =>
+        (payout.Drafts.LastOrDefault(one => one.Proof == payout.Receipt?.Proof) ?? payout.Drafts[^1]).Batch is { } keys
+            ? (feeSat / keys.Length) + (keys.IndexOf(payout.Key) < feeSat % keys.Length ? 1 : 0)
+            : feeSat;
+
     public static long RoutingFeeMax(long sat) => 10 + sat / 100;
 
     /// <summary>Why a hot wallet may not pay an amount beside its other payouts; null if it may.</summary>

@@ -59,6 +59,9 @@ public sealed record WalletPayoutDetails(
     ProjectKey ProjectKey, IntentId? IntentId, ActorId OrderedBy, PayoutManner? Manner, bool IsOut, bool HasOldRate,
     bool IsListed, PayoutProposal? Proposal)
 {
+    /// <summary>Keys of all payouts in its newest `psbt`, which share the fee equally; empty if it is alone.</summary>
+    public IReadOnlyList<PaymentKey> Batch { get; init; } = [];
+
     /// <summary>True while it must not be signed or sent; `advice` says why.</summary>
     public bool IsHeld { get; init; }
 

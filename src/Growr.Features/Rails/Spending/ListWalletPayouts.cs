@@ -17,8 +17,9 @@ internal sealed record ListWalletPayouts : ListQuery<CountedPage<SentMoney>>
             listed.AddRange((await call.Get<SpendingStore>().PayoutsAsync(rail, row => row.IsListed))
                 .Where(one => one.View.IsListed()));
         var page = this.PageOf(listed, "spending/", one => $"{one.Row.At.UtcTicks:D20}/{one.Row.Key}");
-        var edges = await Task.WhenAll(
-            page.Edges.Select(async edge => new Edge<SentMoney>(edge.Cursor, await call.ShowAsync(edge.Node))));
+        var batches = new PayoutBatches(call);
+        var edges = await Task.WhenAll(page.Edges.Select(async edge =>
+            new Edge<SentMoney>(edge.Cursor, await call.ShowAsync(edge.Node, batches))));
         return new(new Page<SentMoney>([.. edges], page.PageInfo), listed.Count);
     }
 }

@@ -20,17 +20,12 @@ internal sealed class PayoutDrafts(
         var (rail, paying) = (new SpendingRail(wallet.Tenant, wallet.Kind), (IPaying)wallets.Open(wallet));
         if (!paying.Tokens.Contains(token ??= paying.Tokens[0]))
             throw RefusedError.Invalid("token", $"This wallet can pay in: {string.Join(", ", paying.Tokens)}.");
-        var earlier = await rows.PayoutsAsync(rail, one => one.Debt == row.Debt && one.Key != row.Key);
-        if (earlier.Exists(one => one.View.IsUnderWay() || one.View.Doubt == PayoutDoubt.PaidAfterAll)
-            || await rows.SpendsAsync(rail, one => one.State == SpendState.Unknown
-                && (one.Target == row.Target || one.Proof.EndsWith(UnknownSpend.Pruned))) is not [])
-            throw new RefusedError(MayBePaid);
-        var draft = await PricedAsync(wallet, order, token);
-        var wish = await WishAsync(wallet, row, order, draft, feeRate);
+        var part = await FirstPartAsync(wallet, row, order, token, feeRate);
+        var (draft, wish) = (part.Draft, part.Wish);
         if (paying is IPayingByInvoice hot)
             return await InvoiceAsync(rail, hot, order, draft, wish);
         if (paying is IPayingBySignature cold)
-            return await PsbtAsync(rail, cold, order, draft, wish, earlier.FindAll(IsUnmined));
+            return (await PsbtAsync(rail, cold, [part], raisesFee: false))[0];
         // Nothing would be seen to leave, and the money would look like a payment to the organization.
         if (await wallets.FindPlaceAsync(wallet.Tenant, wallet.Kind, wish.Target) is not null)
             throw new RefusedError(
@@ -40,26 +35,47 @@ internal sealed class PayoutDrafts(
             .Exists(one => one.View.IsUnderWay() && !one.View.Drafts.IsEmpty)
             ? throw new RefusedError(Codes.IllegalState, "Another payout to this address is open. Finish it first.")
             : draft;
-
-        static bool IsUnmined(KnownPayout one) => one.View.Status == PayoutStatus.Failed;
     }
 
-    /// <summary>With a higher fee, or at today's rate. What may have left keeps its amount.</summary>
-    public async Task<PayoutDraft> NextAsync(Wallet wallet, KnownPayout payout, bool raisesFee, int? feeRate)
+    /// <summary>Makes drafts that share one transaction, at today's rate. What may have left keeps its amount.
+    /// </summary>
+    /// <returns>The next draft of each open payout, and then the first of each added one.</returns>
+    public async Task<List<PayoutDraft>> NextAsync(
+        Wallet wallet, List<KnownPayout> open, List<WaitingPayout> added, bool raisesFee, int? feeRate)
     {
-        var (rail, view) = (new SpendingRail(wallet.Tenant, wallet.Kind), payout.View);
-        var draft = view.IsOut ? view.Drafts[^1] with { Until = null }
-            : await PricedAsync(wallet, view.Order, view.Drafts[^1].Tokens.Token);
-        var wish = await WishAsync(wallet, payout.Row, view.Order, draft, feeRate) with { RaisesFee = raisesFee };
-        return wallets.Open(wallet) is IPayingBySignature cold
-            ? await PsbtAsync(rail, cold, view.Order, draft, wish, [payout])
-            : draft;
+        var (parts, paying) = (new List<Part>(), (IPaying)wallets.Open(wallet));
+        foreach (var (row, view) in open)
+        {
+            var draft = view.IsOut ? view.Drafts[^1] with { Until = null }
+                : await PricedAsync(wallet, view.Order, view.Drafts[^1].Tokens.Token);
+            var wish = await WishAsync(wallet, row, view.Order, draft, feeRate);
+            parts.Add(new(row, view.Order, draft, wish, [new(row, view)]));
+        }
+        foreach (var one in added)
+            parts.Add(await FirstPartAsync(wallet, one.Row, one.Order, paying.Tokens[0], feeRate));
+        return paying is IPayingBySignature cold
+            ? await PsbtAsync(
+                new(wallet.Tenant, wallet.Kind), cold, parts, raisesFee || open.Exists(one => one.View.IsOut))
+            : parts.ConvertAll(part => part.Draft);
     }
 
     /// <summary>The target as the wallet's sightings write it.</summary>
     public async Task<string> TargetAsync(Wallet wallet, EntityId payout, WalletOrder order) =>
         (await payees.TargetAsync(payout, order) is { } typed ? ((IPaying)wallets.Open(wallet)).TargetOf(typed) : null)
         ?? throw Payees.NoTarget;
+
+    private async Task<Part> FirstPartAsync(Wallet wallet, PayoutRow row, WalletOrder order, string token, int? feeRate)
+    {
+        var rail = new SpendingRail(wallet.Tenant, wallet.Kind);
+        var earlier = await rows.PayoutsAsync(rail, one => one.Debt == row.Debt && one.Key != row.Key);
+        if (earlier.Exists(one => one.View.IsUnderWay() || one.View.Doubt == PayoutDoubt.PaidAfterAll)
+            || await rows.SpendsAsync(rail, one => one.State == SpendState.Unknown
+                && (one.Target == row.Target || one.Proof.EndsWith(UnknownSpend.Pruned))) is not [])
+            throw new RefusedError(MayBePaid);
+        var draft = await PricedAsync(wallet, order, token);
+        var wish = await WishAsync(wallet, row, order, draft, feeRate);
+        return new(row, order, draft, wish, earlier.FindAll(one => one.View.Status == PayoutStatus.Failed));
+    }
 
     private async Task<PayoutDraft> PricedAsync(Wallet wallet, WalletOrder order, string token)
     {
@@ -107,10 +123,20 @@ internal sealed class PayoutDrafts(
     }
 
     // Whoever has an earlier PSBT can still sign it, so the new one spends its coins.
-    private async Task<PayoutDraft> PsbtAsync(
-        SpendingRail rail, IPayingBySignature wallet, WalletOrder order, PayoutDraft draft, SpendWish wish,
-        List<KnownPayout> earlier)
+    private async Task<List<PayoutDraft>> PsbtAsync(
+        SpendingRail rail, IPayingBySignature wallet, List<Part> parts, bool raisesFee)
     {
+        if (parts.Exists(part => part.Wish.IsCapital != parts[0].Wish.IsCapital))
+            throw RefusedError.Invalid(
+                "keys", "Investors and borrowers are paid from different accounts. Send their payouts separately.");
+        if (parts.DistinctBy(part => part.Wish.Target).DistinctBy(part => part.Row.Debt).Count() < parts.Count)
+            throw RefusedError.Invalid("keys", "Two of these payouts have the same receiver. Send them separately.");
+        var earlier = parts.SelectMany(part => part.Earlier).ToList();
+        var wish = parts[0].Wish with
+        {
+            Others = [.. parts.Skip(1).SelectMany(part => part.Wish.Outputs)],
+            RaisesFee = raisesFee,
+        };
         var own = earlier.ConvertAll(one => one.Row.Key);
         var spends = await rows.AroundAsync(rail, earlier.ConvertAll(one => one.Row));
         var signable = earlier.SelectMany(one => SpendMatching.Signable(one.View, one.Sees(rail.Kind, spends)))
@@ -128,15 +154,19 @@ internal sealed class PayoutDrafts(
             Replaces = replaced is null ? null : await payees.OpenAsync(rail.Tenant, replaced.Box!),
         }, node.Stopping)).OrThrow();
         Require(SpendMatching.CoinFault(psbt.Inputs, signable, taken)
-            ?? WalletPayoutTerms.MinersFeeFault(psbt.FeeSat, wish.Sat, wish.FeeRate is not null));
-        return draft with
-        {
-            Manner = PayoutManner.Signature,
-            Box = await payees.SealAsync(rail.Tenant, order, psbt.Text),
-            Proof = psbt.Proof,
-            Inputs = [.. psbt.Inputs],
-            FeeSat = psbt.FeeSat,
-        };
+            ?? WalletPayoutTerms.MinersFeeFault(psbt.FeeSat, wish.TotalSat, wish.FeeRate is not null));
+        var drafts = new List<PayoutDraft>();
+        foreach (var (part, proof) in parts.Zip(psbt.OtherProofs.Prepend(psbt.Proof)))
+            drafts.Add(part.Draft with
+            {
+                Manner = PayoutManner.Signature,
+                Box = await payees.SealAsync(rail.Tenant, part.Order, psbt.Text),
+                Proof = proof,
+                Inputs = [.. psbt.Inputs],
+                FeeSat = psbt.FeeSat,
+                Batch = parts is [_] ? null : [.. parts.Select(one => new PaymentKey(one.Row.Key))],
+            });
+        return drafts;
     }
 
     private static void Require(Refusal? fault)
@@ -144,6 +174,10 @@ internal sealed class PayoutDrafts(
         if (fault is not null)
             throw new RefusedError(fault);
     }
+
+    /// <summary>One payout of a transaction, with the earlier ones whose PSBTs it must make void.</summary>
+    private sealed record Part(
+        PayoutRow Row, WalletOrder Order, PayoutDraft Draft, SpendWish Wish, List<KnownPayout> Earlier);
 
     private const int FeeRateMax = 2_000;
 }

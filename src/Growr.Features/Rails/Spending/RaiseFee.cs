@@ -14,7 +14,6 @@ internal sealed record RaiseFee(PaymentKey Key, int? FeeRate = null) : Command<S
 {
     protected override Task<SentMoney> RunAsync(Call call) => call.ChangePayoutAsync(Key, async (rail, payout) =>
         payout.View.IsOpen() && payout.View.Manner() == PayoutManner.Signature
-            ? new WalletPayoutCommands.Prepare(payout.Id, call.Command, call.User, await call.Get<PayoutDrafts>()
-                .NextAsync(await call.SigningWalletAsync(rail, payout), payout, raisesFee: true, FeeRate))
+            ? await new PayoutBatches(call).RedraftAsync(rail, payout, raisesFee: true, FeeRate)
             : throw SpendingAccess.NoDecision);
 }

@@ -9,8 +9,8 @@ using Microsoft.EntityFrameworkCore;
 namespace Growr.Features.Rails.Spending;
 
 /// <summary>What miners and routing have cost. The organization bears it, not the project's funds.</summary>
-internal sealed class SpendFees(GrowrNode node, AccountsStore store, ExchangeRates rates, RailReports reports)
-    : ILedgerSource
+internal sealed class SpendFees(
+    GrowrNode node, AccountsStore store, SpendingStore rows, ExchangeRates rates, RailReports reports) : ILedgerSource
 {
     public static Money Sat(long count) => new(count, Currency.Parse("SAT"));
 
@@ -27,7 +27,7 @@ internal sealed class SpendFees(GrowrNode node, AccountsStore store, ExchangeRat
             ?? await rates.FindAsync(rail.Tenant, TokenAmount.Bitcoin, currency);
         return JsonSerializer.Serialize(new BookedFee(
             rail.Kind.Rail, rate?.WorthRoundingDown(TokenAmount.Satoshis(spend.FeeSat)) ?? Sat(spend.FeeSat),
-            await reports.DayAsync(rail.Tenant, spend.At), payout?.Order.ProjectKey));
+            await reports.DayAsync(rail.Tenant, spend.At), await ProjectOfAsync(rail, payout)));
     }
 
     /// <summary>One for each transaction, however many it has paid.</summary>
@@ -38,4 +38,12 @@ internal sealed class SpendFees(GrowrNode node, AccountsStore store, ExchangeRat
         group spend.Fee by SpendMatching.TransactionOf(spend.Proof) into same
         let fee = JsonSerializer.Deserialize<BookedFee>(same.First()!)!
         select FeePostings.Of(fee.Rail, fee.Amount, fee.On, same.Key) with { ProjectKey = fee.ProjectKey });
+
+    /// <summary>Null without a payout, and for a transaction that pays for several projects.</summary>
+    private async Task<ProjectKey?> ProjectOfAsync(SpendingRail rail, WalletPayoutView? payout) =>
+        payout?.Drafts.LastOrDefault()?.Batch?.Select(key => key.Value).ToList() is { } keys
+        && (await rows.PayoutsAsync(rail, row => keys.Contains(row.Key)))
+            .Exists(one => one.View.Order.ProjectKey != payout.Order.ProjectKey)
+            ? null
+            : payout?.Order.ProjectKey;
 }

@@ -52,19 +52,27 @@ internal static class SpendingAccess
     {
         await call.Get<SpendReconciler>().InTurnAsync(rail, async () =>
         {
-            if (await call.Node.Entities.HasDone(row.Entity(), call.Command))
-                return;
-            var command = await make();
-            await call.Get<SpendingStore>().ListAsync(
-                row, (command as WalletPayoutCommands.Order)?.Draft
-                    ?? (command as WalletPayoutCommands.Prepare)?.Draft);
-            (await call.Node.Entities.Send(command)).OrThrow();
+            if (!await call.Node.Entities.HasDone(row.Entity(), call.Command))
+                await call.StoreAsync(row, await make());
         }, call.Stop);
         call.Get<PayoutJob>().Wake(rail);
-        var payout = await call.FindWalletPayoutAsync(new(row.Key)) ?? throw NoDecision;
+        return await call.ShowChangedAsync(new(row.Key));
+    }
+
+    /// <summary>Call it in the rail's turn.</summary>
+    public static async Task StoreAsync(this Call call, PayoutRow row, IWalletPayoutCommand command)
+    {
+        await call.Get<SpendingStore>().ListAsync(
+            row, (command as WalletPayoutCommands.Order)?.Draft ?? (command as WalletPayoutCommands.Prepare)?.Draft);
+        (await call.Node.Entities.Send(command)).OrThrow();
+    }
+
+    public static async Task<SentMoney> ShowChangedAsync(this Call call, PaymentKey key, PayoutBatches? batches = null)
+    {
+        var payout = await call.FindWalletPayoutAsync(key) ?? throw NoDecision;
         if (payout.View.Order.LoanKey is not null)
             await call.ShownAsync(payout.View.Key);
-        return await call.ShowAsync(payout);
+        return await call.ShowAsync(payout, batches);
     }
 
     public static async Task<PayoutRow> NewRowAsync(
@@ -89,15 +97,17 @@ internal static class SpendingAccess
             : await sender.WalletAsync(rail, payout.View) ?? throw NoWallet;
     }
 
-    public static async Task<SentMoney> ShowAsync(this Call call, KnownPayout payout)
+    public static async Task<SentMoney> ShowAsync(this Call call, KnownPayout payout, PayoutBatches? batches = null)
     {
         var (view, order, payees) = (payout.View, payout.View.Order, call.Get<Payees>());
         var (draft, kind) = (view.Drafts.LastOrDefault(), call.Get<Wallets>().Named(order.Provider));
+        var batch = kind is null || view.Status != PayoutStatus.ToSign ? null
+            : await (batches ?? new(call)).OfAsync(new(call.Tenant, kind), payout);
+        var isOutdated = batch?.IsOutdated ?? view.HasOldRate(call.Now);
         var obstacle = !view.IsOpen() ? null
             : kind is null ? NoWallet.Refusal
-            : await call.Get<PayoutSender>().ObstacleAsync(new(call.Tenant, kind), payout);
-        var isToSign = view is { Status: PayoutStatus.ToSign, Doubt: null } && obstacle is null
-            && !view.HasOldRate(call.Now);
+            : await call.Get<PayoutSender>().ObstacleAsync(new(call.Tenant, kind), payout) ?? batch?.Obstacle;
+        var isToSign = view is { Status: PayoutStatus.ToSign, Doubt: null } && obstacle is null && !isOutdated;
         var isStuck = view.IsOpen() && view is { SeenProof: null, Doubt: null or PayoutDoubt.ProviderSilent };
         return new(view.Key, order.LoanKey ?? SentMoney.NoLoan, order.Provider, order.Amount, view.OrderedBy.At,
             view.Status, view.Doubt, view.SeenProof ?? view.Receipt?.Proof,
@@ -105,15 +115,17 @@ internal static class SpendingAccess
         {
             Advice = obstacle?.Message ?? (isStuck && payout.Row.Why is { } why ? kind?.AdviceFor(why) : null),
             Psbt = isToSign && draft!.Box is { } box ? await payees.OpenAsync(call.Tenant, box) : null,
-            Fee = view is { Status: PayoutStatus.Paid, PaidTokens: not null } ? SpendFees.Sat(view.PaidFeeSat)
-                : view.IsOpen() && draft?.Manner == PayoutManner.Signature ? SpendFees.Sat(draft.FeeSat)
+            Fee = view is { Status: PayoutStatus.Paid, PaidTokens: not null }
+                ? SpendFees.Sat(view.ShareOf(view.PaidFeeSat))
+                : view.IsOpen() && draft?.Manner == PayoutManner.Signature ? SpendFees.Sat(view.ShareOf(draft.FeeSat))
                 : null,
             Target = await payees.TargetAsync(payout.Id, order),
             Tokens = view.PaidTokens ?? draft?.Tokens,
             Rate = (view.Drafts.LastOrDefault(one => one.Tokens == view.PaidTokens) ?? draft)?.Rate,
             FromWallet = new(order.ProjectKey, order.Refund?.IntentId, view.OrderedBy.By, draft?.Manner, view.IsOut,
-                view.HasOldRate(call.Now), view.IsListed(), view.Proposal)
+                isOutdated, view.IsListed(), view.Proposal)
             {
+                Batch = draft?.Batch ?? [],
                 IsHeld = obstacle is not null,
                 IsRefused = view.IsOpen() && view.IsRefused(),
             },

@@ -24,7 +24,18 @@ internal sealed record SubmitSigned(PaymentKey Key, string Psbt) : Command<SentM
         var wallet = (IPayingBySignature)call.Get<Wallets>().Open(await call.SigningWalletAsync(rail, payout));
         var payees = call.Get<Payees>();
         var prepared = await payees.OpenAsync(call.Tenant, payout.View.Drafts[^1].Box!) ?? throw Payees.NoTarget;
-        return new WalletPayoutCommands.Release(payout.Id, call.Command, call.User,
-            await payees.SealAsync(call.Tenant, payout.View.Order, wallet.Finish(prepared, Psbt.Trim()).OrThrow()));
+        var batches = new PayoutBatches(call);
+        if (payout.View is { Status: PayoutStatus.ToSign, Drafts: [.., { Batch: not null }] }
+            && (await batches.OfAsync(rail, payout)).IsOutdated)
+            throw new RefusedError(Codes.IllegalState, "This transaction is out of date. Renew it before you pay.");
+        var finished = wallet.Finish(prepared, Psbt.Trim()).OrThrow();
+        foreach (var other in await batches.OthersAsync(rail, payout))
+            if (other.View.Status == PayoutStatus.ToSign
+                && PayoutBatches.TransactionOf(other) == PayoutBatches.TransactionOf(payout))
+                await call.StoreAsync(other.Row, await ReleaseAsync(other));
+        return await ReleaseAsync(payout);
+
+        async Task<IWalletPayoutCommand> ReleaseAsync(KnownPayout one) => new WalletPayoutCommands.Release(
+            one.Id, call.Command, call.User, await payees.SealAsync(call.Tenant, one.View.Order, finished));
     });
 }

@@ -12,40 +12,26 @@ internal sealed class WalletSending(Call call, SendPayout asked)
 {
     public async Task<SentMoney> OfPaymentAsync(PaymentView payment, LoanView loan)
     {
-        var (facts, id) = (payment.Facts, WalletPayout.IdOf(call.Tenant, payment.Key));
-        if (payment.Status != PaymentStatus.Pending || facts.Direction == PaymentDirection.Repayment)
-            throw SpendingAccess.NoDecision;
-        var wallet = await WalletAsync(call.Get<Wallets>().On(facts.Rail));
-        var order = new WalletOrder(
-            wallet.Kind.Name, loan.ProjectKey, facts.Amount, await call.TodayAsync(), loan.Key, null);
-        var row = await call.NewRowAsync(wallet, id, order, $"{loan.Key} {facts.Direction}");
-        await AskAboutEarlierAsync(new(call.Tenant, wallet.Kind), row);
-        return await call.InTurnAsync(new(call.Tenant, wallet.Kind), row, async () => new WalletPayoutCommands.Order(
-            id, call.Command, call.User, order with { IsAlone = facts.By == call.User },
-            await DraftAsync(wallet, row, order, facts.By)));
+        var waiting = await WaitingPayout.OfAsync(call, payment, loan);
+        var rail = call.SpendingRailOf(waiting.Order.Provider);
+        await AskAboutEarlierAsync(rail, waiting.Row);
+        return await call.InTurnAsync(rail, waiting.Row, () => DraftAsync(rail, waiting));
     }
 
     /// <summary>A refund that waits for its second admin, or a repeat.</summary>
     public async Task<SentMoney> OfKnownAsync(KnownPayout known)
     {
         await AskAboutEarlierAsync(call.SpendingRailOf(known.Row.Provider), known.Row);
-        return await call.ChangePayoutAsync(asked.Key, async (rail, payout) =>
-            payout.View is { Status: PayoutStatus.ToApprove } view
-                ? new WalletPayoutCommands.Prepare(payout.Id, call.Command, call.User,
-                    await DraftAsync(await WalletAsync(rail.Kind), payout.Row, view.Order, view.OrderedBy.By))
-                {
-                    IsAlone = view.OrderedBy.By == call.User,
-                }
-                : throw new RefusedError(Codes.IllegalState, "This was sent already."));
+        return await call.ChangePayoutAsync(asked.Key, (rail, payout) => DraftAsync(rail, WaitingPayout.Of(payout)));
     }
 
-    private async Task<PayoutDraft> DraftAsync(Wallet wallet, PayoutRow row, WalletOrder order, ActorId first)
+    private async Task<IWalletPayoutCommand> DraftAsync(SpendingRail rail, WaitingPayout waiting)
     {
+        var (wallet, (row, order, first)) = (await WalletAsync(rail.Kind), waiting);
         await call.Get<Approvals>().RequireAsync(call, ApprovalRule.SendingPayout, first, order.LoanKey);
-        return (await call.Get<SpendingHolds>().OfAsync(new(call.Tenant, wallet.Kind))
-            ?? await call.Get<Payees>().ObstacleAsync(row.Entity(), order, first)) is { } obstacle
-            ? throw new RefusedError(obstacle)
-            : await call.Get<PayoutDrafts>().FirstAsync(wallet, row, order, asked.Token, asked.FeeRate);
+        await waiting.RequireFreeAsync(call);
+        return waiting.With(
+            call, await call.Get<PayoutDrafts>().FirstAsync(wallet, row, order, asked.Token, asked.FeeRate));
     }
 
     // A wallet that stays silent must not stop the next one: two admins have ended such a payout.

@@ -25,7 +25,7 @@ public sealed class ForeignIdTests
         "dismissPrompt", "confirmAdmin", "declareOperator", "confirmMonthClosing", "rejectMonthClosing",
         "reversalRequests", "timeline", "round", "assignBorrowers", "borrowerDebts", "publicContact",
         // These need a wallet, and are asked in ForeignWalletTests.
-        "confirmRail", "rejectRail", "orderRefund", "raiseFee", "renewPayout", "submitSigned",
+        "confirmRail", "rejectRail", "orderRefund", "raiseFee", "renewPayout", "submitSigned", "sendPayouts",
         // These are asked in CashBookTests.
         "cashEntries", "reverseCashEntry", "confirmCashEntry", "rejectCashEntry",
         // Its code is the only way to it.

@@ -47,6 +47,13 @@ internal sealed class BitcoinRail(
     public string UriOf(string place, string units) =>
         $"bitcoin:{place}?amount={TokenAmount.Satoshis(long.Parse(units, provider: null)).ToDecimalString()}";
 
+    public string? AdviceFor(string why) => why switch
+    {
+        "NOT_RELAYED" => "The Bitcoin node refuses the payout, most likely because its fee is too low. Raise the fee.",
+        "INPUTS_SPENT" => "The coins of this payout are spent. Wait until that transaction is confirmed.",
+        _ => "The Bitcoin node has not taken the payout, so it is sent again. Tell the operator if this lasts.",
+    };
+
     public int ConfirmationsFor(string token, string units) => long.Parse(units, provider: null) switch
     {
         < 50_000 => 1,

@@ -91,6 +91,33 @@ public sealed class BitcoinRailTests(RegtestChain regtest, BitcoinHouse house)
     }
 
     [Fact]
+    public async Task Twenty_payouts_leave_one_coin_in_one_block_after_a_fee_that_was_too_low()
+    {
+        await regtest.PayAsync(await regtest.Wallet.AddressAsync(Seed, 1), 50_000_000);
+        await MineAsync(1);
+        var keys = new List<PaymentKey>();
+        while (keys.Count < 20)
+            keys.Add((await Office.WaitingAsync(PaymentRail.Bitcoin, RegtestChain.NewAddress())).Key);
+        var sent = await Office.DoAsync(new SendPayouts([.. keys], FeeRate: 2), Office.Lender.SecondAdmin);
+        var psbt = NBitcoin.PSBT.Parse(sent.Select(one => one.Psbt!).Distinct().Single(), NBitcoin.Network.RegTest);
+        // The chain node now takes its fee for less than the minimum.
+        await regtest.AskAsync("prioritisetransaction", $"{psbt.GetGlobalTransaction().GetHash()}", 0, -1_400);
+        await SignAsync(sent[3]);
+        Assert.Contains("Raise the fee", (await Office.AskAsync(new FindPayout(keys[9])))!.Advice);
+        await SignAsync(await Office.DoAsync(new RaiseFee(keys[9], 10)));
+
+        await MineAsync(3);
+
+        var paid = await Task.WhenAll(keys.Select(async key => (await Office.AskAsync(new FindPayout(key)))!));
+        foreach (var one in paid)
+            await IsOnChainAsync(one, one.Target!, 60_000);
+        Assert.Single(paid.DistinctBy(one => SpendMatching.TransactionOf(one.Proof!)));
+        var booked = Assert.Single(await new PayingOffice(Office, PayoutManner.Signature).FeesAsync()).Amount;
+        Assert.Equal((7_300, 7_300), (booked.MinorUnits, paid.Sum(one => one.Fee!.Value.MinorUnits)));
+        Assert.Empty(await Office.UnknownAsync());
+    }
+
+    [Fact]
     public async Task Two_of_three_signers_pay_from_a_shared_wallet()
     {
         var settings = new Dictionary<string, string>();
@@ -292,12 +319,17 @@ public sealed class BitcoinRailTests(RegtestChain regtest, BitcoinHouse house)
     {
         await MineAsync(6);
         var paid = (await Office.AskAsync(new FindPayout(key)))!;
+        await IsOnChainAsync(paid, target, sat);
+        return paid;
+    }
+
+    private async Task IsOnChainAsync(SentMoney paid, string target, long sat)
+    {
         Assert.Equal(PayoutStatus.Paid, paid.Status);
         var (id, number) = ChainTransaction.Split(paid.Proof!);
         var coin = await regtest.AskAsync("gettxout", id, number);
         var script = coin.GetProperty("scriptPubKey").GetProperty("hex").GetString()!;
         Assert.Equal((sat, target), (coin.Sat("value"), BitcoinNetwork.Regtest.AddressIn(script)));
-        return paid;
     }
 
     private async Task MineAsync(int blocks)

@@ -23,6 +23,7 @@ public sealed class ForeignWalletTests(PayingHouse house) : IClassFixture<Paying
         await IsUnknownAsync(sent.Key.Value, key => new RaiseFee(new(key)));
         await IsUnknownAsync(sent.Key.Value, key => new RenewPayout(new(key)));
         await IsUnknownAsync(sent.Key.Value, key => new SubmitSigned(new(key), sent.Psbt!));
+        await IsUnknownAsync((await own.WaitingAsync()).Value, key => new SendPayouts([new(key)]));
         await IsUnknownAsync(intent.Value, id => new OrderRefund(new(id), own.Office.Of(1_000)));
         await IsUnknownAsync(proposal, id => new ConfirmRail(rail.Name, id));
         await IsUnknownAsync(proposal, id => new RejectRail(rail.Name, id));

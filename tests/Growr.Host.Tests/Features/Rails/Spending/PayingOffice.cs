@@ -61,6 +61,10 @@ internal sealed record PayingOffice(WalletOffice Office, PayoutManner Manner)
     public async Task<PaymentKey> WaitingAsync(LoanKey? loan = null, long amount = 60_000) => (await FirstAsync(
         new AddDisbursement(loan ?? (await Office.SignedAsync(amount, new(Rail.Rail, Target))).Key))).Key;
 
+    /// <summary>The same with an address that no other payout has.</summary>
+    public async Task<PaymentKey> WaitingElsewhereAsync() =>
+        (await Office.WaitingAsync(Rail.Rail, Rootstock.Anvil.NewAddress())).Key;
+
     public async Task<SentMoney> SendAsync(LoanKey? loan = null) =>
         await SecondAsync(new SendPayout(await WaitingAsync(loan)));
 

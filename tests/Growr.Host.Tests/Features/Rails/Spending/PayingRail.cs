@@ -85,11 +85,12 @@ internal sealed class PayingRail(string name, PaymentRail rail) : MemoryRail(nam
         }
 
         // It takes a moment, in which another payout could be prepared.
-        protected async Task<Answer<Prepared>> PreparedAsync(Sighting seen)
+        protected async Task<Answer<Prepared>> PreparedAsync(Sighting seen, int others = 0)
         {
             await Task.Delay(20);
             return new Prepared(Convert.ToBase64String(JsonSerializer.SerializeToUtf8Bytes(seen)), seen.Proof)
             {
+                OtherProofs = [.. Enumerable.Range(1, others).Select(at => $"{seen.Proof.Split(':')[0]}:{at}")],
                 Inputs = seen.Inputs,
                 FeeSat = seen.FeeSat,
                 Until = Outside.Clock.GetUtcNow().AddHours(2),
@@ -106,7 +107,7 @@ internal sealed class PayingRail(string name, PaymentRail rail) : MemoryRail(nam
                 FeeSat = 141 * (wish.FeeRate ?? 1),
                 Inputs = wish.Replaces is { } earlier ? SightingOf(earlier).Inputs
                     : [Enumerable.Range(0, 99).Select(one => $"coin:{one}").Except(wish.Reserved).First()],
-            });
+            }, wish.Others.Count);
 
         public Answer<string> Finish(string prepared, string signed) => signed == prepared
             ? signed

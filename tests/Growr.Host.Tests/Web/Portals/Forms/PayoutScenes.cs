@@ -23,6 +23,10 @@ internal static class PayoutScenes
         await scene.SendAsync(scene.Admin, $"office/money/payouts/{old.Key}", "unpaid");
         await scene.SendAsync(scene.Admin, "office/money/payouts", "dismiss");
         (await (await scene.BrowserAsync()).GetAsync("office/inbox")).Says("is to be settled");
+        var keys = new[] { await office.WaitingElsewhereAsync(), await office.WaitingElsewhereAsync() };
+        await scene.SendAsync(
+            scene.Admin, "office/money/payouts", "together", [.. keys.Select(key => $"keys-{key}=yes")]);
+        (await (await scene.BrowserAsync()).GetAsync($"office/money/payouts/{keys[0]}")).Says("One file pays all");
         await office.HoldsAsync(500_000);
         await office.HoldsAsync(470_000);
         (await (await scene.BrowserAsync()).GetAsync("office")).Says("0.0003 BTC has left the wallet");

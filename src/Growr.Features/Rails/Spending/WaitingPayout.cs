@@ -1,0 +1,44 @@
+using Growr.Actors.Lending;
+using Growr.Actors.Payments;
+using Growr.Actors.Rails;
+using Growr.Features.Rails.Watching;
+
+namespace Growr.Features.Rails.Spending;
+
+/// <summary>A payment or refund that one admin has entered, and that waits to be sent from a wallet.</summary>
+internal sealed record WaitingPayout(PayoutRow Row, WalletOrder Order, ActorId EnteredBy)
+{
+    /// <exception cref="RefusedError">It does not wait, or no wallet can pay it.</exception>
+    public static async Task<WaitingPayout> OfAsync(Call call, PaymentView payment, LoanView loan)
+    {
+        var (facts, id) = (payment.Facts, WalletPayout.IdOf(call.Tenant, payment.Key));
+        if (payment.Status != PaymentStatus.Pending || facts.Direction == PaymentDirection.Repayment)
+            throw SpendingAccess.NoDecision;
+        var wallet = await call.PayingWalletAsync(call.Get<Wallets>().On(facts.Rail)) ?? throw SpendingAccess.NoWallet;
+        var order = new WalletOrder(
+            wallet.Kind.Name, loan.ProjectKey, facts.Amount, await call.TodayAsync(), loan.Key, null);
+        return new(await call.NewRowAsync(wallet, id, order, $"{loan.Key} {facts.Direction}"), order, facts.By);
+    }
+
+    /// <exception cref="RefusedError">It does not wait.</exception>
+    public static WaitingPayout Of(KnownPayout refund) => refund.View.Status == PayoutStatus.ToApprove
+        ? new(refund.Row, refund.View.Order, refund.View.OrderedBy.By)
+        : throw new RefusedError(Codes.IllegalState, "This was sent already.");
+
+    /// <exception cref="RefusedError">Something speaks against paying it now.</exception>
+    public async Task RequireFreeAsync(Call call)
+    {
+        if ((await call.Get<SpendingHolds>().OfAsync(call.SpendingRailOf(Order.Provider))
+            ?? await call.Get<Payees>().ObstacleAsync(Row.Entity(), Order, EnteredBy)) is { } obstacle)
+            throw new RefusedError(obstacle);
+    }
+
+    /// <summary>The command that stores its first draft.</summary>
+    public IWalletPayoutCommand With(Call call, PayoutDraft draft)
+    {
+        var (id, isAlone) = (Row.Entity(), EnteredBy == call.User);
+        return Order.Refund is null
+            ? new WalletPayoutCommands.Order(id, call.Command, call.User, Order with { IsAlone = isAlone }, draft)
+            : new WalletPayoutCommands.Prepare(id, call.Command, call.User, draft) { IsAlone = isAlone };
+    }
+}
