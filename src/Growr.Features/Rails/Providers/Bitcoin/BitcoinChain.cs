@@ -116,6 +116,21 @@ internal sealed class BitcoinChain(BitcoinRpc rpc, BitcoinNetwork network, TimeP
             >= (found.Field("coinbase").ValueKind == JsonValueKind.True ? CoinbaseMaturityBlocks : 1);
     }
 
+    /// <summary>The sum of those coins that are spent neither in a block nor in the mempool.</summary>
+    public async Task<long> UnspentSatAsync(IEnumerable<string> coins, CancellationToken stop)
+    {
+        var sat = 0L;
+        foreach (var some in coins.Select(ChainTransaction.Split).Chunk(ChainRecords.KeysAtOnceMax))
+        {
+            var calls = some.Select(one => (object[])[one.Id, one.Number, true]);
+            sat += (await rpc.CallEachAsync("gettxout", calls, stop)).Sum(answer =>
+                answer.Result.ValueKind == JsonValueKind.Null
+                    ? 0
+                    : answer.Result.Sat("value") ?? throw new ChainException(ChainFault.Unreadable));
+        }
+        return sat;
+    }
+
     /// <summary>The inputs, with those addresses filled in that they do not show and the node can tell.</summary>
     /// <param name="spender">Whose inputs.</param>
     /// <param name="block">Where it is; null while it waits.</param>

@@ -1,5 +1,7 @@
 using System.Diagnostics;
+using System.Numerics;
 using Growr.Features.Core.Store;
+using Growr.Features.Rails.Balances;
 using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
 using Growr.Node.Upgrades;
@@ -12,7 +14,7 @@ namespace Growr.Features.Rails.Providers.Bitcoin;
 /// </summary>
 internal sealed class BitcoinWatcher(
     BitcoinChain chain, AccountsStore store, TenantId tenant, Func<Task<List<Wallet>>> wallets,
-    DataRelease? release = null) : IWatched
+    DataRelease? release = null) : IWatched, IHasBalance
 {
     public const string Follower = "wallets";
 
@@ -22,6 +24,8 @@ internal sealed class BitcoinWatcher(
     private (int Places, int Searched) _settled = (-1, -1);
     private Search? _search;
     private bool _knowsAllSpends;
+
+    public TimeSpan BalanceEvery => TimeSpan.FromHours(1);
 
     public Task<PayPlace?> PlaceAsync(PlaceWish wish, CancellationToken stop) =>
         throw new UnreachableException("Addresses come from a connected wallet.");
@@ -54,6 +58,22 @@ internal sealed class BitcoinWatcher(
             && (_scanned.TryGetValue(address, out var place) || watch.Places.TryGetValue(address, out place))
                 ? place
                 : null;
+    }
+
+    public async Task<Dictionary<string, BigInteger>> BalanceAsync(
+        IReadOnlyList<string> addresses, long? height, CancellationToken stop)
+    {
+        // Older coins that are found after the first reading would look like a surplus.
+        if ((await wallets()).Exists(one => one.Number > _settled.Searched)) return [];
+        try
+        {
+            return new() { [TokenAmount.Bitcoin] = await chain.UnspentSatAsync(await _coins.UnspentAsync(), stop) };
+        }
+        // The polls report why the chain cannot be read.
+        catch (ChainException)
+        {
+            return [];
+        }
     }
 
     /// <summary>

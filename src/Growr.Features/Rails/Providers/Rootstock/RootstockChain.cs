@@ -1,3 +1,4 @@
+using System.Numerics;
 using System.Text.Json;
 using Growr.Actors.Investing;
 using Growr.Features.Rails.Watching;
@@ -90,17 +91,26 @@ internal sealed class RootstockChain(RootstockSettings settings, TimeProvider cl
             receipt => ChainJson.Receipt(PartOf(head, receipt), of, _tokens), stop);
 
     public async Task<AddressState> StateAsync(string address, long height, CancellationToken stop) => new(
-        await _rpc.AskAsync("eth_getBalance", [address, $"0x{height:x}"], ChainJson.Number, stop),
+        await BalanceAsync(TokenAmount.RootstockBitcoin, address, height, stop),
         await _rpc.AskAsync("eth_getTransactionCount", [address, $"0x{height:x}"], ChainJson.Number, stop));
 
     /// <summary>Whether an address has RBTC or a known token, or has ever sent anything.</summary>
     public async Task<bool> IsUsedAsync(string address, long height, CancellationToken stop)
     {
-        var data = BalanceOf + address[2..].PadLeft(64, '0');
-        foreach (var to in settings.Tokens.Select(token => token.Contract))
-            if (await _rpc.AskAsync("eth_call", [new { to, data }, $"0x{height:x}"], ChainJson.Number, stop) > 0)
+        foreach (var token in settings.Tokens)
+            if (await BalanceAsync(token.Name, address, height, stop) > 0)
                 return true;
         return await StateAsync(address, height, stop) != default;
+    }
+
+    /// <summary>The units of RBTC, or of one of the operator's tokens.</summary>
+    public Task<BigInteger> BalanceAsync(string token, string address, long height, CancellationToken stop)
+    {
+        if (token == TokenAmount.RootstockBitcoin)
+            return _rpc.AskAsync("eth_getBalance", [address, $"0x{height:x}"], ChainJson.Number, stop);
+        var to = settings.Tokens.Single(one => one.Name == token).Contract;
+        var data = BalanceOf + address[2..].PadLeft(64, '0');
+        return _rpc.AskAsync("eth_call", [new { to, data }, $"0x{height:x}"], ChainJson.Number, stop);
     }
 
     public void Dispose()

@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
+using System.Numerics;
 using Growr.Actors.Investing;
+using Growr.Features.Rails.Balances;
 using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
 
@@ -74,9 +76,11 @@ internal sealed class RootstockRail(RootstockSettings options, TimeProvider cloc
 
     public void Dispose() => _chain?.Dispose();
 
-    private sealed class Opened(RootstockRail rail, RootstockKey? key) : IWatched, IPaying, IDisposable
+    private sealed class Opened(RootstockRail rail, RootstockKey? key) : IWatched, IPaying, IHasBalance, IDisposable
     {
         public IReadOnlyList<string> Tokens => [.. rail.Tokens.Select(token => token.Name)];
+
+        public TimeSpan BalanceEvery => TimeSpan.FromDays(1);
 
         public string? TargetOf(string typed) => rail.AddressOf(typed);
 
@@ -87,6 +91,24 @@ internal sealed class RootstockRail(RootstockSettings options, TimeProvider cloc
         {
             rail._addressCounts[this] = watch.Places.Count;
             return await new RootstockWatcher(rail._chain!, watch, stop).PollAsync(rail._addressCounts.Values.Sum());
+        }
+
+        public async Task<Dictionary<string, BigInteger>> BalanceAsync(
+            IReadOnlyList<string> addresses, long? height, CancellationToken stop)
+        {
+            var sums = Tokens.ToDictionary(token => token, _ => BigInteger.Zero);
+            try
+            {
+                foreach (var token in Tokens)
+                    foreach (var address in addresses)
+                        sums[token] += await rail._chain!.BalanceAsync(token, address, height!.Value, stop);
+                return sums;
+            }
+            // The polls report why the chain cannot be read.
+            catch (RailTroubleException)
+            {
+                return [];
+            }
         }
 
         public void Dispose() => rail._addressCounts.TryRemove(this, out _);

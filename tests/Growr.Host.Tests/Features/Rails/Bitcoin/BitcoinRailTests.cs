@@ -11,6 +11,7 @@ using Growr.Features.Rails;
 using Growr.Features.Rails.Providers.Bitcoin;
 using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
+using Growr.Host.Tests.Features.Rails.Balances;
 using Growr.Host.Tests.Features.Rails.Spending;
 using Growr.Host.Tests.Features.Rails.Watching;
 using Growr.Host.Tests.Support;
@@ -93,6 +94,8 @@ public sealed class BitcoinRailTests(RegtestChain regtest, BitcoinHouse house)
     [Fact]
     public async Task Twenty_payouts_leave_one_coin_in_one_block_after_a_fee_that_was_too_low()
     {
+        await Wait.UntilAsync(async () => await Record.ExceptionAsync(() => Office.BalanceAsync(Rail)) is null,
+            () => "The search for older coins has not ended.");
         await regtest.PayAsync(await regtest.Wallet.AddressAsync(Seed, 1), 50_000_000);
         await MineAsync(1);
         var keys = new List<PaymentKey>();
@@ -115,6 +118,11 @@ public sealed class BitcoinRailTests(RegtestChain regtest, BitcoinHouse house)
         var booked = Assert.Single(await new PayingOffice(Office, PayoutManner.Signature).FeesAsync()).Amount;
         Assert.Equal((7_300, 7_300), (booked.MinorUnits, paid.Sum(one => one.Fee!.Value.MinorUnits)));
         Assert.Empty(await Office.UnknownAsync());
+        var sentBack = await regtest.PayAsync(await regtest.Wallet.AddressAsync(Seed, 1, branch: 1), 40_000);
+        await MineAsync(1);
+        Assert.Contains(await Office.PaymentsAsync(), one => one.Proof == sentBack && one.Doubt is not null);
+        var balance = await Office.BalanceAsync(Rail);
+        Assert.Equal(("48832700", (null, null)), (balance.Balance.Units, balance.Differences()));
     }
 
     [Fact]

@@ -13,6 +13,7 @@ using Growr.Features.Rails.Providers.Rootstock;
 using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
 using Growr.Host.Tests.Features.Integrations;
+using Growr.Host.Tests.Features.Rails.Balances;
 using Growr.Host.Tests.Features.Rails.Spending;
 using Growr.Host.Tests.Features.Rails.Watching;
 using Growr.Host.Tests.Features.Rates;
@@ -124,7 +125,7 @@ public sealed class RootstockStoryTests(RootstockStoryTests.House house, ITestOu
         var (loan, _) = await Office.LoanAsync(6_000);
         var address = (await Office.PayToAsync(Rail, loan, 1310, "RBTC")).Address!;
         await Chain.ForwardAsync(address, One / 10_000);
-        await MineAsync(100);
+        await MineAsync(160);
         var money = Assert.Single(await AtAsync(address));
         Assert.Equal(ArrivalDoubt.UnsurePayment, money.Doubt);
         await Office.DoAsync(new AssignArrival(money.Key, loan));
@@ -172,6 +173,23 @@ public sealed class RootstockStoryTests(RootstockStoryTests.House house, ITestOu
         await MineAsync(12);
         Assert.Equal(fees.Count + 2, (await books.FeesAsync()).Count);
         Assert.Equal(unknown, await Office.UnknownAsync());
+    }
+
+    [Fact]
+    public async Task Balances_agree_with_the_listed_transfers_until_money_leaves_without_one()
+    {
+        var (office, xpub) = (await WalletOffice.FoundAsync(Office.Gate, "USD"), NewXpub());
+        await office.ConnectAsync(Rail, new() { ["xpub"] = xpub });
+        await office.BalanceAsync(Rail, "DOC");
+        var own = await Chain.FundAsync(new RootstockKey(xpub).AddressAt(0), 100);
+        await Chain.TransferAsync(NewAddress(), 30 * One, own);
+        await Chain.MineAsync();
+        var (dollars, coins) = (await office.BalanceAsync(Rail, "DOC"), await office.BalanceAsync(Rail, "RBTC"));
+        Assert.Equal($"{70 * One}", dollars.Balance.Units);
+        Assert.All([dollars, coins], one => Assert.Equal((null, null), one.Differences()));
+        await Chain.AskAsync("anvil_setBalance", own, "0x0");
+        await Chain.MineAsync();
+        Assert.Equal(coins.Balance, (await office.BalanceAsync(Rail, "RBTC")).Shortfall);
     }
 
     [Fact]
