@@ -78,6 +78,7 @@ internal sealed class PlayedChain : IAsyncDisposable
     {
         "getblockchaininfo" =>
             new { chain = "regtest", blocks = all.Length - 1, headers = all.Length - 1, bestblockhash = all[^1].Hash },
+        _ when given.GetArrayLength() == 0 => Array.Empty<string>(),
         "getblockhash" => all[given[0].GetInt32()].Hash,
         "getblock" => all.Single(block => block.Hash == given[0].GetString()).Hex,
         "scantxoutset" => new { success = true },
