@@ -82,10 +82,12 @@ public sealed class PayoutBatchTests(PayingHouse house) : IClassFixture<PayingHo
     [Fact]
     public async Task A_sole_admin_sends_them_with_one_reason_and_all_fail_when_their_coin_is_spent_otherwise()
     {
-        await _office.Office.Lender.ChooseAsync(ApprovalPolicy.Sole);
+        var lender = _office.Office.Lender;
+        var admin = await lender.AdminAsync(by: lender.Operator);
+        await lender.ChooseAsync(ApprovalPolicy.Sole);
         var send = new SendPayouts([_one, _two]);
-        await RefusesAsync(Codes.Validation, _office.FirstAsync(send));
-        var sent = await _office.FirstAsync(send with { Approval = new(WalletOffice.Password, "I work alone.") });
+        await RefusesAsync(Codes.Validation, lender.DoAsync(send, admin));
+        var sent = await lender.DoAsync(send with { Approval = new(WalletOffice.Password, "I work alone.") }, admin);
         Assert.Single((await _office.Office.AskAsync(new ListSoleDecisions())).Edges);
         Assert.Equal([71, 70], sent.Select(one => one.Fee!.Value.MinorUnits));
         await _office.SeeAsync(SpendingTests.Cancelling(sent[0]));
