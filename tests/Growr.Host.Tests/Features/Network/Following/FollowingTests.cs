@@ -39,15 +39,14 @@ public sealed class FollowingTests(OpenHouse open) : IClassFixture<OpenHouse>
         await leaving.UntilAsync(deal => deal.Status == IntentStatus.Settled);
         Assert.Equal((0, 1), ((await leaving.LookAsync()).Count, (await staying.LookAsync()).Count));
         await AMissingPublicLoanIsShownAsync(fund, staying, loan);
-        await ANewPlanIsAtRiskOnBothNodesAsync(fund, staying, lender, project);
+        await AWriteOffIsAtRiskOnBothNodesAsync(fund, staying, lender, project);
     }
 
-    private static async Task ANewPlanIsAtRiskOnBothNodesAsync(
+    private static async Task AWriteOffIsAtRiskOnBothNodesAsync(
         TestNode fund, FundedInvestor investor, Lender lender, ProjectKey project)
     {
         var loan = (await lender.AskAsync(new ListLoans())).Edges[0].Node;
-        var plan = new RescheduleLoan(loan.Key, loan.Terms with { InterestRate = RateE4.Zero }, 12, "Drought");
-        var proposed = await lender.DoAsync(plan);
+        var proposed = await lender.DoAsync(new WriteOffLoan(loan.Key, "The borrower has died.", IsEarly: true));
         await lender.DoAsync(new ConfirmLoanChange(loan.Key, proposed.Proposal!.Number), lender.SecondAdmin);
         await investor.UntilAsync(deal => deal.Warnings.Contains("AT_RISK"));
         var office = (await lender.AskAsync(new GetLendingFigures(project)))[0].Risk;
