@@ -15,7 +15,7 @@ internal sealed record PayoutBatch(List<KnownPayout> Open, bool IsOutdated, Refu
 /// </summary>
 internal sealed class PayoutBatches(Call call)
 {
-    private readonly ConcurrentDictionary<string, Lazy<Task<PayoutBatch>>> _read = [];
+    private readonly ConcurrentDictionary<string, Task<PayoutBatch>> _read = [];
 
     /// <summary>The ID of the transaction in a payout's newest PSBT.</summary>
     public static string TransactionOf(KnownPayout payout) =>
@@ -23,7 +23,7 @@ internal sealed class PayoutBatches(Call call)
 
     public Task<PayoutBatch> OfAsync(SpendingRail rail, KnownPayout payout) =>
         payout.View.IsOpen() && payout.View.Drafts is [.., { Batch: not null }]
-            ? _read.GetOrAdd(TransactionOf(payout), _ => new(() => ReadAsync(rail, payout))).Value
+            ? _read.GetOrAdd(TransactionOf(payout), _ => ReadAsync(rail, payout))
             : Task.FromResult(new PayoutBatch([payout], payout.View.HasOldRate(call.Now), null));
 
     /// <summary>The rest of a payout's batch.</summary>
