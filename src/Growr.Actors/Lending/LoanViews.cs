@@ -86,7 +86,8 @@ public static class LoanViews
     {
         var settled = account.Instalments.Where(one => one.Total.IsPositive && one.SettledOn is not null).ToArray();
         return new LoanOutcome(
-            loan.Status!.Value, account.IsRepaid && account.IsOnTime, loan.DefaultedOn is not null,
+            loan.Status!.Value, account.IsRepaid && account.IsOnTime,
+            loan.DefaultedOn is not null || loan.Status == LoanStatus.WrittenOff,
             Arrears.DaysPastDueMax(account), account.Sum(one => one.PaidPrincipal),
             loan.Status == LoanStatus.Repaid ? settled.Max(one => one.SettledOn) : null);
     }

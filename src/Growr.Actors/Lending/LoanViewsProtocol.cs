@@ -273,7 +273,7 @@ public sealed record DueInstalment(int N, DateOnly On, Money Amount);
 /// <summary>How a loan went until now, as a credit history tells it.</summary>
 /// <param name="Status">As it stands.</param>
 /// <param name="IsOnTime">Repaid, every instalment by its day and the tolerance.</param>
-/// <param name="HasDefaulted">Also when its arrears were paid later.</param>
+/// <param name="HasDefaulted">Also when its arrears were paid later, or it was written off early.</param>
 /// <param name="DaysPastDueMax">Of its latest instalment; days of a pause do not count.</param>
 /// <param name="PrincipalRepaid">Of what was lent.</param>
 /// <param name="RepaidOn">When it was repaid.</param>

@@ -35,5 +35,14 @@ public sealed class LoanOutcomeTests
         Assert.Equal((LoanStatus.Repaid, false, true, 92), (OutcomeOf(paid).Status, OutcomeOf(paid).IsOnTime, OutcomeOf(paid).HasDefaulted, OutcomeOf(paid).DaysPastDueMax));
     }
 
+    [Fact]
+    public void An_early_write_off_counts_as_a_default_until_it_is_undone()
+    {
+        var early = new LoanCommands.ProposeWriteOff(Id, _stories.NextId, Admin, PaidOutOn, "fraud") { IsEarly = true };
+        var lost = _stories.Agree(_stories.Disbursed, early, PaidOutOn);
+        var resumed = _stories.Agree(lost, _stories.Correct(new(CorrectionKind.UndoWriteOff), PaidOutOn), PaidOutOn);
+        Assert.Equal((true, false), (OutcomeOf(lost).HasDefaulted, OutcomeOf(resumed).HasDefaulted));
+    }
+
     private static LoanOutcome OutcomeOf(Loan loan) => Assert.IsType<LoanOutcome>(loan.Answer(new LoanQueries.GetOutcome(Id)));
 }
