@@ -17,9 +17,12 @@ internal static class Applying
     public static Decision<ILoanEvent> Receive(Loan loan, Apply apply, EventMeta meta)
     {
         var faults = Faults(loan.Key, apply.Application).ToArray();
+        var application = loan.AwaitsUpgrade && apply.Application.DueDates is { } dates
+            ? apply.Application with { DueDates = dates with { MovesPeriods = false } }
+            : apply.Application;
         return faults.Length > 0
             ? Refuse(Codes.Validation, "Fix the problems listed under reasons.", faults)
-            : Accept<ILoanEvent>(new ApplicationReceived(meta, loan.Key, apply.Application));
+            : Accept<ILoanEvent>(new ApplicationReceived(meta, loan.Key, application));
     }
 
     public static ProcessStep AskProject(Loan loan)
@@ -56,7 +59,7 @@ internal static class Applying
         {
             IsByBalance = true,
             CapsCapitalised = terms.GraceMode == GraceMode.Capitalise,
-            LimitsCashBack = !terms.CashBackRate.IsZero,
+            LimitsCashBack = !terms.CashBackRate.IsZero && !loan.AwaitsUpgrade,
         };
         return held.ApprovalMode == ApprovalMode.Auto
             ? Accept<ILoanEvent>(granted)

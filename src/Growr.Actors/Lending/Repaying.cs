@@ -62,7 +62,7 @@ internal static class Repaying
         // The payoff that the borrower was told has counted without the earlier rules, too.
         if (Recounting.IsNeeded(after) || Recounting.IsNeeded(account.AdvanceTo(register.On)))
             return Recounting.Before(loan, register, after.AsOf, meta);
-        if (account.IsPyramiding || after.IsPyramiding)
+        if ((account.IsPyramiding || after.IsPyramiding) && !loan.AwaitsUpgrade)
             return Recounting.Before(loan, register, register.On, meta, endsPyramiding: true);
         var allocation = after.Allocations[register.PaymentKey];
         if (!register.AllowCredit && allocation.Credited.IsPositive)
@@ -87,7 +87,8 @@ internal static class Repaying
             return Refuse(Codes.NotFound, $"This loan has no repayment {reverse.PaymentKey}.");
         if (known.Payment.IsReversed) return AlreadyDone<ILoanEvent>();
         var after = account.Reverse(reverse.PaymentKey);
-        if (after.IsPyramiding) return Recounting.Before(loan, reverse, known.Payment.On, meta, endsPyramiding: true);
+        if (after.IsPyramiding && !loan.AwaitsUpgrade)
+            return Recounting.Before(loan, reverse, known.Payment.On, meta, endsPyramiding: true);
         var reversed = new RepaymentReversed(meta, loan.Key, reverse.PaymentKey, known.Payment.Amount, reverse.Reason, after.Outstanding,
             Reallocated(account, after)) { On = reverse.On };
         if (loan.Status != LoanStatus.Repaid) return Accept<ILoanEvent>(reversed);

@@ -24,7 +24,7 @@ public sealed class LocalEntities : IEntityRouter, IAsyncDisposable
 
     public ActorSystem System { get; }
 
-    public AggregateSettings Settings { get; }
+    public AggregateSettings Settings { get; set; }
 
     /// <summary>
     /// Sees every message first: null lets it pass; <see cref="Lost"/> loses it, so that the asker times out at once; anything

@@ -208,17 +208,21 @@ public sealed class AggregateActor<TState, TCommand, TEvent> : UntypedPersistent
 
     /// <summary>What cannot be applied must never be stored: it would stop the entity for ever.</summary>
     private Decision<TEvent> Decide(EntityState<TState, TCommand, TEvent> entity, object about,
-        Func<TState, Decision<TEvent>> decide, out ImmutableArray<Applied> applied)
+        Func<TState, Decision<TEvent>> decide, out ImmutableArray<Applied> applied, TState? previous = null)
     {
         applied = [];
         try
         {
-            var decision = decide(entity.State);
+            var decision = decide(previous ?? entity.State);
             if (decision is not Decision<TEvent>.Accepted { Events: var events }) return decision;
-            applied = [.. events.Select(@event => new Applied(@event, entity = entity.After(@event)))];
-            _ = entity.Step;
+            var after = entity;
+            applied = [.. events.Select(@event => new Applied(@event, after = after.After(@event)))];
+            _ = after.Step;
             foreach (var @event in events)
-                if (_settings.Admit(@event) is { } notYet) return notYet;
+                if (_settings.Admit(@event) is { } notYet)
+                    return previous is null && entity.State.ForPreviousRelease() is { } state
+                        ? Decide(entity, about, decide, out applied, state)
+                        : notYet;
             return decision;
         }
         catch (OverflowException)
