@@ -57,6 +57,8 @@ public sealed class BalanceTests(PayingHouse house) : IClassFixture<PayingHouse>
         await office.HoldsAsync(500_000);
         await office.HoldsAsync(499_000);
 
+        // The job may read the new wallet at any moment, and must not get the balance of the former one.
+        office.Outside.BalanceSat = null;
         await office.ConnectAsync();
 
         Assert.Equal(("1000", null), (await office.HoldsAsync(7)).Differences());
