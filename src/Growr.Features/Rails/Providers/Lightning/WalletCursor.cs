@@ -30,11 +30,19 @@ internal sealed record WalletCursor(DateTimeOffset Since, DateTimeOffset? SweptA
     /// <summary>Coinos lists a payment as settled while it is on its way, and deletes it if it fails.</summary>
     public ImmutableList<UnprovenPayment> Unproven { get; init; } = [];
 
+    /// <summary>False if release 1.2.0 has written it, which ignored some entries.</summary>
+    public bool ReportsAll { get; init; }
+
     public static WalletCursor Begin(Watch watch, bool isSweepDue, DateTimeOffset now)
     {
-        var last = watch.Cursor is null ? new(watch.Since) : JsonSerializer.Deserialize<WalletCursor>(watch.Cursor)!;
+        var last = watch.Cursor is null
+            ? new(watch.Since) { ReportsAll = true }
+            : JsonSerializer.Deserialize<WalletCursor>(watch.Cursor)!;
         if (watch.RestoredFrom is { } backup && backup != last.LostFrom)
             return last with { LostFrom = backup, LostUntil = now, AwaitsLateRequests = true, Pass = Attempts(backup) };
+        // Older income that is listed only after the first balance would look like a shortfall.
+        if (last is { ReportsAll: false, Pass: not { IsOfAttempts: true } })
+            return last with { ReportsAll = true, Pass = last.SweepAt(now) };
         return last is { AwaitsLateRequests: true, Pass: null, LostFrom: { } from } && now >= last.LostUntil + Late
             ? last with { AwaitsLateRequests = false, Pass = Attempts(from) }
             : last with { Pass = last.Pass ?? (isSweepDue ? last.SweepAt(now) : last.PassAt(now)) };
@@ -90,7 +98,8 @@ internal sealed record WalletCursor(DateTimeOffset Since, DateTimeOffset? SweptA
 
     private WalletPass SweepAt(DateTimeOffset now)
     {
-        var (last, reach) = (SweptAt ?? Since, SweptAt?.UtcDateTime.Date == now.UtcDateTime.Date ? Payable : Stuck);
+        var last = SweptAt ?? Since;
+        var reach = ReportsAll && SweptAt?.UtcDateTime.Date == now.UtcDateTime.Date ? Payable : Stuck;
         return new((last < now ? last : now) - reach) { SweepBeganAt = now };
     }
 

@@ -18,8 +18,8 @@ internal sealed class WalletReader(INwcClient client, string mark, TimeProvider 
     private (NwcAnswer Answer, DateTimeOffset At) _failure = (NwcAnswer.Silence, default);
     private long _balanceMsat, _sweptMsat;
 
-    /// <summary>True while a reading of the list is unfinished.</summary>
-    public bool IsBehind { get; private set; }
+    /// <summary>True before the first reading of the list, and while one is unfinished.</summary>
+    public bool IsBehind { get; private set; } = true;
 
     /// <summary>A new balance makes the next poll a sweep, because a quick one may not find what explains it.</summary>
     public void NoteBalance(long msat) => Volatile.Write(ref _balanceMsat, msat);

@@ -181,6 +181,24 @@ public sealed class WalletWatchingTests(SharedWallets wallets) : WalletBench(wal
     }
 
     [Fact]
+    public async Task What_an_older_release_has_ignored_is_listed_before_the_first_balance()
+    {
+        await PollAsync();
+        await Sim.OthersAsync(1);
+        await Sim.ModeAsync(new { profile = "primal" });
+        Clock.Advance(TimeSpan.FromDays(10));
+        Restart();
+        var stored = $$"""{"Since":"{{Start:O}}","SweptAt":"{{Clock.GetUtcNow():O}}"}""";
+
+        var early = await Wallet.BalanceAsync([], null, default);
+        var first = (await Wallet.WatchAsync(new(stored, Start, Places), default))!;
+
+        Assert.Equal((0, 1), (early.Count, first.News.Count));
+        Assert.NotEmpty(await Wallet.BalanceAsync([], null, default));
+        Assert.Empty((await Wallet.WatchAsync(new(first.Cursor, Start, Places), default))!.News);
+    }
+
+    [Fact]
     public async Task Polls_are_slow_while_no_invoice_can_be_paid()
     {
         Places[(await InvoiceAsync()).Place] = new() { Until = Start.AddHours(1) };
