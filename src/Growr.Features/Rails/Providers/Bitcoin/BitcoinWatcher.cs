@@ -21,6 +21,7 @@ internal sealed class BitcoinWatcher(
     private readonly ChainFollower _follower = new(chain, store, tenant, Follower);
     private readonly WalletCoins _coins = new(store, tenant.Value);
     private Dictionary<string, WatchedPlace> _scanned = [];
+    private IEnumerable<string> _addresses = [];
     private (int Places, int Searched) _settled = (-1, -1);
     private Search? _search;
     private bool _knowsAllSpends;
@@ -33,8 +34,8 @@ internal sealed class BitcoinWatcher(
     public async Task<Sighted?> WatchAsync(Watch watch, CancellationToken stop)
     {
         var cursor = watch.Cursor?.Split('/');
-        _follower.Pruned ??=
-            new(chain, _follower.Records, _coins, () => watch.Places.Keys.Concat(_scanned.Keys), release);
+        _addresses = watch.Places.Keys;
+        _follower.Pruned ??= new(chain, _follower.Records, _coins, () => _addresses.Concat(_scanned.Keys), release);
         try
         {
             var searched = await SearchAsync(int.Parse(cursor?[1] ?? "0", provider: null), watch.Places.Count, stop);

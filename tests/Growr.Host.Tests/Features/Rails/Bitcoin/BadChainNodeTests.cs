@@ -125,6 +125,9 @@ public sealed class BadChainNodeTests(RegtestChain regtest, AdapterTables tables
     [Fact]
     public async Task Blocks_that_were_pruned_unread_are_passed_by_the_coins_that_came_and_went()
     {
+        // An organization that returns to a cluster member finds its adapter there, but has more addresses by then.
+        Restart();
+        Cursor = (await Watcher.WatchAsync(new(Cursor, Since, Places.Take(1).ToDictionary()), default))!.Cursor;
         var spent = await FundAsync(102_300);
         var waiting = await Regtest.PayAsync(Address(Branch.Capital, 1), 60_000);
         await PollUntilAsync(() => In.ContainsKey(waiting));
