@@ -12,7 +12,10 @@ public static class InvestorEntries
     public static List<FundingRowView> Of(FundingView account, string investor) =>
         Of(account, ClaimsOf(account), investor);
 
-    /// <summary>Each investor who has a part in an entry, with that part. The entry need not be stored yet.</summary>
+    /// <summary>
+    /// Each investor who has a part in an entry, with that part. The entry need not be stored yet. A refund without an
+    /// intent can use up the capital that a later one went to, so their part of that one is listed too.
+    /// </summary>
     public static List<(string Investor, FundingRow Part)> PartsOf(FundingView account, FundingRow row)
     {
         if (row.InvestorRef is { } owner) return [(owner, row)];
@@ -23,14 +26,18 @@ public static class InvestorEntries
             {
                 Rows = [.. account.Rows, new(row, FundingRowStatus.Confirmed, null, null, default)],
             };
-        var claims = ClaimsOf(account);
+        var without = row is { PaymentType: FundingDirection.Outgoing, IntentId: null }
+            ? account with { Rows = account.Rows.RemoveAll(one => one.Row.Key == row.Key) }
+            : account;
+        var (claims, claimsWithout) = (ClaimsOf(account), ClaimsOf(without));
         var candidates = account.Rows.Select(one => one.Row)
             .Where(one => one.FundingId == row.FundingId && (row.IntentId is null || one.IntentId == row.IntentId));
         return
         [
             .. from investor in candidates.Select(one => one.InvestorRef).OfType<string>().Distinct()
+               let before = Of(without, claimsWithout, investor).Select(one => one.Row).ToHashSet()
                from entry in Of(account, claims, investor)
-               where entry.Row.Key == row.Key
+               where entry.Row.Key == row.Key || !before.Contains(entry.Row)
                select (investor, entry.Row),
         ];
     }

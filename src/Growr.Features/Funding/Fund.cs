@@ -1,5 +1,6 @@
 using Growr.Actors.Funding;
 using Growr.Actors.Investing;
+using Growr.Actors.Projects;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Payments;
@@ -24,7 +25,8 @@ internal sealed record Fund(ProjectKey ProjectKey, IncomingFunding Funding) : Co
         await call.CheckValueDateAsync(Funding.ValueDate);
         var isSenior = account.IsSenior(Funding.SourceId);
         var needsApproval = approved is null && Funding.Kind == FundingKind.Principal
-            && (isSenior || intent is not null) && await call.IsFarBackAsync(Funding.ValueDate);
+            && (isSenior || intent is not null || TakesEarlierShare(account))
+            && await call.IsFarBackAsync(Funding.ValueDate);
         var entry = new FundingCommands.Fund(
             call.FundsOf(ProjectKey), call.Command, call.User, key, Funding.SourceId, Funding.Amount, Funding.Kind,
             Funding.InvestorRef ?? intent?.Investor.Value, Funding.IntentId, Funding.Proof, Funding.ValueDate,
@@ -44,6 +46,12 @@ internal sealed record Fund(ProjectKey ProjectKey, IncomingFunding Funding) : Co
             await call.TellAsync(ApprovalRule.BackdatingCapital, account, shown.Row);
         return shown;
     }
+
+    // An entry that replaces a wrong one shares the profit since that one, at the cost of junior investors.
+    private bool TakesEarlierShare(FundingView account) =>
+        account.Rows.Any(one => one.Row is { Tranche: Tranche.Junior, IntentId: not null })
+        && account.Rows.Any(one => one.Row is { Reverts: not null, IntentId: null }
+            && (one.Row.FundingId, one.Row.ValueDate) == (Funding.SourceId, Funding.ValueDate));
 
     private async Task<DateOnly?> LaterSigningDayAsync(Call call, Intent? intent)
     {

@@ -17,7 +17,8 @@ public sealed class InvestorEntriesTests
             .After(PayIn("a", 3_000) with { InvestorRef = "ada" }).Run()
             .After(PayIn("b", 1_000) with { InvestorRef = "ben" }).Run()
             .After(Refund("first", 1_500)).After(Refund("second", 3_500)).View();
-        Assert.Equal([("cleo", Kes(500))], PartsOf(^2));
+        // The first refund also decides whom the second one reaches.
+        Assert.Equal([("cleo", Kes(500)), .. PartsOf(^1)], PartsOf(^2));
         Assert.Equal([("cleo", Kes(1_500)), ("ada", Kes(1_500)), ("ben", Kes(500))], PartsOf(^1));
 
         IEnumerable<(string, Money)> PartsOf(Index at) =>

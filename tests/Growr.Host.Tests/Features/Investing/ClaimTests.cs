@@ -115,6 +115,29 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
     }
 
     [Fact]
+    public async Task Under_STRICT_an_earlier_refund_of_own_capital_cannot_push_a_later_one_onto_a_contract()
+    {
+        var own = await BesideJuniorContractAsync(daysAgo: 9);
+        await _office.DoAsync(own);
+        var refund = new OutgoingFunding { SourceId = own.Funding.SourceId!, Amount = Kes(1_000), ValueDate = _today };
+        await _office.DoAsync(new Refund(_office.Project, refund));
+        await RefusesAsync(Codes.Validation,
+            _office.DoAsync(new Refund(_office.Project, refund with { ValueDate = _today.AddDays(-1) })));
+        Assert.Equal(Kes(1_000), (await ReturnAsync()).Owed);
+    }
+
+    [Fact]
+    public async Task Under_STRICT_own_capital_takes_the_share_of_an_old_wrong_entry_only_with_approval()
+    {
+        var own = await BesideJuniorContractAsync(daysAgo: 36);
+        await ConfirmAsync(await _office.DoAsync(new RevertFunding(
+            _office.Project, (await _office.DoAsync(own)).Row.Key, "Mistyped.", EnteredWrongly: true)));
+        var again = await _office.DoAsync(own with { Funding = own.Funding with { Amount = Kes(450_000) } });
+        Assert.Equal(FundingRowStatus.Proposed, again.Status);
+        Assert.Equal(Confirmed, (await ConfirmAsync(again)).Status);
+    }
+
+    [Fact]
     public async Task An_investor_cannot_name_the_source_of_the_organizations_own_money()
     {
         await SignAsync();
@@ -173,6 +196,17 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
         (_intent, _investor) = await _office.IntentAsync("senior", 100_000, "7788");
         _today = await _office.TodayAsync();
         await _office.Lender.ChooseAsync(policy);
+    }
+
+    /// <returns>The command that adds as much own capital to the investor's source.</returns>
+    private async Task<Fund> BesideJuniorContractAsync(int daysAgo)
+    {
+        await SignAsync(ApprovalPolicy.Strict);
+        var source = await _office.SourceAsync(FundingNetwork.Bank, "KES");
+        (_intent, _investor) = await _office.IntentAsync(source, 1_000, "7788");
+        await FundAsync(amount: 1_000, source: source);
+        return new(_office.Project,
+            new() { SourceId = source, Amount = Kes(1_000), Proof = "RF18 OWN", ValueDate = _today.AddDays(-daysAgo) });
     }
 
     private Task<FundingRowView> FundAsync(int daysAgo = 0, long amount = 100_000, string source = "senior") =>
