@@ -3,7 +3,7 @@ using Growr.Actors.Common;
 namespace Growr.Actors.Payments;
 
 /// <summary>From which day a payment counts: the day its money moved, whenever somebody enters it. The loan itself refuses days before it began.</summary>
-internal static class ValueDates
+public static class ValueDates
 {
     /// <summary>Why a payment cannot count from a day that somebody names.</summary>
     /// <param name="valueDate">The day.</param>

@@ -18,6 +18,12 @@ internal sealed record DepositCash(Money Amount, string Reference, ActorId? Agen
         var (tenant, reference, person) = (call.OwnTenant, Input.Words(Reference), AgentId ?? call.User);
         if (person != call.User && !call.May(Act.MoveLoans))
             throw RefusedError.NotFound("No such agent.");
+        // A deposit that never happened would go unnoticed among days that were reconciled long ago.
+        if (ValueDate is { } day && person == call.User
+            && (!call.May(Act.MoveLoans) || call.Organization.ApprovalPolicy == ApprovalPolicy.Strict)
+            && ValueDates.Fault(day, await call.TodayAsync(), isCashTaken: true) is { } fault
+            && !await call.Node.Entities.HasDone(call.FloatOf(person), call.Command))
+            throw new RefusedError(fault);
         await call.EnterSlipAsync(reference, new CashFloatCommands.DepositCash(
             CashFloat.IdOf(tenant, person), call.Command, call.User, call.NewId("deposit"), Amount, reference,
             await call.TodayAsync(), (await CashMovements.ReadAsync(call)).NetOf(person, Amount.Currency))

@@ -29,8 +29,9 @@ public sealed class CashBookTests(LedgerHouse house)
         await lender.DoAsync(new ConfirmRepayment(cash.Key, code), agent);
         await house.PassMonthEndAsync();
         var deposit = new DepositCash(Kes("2000"), "SLIP 1", ValueDate: house.MonthEnd);
-        await RefusesAsync(
-            Codes.Validation, lender.DoAsync(deposit with { ValueDate = house.Today.AddDays(1) }, agent));
+        foreach (var days in (int[])[1, -8])
+            await RefusesAsync(
+                Codes.Validation, lender.DoAsync(deposit with { ValueDate = house.Today.AddDays(days) }, agent));
         await lender.DoAsync(deposit, agent);
         if (isClosed)
             await house.CloseMonthAsync();
