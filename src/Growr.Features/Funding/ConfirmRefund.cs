@@ -23,12 +23,14 @@ internal sealed record ConfirmRefund(ProjectKey ProjectKey, FundingKey FundingKe
         var proposal = (account.OutOfOrder ?? []).FirstOrDefault(one => one.Row.Key == FundingKey);
         if (proposal is null)
             throw RefusedError.NotFound("No such refund waits for a second admin.");
-        var isAlone = proposal.ConfirmedBy is null && await call.Get<Approvals>()
-            .RequireAsync(call, ApprovalRule.RefundingOutOfOrder, proposal.ProposedBy) == Approved.Alone;
+        Approved? approved = proposal.ConfirmedBy is null
+            ? await call.Get<Approvals>().RequireAsync(call, ApprovalRule.RefundingOutOfOrder, proposal.ProposedBy)
+            : null;
         var confirm = new FundingCommands.ConfirmRefund(call.FundsOf(ProjectKey), call.Command, call.User, FundingKey);
         var loans = await call.RefundSumsAsync(account, proposal.Row.FundingId);
-        confirm = confirm with { IsAlone = isAlone, Loans = loans };
+        confirm = confirm with { IsAlone = approved == Approved.Alone, Loans = loans };
         (await call.Node.Funding.Send(confirm)).OrThrow();
+        await call.Get<Approvals>().TellInvestorsAsync(call, ApprovalRule.RefundingOutOfOrder, approved, ProjectKey);
         return await call.ShownAsync(ProjectKey, FundingKey, account.IntentsIn(proposal.Row));
     }
 }

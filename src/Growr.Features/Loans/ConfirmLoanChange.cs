@@ -25,14 +25,15 @@ internal sealed record ConfirmLoanChange(LoanKey Key, int Proposal) : ApprovingC
             && call.Organization.ApprovalPolicy != ApprovalPolicy.Basic
                 ? ApprovalRule.PausingLoan
                 : ApprovalRule.ChangingLoan;
-        var isAlone = open?.Number == Proposal
-            && await call.Get<Approvals>().RequireAsync(call, rule, open.By, Key) == Approved.Alone;
+        Approved? approved =
+            open?.Number == Proposal ? await call.Get<Approvals>().RequireAsync(call, rule, open.By, Key) : null;
         var loan = await call.DecideAsync(Key, (id, today) =>
             new LoanCommands.ConfirmProposal(id, call.Command, call.User, today)
             {
                 Proposal = Proposal,
-                IsAlone = isAlone,
+                IsAlone = approved == Approved.Alone,
             });
+        await call.Get<Approvals>().TellInvestorsAsync(call, rule, approved, loan.ProjectKey);
         // The corrected list of an import that was taken back must find its number free.
         if (loan.Status == LoanStatus.Cancelled)
             await call.Books.CaughtUpAsync();

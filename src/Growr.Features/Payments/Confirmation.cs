@@ -20,7 +20,8 @@ internal sealed record Confirmation(PaymentKey Key, string? Code, string? Proof,
         if (Code is not null && ValueDate is not null)
             throw RefusedError.Invalid(
                 "valueDate", "Leave this out: cash counts from the day that was named when its code was requested.");
-        var isAlone = await ApproveAsync(call, payment) == Approved.Alone;
+        var approved = await ApproveAsync(call, payment);
+        var isAlone = approved == Approved.Alone;
         // Saying that money arrived, without its borrower, is for those who may move loans.
         if (Code is null && Rights.RefusalOf(call.Caller.Role, Act.MoveLoans) is { } refusal)
             throw new RefusedError(refusal);
@@ -33,6 +34,7 @@ internal sealed record Confirmation(PaymentKey Key, string? Code, string? Proof,
         if (payment is { Facts.Direction: PaymentDirection.Repayment, Status: PaymentStatus.Pending })
             CashCodes.Forgive(call, loan.Key, Key);
         call.Books.Promise(call.IdOf(loan.Key), (await call.FindApplicationAsync(loan.Key))!.Version);
+        await call.Get<Approvals>().TellInvestorsAsync(call, RuleOf(payment.Facts), approved, loan.ProjectKey);
         return await call.ShownAsync(Key);
     }
 

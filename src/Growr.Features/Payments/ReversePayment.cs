@@ -64,6 +64,7 @@ internal sealed record ReversePayment(
             (await call.Node.Payments.Send(reverse)).OrThrow();
         if (agreed.EnteredWrongly == true)
             await call.ReleaseProofAsync($"{payment.Facts.Rail}", payment.Proof, $"{id}");
+        await call.Get<Approvals>().TellInvestorsAsync(call, ApprovalRule.ReversingPayment, approved, loan.ProjectKey);
         return new ReversalView(await call.ShownAsync(Key), WaitsForSecondPerson: false);
     }
 

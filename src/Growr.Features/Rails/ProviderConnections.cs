@@ -29,7 +29,7 @@ internal sealed class ProviderConnections(
         {
             // The account also counts if the provider's answer was lost, and the command is refused.
             if (await accounts.HasAccountsOfAsync(tenant, kind, setup))
-                await approvals.TellAsync(call, Rule, Affected.Nobody);
+                await approvals.TellAsync(call, Rule, Affected.All);
         }
     }
 

@@ -6,7 +6,7 @@ namespace Growr.Features.Accounts.Approving;
 /// <param name="FindIn">Finds them in the organization's funding book.</param>
 internal sealed record Affected(Func<BookReader, IEnumerable<ActorId>> FindIn)
 {
-    public static readonly Affected Nobody = Only([]), All = new(IntentRows.Investors);
+    public static readonly Affected All = new(IntentRows.Investors);
 
     public static Affected In(ProjectKey project) => new(book => IntentRows.Investors(book, project));
 

@@ -26,7 +26,10 @@ internal sealed class Approvals(
             await ProveAsync(call, rule, loan);
         if (rule.Under(call.Organization.ApprovalPolicy) == Approvers.TwoAccounts
             && !(await admins.FindAsync(first)).IsApartFrom(await admins.FindAsync(call.User)))
+        {
             await TellOfOnePersonAsync(call, rule, loan);
+            return Approved.ByOnePerson;
+        }
         return first == call.User ? Approved.Alone : Approved.ByTwo;
     }
 
@@ -59,9 +62,21 @@ internal sealed class Approvals(
         if (!CanMail(call))
             return;
         await outbox.TellAsync(Notice.DecidedAlone, null, call.Tenant, call.Command);
-        await call.Books.CaughtUpIfHereAsync();
-        foreach (var investor in investors.FindIn(call.Books.Read("funding")).ToList())
-            await outbox.TellAsync(Notice.InvestmentChanged, investor, call.Tenant, call.Command);
+        await MailAsync(call, investors);
+    }
+
+    /// <summary>
+    /// Call it after a decision is stored. If one person's two accounts have made it, the project's investors get an
+    /// e-mail. Of decisions about its loans, they hear only of the first of a kind in a day.
+    /// </summary>
+    public async Task TellInvestorsAsync(Call call, ApprovalRule rule, Approved? approved, ProjectKey project)
+    {
+        if (approved != Approved.ByOnePerson || !CanMail(call))
+            return;
+        foreach (var loan in (await decisions.LoansOfTodayAsync(call, rule)).OfType<string>())
+            if ((await call.Node.Lending.Find(call.Tenant, new LoanKey(loan), null))?.ProjectKey == project)
+                return;
+        await MailAsync(call, Affected.In(project));
     }
 
     /// <summary>Why the caller's account cannot confirm what another has proposed; null if it can.</summary>
@@ -84,10 +99,17 @@ internal sealed class Approvals(
     /// </summary>
     private async Task TellOfOnePersonAsync(Call call, ApprovalRule rule, LoanKey? loan)
     {
-        var isFirst = !await decisions.HasAnyTodayAsync(call, rule);
+        var isFirst = await decisions.LoansOfTodayAsync(call, rule) is [];
         await decisions.KeepAsync(call, rule, reason: null, loan);
         if (isFirst && CanMail(call))
             await outbox.TellAsync(Notice.DecidedAlone, null, call.Tenant, call.Command);
+    }
+
+    private async Task MailAsync(Call call, Affected investors)
+    {
+        await call.Books.CaughtUpIfHereAsync();
+        foreach (var investor in investors.FindIn(call.Books.Read("funding")).Distinct().ToList())
+            await outbox.TellAsync(Notice.InvestmentChanged, investor, call.Tenant, call.Command);
     }
 
     // Older members of a cluster could not read these letters.
@@ -103,4 +125,5 @@ internal sealed class Approvals(
     }
 }
 
-internal enum Approved { NotYet, ByTwo, Alone }
+/// <summary><see cref="ByOnePerson"/> means two accounts that one person may hold, which only BASIC accepts.</summary>
+internal enum Approved { NotYet, ByTwo, ByOnePerson, Alone }

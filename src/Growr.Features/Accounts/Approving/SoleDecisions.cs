@@ -29,11 +29,13 @@ internal sealed class SoleDecisions(AccountsStore store, AccountKeys keys, ILoan
     public Task<bool> IsDoneAsync(Call call) =>
         store.DoAsync(async db => await db.FindAsync<SoleDecisionRow>(IdOf(call)) is { IsDone: true });
 
-    public Task<bool> HasAnyTodayAsync(Call call, ApprovalRule rule)
+    /// <summary>The loan of each decision of a kind that was made today; null for one without a loan.</summary>
+    public Task<List<string?>> LoansOfTodayAsync(Call call, ApprovalRule rule)
     {
         var (tenant, midnight) = (call.Tenant.Value, new DateTimeOffset(call.Now.UtcDateTime.Date, TimeSpan.Zero));
         return store.DoAsync(db => db.Set<SoleDecisionRow>()
-            .AnyAsync(row => row.TenantId == tenant && row.Decision == rule.Name && row.At >= midnight && row.IsDone));
+            .Where(row => row.TenantId == tenant && row.Decision == rule.Name && row.At >= midnight && row.IsDone)
+            .Select(row => row.LoanKey).ToListAsync());
     }
 
     public Task<List<SoleDecisionRow>> AllAsync(TenantId tenant) => store.DoAsync(db =>

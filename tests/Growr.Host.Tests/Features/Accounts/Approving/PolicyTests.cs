@@ -6,6 +6,7 @@ using Growr.Features.Accounts.Delivery;
 using Growr.Features.Core;
 using Growr.Features.Funding;
 using Growr.Features.Investing;
+using Growr.Features.Payments;
 using Growr.Features.Tenancy;
 using Growr.Host.Tests.Features.Rails.Watching;
 using Growr.Host.Tests.Support;
@@ -147,6 +148,10 @@ public sealed class PolicyTests(WalletHouse house) : IClassFixture<WalletHouse>
         _admin = _lender.Admin with { User = await JoinAsync(people[0]) };
         await _lender.DoAsync(new InviteInvestor(office.Project, Email: people[1], Name: "Ines"));
         await JoinAsync(people[1]);
+        // Only the first payout of the day is announced.
+        await PayOutAsync();
+        await AllReadAsync("without a second approval");
+        await PayOutAsync();
         var reversal = new RevertFunding(office.Project, (await office.AccountAsync()).Rows[0].Row.Key, "Bounced.");
         await _lender.Gate.DoAsync(_admin, "answer-lost", reversal);
         await AllReadAsync("without a second approval");
@@ -159,6 +164,12 @@ public sealed class PolicyTests(WalletHouse house) : IClassFixture<WalletHouse>
             await AsOperatorAsync(confirm);
             await AllReadAsync(subject);
             own.Portal.Clock.Advance(Week);
+        }
+
+        async Task PayOutAsync()
+        {
+            var payout = await _lender.DoAsync(new AddDisbursement((await office.SignedAsync(600_000)).Key));
+            await _lender.DoAsync(new ConfirmDisbursement(payout.Key, Proof: Ids.NewRandom()), _admin);
         }
 
         async Task AllReadAsync(string subject)
