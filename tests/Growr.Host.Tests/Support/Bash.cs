@@ -48,6 +48,7 @@ internal static class Bash
 
     private static readonly (string Programs, Need Need)[] Programs =
     [
-        ("node", Need.Node), ("git|dotnet", Need.Build), (@"curl|curl-story\.sh|openssl|systemd-analyze", Need.Tools),
+        ("node", Need.Node), ("git|dotnet", Need.Build),
+        (@"hledger|curl|curl-story\.sh|openssl|systemd-analyze", Need.Tools),
     ];
 }

@@ -1,0 +1,186 @@
+using Growr.Actors.Common;
+using Growr.Actors.Funding;
+using Growr.Actors.Projects;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Funding;
+using Growr.Features.Investing;
+using Growr.Features.Projects;
+
+namespace Growr.Host.Tests.Simulation;
+
+/// <summary>Capital comes and goes by bank.</summary>
+internal static class CapitalMoves
+{
+    [Move]
+    public static async Task InvestAsync(Play play)
+    {
+        var (tranche, amount) = (play.Dice.Pick(Tranche.Senior, Tranche.Junior), play.Dice.Hundreds(100, 600));
+        var investor = await SignAsync(play, Source($"fund{play.Investors.Count}", tranche), amount, "0110223344");
+        var slip = play.World.Receive(Purse.Bank, amount, play.Today);
+        investor.Transfer =
+            (slip, await EnterAsync(play, slip, tranche, (office, typed) => Incoming(office, typed, investor)));
+    }
+
+    [Move(2)]
+    public static async Task AddOwnAsync(Play play)
+    {
+        var kind = play.Dice.Pick(FundingKind.Principal, FundingKind.Donation);
+        var slip = play.World.Receive(Purse.Bank, play.Dice.Hundreds(10, 300), play.Today);
+        play.Tell($"The office adds {slip.Amount:N2} as {kind}.");
+        await EnterAsync(play, slip, Tranche.Junior, (office, typed) => Incoming(office, typed, null, kind));
+    }
+
+    [Move]
+    public static async Task AssignAsync(Play play)
+    {
+        var slip = play.World.Receive(Purse.Bank, play.Dice.Hundreds(10, 300), play.Today);
+        await SettleSharesAsync(play, Tranche.Junior);
+        play.Tell($"{slip.Amount:N2} arrive without a source, and are assigned to the office's own.");
+        await play.BothAsync(async office =>
+        {
+            var entry = await office.DoAsync(new Fund(
+                office.Project, new() { Amount = slip.Amount.Kes(), Proof = slip.Reference, ValueDate = slip.On }));
+            await office.DoAsync(new AssignUnmatched(office.Project, entry.Row.Key, "own"));
+        });
+    }
+
+    [Move]
+    public static async Task BounceAsync(Play play)
+    {
+        if (AnyInvestor(play) is not { Transfer: var (slip, keys), WasPaid: false } investor)
+            return;
+        await play.Careless.CorrectAsync();
+        play.Tell($"The bank takes {investor.Name}'s transfer back.");
+        var day = play.Today;
+        play.World.Bounce(slip, day);
+        investor.Transfer = null;
+        await play.SoonerOrLaterAsync(
+            office => PostAsync(office, new RevertFunding(office.Project, keys[office], "Bounced", false, day)));
+    }
+
+    [Move(4)]
+    public static async Task RepayAsync(Play play)
+    {
+        if (AnyInvestor(play) is not { } investor || await investor.ClaimAsync(play.Careful) is not { } claim)
+            return;
+        var (kind, amount) = claim.YieldNow.IsPositive && play.Dice.Next(2) == 0
+            ? (FundingKind.Yield, claim.YieldNow.Units())
+            : (FundingKind.Principal, Math.Floor(claim.PrincipalNow.Units() / play.Dice.Pick(1, 2, 20)));
+        if (amount == 0)
+            return;
+        play.Tell($"{investor.Name} is paid {amount:N2} of {kind}.");
+        investor.WasPaid = true;
+        await EnterAsync(play, play.World.Pay(Purse.Bank, amount, play.Today), investor.Tranche,
+            (office, typed) => new Refund(office.Project, Outgoing(office, typed, investor) with { Kind = kind }));
+    }
+
+    [Move]
+    public static async Task RepayOutOfOrderAsync(Play play)
+    {
+        var amount = play.Dice.Hundreds(5, 50);
+        if (await LendingMoves.FreeAsync(play.Careful) < amount)
+            return;
+        var slip = play.World.Pay(Purse.Bank, amount, play.Today);
+        await play.AloneAsync($"take {amount:N2} of the office's capital out of order", async office =>
+        {
+            var key = await ProposeAsync(office);
+            await office.TryAloneAsync(new ConfirmRefund(office.Project, key));
+            await office.TryAsync(new RejectRefund(office.Project, key), office.Second);
+        });
+        play.Tell("Two admins do that.");
+        await play.BothAsync(async office =>
+            await office.DoAsync(new ConfirmRefund(office.Project, await ProposeAsync(office)), office.Second));
+
+        async Task<FundingKey> ProposeAsync(Office office) =>
+            (await office.DoAsync(new ProposeRefund(office.Project, Outgoing(office, slip, null), "Rent"))).Row.Key;
+    }
+
+    public static Investor? AnyInvestor(Play play) =>
+        play.Investors.FindAll(one => one.Transfer is not null) is [_, ..] some ? play.Dice.Pick([.. some]) : null;
+
+    public static async Task<Investor> SignAsync(Play play, FundingSource source, decimal amount, string address)
+    {
+        var name = $"Investor {play.Investors.Count + 1}";
+        play.Tell($"{name} gives {amount:N2} of {source.Tranche} capital, by {source.NetworkName}.");
+        play.Investors.Add(new(name, source.Id, source.Tranche, await play.BothAsync(async office =>
+        {
+            var email = $"{Ids.NewRandom()}@funds.example";
+            await office.DoAsync(new AddProjectFunding(office.Project, source));
+            var invited = await office.DoAsync(new InviteInvestor(office.Project, Email: email, Name: name));
+            await office.DoAsync(new RegisterInvited(email, invited.Otp!, Office.Password), Caller.Public);
+            var id = invited.Intent.Id;
+            var investor = new Caller(Role.Investor, invited.Intent.InvestorId, MembershipRules.Node, "test");
+            var terms = new CommitmentForm { Amount = amount.Kes(), SourceId = source.Id, InvestorAddress = address };
+            var contract = await office.DoAsync(new AcceptInvitation(id, terms), investor);
+            await office.DoAsync(new SignContract(id, contract.Hash, Office.Password), investor);
+            await office.DoAsync(new CountersignContract(id, contract.Hash));
+            return (id, investor);
+        })));
+        return play.Investors[^1];
+    }
+
+    public static FundingSource Source(string id, Tranche tranche) => new()
+    {
+        Id = id,
+        Type = FundingType.Bank,
+        NetworkName = FundingNetwork.Bank,
+        TokenName = "KES",
+        Tranche = tranche,
+        InterestRate = RateE4.FromPercent(tranche == Tranche.Senior ? 10 : 0),
+        LeverageFactor = tranche == Tranche.Senior ? FactorE4.Parse("4") : null,
+        FundingMinAmount = 100m.Kes(),
+        FundingMaxAmount = 9_000_000m.Kes(),
+    };
+
+    /// <summary>Without an investor it is the office's own money.</summary>
+    public static Command<FundingRowView> Incoming(
+        Office office, Slip slip, Investor? from, FundingKind kind = FundingKind.Principal) =>
+        new Fund(office.Project, new()
+        {
+            SourceId = from?.Source ?? "own",
+            IntentId = from?.Contract[office].Id.Value,
+            Amount = slip.Amount.Kes(),
+            Kind = kind,
+            Proof = slip.Reference,
+            ValueDate = slip.On,
+            IsSeparate = true,
+        });
+
+    public static OutgoingFunding Outgoing(Office office, Slip slip, Investor? to) => new()
+    {
+        SourceId = to?.Source ?? "own",
+        IntentId = to?.Contract[office].Id.Value,
+        Amount = slip.Amount.Kes(),
+        Proof = slip.Reference,
+        ValueDate = slip.On,
+    };
+
+    public static Task ReverseAsync(Office office, FundingKey key) =>
+        PostAsync(office, new RevertFunding(office.Project, key, "Mistyped", EnteredWrongly: true));
+
+    private static async Task<Dictionary<Office, FundingKey>> EnterAsync(
+        Play play, Slip slip, Tranche tranche, Func<Office, Slip, Command<FundingRowView>> entry)
+    {
+        await SettleSharesAsync(play, tranche);
+        var keys = await play.EnterAsync(
+            slip, (office, typed) => PostAsync(office, entry(office, typed)), ReverseAsync);
+        await SettleSharesAsync(play, tranche);
+        return keys;
+    }
+
+    // LIMIT: the node fixes junior shares when an entry is made, so a mistake that is open then fails the twin.
+    private static Task SettleSharesAsync(Play play, Tranche tranche) =>
+        tranche == Tranche.Junior && play.Investors.Exists(one => one.Tranche == tranche)
+            ? play.Careless.CorrectAsync()
+            : Task.CompletedTask;
+
+    private static async Task<FundingKey> PostAsync(Office office, Command<FundingRowView> command)
+    {
+        var entry = await office.DoAsync(command);
+        if (entry.Status == FundingRowStatus.Proposed)
+            await office.DoAsync(new ConfirmFunding(office.Project, entry.Row.Key), office.Second);
+        return entry.Row.Key;
+    }
+}

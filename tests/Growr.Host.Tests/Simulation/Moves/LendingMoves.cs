@@ -1,0 +1,148 @@
+using System.Text;
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using Growr.Features.Credentials;
+using Growr.Features.Funding;
+using Growr.Features.Imports;
+using Growr.Features.Loans;
+using Growr.Features.Payments;
+using Growr.Host.Tests.Features.Rails.Spending;
+using Growr.Host.Tests.Support;
+
+namespace Growr.Host.Tests.Simulation;
+
+/// <summary>Loans begin.</summary>
+internal static class LendingMoves
+{
+    [Move(2)]
+    public static async Task LendAsync(Play play)
+    {
+        var isCash = play.Dice.Next(3) == 0;
+        if (await OrderPayoutAsync(play, isCash ? PaymentRail.Cash : PaymentRail.Bank)
+            is not var (borrower, payouts, amount))
+            return;
+        if (isCash)
+            await CashMoves.DrawAsync(play, amount);
+        var slip = play.World.Pay(isCash ? Purse.CashBox : Purse.Bank, amount, play.Today);
+        await play.BothAsync(async office => await (isCash
+            ? office.DoAsync(new ConfirmDisbursement(payouts[office],
+                await office.CodeAsync(borrower, payouts[office].Value)), await office.AgentAsync())
+            : office.DoAsync(new ConfirmDisbursement(payouts[office], Proof: slip.Reference), office.Second)));
+    }
+
+    [Move]
+    public static async Task AbandonPayoutAsync(Play play)
+    {
+        if (await OrderPayoutAsync(play, PaymentRail.Bank) is not var (borrower, payouts, _))
+            return;
+        await play.AloneAsync("record the payout",
+            office => office.TryAloneAsync(new ConfirmDisbursement(payouts[office], Proof: "NEVERSENT")));
+        await play.Careful.DoAsync(new FailPayment(payouts[play.Careful], "Wrong account"));
+        play.Tell("  The careless office records it, although it never left, and reverses that.");
+        var (careless, key) = (play.Careless, payouts[play.Careless]);
+        await careless.DoAsync(new ConfirmDisbursement(key, Proof: "NEVERSENT"), careless.Second);
+        await RepaymentMoves.ReverseAsync(careless, key);
+        await CancelAsync(play, borrower);
+    }
+
+    [Move]
+    public static async Task ImportAsync(Play play)
+    {
+        var (borrower, owed) = (await JoinAsync(play), play.Dice.Hundreds(20, 100));
+        play.Tell($"{borrower.Name}'s old loan is imported with {owed:N2}, by the careless office at its second try.");
+        var wrong = await ImportAsync(play.Careless, owed + 500);
+        await ChangeMoves.DecideAsync(play.Careless, new TakeBackImport(wrong, "Wrong balance"));
+        borrower.Loan = await play.BothAsync(office => ImportAsync(office, owed));
+        play.Borrowers.Add(borrower);
+
+        async Task<LoanKey> ImportAsync(Office office, decimal balance)
+        {
+            var (person, today) = (borrower.Person[office], play.Today);
+            using var list = new MemoryStream(Encoding.UTF8.GetBytes(
+                "Phone,Loan amount,Date issued,Term,Principal balance,Next due date\n"
+                + $"{person.Phone},12000,{today.AddDays(-45):O},12,{balance},{today.AddDays(6):O}"));
+            using var turn = new SemaphoreSlim(1);
+            var form = ImportForm.Of(_ => null) with { IsDryRun = false, ProjectKey = office.Project, On = today };
+            var answer = await office.Host.Gate.Get<LoanImport>()
+                .RunAsync(office.Admin, new(list, turn, Timeout.InfiniteTimeSpan, default), form);
+            var loans = await office.AskAsync(new ListLoans(BorrowerId: person.Id, Status: LoanStatus.Disbursed));
+            Assert.True(loans.Edges.Any(), System.Text.Json.JsonSerializer.Serialize(answer.Rows));
+            return loans.Edges[0].Node.Key;
+        }
+    }
+
+    /// <summary>A new member signs a loan, and the first admin orders its payout. Null if money is short.</summary>
+    public static async Task<(Borrower, Dictionary<Office, PaymentKey>, decimal)?> OrderPayoutAsync(
+        Play play, PaymentRail rail)
+    {
+        var (amount, duration) = (play.Dice.Hundreds(30, 200), play.Dice.Pick(3, 4, 6, 12));
+        if (await FreeAsync(play.Careful) < amount)
+            return null;
+        if (await FreeAsync(play.Careless) < amount)
+            await play.Careless.CorrectAsync();
+        var borrower = await JoinAsync(play);
+        play.Tell($"{borrower.Name} borrows {amount:N2} for {duration} instalments, by {rail}.");
+        borrower.Loan = await play.BothAsync(office => SignAsync(office, borrower, amount, duration, rail));
+        play.Borrowers.Add(borrower);
+        var payouts = await play.BothAsync(
+            async office => (await office.DoAsync(new AddDisbursement(borrower.Loan[office]))).Key);
+        return (borrower, payouts, (await play.Careful.LoanAsync(borrower)).PayoutAmount.Units());
+    }
+
+    public static Task CancelAsync(Play play, Borrower borrower)
+    {
+        play.Tell("  The payout is given up, and the loan is cancelled.");
+        return play.BothAsync(office => office.DoAsync(new CancelLoan(borrower.Loan[office], "Not needed")));
+    }
+
+    public static async Task<decimal> FreeAsync(Office office) =>
+        (await office.AskAsync(new GetFunding(office.Project)))!.Available.Units();
+
+    private static async Task<Borrower> JoinAsync(Play play)
+    {
+        var name = $"Member {play.Borrowers.Count + 1}";
+        return new(name, play.Dice.Next(), await play.BothAsync(office => office.RegisterAsync(name)));
+    }
+
+    private static async Task<LoanKey> SignAsync(
+        Office office, Borrower borrower, decimal amount, int duration, PaymentRail rail)
+    {
+        var (person, agent) = (borrower.Person[office], await office.AgentAsync());
+        var to = new PayoutTo(rail, rail switch
+        {
+            PaymentRail.Cash => null,
+            PaymentRail.Bank => "0110223344",
+            PaymentRail.MobileMoney => person.Phone,
+            _ => PayingOffice.Target,
+        });
+        await new Lender(office.Host.Gate, office.Tenant).IssueAsync(person);
+        var key = (await (rail == PaymentRail.Cash ? ByAgentAsync() : InPersonAsync())).Key;
+        await office.DoAsync(new ApproveLoan(key));
+        var agreement = await office.AskAsync(new GetLoanAgreement(key), person.Caller);
+        await office.DoAsync(new SignLoan(key, agreement!.Hash, Lender.Pin), person.Caller);
+        return key;
+
+        async Task<LoanView> ByAgentAsync()
+        {
+            var wish = new LoanWish { Amount = amount.Kes(), Duration = duration };
+            var asked = await office.DoAsync(new RequestApplicationOtp(person.Id, office.Project, wish), agent);
+            return await office.DoAsync(
+                new ApplyForBorrower(person.Id, asked.Key, await office.CodeAsync(borrower, asked.Key), to), agent);
+        }
+
+        async Task<LoanView> InPersonAsync()
+        {
+            var request = await office.DoAsync(new CreatePresentationRequest(office.Project), person.Caller);
+            var shown = await office.DoAsync(new CreateVCPresentation(request.Id), person.Caller);
+            return await office.DoAsync(new ApplyForLoan(new()
+            {
+                ProjectKey = office.Project,
+                Amount = amount.Kes(),
+                Duration = duration,
+                RequestId = new(request.Id),
+                Presentations = shown.Presentations,
+                PayoutTo = to,
+            }), person.Caller);
+        }
+    }
+}

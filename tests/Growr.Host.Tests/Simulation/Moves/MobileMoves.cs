@@ -1,0 +1,160 @@
+using Growr.Actors.Common;
+using Growr.Actors.Rails;
+using Growr.Features.Rails;
+using Growr.Features.Rails.Providers;
+using Growr.Features.Rails.Watching;
+using Growr.Node.Running;
+
+namespace Growr.Host.Tests.Simulation;
+
+/// <summary>Money moves through a connected paybill.</summary>
+internal static class MobileMoves
+{
+    [Move(2)]
+    public static async Task RepayAsync(Play play)
+    {
+        if (await play.AnyLoanAsync(loan => loan.IsRunning()) is not var (borrower, loan))
+            return;
+        var slip = play.World.Receive(Purse.Paybill, RepaymentMoves.AnyAmount(play, loan), play.Today);
+        play.Tell($"{borrower.Name} pays {slip.Amount:N2} to the paybill.");
+        borrower.MobilePayments.Push((slip, await play.BothAsync(async office =>
+        {
+            await ConnectedAsync(office);
+            var announced = await office.DoAsync(new AnnouncePayment(borrower.Loan[office], slip.Amount.Kes()));
+            return await ArriveAsync(office, slip, announced.Code);
+        })));
+    }
+
+    [Move(2)]
+    public static async Task TakeBackAsync(Play play)
+    {
+        if (play.Borrowers.Find(one => one.MobilePayments.Count > 0) is not { } borrower)
+            return;
+        var (slip, keys) = borrower.MobilePayments.Pop();
+        play.Tell($"M-Pesa takes {borrower.Name}'s {slip.Amount:N2} of {slip.On:O} back.");
+        play.World.Pay(Purse.Paybill, slip.Amount, play.Today);
+        await play.BothAsync(async office =>
+        {
+            await office.DoAsync(new CheckArrival(keys[office]));
+            await ReportAsync(office, OrderKind.Check, keys[office], new(RailOutcome.Reversed));
+        });
+    }
+
+    [Move]
+    public static async Task RepayWithoutCodeAsync(Play play)
+    {
+        if (await play.AnyLoanAsync(loan => loan.IsRunning()) is not var (borrower, loan))
+            return;
+        var slip = play.World.Receive(Purse.Paybill, RepaymentMoves.AnyAmount(play, loan), play.Today);
+        play.Tell($"A relative pays {slip.Amount:N2} for {borrower.Name}.");
+        var keys = await play.BothAsync(office => ArriveAsync(office, slip, "school fees"));
+        await AssignAsync(play.Careful);
+        await play.Careless.DoAsync(new DismissArrival(keys[play.Careless], "Not ours"));
+        play.Err("dismisses it", () => AssignAsync(play.Careless));
+
+        Task AssignAsync(Office office) => office.DoAsync(new AssignArrival(keys[office], borrower.Loan[office]));
+    }
+
+    [Move]
+    public static async Task PayByMistakeAsync(Play play)
+    {
+        var slip = play.World.Receive(Purse.Paybill, play.Dice.Hundreds(1, 9), play.Today);
+        play.Tell($"A stranger pays {slip.Amount:N2} to the paybill.");
+        await play.BothAsync(office => ArriveAsync(office, slip, "rent"));
+    }
+
+    [Move(2)]
+    public static async Task ReturnAsync(Play play)
+    {
+        if ((await play.Careful.AskAsync(new ListUnmatchedRepayments())).Edges.Select(edge => edge.Node)
+            .Where(one => one.Status == ArrivalStatus.Unmatched)
+            .MinBy(one => one.Proof, StringComparer.Ordinal) is not { } money)
+            return;
+        play.Tell($"The stranger gets {money.Amount} back.");
+        play.World.Pay(Purse.Paybill, money.Amount.Units(), play.Today);
+        await play.BothAsync(async office =>
+        {
+            var key = Arrival.IdOf(office.Tenant, Provider, money.Proof).Key;
+            await office.DoAsync(new ReturnArrival(key));
+            await ReportAsync(office, OrderKind.Return, key, new(RailOutcome.Done));
+        });
+    }
+
+    [Move]
+    public static async Task LendAsync(Play play)
+    {
+        if (await LendingMoves.OrderPayoutAsync(play, PaymentRail.MobileMoney) is not var (_, payouts, amount))
+            return;
+        await play.BothAsync(ConnectedAsync);
+        await play.AloneAsync("send the payout", office => office.TryAloneAsync(new SendPayout(payouts[office])));
+        var slip = play.World.Pay(Purse.Paybill, amount, play.Today);
+        await play.BothAsync(async office =>
+        {
+            var before = office.Host.Mpesa.PayoutsOf(office.Tenant);
+            await office.DoAsync(new SendPayout(payouts[office]), office.Second);
+            await ReportAsync(office, OrderKind.Payout, payouts[office].Value,
+                new(RailOutcome.Done) { Proof = slip.Reference, Amount = amount.Kes() });
+            Assert.Equal(before + 1, office.Host.Mpesa.PayoutsOf(office.Tenant));
+        });
+    }
+
+    [Move]
+    public static async Task FailPayoutAsync(Play play)
+    {
+        if (await LendingMoves.OrderPayoutAsync(play, PaymentRail.MobileMoney) is not var (borrower, payouts, _))
+            return;
+        await play.BothAsync(async office =>
+        {
+            await ConnectedAsync(office);
+            await office.DoAsync(new SendPayout(payouts[office]), office.Second);
+            await ReportAsync(office, OrderKind.Payout, payouts[office].Value,
+                new(RailOutcome.Failed) { Why = "2040", Cause = RefusalCause.Recipient });
+            await office.DoAsync(new DismissPayout(payouts[office]));
+        });
+        await LendingMoves.CancelAsync(play, borrower);
+    }
+
+    [Move]
+    public static async Task RedirectAsync(Play play)
+    {
+        await ConnectedAsync(play.Careless);
+        await play.AloneAsync("connect another paybill",
+            async office => await office.TryAloneAsync(await ProposeAsync(office, "600999")));
+    }
+
+    private static async Task<Rail> ConnectedAsync(Office office)
+    {
+        var accounts = office.Host.Gate.Get<RailAccounts>();
+        if (await accounts.OfAsync(office.Tenant) is [])
+            await office.DoAsync(await ProposeAsync(office, "600555"), office.Second);
+        return (await accounts.OfAsync(office.Tenant)).Single();
+    }
+
+    private static async Task<ConfirmRail> ProposeAsync(Office office, string paybill)
+    {
+        var rail = await office.DoAsync(new ConnectRail(Provider, $"{office.Host.Mpesa.Url}/{office.Tenant}",
+        [
+            new("shortCode", paybill), new("consumerKey", "key"), new("consumerSecret", "secret"),
+            new("initiatorName", "clerk"), new("securityCredential", "credential"),
+        ]));
+        return new ConfirmRail(Provider, rail.Proposal!.Id);
+    }
+
+    private static async Task<string> ArriveAsync(Office office, Slip slip, string account)
+    {
+        var paid = new RailPayment(slip.Reference, slip.Amount.Kes(), null, account, "254722000000");
+        (await office.Host.Gate.Get<RailReports>().ReportAsync(await ConnectedAsync(office), paid, true)).OrThrow();
+        await office.Host.IdleAsync();
+        return Arrival.IdOf(office.Tenant, Provider, slip.Reference).Key;
+    }
+
+    private static async Task ReportAsync(Office office, OrderKind kind, string key, RailNews news)
+    {
+        await office.Host.IdleAsync();
+        var (rail, id) = (await ConnectedAsync(office), RailReports.IdOf(office.Tenant, kind, key));
+        (await office.Host.Gate.Get<RailReports>().HearAsync(rail, id, kind, news, isCallback: true)).OrThrow();
+        await office.Host.IdleAsync();
+    }
+
+    private const string Provider = "MPESA";
+}

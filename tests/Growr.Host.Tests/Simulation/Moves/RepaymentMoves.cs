@@ -1,0 +1,109 @@
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using Growr.Actors.Payments;
+using Growr.Features.Loans;
+using Growr.Features.Payments;
+
+namespace Growr.Host.Tests.Simulation;
+
+/// <summary>Borrowers pay by bank, and get money back.</summary>
+internal static class RepaymentMoves
+{
+    [Move(14)]
+    public static async Task TransferAsync(Play play)
+    {
+        if (await play.AnyLoanAsync(loan => loan.IsRunning()) is var (borrower, loan))
+            await TransferAsync(play, borrower, AnyAmount(play, loan));
+    }
+
+    [Move(2)]
+    public static async Task PayOffAsync(Play play)
+    {
+        if (await play.AnyLoanAsync(loan => loan.IsRunning()) is not var (borrower, loan))
+            return;
+        var payoff = await play.Careful.AskAsync(new GetPayoff(loan.Key));
+        await TransferAsync(play, borrower, payoff!.Amount.Units() + play.Dice.Pick(0, 300, 700));
+    }
+
+    [Move(2)]
+    public static async Task RecoverAsync(Play play)
+    {
+        if (await play.AnyLoanAsync(loan => loan.Status == LoanStatus.WrittenOff) is var (borrower, _))
+            await TransferAsync(play, borrower, play.Dice.Hundreds(1, 9));
+    }
+
+    [Move(2)]
+    public static async Task FindOldTransferAsync(Play play)
+    {
+        var on = play.FirstOpenDay.AddDays(-play.Dice.Next(1, 15));
+        if (play.FirstOpenDay.LastDay() < play.Today
+            || await play.AnyLoanAsync(loan => loan is { Opening: null, RescheduledCount: 0 } && loan.IsRunning()
+                && loan.StartDate <= on) is not var (borrower, loan))
+            return;
+        var slip = play.World.Receive(Purse.Bank, AnyAmount(play, loan), on);
+        play.Tell($"Both offices find that {borrower.Name} sent {slip.Amount:N2} on {on:O}, in a closed month.");
+        await play.BothAsync(office => EnterAsync(office, borrower, slip));
+    }
+
+    [Move(3)]
+    public static async Task BounceAsync(Play play)
+    {
+        if (await play.AnyLoanAsync(loan => loan.Payments.Any()) is not var (borrower, _)
+            || !borrower.Transfers.TryPop(out var transfer))
+            return;
+        await play.Careless.CorrectAsync();
+        play.Tell($"{borrower.Name}'s {transfer.Slip.Amount:N2} of {transfer.Slip.On:O} bounce.");
+        play.World.Bounce(transfer.Slip, play.Today);
+        var day = play.Today;
+        await play.SoonerOrLaterAsync(
+            office => office.AgreeAsync(new ReversePayment(transfer.Key[office], "Bounced", false, day)));
+    }
+
+    [Move(3)]
+    public static async Task GiveBackAsync(Play play)
+    {
+        if (await play.AnyLoanAsync(loan => loan.PayoutTo.Rail is PaymentRail.Bank or PaymentRail.Cash
+            && (loan.CreditBalance + loan.CashBackDue).IsPositive) is not var (borrower, loan))
+            return;
+        var (direction, amount) = loan.CashBackDue.IsPositive
+            ? (PaymentDirection.CashBack, loan.CashBackDue)
+            : (PaymentDirection.Refund, loan.CreditBalance);
+        var isCash = loan.PayoutTo.Rail == PaymentRail.Cash;
+        if (isCash && play.World.In(Purse.AgentsBag, play.Today) < amount.Units())
+            return;
+        var slip = play.World.Pay(isCash ? Purse.AgentsBag : Purse.Bank, amount.Units(), play.Today);
+        play.Tell($"{borrower.Name} gets a {direction} of {slip.Amount:N2}.");
+        await play.BothAsync(async office =>
+        {
+            var key = (await office.DoAsync(new AddReturn(borrower.Loan[office], direction, amount))).Key;
+            await (isCash
+                ? office.DoAsync(
+                    new ConfirmReturn(key, await office.CodeAsync(borrower, key.Value)), await office.AgentAsync())
+                : office.DoAsync(new ConfirmReturn(key, Proof: slip.Reference), office.Second));
+        });
+    }
+
+    /// <summary>Mostly an instalment, or all that is due, in whole shillings.</summary>
+    public static decimal AnyAmount(Play play, LoanView loan)
+    {
+        var (instalment, due) = (loan.NextDue?.Amount.Units() ?? 0, loan.AmountDue?.Units() ?? 0);
+        var amount = play.Dice.Pick(instalment, Math.Max(instalment, due), play.Dice.Hundreds(1, 30));
+        return Math.Max(1, Math.Ceiling(Math.Min(amount, loan.OutstandingAmount.Units())));
+    }
+
+    public static async Task<PaymentKey> EnterAsync(Office office, Borrower from, Slip slip) =>
+        (await office.DoAsync(new AddRepayment(
+            from.Loan[office], slip.Amount.Kes(), PaymentRail.Bank, slip.Reference, slip.On, IsSeparate: true))).Key;
+
+    public static Task ReverseAsync(Office office, PaymentKey key) =>
+        office.AgreeAsync(new ReversePayment(key, "Mistyped", EnteredWrongly: true));
+
+    private static async Task TransferAsync(Play play, Borrower borrower, decimal amount)
+    {
+        play.Tell($"{borrower.Name} sends {amount:N2} by bank.");
+        var slip = play.World.Receive(Purse.Bank, amount, play.Today);
+        var other = play.Borrowers.Find(one => one != borrower) ?? borrower;
+        borrower.Transfers.Push((slip, await play.EnterAsync(slip,
+            (office, typed) => EnterAsync(office, typed.IsMisplaced ? other : borrower, typed), ReverseAsync)));
+    }
+}

@@ -1,0 +1,161 @@
+using Growr.Actors.Common;
+using Growr.Actors.Payments;
+using Growr.Actors.Projects;
+using Growr.Features.Core;
+using Growr.Features.Rails;
+using Growr.Features.Rails.Paying;
+using Growr.Features.Rails.Spending;
+using Growr.Features.Rails.Watching;
+using Growr.Features.Rates;
+using Growr.Host.Tests.Features.Rails.Spending;
+using Growr.Host.Tests.Features.Rails.Watching;
+
+namespace Growr.Host.Tests.Simulation;
+
+/// <summary>Money moves through a wallet whose payouts the office signs. A satoshi is worth one cent.</summary>
+internal static class WalletMoves
+{
+    [Move]
+    public static async Task RepayAsync(Play play)
+    {
+        if (await play.AnyLoanAsync(loan => loan.IsRunning()) is not var (borrower, loan))
+            return;
+        var slip = play.World.Receive(Purse.Wallet, RepaymentMoves.AnyAmount(play, loan), play.Today);
+        play.Tell($"{borrower.Name} pays {slip.Amount:N2} in bitcoin.");
+        await play.BothAsync(async office =>
+        {
+            await PrepareAsync(office);
+            var link = await office.DoAsync(new CreatePayLink(borrower.Loan[office], slip.Amount.Kes()));
+            var quoted = await office.DoAsync(new QuotePayLink(link.Code, "BTC"), Caller.Public);
+            await ArriveAsync(office, quoted.Quote!.PayTo, slip);
+        });
+    }
+
+    [Move]
+    public static async Task LendAsync(Play play)
+    {
+        await play.BothAsync(PrepareAsync);
+        if (await LendingMoves.OrderPayoutAsync(play, PaymentRail.Rootstock) is var (_, payouts, amount))
+            await SendAsync(play, payouts, amount);
+    }
+
+    [Move]
+    public static async Task StopPayoutAsync(Play play)
+    {
+        await play.BothAsync(PrepareAsync);
+        if (await LendingMoves.OrderPayoutAsync(play, PaymentRail.Rootstock) is not var (borrower, payouts, _))
+            return;
+        await play.BothAsync(async office =>
+        {
+            await office.DoAsync(new SendPayout(payouts[office]), office.Second);
+            await office.DoAsync(new SettlePayout(payouts[office]));
+            await office.Host.IdleAsync();
+        });
+        await LendingMoves.CancelAsync(play, borrower);
+    }
+
+    [Move]
+    public static async Task InvestAsync(Play play)
+    {
+        await play.BothAsync(PrepareAsync);
+        var source = CapitalMoves.Source($"chain{play.Investors.Count}", Tranche.Senior) with
+        {
+            Type = FundingType.Onchain,
+            NetworkName = FundingNetwork.Rootstock,
+            TokenName = "BTC",
+        };
+        var slip = play.World.Receive(Purse.Wallet, play.Dice.Hundreds(100, 300), play.Today);
+        var investor = await CapitalMoves.SignAsync(play, source, slip.Amount, PayingOffice.Target);
+        await play.BothAsync(async office =>
+        {
+            var (id, caller) = investor.Contract[office];
+            await ArriveAsync(office, (await office.DoAsync(new AnnounceFunding(id), caller)).PayTo, slip);
+        });
+    }
+
+    [Move(2)]
+    public static async Task RepayInvestorAsync(Play play)
+    {
+        if (play.Investors.Find(one => one.Source.StartsWith("chain", StringComparison.Ordinal)) is not { } investor
+            || (await investor.ClaimAsync(play.Careful))?.PrincipalNow.Units() is not >= 2_000)
+            return;
+        play.Tell($"{investor.Name} is paid 2,000.00 in bitcoin.");
+        await play.BothAsync(PrepareAsync);
+        await SendAsync(play, await play.BothAsync(async office =>
+            (await office.DoAsync(new OrderRefund(investor.Contract[office].Id, 2_000m.Kes()))).Key), 2_000);
+    }
+
+    [Move]
+    public static async Task SpendAsync(Play play)
+    {
+        var slip = play.World.Pay(Purse.Wallet, play.Dice.Hundreds(1, 9), play.Today);
+        play.Tell($"The office pays a bill of {slip.Amount:N2} from its wallet.");
+        await play.BothAsync(async office =>
+        {
+            await PrepareAsync(office);
+            var spend = MemoryRail.Payment(MemoryRail.AddressAt("shop", Branch.Loans, 0), (long)(slip.Amount * 100));
+            await SeeAsync(office, spend with { IsOut = true });
+            await office.AgreeAsync(new DismissSpend(Provider, spend.Proof));
+        });
+        await BankMoves.EnterAsync(play, slip, CashEntryKind.Charge, PaymentRail.Rootstock);
+    }
+
+    [Move]
+    public static Task RedirectAsync(Play play) => play.AloneAsync("connect a wallet of her own", async office =>
+    {
+        var confirm = await ProposeAsync(office);
+        await office.TryAloneAsync(confirm);
+        await office.TryAsync(new RejectRail(Provider, confirm.ProposalId), office.Second);
+    });
+
+    // The careless office begins with too low a fee, and raises it to that of the careful one.
+    private static async Task SendAsync(Play play, Dictionary<Office, PaymentKey> payouts, decimal amount)
+    {
+        play.World.Pay(Purse.Wallet, amount + FeeRate * 1.41m, play.Today);
+        await play.BothAsync(async office =>
+        {
+            var (key, isLow) = (payouts[office], office == play.Careless);
+            await SignAsync(isLow
+                ? await office.DoAsync(new SendPayout(key, FeeRate: 1), office.Second)
+                : (await office.DoAsync(new SendPayouts([key], FeeRate), office.Second))[0]);
+            if (isLow)
+                await SignAsync(await office.DoAsync(new RaiseFee(key, FeeRate)));
+            await SeeAsync(office, office.Host.Chain.Of(office.Tenant).Sent.Last());
+
+            async Task SignAsync(SentMoney draft)
+            {
+                await office.DoAsync(new SubmitSigned(key, draft.Psbt!));
+                await office.Host.IdleAsync();
+            }
+        });
+    }
+
+    private static async Task PrepareAsync(Office office)
+    {
+        if (!(await office.AskAsync(new ListRails())).Any(rail => rail.Wallet?.IsConnected == true))
+            await office.DoAsync(await ProposeAsync(office), office.Second);
+        await office.AgreeAsync(new SetExchangeRate("BTC", Currency.Parse("KES"), "1000000"));
+        await office.Host.IdleAsync();
+    }
+
+    private static async Task<ConfirmRail> ProposeAsync(Office office)
+    {
+        var key = PayingRail.BySignature + Ids.NewRandom();
+        var rail = await office.DoAsync(new ConnectRail(Provider, null, [new("xpub", key)]));
+        return new(Provider, rail.Wallet!.Proposal!.Id,
+            MemoryRail.AddressAt(key, Branch.Capital, 0), MemoryRail.AddressAt(key, Branch.Loans, 0));
+    }
+
+    private static Task ArriveAsync(Office office, PayToView to, Slip slip) =>
+        SeeAsync(office, MemoryRail.Payment(to.Address!, (long)(slip.Amount * 100)));
+
+    private static async Task SeeAsync(Office office, Sighting seen)
+    {
+        office.Host.Chain.Of(office.Tenant).Spends.Enqueue(seen);
+        await office.Host.Gate.Get<WalletWatcher>().PollAsync(office.Tenant, Provider);
+        await office.Host.IdleAsync();
+    }
+
+    private const string Provider = "CHAIN";
+    private const int FeeRate = 5;
+}

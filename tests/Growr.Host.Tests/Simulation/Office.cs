@@ -1,0 +1,129 @@
+using System.Text;
+using Growr.Actors.Common;
+using Growr.Actors.Lending;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Exports;
+using Growr.Features.Loans;
+using Growr.Features.Reports;
+using Growr.Host.Tests.Support;
+using Growr.Node.Running;
+
+namespace Growr.Host.Tests.Simulation;
+
+/// <summary>One organization under the policy STRICT, which is driven through the gate.</summary>
+internal sealed class Office(SimulatedNode node, TenantId tenant)
+{
+    public const string Password = "nine goats under the tree";
+
+    private Caller? _agent, _puppet;
+
+    public SimulatedNode Host => node;
+    public TenantId Tenant => tenant;
+    public ProjectKey Project { get; set; }
+    public Caller Admin { get; } = new(Role.OriginatorAdmin, new("first"), tenant, "test");
+    public Caller Second { get; } = new(Role.OriginatorAdmin, new("second"), tenant, "test");
+
+    /// <summary>While true, the answer to each command is lost, so that it is sent twice.</summary>
+    public bool LosesAnswers { get; set; }
+
+    /// <summary>One for each mistake that nobody has noticed yet.</summary>
+    public List<Func<Task>> Corrections { get; } = [];
+
+    /// <summary>Runs a command. A refusal makes the office correct its mistakes and try again.</summary>
+    public async Task<T> DoAsync<T>(Command<T> command, Caller? by = null)
+    {
+        var answer = default(T)!;
+        if (Corrections.Count > 0 && await IsAcceptedAsync(async () => answer = await SendAsync(command, by)))
+            return answer;
+        await CorrectAsync();
+        return await SendAsync(command, by);
+    }
+
+    /// <summary>Runs a command that the node may refuse; the answer is then null.</summary>
+    public async Task<T?> TryAsync<T>(Command<T> command, Caller? by = null)
+    {
+        var answer = default(T);
+        return await IsAcceptedAsync(async () => answer = await SendAsync(command, by)) ? answer : default;
+    }
+
+    public static async Task<bool> IsAcceptedAsync(Func<Task> work)
+    {
+        try
+        {
+            await work();
+            return true;
+        }
+        catch (RefusedError refused) when (refused.Refusal is { Code: not Codes.Internal, Retryable: false })
+        {
+            return false;
+        }
+    }
+
+    /// <summary>For a decision that both admins send.</summary>
+    public async Task<T> AgreeAsync<T>(Command<T> command)
+    {
+        await DoAsync(command);
+        return await DoAsync(command, Second);
+    }
+
+    /// <summary>The first admin sends a command from both of her accounts.</summary>
+    public async Task TryAloneAsync<T>(Command<T> command)
+    {
+        await TryAsync(command);
+        await TryAsync(command, _puppet ??= await new Lender(node.Gate, tenant).AdminAsync(Admin));
+    }
+
+    public async Task CorrectAsync()
+    {
+        var due = Corrections.ToList();
+        Corrections.Clear();
+        foreach (var correct in due)
+            await correct();
+    }
+
+    public Task<T> AskAsync<T>(Query<T> query, Caller? by = null) => node.Gate.AskAsync(by ?? Admin, query);
+
+    public async Task<LoanView> LoanAsync(Borrower borrower) => (await AskAsync(new GetLoan(borrower.Loan[this])))!;
+
+    public async Task<PeriodFigures> ReportAsync(DateOnly until) =>
+        (await AskAsync(new GetPeriodReport(new(until.Year, until.Month, 1), until))).Currencies.Single();
+
+    public Task<ExportTable> ExportAsync(string name, DateOnly from, DateOnly until) =>
+        ExportTables.ReadAsync(node.Gate.Admit(Admin, Access.To(Act.ReadLoans)), name, from, until, default,
+            new(IsFullChart: true));
+
+    public async Task<string> CsvAsync(string name, DateOnly from, DateOnly until)
+    {
+        using var file = new MemoryStream();
+        await CsvExport.WriteAsync(await ExportAsync(name, from, until), file, default);
+        return Encoding.UTF8.GetString(file.ToArray());
+    }
+
+    /// <summary>The code that a borrower reads out when cash changes hands.</summary>
+    public async Task<string> CodeAsync(Borrower borrower, string key) =>
+        (await AskAsync(new ListMyCodes(), borrower.Person[this].Caller)).Single(one => one.Key == key).Code;
+
+    public async Task<Caller> AgentAsync() => _agent ??= (await RegisterAsync("Juma", UserType.OriginatorAgent)).Caller;
+
+    public async Task<Member> RegisterAsync(string name, UserType type = UserType.Borrower)
+    {
+        var (phone, lender) = (node.NewPhone(), new Lender(node.Gate, tenant));
+        var invited = await lender.DoAsync(new AddMember(new() { Type = type, Name = name, Phone = phone }),
+            type == UserType.Borrower ? await AgentAsync() : Admin);
+        return await lender.RegisterAsync(
+            (new(phone, new(UserLifecycle.RoleOf(type), invited.User.Id, tenant, "test")), invited.Otp!));
+    }
+
+    private async Task<T> SendAsync<T>(Command<T> command, Caller? by)
+    {
+        var id = Ids.NewRandom();
+        var answer = await node.Gate.DoAsync(by ?? Admin, id, command);
+        await node.StepsDoneAsync();
+        node.Accepted.Add(command.GetType());
+        if (LosesAnswers && await Record.ExceptionAsync(() => node.Gate.DoAsync(by ?? Admin, id, command)) is { } fault)
+            throw new FailedCheckException("a repeat", $"{command} was accepted, but not its repeat: {fault.Message}");
+        return answer;
+    }
+}

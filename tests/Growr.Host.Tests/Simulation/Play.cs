@@ -1,0 +1,108 @@
+using Growr.Actors.Lending;
+
+namespace Growr.Host.Tests.Simulation;
+
+/// <summary>
+/// A story while it is played. Two offices keep the books of one world: the careful one enters everything rightly on
+/// its day, and the careless one makes mistakes, which it corrects before it closes the month.
+/// </summary>
+internal sealed class Play(Story story, Office careful, Office careless)
+{
+    private readonly List<(Step? Step, string Line)> _told = [];
+    private Step? _step;
+
+    public World World { get; } = new();
+    public Office Careful => careful;
+    public Office Careless => careless;
+    public List<Borrower> Borrowers { get; } = [];
+    public List<Investor> Investors { get; } = [];
+
+    /// <summary>The exports of each closed month, as they were when it was closed.</summary>
+    public SortedDictionary<DateOnly, string> Closed { get; } = [];
+
+    public DateOnly FirstOpenDay => Story.Start.AddMonths(Closed.Count);
+    public DateOnly Today { get; private set; } = Story.Start;
+    public Random Dice { get; private set; } = new(story.Seed);
+
+    /// <summary>What has ended the play.</summary>
+    public Exception? Failure { get; private set; }
+
+    /// <summary>The steps in which something has happened.</summary>
+    public Story Played => story with { Steps = [.. _told.Select(one => one.Step).OfType<Step>().Distinct()] };
+
+    public void Tell(string sentence) => _told.Add((_step, $"{Today:O}  {sentence}"));
+
+    public async Task<Dictionary<Office, T>> BothAsync<T>(Func<Office, Task<T>> work) =>
+        new() { [careful] = await work(careful), [careless] = await work(careless) };
+
+    public async Task BothAsync(Func<Office, Task> work)
+    {
+        await work(careful);
+        await work(careless);
+    }
+
+    /// <summary>Any borrower whose loan fits, as the careful office has it.</summary>
+    public async Task<(Borrower, LoanView)?> AnyLoanAsync(Func<LoanView, bool> fits)
+    {
+        foreach (var borrower in Borrowers.OrderBy(one => one.Number ^ _step!.Dice))
+            if (await careful.LoanAsync(borrower) is var loan && fits(loan))
+                return (borrower, loan);
+        return null;
+    }
+
+    public Task OpenAsync() => GuardAsync(() => OfficeMoves.OpenAsync(this));
+
+    public Task LiveAsync(DateOnly day) => GuardAsync(async () =>
+    {
+        var before = _told.Count;
+        foreach (var step in story.Steps.Where(one => one.On == day))
+        {
+            (_step, Dice) = (step, new(step.Dice));
+            await TurnToAsync(day);
+            careless.LosesAnswers = Dice.Next(6) == 0;
+            await step.Move.PlayAsync(this);
+        }
+        var isLast = story.Steps is [.., var last] && last.On == day;
+        if (isLast)
+            await careless.CorrectAsync();
+        if (_told.Count > before && careless.Corrections.Count == 0)
+            await CheckAsync();
+        if (isLast)
+        {
+            await ClosedCheck.RunAsync(this);
+            await WorldCheck.StatementAsync(this);
+        }
+    });
+
+    public override string ToString() => string.Join('\n', _told.Select(one => one.Line));
+
+    private async Task CheckAsync()
+    {
+        // A loan that a reversal has reopened falls back into default only when the day ends.
+        await TurnToAsync(Today.AddDays(1));
+        var reports = await BothAsync(office => office.ReportAsync(Today));
+        WorldCheck.Accounts(this, reports[careless], Today);
+        await TwinCheck.RunAsync(this, reports);
+        await WorldCheck.AgentAsync(this);
+        await OneFigureCheck.TodayAsync(this, reports[careless]);
+    }
+
+    // The end of one day makes up for the days before it, but public figures need the last day of their month.
+    private async Task TurnToAsync(DateOnly day)
+    {
+        while (Today < day)
+        {
+            var nextMonth = Today.AddDays(1 - Today.Day).AddMonths(1);
+            Today = nextMonth < day ? nextMonth : day;
+            await BothAsync(office => office.Host.EndDayAsync(office.Tenant, Today.AddDays(-1)));
+            if (Today == nextMonth)
+                await OneFigureCheck.PublishedAsync(this, nextMonth.AddMonths(-1));
+        }
+    }
+
+    private async Task GuardAsync(Func<Task> work)
+    {
+        if (Failure is null && (Failure = await Record.ExceptionAsync(work)) is not null)
+            Tell($"FAILED {(Failure is FailedCheckException ? Failure.Message : Failure)}");
+    }
+}

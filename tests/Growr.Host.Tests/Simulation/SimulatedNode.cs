@@ -1,0 +1,121 @@
+using Growr.Actors.Common;
+using Growr.Actors.Tenancy;
+using Growr.Features.Core;
+using Growr.Host.Demo;
+using Growr.Host.Run;
+using Growr.Host.Tests.Features.Rails.Spending;
+using Growr.Host.Tests.Features.Rails.Watching;
+using Growr.Host.Tests.Support;
+using Growr.Node.Hosting;
+using Growr.Node.Jobs;
+using Growr.Node.Running;
+using Npgsql;
+
+namespace Growr.Host.Tests.Simulation;
+
+/// <summary>A whole node on a test clock. It plays several stories side by side, day by day.</summary>
+internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
+{
+    private static readonly NodeFeatures WithRails =
+        new([.. Composition.Features.Assemblies, typeof(MemoryRail).Assembly]);
+
+    private readonly TestFolder _folder = new();
+    private readonly TestClock _clock = new(new(Story.Start, new(9, 0), TimeSpan.Zero));
+    private readonly MemoryRails _rails = PayingRail.Both;
+    private GrowrNode _node = null!;
+    private int _phones;
+
+    public Gate Gate => _node.Get<Gate>();
+    public PayingRail Chain => (PayingRail)_rails.Chain;
+    public MpesaStandIn Mpesa { get; } = new();
+    public TestLog Log { get; } = new();
+
+    /// <summary>The commands that it has carried out.</summary>
+    public HashSet<Type> Accepted { get; } = [];
+
+    public async Task<List<Play>> PlayAsync(params Story[] stories)
+    {
+        await Mpesa.StartAsync();
+        await StartAsync();
+        var plays = new List<Play>();
+        foreach (var story in stories)
+        {
+            plays.Add(new(story, await FoundAsync(), await FoundAsync()));
+            await plays[^1].OpenAsync();
+        }
+        foreach (var day in stories.SelectMany(story => story.Steps).Select(step => step.On).Distinct().Order())
+        {
+            await _node.AdvanceAsync(TimeSpan.FromDays(day.DayNumber - _clock.Today.DayNumber));
+            foreach (var play in plays)
+                await play.LiveAsync(day);
+        }
+        return plays;
+    }
+
+    public string NewPhone() => $"+25471{++_phones:D7}";
+
+    public Task IdleAsync() => _node.IdleAsync();
+
+    /// <summary>Waits for the entities alone, which is cheap enough to follow every command.</summary>
+    public async Task StepsDoneAsync()
+    {
+        var entities = AwakeEntities.In(_node.Actors);
+        for (long seen = -1; seen != entities.Turns; await entities.IdleAsync())
+            seen = entities.Turns;
+    }
+
+    public async Task EndDayAsync(TenantId tenant, DateOnly day)
+    {
+        var end = new EndOfDay(_node, tenant);
+        await end.CloseAsync(day);
+        Assert.Empty(end.Late);
+    }
+
+    /// <summary>Starts again without books and checkpoints, so that everything is rebuilt from the journal.</summary>
+    public async Task RebuildAsync()
+    {
+        await _node.DisposeAsync();
+        Array.ForEach(Directory.GetFiles(_folder.Path, "checkpoints.db*"), File.Delete);
+        Directory.Delete(Path.Combine(_folder.Path, "cores"), recursive: true);
+        if (database is not null)
+        {
+            await using var tables = new NpgsqlConnection(database);
+            await tables.OpenAsync();
+            tables.Rows("SELECT tablename FROM pg_tables WHERE tablename LIKE 'checkpoint%'", row => row.GetString(0))
+                .ForEach(name => tables.Run($"DROP TABLE {name}"));
+        }
+        await StartAsync();
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _node.DisposeAsync();
+        await Mpesa.DisposeAsync();
+        _folder.Dispose();
+    }
+
+    private async Task StartAsync()
+    {
+        var settings = new NodeSettings
+        {
+            DataFolder = _folder.Path,
+            Database = database,
+            Clock = _clock,
+            Log = Log,
+            Http = new(System.Net.IPAddress.Loopback, 0),
+            PublicUrl = Mpesa.Url,
+            AsksLoopback = true,
+        };
+        _node = await OwnNode.StartAsync(settings.With(_rails), WithRails);
+        _node.Release.Require(Releases.Fourth);
+        await _node.ServeAsync();
+    }
+
+    private async Task<Office> FoundAsync()
+    {
+        var organization = DemoCommand.Cooperative(new(Ids.NewOrdered()), _node.Organizations.Count);
+        await _node.AddOrganizationAsync(organization with { ApprovalPolicy = ApprovalPolicy.Strict });
+        (await _node.Dates.OpenAsync(organization, new("open"), ActorId.System)).OrThrow();
+        return new(this, organization.Id);
+    }
+}

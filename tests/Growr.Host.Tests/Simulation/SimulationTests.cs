@@ -1,0 +1,104 @@
+using System.Globalization;
+using Growr.Host.Tests.Support;
+
+namespace Growr.Host.Tests.Simulation;
+
+/// <summary>Plays seeded stories of a cooperative on a whole node; see docs/internals/simulation.md.</summary>
+public sealed class SimulationTests(PostgresServer server)
+{
+    // An investor's queries read every organization of the node, so more stories would make each one slower.
+    private const int StoriesPerNode = 10;
+
+    [Fact]
+    public Task Stories_pass_all_checks() => PlayAsync(2);
+
+    [Fact, Requires(Need.Deep)]
+    public async Task Many_stories_pass_all_checks_and_carry_out_every_command_that_a_move_names() =>
+        Assert.Empty(MoneyCommandTests.Simulated().Except(await PlayAsync(2_000)));
+
+    [Fact, Requires(Need.Tools)]
+    public async Task Hledger_gets_our_balances_for_a_year_whose_months_stay_the_same_when_they_are_rebuilt()
+    {
+        await using var node = new SimulatedNode();
+        var play = await RebuiltAsync(node, Story.OfYear(Depth.Seed));
+
+        var ours = new List<(string Month, string Account, decimal Balance)>();
+        foreach (var month in play.Closed.Keys)
+            ours.AddRange((await play.Careless.ReportAsync(month.LastDay())).Accounts.Where(one => !one.Closing.IsZero)
+                .Select(one => ($"{month:yyyy-MM}", $"{one.Account}", one.Closing.Units())));
+        var journal = await play.Careless.CsvAsync("journal", Story.Start, play.FirstOpenDay.AddDays(-1));
+        Assert.Equal(12, play.Closed.Count);
+        Assert.Equal(ours.Order(), (await HledgerAsync(journal)).Where(one => one.Balance != 0).Order());
+        Say($"hledger agrees on {ours.Count} balances of 12 months, from {journal.Count('\n') - 1} lines");
+    }
+
+    [Fact, Requires(Need.PostgreSql)]
+    public async Task A_story_passes_on_PostgreSQL_and_its_months_stay_the_same_when_they_are_rebuilt()
+    {
+        await using var node = new SimulatedNode(await server.NewDatabaseAsync());
+        Assert.NotEmpty((await RebuiltAsync(node, Story.Of(Depth.Seed))).Closed);
+    }
+
+    [Fact]
+    public async Task A_failed_story_is_shortened_to_the_steps_that_the_failure_needs()
+    {
+        var story = Story.Of(Depth.Seed);
+        Step[] needed = [story.Steps[1], story.Steps[7], story.Steps[18]];
+        var shortest = await Shortening.OfAsync(
+            story, one => Task.FromResult(needed.All(one.Steps.Contains) ? one : null));
+        Assert.Equal(needed, shortest.Steps);
+    }
+
+    /// <returns>The commands that were carried out.</returns>
+    private static async Task<HashSet<Type>> PlayAsync(int count)
+    {
+        var (accepted, steps) = (new HashSet<Type>(), 0);
+        foreach (var stories in Enumerable.Range(Depth.Seed, count).Select(Story.Of).Chunk(StoriesPerNode))
+        {
+            await using var node = new SimulatedNode();
+            steps += (await PassedAsync(node, stories)).Sum(play => play.Played.Steps.Count);
+            accepted.UnionWith(node.Accepted);
+        }
+        Say($"{count} stories with {steps} steps and {accepted.Count} kinds of commands");
+        return accepted;
+    }
+
+    private static async Task<List<Play>> PassedAsync(SimulatedNode node, params Story[] stories)
+    {
+        var plays = await node.PlayAsync(stories);
+        if (plays.Find(play => play.Failure is not null) is { Played.Seed: var seed } failed)
+            Assert.Fail($"Seed {seed} failed. {Depth.Again(seed)}\n{await Shortening.OfAsync(failed)}");
+        Assert.Empty(node.Log.Errors);
+        return plays;
+    }
+
+    private static async Task<Play> RebuiltAsync(SimulatedNode node, Story story)
+    {
+        var play = (await PassedAsync(node, story))[0];
+        await node.RebuildAsync();
+        await ClosedCheck.RunAsync(play);
+        return play;
+    }
+
+    // Each line is posted against an account of its entry, so an entry that does not balance leaves a balance there.
+    private static async Task<IEnumerable<(string Month, string Account, decimal Balance)>> HledgerAsync(string journal)
+    {
+        using var folder = new TestFolder();
+        folder.Write("journal.csv", journal);
+        folder.Write("journal.csv.rules", """
+            skip 1
+            fields entry, date, account1, name, amount-in, amount-out
+            account2 entry %entry
+
+            """);
+        var table = await Bash.RunAsync("hledger -f journal.csv balance --monthly --historical --no-total -O csv",
+            folder.Path, ("LC_ALL", "C.UTF-8"));
+        var rows = table.Trim().Split('\n').Select(row => row.Trim('"').Split("\",\"")).ToList();
+        return from row in rows.Skip(1)
+               from column in Enumerable.Range(1, row.Length - 1)
+               select (rows[0][column][..7], row[0], decimal.Parse(row[column], CultureInfo.InvariantCulture));
+    }
+
+    private static void Say(string line) =>
+        TestContext.Current.TestOutputHelper!.WriteLine($"simulation of an office: {line}");
+}

@@ -1,0 +1,52 @@
+using System.Collections.Immutable;
+
+namespace Growr.Host.Tests.Simulation;
+
+/// <summary>A move on a day. It has dice of its own, so that it means the same when other steps are left out.</summary>
+internal sealed record Step(DateOnly On, Move Move, int Dice);
+
+/// <summary>What happens to one cooperative. The seed also decides the terms of its loans.</summary>
+internal sealed record Story(int Seed, ImmutableList<Step> Steps)
+{
+    public static readonly DateOnly Start = new(2027, 1, 1);
+
+    // Instalments fall due on the day of the payout, so these give payments that are early, punctual and a day late.
+    private static readonly int[] OfficeDays = [2, 15, 16, 25];
+
+    /// <summary>Each story leaves out half the moves, so that the others meet more often.</summary>
+    public static Story Of(int seed)
+    {
+        var dice = new Random(seed);
+        var (months, loans) = (dice.Pick(2, 3, 3, 4, 5, 9), dice.Pick(1, 2, 2, 5));
+        return Of(seed, dice, months, loans, Draw(dice, Move.All.Where(_ => dice.Next(2) == 0), 20));
+    }
+
+    /// <summary>Twelve closed months, with moves of all kinds.</summary>
+    public static Story OfYear(int seed)
+    {
+        var dice = new Random(seed);
+        return Of(seed, dice, months: 12, loans: 5, Draw(dice, Move.All, 60));
+    }
+
+    private static Move[] Draw(Random dice, IEnumerable<Move> moves, int count) =>
+        dice.GetItems(moves.SelectMany(one => Enumerable.Repeat(one, one.Weight)).ToArray(), count);
+
+    private static Story Of(int seed, Random dice, int months, int loans, Move[] moves)
+    {
+        var opening = Enumerable.Repeat(Move.Of(LendingMoves.LendAsync), loans)
+            .Prepend(Move.Of(CapitalMoves.InvestAsync)).Select(move => new Step(Day(0, 15), move, dice.Next()));
+        var work = moves.Select(move => new Step(AnyDay(), move, dice.Next()));
+        var closings = Enumerable.Range(1, months)
+            .Select(month => new Step(Day(month, 2), Move.Of(OfficeMoves.CloseMonthAsync), dice.Next()));
+        var end = new Step(Day(months, OfficeDays[^1]), Move.Of(OfficeMoves.WindUpAsync), dice.Next());
+        return new(seed, [.. opening.Concat(work).Concat(closings).Append(end).OrderBy(step => step.On)]);
+
+        DateOnly AnyDay()
+        {
+            var (month, day) = Math.DivRem(dice.Next(1, (months + 1) * OfficeDays.Length), OfficeDays.Length);
+            return Day(month, OfficeDays[day]);
+        }
+    }
+
+    private static DateOnly Day(int month, int day) => Start.AddMonths(month).AddDays(day - 1);
+}

@@ -1,0 +1,47 @@
+using System.Globalization;
+
+namespace Growr.Host.Tests.Simulation;
+
+/// <summary>Where money can lie.</summary>
+internal enum Purse { Bank, CashBox, AgentsBag, Paybill, Wallet }
+
+/// <summary>The paper that a movement of money leaves, and from which a clerk enters it.</summary>
+internal sealed record Slip(decimal Amount, DateOnly On, string Reference)
+{
+    /// <summary>True if the clerk enters it for another loan.</summary>
+    public bool IsMisplaced { get; init; }
+}
+
+/// <summary>What has really happened to the cooperative's money. It knows nothing of the node.</summary>
+internal sealed class World
+{
+    private readonly List<(Purse Purse, Slip Slip)> _movements = [];
+
+    public Slip Receive(Purse purse, decimal amount, DateOnly on) => Move(null, purse, amount, on);
+
+    public Slip Pay(Purse purse, decimal amount, DateOnly on) => Move(purse, null, amount, on);
+
+    public Slip Move(Purse? from, Purse? to, decimal amount, DateOnly on)
+    {
+        var slip = new Slip(amount, on, $"SLIP{_movements.Count:D5}X");
+        if (from is { } source)
+            _movements.Add((source, slip with { Amount = -amount }));
+        if (to is { } target)
+            _movements.Add((target, slip));
+        return slip;
+    }
+
+    /// <summary>The bank takes a transfer back, under the same reference.</summary>
+    public void Bounce(Slip slip, DateOnly on) =>
+        _movements.Add((Purse.Bank, slip with { Amount = -slip.Amount, On = on }));
+
+    public decimal In(Purse purse, DateOnly on) => SlipsOf(purse).Where(one => one.On <= on).Sum(one => one.Amount);
+
+    /// <summary>The bank's statement as CSV.</summary>
+    public string BankStatement() => string.Join('\n', SlipsOf(Purse.Bank).OrderBy(one => one.On)
+        .Select(one => string.Create(CultureInfo.InvariantCulture, $"{one.On:O},{one.Amount:F2},{one.Reference}"))
+        .Prepend("Date,Amount,Reference"));
+
+    private IEnumerable<Slip> SlipsOf(Purse purse) =>
+        _movements.Where(one => one.Purse == purse).Select(one => one.Slip);
+}
