@@ -14,13 +14,14 @@ public sealed record Bounce(BookedMovement Movement, DateOnly BackOn)
     {
         var known = new KnownMovements(counting);
         var lines = statement.Entries.ToLookup(line => (line.IsCredit, line.Amount));
-        foreach (var (movement, backOn) in bounces)
-            if (movement.Proof is { } proof && known.By([proof]) is []
-                && (backOn > movement.On || lines[(!movement.IsIncoming, movement.Amount)]
-                    .Any(line => line.References.Any(reference => Reference.IsSame(reference, proof)))))
-            {
-                yield return movement;
-                yield return movement with { IsIncoming = !movement.IsIncoming, On = backOn };
-            }
+        // A reference that has bounced cannot be entered again, so its other entries were wrong ones.
+        return bounces.Where(HasMoved).GroupBy(one => one.Movement.Proof)
+            .Select(same => same.MaxBy(one => (one.BackOn > one.Movement.On, one.BackOn))!)
+            .SelectMany(one => (BookedMovement[])
+                [one.Movement, one.Movement with { IsIncoming = !one.Movement.IsIncoming, On = one.BackOn }]);
+
+        bool HasMoved(Bounce bounce) => bounce.Movement is { Proof: { } proof } movement && known.By([proof]) is []
+            && (bounce.BackOn > movement.On || lines[(!movement.IsIncoming, movement.Amount)]
+                .Any(line => line.References.Any(reference => Reference.IsSame(reference, proof))));
     }
 }

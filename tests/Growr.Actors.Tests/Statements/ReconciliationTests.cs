@@ -23,6 +23,15 @@ public sealed class ReconciliationTests
     }
 
     [Fact]
+    public void A_misdated_entry_does_not_bounce_with_the_entry_that_replaced_it()
+    {
+        var (right, wrong) = (Booked("right", true, 500, "B1"), Booked("wrong", true, 500, "B1"));
+        Bounce[] reversed = [new(wrong with { On = Day.AddDays(-9) }, Day.AddDays(-9)), new(right, Day.AddDays(1))];
+        var statement = new Statement([Entry(1, true, 500, "B1"), Entry(2, false, 500, "B1")], [], []);
+        Assert.Equal(["right", "right"], Bounce.MovementsOf(reversed, [], statement).Select(one => one.Key));
+    }
+
+    [Fact]
     public void Another_amount_or_the_other_way_is_no_match_and_neither_is_an_amount_alone()
     {
         var told = Reconciled(
