@@ -62,7 +62,7 @@ internal sealed record WalletOffice(Lender Lender, Currency Currency)
         var own = await office.SourceAsync(FundingNetwork.Bank, currency);
         await DoAsync(new ActivateProject(project.Key));
         await DoAsync(new Fund(project.Key,
-            new() { SourceId = own, Amount = office.Of(funds), Proof = Ids.NewRandom(), ValueDate = today }));
+            new() { SourceId = own, Amount = office.Of(funds), Proof = $"BK{own[^6..]}", ValueDate = today }));
         return office;
     }
 
