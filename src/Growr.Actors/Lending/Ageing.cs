@@ -56,9 +56,12 @@ internal static class Ageing
         if (aged.StrandedRest(day.On).IsPositive) return Waive(loan, account, meta);
         var arrears = aged.ArrearsOn(day.On);
         var posted = aged.Penalties - account.Penalties;
-        if (arrears.DaysPastDue == loan.DaysPastDue && posted.IsZero && aged.OverdrawnDueOn == account.OverdrawnDueOn) return AlreadyDone<ILoanEvent>();
+        var defaults =
+            loan.Status == LoanStatus.Disbursed && arrears.DaysPastDue > loan.Contract!.Terms.DefaultAfterDays;
+        if (!defaults && arrears.DaysPastDue == loan.DaysPastDue && posted.IsZero
+            && aged.OverdrawnDueOn == account.OverdrawnDueOn) return AlreadyDone<ILoanEvent>();
         var marked = new LoanAged(meta, loan.Key, day.On, arrears.DaysPastDue, arrears.Bucket, arrears.Total, posted) { OverdrawnDueOn = aged.OverdrawnDueOn };
-        return loan.Status == LoanStatus.Disbursed && arrears.DaysPastDue > loan.Contract!.Terms.DefaultAfterDays
+        return defaults
             ? Accept<ILoanEvent>(marked, new LoanDefaulted(meta, loan.Key, day.On, arrears.DaysPastDue, aged.OutstandingPrincipal))
             : Accept<ILoanEvent>(marked);
     }

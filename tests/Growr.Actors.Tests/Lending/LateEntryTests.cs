@@ -9,6 +9,16 @@ public sealed class LateEntryTests
     private readonly LoanStories _stories = new();
 
     [Fact]
+    public void A_loan_in_default_whose_payoff_was_mistyped_is_in_default_again_when_the_day_ends()
+    {
+        var day = new DateOnly(2026, 5, 20);
+        var loan = _stories.Do(_stories.Defaulted, _stories.Repay("wrong", "1000.00", day));
+        loan = _stories.Do(loan, new LoanCommands.ReverseRepayment(Id, _stories.NextId, Admin, new("wrong"), "typo"));
+        loan = _stories.Do(loan, _stories.Repay("right", "10.00", day));
+        Assert.Equal(LoanStatus.Defaulted, _stories.Do(loan, _stories.End(day)).Status);
+    }
+
+    [Fact]
     public void A_late_fee_is_taken_back_when_the_money_had_come_in_time()
     {
         var late = _stories.Do(_stories.Disbursed, _stories.End(new DateOnly(2026, 2, 24)));
