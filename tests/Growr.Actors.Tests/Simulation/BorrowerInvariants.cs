@@ -59,8 +59,12 @@ internal sealed class BorrowerInvariants(SimulatedNode node)
         Assert.Equal(
             (portfolio.GrossLoanPortfolio, shown.WrittenOffPrincipal ?? Kes(0), shown.RecoveredAfterWriteOff),
             (On(LedgerAccount.Loans, postings),
-                On(LedgerAccount.Losses, postings) - waived,
+                On(LedgerAccount.Losses, postings.Where(one => !IsOfUnearned(one))) - waived,
                 -On(LedgerAccount.Recoveries, postings)));
+
+        // The borrower owes capitalised interest as principal, but its write-off lowers income and is no loss.
+        static bool IsOfUnearned(Posting posting) =>
+            posting.Lines.Select(line => line.Account).SequenceEqual([LedgerAccount.Interest, LedgerAccount.Losses]);
 
         static Money On(LedgerAccount account, IEnumerable<Posting> some) =>
             Sum(some.SelectMany(one => one.Lines).Where(line => line.Account == account), line => line.Amount);
