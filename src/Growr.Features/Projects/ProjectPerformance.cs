@@ -71,7 +71,7 @@ internal sealed record ProjectPerformance(ProjectKey ProjectKey, bool IsPublishe
             row["onTimePercent"]?.GetValue<int>(), null)
         {
             Par30Band = (int?)row[Percent(30)] is { } exact ? new(exact, exact) : Band.Of(row["par30Band"]),
-            AtRiskBand = PublishedMonth.Of(row, currency).AtRisk(),
+            AtRiskBand = (int?)row["atRiskPercent"] is { } share ? new(share, share) : Band.Of(row["atRiskBand"]),
         };
 
         Money? Amount(string name) => row[name] is { } text ? Money.Parse(text.GetValue<string>(), currency) : null;
