@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace Growr.Features.Rails.Providers.Bitcoin;
 
 /// <summary>Finds the account in what a wallet exports. A form may have removed the line ends. Pure.</summary>
-/// <remarks>Sources: Sparrow, io/Descriptor.java; Coldcard, docs/generic-wallet-export.md.</remarks>
+/// <remarks>Sources: Sparrow, io/Descriptor.java; Coldcard, its page on the generic wallet export.</remarks>
 internal static partial class WalletExport
 {
     /// <summary>Returns the account as one descriptor, without the other keys that the export may contain.</summary>
