@@ -96,7 +96,7 @@ public sealed class PortalQueryTests(LendingHouse house) : IClassFixture<Lending
         Assert.Equal(new(0, 0), ImpactSums.Of([good]).Late.Mean);
         Assert.True(ImpactSums.Of([good, hidden]) is
         {
-            Late.Mean: (0, 25), Outstanding.IsWhole: false, Repayment.Mean: (80, 80),
+            Late.Mean: (0, 10), Outstanding.IsWhole: false, Repayment.Mean: (92, 92),
             Borrowers: 39
         });
 
@@ -131,7 +131,8 @@ public sealed class PortalQueryTests(LendingHouse house) : IClassFixture<Lending
             await ListAsync(admin, "vintages", "disbursed { amount }"));
         var income = await ListAsync(admin, """income(from: "2026-01-01", until: "2026-12-31")""",
             "name amount { amount }");
-        Assert.Contains("Yield of capital -2550.00", income);
+        // At 9 % of 360 days: 400,000 for 353 days, and 100,000 for 132.
+        Assert.Contains("Yield of capital -38600.00", income);
         Assert.Contains("Penalties 400.00", income);
         var office = new PageClient(node.Pages) { Cookies = { ["__Host-growr"] = admin.Token } };
         (await office.GetAsync("office/reports?from=2026-01-01")).Says("-4,100.00");
