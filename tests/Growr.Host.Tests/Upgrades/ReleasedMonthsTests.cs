@@ -13,6 +13,7 @@ using Growr.Web.Http;
 namespace Growr.Host.Tests.Upgrades;
 
 /// <summary>Release 1.2.0 has closed these months, with figures that later rules would count differently.</summary>
+[Slow]
 public sealed class ReleasedMonthsTests
 {
     [Fact]

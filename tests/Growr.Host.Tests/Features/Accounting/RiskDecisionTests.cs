@@ -10,6 +10,7 @@ using Growr.Host.Tests.Web.Portals.Forms;
 namespace Growr.Host.Tests.Features.Accounting;
 
 /// <summary>Who can pause a loan and change the provisions. <see cref="EveryDecisionTests"/> has the rest.</summary>
+[Slow]
 public sealed class RiskDecisionTests(WalletHouse house) : IClassFixture<WalletHouse>
 {
     private static readonly ProvisionTable Lenient = ProvisionTable.Kenya with { SuspendFromDays = 900 };

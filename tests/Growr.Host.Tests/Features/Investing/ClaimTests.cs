@@ -18,6 +18,7 @@ using static Growr.Host.Tests.Features.Rails.ArrivalTests;
 namespace Growr.Host.Tests.Features.Investing;
 
 /// <summary>What one admin can do to an investor's claim: 100,000 of senior capital beside 50,000 of junior.</summary>
+[Slow]
 public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
 {
     private WalletOffice _office = null!;

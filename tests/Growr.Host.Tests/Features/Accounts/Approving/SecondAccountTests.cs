@@ -14,6 +14,7 @@ namespace Growr.Host.Tests.Features.Accounts.Approving;
 
 /// <summary><see cref="EveryDecisionTests"/> tries one way to each rule. These are the other ways to lower a debt.
 /// </summary>
+[Slow]
 public sealed class SecondAccountTests(WalletHouse house) : IClassFixture<WalletHouse>
 {
     [Fact]

@@ -17,6 +17,7 @@ using Growr.Node.Running;
 namespace Growr.Host.Tests.Features.Rails.Lightning;
 
 /// <summary>Each seed is an organization with a random wallet. Many share a node, and so its restarts.</summary>
+[Slow]
 public sealed class RandomWalletTests(ITestOutputHelper output)
 {
     [Fact]

@@ -13,6 +13,7 @@ using static Growr.Host.Tests.Features.Rails.ArrivalTests;
 
 namespace Growr.Host.Tests.Features.Rails.Spending;
 
+[Slow]
 public sealed class PayoutBatchTests(PayingHouse house) : IClassFixture<PayingHouse>, IAsyncLifetime
 {
     private PayingOffice _office = null!;
