@@ -135,7 +135,8 @@ public sealed class PortalQueryTests(LendingHouse house) : IClassFixture<Lending
         Assert.Contains("Yield of capital -38600.00", income);
         Assert.Contains("Penalties 400.00", income);
         var office = new PageClient(node.Pages) { Cookies = { ["__Host-growr"] = admin.Token } };
-        (await office.GetAsync("office/reports?from=2026-01-01")).Says("-4,100.00");
+        // Of this yield 4,100 are paid, and the rest is owed.
+        Assert.All(["-43,475.00", "39,375.00"], (await office.GetAsync("office/reports?from=2026-01-01")).Says);
         Assert.StartsWith("%PDF", (await office.GetAsync("office/reports?from=2026-01-01&as=pdf")).Html);
     }
 

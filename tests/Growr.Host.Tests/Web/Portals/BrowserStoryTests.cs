@@ -217,7 +217,7 @@ public sealed class BrowserStoryTests(Chromium chromium) : IAsyncLifetime
         await _agent.SendAsync("cash", "amount=5100");
         await ConfirmByCodeAsync("confirm:", "code");
         await _admin.GoAsync("office/money");
-        await _admin.SendAsync("deposit:", "amount=5100", "reference=SLIP 1");
+        await _admin.SendAsync("deposit:", "amount=5100", "reference=880114");
         await _admin.SeesAsync("Nobody holds cash.");
         await _node.PassAsync(10);
         await _borrower.GoAsync("my/help");
