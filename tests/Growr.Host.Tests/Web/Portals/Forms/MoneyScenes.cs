@@ -61,6 +61,8 @@ internal static class MoneyScenes
     public static async Task OverpaidLoanAsync(Scene scene)
     {
         var key = await scene.LendAsync(await scene.Lender.BorrowerAsync());
+        // A loan that has cost nothing earns no cash-back.
+        await scene.Node.PassAsync(days: 1);
         await scene.Lender.DoAsync(new AddRepayment(key, Kes("6500"), PaymentRail.Bank, "QK3"));
         await scene.SeeAsync($"office/loans/{key}");
     }
