@@ -1,10 +1,8 @@
 using Growr.Actors.Accounting;
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
-using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Actors.Tests.Funding;
-using Growr.Actors.Tests.Lending;
 using Growr.Actors.Tests.Support;
 using static Growr.Actors.Accounting.LedgerAccount;
 using static Growr.Actors.Tests.Funding.FundingExamples;

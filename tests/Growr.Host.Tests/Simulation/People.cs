@@ -3,7 +3,6 @@ using Growr.Actors.Funding;
 using Growr.Actors.Projects;
 using Growr.Features.Core;
 using Growr.Features.Funding;
-using Growr.Host.Demo;
 
 namespace Growr.Host.Tests.Simulation;
 
