@@ -141,7 +141,12 @@ public sealed class OldDatabaseTests(PostgresServer server)
     private static Task<ApiClient> SignInAsync(ApiServer api, ApiClient before) =>
         new ApiClient(api.Endpoint).SignedInAsync("refreshToken", $"refreshToken: \"{before.Refresh}\"");
 
-    private static Task CreateProjectAsync(ApiClient admin) => admin.DataAsync(
-        "mutation($offer: ProjectOfferInput!) { createProject(commandId: \"1\", offer: $offer) { key } }",
-        new { offer = LendingHouse.Offer("Goats", "MANUAL", "MONTH", Cast.Criteria, ["BORROWER"]) });
+    /// <summary>A new home answers a command before its books show it, but a list waits for them.</summary>
+    private static async Task CreateProjectAsync(ApiClient admin)
+    {
+        await admin.DataAsync(
+            "mutation($offer: ProjectOfferInput!) { createProject(commandId: \"1\", offer: $offer) { key } }",
+            new { offer = LendingHouse.Offer("Goats", "MANUAL", "MONTH", Cast.Criteria, ["BORROWER"]) });
+        await admin.DataAsync("{ projects { edges { cursor } } }");
+    }
 }
