@@ -17,6 +17,9 @@ public sealed class CapitalAccruals(
     private readonly Dictionary<(ProjectKey Project, Currency Currency, DateOnly On), (LoanFunds Loans, long Own)>
         _changes = [];
 
+    private readonly Dictionary<ProjectKey, SharingDays?> _shared =
+        invested.ToDictionary(one => one.Key, one => SharingDays.Of(one.Value));
+
     /// <summary>Notes a posting of the organization's own capital.</summary>
     public void NoteOwn(Posting posting)
     {
@@ -36,6 +39,13 @@ public sealed class CapitalAccruals(
         return now;
     }
 
+    /// <summary>Notes a loan, once, for the days on which junior capital came or went.</summary>
+    internal void NoteShares(PastLoan loan)
+    {
+        if (loan.State.Application?.ProjectKey is { } project && _shared.GetValueOrDefault(project) is { } shared)
+            _shared[project] = shared.Plus(loan.State.Id, loan.Events, calendar);
+    }
+
     /// <summary>To be read after everything was noted.</summary>
     internal IEnumerable<Posting> Postings(Func<DateOnly, IEnumerable<DateOnly>> daysFrom)
     {
@@ -51,7 +61,8 @@ public sealed class CapitalAccruals(
                 var past = changes.Where(change => change.Key.On <= day).Select(change => change.Value).ToList();
                 var loans = past.Aggregate(default(LoanFunds), (sum, one) => sum.Plus(one.Loans));
                 var own = new Money(past.Sum(one => one.Own), currency);
-                var now = CapitalValuation.Of(AccountOn(project, day), loans, own, day);
+                var now = CapitalValuation.Of(
+                    AccountOn(project, day), loans, own, day, _shared.GetValueOrDefault(project));
                 foreach (var posting in Booked(now.Since(before), day, project.Value))
                     yield return posting with { ProjectKey = project };
                 before = now;

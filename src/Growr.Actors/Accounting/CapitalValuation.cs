@@ -15,26 +15,15 @@ internal sealed record CapitalValuation(Money Yield, Money Lost, Money CashBack,
     /// <param name="loans">All of the project.</param>
     /// <param name="own">Own capital that was posted as a liability, by the rules of release 1.2.0.</param>
     /// <param name="on">The day.</param>
-    public static CapitalValuation Of(FundingView? account, LoanFunds loans, Money own, DateOnly on)
+    /// <param name="shared">Null unless junior capital shares by time.</param>
+    public static CapitalValuation Of(
+        FundingView? account, LoanFunds loans, Money own, DateOnly on, SharingDays? shared)
     {
         var (none, cashBack) = (In(0), In(loans.CashBackAccrued));
         if (account is null)
             return new(none, none, cashBack, own);
-        var rows = account.Rows.RemoveAll(one => InvestorClaim.DayOf(one.Row) > on);
-        var cash = In(loans.Cash) + Sum(rows.Select(one =>
-            one.Row.PaymentType == FundingDirection.Incoming ? one.Row.Amount : -one.Row.Amount));
-        var then = account with
-        {
-            Rows = rows,
-            Available = cash,
-            Income = none,
-            Reserved = none,
-            Held = null,
-            DepositsUsed = null,
-            ImportedBack = In(loans.ImportedBack),
-        };
-        var sums = new LoanSums(
-            on, In(loans.Lent), In(loans.Lost), In(loans.SetAside), In(Math.Min(loans.Lost, loans.Deposits)));
+        var (then, sums) = loans.AsSums(on, own.Currency).Rewind(account);
+        sums = sums with { Past = shared?.Sums };
         // A junior investor's profit is owed even while it is lent again.
         var lines = RepaymentPlan.AtBookValue(then, on, sums).Lines
             .Zip(RepaymentPlan.Of(then, on, sums).Lines, (book, line) => book with { Lost = line.Lost })

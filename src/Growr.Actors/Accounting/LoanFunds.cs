@@ -13,7 +13,7 @@ namespace Growr.Actors.Accounting;
 /// <param name="SetAside">All cash-back that is earned or promised.</param>
 /// <param name="Deposits">Risk deposits that can cover losses.</param>
 /// <param name="ImportedBack">Principal of imported loans that has come back.</param>
-internal readonly record struct LoanFunds(
+public readonly record struct LoanFunds(
     long CashBackAccrued, long Cash = 0, long Lent = 0, long Lost = 0, long SetAside = 0, long Deposits = 0,
     long ImportedBack = 0)
 {
@@ -32,6 +32,26 @@ internal readonly record struct LoanFunds(
         return new(accrued, moved - Math.Max(0, account.CreditBalance.MinorUnits) - deposit, position.Lent.MinorUnits,
             position.Lost.MinorUnits, position.CashBack.MinorUnits, position.SharesDeposit ? deposit : 0,
             Math.Max(0, imported - position.WaivedMinorUnits));
+    }
+
+    /// <summary>Takes a loan from before its first day through some days, oldest first.</summary>
+    public static List<LoanFunds> On(IEnumerable<DateOnly> days, PastLoan loan, BookingCalendar calendar)
+    {
+        var books = new LoanPostings(loan, calendar, _ => (PaymentRail.Bank, null));
+        var (postings, funds) = (new List<Posting>(), new List<LoanFunds>());
+        foreach (var day in days)
+        {
+            postings.AddRange(books.Until(day));
+            funds.Add(Of(loan, postings, hasInvestors: true));
+        }
+        return funds;
+    }
+
+    public PastSums AsSums(DateOnly on, Currency currency)
+    {
+        return new(on, In(Cash), In(Lent), In(Lost), In(SetAside), In(Math.Min(Lost, Deposits)), In(ImportedBack));
+
+        Money In(long minorUnits) => new(minorUnits, currency);
     }
 
     public LoanFunds Plus(LoanFunds other, int sign = 1) => checked(new(

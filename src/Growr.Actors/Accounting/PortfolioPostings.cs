@@ -30,6 +30,7 @@ public sealed class PortfolioPostings(BookingCalendar calendar, DateOnly from, D
             _changes[key] = Valuation.Sum(_changes.GetValueOrDefault(key), change)!;
         }
         loan.GoTo(_last);
+        Capital?.NoteShares(loan);
         return postings;
     }
 

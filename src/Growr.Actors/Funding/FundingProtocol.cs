@@ -62,9 +62,13 @@ public sealed record CollectedParts(Money Principal, Money Interest, Money Fee, 
 /// <param name="DepositsUsed">Risk deposits that cover what is lost.</param>
 public sealed record LoanSums(DateOnly On, Money Lent, Money Lost, Money CashBack, Money DepositsUsed)
 {
-    /// <summary>For an entry of junior capital in a project that shares profit and loss by time.</summary>
+    /// <summary>True for an entry of junior capital in a project that shares profit and loss by time.</summary>
+    [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool SharesByTime { get; init; }
+
+    /// <summary>In such a project, the days on which junior capital came or went, oldest first.</summary>
     [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public JuniorResult? Junior { get; init; }
+    public ImmutableArray<PastSums>? Past { get; init; }
 }
 
 /// <summary>What an investor has signed to pay in.</summary>

@@ -56,7 +56,7 @@ public sealed record FundingRow
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? ContractHash { get; init; }
 
     /// <summary>
-    /// The day from which senior capital earns, if it waited as unmatched or is dated before its contract was signed.
+    /// The day from which capital earns, if it waited as unmatched or is dated before its contract was signed.
     /// Null for other entries.
     /// </summary>
     [Since(Releases.Third)]
@@ -74,7 +74,7 @@ public sealed record FundingRow
     [Since(Releases.Third), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public TokenValue? Token { get; init; }
 
-    /// <summary>The result that was shared before this entry; null unless junior capital is shared by time.</summary>
-    [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public JuniorResult? JuniorResult { get; init; }
+    /// <summary>True for junior capital that shares only the profit and loss of its time in the project.</summary>
+    [Since(Releases.Fourth), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool SharesByTime { get; init; }
 }

@@ -65,7 +65,7 @@ internal static class FundingRowRules
         var row = Incoming(fund, capital);
         if (Unfit(account, capital, row) is { } answer) return answer;
         if (fund.Proposal is { } note) return ProposedEntries.Propose(account, row, note, meta);
-        row = JuniorResult.Stamp(account, row, fund.Loans);
+        row = JuniorShares.Mark(row, fund.Loans);
         return Accept<IFundingEvent>(new FundingAnnounced(meta, account.Key, row)
         {
             Misfit = IncomingRules.Misfit(account, row, fund.Agreed, fund.Loans),
@@ -80,14 +80,14 @@ internal static class FundingRowRules
         if (RefundRules.Fault(account, row, refund.Loans) is { } fault) return fault;
         return refund.Proposal is { } note
             ? ProposedEntries.Propose(account, row, note, meta)
-            : Accept(Entered(account, JuniorResult.Stamp(account, row, refund.Loans), meta));
+            : Accept(Entered(account, JuniorShares.Mark(row, refund.Loans), meta));
     }
 
     /// <summary>The answer to a row that is not new or not valid; null for one that is both.</summary>
     private static Decision<IFundingEvent>? Unfit(FundingAccount account, Capital capital, FundingRow row)
     {
         if (account.Rows.Find(row.Key) is { } earlier)
-            return earlier.Row with { JuniorResult = null } == row && earlier.Status != FundingRowStatus.Reverted
+            return earlier.Row with { SharesByTime = false } == row && earlier.Status != FundingRowStatus.Reverted
                 ? AlreadyDone<IFundingEvent>()
                 : KeyIsTaken;
         return RowFault(capital, row) is { } fault ? new Decision<IFundingEvent>.Refused(fault) : null;
@@ -141,12 +141,12 @@ internal static class FundingRowRules
         var whose = assign.IntentId is null
             ? unmatched.Row with { ContractHash = assign.ContractHash ?? unmatched.Row.ContractHash }
             : unmatched.Row with { IntentId = assign.IntentId, InvestorRef = assign.InvestorRef ?? unmatched.Row.InvestorRef, ContractHash = assign.ContractHash };
-        var row = Described(whose with { FundingId = assign.FundingId }, capital);
-        if (row is { Tranche: Tranche.Senior, Kind: FundingKind.Principal } && assign.Loans?.On > row.ValueDate)
+        var row = JuniorShares.Mark(Described(whose with { FundingId = assign.FundingId }, capital), assign.Loans);
+        if (row is { Tranche: Tranche.Senior, Kind: FundingKind.Principal } or { SharesByTime: true }
+            && assign.Loans?.On > row.ValueDate)
             row = row with { AssignedOn = assign.Loans.On };
         if ((IncomingRules.Misfit(account, row, assign.Agreed, assign.Loans)
             ?? capital.Misfit(row.FundingId, row.Kind, row.Amount)) is { } misfit) return misfit;
-        row = JuniorResult.Stamp(account, row, assign.Loans);
         // Its proof was claimed on the network that it had until now.
         return row.FundingNetwork == unmatched.Row.FundingNetwork
             ? Accept<IFundingEvent>(new FundingReceived(meta, account.Key, row))

@@ -13,7 +13,7 @@ internal static class HeldRefunds
 {
     public static Decision<IFundingEvent> Hold(FundingAccount account, HoldRefund hold, EventMeta meta)
     {
-        var row = JuniorResult.Stamp(account, FundingRowRules.Described(hold.Row, account.Capital!), hold.Loans);
+        var row = JuniorShares.Mark(FundingRowRules.Described(hold.Row, account.Capital!), hold.Loans);
         if (account.Held.Contains(row))
             return AlreadyDone<IFundingEvent>();
         // One that waits for its second admin has left already.

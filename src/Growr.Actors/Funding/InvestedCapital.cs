@@ -9,8 +9,9 @@ public static class InvestedCapital
     /// <param name="account">The project's.</param>
     /// <param name="intent">Whose rows count.</param>
     /// <param name="today">Yield is owed up to this day, or the last movement if that is later.</param>
+    /// <param name="loans">Needed only if the project shares junior profit by time.</param>
     /// <returns>Null when no money of the intent ever came or went.</returns>
-    public static IntentCapital? Of(FundingView account, IntentId intent, DateOnly today)
+    public static IntentCapital? Of(FundingView account, IntentId intent, DateOnly today, LoanSums? loans = null)
     {
         var rows = account.Rows.Where(row => row.Row.IntentId == intent.Value && row.Row.Reverts is null).ToList();
         if (rows.Count == 0) return null;
@@ -20,7 +21,7 @@ public static class InvestedCapital
             .Select(one => one.Row.Key).ToHashSet();
         counted.AddRange(InvestorClaim.Of(account, asOf).Where(claim => claim.IntentId == intent.Value)
             .SelectMany(claim => claim.Entries).Where(row => unnamed.Contains(row.Key)));
-        var isOwed = RepaymentPlan.Of(account, asOf)
+        var isOwed = (loans is null ? RepaymentPlan.Of(account, asOf) : RepaymentPlan.AtBookValue(account, asOf, loans))
             .Lines.Any(line => line.IntentId == intent.Value && line.Expected.IsPositive);
         var funded = Sum(FundingDirection.Incoming, FundingKind.Principal);
         return new IntentCapital(account.Version, funded, Sum(FundingDirection.Outgoing, FundingKind.Principal), Sum(FundingDirection.Outgoing, FundingKind.Yield), funded.IsPositive && !isOwed);

@@ -67,7 +67,7 @@ internal sealed class InvestorClaim(FundingSource? source, string? intentId, Mon
         : -YieldPaid;
 
     /// <summary>What takes a row back is no movement of its own: the row says that it does not count. Money on its way back is owed no more.</summary>
-    private static bool Counts(FundingRowView row) =>
+    public static bool Counts(FundingRowView row) =>
         row is { Row.Reverts: null, Status: FundingRowStatus.Confirmed } or { Row.PaymentType: FundingDirection.Outgoing, Status: FundingRowStatus.Detected };
 
     /// <summary>The share that all of a tranche have got back puts nobody ahead of money that comes later.</summary>

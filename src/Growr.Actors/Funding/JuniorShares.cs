@@ -1,11 +1,12 @@
 using System.Collections.Immutable;
 using Growr.Actors.Common;
+using Growr.Actors.Projects;
 
 namespace Growr.Actors.Funding;
 
 /// <summary>
-/// What each junior claim is worth when profit and loss go by time. Before each entry with a
-/// <see cref="JuniorResult"/>, what has changed since the last one is shared among those who were there.
+/// What each junior claim is worth when profit and loss go by time. At the end of each day on which junior capital
+/// comes or goes, the change of the <see cref="JuniorResult"/> is shared among those who were there before that day.
 /// </summary>
 internal sealed class JuniorShares
 {
@@ -17,31 +18,51 @@ internal sealed class JuniorShares
     private JuniorShares(List<InvestorClaim> claims, Money none) =>
         (_claims, _none) = (claims.ConvertAll(claim => new InvestorClaim(claim.Source, claim.IntentId, none)), none);
 
-    /// <param name="claims">The junior claims of a project, with that of imported loans last.</param>
+    /// <summary>Marks a new entry, if it is junior capital of a project that shares by time.</summary>
+    public static FundingRow Mark(FundingRow row, LoanSums? loans) =>
+        row with { SharesByTime = IsJunior(row) && loans is { SharesByTime: true } };
+
+    /// <summary>The days that <see cref="LoanSums.Past"/> must have; none unless the project shares by time.</summary>
+    public static List<DateOnly> DaysOf(FundingView account) =>
+    [
+        .. account.Rows.Select(one => one.Row).Where(row => IsJunior(row) && row.Reverts is null)
+            .GroupBy(InvestorClaim.DayOf).OrderBy(day => day.Key)
+            .SkipWhile(day => !day.Any(row => row.SharesByTime)).Select(day => day.Key),
+    ];
+
+    /// <param name="account">The project's.</param>
+    /// <param name="claims">Its junior claims, with that of imported loans last.</param>
     /// <param name="whole">What they are worth together now.</param>
-    /// <param name="lost">As in <see cref="JuniorResult"/>, now; null if it is not known.</param>
-    /// <returns>Null for a project whose entries have no results.</returns>
-    public static Money[]? Of(List<InvestorClaim> claims, Money whole, Money? lost)
+    /// <param name="loans">Its loans.</param>
+    /// <returns>Null for a project that does not share by time.</returns>
+    public static Money[]? Of(FundingView account, List<InvestorClaim> claims, Money whole, LoanSums? loans)
     {
-        var entries = claims.SelectMany((claim, at) => claim.Entries.Select(row => (At: at, Row: row)))
-            .Where(one => one.Row.Kind != FundingKind.Donation)
-            .OrderBy(one => (one.Row.JuniorResult?.Version ?? 0, one.Row.ValueDate, one.Row.PaymentType)).ToList();
-        if (entries is not [.., { Row.JuniorResult: not null }]) return null;
+        if (loans?.Past is not { } past) return null;
+        var days = claims.SelectMany((claim, at) => claim.Entries.Where(IsJunior).Select(row => (At: at, Row: row)))
+            .OrderBy(one => one.Row.PaymentType).GroupBy(one => InvestorClaim.DayOf(one.Row)).OrderBy(day => day.Key);
         var (shares, imported) = (new JuniorShares(claims, Money.Zero(whole.Currency)), Money.Zero(whole.Currency));
-        foreach (var (at, row) in entries)
+        foreach (var day in days)
         {
-            if (row.JuniorResult is { } result)
+            if (shares._lost is not null || day.Any(one => one.Row.SharesByTime))
             {
+                // Only a refund that is not entered yet can lack its day. It takes the next one that is known.
+                var (then, sums) = past.FirstOrDefault(one => one.On >= day.Key)?.Rewind(account)
+                    ?? (account, loans with { Past = null });
+                var result = JuniorResult.Of(then, sums);
                 shares.Import(result.ImportedBack - imported);
                 imported = result.ImportedBack;
                 shares.Revalue(result.Profit + shares.PaidIn, result.Lost);
             }
-            shares.Take(at, row);
+            foreach (var (at, row) in day)
+                shares.Take(at, row);
         }
+        if (shares._lost is null) return null;
         shares.Import(claims[^1].Principal - shares._claims[^1].Principal);
-        shares.Revalue(whole, lost ?? shares._lost!.Value);
+        shares.Revalue(whole, loans.Lost - loans.DepositsUsed);
         return shares._worth;
     }
+
+    private static bool IsJunior(FundingRow row) => row is { Tranche: Tranche.Junior, Kind: not FundingKind.Donation };
 
     private Money PaidIn => Sum(_claims.Select(claim => claim.Principal - claim.YieldPaid));
 

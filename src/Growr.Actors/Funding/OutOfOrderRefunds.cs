@@ -54,7 +54,7 @@ internal static class OutOfOrderRefunds
         if (proposal.ProposedBy == confirm.By && !confirm.IsAlone)
             return Refuse(Codes.Forbidden, "You cannot confirm your own proposal. Another admin has to do it.");
         if (Fault(account, row) is { } fault) return fault;
-        row = JuniorResult.Stamp(account, row, confirm.Loans);
+        row = JuniorShares.Mark(row, confirm.Loans);
         var after = account.Apply(new FundingRepaid(meta, account.Key, row));
         var losses = Losses(account.View(), after.View(), row, account.SumsFrom(confirm.Loans));
         return Accept<IFundingEvent>(

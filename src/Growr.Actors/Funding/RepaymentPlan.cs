@@ -75,7 +75,7 @@ public sealed record RepaymentPlan(DateOnly AsOf, Money Cash, Waterfall Waterfal
         var cash = Divide(account, claims, asOf, CashOf(account, loans));
         var book = loans is null ? cash : Divide(account, claims, asOf, AssetsOf(account, loans));
         var junior = claims.FindAll(claim => claim.Tranche == Tranche.Junior);
-        return JuniorShares.Of(junior, book.ForJunior, loans?.Lost - loans?.DepositsUsed) is { } worth
+        return JuniorShares.Of(account, junior, book.ForJunior, loans) is { } worth
             ? (cash.ByWorth(junior, worth), book.ByWorth(junior, worth))
             : (cash, book);
     }

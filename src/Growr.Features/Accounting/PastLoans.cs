@@ -27,13 +27,17 @@ internal sealed class PastLoans(JournalReader journal, ListReader lists, long of
         // The organization's own last event: one that is being stored can have a lower offset than another's.
         var written = (await node.ListsAsync(tenant)).Read(ListTables.MarkIn).Mark?.Offset ?? 0;
         var offset = LoanReplay.ChangedAfter(node.Journal, tenant, written).Newest;
-        var days = node.Journal.ReadOf([BusinessDay.IdOf(tenant)], offset).SelectMany(DayBegunBy);
         return new(node.Journal, await node.ListsAsync(tenant), offset)
         {
-            Calendar = new([.. days.DefaultIfEmpty((0, today))], closings, table),
+            Calendar = new(DaysUntil(offset, node.Journal, tenant, today), closings, table),
             Payments = node.BooksOf(tenant).Read("payments").AsOfNow(),
         };
     }
+
+    /// <summary>Each business date with the offset at which it began.</summary>
+    public static ImmutableArray<(long, DateOnly)> DaysUntil(
+        long offset, JournalReader journal, TenantId tenant, DateOnly today) =>
+        [.. journal.ReadOf([BusinessDay.IdOf(tenant)], offset).SelectMany(DayBegunBy).DefaultIfEmpty((0, today))];
 
     /// <summary>By project and key, each before its first day.</summary>
     public IEnumerable<PastLoan> All(CancellationToken stop)

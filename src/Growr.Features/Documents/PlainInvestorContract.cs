@@ -172,8 +172,9 @@ internal static class PlainInvestorContract
     [
         "There is no fixed yield. Senior capital gets its yield first. The remaining profit or loss belongs to junior "
             + "capital.",
-        "You share only the profit and loss of the time in which your money is in the project. Whenever we enter "
-            + "junior capital that comes or goes, the result until then is shared by what each part is worth.",
+        "You share only the profit and loss of the time in which your money is in the project. At the end of each "
+            + "day on which junior capital comes or goes, the result until then is shared among those who were there "
+            + "before, by what each part is worth.",
         "Interest counts when a borrower pays it, and a loan counts as lost when we write it off. So you can lose by "
             + "loans that are late already, and your money covers whatever senior capital still lacks.",
         "If a lost loan is paid after all, it first restores capital that was lost. If you got a part of your money "

@@ -4,7 +4,7 @@ using Growr.Features.Payments;
 
 namespace Growr.Features.Funding;
 
-/// <summary>Assigns unmatched money to a source. Senior capital earns from today on.</summary>
+/// <summary>Assigns unmatched money to a source. It earns from today on.</summary>
 [Needs(Act.HandleFunding)]
 internal sealed record AssignUnmatched(
     ProjectKey ProjectKey, FundingKey FundingKey, string SourceId, IntentId? IntentId = null) : Command<FundingRowView>

@@ -21,6 +21,10 @@ internal static class CapitalApproval
     public static bool IsSenior(this FundingView account, string? source) =>
         account.Sources.Any(one => one.Source.Id == source && one.Source.Tranche == Tranche.Senior);
 
+    /// <summary>Beside such a contract, the days of own capital change an investor's share.</summary>
+    public static bool HasJuniorContract(this FundingView account) =>
+        account.Rows.Any(one => one.Row is { SharesByTime: true, IntentId: not null });
+
     /// <summary>An entry that belongs to no investor concerns all of its project, whose cover it changes.</summary>
     public static Task TellAsync(this Call call, ApprovalRule rule, FundingView account, FundingRow row) =>
         call.Get<Approvals>().TellAsync(call, rule, InvestorEntries.PartsOf(account, row) is [_, ..] parts

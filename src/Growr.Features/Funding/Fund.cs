@@ -25,16 +25,17 @@ internal sealed record Fund(ProjectKey ProjectKey, IncomingFunding Funding) : Co
         await call.CheckValueDateAsync(Funding.ValueDate);
         var isSenior = account.IsSenior(Funding.SourceId);
         var needsApproval = approved is null && Funding.Kind == FundingKind.Principal
-            && (isSenior || intent is not null || TakesEarlierShare(account))
+            && (isSenior || intent is not null || account.HasJuniorContract())
             && await call.IsFarBackAsync(Funding.ValueDate);
+        var loans = await call.SumsForAsync(account, Funding.SourceId, Funding.IntentId);
         var entry = new FundingCommands.Fund(
             call.FundsOf(ProjectKey), call.Command, call.User, key, Funding.SourceId, Funding.Amount, Funding.Kind,
             Funding.InvestorRef ?? intent?.Investor.Value, Funding.IntentId, Funding.Proof, Funding.ValueDate,
             FundingAccess.SignedHash(intent))
         {
             Agreed = FundingAccess.AgreedBy(intent, account.Currency),
-            Loans = await call.SumsForAsync(account, Funding.SourceId, Funding.IntentId),
-            EarnsFrom = isSenior ? await LaterSigningDayAsync(call, intent) : null,
+            Loans = loans,
+            EarnsFrom = isSenior || loans is { SharesByTime: true } ? await LaterSigningDayAsync(call, intent) : null,
             Proposal = needsApproval && call.MustPropose() ? new(IsSeparate: Funding.IsSeparate) : null,
         };
         var purpose = new PlacePurpose(ProjectKey, null, Funding.SourceId, intent?.Id, IsGift: false);
@@ -46,12 +47,6 @@ internal sealed record Fund(ProjectKey ProjectKey, IncomingFunding Funding) : Co
             await call.TellAsync(ApprovalRule.BackdatingCapital, account, shown.Row);
         return shown;
     }
-
-    // An entry that replaces a wrong one shares the profit since that one, at the cost of junior investors.
-    private bool TakesEarlierShare(FundingView account) =>
-        account.Rows.Any(one => one.Row is { Tranche: Tranche.Junior, IntentId: not null })
-        && account.Rows.Any(one => one.Row is { Reverts: not null, IntentId: null }
-            && (one.Row.FundingId, one.Row.ValueDate) == (Funding.SourceId, Funding.ValueDate));
 
     private async Task<DateOnly?> LaterSigningDayAsync(Call call, Intent? intent)
     {

@@ -6,7 +6,7 @@ using Growr.Features.Loans;
 namespace Growr.Features.Funding;
 
 /// <summary>What a project's loans mean for its capital.</summary>
-internal sealed class FundedLoans(GrowrNode node, Months months)
+internal sealed class FundedLoans(GrowrNode node, Months months, SharingHistory history) : IFundedLoans
 {
     /// <summary>The loans on which it depends what is left of one loan's deposit.</summary>
     /// <remarks>LIMIT: after a loss these are all of its project, as each share is rounded with the others.</remarks>
@@ -20,12 +20,14 @@ internal sealed class FundedLoans(GrowrNode node, Months months)
     }
 
     public async Task<LoanSums> SumsAsync(TenantId tenant, FundingView account) =>
-        (await ProjectCapital.OfAsync(node, tenant, account.ProjectKey))
-            .SumsIn(account.Currency, await node.TodayAsync(tenant));
+        await SumsAsync(tenant, account, await ProjectCapital.OfAsync(node, tenant, account.ProjectKey));
 
-    public async Task<FundedRisk> RiskAsync(TenantId tenant, FundingView account) => new(
-        await ProjectCapital.OfAsync(node, tenant, account.ProjectKey), account.Currency,
-        await months.TableAsync(tenant), await node.TodayAsync(tenant));
+    public async Task<FundedRisk> RiskAsync(TenantId tenant, FundingView account)
+    {
+        var loans = await ProjectCapital.OfAsync(node, tenant, account.ProjectKey);
+        var sums = await SumsAsync(tenant, account, loans);
+        return new(loans, account.Currency, await months.TableAsync(tenant), sums.On, sums.Past);
+    }
 
     /// <summary>A loan with the deposit that the losses of its project have left.</summary>
     public async Task<LoanView> WithDepositLeftAsync(LoanView loan)
@@ -45,5 +47,11 @@ internal sealed class FundedLoans(GrowrNode node, Months months)
     {
         var loans = await SumsAsync(tenant, account);
         return RepaymentPlan.Of(account, RepaymentPlan.LastDay(account, loans.On), loans);
+    }
+
+    private async Task<LoanSums> SumsAsync(TenantId tenant, FundingView account, ProjectCapital loans)
+    {
+        var sums = loans.SumsIn(account.Currency, await node.TodayAsync(tenant));
+        return sums with { Past = await history.OfAsync(tenant, account, loans, sums.On) };
     }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Growr.Actors.Accounting;
 using Growr.Actors.Funding;
 using Growr.Actors.Lending;
@@ -5,7 +6,8 @@ using Growr.Actors.Lending;
 namespace Growr.Features.Funding;
 
 /// <summary>The risk of a project's loans today, by the rules and the table of its office.</summary>
-internal sealed class FundedRisk(ProjectCapital loans, Currency currency, ProvisionTable table, DateOnly today)
+internal sealed class FundedRisk(
+    ProjectCapital loans, Currency currency, ProvisionTable table, DateOnly today, ImmutableArray<PastSums>? past)
 {
     public bool HasLoans => loans.Currency is not null;
 
@@ -20,8 +22,11 @@ internal sealed class FundedRisk(ProjectCapital loans, Currency currency, Provis
     }
 
     /// <summary>The loans as if what is set aside for the funded ones at risk had been written off.</summary>
-    public LoanSums Impaired() => loans.SumsIn(currency, today, table.ProvisionOf(
-        currency, loans.Exposures.Where(one => !one.IsImported && one.Lateness.IsAtRiskOn(today)), today));
+    public LoanSums Impaired()
+    {
+        var atRisk = loans.Exposures.Where(one => !one.IsImported && one.Lateness.IsAtRiskOn(today));
+        return loans.SumsIn(currency, today, table.ProvisionOf(currency, atRisk, today)) with { Past = past };
+    }
 
     public RepaymentPlan ImpairedPlan(FundingView account) =>
         RepaymentPlan.Of(account, RepaymentPlan.LastDay(account, today), Impaired());

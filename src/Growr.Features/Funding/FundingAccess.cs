@@ -115,13 +115,13 @@ internal static class FundingAccess
         this Call call, FundingView account, string? source, string? intent) =>
         account.IsSenior(source)
             ? (await call.Get<FundedLoans>().RiskAsync(call.Tenant, account)).Impaired()
-            : await call.Get<JuniorResults>().SumsAsync(call.Tenant, account, source, intent);
+            : await call.Get<JuniorSharing>().SumsAsync(call.Tenant, account, source, intent);
 
     /// <summary>How the loans stand for a refund. The account first gets the deposits that cover its losses.</summary>
     public static async Task<LoanSums> RefundSumsAsync(this Call call, FundingView account, string? source)
     {
         var loans = await call.UseDepositsAsync(account);
-        return await call.Get<JuniorResults>().SumsAsync(call.Tenant, account, source, intent: null) ?? loans;
+        return await call.Get<JuniorSharing>().SumsAsync(call.Tenant, account, source, intent: null) ?? loans;
     }
 
     /// <summary>An entry as it is now; lists show it, and its intents know of it.</summary>

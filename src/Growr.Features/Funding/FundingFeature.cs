@@ -5,5 +5,7 @@ namespace Growr.Features.Funding;
 /// <summary>The capital of projects.</summary>
 internal sealed class FundingFeature : IFeature
 {
-    public void AddTo(NodeBuilder node) => node.Service<FundedLoans>().Service<JuniorResults>();
+    public void AddTo(NodeBuilder node) => node
+        .Service<FundedLoans>().Made<IFundedLoans>(running => running.Get<FundedLoans>())
+        .Service<JuniorSharing>().Service<SharingHistory>();
 }

@@ -32,7 +32,7 @@ internal sealed record Refund(ProjectKey ProjectKey, OutgoingFunding Funding) : 
     {
         var parts = InvestorEntries.PartsOf(account, row);
         if (parts is [] && !account.IsSenior(Funding.SourceId))
-            return null;
+            return account.HasJuniorContract() ? await BackdatingAsync(call) : null;
         var lack = parts.Exists(one => one.Part.IntentId != Funding.IntentId)
             ? RefusedError.Invalid("funding.intentId", "This money belongs to an investor's contract. Enter the "
                 + "refund for that contract.")
@@ -40,9 +40,12 @@ internal sealed record Refund(ProjectKey ProjectKey, OutgoingFunding Funding) : 
                 ? RefusedError.Invalid("funding.proof", "A refund to an investor needs the reference of its transfer.")
                 : null;
         if (lack is null)
-            return await call.IsFarBackAsync(Funding.ValueDate) ? ApprovalRule.BackdatingCapital : null;
+            return await BackdatingAsync(call);
         return call.MustPropose() && account.Find(row.Key) is null ? throw lack : ApprovalRule.RefundingWithoutProof;
     }
+
+    private async Task<ApprovalRule?> BackdatingAsync(Call call) =>
+        await call.IsFarBackAsync(Funding.ValueDate) ? ApprovalRule.BackdatingCapital : null;
 
     private async Task<FundingRowView> SendAsync(Call call, FundingView account, FundingRow row, ApprovalRule? rule)
     {

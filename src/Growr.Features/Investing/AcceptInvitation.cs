@@ -42,7 +42,7 @@ internal sealed record AcceptInvitation(IntentId IntentId, CommitmentForm Commit
         // A repeat gives the text that was offered, also after an update.
         var text = isRepeat ? intent.Contract?.Commitment.TextVersion
             : PlainInvestorContract.VersionFor(sources.IsWatched(source), source.Tranche == Tranche.Junior
-                && await call.Get<JuniorResults>()
+                && await call.Get<JuniorSharing>()
                     .AreByTimeAsync(id.Tenant, (await node.Funding.Find(id.Tenant, project.Key))!, IntentId));
         if (text == PlainInvestorContract.WatchedVersion)
             node.Release.Require(Releases.Fourth);

@@ -23,6 +23,12 @@ public sealed class ProjectCapital
     /// <summary>Null while the project has no loan.</summary>
     public Currency? Currency { get; private set; }
 
+    /// <summary>The offset of the last event that it includes.</summary>
+    public long Offset { get; private set; }
+
+    /// <summary>The keys of all loans. It reads all rows of the project.</summary>
+    public IEnumerable<LoanKey> Keys => Merged(_lists.Loans(new() { Project = _project })).Select(loan => loan.Key);
+
     /// <summary>Whether anything was written off that deposits would have to cover.</summary>
     public bool HasLosses => _sums[1] > 0;
 
@@ -104,10 +110,10 @@ public sealed class ProjectCapital
 
     private void CatchUp(JournalReader journal, long written)
     {
-        var (changed, newest) = LoanReplay.ChangedAfter(journal, _lists.Tenant, written);
+        (var changed, Offset) = LoanReplay.ChangedAfter(journal, _lists.Tenant, written);
         foreach (var loan in EntriesAt(written))
             Add(loan, -1);
-        foreach (var loan in EntriesAt(newest))
+        foreach (var loan in EntriesAt(Offset))
             Add(_newer[loan.Key] = loan, 1);
 
         IEnumerable<LoanEntry> EntriesAt(long offset) => LoanReplay.At(journal, changed, offset)

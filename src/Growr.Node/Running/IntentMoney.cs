@@ -16,10 +16,16 @@ internal static class IntentMoney
     /// <returns>The answer of the intent; null when there is nothing to tell, or nobody.</returns>
     public static async Task<CommandReply?> TellAsync(GrowrNode node, TenantId tenant, ProjectKey project, IntentId intent, DateOnly today)
     {
-        if (await node.Funding.Find(tenant, project) is not { } account || InvestedCapital.Of(account, intent, today) is not { } capital) return null;
+        if (await node.Funding.Find(tenant, project) is not { } account) return null;
+        var loans = account.Rows.Any(one => one.Row.SharesByTime && one.Row.IntentId == intent.Value)
+            ? await node.Get<IFundedLoans>().SumsAsync(tenant, account)
+            : null;
+        if (InvestedCapital.Of(account, intent, today, loans) is not { } capital) return null;
         // The organization's own name of a deal, from before there were intents.
         if (await node.Intents.Find(tenant, intent) is null) return null;
         var id = new CommandId(string.Create(CultureInfo.InvariantCulture, $"capital:{intent.Value.Split('.')[^1]}:{account.Version}:{today:yyyyMMdd}"));
+        // A write-off can end a junior claim without changing the account.
+        if (loans is not null && capital.IsSettled) id = new($"{id}:settled");
         var told = await node.Intents.Send(new IntentCommands.NoteCapital(IntentGateway.IdOf(tenant, intent), id, ActorId.System, intent, capital));
         if (told is Replies.Done done) await node.BooksOf(tenant).ShowAsync(IntentGateway.IdOf(tenant, intent), done.Version);
         return told;

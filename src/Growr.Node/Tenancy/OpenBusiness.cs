@@ -71,8 +71,12 @@ internal sealed class OpenBusiness(TenantId tenant, JournalReader journal)
         || RepaymentPlan.Of(account, RepaymentPlan.LastDay(account, today),
             LoanPosition.Sum(loans, account.Currency, today))
             .Lines.Any(line => ((line.Principal + line.Yield).IsPositive
-                || (line.IntentId is not null && line.YieldNow.IsPositive))
+                || (MayBeInvestors(account, line) && line.YieldNow.IsPositive))
                 && (!account.IsClosed || (line.PrincipalNow + line.YieldNow).IsPositive));
+
+    // Without the loans' history, it is not known whose profit is left.
+    private static bool MayBeInvestors(FundingView account, RepaymentLine line) =>
+        line.IntentId is not null || account.Rows.Any(one => one.Row is { SharesByTime: true, IntentId: not null });
 
     private sealed record KeptLoan(ProjectKey ProjectKey, LoanPosition Position, bool HasCredit);
 }

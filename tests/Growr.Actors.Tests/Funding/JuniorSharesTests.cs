@@ -9,10 +9,11 @@ namespace Growr.Actors.Tests.Funding;
 
 public sealed class JuniorSharesTests
 {
+    private readonly List<PastSums> _past = [];
     private FundingAccount _account = Of(("a", 5_000));
     private LoanSums _loans = Loans();
 
-    private LoanSums Now => _loans with { Junior = JuniorResult.Of(_account.View(), _loans) };
+    private LoanSums Now => _loans with { On = Today.AddDays(_past.Count), SharesByTime = true, Past = [.. _past] };
 
     [Fact]
     public void Profit_belongs_to_those_who_were_there()
@@ -39,6 +40,7 @@ public sealed class JuniorSharesTests
     [Fact]
     public void A_loss_and_its_recovery_stay_with_those_who_were_there()
     {
+        Earn(0);
         (_account, _loans) = (_account.Lend(5_000), Loans(lost: 5_000));
         Join("b", 5_000);
         Assert.Equal((Kes(0), Kes(5_000)), Worth());
@@ -54,7 +56,7 @@ public sealed class JuniorSharesTests
         Join("s", 4_000);
         (_account, _loans) = (_account.Lend(6_000), Loans(lost: 6_000));
         Join("b", 5_000);
-        Assert.Equal((Kes(0), Kes(4_000)), Worth());
+        Assert.Equal((Kes(0), Kes(4_000) - _account.LineOf("s", Now).Yield), Worth());
     }
 
     [Fact]
@@ -75,15 +77,32 @@ public sealed class JuniorSharesTests
         Join("b", 30_000);
         Earn(900);
         Do(Revert("typo", _account.Rows.All[^1].Row.Key.Value));
-        Join("b", 3_000);
+        Do(PayIn("b", 3_000) with { Loans = Now, ValueDate = _past[1].On });
         Assert.Equal((Kes(6_600), Kes(3_300)), Worth());
     }
 
-    private void Do(IFundingCommand command) => _account = _account.After(command).Run();
+    [Fact]
+    public void Capital_that_is_entered_late_shares_from_its_value_date()
+    {
+        Earn(1_000);
+        Earn(0);
+        Earn(900);
+        Do(PayIn("b", 3_000) with { Loans = Now, ValueDate = _past[1].On });
+        Assert.Equal((Kes(6_600), Kes(3_300)), Worth());
+    }
 
-    private void Join(string investor, long shillings) => Do(PayIn(investor, shillings) with { Loans = Now });
+    /// <summary>Each command ends a day.</summary>
+    private void Do(IFundingCommand command)
+    {
+        _account = _account.After(command).Run();
+        var cash = _account.Balance.RepaidPrincipal + _account.Balance.Collected - _account.Balance.Disbursed;
+        _past.Add(new(Now.On, cash, _loans.Lent, _loans.Lost, Kes(0), Kes(0), Kes(0)));
+    }
+
+    private void Join(string investor, long shillings) =>
+        Do(PayIn(investor, shillings) with { Loans = Now, ValueDate = Now.On });
 
     private void Earn(long interest) => Do(Collect($"{Next()}", "l2", 0, interest));
 
-    private (Money, Money) Worth() => (_account.LineOf("a", _loans).Expected, _account.LineOf("b", _loans).Expected);
+    private (Money, Money) Worth() => (_account.LineOf("a", Now).Expected, _account.LineOf("b", Now).Expected);
 }

@@ -14,7 +14,7 @@ namespace Growr.Features.Rails.Watching;
 
 /// <summary>Finds what confirmed money is for and what it is worth, and has it booked or left to an admin.</summary>
 internal sealed class Bookings(
-    JuniorResults junior,
+    JuniorSharing junior,
     GrowrNode node, PayPlaces places, QuotedValues values, HandEntries hand, FundedLoans funded, RailReports reports,
     AccountsStore store, Escrows escrows, SightingGuard guard)
 {

@@ -8,6 +8,7 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Core;
 using Growr.Features.Funding;
+using Growr.Features.Payments;
 using Growr.Features.Projects;
 using Growr.Features.Reports;
 using Growr.Host.Tests.Features.Accounts.Approving;
@@ -100,17 +101,22 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
 
     [Theory]
     [InlineData(null, 0)]
-    [InlineData(3, 10_800)]
+    [InlineData(3, 9)]
     public async Task Junior_profit_goes_by_time_unless_an_older_contract_says_otherwise(int? version, int share)
     {
         await SignAsync();
+        var terms = new LoanTerms { Type = LoanType.Flat, InterestRate = RateE4.FromPercent(24) };
+        _office = _office with { Project = await _office.Lender.ProjectAsync("Flat", _ => terms) };
+        await _office.DoAsync(new Fund(_office.Project,
+            new() { SourceId = "own", Amount = Kes(49_550_000), Proof = "RF18 OWN", ValueDate = _today.AddDays(-1) }));
+        var (loan, _) = await _office.LoanAsync(50_000);
         var source = await _office.SourceAsync(FundingNetwork.Bank, "KES");
-        Assert.IsType<Replies.Done>(await _office.Gate.Node.Funding.Send(new FundingCommands.RegisterCollection(
-            FundingGateway.IdOf(_office.Tenant, _office.Project), new("earn"), ActorId.System, new("p"), new("l"),
-            new(Kes(0), Kes(12_000), Kes(0), Kes(0)))));
         await _office.IntentAsync(source, 1_000, "7788", version);
         (_intent, _investor) = await _office.IntentAsync(source, 450_000, "7788");
         await FundAsync(amount: 450_000, source: source);
+        Assert.Equal(Kes(450_000), (await ReturnAsync()).Owed);
+
+        await _office.DoAsync(new AddRepayment(loan, Kes(53_000), PaymentRail.Bank, "RF18 FORGOTTEN"));
         Assert.Equal(Kes(450_000 + share), (await ReturnAsync()).Owed);
         Assert.Equal(version ?? 6, (await IntentAsync()).Contract!.Commitment.TextVersion);
     }
@@ -128,14 +134,15 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
     }
 
     [Fact]
-    public async Task Under_STRICT_own_capital_takes_the_share_of_an_old_wrong_entry_only_with_approval()
+    public async Task Under_STRICT_own_capital_is_dated_far_back_beside_a_junior_contract_only_with_approval()
     {
         var own = await BesideJuniorContractAsync(daysAgo: 36);
-        await ConfirmAsync(await _office.DoAsync(new RevertFunding(
-            _office.Project, (await _office.DoAsync(own)).Row.Key, "Mistyped.", EnteredWrongly: true)));
-        var again = await _office.DoAsync(own with { Funding = own.Funding with { Amount = Kes(450_000) } });
+        var again = await _office.DoAsync(own);
         Assert.Equal(FundingRowStatus.Proposed, again.Status);
         Assert.Equal(Confirmed, (await ConfirmAsync(again)).Status);
+        var back = await _office.DoAsync(new Refund(_office.Project,
+            new() { SourceId = own.Funding.SourceId!, Amount = Kes(500), ValueDate = own.Funding.ValueDate }));
+        Assert.Equal(FundingRowStatus.Proposed, back.Status);
     }
 
     [Fact]

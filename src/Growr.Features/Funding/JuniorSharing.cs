@@ -6,8 +6,8 @@ using Growr.Features.Documents;
 
 namespace Growr.Features.Funding;
 
-/// <summary>Finds out whether a project shares junior profit and loss by time, and what there is to share.</summary>
-internal sealed class JuniorResults(GrowrNode node, FundedLoans funded)
+/// <summary>Finds out whether a project shares junior profit and loss by time.</summary>
+internal sealed class JuniorSharing(GrowrNode node, FundedLoans funded)
 {
     /// <summary>False while a junior contract of the project has a text from before that rule.</summary>
     /// <param name="tenant">The lender.</param>
@@ -15,7 +15,7 @@ internal sealed class JuniorResults(GrowrNode node, FundedLoans funded)
     /// <param name="replaced">An intent whose contract is being made again.</param>
     public async Task<bool> AreByTimeAsync(TenantId tenant, FundingView account, IntentId? replaced = null)
     {
-        if (account.Rows.Any(one => one.Row.JuniorResult is not null))
+        if (account.Rows.Any(one => one.Row.SharesByTime))
             return true;
         var books = node.BooksOf(tenant);
         await books.CaughtUpIfHereAsync();
@@ -27,27 +27,14 @@ internal sealed class JuniorResults(GrowrNode node, FundedLoans funded)
         return node.Release.TryRequire(Releases.Fourth);
     }
 
-    /// <summary>The loans with the junior result, for a new entry; null if that entry needs no result.</summary>
+    /// <summary>The loans for a new entry that shares by time; null for any other entry.</summary>
     public async Task<LoanSums?> SumsAsync(TenantId tenant, FundingView account, string? source, string? intent)
     {
         var isShared = intent is not null || account.Rows.Any(one =>
             one.Row is { Tranche: Tranche.Junior, Kind: FundingKind.Principal }
             && (one.Row.IntentId is not null || one.Row.FundingId != source));
-        if (source is null || account.IsSenior(source) || !isShared || !await AreByTimeAsync(tenant, account))
-            return null;
-        // A repayment between the two readings would count as cash and as lent, or as neither.
-        for (var tries = 0; tries < TriesMax; tries++)
-        {
-            var (loans, before) = (await funded.SumsAsync(tenant, account), account.Version);
-            account = (await node.Funding.Find(tenant, account.ProjectKey))!;
-            if (account.Version == before)
-                return loans with { Junior = JuniorResult.Of(account, loans) };
-        }
-        throw new RefusedError(new Refusal(Codes.Timeout, "There was no answer in time. Send the same request again.")
-        {
-            Retryable = true,
-        });
+        return source is null || account.IsSenior(source) || !isShared || !await AreByTimeAsync(tenant, account)
+            ? null
+            : await funded.SumsAsync(tenant, account) with { SharesByTime = true };
     }
-
-    private const int TriesMax = 20;
 }

@@ -1,0 +1,10 @@
+using Growr.Actors.Common;
+using Growr.Actors.Funding;
+
+namespace Growr.Node.Running;
+
+/// <summary>What a project's loans mean for its capital. Past days depend on months that a feature keeps.</summary>
+internal interface IFundedLoans
+{
+    Task<LoanSums> SumsAsync(TenantId tenant, FundingView account);
+}
