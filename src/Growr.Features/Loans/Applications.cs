@@ -17,7 +17,7 @@ namespace Growr.Features.Loans;
 /// </summary>
 internal sealed class Applications(
     GrowrNode node, Identities holders, Subjects subjects, ApplicantLocks applicants, LoanLookup lookup,
-    AccountsStore store)
+    AccountsStore store, FreeCapital capital)
 {
     /// <param name="call">Of whom applies.</param>
     /// <param name="borrower">For whom.</param>
@@ -35,9 +35,20 @@ internal sealed class Applications(
             .HashesAsync(tenant, project.Key, shown, await borrower.CredentialsAsync());
         var known = await holders.OfAsync(borrower.Id);
         var identities = known.Union(proven).ToList();
-        var answer = await applicants.RunAsync([borrower.Id.Value, .. identities], async () =>
+        var answer = await applicants.RunAsync([borrower.Id.Value, .. identities], () =>
+            project.Offer.ApprovalMode == ApprovalMode.Auto
+                ? capital.ApproveAsync(tenant, project.Key,
+                    new LoanContract(project.Offer.LoanTerms, application.Amount, application.Duration).Payout,
+                    DecideAsync)
+                : DecideAsync(null));
+        // Whoever lists next sees that it was declined.
+        if (answer is Replies.Refused && await node.Lending.FindApplication(id) is { Declined: not null } declined)
+            node.BooksOf(tenant).Promise(id, declined.Version);
+        return answer;
+
+        async Task<CommandReply> DecideAsync(Money? tooLittle)
         {
-            var failures = await FailuresAsync(tenant, borrower, project, application, identities);
+            var failures = await FailuresAsync(tenant, borrower, project, tooLittle, identities);
             // Before the loan, so that no crash leaves one that the next application would not find.
             await store.WriteAsync([subjects.Noting(tenant, borrower.Subject, borrower.Id, failures is [] ? key : null),
                 .. Identities.Noting(borrower.Id, proven.Except(known))]);
@@ -48,11 +59,7 @@ internal sealed class Applications(
                 && first.ResultHash == application.Verification.ResultHash
                 ? await ApplyAsync(first)
                 : reply;
-        });
-        // Whoever lists next sees that it was declined.
-        if (answer is Replies.Refused && await node.Lending.FindApplication(id) is { Declined: not null } declined)
-            node.BooksOf(tenant).Promise(id, declined.Version);
-        return answer;
+        }
 
         Task<CommandReply> ApplyAsync(VerificationOutcome verification) => node.Lending.Send(new LoanCommands.Apply(
             id, call.Command, call.ActorAs(application.SubjectDid), application with { Verification = verification }));
@@ -66,11 +73,10 @@ internal sealed class Applications(
         failures.IsEmpty ? outcome : outcome with { IsEligible = false, Failures = [.. outcome.Failures, .. failures] };
 
     private async Task<List<FailedCheck>> FailuresAsync(TenantId tenant, Applicant borrower, ProjectView project,
-        LoanApplication application, List<string> identities)
+        Money? tooLittle, List<string> identities)
     {
         var failures = new List<FailedCheck>();
-        if (project.Offer.ApprovalMode == ApprovalMode.Auto && await FreeCapital.ShortOfAsync(node, tenant, project.Key,
-            new LoanContract(project.Offer.LoanTerms, application.Amount, application.Duration).Payout) is { } free)
+        if (tooLittle is { } free)
             failures.Add(new FailedCheck(Checks.Funds, Codes.InsufficientFunds, $"Only {free} is free."));
         // Read anew in her turn: applications that came first are noted now. Whoever erases her waits for this turn, or
         // has ended before; then her name here leads nowhere, whether or not she has begun another record.

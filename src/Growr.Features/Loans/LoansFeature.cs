@@ -9,5 +9,6 @@ internal sealed class LoansFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Service<LoanLookup>().Service<Applications>().Service<ApplicantLocks>().Service<PendingCodes>()
+        .Service<FreeCapital>()
         .Service<ILoanReasons, BorrowerTexts>().Service<PayoutTargets>().Service<IErasureGuard, DebtGuard>();
 }

@@ -8,6 +8,7 @@ using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Core;
 using Growr.Features.Funding;
+using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Projects;
 using Growr.Features.Reports;
@@ -155,7 +156,7 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
     }
 
     [Fact]
-    public async Task Cash_back_that_is_set_aside_is_not_lent()
+    public async Task Cash_back_that_is_set_aside_is_not_lent_even_by_two_approvals_at_once()
     {
         _office = await house.OfficeAsync("KES");
         _office = _office with { Project = _office.Lender.Project };
@@ -163,7 +164,17 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
             new() { SourceId = "own", Amount = Kes(99_988_000), ValueDate = await _office.TodayAsync() }));
         await _office.LoanAsync(6_000);
         await RefusesAsync(Codes.InsufficientFunds, _office.SignedAsync(5_941));
-        await _office.SignedAsync(5_940);
+
+        var (capital, stop) = (_office.Gate.Get<FreeCapital>(), TestContext.Current.CancellationToken);
+        var reserved = new TaskCompletionSource<Money?>();
+        var first = capital.ApproveAsync(
+            _office.Tenant, _office.Project, Kes(3_000), _ => reserved.Task.WaitAsync(stop));
+        var second = capital.ApproveAsync(_office.Tenant, _office.Project, Kes(3_000), Task.FromResult);
+        Assert.IsType<Replies.Done>(await _office.Gate.Node.Funding.Send(new FundingCommands.ReserveForLoan(
+            FundingGateway.IdOf(_office.Tenant, _office.Project), new("first"), ActorId.System, new("l"), Kes(3_000))));
+        reserved.SetResult(null);
+        Assert.Equal([null, Kes(2_940)], await Task.WhenAll(first, second));
+        await _office.SignedAsync(2_940);
     }
 
     [Fact]
