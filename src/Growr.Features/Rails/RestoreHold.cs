@@ -1,3 +1,4 @@
+using Growr.Actors.Rails;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
 using Growr.Features.Rails.Providers;
@@ -31,12 +32,22 @@ internal sealed record RestoreHold(string Provider, string Title, DateOnly Since
         if (await FindAsync(call, RailAccess.KindOf(provider)) is not { Since: var since })
             return true;
         var today = (await call.Node.Dates.DaysOfAsync(call.Organization))(call.Now);
+        // Programs of release 1.2.0 cannot confirm what a statement does not show.
+        var mustProve = !(isComplete ?? call.Organization.ApprovalPolicy == ApprovalPolicy.Basic);
+        var hasBalances = false;
         var found = await new StatementDesk(call.Node)
             .ReconcileAsync(call.Caller, async hints => Checked(await read(hints)), wishes);
         if (found.UnknownPayouts(since, notForLoans) is [_, ..] lines)
             throw new RefusedError(Codes.IllegalState, "The statement shows money going out that the books do not "
                 + $"have: {string.Join(", ", lines.Take(NamedMax))}. Confirm each payout of a loan with its reference, "
                 + "and name the others as not for loans.");
+        if (mustProve && !hasBalances)
+            throw RefusedError.Invalid("isComplete", "This statement has no balances, so missing rows would not show. "
+                + "Send one with balances, or confirm that it is complete.");
+        if (mustProve && !await IsOfAccountAsync(call, provider, found))
+            throw RefusedError.Invalid("isComplete", "This statement lacks payouts that the books have, so it may be "
+                + "of another account. Send one that begins before the last known payout, or confirm that it is "
+                + "complete.");
         await call.Get<RestoreHolds>().LiftAsync(call.Tenant, provider);
         call.Get<MobileMoney>().Wake(call.Tenant);
         return true;
@@ -49,9 +60,8 @@ internal sealed record RestoreHold(string Provider, string Title, DateOnly Since
             if (isComplete != true && statement.Balances.Any(one => one.HasGap))
                 throw RefusedError.Invalid("isComplete", "The entries of this statement do not add up to its balances, "
                     + "so rows may be missing. Download it again without a filter, or confirm that it is complete.");
-            // Programs of release 1.2.0 cannot confirm that days without entries had none.
-            if (!(isComplete ?? call.Organization.ApprovalPolicy == ApprovalPolicy.Basic)
-                && statement.FirstUncoveredIn(new(since, today)) is { } day)
+            hasBalances = !statement.Balances.IsEmpty;
+            if (mustProve && statement.FirstUncoveredIn(new(since, today)) is { } day)
                 throw RefusedError.Invalid("isComplete", $"This statement does not show that it covers {day:O}. Send "
                     + $"the one from {since:O} until today, or confirm that it is complete.");
             var pending = statement.PendingLines().Select(line => $"#{line}")
@@ -59,6 +69,23 @@ internal sealed record RestoreHold(string Provider, string Title, DateOnly Since
             return pending is [] ? statement : throw new RefusedError(Codes.IllegalState,
                 $"The payments in these lines are not final yet: {string.Join(", ", pending)}. Send a later statement, "
                 + $"or name them as not for loans.");
+        }
+    }
+
+    /// <summary>It shows a known payout, and lacks none that the node has sent through this provider.</summary>
+    private static async Task<bool> IsOfAccountAsync(Call call, string provider, Reconciliation found)
+    {
+        var matched = found.Entries.Where(one => one.Outcome == ReconciledAs.Matched).Select(one => one.Booked!);
+        return await ProvidersAsync(matched).AnyAsync(name => name is null || name == provider)
+            && !await ProvidersAsync(found.Missing).ContainsAsync(provider);
+
+        // A payout that was entered by hand has none.
+        async IAsyncEnumerable<string?> ProvidersAsync(IEnumerable<BookedMovement> movements)
+        {
+            foreach (var one in movements)
+                if (one is { Kind: MovementKind.Payment, IsIncoming: false, Account: PaymentRail.MobileMoney })
+                    yield return (await call.Node.Entities.Query<PayoutView>(
+                        new GetPayout(Payout.IdOf(call.Tenant, new(one.Key)))))?.Order.Provider;
         }
     }
 

@@ -16,9 +16,9 @@ namespace Growr.Features.Rails;
 /// <param name="NotForLoans">Those of the named payments that do not belong in the books, such as rent.</param>
 /// <param name="DateOrder">Order of day and month in dates such as 03/04/2026, if nothing in the file shows it.</param>
 /// <param name="DecimalSeparator">Decimal separator of amounts such as 10.000, if nothing in the file shows it.</param>
-/// <param name="IsComplete">True confirms that no payout is missing from a statement whose days or balances do not show
-/// that. With false, such a statement is refused. If you leave it out, the policy BASIC checks only the balances.
-/// </param>
+/// <param name="IsComplete">True confirms that no payout is missing from a statement that does not show it by its days,
+/// its balances and a known payout. With false, such a statement is refused. If you leave it out, the policy BASIC
+/// checks only balances that it has.</param>
 [Needs(Act.MoveLoans)]
 internal sealed record ResumePayouts(
     string Provider, string Statement, ImmutableArray<string>? NotForLoans = null, DateOrder? DateOrder = null,

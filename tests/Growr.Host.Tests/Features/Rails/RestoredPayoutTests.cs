@@ -98,7 +98,7 @@ public sealed class RestoredPayoutTests : IDisposable
         (await admin.GetAsync("office")).Says("Payouts are held until you reconcile a statement");
         (await admin.UploadAsync(page, "resume:", Statement([]))).Says("I have checked with the provider");
         (await admin.UploadAsync(page, "resume:", statement)).Says("the books do not have: RENT000001.");
-        await admin.UploadAsync(page, "resume:", statement, "notForLoans=RENT000001");
+        await admin.UploadAsync(page, "resume:", statement, "notForLoans=RENT000001", "isComplete=yes");
         (await admin.GetAsync(page)).Says("No payouts are held.");
         await house.PayoutAsync(payment.Key, one => one.Status == PayoutStatus.Paid, seconds: 30);
         Assert.Single(await house.SimsAsync("payouts"));
@@ -109,6 +109,8 @@ public sealed class RestoredPayoutTests : IDisposable
         const string gap = "2026-01-12,A,50,,9050\n2026-01-12,C,50,,3100";
         await RefusedAsync("", false, "does not show that it covers 2026-01-12");
         await RefusedAsync("2026-01-13,A,50,,50", false, "does not show that it covers 2026-01-12");
+        await RefusedAsync("2026-01-12,A,50,,", false, "has no balances");
+        await RefusedAsync("2026-01-12,A,50,,50", false, "may be of another account");
         await RefusedAsync(gap, null, "do not add up");
         await RefusedAsync($"{gap}\n2026-01-12,D,-60,Failed,\n2026-01-12,E,-60,Processing,", true, "final yet: #5.");
 
@@ -121,7 +123,8 @@ public sealed class RestoredPayoutTests : IDisposable
     }
 
     private static string Statement(IEnumerable<string> receipts, string day = "01-12") =>
-        $"Date,Amount,Reference\n{string.Concat(receipts.Select(receipt => $"2026-{day},-6000.00,{receipt}\n"))}";
+        "Date,Amount,Reference,Balance\n"
+        + string.Concat(receipts.Select((receipt, at) => $"2026-{day},-6000.00,{receipt},{90_000 - 6_000 * at}\n"));
 
     private static Task<LoanKey> SignedAsync(PhoneHouse house) => house.Lender.SignedAsync();
 
