@@ -12,6 +12,7 @@ internal static class LoanRows
     {
         // The application of an imported loan names the borrower.
         if (form.Type.IsAssignableTo(typeof(ILoanEvent))) RowForm.Leave(form, "meta", "loanKey", "application");
+        if (form.Type == typeof(LoanEvents.LoanRescheduled)) RowForm.Leave(form, "curesWhenDue");
     });
 
     private static readonly RowForm Records = new(form =>

@@ -58,9 +58,13 @@ internal static class Ageing
         var posted = aged.Penalties - account.Penalties;
         var defaults =
             loan.Status == LoanStatus.Disbursed && arrears.DaysPastDue > loan.Contract!.Terms.DefaultAfterDays;
-        if (!defaults && arrears.DaysPastDue == loan.DaysPastDue && posted.IsZero
+        var keptOn = Curing.DueOn(loan);
+        var cures = keptOn <= day.On && Curing.EndsDefault(loan, aged);
+        var keepsPlan = cures || (keptOn <= day.On && keptOn > account.AsOf);
+        if (!defaults && !keepsPlan && arrears.DaysPastDue == loan.DaysPastDue && posted.IsZero
             && aged.OverdrawnDueOn == account.OverdrawnDueOn) return AlreadyDone<ILoanEvent>();
         var marked = new LoanAged(meta, loan.Key, day.On, arrears.DaysPastDue, arrears.Bucket, arrears.Total, posted) { OverdrawnDueOn = aged.OverdrawnDueOn };
+        if (cures) return Accept<ILoanEvent>(marked, new LoanCured(meta, loan.Key, day.On));
         return defaults
             ? Accept<ILoanEvent>(marked, new LoanDefaulted(meta, loan.Key, day.On, arrears.DaysPastDue, aged.OutstandingPrincipal))
             : Accept<ILoanEvent>(marked);

@@ -61,6 +61,9 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
     public int UnnumberedWaivers { get; init; }
     public ImmutableList<ServiceRequest> Services { get; init; } = [];
     public int RescheduledCount { get; init; }
+
+    /// <summary>As in <see cref="LoanRescheduled"/>, for the plan in force.</summary>
+    public bool CuresWhenDue { get; init; }
     public LoanProposal? Proposal { get; init; }
     public int ProposalsMade { get; init; }
     public OfferedPlan? Offer { get; init; }

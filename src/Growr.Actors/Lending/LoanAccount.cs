@@ -248,7 +248,10 @@ public sealed record LoanAccount
         ScheduleVersion == 1 ? null : Facts.OfType<AccountFact.Rescheduled>().Last();
 
     /// <summary>Three instalments in a row of the plan in force were paid on time, or the loan is repaid.</summary>
-    public bool IsPlanKept
+    public bool IsPlanKept => PlanKeptOn is not null || IsRepaid;
+
+    /// <summary>The due date of the third of these instalments; null without one.</summary>
+    internal DateOnly? PlanKeptOn
     {
         get
         {
@@ -256,9 +259,9 @@ public sealed record LoanAccount
             foreach (var one in Instalments[NumberOffset..].Where(one => one.Total.IsPositive))
             {
                 inRow = one.PaidOn is not null && DaysPastDue(one, AsOf) == 0 ? inRow + 1 : 0;
-                if (inRow == InstalmentsToCure) return true;
+                if (inRow == InstalmentsToCure) return one.DueOn;
             }
-            return IsRepaid;
+            return null;
         }
     }
 

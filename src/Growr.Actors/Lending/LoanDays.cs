@@ -21,7 +21,12 @@ public static class LoanDays
         account.Overdrawn.IsPositive || (account.IsAsReleased && account.Corrected().IsRepaid)
             ? AnyDay
             : account.Instalments.Where(one => !one.IsSettled).Select(one => one.PayBy)
-                .Append(loan.Offer?.UntilOn ?? account.EndsOn).Min();
+                .Append(loan.Offer?.UntilOn ?? account.EndsOn).Append(CureOf(loan, account)).Min();
+
+    private static DateOnly CureOf(Loan loan, LoanAccount account) =>
+        Curing.DueOn(loan) is { } day && (day > account.AsOf || loan.Status == LoanStatus.Defaulted)
+            ? day
+            : DateOnly.MaxValue;
 
     private static readonly DateOnly AnyDay = DateOnly.MinValue;
 }

@@ -312,6 +312,10 @@ public static class LoanEvents
 
         [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DueDates? DueDates { get; init; }
+
+        /// <summary>Instalments that are paid ahead keep this plan only once they have fallen due.</summary>
+        [Since(Releases.Fourth)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool CuresWhenDue { get; init; }
     }
 
     /// <summary>Another entity took a notice of this loan; says nothing about the loan itself.</summary>

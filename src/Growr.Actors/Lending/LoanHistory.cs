@@ -107,7 +107,7 @@ internal static class LoanHistory
         }).Tell(NoticeKind.Ended),
         LoanRescheduled e => loan with
         {
-            RescheduledCount = loan.RescheduledCount + 1, Proposal = null,
+            RescheduledCount = loan.RescheduledCount + 1, Proposal = null, CuresWhenDue = e.CuresWhenDue,
             Account = (e.IsCorrected ? loan.Account!.Corrected() : loan.Account!)
                 .Add(new AccountFact.Rescheduled(e.On, e.Terms, e.Duration, e.IsCostCapped)
                 {

@@ -73,7 +73,8 @@ public static class LoanViews
                 .ThenBy(one => one.PaymentKey.Value, StringComparer.Ordinal)],
             DaysPastDue = loan.DaysPastDue, Bucket = Arrears.BucketOf(loan.DaysPastDue), DefaultedOn = loan.DefaultedOn,
             WrittenOffOn = loan.WrittenOffOn, RescheduledCount = loan.RescheduledCount,
-            IsRescheduledNotCured = loan.RescheduledCount > 0 && account is { IsPlanKept: false },
+            IsRescheduledNotCured = loan.RescheduledCount > 0 && account is not null
+                && !Curing.HasKeptPlan(loan, account),
             Proposal = loan.Proposal,
             PlanOffer = loan.Offer is { } offer ? OfferOf(account!, offer) : null,
             PlanSignature = loan.PlanSignature,

@@ -221,8 +221,8 @@ public sealed record LoanView : IWire
     public required int RescheduledCount { get; init; }
 
     /// <summary>
-    /// True after a new plan, until three instalments in a row were paid on time. The loan counts as at risk until
-    /// then.
+    /// True after a new plan, until three instalments in a row were paid on time and have fallen due. The loan counts
+    /// as at risk until then.
     /// </summary>
     public required bool IsRescheduledNotCured { get; init; }
 

@@ -24,13 +24,9 @@ internal static class Repaying
         if (loan.Status == LoanStatus.Repaid && after.IsRepaid && after.CashBack != loan.CashBack)
             yield return new CashBackRecounted(meta, loan.Key, after.CashBack);
         if (loan.Status is not (LoanStatus.Disbursed or LoanStatus.Defaulted)) yield break;
-        // A new plan ends arrears without a payment, so the default before it lasts until the plan has been kept.
-        var isReplanned = loan.DefaultedOn <= after.NewPlan?.On;
-        var isUndone = on < loan.DefaultedOn && !isReplanned
+        var isUndone = on < loan.DefaultedOn && !Curing.IsReplanned(loan, after)
             && Arrears.DaysPastDueMax(after) <= loan.Contract!.Terms.DefaultAfterDays;
-        if (isUndone || (loan.Status == LoanStatus.Defaulted && !after.IsRepaid
-            && !after.Instalments.Any(one => one.IsCovered && !one.IsSettled && one.PayBy < after.AsOf)
-            && after.ArrearsOn(after.AsOf).DaysPastDue == 0 && (!isReplanned || after.IsPlanKept)))
+        if (isUndone || Curing.EndsDefault(loan, after))
             yield return new LoanCured(meta, loan.Key, on) { IsDefaultUndone = isUndone };
         if (after.IsRepaid) yield return new LoanRepaid(meta, loan.Key, on, after.CashBack);
     }

@@ -54,6 +54,7 @@ internal static class Replanning
         new LoanRescheduled(meta, loan.Key, plan.By, on, plan.Terms!, plan.Duration, plan.Reason, after.EndsOn)
         {
             IsCostCapped = true,
+            CuresWhenDue = !loan.AwaitsUpgrade,
             DueDates = plan.DueDates,
         },
         .. after.IsRepaid ? Repaying.Consequences(loan, after, on, meta) : [],

@@ -68,7 +68,7 @@ public sealed record LoanEntry(
             Position = LoanPosition.Of(loan),
             Waits = WaitsOf(loan),
             Version = loan.Version,
-            AgesOn = state.Account?.NextCapitalisedOn(on) is { } grows && grows < lateOn ? grows : lateOn,
+            AgesOn = ChangesAfter(state, on).Append(lateOn).Min(),
             WakesOn = LoanDays.NextChangeOn(state),
         };
         return entry with
@@ -117,6 +117,10 @@ public sealed record LoanEntry(
     private static DateOnly? NextDueOf(LoanView loan) => loan.Status is LoanStatus.Disbursed or LoanStatus.Defaulted
         ? loan.Schedule.Where(line => line.SettledOn is null && !line.Total().IsZero).Min(line => (DateOnly?)line.Due)
         : null;
+
+    /// <summary>The next days on which interest becomes principal, and on which a new plan is kept.</summary>
+    internal static IEnumerable<DateOnly?> ChangesAfter(Loan state, DateOnly on) =>
+        new[] { state.Account?.NextCapitalisedOn(on), Curing.DueOn(state) }.Where(day => day > on);
 
     internal static DateOnly? OldestDebtOf(LoanAccount? account) => account?.Instalments
         .Where(one => !one.IsSettled).Select(one => (DateOnly?)one.PayBy).Append(account.OverdrawnDueOn).Min();

@@ -57,10 +57,11 @@ internal static class StoredViews
         var debt = LoanEntry.OldestDebtOf(state.Account);
         if (debt <= today || state.Offer is not null)
             return today.AddDays(1);
+        var next = LoanEntry.ChangesAfter(state, today).Append(debt).Min();
         // A part of the deposit falls due with each instalment, also with one that was paid ahead.
         return state.Account is { Contract.RiskDeposit.IsPositive: true } account
-            ? account.Instalments.Select(one => (DateOnly?)one.DueOn).Append(account.EndsOn).Append(debt)
+            ? account.Instalments.Select(one => (DateOnly?)one.DueOn).Append(account.EndsOn).Append(next)
                 .Where(day => day > today).Min()
-            : debt;
+            : next;
     }
 }

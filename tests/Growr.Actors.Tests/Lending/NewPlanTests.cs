@@ -103,6 +103,27 @@ public sealed class NewPlanTests
         Assert.Equal(Kesh("1020.00"), _stories.Do(earlier, _stories.End(On)).Account!.Outstanding);
     }
 
+    [Theory]
+    [InlineData(40, LoanStatus.Disbursed)]
+    [InlineData(120, LoanStatus.Defaulted)]
+    public void Instalments_that_are_paid_ahead_cure_a_loan_only_when_the_third_is_due(int daysLate, LoanStatus status)
+    {
+        var (on, flat) = (On.AddMonths(1).AddDays(daysLate), Plain with { Type = LoanType.Flat });
+        var loan =
+            _stories.Replanned(_stories.Do(_stories.Lent(Plain, "10000.00", 6, On), _stories.End(on)), flat, 6, on);
+        var three = loan.Account!.Instalments.Where(one => !one.IsSettled).Take(3).ToList();
+        foreach (var one in three)
+            loan = _stories.Do(loan, _stories.Repay($"p{one.Number}", one.Outstanding.ToDecimalString(), on));
+        var dueOn = three[^1].DueOn;
+        _stories.Unchanged(loan, _stories.End(dueOn.AddDays(-1)));
+        Assert.Equal((status, true, dueOn),
+            (loan.Status, LoanViews.Of(loan).IsRescheduledNotCured, LoanDays.NextChangeOn(loan)));
+
+        loan = _stories.Do(loan, _stories.End(dueOn));
+        Assert.Equal((LoanStatus.Disbursed, false), (loan.Status, LoanViews.Of(loan).IsRescheduledNotCured));
+        _stories.Unchanged(loan, _stories.End(dueOn));
+    }
+
     [Fact]
     public void A_default_lasts_under_a_new_plan_until_three_instalments_were_on_time()
     {

@@ -1,0 +1,22 @@
+namespace Growr.Actors.Lending;
+
+/// <summary>When a default ends, and when a rescheduled loan no longer counts as late.</summary>
+public static class Curing
+{
+    /// <summary>The day on which a running loan has kept its new plan, if it has paid for that; else null.</summary>
+    public static DateOnly? DueOn(Loan loan) =>
+        loan is { CuresWhenDue: true, Account: { ScheduleVersion: > 1, IsRepaid: false, IsStopped: false } account }
+            ? account.PlanKeptOn
+            : null;
+
+    internal static bool HasKeptPlan(Loan loan, LoanAccount account) =>
+        account.IsPlanKept && !(DueOn(loan with { Account = account }) > account.AsOf);
+
+    /// <summary>A new plan ends arrears without a payment, so the default before it lasts until it is kept.</summary>
+    internal static bool EndsDefault(Loan loan, LoanAccount after) =>
+        loan.Status == LoanStatus.Defaulted && !after.IsRepaid
+        && !after.Instalments.Any(one => one.IsCovered && !one.IsSettled && one.PayBy < after.AsOf)
+        && after.ArrearsOn(after.AsOf).DaysPastDue == 0 && (!IsReplanned(loan, after) || HasKeptPlan(loan, after));
+
+    internal static bool IsReplanned(Loan loan, LoanAccount account) => loan.DefaultedOn <= account.NewPlan?.On;
+}
