@@ -5,10 +5,11 @@ public static class LoanDays
 {
     /// <summary>
     /// The first day whose end can change a loan, whatever the clock shows and whichever days become holidays. Null if
-    /// none can, and for a loan that is repaid or cancelled: it takes no part in the end of a day.
+    /// none can: such a loan takes no part in the end of a day.
     /// </summary>
     public static DateOnly? NextChangeOn(Loan loan) => loan.Status switch
     {
+        LoanStatus.Repaid when Recounting.WasOvercharged(loan) => AnyDay,
         null or LoanStatus.Repaid or LoanStatus.Cancelled => null,
         LoanStatus.Draft or LoanStatus.Approved => AnyDay,
         _ when loan.Services.Exists(request => request.CodeHash is not null) => AnyDay,

@@ -16,6 +16,12 @@ internal static class Recounting
         && account.Recounted() is var recounted
         && !(recounted.Instalments.SequenceEqual(account.Instalments) && recounted.Credited == account.Credited);
 
+    /// <summary>Whether a repaid loan has paid more than today's rules ask for. That becomes credit.</summary>
+    public static bool WasOvercharged(Loan loan) => loan is { AwaitsUpgrade: false, Account: { } account }
+        && (account.IsPyramiding ? account.WithoutPyramiding() : IsNeeded(account) ? account.Recounted() : null)
+            is { IsRepaid: true } after
+        && after.CreditBalance > account.CreditBalance;
+
     /// <summary>False for nearly all loans, which so need not be counted twice.</summary>
     /// <param name="account">The loan.</param>
     /// <param name="paidOn">The day of a payment that may settle it.</param>

@@ -52,18 +52,35 @@ public sealed class PyramidingTests
     public void A_running_loan_gets_back_what_an_earlier_release_overcharged()
     {
         var (loan, today) = (Lent(LoanType.Declining), On.AddMonths(8).AddDays(1));
-        foreach (var paid in Payments(loan, 0))
-        {
-            var after = loan.Account!.Add(paid);
-            loan = _stories.Stored(loan, meta => new RepaymentRegistered(meta, new(Id.Key), paid.Payment, paid.Amount,
-                paid.On, after.Allocations[paid.Payment], after.Outstanding, []));
-        }
+        loan = Payments(loan, 0).Aggregate(loan, AsReleased);
         loan = loan with { Account = loan.Account!.AdvanceTo(today) };
         Assert.Equal((Kesh("2000"), Kesh("250")), (loan.Account.Penalties, loan.Account.PayoffOn(today)));
         Assert.Equal(DateOnly.MinValue, LoanDays.NextChangeOn(loan));
         var lowered = _stories.Do(loan, _stories.End(today));
         Assert.Equal((Kesh("250"), Kesh("1750")), (lowered.Account!.Outstanding, LoanViews.Of(lowered).Lowered));
         _stories.Unchanged(lowered, _stories.End(today));
+    }
+
+    [Fact]
+    public void A_repaid_loan_gets_it_back_as_credit()
+    {
+        var (loan, today) = (Lent(LoanType.Declining), On.AddMonths(8).AddDays(1));
+        loan = AsReleased(Payments(loan, 0).Aggregate(loan, AsReleased), new(today, new("fees"), Kesh("2000")));
+        loan = _stories.Stored(loan, meta => new LoanRepaid(meta, new(Id.Key), today, Kesh("0")));
+        Assert.Equal((Kesh("0"), DateOnly.MinValue), (loan.Account!.CreditBalance, LoanDays.NextChangeOn(loan)));
+        _stories.Unchanged(loan.ForPreviousRelease(), _stories.End(today));
+
+        loan = _stories.Do(loan, _stories.End(today.AddYears(1)));
+        Assert.Equal((LoanStatus.Repaid, Kesh("1750"), Kesh("1750")),
+            (loan.Status, loan.Account!.CreditBalance, loan.Lowered));
+        Assert.Null(LoanDays.NextChangeOn(loan));
+    }
+
+    private Loan AsReleased(Loan loan, AccountFact.Repaid paid)
+    {
+        var after = loan.Account!.Add(paid);
+        return _stories.Stored(loan, meta => new RepaymentRegistered(meta, new(Id.Key), paid.Payment, paid.Amount,
+            paid.On, after.Allocations[paid.Payment], after.Outstanding, []));
     }
 
     private Loan Lent(LoanType type = LoanType.Flat, string amount = "48000") => _stories.Lent(
