@@ -158,13 +158,13 @@ public sealed record Loan(EntityId Id) : IAggregate<Loan, ILoanCommand, ILoanEve
     {
         LoanQueries.GetApplication => Application is null ? new Replies.Absent(Id) : new ApplicationView(Application, Status, Declined, Version),
         LoanQueries.GetLoan or LoanQueries.GetPayoff or LoanQueries.GetOutcome when Status is null => new Replies.Absent(Id),
-        LoanQueries.GetLoan get => LoanViews.Of(get.On is { } on ? this with { Account = Account?.AdvanceTo(on) } : this),
+        LoanQueries.GetLoan get => get.On is { } on ? LoanViews.On(this, on) : LoanViews.Of(this),
         LoanQueries.GetPayoff or LoanQueries.GetOutcome when Account is null => new Replies.Absent(Id),
         LoanQueries.GetOutcome => LoanViews.OutcomeOf(this, Account),
         LoanQueries.GetPayoff payoff => new PayoffView(Key, Application!.ProjectKey, Account.BeganOn, payoff.On,
             Account.PayoffOn(payoff.On)) { IsImported = Account.IsImported },
         LoanQueries.GetRescheduled plan =>
-            Proposing.Preview(this, plan) is { } after ? LoanViews.Of(after) : new Replies.Absent(Id),
+            Proposing.Preview(this, plan) is { } after ? LoanViews.On(after, plan.On) : new Replies.Absent(Id),
         _ => new Replies.NotUnderstood(Id, query.GetType().Name),
     };
 

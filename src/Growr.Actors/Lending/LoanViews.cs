@@ -82,6 +82,13 @@ public static class LoanViews
         };
     }
 
+    /// <summary>
+    /// The loan as people see it on a day. Only the books keep interest that is still to be capitalised as principal.
+    /// </summary>
+    public static LoanView On(Loan loan, DateOnly day) => loan.Account?.AdvanceTo(day) is { } account
+        ? Of(loan with { Account = account }) with { OutstandingPrincipal = account.PrincipalOn(account.AsOf) }
+        : Of(loan);
+
     /// <summary>How a loan went that was paid out.</summary>
     public static LoanOutcome OutcomeOf(Loan loan, LoanAccount account)
     {

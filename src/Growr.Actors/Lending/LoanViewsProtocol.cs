@@ -110,7 +110,7 @@ public sealed record LoanView : IWire
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DueInstalment? NextDue { get; init; }
 
-    /// <summary>Principal that is still owed.</summary>
+    /// <summary>Principal that is still owed, without interest that is still to be capitalised.</summary>
     public required Money OutstandingPrincipal { get; init; }
 
     /// <summary>Everything that was charged for late payments, paid or not.</summary>

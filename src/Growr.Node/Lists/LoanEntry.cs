@@ -55,6 +55,9 @@ public sealed record LoanEntry(
     {
         var on = today > state.Account?.AsOf ? today.Value : state.Account?.AsOf ?? default;
         var lateOn = OldestDebtOf(state.Account) is { } due ? (today > due ? today : due)?.AddDays(1) : null;
+        // A row has the principal of the plan, which no day changes.
+        if (state.Account?.NextCapitalisedOn(on) is not null)
+            loan = loan with { OutstandingPrincipal = state.Account.OutstandingPrincipal };
         var entry = new LoanEntry(
             loan.Key, loan.ProjectKey, loan.UserDid, loan.Status, loan.ContractAmount, loan.RepaidAmount,
             loan.OutstandingAmount, loan.OutstandingPrincipal, loan.RecoveredAfterWriteOff, loan.DaysPastDue,

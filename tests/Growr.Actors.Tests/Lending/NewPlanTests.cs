@@ -125,6 +125,20 @@ public sealed class NewPlanTests
     }
 
     [Fact]
+    public void A_loan_shows_interest_as_principal_only_once_it_is_capitalised()
+    {
+        var terms = Plain with
+        {
+            InterestRate = RateE4.FromPercent(12),
+            GracePeriod = 2,
+            GraceMode = GraceMode.Capitalise,
+        };
+        var loan = _stories.Lent(terms, "10000.00", 6, On);
+        Assert.Equal([Kesh("10000"), Kesh("10100"), Kesh("10201")], Enumerable.Range(0, 3).Select(month =>
+            ((LoanView)loan.Answer(new LoanQueries.GetLoan(Id) { On = On.AddMonths(month) })).OutstandingPrincipal));
+    }
+
+    [Fact]
     public void A_default_lasts_under_a_new_plan_until_three_instalments_were_on_time()
     {
         var on = On.AddMonths(1).AddDays(120);
