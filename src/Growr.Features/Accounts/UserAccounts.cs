@@ -113,7 +113,8 @@ internal sealed class UserAccounts(
         foreach (var borrower in await db.Users.Where(one => one.AgentId == row.Id).ToListAsync()) Members.SetAgent(borrower, null);
         db.RecoveryCodes.RemoveRange(await db.RecoveryCodes.Where(one => one.UserId == row.Id).ToListAsync());
         db.SocialAccounts.RemoveRange(await db.SocialAccounts.Where(one => one.UserId == row.Id).ToListAsync());
-        db.Dispatches.RemoveRange(await db.Dispatches.Where(one => one.UserId == row.Id).ToListAsync());
+        db.Dispatches.RemoveRange(await db.Dispatches
+            .Where(one => one.UserId == row.Id || one.UserId.StartsWith(row.Id + DispatchRow.Beside)).ToListAsync());
         db.SentMessages.RemoveRange(await db.SentMessages.Where(one => one.UserId == row.Id).ToListAsync());
         foreach (var delete in features.All<ClosingStep>()) await delete(db, row.Id);
         db.Identities.RemoveRange(await db.Identities.Where(one => one.UserId == row.Id).ToListAsync());

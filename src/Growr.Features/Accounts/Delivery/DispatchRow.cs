@@ -3,8 +3,9 @@ using Growr.Features.Core.Work;
 namespace Growr.Features.Accounts.Delivery;
 
 /// <summary>
-/// An invitation or a notice that is still to be sent: one a user, the last one. Neither the code nor the contact stands here; both are made from the
-/// user's row and the command when it is sent.
+/// An invitation or a notice that is still to be sent: for each user the last code, and the last notice of
+/// each kind and sender. Neither the code nor the contact stands here; both are made from the user's row and the
+/// command when it is sent.
 /// </summary>
 internal sealed class DispatchRow : IVersionedRow
 {
@@ -25,6 +26,11 @@ internal sealed class DispatchRow : IVersionedRow
 
     /// <summary>Counts changes, as in <see cref="UserRow.Version"/>.</summary>
     public long Version { get; set; }
+
+    /// <summary>A letter that waits beside another of its user has its kind and sender behind the ID.</summary>
+    public string Receiver() => UserId.Split(Beside)[0];
+
+    public const string Beside = "/";
 
     public object[] PrimaryKey() => [UserId];
 }

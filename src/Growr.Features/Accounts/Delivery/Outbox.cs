@@ -170,7 +170,10 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
     private async Task AddAsync(AccountsDb db, string user, Channel channel, string from, CommandId command, Notice? notice)
     {
         var now = Now;
-        var row = await db.Dispatches.FindAsync(user);
+        var beside = $"{user}{DispatchRow.Beside}{(notice is null ? "" : $"{notice} {from}")}";
+        var row = await db.Dispatches.FindAsync(beside) ?? await db.Dispatches.FindAsync(user);
+        if (row is not null && (row.Notice != notice || (notice is not null && row.FromTenant != from)))
+            (row, user) = (null, beside);
         if (row is null) db.Dispatches.Add(row = new DispatchRow { UserId = user, Command = "", FromTenant = "", Channel = channel, DueAt = now });
         (row.Command, row.Notice, row.FromTenant, row.Channel, row.Tries, row.DueAt) = (command.Value, notice, from, channel, 0, now);
         row.Version++;
@@ -230,7 +233,7 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
         var wait = fault is null || fault.IsFinal || isLast
             ? null
             : RetryPlan.Pauses.After(row.Tries + 1, fault.NotBefore);
-        if (fault is not null) _log.LogUndelivered(row.UserId, fault, wait);
+        if (fault is not null) _log.LogUndelivered(row.Receiver(), fault, wait);
         // Another invitation of the same person may have taken its place meanwhile.
         await StoreNextAsync(row, (db, stored) =>
         {
@@ -238,7 +241,7 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
             else db.Dispatches.Remove(stored);
         });
         var kind = row.Notice is null ? MessageKind.CodeToComeIn : MessageKind.News;
-        if (isTried) await NoteAsync(row.UserId, row.Command, kind, fault?.Problem, gatewayId);
+        if (isTried) await NoteAsync(row.Receiver(), row.Command, kind, fault?.Problem, gatewayId);
     }
 
     private void Count(Channel channel, MessageProblem? problem)
@@ -251,7 +254,7 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
     {
         if (!_posts.ContainsKey(row.Channel)) return null;
         var isAsked = row.FromTenant == AskedFrom;
-        var found = isAsked ? await _users.RenewAsync(db, row.UserId, new CommandId(row.Command)) : await db.Users.AsNoTracking().SingleOrDefaultAsync(user => user.Id == row.UserId);
+        var found = isAsked ? await _users.RenewAsync(db, row.UserId, new CommandId(row.Command)) : await db.Users.AsNoTracking().SingleOrDefaultAsync(user => user.Id == row.Receiver());
         if (found is not { } user || !IsStillTrue(row.Notice, user.Status)) return null;
         if (row.Notice is { } notice) return (_users.ContactOf(user), Letter.Of(notice, user.Locale, _nameOf(new TenantId(row.FromTenant))), $"{user.Id}-{row.Command[^16..]}");
         var subject = EntityId.Of(new TenantId(user.TenantId), "users", user.Id);

@@ -237,6 +237,19 @@ public sealed class OutboxTests
         Assert.Contains("Ahero invites you to invest", world.Post.Sent[1].Text, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_notice_replaces_only_an_unsent_one_of_its_own_kind()
+    {
+        await using var world = await PostedWorld.OpenAsync();
+        var user = (await world.InviteAsync("i1")).User;
+        Assert.IsType<Answer<User>.Granted>(await world.Users.RegisterAsync(
+            Contact.Phone("+254700000001")!, [UserType.Borrower], world.Code(user, "i1"), "4829", Attempt.New()));
+        foreach (var notice in (Notice[])[Notice.InvestmentChanged, Notice.InvitedToInvest, Notice.InvitedToInvest])
+            await world.Outbox.TellAsync(notice, user.Id, PostedWorld.Coop, new CommandId(Ids.NewRandom()));
+        Assert.Null(await world.Outbox.DeliverDueAsync(Channel.Sms, default));
+        Assert.Equal([false, true], world.Post.Sent.Select(one => one.Text.Contains("invites you to invest")).Order());
+    }
+
     /// <summary>A database that is lost while something is read, as PostgreSQL's driver tells it.</summary>
     private sealed class Away : DbCommandInterceptor
     {
