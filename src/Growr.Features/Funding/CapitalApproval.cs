@@ -11,6 +11,10 @@ internal static class CapitalApproval
     public static ApprovalRule Rule(this ProposedEntry entry) =>
         entry.Row.Reverts is null ? ApprovalRule.BackdatingCapital : ApprovalRule.ReversingCapital;
 
+    public static ProposedEntry Opened(this Call call, ProposedEntry entry) => entry.Note.Reason is { } box
+        ? entry with { Note = entry.Note with { Reason = call.Get<AccountKeys>().OpenReason(call.Tenant, box) } }
+        : entry;
+
     /// <summary>Under BASIC such an entry counts at once. Under the other policies it is proposed first.</summary>
     public static bool MustPropose(this Call call) => call.Organization.ApprovalPolicy != ApprovalPolicy.Basic;
 

@@ -17,8 +17,8 @@ internal sealed record ConfirmFunding(ProjectKey ProjectKey, FundingKey FundingK
             throw new RefusedError(ProposedEntries.NothingWaits);
         if (account.Find(FundingKey)!.Status == FundingRowStatus.Proposed)
             await call.Get<Approvals>().RequireAsync(call, proposal.Rule(), proposal.ProposedBy);
-        if (row.Reverts is { } entry)
-            return await new RevertFunding(ProjectKey, entry, proposal.Note.Reason!, proposal.Note.EnteredWrongly)
+        if (row.Reverts is { } entry && call.Opened(proposal).Note is var note)
+            return await new RevertFunding(ProjectKey, entry, note.Reason!, note.EnteredWrongly)
                 .PostAsync(call, FundingKey);
         var shown = await (row.PaymentType == FundingDirection.Incoming
             ? new Fund(ProjectKey, Incoming(row, proposal.Note)).PostAsync(call, FundingKey)

@@ -13,7 +13,7 @@ internal sealed record ListProposedFunding : ListQuery<Page<ProposedEntry>>
         call.Needs(Scope.OwnOrganization);
         var accounts = await Task.WhenAll(
             call.Get<LoanLookup>().ProjectKeys(call.Tenant).Select(call.FindAccountAsync));
-        return this.PageOf(accounts.OfType<FundingView>().SelectMany(ProposedEntries.Waiting), "proposed/",
-            one => $"{one.ProposedAt.UtcTicks:D20}/{one.Row.Key}");
+        return this.PageOf(accounts.OfType<FundingView>().SelectMany(ProposedEntries.Waiting).Select(call.Opened),
+            "proposed/", one => $"{one.ProposedAt.UtcTicks:D20}/{one.Row.Key}");
     }
 }

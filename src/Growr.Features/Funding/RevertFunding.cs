@@ -37,11 +37,16 @@ internal sealed record RevertFunding(
             ?? throw RefusedError.NotFound($"There is no entry {FundingKey} of capital in this project.");
         // A repeat and a confirmation have the day of the first request.
         var on = account.Find(key)?.Row.ValueDate ?? DayOf(reverted.ValueDate, await call.TodayAsync());
-        var revert = new FundingCommands.Revert(funds, call.Command, call.User, key, FundingKey, reason, on)
+        var box = call.Get<AccountKeys>().SealReason(call.Tenant, reason);
+        var revert = new FundingCommands.Revert(funds, call.Command, call.User, key, FundingKey, box, on)
         {
-            Proposal = approved is null && call.MustPropose() ? new(reason, EnteredWrongly) : null,
+            Proposal = approved is null && call.MustPropose() ? new(box, EnteredWrongly) : null,
         };
-        (await call.Node.Funding.Send(revert)).OrThrow();
+        var reply = await call.Node.Funding.Send(revert);
+        // Release 1.2.0 sent the reason unsealed, and so must the repeat of its command.
+        if (reply is Replies.Refused { Refusal.Code: Codes.Conflict } && account.Rows.Any(one => one.Row.Key == key))
+            reply = await call.Node.Funding.Send(revert with { Reason = reason });
+        reply.OrThrow();
         var entry = await call.ShownAsync(ProjectKey, key, account.IntentsIn(reverted));
         if (entry.Status == FundingRowStatus.Proposed)
             return entry;

@@ -25,7 +25,11 @@ internal static class CashBook
         CashFloat.IdOf(call.OwnTenant, person ?? CashFloat.Office);
 
     public static async Task<CashEntry> EntryAsync(Call call, EntityId id, string key) =>
-        (await OfAsync(call.Node, id)).First(entry => entry.Key == key);
+        call.Opened((await OfAsync(call.Node, id)).First(entry => entry.Key == key));
+
+    public static CashEntry Opened(this Call call, CashEntry entry) => entry.Proposal is { Reason: { } box } proposal
+        ? entry with { Proposal = proposal with { Reason = call.Get<AccountKeys>().OpenReason(call.Tenant, box) } }
+        : entry;
 
     /// <exception cref="RefusedError">NOT_FOUND.</exception>
     public static async Task<CashEntry> ProposedAsync(Call call, string id) =>

@@ -20,7 +20,7 @@ internal sealed record ListCashEntries(string? Search = null, bool Waiting = fal
         var entries = call.May(Act.MoveLoans)
             ? await CashBook.AllAsync(call.Node, call.OwnTenant)
             : [.. await CashBook.OfAsync(call.Node, call.FloatOf(call.User))];
-        return this.PageOf(entries.Where(IsWanted), "cash/", entry =>
+        return this.PageOf(entries.Where(IsWanted).Select(call.Opened), "cash/", entry =>
             $"{int.MaxValue - entry.Facts.On.DayNumber}/{long.MaxValue - entry.At.UtcTicks}/{entry.Key}");
     }
 

@@ -17,8 +17,9 @@ internal sealed record ReverseCashEntry(string Key, string Reason) : Command<Cas
         var entry = (await CashBook.AllAsync(call.Node, call.OwnTenant)).Find(one => one.Key == Key)
             ?? throw RefusedError.NotFound("No such entry.");
         var id = call.FloatOf(entry.AgentId);
+        var reason = call.Get<AccountKeys>().SealReason(call.Tenant, Input.Words(Reason));
         (await call.Node.Entities.Send(new CashFloatCommands.ProposeReversal(
-            id, call.Command, call.User, Key, call.NewId("cash reversal"), Input.Words(Reason)))).OrThrow();
+            id, call.Command, call.User, Key, call.NewId("cash reversal"), reason))).OrThrow();
         return await CashBook.EntryAsync(call, id, Key);
     }
 }

@@ -65,12 +65,15 @@ internal sealed class OrganizationExport(
                 if (one.Entity.Kind is not (EntityKinds.Records or EntityKinds.Holders))
                 {
                     if (one.Entity.Kind is EntityKinds.Loans or EntityKinds.Payments
+                            or EntityKinds.Funding or EntityKinds.Floats
                         && one.Event.GetRawText().Contains(BorrowerTexts.Mark, StringComparison.Ordinal))
-                        foreach (var box in TextsIn(one.Event).Where(BorrowerTexts.IsSealed).Where(_seenBoxes.IsNew))
+                        foreach (var box in TextsIn(one.Event).Where(IsSealed).Where(_seenBoxes.IsNew))
                             _boxes.Add("", Encoding.UTF8.GetBytes(box));
                     yield return one;
                 }
     }
+
+    private static bool IsSealed(string text) => BorrowerTexts.IsSealed(text) || OfficeReasons.IsSealed(text);
 
     private static IEnumerable<string> TextsIn(JsonElement value) => value.ValueKind switch
     {
@@ -79,7 +82,7 @@ internal sealed class OrganizationExport(
         _ => [],
     };
 
-    /// <summary>What the events that were written have sealed with the keys of borrowers.</summary>
+    /// <summary>What the events that were written have sealed.</summary>
     private async IAsyncEnumerable<object> TextsAsync()
     {
         foreach (var box in _boxes.Read().Select(Encoding.UTF8.GetString))
@@ -90,7 +93,9 @@ internal sealed class OrganizationExport(
     {
         try
         {
-            return await texts.OpenedAsync(Tenant, box);
+            return OfficeReasons.IsSealed(box)
+                ? node.Get<AccountKeys>().OpenReason(Tenant, box)
+                : await texts.OpenedAsync(Tenant, box);
         }
         catch (Exception fault) when (fault is CryptographicException or FormatException)
         {

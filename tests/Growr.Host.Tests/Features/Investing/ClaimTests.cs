@@ -3,6 +3,7 @@ using Growr.Actors.Accounting;
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Investing;
+using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
@@ -144,6 +145,26 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
         var back = await _office.DoAsync(new Refund(_office.Project,
             new() { SourceId = own.Funding.SourceId!, Amount = Kes(500), ValueDate = own.Funding.ValueDate }));
         Assert.Equal(FundingRowStatus.Proposed, back.Status);
+    }
+
+    [Fact]
+    public async Task The_reasons_of_reversals_are_shown_to_admins_and_stored_sealed()
+    {
+        const string reason = "Ines Weber has paid twice.";
+        await SignAsync(ApprovalPolicy.Strict);
+        var reversal = await _office.DoAsync(new RevertFunding(_office.Project, (await FundAsync()).Row.Key, reason));
+        Assert.Equal(reason, (await _office.AskAsync(new ListProposedFunding())).Edges[0].Node.Note.Reason);
+        await ConfirmAsync(reversal);
+        await _office.DoAsync(new WithdrawCash(Kes(700), "CHQ 1"));
+        Assert.Equal(
+            reason, (await _office.DoAsync(new ReverseCashEntry((await SlipAsync()).Key, reason))).Proposal!.Reason);
+        Assert.Equal(reason, (await SlipAsync()).Proposal!.Reason);
+
+        var events = _office.Gate.Node.Journal.Read(_office.Tenant, 0, 1_000).Select(one => $"{one.Event}").ToList();
+        Assert.DoesNotContain(events, one => one.Contains(reason));
+        Assert.Equal(3, events.Count(one => one.Contains("sealed:reason:")));
+
+        async Task<CashEntry> SlipAsync() => (await _office.AskAsync(new ListCashEntries())).Edges[0].Node;
     }
 
     [Fact]
