@@ -36,7 +36,7 @@ public sealed record CashFacts(
         ? [(to, Amount), (Account, -Amount)]
         : [(Account, Kind is CashEntryKind.Income or CashEntryKind.OpeningBalance ? Amount : -Amount)];
 
-    /// <summary>False for deposits and withdrawals, which need no approval.</summary>
+    /// <summary>False for deposits and withdrawals.</summary>
     public bool IsManual() => Kind is not (CashEntryKind.Deposit or CashEntryKind.Withdrawal);
 }
 

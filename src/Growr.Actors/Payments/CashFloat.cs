@@ -34,10 +34,8 @@ public sealed record CashFloat(EntityId Id, ImmutableList<CashEntry> Entries)
 
     public CashFloat Apply(ICashFloatEvent @event) => @event switch
     {
-        CashFloatEvents.CashDeposited { Deposit: var slip } => With(EntryOf(slip.Key, @event.Meta,
-            new(CashEntryKind.Deposit, PaymentRail.Cash, PaymentRail.Bank, slip.Amount, slip.Reference, slip.On))),
-        CashFloatEvents.CashWithdrawn { Withdrawal: var slip } => With(EntryOf(slip.Key, @event.Meta,
-            new(CashEntryKind.Withdrawal, PaymentRail.Bank, PaymentRail.Cash, slip.Amount, slip.Reference, slip.On))),
+        CashFloatEvents.CashDeposited { Deposit: var slip } => With(EntryOf(slip.Key, @event.Meta, ToBank(slip))),
+        CashFloatEvents.CashWithdrawn { Withdrawal: var slip } => With(EntryOf(slip.Key, @event.Meta, FromBank(slip))),
         CashFloatEvents.EntryProposed e => With(EntryOf(e.Key, e.Meta, e.Facts) with
         {
             Status = CashEntryStatus.Proposed,
@@ -75,11 +73,14 @@ public sealed record CashFloat(EntityId Id, ImmutableList<CashEntry> Entries)
                     + $"Enter a new one.");
         if ((FaultOf(deposit.Amount, deposit.Reference, on, wanted.On) ?? IfUsed(deposit.Reference)) is { } fault)
             return fault;
-        var held = wanted.Collected - Sum(Deposits, deposit.Amount.Currency);
+        var held = wanted.Collected - Sum(
+            [.. Deposits, .. Slips(CashEntryKind.Deposit, CashEntryStatus.Proposed)], deposit.Amount.Currency);
         return deposit.Amount > held
             ? Refuse(Codes.Validation, $"{deposit.Amount} is more than the cash that is still to be deposited. Give "
                 + $"at most {held}.")
-            : Accept<ICashFloatEvent>(new CashFloatEvents.CashDeposited(meta, deposit));
+            : Accept<ICashFloatEvent>(wanted.NeedsApproval
+                ? new CashFloatEvents.EntryProposed(meta, deposit.Key, ToBank(deposit))
+                : new CashFloatEvents.CashDeposited(meta, deposit));
     }
 
     private Decision<ICashFloatEvent> Withdraw(CashFloatCommands.WithdrawCash wanted, EventMeta meta)
@@ -87,8 +88,16 @@ public sealed record CashFloat(EntityId Id, ImmutableList<CashEntry> Entries)
         var slip = new CashDeposit(wanted.Key, wanted.Amount, wanted.Reference.Trim(), wanted.ValueDate ?? wanted.On);
         if ((FaultOf(slip.Amount, slip.Reference, slip.On, wanted.On) ?? IfUsed(slip.Reference)) is { } fault)
             return fault;
-        return Accept<ICashFloatEvent>(new CashFloatEvents.CashWithdrawn(meta, slip));
+        return Accept<ICashFloatEvent>(wanted.NeedsApproval
+            ? new CashFloatEvents.EntryProposed(meta, slip.Key, FromBank(slip))
+            : new CashFloatEvents.CashWithdrawn(meta, slip));
     }
+
+    private static CashFacts ToBank(CashDeposit slip) =>
+        new(CashEntryKind.Deposit, PaymentRail.Cash, PaymentRail.Bank, slip.Amount, slip.Reference, slip.On);
+
+    private static CashFacts FromBank(CashDeposit slip) =>
+        new(CashEntryKind.Withdrawal, PaymentRail.Bank, PaymentRail.Cash, slip.Amount, slip.Reference, slip.On);
 
     internal static Refusal? FaultOf(Money amount, string reference, DateOnly on, DateOnly today) =>
         reference.Length > ReferenceLengthMax || Reference.Canonical(reference).Length == 0
@@ -108,10 +117,10 @@ public sealed record CashFloat(EntityId Id, ImmutableList<CashEntry> Entries)
             _ => Proof.Used,
         };
 
-    private ImmutableArray<CashDeposit> Slips(CashEntryKind kind) =>
+    private ImmutableArray<CashDeposit> Slips(CashEntryKind kind, CashEntryStatus status = CashEntryStatus.Posted) =>
     [
         .. from entry in Entries
-           where entry.Status == CashEntryStatus.Posted && entry.Facts.Kind == kind
+           where entry.Status == status && entry.Facts.Kind == kind
            select new CashDeposit(entry.Key, entry.Facts.Amount, entry.Facts.Reference, entry.Facts.On),
     ];
 

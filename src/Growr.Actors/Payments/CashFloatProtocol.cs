@@ -26,7 +26,11 @@ public static class CashFloatCommands
         /// <summary>The day of the deposit; null for <see cref="On"/>.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? ValueDate { get; init; }
 
-        IEntityCommand IEntityCommand.AsMeant => this with { On = default, Collected = Money.Zero(Collected.Currency) };
+        /// <summary>True if it is only proposed.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool NeedsApproval { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant =>
+            this with { On = default, Collected = Money.Zero(Collected.Currency), NeedsApproval = false };
     }
 
     /// <summary>Cash was drawn from the bank. DUPLICATE for a reference that this float has.</summary>
@@ -42,7 +46,10 @@ public static class CashFloatCommands
         EntityId EntityId, CommandId CommandId, ActorId By, string Key, Money Amount, string Reference, DateOnly On,
         DateOnly? ValueDate) : ICashFloatCommand
     {
-        IEntityCommand IEntityCommand.AsMeant => this with { On = default };
+        /// <summary>True if it is only proposed.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool NeedsApproval { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with { On = default, NeedsApproval = false };
     }
 
     /// <summary>Proposes a manual entry to the float of the office. Its key is also the ID of the proposal.</summary>

@@ -22,6 +22,10 @@ public static class ValueDates
             : null;
     }
 
+    /// <summary>A slip that never was would go unnoticed among days that were reconciled long ago.</summary>
+    public static bool IsOldForCash(DateOnly? valueDate, DateOnly today) =>
+        valueDate < today.AddDays(-CashEnteredWithinDays);
+
     /// <summary>The day a waiting payment counts from once it is confirmed. A day named now wins over one named with the order; without either,
     /// money that goes out counts from its confirmation, and cash that came in from the day it was counted.</summary>
     public static DateOnly Of(Payment payment, PaymentFacts facts, DateOnly? today, DateOnly? valueDate = null)

@@ -23,6 +23,7 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         SettingRate = new(Approvers.TwoPersons),
         ClosingMonth = new(Approvers.TwoPersons),
         ChangingCashBook = new(Approvers.TwoAccounts),
+        BackdatingCash = new(Approvers.OneAdmin),
         RecordingRepayment = new(Approvers.TwoAccounts) { IfGone = OrdererIsGone },
         ReversingPayment = new(Approvers.TwoAccounts),
         ChangingLoan = new(Approvers.TwoAccounts),

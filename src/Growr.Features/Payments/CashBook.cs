@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using Growr.Actors.Payments;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
 
 namespace Growr.Features.Payments;
 
@@ -36,6 +38,11 @@ internal static class CashBook
         (await AllAsync(call.Node, call.OwnTenant)).Find(entry => entry.Proposal?.Id == id)
         ?? throw new RefusedError(CashProposals.Gone);
 
+    /// <summary>The rule for an entry's proposal.</summary>
+    public static ApprovalRule Rule(this CashEntry entry) => entry.Proposal!.Reason is null && !entry.Facts.IsManual()
+        ? ApprovalRule.BackdatingCash
+        : ApprovalRule.ChangingCashBook;
+
     /// <summary>Decides an entry's proposal. What no longer counts gives up its reference.</summary>
     public static async Task<CashEntry> DecideAsync(Call call, CashEntry entry, bool isConfirmed)
     {
@@ -45,6 +52,27 @@ internal static class CashBook
             .OrThrow();
         await ReleaseIfUnusedAsync(call, id, entry.Facts.Reference);
         return await EntryAsync(call, id, entry.Key);
+    }
+
+    /// <summary>Enters a deposit or withdrawal. An old one needs approval, or under BASIC all admins are told.
+    /// </summary>
+    /// <param name="call">The call.</param>
+    /// <param name="reference">The bank's.</param>
+    /// <param name="valueDate">The day that the caller has named.</param>
+    /// <param name="command">Gets the business date, and whether the entry needs approval.</param>
+    /// <returns>The ID of its proposal while that waits, or else null.</returns>
+    public static async Task<string?> EnterDatedAsync(
+        this Call call, string reference, DateOnly? valueDate, Func<DateOnly, bool, ICashFloatCommand> command)
+    {
+        var today = await call.TodayAsync();
+        var isOld = ValueDates.IsOldForCash(valueDate, today);
+        var entry = command(today, isOld && call.Organization.ApprovalPolicy != ApprovalPolicy.Basic);
+        await call.EnterSlipAsync(reference, entry);
+        if (!isOld)
+            return null;
+        await call.Get<Approvals>().TellAsync(call, ApprovalRule.BackdatingCash, Affected.Only([]));
+        return (await OfAsync(call.Node, entry.EntityId)).LastOrDefault(one =>
+            one.Status == CashEntryStatus.Proposed && !one.Facts.IsManual() && one.Facts.Reference == reference)?.Key;
     }
 
     /// <summary>Claims a reference for a float, and sends the command that uses it.</summary>

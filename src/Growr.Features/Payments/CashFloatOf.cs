@@ -9,6 +9,12 @@ namespace Growr.Features.Payments;
 /// <param name="GivenBack">Given back to borrowers as cash-back, deposit or credit, confirmed with their codes.</param>
 internal sealed record CashFloatOf(ActorId AgentId, Money Collected, Money Deposited, Money Held, Money GivenBack)
 {
+    /// <summary>
+    /// In the answer to an entry that is dated over seven days back: the ID for `confirmCashEntry`, until which it does
+    /// not count. Otherwise null, as always under the approval policy BASIC.
+    /// </summary>
+    public string? ProposalId { get; init; }
+
     public static CashFloatOf Of(ActorId person, Money collected, Money givenBack, Money deposited) =>
         new(person, collected, deposited, collected - givenBack - deposited, givenBack);
 }

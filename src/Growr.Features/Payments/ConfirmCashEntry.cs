@@ -4,7 +4,7 @@ using Growr.Features.Accounts.Approving;
 
 namespace Growr.Features.Payments;
 
-/// <summary>Approves what another admin has proposed with `proposeManualEntry` or `reverseCashEntry`.</summary>
+/// <summary>Approves another admin's manual entry, reversal, or back-dated deposit or withdrawal.</summary>
 /// <param name="Id">ID of the proposal.</param>
 [Needs(Act.MoveLoans)]
 internal sealed record ConfirmCashEntry(string Id) : ApprovingCommand<CashEntry>
@@ -12,8 +12,11 @@ internal sealed record ConfirmCashEntry(string Id) : ApprovingCommand<CashEntry>
     protected override async Task<CashEntry> RunAsync(Call call)
     {
         var entry = await CashBook.ProposedAsync(call, Id);
+        var rule = entry.Rule();
         if (entry.Proposal is { DecidedBy: null, By: var first })
-            await call.Get<Approvals>().RequireAsync(call, ApprovalRule.ChangingCashBook, first);
-        return await CashBook.DecideAsync(call, entry, isConfirmed: true);
+            await call.Get<Approvals>().RequireAsync(call, rule, first);
+        var decided = await CashBook.DecideAsync(call, entry, isConfirmed: true);
+        await call.Get<Approvals>().TellAsync(call, rule, Affected.Only([]));
+        return decided;
     }
 }

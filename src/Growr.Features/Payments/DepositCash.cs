@@ -18,19 +18,19 @@ internal sealed record DepositCash(Money Amount, string Reference, ActorId? Agen
         var (tenant, reference, person) = (call.OwnTenant, Input.Words(Reference), AgentId ?? call.User);
         if (person != call.User && !call.May(Act.MoveLoans))
             throw RefusedError.NotFound("No such agent.");
-        // A deposit that never happened would go unnoticed among days that were reconciled long ago.
-        if (ValueDate is { } day && person == call.User
-            && (!call.May(Act.MoveLoans) || call.Organization.ApprovalPolicy == ApprovalPolicy.Strict)
+        if (ValueDate is { } day && !call.May(Act.MoveLoans)
             && ValueDates.Fault(day, await call.TodayAsync(), isCashTaken: true) is { } fault
             && !await call.Node.Entities.HasDone(call.FloatOf(person), call.Command))
             throw new RefusedError(fault);
-        await call.EnterSlipAsync(reference, new CashFloatCommands.DepositCash(
-            CashFloat.IdOf(tenant, person), call.Command, call.User, call.NewId("deposit"), Amount, reference,
-            await call.TodayAsync(), (await CashMovements.ReadAsync(call)).NetOf(person, Amount.Currency))
-        {
-            ValueDate = ValueDate,
-        });
+        var collected = (await CashMovements.ReadAsync(call)).NetOf(person, Amount.Currency);
+        var proposal = await call.EnterDatedAsync(reference, ValueDate, (today, needsApproval) =>
+            new CashFloatCommands.DepositCash(CashFloat.IdOf(tenant, person), call.Command, call.User,
+                call.NewId("deposit"), Amount, reference, today, collected)
+            {
+                ValueDate = ValueDate,
+                NeedsApproval = needsApproval,
+            });
         var floats = await (await CashMovements.ReadAsync(call)).OfAsync(person);
-        return floats.First(one => one.Held.Currency == Amount.Currency);
+        return floats.First(one => one.Held.Currency == Amount.Currency) with { ProposalId = proposal };
     }
 }

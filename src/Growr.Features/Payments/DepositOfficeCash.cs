@@ -19,12 +19,13 @@ internal sealed record DepositOfficeCash(Money Amount, string Reference, DateOnl
             .SelectMany(entry => entry.Facts.Changes())
             .Where(one => one.Account == PaymentRail.Cash && one.Amount.Currency == Amount.Currency)
             .Aggregate(Money.Zero(Amount.Currency), (sum, one) => sum + one.Amount);
-        await call.EnterSlipAsync(reference, new CashFloatCommands.DepositCash(
-            CashFloat.IdOf(call.OwnTenant, CashFloat.Office), call.Command, call.User, call.NewId("deposit"), Amount,
-            reference, await call.TodayAsync(), got)
-        {
-            ValueDate = ValueDate,
-        });
-        return await OfficeCash.ReadAsync(call, Amount.Currency);
+        var proposal = await call.EnterDatedAsync(reference, ValueDate, (today, needsApproval) =>
+            new CashFloatCommands.DepositCash(
+                call.FloatOf(null), call.Command, call.User, call.NewId("deposit"), Amount, reference, today, got)
+            {
+                ValueDate = ValueDate,
+                NeedsApproval = needsApproval,
+            });
+        return await OfficeCash.ReadAsync(call, Amount.Currency) with { ProposalId = proposal };
     }
 }

@@ -7,6 +7,12 @@ namespace Growr.Features.Payments;
 /// <param name="Deposited">Brought back to the bank so far.</param>
 internal sealed record OfficeCash(Money Withdrawn, Money Deposited)
 {
+    /// <summary>
+    /// In the answer to an entry that is dated over seven days back: the ID for `confirmCashEntry`, until which it does
+    /// not count. Otherwise null, as always under the approval policy BASIC.
+    /// </summary>
+    public string? ProposalId { get; init; }
+
     public static async Task<OfficeCash> ReadAsync(Call call, Currency currency)
     {
         var office =

@@ -13,9 +13,12 @@ internal sealed record WithdrawCash(Money Amount, string Reference, DateOnly? Va
     protected override async Task<OfficeCash> RunAsync(Call call)
     {
         var reference = Input.Words(Reference);
-        await call.EnterSlipAsync(reference, new CashFloatCommands.WithdrawCash(
-            CashFloat.IdOf(call.OwnTenant, CashFloat.Office), call.Command, call.User, call.NewId("withdrawal"), Amount,
-            reference, await call.TodayAsync(), ValueDate));
-        return await OfficeCash.ReadAsync(call, Amount.Currency);
+        var proposal = await call.EnterDatedAsync(reference, ValueDate, (today, needsApproval) =>
+            new CashFloatCommands.WithdrawCash(call.FloatOf(null), call.Command, call.User, call.NewId("withdrawal"),
+                Amount, reference, today, ValueDate)
+            {
+                NeedsApproval = needsApproval,
+            });
+        return await OfficeCash.ReadAsync(call, Amount.Currency) with { ProposalId = proposal };
     }
 }

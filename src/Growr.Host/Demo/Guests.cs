@@ -55,7 +55,6 @@ internal sealed class Guests(Stage stage, Cast cast, Story story) : IDisposable
     {
         await story.CatchUpAsync();
         var goats = new Visits(stage, story.Project);
-        await goats.DrawCashAsync(from: null);
         var investment = await Investment.MakeAsync(stage, story.Project, investor, _password);
         await stage.DoAsync(stage.Admin, new SetPublicContact("Grace Atieno, invest@ahero.example"));
         var seeds = await SeedProject.OpenAsync(stage, like: story.Project);

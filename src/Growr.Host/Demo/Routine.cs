@@ -48,7 +48,7 @@ internal sealed class Routine(
             await PayOutAsync(await seeds.LendAsync(regular, Shillings.Of(10_000), 6));
         for (var loans = 0; loans < LoansPerMeeting; loans++)
             await PayOutAsync(await LendAsync(_members++));
-        await goats.DrawCashAsync(stage.Today);
+        await goats.DrawCashAsync();
     }
 
     /// <summary>Collects today's instalments of some loans. A loan that ends with it gets its cash-back.</summary>

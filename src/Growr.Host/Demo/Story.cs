@@ -38,6 +38,7 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
         _visits = new Visits(stage, Project);
         await ApplyAllAsync();
         foreach (var loan in _loans) await _visits.PayOutAsync(loan);
+        await _visits.DrawCashAsync();
         print.Progress($"{stage.Today:yyyy-MM-dd}  {_loans.Count} loans are signed and paid out in cash. Each borrower "
             + "confirms the money with a code.");
         foreach (var loan in _loans) await _visits.DeliverAsync(loan, "Dairy goat", 2);

@@ -77,15 +77,13 @@ internal sealed class Visits(Stage stage, ProjectKey project)
         return true;
     }
 
-    /// <summary>The office enters the cash that it drew from the bank for the payouts of each day.</summary>
-    /// <param name="from">The first such day; null for all so far.</param>
-    public async Task DrawCashAsync(DateOnly? from)
+    /// <summary>The office enters the cash that it drew from the bank for today's payouts.</summary>
+    public async Task DrawCashAsync()
     {
-        var paid = await stage.AskAsync(
-            stage.Admin, new ListPayments(FromOn: from, Direction: PaymentDirection.Disbursement) { First = 100 });
-        foreach (var day in paid.Edges.GroupBy(one => one.Node.Facts.On, one => one.Node.Facts.Amount))
-            await stage.DoAsync(stage.Admin,
-                new WithdrawCash(day.Aggregate((sum, one) => sum + one), $"CHEQUE {day.Key:yyyy-MM-dd}", day.Key));
+        var paid = await stage.AskAsync(stage.Admin,
+            new ListPayments(FromOn: stage.Today, Direction: PaymentDirection.Disbursement) { First = 100 });
+        var amount = paid.Edges.Select(one => one.Node.Facts.Amount).Aggregate((sum, one) => sum + one);
+        await stage.DoAsync(stage.Admin, new WithdrawCash(amount, $"CHEQUE {stage.Today:yyyy-MM-dd}"));
     }
 
     /// <summary>The agent brings all their cash to the bank.</summary>

@@ -1,10 +1,13 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Statements;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Core;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
 using Growr.Features.Statements;
+using Growr.Host.Tests.Features.Accounts.Approving;
 using Growr.Web.Portals;
 using static Growr.Actors.Accounting.LedgerAccount;
 using static Growr.Actors.Payments.CashEntryKind;
@@ -117,6 +120,23 @@ public sealed class CashBookTests(LedgerHouse house)
         await RefusesAsync(Codes.Validation, lender.DoAsync(deposit));
         await lender.DoAsync(confirm, lender.SecondAdmin);
         Assert.Equal(Kes("800"), (await lender.DoAsync(deposit)).Deposited);
+    }
+
+    [Fact]
+    public async Task An_old_slip_is_listed_under_BASIC_and_counts_only_with_approval_under_STRICT()
+    {
+        var (lender, day) = (await house.FoundAsync(), house.Today.AddDays(-8));
+        Assert.Null((await lender.DoAsync(new WithdrawCash(Kes("900"), "CHQ1", day))).ProposalId);
+        Assert.Equal(ApprovalRule.BackdatingCash.Name,
+            Assert.Single((await lender.AskAsync(new ListSoleDecisions())).Items()).Decision);
+
+        await lender.ChooseAsync(ApprovalPolicy.Strict);
+        await lender.DoAsync(new WithdrawCash(Kes("50"), "CHQ2", day));
+        var cash = await lender.DoAsync(new DepositOfficeCash(Kes("600"), "S1", day));
+        Assert.Equal((Kes("900"), Kes("0")), (cash.Withdrawn, cash.Deposited));
+        await RefusesAsync(Codes.Validation, lender.DoAsync(new DepositOfficeCash(Kes("301"), "S2")));
+        await lender.DoAsync(new ConfirmCashEntry(cash.ProposalId!), lender.SecondAdmin);
+        Assert.Equal(-300, await house.BalanceAsync(Bank, day));
     }
 
     private async Task ReverseAsync(string reference) => await ApproveAsync(new ReverseCashEntry(

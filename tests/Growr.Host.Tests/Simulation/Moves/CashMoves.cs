@@ -59,6 +59,10 @@ internal static class CashMoves
         await play.EnterAsync(slip, async (office, typed) =>
         {
             await office.DoAsync(entry(office, typed));
-            return (await office.AskAsync(new ListCashEntries(typed.Reference))).Edges[0].Node.Key;
+            var made = (await office.AskAsync(new ListCashEntries(typed.Reference))).Edges
+                .First(edge => edge.Node.HoldsReference()).Node;
+            if (made.Proposal is { } old)
+                await office.DoAsync(new ConfirmCashEntry(old.Id), office.Second);
+            return made.Key;
         }, BankMoves.ReverseAsync);
 }

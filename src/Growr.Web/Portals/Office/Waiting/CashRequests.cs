@@ -1,4 +1,3 @@
-using Growr.Actors.Tenancy;
 using Growr.Features.Payments;
 using Growr.Node.Hosting;
 
@@ -18,7 +17,7 @@ internal sealed class CashRequests : IFeature
         {
             var (facts, proposal) = (entry.Facts, entry.Proposal!);
             var what = $"{CashTable.KindOf(T, facts.Kind)}: {T.Of(facts.Amount)}, {T.Of(facts.On)}";
-            await inbox.AddAsync(ApprovalRule.ChangingCashBook, proposal.By,
+            await inbox.AddAsync(entry.Rule(), proposal.By,
                 proposal.Reason is null
                     ? T["An entry of the cash book is to be posted"]
                     : T["An entry of the cash book is to be reversed"],

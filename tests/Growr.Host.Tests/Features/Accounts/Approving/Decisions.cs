@@ -45,6 +45,7 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
         ["set a rate"] = new(ApprovalRule.SettingRate, false, one => one.RateAsync()),
         ["close a month"] = new(ApprovalRule.ClosingMonth, false, one => one.MonthAsync()),
         ["post a manual entry"] = new(ApprovalRule.ChangingCashBook, true, one => one.ManualEntryAsync()),
+        ["date cash back"] = new(ApprovalRule.BackdatingCash, true, one => one.OldDepositAsync()),
         ["record a repayment"] = new(ApprovalRule.RecordingRepayment, true, one => one.RepaymentAsync()),
         ["reverse a payment"] = new(ApprovalRule.ReversingPayment, true, one => one.ReversalAsync()),
         ["change a loan"] = new(ApprovalRule.ChangingLoan, true, one => one.ChangeAsync()),
@@ -108,6 +109,14 @@ internal sealed class Decisions(PayingOffice paying, Caller first)
         var entry = await DoAsync(new ProposeManualEntry(
             CashEntryKind.Charge, PaymentRail.Bank, Office.Of(35), "FEE", await Office.TodayAsync()));
         return By(new ConfirmCashEntry(entry.Proposal!.Id), now => now.Status == CashEntryStatus.Posted);
+    }
+
+    private async Task<Confirm> OldDepositAsync()
+    {
+        var today = await Office.TodayAsync();
+        await DoAsync(new WithdrawCash(Office.Of(900), "CHQ 1", today.AddDays(-7)));
+        var cash = await DoAsync(new DepositOfficeCash(Office.Of(900), "SLIP 1", today.AddDays(-8)));
+        return By(new ConfirmCashEntry(cash.ProposalId!), now => now.Status == CashEntryStatus.Posted);
     }
 
     private async Task<Confirm> RepaymentAsync()
