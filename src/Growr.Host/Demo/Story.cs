@@ -33,8 +33,8 @@ internal sealed class Story(Stage stage, Cast cast, Output print)
         await cast.BeTrustedAsync(stage);
         Project = await OpenProjectAsync(stage, Offer(stage.Today));
         print.Progress($"{stage.Today:yyyy-MM-dd}  Money arrives by bank: the cooperative's own, and an investor's.");
-        await FundAsync("own", 200_000, "RF18 AHERO 1");
-        await FundAsync("investor", 400_000, "RF18 INVEST 7");
+        await FundAsync("own", 560_000, "RF18 AHERO 1");
+        await FundAsync("investor", 40_000, "RF18 INVEST 7");
         _visits = new Visits(stage, Project);
         await ApplyAllAsync();
         foreach (var loan in _loans) await _visits.PayOutAsync(loan);

@@ -91,6 +91,15 @@ public sealed partial class HealthyCooperativeTests(HealthyCooperativeTests.Serv
         Assert.DoesNotMatch(@"Cash-\d", month.Text);
     }
 
+    [Theory]
+    [InlineData("2026-12")]
+    [InlineData("2027-02")]
+    public async Task The_office_earns_more_than_its_capital_costs(string month)
+    {
+        var page = await (await AsAsync("Grace")).GetAsync($"office/month?month={month}");
+        Assert.Matches(@"Result of earlier periods\s*\d[\d,.]*\s*Result of this period\s*\d", page.Text);
+    }
+
     [Fact]
     public async Task Two_admins_have_closed_the_past_months()
     {
