@@ -10,12 +10,13 @@ using Growr.Features.Registers;
 namespace Growr.Features.Exports;
 
 /// <summary>
-/// What an organization's accountant takes away, each as one table of a period: loans, payments, capital, and the
+/// What an organization's accountant takes away, each as a table of a period: loans, payments, capital, risk, and the
 /// double-entry journal with its balances.
 /// </summary>
 internal sealed class ExportTables(GrowrNode node, Organization organization, ExportNames names)
 {
-    public static readonly ImmutableArray<string> Names = ["loans", "payments", "funding", "journal", "balances"];
+    public static readonly ImmutableArray<string> Names =
+        ["loans", "payments", "funding", "journal", "balances", "risk"];
 
     private readonly TimeZoneInfo _zone = TimeZoneInfo.FindSystemTimeZoneById(organization.TimeZone);
     private readonly Dictionary<ProjectKey, string> _projects = node.BooksOf(organization.Id).Read("projects")
@@ -34,6 +35,7 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
             "loans" => tables.Loans(await RowsAsync(), form.IsFullChart),
             "payments" => tables.Payments(await RowsAsync()),
             "funding" => tables.Funding(await RowsAsync()),
+            "risk" => tables.Risk(await RowsAsync()),
             "journal" => tables.Journal(ledger.ReadAsync(call.Organization, from, until, stop, form.View)),
             _ => Balances((await ledger.OpenAsync(call.Organization, form.View)).Balances(from, until, null, stop)),
         };
@@ -227,6 +229,22 @@ internal sealed class ExportTables(GrowrNode node, Organization organization, Ex
                     posting.LoanKey?.Value,
                     posting.Reference,
                     posting.Document,
+                ]
+        );
+
+    private ExportTable Risk(PastRows rows) =>
+        new(
+            "Risk",
+            ["Project", "Outstanding principal", "Written off in 12 months", "At risk", "At risk (%)", "Currency"],
+            from one in rows.Risks()
+            select (IReadOnlyList<object?>)
+                [
+                    one.Project is { } project ? ProjectOf(project) : null,
+                    one.Risk.Principal,
+                    one.Risk.WrittenOff,
+                    one.Risk.AtRisk,
+                    one.Risk.AtRiskPercent,
+                    one.Risk.Principal.Currency.Code,
                 ]
         );
 

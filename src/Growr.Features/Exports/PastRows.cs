@@ -29,6 +29,22 @@ internal sealed class PastRows(PastLoans loans, DateOnly from, DateOnly until, b
             LoanEntry.Of(loan, _last)!, loan.Disbursement?.On, loan.Disbursement?.Amount, loan.WrittenOffOn,
             loan.Account?.Waived));
 
+    /// <summary>The risk of each project on the last day; without a project, that of all in a currency.</summary>
+    public IEnumerable<(ProjectKey? Project, PortfolioRisk Risk)> Risks()
+    {
+        var shares =
+            from loan in loans.All(stop)
+            let state = loan.GoTo(_last).State
+            where state.Account is not null
+            let risk = PortfolioRisk.Of(state.Account!.Currency, Exposure.Of(state.Account), _last)
+            from project in (ProjectKey?[])[state.Application!.ProjectKey, null]
+            select (Key: (Project: project, risk.Principal.Currency), Risk: risk);
+        return shares
+            .AggregateBy(one => one.Key, key => PortfolioRisk.Of(key.Currency, [], _last), (sum, one) => new(
+                sum.Principal + one.Risk.Principal, sum.WrittenOff + one.Risk.WrittenOff, sum.AtRisk + one.Risk.AtRisk))
+            .OrderBy(one => one.Key.Project is null).Select(one => (one.Key.Project, one.Value));
+    }
+
     /// <summary>Those booked or taken back in the period; for open days also those that never counted.</summary>
     public IEnumerable<ExportedPayment> Payments()
     {

@@ -20,6 +20,8 @@ internal static class OneFigureCheck
         var figures = (await office.AskAsync(new GetLendingFigures()))[0];
         var loans = await Task.WhenAll(play.Borrowers.Select(office.LoanAsync));
         Same("the office's principal", figures.OutstandingPrincipal.Units(), principal);
+        Same("the loans' principal", loans.Where(one => one.IsRunning()).Sum(one => one.OutstandingPrincipal.Units()),
+            principal);
         Same("the office's risk", figures.Risk, report.Risk);
         Same("the office's PAR 30", figures.AtRisk30, report.AtRisk30);
         Same("the office's PAR 90", figures.AtRisk90, report.AtRisk90);
@@ -48,6 +50,9 @@ internal static class OneFigureCheck
         var running = await loans.Rows.Where(row => row[status] is "DISBURSED" or "DEFAULTED").ToListAsync();
         Same("the exported principal", running.Sum(row => ((Money)row[principal]!).Units()),
             report.Balance(LedgerAccount.Loans));
+        await foreach (var row in (await office.ExportAsync("risk", month, month.LastDay())).Rows)
+            Same("the exported risk", (new((Money)row[1]!, (Money)row[2]!, (Money)row[3]!), (int)row[4]!),
+                (report.Risk!, report.Risk!.AtRiskPercent));
     }
 
     /// <summary>Runs as the month ends: later entries change its accounts, but not what is published.</summary>
