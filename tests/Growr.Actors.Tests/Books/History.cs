@@ -14,9 +14,9 @@ internal static class History
     public static Coop Example() => Of([.. Enumerable.Range(0, 80).Select(i => (i * 7 % 18, i * 31 % 1000, i * 17 % 1000))]);
 
     /// <summary>Seven loans are running when the steps begin.</summary>
-    public static Coop Of(IEnumerable<(int Kind, int A, int B)> steps)
+    public static Coop Of(IEnumerable<(int Kind, int A, int B)> steps, bool awaitsUpgrade = false)
     {
-        var coop = new Coop();
+        var coop = new Coop { Ledger = { AwaitsUpgrade = awaitsUpgrade } };
         coop.Open(Private, isPublic: false);
         for (var person = 0; person < 7; person++) coop.Lend(person, Shillings(10_123_00 + person * 1_111_00));
         coop.Lend(90, Shillings(9_871_00), Private);
