@@ -19,6 +19,9 @@ internal sealed class PersonKeyFiles(KeyStore root, ICustody custody) : IPersonK
     /// <summary>The keys of organizations, which wrap persons' keys.</summary>
     public KeyRing Ring { get; } = new(root, custody);
 
+    /// <summary>Where they are kept.</summary>
+    public ICustody Custody => custody;
+
     /// <summary>Learns what other members of a cluster have changed, and clears away keys that were destroyed.</summary>
     public void Refresh()
     {

@@ -29,6 +29,7 @@ internal sealed class NodeBasics : IFeature
             : new NodePart("the loans and payments", () => AskEntityAsync(node)),
         new NodePart("the books", () =>
             node.Books.Values.FirstOrDefault(books => books.IsWritten)?.AnswerAsync() ?? Task.CompletedTask),
+        .. node.Get<IEnumerable<NodePart>>(),
     ]);
 
     /// <summary>Asks an entity that never gets a command. It is made as every other one, and stays in memory.</summary>
