@@ -55,6 +55,9 @@ public sealed class KeyStore : IDisposable
         finally { CryptographicOperations.ZeroMemory(secret); }
     }
 
+    /// <summary>The same for the bytes of such a file.</summary>
+    public static KeyStore Of(ReadOnlySpan<byte> secret) => new(secret);
+
     /// <summary>A secret that is kept nowhere: for a process that only reads other nodes' books.</summary>
     public static KeyStore Ephemeral()
     {

@@ -131,14 +131,20 @@ public sealed class RocksCoreStorage : ICoreStorage, IDeletesCores
     /// <param name="cores">The folder of the cores.</param>
     /// <param name="folder">A folder that does not exist yet.</param>
     /// <param name="scratch">A folder for notes, to be removed afterwards.</param>
+    /// <param name="look">Is shown each core whose head can be read.</param>
+    /// <returns>The <see cref="OldestRelease"/> of the cores.</returns>
     /// <exception cref="CorruptCoreException">The catalog of cores is damaged.</exception>
     /// <exception cref="IOException">The disk refuses.</exception>
-    public static void WritePledges(string cores, string folder, string scratch)
+    public static Version? WritePledges(string cores, string folder, string scratch, Action<ICoreReader> look)
     {
         using var storage = new RocksCoreStorage(RocksDatabase.OpenBeside(cores, scratch));
         using var target = RocksDatabase.Open(folder);
         storage._database.CopyTo(target, RocksKeys.OfCore(0));
         foreach (var (key, number) in storage._numbers) storage.WritePledge(key, number, target);
+        foreach (var key in storage.Keys)
+            try { look(storage.Open(key)); }
+            catch (CoreDamagedException) { }        // a damaged head binds nobody, and its book is written again
+        return storage.OldestRelease;
     }
 
     /// <summary>Whether the disk has refused the last write.</summary>

@@ -37,8 +37,8 @@ internal static class BackupCommand
         {
             var print = new Output(output, errors, arguments.GetValue(json));
             var (folder, secret) = (Path.GetFullPath(arguments.GetValue(data)!), passphrase.Read(arguments));
-            var (events, apart, key) = (database.Read(arguments), keys.Read(arguments), keyFile.Read(arguments));
-            return Task.FromResult(Run(folder, events, apart, key, arguments.GetValue(to)!, secret, print, stop));
+            var node = new NodePlace(folder, database.Read(arguments), keys.Read(arguments), keyFile.Read(arguments));
+            return Task.FromResult(Run(node, arguments.GetValue(to)!, secret, print, stop));
         });
         return command;
     }
@@ -52,29 +52,37 @@ internal static class BackupCommand
     {
         var file = new Argument<string>("FILE") { Description = "A backup." };
         var json = Json();
+        var books = new Option<bool>("--books")
+        {
+            Description = "Also write the books again, and compare them with what was signed. This needs the keys.",
+        };
         var passphrase = new PassphraseOption();
         var command = new Command("verify", "Check a backup without restoring it and, with the passphrase, its keys.")
         {
-            file, json,
+            file, books, json,
         };
         passphrase.AddTo(command);
         command.SetAction((arguments, stop) =>
         {
             var print = new Output(output, errors, arguments.GetValue(json));
             var path = Path.GetFullPath(arguments.GetValue(file)!);
-            return Task.FromResult(Verify(path, passphrase.Find(arguments), print, stop));
+            var secret = arguments.GetValue(books) ? passphrase.Read(arguments) : passphrase.Find(arguments);
+            return Task.FromResult(Verify(path, secret, arguments.GetValue(books), print, stop));
         });
         return command;
     }
 
-    private static int Verify(string path, string? passphrase, Output print, CancellationToken stop)
+    private static int Verify(string path, string? passphrase, bool replaysBooks, Output print, CancellationToken stop)
     {
-        var note = BackupFile.Verify(path, stop);
-        var keysVerified = passphrase is not null;
-        if (keysVerified) KeysFile.Open(path + KeysFile.Suffix, passphrase!, note);
+        var progress = new Progress(print.Progress, stop);
+        var keys = passphrase is null ? null : KeysFile.OpenFor(path, named: null, passphrase, progress);
+        var note = NodeRestore.Verify(BackupSource.File(path), keys, progress, replaysBooks);
+        var keysVerified = keys is not null;
         if (print.IsJson)
             print.Json(new { file = path, at = note.At, events = note.Events, verified = true, keysVerified });
         print.Say($"{path} is complete: a node as it was at {note.Moment}, with {Count(note)}.");
+        if (note.IsFirstFormat) print.Say("An earlier release has made it, so only a restore checks its content.");
+        else if (replaysBooks) print.Say("Its events give the books that were signed.");
         print.Say(keysVerified
             ? "Its keys can be opened with this passphrase."
             : "Its keys were not checked. To check them, too, give their passphrase with --passphrase-file or in "
@@ -82,9 +90,7 @@ internal static class BackupCommand
         return 0;
     }
 
-    private static int Run(
-        string folder, string? database, string? keysDatabase, string? keyFile, string to, string passphrase,
-        Output print, CancellationToken stop)
+    private static int Run(NodePlace node, string to, string passphrase, Output print, CancellationToken stop)
     {
         var clock = TimeProvider.System;
         var target = Path.GetFullPath(to);
@@ -94,7 +100,7 @@ internal static class BackupCommand
             DropDrafts(target, clock.GetUtcNow(), print);
             target = Path.Combine(target, $"growr-{Stamp(clock.GetUtcNow())}{DataSuffix}");
         }
-        var note = NodeBackup.Make(folder, database, target, passphrase, clock, stop, keysDatabase, keyFile);
+        var note = NodeBackup.Make(node, target, passphrase, clock, new Progress(print.Progress, stop));
         var keys = target + KeysFile.Suffix;
         var bytes = new FileInfo(target).Length;
         if (print.IsJson) print.Json(new { file = target, keys, at = note.At, events = note.Events, bytes });
@@ -125,7 +131,7 @@ internal static class BackupCommand
     /// <summary>Erasing a person would mean nothing if copies of the key stayed. There is a newer one now.</summary>
     private static void DropOldKeys(string folder, BackupNote newest, Output print)
     {
-        foreach (var path in Directory.GetFiles(folder, $"growr-*{DataSuffix}{KeysFile.Suffix}"))
+        foreach (var path in Directory.GetFiles(folder, $"growr-*{DataSuffix}*{KeysFile.Suffix}"))
             try
             {
                 if (!KeysFile.IsOutdated(path, newest)) continue;

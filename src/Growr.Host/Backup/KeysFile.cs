@@ -1,10 +1,8 @@
 using System.Security.Cryptography;
 using System.Text.Json;
 using Growr.Actors.Common;
-using Growr.Actors.Feeds;
 using Growr.Actors.Identity.Custody;
 using Growr.Host.Cli;
-using Growr.Node.Custody;
 using Growr.Node.Running;
 
 namespace Growr.Host.Backup;
@@ -22,41 +20,13 @@ internal static class KeysFile
     /// <summary>How long a copy may be kept.</summary>
     public static readonly TimeSpan Lifetime = TimeSpan.FromDays(30);
 
-    private const string KeyringName = $"{NodeFolder.CustodyName}/keyring.json";
-
-    /// <summary>The keys in a data folder, whose node may be running.</summary>
-    /// <param name="folder">The data folder.</param>
-    /// <param name="shared">The keys of a cluster. Those in the folder of a member are from before.</param>
-    /// <param name="keyFile">The secret of the node, where it is not in the folder.</param>
-    public static Dictionary<string, byte[]> Collect(string folder, CustodyRows? shared, string? keyFile = null)
-    {
-        var primary = File.ReadAllBytes(NodeFolder.KeyFileOf(folder, keyFile));
-        var keys = new Dictionary<string, byte[]> { [KeyStore.FileName] = primary };
-        if (shared is not null)
-        {
-            foreach (var (name, content) in shared.All()) keys[$"{NodeFolder.CustodyName}/{name}"] = content;
-            return keys;
-        }
-        var custody = Path.Combine(folder, NodeFolder.CustodyName);
-        if (!Directory.Exists(custody)) return keys;
-        foreach (var path in Directory.EnumerateFiles(custody, "*.json", SearchOption.AllDirectories))
-            if (PrivateFile.Steady(path) is { } bytes)
-                keys[Path.GetRelativePath(folder, path).Replace('\\', '/')] = bytes;
-        return keys;
-    }
-
-    /// <summary>The data keys in a folder; none before there are people.</summary>
-    /// <inheritdoc cref="Collect"/>
-    public static IReadOnlyList<string> DataKeys(string folder, CustodyRows? shared) =>
-        DataKeysIn(shared is null ? PrivateFile.Steady(Path.Combine(folder, KeyringName)) : shared.Ring());
-
     /// <summary>Writes a file, synced to disk when this returns.</summary>
-    public static void Write(string path, BackupNote note, Dictionary<string, byte[]> keys, string passphrase)
+    public static void Write(string path, BackupNote note, NodeKeys keys, string passphrase)
     {
         var salt = RandomNumberGenerator.GetBytes(PassphraseKey.SaltBytes);
         var about = new Head(BackupNote.FormatNow, note.Growr, note.At, note.Node, salt);
         var head = JsonSerializer.SerializeToUtf8Bytes(about, Output.JsonOptions);
-        var plain = JsonSerializer.SerializeToUtf8Bytes(keys);
+        var plain = JsonSerializer.SerializeToUtf8Bytes(keys.Files);
         var (tag, sealedKeys) = (new byte[Envelope.TagBytes], new byte[plain.Length]);
         var nonce = RandomNumberGenerator.GetBytes(Envelope.NonceBytes);
         var key = PassphraseKey.Derive(TypedText.Composed(passphrase), salt);
@@ -75,9 +45,8 @@ internal static class KeysFile
         file.Flush(flushToDisk: true);
     }
 
-    /// <summary>The keys that belong to a backup, by their names in a data folder.</summary>
-    /// <exception cref="UserError">The file is missing or damaged, has another passphrase, or does not fit.</exception>
-    public static Dictionary<string, byte[]> Open(string path, string passphrase, BackupNote note)
+    /// <exception cref="UserError">The file is missing or damaged, or has another passphrase.</exception>
+    public static NodeKeys Open(string path, string passphrase)
     {
         if (!File.Exists(path))
             throw new UserError($"The keys of the backup are not in {path}. Name their file with --keys.");
@@ -87,20 +56,26 @@ internal static class KeysFile
                 + "backup has written beside the backup.");
         if (head.Format > BackupNote.FormatNow)
             throw new UserError($"{path} was made by a newer growr ({Printable.Text(head.Growr)}). Use that one.");
-        if (head.Node != note.Node)
-            throw new UserError($"{path} contains the keys of another node. Name the keys of this one with --keys.");
-        if (head.At < note.At)
-            throw new UserError($"{path} was made at {BackupNote.Text(head.At)}, before the backup, so newer keys are "
-                + "missing. Name the keys of the backup, or newer ones, with --keys.");
-        var keys = Decrypt(bytes, end, head.Salt, passphrase)
-            ?? throw new UserError($"{path} cannot be opened: the passphrase is wrong, or the file is damaged.");
-        // An organization that was deleted since is deleted again when the node starts.
-        var deleted = keys.TryGetValue(KeyringName, out var ring) ? KeyRing.DestroyedIn(ring).ToHashSet() : [];
-        var needed = note.DataKeys.Where(key => !deleted.Contains(new TenantId(key.Split('/')[0])));
-        if (needed.Except(DataKeysIn(ring)).FirstOrDefault() is { } missing)
-            throw new UserError($"{path} does not contain the data key {missing}, because rotateDataKey destroyed it "
-                + "after the backup. Name the keys that were saved with the backup.");
-        return keys;
+        return new NodeKeys(head.At, head.Node, Decrypt(bytes, end, head.Salt, passphrase)
+            ?? throw new UserError($"{path} cannot be opened: the passphrase is wrong, or the file is damaged."));
+    }
+
+    /// <summary>
+    /// Opens the keys for a backup. Newer ones are joined with its own, if those still lie beside it.
+    /// </summary>
+    /// <inheritdoc cref="Open"/>
+    public static NodeKeys OpenFor(string backup, string? named, string passphrase, Progress progress)
+    {
+        // A wrong name of the backup must not look like missing keys.
+        using (var file = new BackupFile(BackupSource.File(backup))) _ = file.Note;
+        var keys = Open(named ?? backup + Suffix, passphrase);
+        if (named is null || !File.Exists(backup + Suffix)) return keys;
+        try { return Open(backup + Suffix, passphrase).UpdatedBy(keys); }
+        catch (UserError fault)
+        {
+            progress.Tell($"Only {named} is used. {fault.Message}");
+            return keys;
+        }
     }
 
     /// <summary>Whether a file has keys of the same node that must not be kept any longer.</summary>
@@ -108,8 +83,6 @@ internal static class KeysFile
     public static bool IsOutdated(string path, BackupNote newest) =>
         HeadOf(GivenFile.Bytes(path, int.MaxValue)) is var (head, _)
             && head.Node == newest.Node && head.At < newest.At - Lifetime;
-
-    private static IReadOnlyList<string> DataKeysIn(byte[]? ring) => ring is null ? [] : KeyRing.DataKeysIn(ring);
 
     private static (Head Head, int End)? HeadOf(byte[] file)
     {

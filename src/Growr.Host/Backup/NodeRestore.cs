@@ -1,99 +1,167 @@
-using System.Globalization;
+using System.Data.Common;
 using System.Text;
+using Growr.Actors.Common;
 using Growr.Actors.Feeds;
+using Growr.Features.Operating;
 using Growr.Host.Run;
 using Growr.Node.Running;
-using Growr.Node.Tenancy;
 using Microsoft.Data.Sqlite;
 using Npgsql;
 
 namespace Growr.Host.Backup;
 
-/// <summary>Makes a data folder of a backup and its keys. Until all of it is there, no node starts on it.</summary>
-internal static class NodeRestore
+/// <summary>Makes a node of a backup and its keys, in either store. Until all of it is there, it does not start.
+/// </summary>
+internal sealed class NodeRestore(BackupSource backup, NodeKeys keys, Progress progress, bool acceptsDamage)
 {
+    private readonly Findings _findings = new();
+
+    // The restored node gets other lists than the keys of the backup have.
+    private readonly NodeKeys _restored = new(keys.At, keys.Node, new(keys.Files)) { Erasures = [] };
+
+    /// <summary>Checks a backup without restoring it. Without keys, it relies on the check that the node has signed.
+    /// </summary>
+    /// <exception cref="UserError">It is not a good backup, or the keys do not fit.</exception>
+    public static BackupNote Verify(BackupSource backup, NodeKeys? keys, Progress progress, bool replaysBooks = false)
+    {
+        var note = Open(backup, keys, progress, acceptsDamage: false);
+        if (keys is null || note.IsFirstFormat) return note;
+        using var file = new BackupFile(backup);
+        using var replay = replaysBooks ? new BookReplay(keys) : null;
+        var parts = new NodeRestore(backup, keys, progress, acceptsDamage: false).Checked(file.Parts(), note, replay);
+        foreach (var _ in progress.Over(parts, "Checking the content")) { }
+        return note;
+    }
+
     /// <returns>What was in the backup.</returns>
     /// <exception cref="UserError">Nothing was restored, and nothing is left behind.</exception>
     public static BackupNote Run(
-        string backup, string keysFile, string passphrase, string folder, string? database, CancellationToken stop)
+        BackupSource backup, NodeKeys keys, NodePlace into, Progress progress, bool acceptsDamage = false)
     {
-        var note = BackupFile.Verify(backup, stop);
-        RequireSameKind(backup, note, database);
-        var keys = KeysFile.Open(keysFile, passphrase, note);
-        RequireEmpty(folder);
-        if (database is not null) PostgresCopy.RequireEmpty(database);
-        var isNew = !Directory.Exists(folder);
+        var (isNew, isBegun) = (!Directory.Exists(into.Folder), false);
         try
         {
-            Fill(folder, backup, keys, note, database, stop);
+            RequireEmpty(into);
+            var note = Open(backup, keys, progress, acceptsDamage);
+            isBegun = true;
+            FolderFlush.Make(into.Folder);
+            PrivateFile.Write(into, new(NodeFolder.RestoreMark, []));
+            FolderFlush.Flush(into.Folder);
+            new NodeRestore(backup, keys, progress, acceptsDamage).Fill(into, note);
+            File.Delete(into.In(NodeFolder.RestoreMark));
+            FolderFlush.Flush(into.Folder);
             return note;
         }
         catch (Exception fault)
         {
-            Clear(folder, isNew);
-            throw fault switch
-            {
-                OperationCanceledException => new UserError("Nothing was restored, because the command was stopped."),
-                NpgsqlException refused => DatabaseClaim.Unusable(refused),
-                IOException or UnauthorizedAccessException or SqliteException => new UserError("Nothing was restored: "
-                    + $"{fault.Message.TrimEnd('.')}. Free space, or choose another folder with --data."),
-                _ => fault,
-            };
+            if (isBegun) Clear(into.Folder, isNew);
+            if (Explained(fault) is { } explained) throw explained;
+            throw;
         }
     }
 
-    private static void Fill(
-        string folder, string backup, Dictionary<string, byte[]> keys, BackupNote note, string? database,
-        CancellationToken stop)
+    private static BackupNote Open(BackupSource backup, NodeKeys? keys, Progress progress, bool acceptsDamage)
     {
-        var mark = Path.Combine(folder, NodeFolder.RestoreMark);
-        FolderFlush.Make(folder);
-        using (PrivateFile.Create(mark)) { }
-        FolderFlush.Flush(folder);
-        BackupFile.Extract(backup, folder, stop);
-        foreach (var (name, bytes) in keys) Write(Path.Combine(folder, name), bytes);
-        // A backup that was made soon after another restore has it already, from then.
-        var restored = Path.Combine(folder, NodeFolder.RestoredName);
-        if (!File.Exists(restored)) Write(restored, Encoding.ASCII.GetBytes(Text(note.Events)));
-        foreach (var entry in Entries(folder).Where(Directory.Exists))
+        var note = BackupFile.Verify(backup, progress);
+        if (note.OldestRelease > Releases.Present)
+            throw new UserError($"{backup.Name} has data of a newer growr ({note.OldestRelease}). Use that one.");
+        if (note.IsDamaged && !acceptsDamage) throw Damaged(backup, note);
+        keys?.RequireFor(note);
+        return note;
+    }
+
+    private void Fill(NodePlace into, BackupNote note)
+    {
+        using var file = new BackupFile(backup);
+        if (!note.IsFirstFormat) Load(file.Parts(), into, note);
+        else if (note.IsPostgreSql) LoadTables(file, into);
+        else
         {
-            foreach (var below in Directory.EnumerateDirectories(entry, "*", SearchOption.AllDirectories))
-                FolderFlush.Flush(below);
-            FolderFlush.Flush(entry);
+            // Its files are a stopped node, which is read like any other.
+            var old = new NodePlace(into.In("unpacked"));
+            FirstFormat.Extract(progress.Over(file.Parts(), "Unpacking"), old);
+            var books = BookHeads.Read(old, Directory.CreateDirectory(old.In("scratch")).FullName, _findings);
+            using (var snapshot = new NodeSnapshot(old, _findings))
+                Load(books.Parts.Concat(snapshot.Parts(progress)), into,
+                    snapshot.Take(note with { OldestRelease = books.OldestRelease }));
+            PrivateFile.RemoveFolder(old.Folder);
         }
-        FolderFlush.Flush(folder);
+    }
+
+    private void Load(IEnumerable<ArchivePart> parts, NodePlace into, BackupNote note)
+    {
+        using var loader = new NodeLoader(into, note);
+        loader.Load(progress.Over(Checked(parts, note), "Restoring"));
+        Finish(into, loader.Tables, note);
         // Last, because a database that is filled is not emptied again.
-        if (database is not null)
-            PostgresCopy.Load(database, Path.Combine(folder, PostgresCopy.FolderName), note.Events, stop);
-        else if (Path.Combine(folder, TenantTables.AccountsFile) is var accounts && File.Exists(accounts))
-            SqliteCopy.Load(accounts, note.Events);
-        File.Delete(mark);
-        FolderFlush.Flush(folder);
+        loader.Commit();
     }
 
-    private static void Write(string path, byte[] bytes)
+    private void LoadTables(BackupFile file, NodePlace into)
     {
-        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-        using var file = PrivateFile.Create(path);
-        file.Write(bytes);
-        file.Flush(flushToDisk: true);
+        using var loader = new TableLoader(new PostgresDatabase(into.Database ?? throw new UserError(
+            $"{backup.Name} was made from PostgreSQL before release {Releases.Fourth}. Name an empty database with "
+            + $"--database or {DatabaseOption.Variable}. A backup of the restored node can then go into files.")));
+        FirstFormat.Extract(progress.Over(file.Parts(), "Unpacking"), into);
+        FirstFormat.Load(loader.Connection, into.In(FirstFormat.TablesName));
+        using var snapshot = new NodeSnapshot(into, _findings, loader.Connection);
+        foreach (var _ in progress.Over(Checked(snapshot.Parts(progress), file.Note), "Checking the content")) { }
+        Finish(into, loader.Connection, file.Note);
+        loader.Commit();
     }
 
-    private static void RequireSameKind(string backup, BackupNote note, string? database)
+    private IEnumerable<ArchivePart> Checked(IEnumerable<ArchivePart> parts, BackupNote note, BookReplay? replay = null)
     {
-        if (note.IsPostgreSql && database is null)
-            throw new UserError($"The events in {backup} are from a PostgreSQL database. Name an empty database with "
-                + $"--database or {DatabaseOption.Variable}.");
-        if (!note.IsPostgreSql && database is not null)
-            throw new UserError($"The events in {backup} are files, so there is nothing for a database. Leave out "
-                + $"--database and {DatabaseOption.Variable}.");
+        using var opened = new KeyCheck(keys, note, _findings);
+        foreach (var part in new ContentCheck(opened, _findings, replay).Over(parts)) yield return part;
+        note = note with { Damage = [.. note.Damage.Union(_findings.Sentences.Except(keys.AcceptedDamage))] };
+        if (note.IsDamaged && !acceptsDamage) throw Damaged(backup, note);
+        if (note.IsDamaged) progress.Tell($"This damage is accepted. {note.DamageText}");
+        if (opened.Lost is [_, ..] lost)
+            progress.Tell($"These keys do not open the credit records of {lost.Count} of the borrowers, such as "
+                + $"{lost[0].Person}. A restored node erases those records, and keeps their loans without a name.");
+        _restored.AcceptedDamage = [.. keys.AcceptedDamage.Union(note.Damage)];
+        _restored.Put(RepeatedErasures.ListName, opened.ToRepeat);
     }
 
-    private static void RequireEmpty(string folder)
+    private void Finish(NodePlace into, DbConnection tables, BackupNote note)
     {
+        RestoredTables.Prepare(Composition.Features, tables, note.Events);
+        var files = _restored.Files.Select(file => new ArchivePart(file.Key, file.Value));
+        foreach (var file in progress.Over(files, "Restoring the keys")) PrivateFile.Write(into, file);
+        // A backup that was made soon after another restore has it already, from then.
+        if (!File.Exists(into.In(NodeFolder.RestoredName)))
+            PrivateFile.Write(into, new(NodeFolder.RestoredName, Encoding.ASCII.GetBytes($"{note.Events}")));
+        foreach (var entry in Entries(into.Folder).Where(Directory.Exists))
+            foreach (var folder in Directory.EnumerateDirectories(entry, "*", SearchOption.AllDirectories)
+                .Append(entry))
+                FolderFlush.Flush(folder);
+        FolderFlush.Flush(into.Folder);
+    }
+
+    private static UserError Damaged(BackupSource backup, BackupNote note) => new(
+        $"{backup.Name} is the backup of a damaged node. {note.DamageText} Use an older backup, or restore what this "
+        + "one has with --accept-damage.");
+
+    private static UserError? Explained(Exception fault) => fault switch
+    {
+        OperationCanceledException => new("Nothing was restored, because the command was stopped."),
+        NpgsqlException refused => DatabaseClaim.Unusable(refused),
+        IOException or UnauthorizedAccessException or SqliteException => new(
+            $"Nothing was restored: {fault.Message.TrimEnd('.')}. Free space, or choose another folder with --data."),
+        _ => null,
+    };
+
+    private static void RequireEmpty(NodePlace into)
+    {
+        var folder = into.Folder;
         if (File.Exists(folder)) throw new UserError($"{folder} is a file. Name an empty or new folder with --data.");
         if (Directory.Exists(folder) && Entries(folder).Any())
             throw new UserError($"{folder} is not empty. Name an empty or new folder with --data.");
+        using var server = into.Database is null ? null : TableSnapshot.OfServer(into.Database, new());
+        if (server?.Tables is [var first, ..])
+            throw new UserError($"The database is not empty: it has a table {first}. Make a new one with createdb, "
+                + "and name it with --database.");
     }
 
     private static void Clear(string folder, bool isNew)
@@ -105,9 +173,7 @@ internal static class NodeRestore
         if (isNew) Directory.Delete(folder);
     }
 
-    // A disk of its own has this folder from the beginning.
-    private static IEnumerable<string> Entries(string folder) =>
-        Directory.EnumerateFileSystemEntries(folder).Where(entry => Path.GetFileName(entry) != "lost+found");
-
-    private static string Text(long offset) => offset.ToString(CultureInfo.InvariantCulture);
+    // A disk of its own has lost+found from the beginning.
+    private static IEnumerable<string> Entries(string folder) => Directory.EnumerateFileSystemEntries(folder)
+        .Where(entry => Path.GetFileName(entry) != "lost+found");
 }

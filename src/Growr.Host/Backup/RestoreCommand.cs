@@ -6,7 +6,7 @@ using Growr.Node.Running;
 namespace Growr.Host.Backup;
 
 /// <summary>
-/// <c>growr restore</c>: an empty folder, and an empty database if there was one, become the node of a backup.
+/// <c>growr restore</c>: an empty folder, with or without an empty database, becomes the node of a backup.
 /// </summary>
 internal static class RestoreCommand
 {
@@ -16,35 +16,44 @@ internal static class RestoreCommand
         var data = DataOption.Of("An empty or new folder for the node.");
         var keys = new Option<string?>("--keys")
         {
-            Description = "The keys of the backup; by default the file beside it.",
+            Description = "The keys of the backup, or newer ones; by default the file beside it.",
             HelpName = "FILE",
+        };
+        var damage = new Option<bool>("--accept-damage")
+        {
+            Description = "Restore the backup of a damaged node, with what it still had.",
         };
         var json = BackupCommand.Json();
         var (database, passphrase) = (new DatabaseOption(), new PassphraseOption());
-        var command = new Command("restore", "Restore a backup into an empty folder.") { file, data, keys, json };
+        var command = new Command("restore", "Restore a backup into an empty folder.")
+        {
+            file, data, keys, damage, json,
+        };
         database.AddTo(command);
         passphrase.AddTo(command);
         command.SetAction((arguments, stop) =>
         {
             var backup = Path.GetFullPath(arguments.GetValue(file)!);
-            var folder = Path.GetFullPath(arguments.GetValue(data)!);
-            var secret = arguments.GetValue(keys) ?? backup + KeysFile.Suffix;
-            var at = database.Read(arguments);
-            var note = NodeRestore.Run(backup, secret, passphrase.Read(arguments), folder, at, stop);
-            Tell(note, folder, new Output(output, errors, arguments.GetValue(json)));
+            var into = new NodePlace(Path.GetFullPath(arguments.GetValue(data)!), database.Read(arguments));
+            var print = new Output(output, errors, arguments.GetValue(json));
+            var progress = new Progress(print.Progress, stop);
+            var opened = KeysFile.OpenFor(backup, arguments.GetValue(keys), passphrase.Read(arguments), progress);
+            var note = NodeRestore.Run(BackupSource.File(backup), opened, into, progress, arguments.GetValue(damage));
+            Tell(note, into, print);
             return Task.FromResult(0);
         });
         return command;
     }
 
-    private static void Tell(BackupNote note, string folder, Output print)
+    private static void Tell(BackupNote note, NodePlace into, Output print)
     {
+        var folder = into.Folder;
         if (print.IsJson) print.Json(new { data = folder, at = note.At, events = note.Events });
-        var database = note.IsPostgreSql ? $" --database ... (or {DatabaseOption.Variable})" : "";
+        var database = into.Database is not null ? $" --database ... (or {DatabaseOption.Variable})" : "";
         print.Say($"{folder} is the node as it was at {note.Moment}, with {BackupCommand.Count(note)}. Later changes "
             + "are not in it.");
-        print.Say("Webhooks are stopped until their admins call retryWebhook. API keys that were revoked later work "
-            + "again.");
+        print.Say("Each organization's admins find a checklist on Today: months, erasures, blocked people, API keys "
+            + "and lost work.");
         print.Say("Make sure that the old node never runs again. Then start this one with the same options: "
             + $"growr run --data {folder}{database}");
         print.Say(NodeFolder.IsOfCluster(folder)

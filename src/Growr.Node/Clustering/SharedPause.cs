@@ -6,6 +6,9 @@ namespace Growr.Node.Clustering;
 /// <summary>Only one member has the restored folder, but the public books must wait on all of them.</summary>
 internal static class SharedPause
 {
+    /// <summary>Finds the offsets of the restores within the last hour, the earliest first.</summary>
+    public const string Query = "SELECT events FROM growr_restore WHERE at > now() - interval '1 hour' ORDER BY events";
+
     /// <param name="database">Of the cluster.</param>
     /// <param name="own">The pause of this member's folder, which is passed on to the others.</param>
     /// <returns>A pause if a member with a restored folder has started within the last hour.</returns>
@@ -16,9 +19,7 @@ internal static class SharedPause
                 "CREATE TABLE IF NOT EXISTS growr_restore (events bigint NOT NULL, at timestamptz NOT NULL)");
             if (own is not null)
                 connection.Run("INSERT INTO growr_restore VALUES (@p1, now())", own.Restored);
-            return connection.Rows(
-                "SELECT events FROM growr_restore WHERE at > now() - interval '1 hour' ORDER BY events",
-                row => new PublicationPause(row.GetInt64(0))).FirstOrDefault();
+            return connection.Rows(Query, row => new PublicationPause(row.GetInt64(0))).FirstOrDefault();
         });
 
     /// <summary>This member still waits for witnesses, so members that start within an hour must wait too.</summary>

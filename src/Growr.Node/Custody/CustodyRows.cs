@@ -55,18 +55,13 @@ internal sealed class CustodyRows(Database database) : ICustody
     }
 
     /// <summary>All keys, as files would have them.</summary>
-    public Dictionary<string, byte[]> All() => Matching("%.json");
-
-    /// <summary>Those of organizations alone; null when there are none yet.</summary>
-    public byte[]? Ring() => Matching(KeyRing.Name).Values.SingleOrDefault();
-
-    private Dictionary<string, byte[]> Matching(string names) =>
+    public Dictionary<string, byte[]> All() =>
         database
             .Use(connection =>
                 connection.Rows(
                     $"SELECT name, content FROM {TableName} WHERE name LIKE @p1",
                     row => (row.GetString(0), (byte[])row.GetValue(1)),
-                    names
+                    "%.json"
                 )
             )
             .ToDictionary();

@@ -31,9 +31,10 @@ internal sealed class KeyRing(KeyStore root, ICustody custody)
     /// <summary>Whether other members of a cluster change the keys, too.</summary>
     public bool IsShared => custody.IsShared;
 
-    /// <summary>All data keys in such a file, as <c>organization/key</c>; several for one that is rotated.</summary>
-    /// <param name="file">Its bytes.</param>
-    public static IReadOnlyList<string> DataKeysIn(byte[] file) => [.. CustodyFile.Parse<Rings>(file).Tenants
+    /// <summary>
+    /// All data keys in a copy of the keys, as <c>organization/key</c>; several for one that is rotated.
+    /// </summary>
+    public static IReadOnlyList<string> DataKeysIn(ICustody copy) => [.. Newest(copy).Content.Tenants
         .SelectMany(pair => pair.Value.Select(key => $"{pair.Key}/{key.Id}"))];
 
     /// <summary>Tells an older data key of an organization from a newer one.</summary>
@@ -90,8 +91,8 @@ internal sealed class KeyRing(KeyStore root, ICustody custody)
     /// <summary>The organizations whose keys were all destroyed.</summary>
     public IEnumerable<TenantId> Destroyed => DestroyedIn(_known.Content);
 
-    /// <summary>The same in the bytes of a file.</summary>
-    public static IEnumerable<TenantId> DestroyedIn(byte[] file) => DestroyedIn(CustodyFile.Parse<Rings>(file));
+    /// <summary>The same in a copy of the keys.</summary>
+    public static IEnumerable<TenantId> DestroyedIn(ICustody copy) => DestroyedIn(Newest(copy).Content);
 
     private static IEnumerable<TenantId> DestroyedIn(Rings rings) =>
         rings.Tenants.Where(pair => pair.Value.IsEmpty).Select(pair => new TenantId(pair.Key));

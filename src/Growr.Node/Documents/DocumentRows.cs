@@ -77,7 +77,7 @@ internal sealed class DocumentRows(Database database) : IDocuments
             connection.Rows($"SELECT {what} FROM growr_document WHERE tenant = @p1", read, tenant.Value)
         );
 
-    private static void Write(DbConnection connection, string tenant, string hash, SignedDocument document) =>
+    public static void Write(DbConnection connection, string tenant, string hash, SignedDocument document) =>
         connection.Run(
             "INSERT INTO growr_document VALUES (@p1, @p2, @p3, @p4, @p5) ON CONFLICT DO NOTHING",
             tenant,

@@ -61,6 +61,8 @@ internal sealed class DocumentStore(string folder) : IDocuments
         catch (JsonException damaged) { throw new InvalidDataException($"{path} is damaged.", damaged); }
     }
 
+    public static byte[] BytesOf(SignedDocument document) => JsonSerializer.SerializeToUtf8Bytes(document, Options);
+
     private static void Write(string path, SignedDocument document)
     {
         var place = FolderFlush.Make(Path.GetDirectoryName(path)!);
@@ -70,7 +72,7 @@ internal sealed class DocumentStore(string folder) : IDocuments
         if (!OperatingSystem.IsWindows()) options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
         using (var file = new FileStream(next, options))
         {
-            file.Write(JsonSerializer.SerializeToUtf8Bytes(document, Options));
+            file.Write(BytesOf(document));
             file.Flush(flushToDisk: true);
         }
         File.Move(next, path, overwrite: true);

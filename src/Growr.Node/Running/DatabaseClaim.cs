@@ -59,12 +59,7 @@ internal sealed class DatabaseClaim : IDisposable
             // The first members may start at the same moment.
             connection.Run("SET lock_timeout = '30s'");
             connection.Run($"SELECT pg_advisory_lock({Locks.Tables})");
-            connection.Run("CREATE TABLE IF NOT EXISTS growr_node (id integer PRIMARY KEY CHECK (id = 1), key text NOT NULL)");
-            // Only where it is missing: altering waits for everybody who reads the table, such as a backup.
-            if (connection.Scalar(HolderColumn) is null)
-                connection.Run("ALTER TABLE growr_node ADD COLUMN holder text");
-            connection.Run("INSERT INTO growr_node (id, key) SELECT 1, @p1 WHERE NOT EXISTS (TABLE growr_node)",
-                nodeKey);
+            MakeTable(connection, nodeKey);
             RequireKey(connection, nodeKey, isMember);
             connection.Run($"SELECT pg_advisory_unlock({Locks.Tables})");
             var claim = new DatabaseClaim(server, connection, isMember);
@@ -85,6 +80,17 @@ internal sealed class DatabaseClaim : IDisposable
             connection?.Dispose();
             throw;
         }
+    }
+
+    /// <summary>Makes the table that says whose the database is, where there is none.</summary>
+    public static void MakeTable(DbConnection connection, string nodeKey)
+    {
+        connection.Run(
+            "CREATE TABLE IF NOT EXISTS growr_node (id integer PRIMARY KEY CHECK (id = 1), key text NOT NULL)");
+        // Only where it is missing: altering waits for everybody who reads the table, such as a backup.
+        if (connection.Scalar(HolderColumn) is null)
+            connection.Run("ALTER TABLE growr_node ADD COLUMN holder text");
+        connection.Run("INSERT INTO growr_node (id, key) SELECT 1, @p1 WHERE NOT EXISTS (TABLE growr_node)", nodeKey);
     }
 
     internal static UserError Unusable(NpgsqlException fault) => new(DatabaseAdvice.Of(fault));

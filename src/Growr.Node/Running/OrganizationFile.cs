@@ -39,15 +39,16 @@ public sealed class OrganizationFile(string folder) : OrganizationList
         }
     }
 
+    /// <exception cref="JsonException">The bytes are not those of such a file.</exception>
+    internal static IReadOnlyList<Organization> Parse(byte[] file) =>
+        JsonSerializer.Deserialize<List<Organization?>>(file, Options) is { } read && !read.Contains(null)
+            ? [.. read.OfType<Organization>()]
+            : throw new JsonException("null is not an organization.");
+
     private IReadOnlyList<Organization> Load()
     {
         if (!File.Exists(_path)) return [];
-        try
-        {
-            return JsonSerializer.Deserialize<List<Organization?>>(File.ReadAllBytes(_path), Options) is { } read && !read.Contains(null)
-                ? read.OfType<Organization>().ToList()
-                : throw new JsonException("null is not an organization.");
-        }
+        try { return Parse(File.ReadAllBytes(_path)); }
         catch (JsonException wrong)
         {
             throw new UserError($"{_path} is damaged{At(wrong)}. Restore it from a backup.");

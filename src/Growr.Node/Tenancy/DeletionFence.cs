@@ -13,13 +13,15 @@ internal sealed class DeletionFence(TenantTables tables)
     /// <summary>The table of those whose rows are refused.</summary>
     public const string Names = CheckpointTables.ClosedTable;
 
-    /// <summary>Makes the triggers that are missing. Backups of PostgreSQL do not contain them.</summary>
+    public static void MakeTable(DbConnection connection) =>
+        connection.Run($"CREATE TABLE IF NOT EXISTS {Names} (name text PRIMARY KEY)");
+
+    /// <summary>Makes the triggers that are missing. Backups do not contain them.</summary>
     public void Install()
     {
         foreach (var database in tables.All)
         {
-            database.Change(Locks.Deletions, connection =>
-                connection.Run($"CREATE TABLE IF NOT EXISTS {Names} (name text PRIMARY KEY)"));
+            database.Change(Locks.Deletions, MakeTable);
             foreach (var guard in Guards.Where(guard => database.Has(guard.Table)))
                 database.Change(Locks.Deletions, connection => Install(connection, database.IsFile, guard));
         }

@@ -27,12 +27,15 @@ internal sealed class DeletionRows(Database database)
         connection.Has(Table)
         && connection.Rows($"SELECT 1 FROM {Table} WHERE tenant = @p1", _ => true, tenant.Value).Count > 0;
 
+    public static void MakeTables(DbConnection connection) => connection.Run($"""
+        CREATE TABLE IF NOT EXISTS {Table} (tenant text PRIMARY KEY, began bigint NOT NULL, finished bigint);
+        CREATE TABLE IF NOT EXISTS {Editions} (edition text PRIMARY KEY, tenant text NOT NULL)
+        """);
+
     public void Begin(TenantId tenant, IEnumerable<string> editions, DateTimeOffset now) =>
         database.Change(Locks.Deletions, connection =>
         {
-            connection.Run(
-                $"CREATE TABLE IF NOT EXISTS {Table} (tenant text PRIMARY KEY, began bigint NOT NULL, finished bigint)"
-            );
+            MakeTables(connection);
             connection.Run(
                 $"""
                 INSERT INTO {Table} VALUES (@p1, @p2, NULL)
@@ -40,12 +43,8 @@ internal sealed class DeletionRows(Database database)
                 """,
                 tenant.Value, now.ToUnixTimeMilliseconds());
             foreach (var edition in editions)
-            {
-                connection.Run(
-                    $"CREATE TABLE IF NOT EXISTS {Editions} (edition text PRIMARY KEY, tenant text NOT NULL)");
                 connection.Run(
                     $"INSERT INTO {Editions} VALUES (@p1, @p2) ON CONFLICT DO NOTHING", edition, tenant.Value);
-            }
         });
 
     public void Finish(TenantId tenant, DateTimeOffset now) =>
@@ -60,8 +59,8 @@ internal sealed class DeletionRows(Database database)
             row.IsDBNull(2) ? null : DateTimeOffset.FromUnixTimeMilliseconds(row.GetInt64(2))
         );
 
-    private const string Table = "growr_deletion";
-    private const string Editions = "growr_deleted_edition";
+    public const string Table = "growr_deletion";
+    public const string Editions = "growr_deleted_edition";
 }
 
 /// <summary>What the node remembers of a deleted organization.</summary>

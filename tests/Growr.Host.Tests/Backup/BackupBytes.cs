@@ -18,13 +18,18 @@ internal static class BackupBytes
                 .. Entries(whole)
                     .Select(entry => entry.Name == "organizations.json" ? (entry.Name, entry.Content[..^1]) : entry),
             ]),
+            "unsigned" => Packed([.. Entries(whole).SkipLast(1)]),
+            "summed again" => Packed([
+                .. Entries(Summed([.. Entries(whole).SkipLast(2).Where(entry => entry.Name != "organizations.json")])),
+                Entries(whole).Last(),
+            ]),
             "climbing" => Summed(Entries(whole).First(), ("../climbed", [1])),
             "begun" => whole[..64],
             "empty" => [],
             "text" => "pg_dump: error: connection failed\n"u8.ToArray(),
             "foreign" => Packed(("photo.jpg", [1, 2, 3])),
             "newer" => Packed(
-                ("backup.json", Encoding.UTF8.GetBytes("""{"format": 2, "growr": "9.1", "is": "round"}"""))
+                ("backup.json", Encoding.UTF8.GetBytes("""{"format": 3, "growr": "9.1", "is": "round"}"""))
             ),
             _ => null,
         };

@@ -53,7 +53,7 @@ public sealed class BackupTests : IDisposable
     }
 
     [Fact]
-    public async Task An_index_that_does_not_fit_its_table_gives_no_backup()
+    public async Task An_index_that_does_not_fit_its_table_gives_no_good_backup()
     {
         using var folder = _told.Copy();
         using var journal = new SqliteDatabase(Path.Combine(folder.Path, "journal.db"), DatabaseOptions.Unpooled);
@@ -113,6 +113,8 @@ public sealed class BackupTests : IDisposable
     [InlineData("cut", "is damaged or incomplete")]
     [InlineData("flipped", "is damaged or incomplete")]
     [InlineData("changed", "is damaged or incomplete")]
+    [InlineData("unsigned", "is damaged or incomplete")]
+    [InlineData("summed again", "is damaged or incomplete")]
     [InlineData("climbing", "is damaged or incomplete")]
     [InlineData("begun", "is not a backup, or its beginning is damaged")]
     [InlineData("empty", "is not a backup, or its beginning is damaged")]
@@ -158,10 +160,10 @@ public sealed class BackupTests : IDisposable
     }
 
     [Fact]
-    public async Task Keys_from_after_a_rotation_do_not_open_what_was_sealed_before()
+    public async Task Keys_from_after_a_rotation_need_the_keys_of_the_backup_beside_them()
     {
         using var folder = _told.Copy();
-        var tenant = new OrganizationFile(folder.Path).Read().Single().Id;
+        var tenant = new TenantId("without-accounts");
         using (var keys = KeyStore.Open(folder.Path, mayCreate: false))
         {
             var custody = new PersonKeyFiles(keys, Path.Combine(folder.Path, "custody"));
@@ -172,24 +174,28 @@ public sealed class BackupTests : IDisposable
         await BackupAsync(folder.Path, In("newer.tar.gz"));
         foreach (var (backup, restored) in new[] { ("coop.tar.gz", "restored"), ("during.tar.gz", "restored too") })
         {
-            var refused = await RestoreAsync(backup, restored, "--keys", In("newer.tar.gz.keys"));
-            refused.Fails("rotateDataKey destroyed it after the backup");
-            Assert.Equal(0, (await RestoreAsync(backup, restored)).ExitCode);
+            string[] newer = ["--keys", In("newer.tar.gz.keys")];
+            Assert.Equal(0, (await RestoreAsync(backup, restored, newer)).ExitCode);
+            File.Delete(In($"{backup}.keys"));
+            (await RestoreAsync(backup, "refused", newer)).Fails("rotateDataKey destroyed it after the backup");
         }
     }
 
     [Fact]
-    public void A_copy_during_which_a_rotation_ends_is_made_again()
+    public void A_copy_whose_keys_did_not_fit_for_a_moment_is_made_again()
     {
         using var folder = _told.Copy();
-        var tenant = new OrganizationFile(folder.Path).Read().Single().Id;
-        using var keys = KeyStore.Open(folder.Path, mayCreate: false);
-        var ring = new PersonKeyFiles(keys, Path.Combine(folder.Path, "custody")).Ring;
-        ring.NewestOf(tenant);
-        var newest = ring.Add(tenant);
-        var clock = new CopyClock(() => ring.KeepFrom(tenant, newest));
-        MakeBackup(folder.Path, clock);
-        Assert.Equal(2, clock.Copies);
+        var ring = Path.Combine(folder.Path, "custody/keyring.json");
+        File.Move(ring, In("ring"));
+        var copies = 0;
+
+        var (note, _) = NodeArchive.Write(new(folder.Path), () =>
+        {
+            if (copies++ == 0) File.Move(In("ring"), ring);
+            return Stream.Null;
+        }, In("scratch"), TimeProvider.System, Progress.None);
+
+        Assert.Equal((2, false), (copies, note.IsDamaged));
     }
 
     [Fact]
@@ -343,14 +349,7 @@ public sealed class BackupTests : IDisposable
         InProcess.RunAsync(["backup", "--data", folder, "--to", to, "--passphrase-file", _passphrase, .. options]);
 
     private void MakeBackup(string folder, TimeProvider clock) =>
-        NodeBackup.Make(
-            folder,
-            null,
-            In("coop.tar.gz"),
-            "four random words here",
-            clock,
-            TestContext.Current.CancellationToken
-        );
+        NodeBackup.Make(new(folder), In("coop.tar.gz"), "four random words here", clock, Progress.None);
 
     private Task<GrowrResult> RestoreAsync(string from, string to, params string[] options) =>
         InProcess.RunAsync(["restore", In(from), "--data", In(to), "--passphrase-file", _passphrase, .. options]);

@@ -28,10 +28,10 @@ public sealed class ClusterBackupTests(PostgresServer server)
         (await BackUpAsync(lost)).Fails("Name the members' key with --key-file.");
         (await BackUpAsync(lost, "--key-file", restored.KeyFile)).Fails("another key");
         await CopyAsync(lost, restored);
-        Assert.Equal(
-            TableContents.Of(lost.Database, SharedTables.PairTable, CustodyRows.TableName)
-                .Where(table => !table.StartsWith("checkpoint_", StringComparison.Ordinal)),
-            TableContents.Of(restored.Database));
+        string[] madeAgain = ["growr_node", "growr_home", "growr_member", "growr_restore", "open_steps"];
+        Assert.Empty(TableContents.Of(lost.Database, [SharedTables.PairTable, CustodyRows.TableName, .. madeAgain])
+            .Where(table => !table.StartsWith("checkpoint_", StringComparison.Ordinal))
+            .Except(TableContents.Of(restored.Database)));
 
         await restored.StartAsync("kisumu");
         var other = await restored.StartAsync("busia");
@@ -45,16 +45,23 @@ public sealed class ClusterBackupTests(PostgresServer server)
     }
 
     [Fact]
-    public async Task A_running_cluster_without_people_comes_back()
+    public async Task A_running_cluster_without_people_comes_back_and_can_become_a_node_in_files()
     {
         await using var lost = await NewClusterAsync();
         await using var restored = await NewClusterAsync();
-        await lost.StartAsync("kisumu");
+        var node = await lost.StartAsync("kisumu");
         var tenant = await WorkAsync(lost);
+        var head = MemberGroup.Projects(node, tenant).Core.Head.TreeHash;
         await CopyAsync(lost, restored);
         await lost.StopAsync("kisumu");
         await restored.StartAsync("kisumu");
         await restored.ShowsAsync(tenant, 1);
+
+        var files = await InProcess.RunAsync(
+            "restore", lost.In("copy"), "--data", lost.In("files"), "--passphrase-file", lost.In("passphrase"));
+        Assert.Empty(files.Errors);
+        await using var alone = await OwnNode.StartAsync(new() { DataFolder = lost.In("files") });
+        await Wait.UntilAsync(() => MemberGroup.Projects(alone, tenant).Core.Head.TreeHash == head);
     }
 
     [Fact]

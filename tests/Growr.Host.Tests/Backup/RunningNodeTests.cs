@@ -21,10 +21,10 @@ public sealed class RunningNodeTests(PostgresServer server) : IDisposable
     [Theory, Requires(Need.PostgreSql)]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task People_balances_papers_and_books_come_back_from_a_backup_under_load(bool isPostgreSql)
+    public async Task People_balances_papers_and_books_under_load_come_back_in_the_other_store(bool isPostgreSql)
     {
         var from = isPostgreSql ? await server.NewDatabaseAsync() : null;
-        var to = isPostgreSql ? await server.NewDatabaseAsync() : null;
+        var to = isPostgreSql ? null : await server.NewDatabaseAsync();
         await using var house = new LendingHouse { Database = from };
         var (borrower, loan) = await PaidOutAsync(house, Phone);
         var (_, busy) = await PaidOutAsync(house, "+254745000002");

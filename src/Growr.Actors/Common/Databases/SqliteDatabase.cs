@@ -105,7 +105,7 @@ public class SqliteDatabase(string path, DatabaseOptions? options = null) : Data
         _generation++;
     }
 
-    private static bool IsDamage(SqliteException fault) =>
+    public static bool IsDamage(SqliteException fault) =>
         fault.SqliteErrorCode is SQLitePCL.raw.SQLITE_CORRUPT or SQLitePCL.raw.SQLITE_NOTADB;
 
     private const string UseLog = "PRAGMA journal_mode = WAL";

@@ -1,7 +1,10 @@
 using System.Data.Common;
 using Growr.Node.Hosting;
+using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Diagnostics;
+using Microsoft.EntityFrameworkCore.Infrastructure;
+using Microsoft.EntityFrameworkCore.Migrations;
 using Microsoft.EntityFrameworkCore.Storage.ValueConversion;
 
 namespace Growr.Features.Core.Store;
@@ -22,6 +25,15 @@ internal sealed class AccountsDb(DbContextOptions<AccountsDb> options) : DbConte
 
     public static DbContextOptions<AccountsDb> PostgreSql(NodeFeatures features, string connectionString) =>
         Options(features, new DbContextOptionsBuilder<AccountsDb>().UseNpgsql(connectionString));
+
+    /// <summary>Runs all migrations in an empty database, within the caller's transaction.</summary>
+    public static void MakeTables(NodeFeatures features, DbConnection connection)
+    {
+        using var db = new AccountsDb(connection is SqliteConnection
+            ? Sqlite(features, connection.ConnectionString) : PostgreSql(features, connection.ConnectionString));
+        connection.Run(
+            db.GetService<IMigrator>().GenerateScript(options: MigrationsSqlGenerationOptions.NoTransactions));
+    }
 
     private static DbContextOptions<AccountsDb> Options(
         NodeFeatures features, DbContextOptionsBuilder<AccountsDb> database) => (DbContextOptions<AccountsDb>)database

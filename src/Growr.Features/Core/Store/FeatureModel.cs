@@ -19,6 +19,11 @@ internal sealed class FeatureModel(NodeFeatures features) : IDbContextOptionsExt
     public void ApplyServices(IServiceCollection services) =>
         services.AddScoped<IMigrationsAssembly>(_ => new AllMigrations(features));
 
+    public static SortedDictionary<string, TypeInfo> MigrationsOf(NodeFeatures features) => new(
+        features.Types.Where(type => type.IsSubclassOf(typeof(Migration))).ToDictionary(
+            type => type.GetCustomAttribute<MigrationAttribute>()!.Id, type => type.GetTypeInfo()),
+        StringComparer.Ordinal);
+
     public void Validate(IDbContextOptions options) { }
 
     /// <summary>Contexts with the same features share their model.</summary>
@@ -38,10 +43,7 @@ internal sealed class FeatureModel(NodeFeatures features) : IDbContextOptionsExt
 
     private sealed class AllMigrations(NodeFeatures features) : IMigrationsAssembly
     {
-        public IReadOnlyDictionary<string, TypeInfo> Migrations => field ??= new SortedDictionary<string, TypeInfo>(
-            features.Types.Where(type => type.IsSubclassOf(typeof(Migration))).ToDictionary(
-                type => type.GetCustomAttribute<MigrationAttribute>()!.Id, type => type.GetTypeInfo()),
-            StringComparer.Ordinal);
+        public IReadOnlyDictionary<string, TypeInfo> Migrations => field ??= MigrationsOf(features);
 
         public ModelSnapshot? ModelSnapshot => null;
 

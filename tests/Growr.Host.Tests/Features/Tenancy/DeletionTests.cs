@@ -9,11 +9,12 @@ using Growr.Features.Accounts.Delivery;
 using Growr.Features.Accounts.Social;
 using Growr.Features.Core;
 using Growr.Features.Core.Store;
-using Growr.Host.Backup;
+using Growr.Host.Tests.Backup;
 using Growr.Host.Tests.Features.Investing;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Support;
 using Growr.Node.Documents;
+using Growr.Node.Custody;
 using Growr.Node.Lists;
 using Growr.Node.Running;
 using Growr.Node.Tenancy;
@@ -102,22 +103,17 @@ public sealed class DeletionTests(LendingHouse shared, PostgresServer server) : 
     {
         using var folder = new TestFolder();
         var (id, _) = await shared.OrganizationAsync("Restored");
-        var before = Backup("before");
+        var before = TestBackup.Of(shared.DataFolder);
         await shared.Operator.DeleteAsync(id, "Restored");
         var data = Path.Combine(folder.Path, "data");
-        NodeRestore.Run(before, Backup("after") + KeysFile.Suffix, Passphrase, data, null, CancellationToken.None);
+        var newer = TestBackup.Of(shared.DataFolder).Keys;
+        Assert.Contains(new TenantId(id), KeyRing.DestroyedIn(before.Keys.UpdatedBy(newer)));
+        (before with { Keys = newer }).Restore(data);
 
         await using var node = await OwnNode.StartAsync(new NodeSettings { DataFolder = data });
         Assert.DoesNotContain(node.Organizations, one => one.Name == "Restored");
         await Wait.UntilAsync(() => node.Tenancy.Deletions.Find(new TenantId(id))!.FinishedAt is not null);
         Assert.Empty(new Remains(data, null).Tables($"{id}/"));
-
-        string Backup(string name)
-        {
-            var path = Path.Combine(folder.Path, name);
-            NodeBackup.Make(shared.DataFolder, null, path, Passphrase, TimeProvider.System, CancellationToken.None);
-            return path;
-        }
     }
 
     [Fact, Slow]
@@ -126,9 +122,8 @@ public sealed class DeletionTests(LendingHouse shared, PostgresServer server) : 
         using var folder = new TestFolder();
         var (id, _) = await shared.OrganizationAsync("Left");
         await shared.Operator.DeleteAsync(id, "Left");
-        var (backup, data) = (Path.Combine(folder.Path, "backup"), Path.Combine(folder.Path, "data"));
-        NodeBackup.Make(shared.DataFolder, null, backup, Passphrase, TimeProvider.System, CancellationToken.None);
-        NodeRestore.Run(backup, backup + KeysFile.Suffix, Passphrase, data, null, CancellationToken.None);
+        var data = Path.Combine(folder.Path, "data");
+        TestBackup.Of(shared.DataFolder).Restore(data);
         using var left = new CheckpointTables(new SqliteDatabase($"{data}/journal.db"));
         new ListTables(left, new(id), new([])).Open();
 
@@ -187,8 +182,6 @@ public sealed class DeletionTests(LendingHouse shared, PostgresServer server) : 
         Assert.Throws<InvalidOperationException>(() =>
             node.Documents.Keep(tenant, new SignableDocument("Late", [1]), () => []));
     }
-
-    private const string Passphrase = "a long passphrase";
 
     private static readonly string[] FilledFiles = ["cores", "custody", "documents", "organizations.json"];
 

@@ -1,5 +1,5 @@
 using System.Net;
-using Growr.Host.Backup;
+using Growr.Host.Tests.Backup;
 using Growr.Host.Demo;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
@@ -10,7 +10,6 @@ namespace Growr.Host.Tests.Web.Api;
 [Slow]
 public sealed class StoredTokenTests : IDisposable
 {
-    private const string Passphrase = "a long passphrase of a test";
     private const string Operator = $"""email: "operator@node.example", password: "{ApiClient.Password}" """;
     private readonly DemoClock _clock = new(new(2026, 1, 12, 9, 0, 0, TimeSpan.Zero));
     private readonly TestFolder _folder = new();
@@ -44,11 +43,9 @@ public sealed class StoredTokenTests : IDisposable
     {
         await RunAsync("data", async (_, _) =>
         {
-            NodeBackup.Make(At("data"), null, At("backup"), Passphrase, _clock, CancellationToken.None);
+            TestBackup.Of(At("data")).Restore(At("new"));
             await _first.DataAsync("mutation { logout }");
         });
-        NodeRestore.Run(At("backup"), At("backup") + KeysFile.Suffix, Passphrase, At("new"), null,
-            CancellationToken.None);
         await RunAsync("new", async (_, anybody) => Assert.False(await anybody.With(_first.Token).IsInAsync()));
     }
 

@@ -10,7 +10,7 @@ namespace Growr.Host.Tests.Backup;
 
 /// <summary>The same with events and accounts in a PostgreSQL.</summary>
 [Requires(Need.PostgreSql)]
-public sealed class PostgresCopyTests(PostgresServer server) : IDisposable
+public sealed class PostgresBackupTests(PostgresServer server) : IDisposable
 {
     private const string Passphrase = "four random words here";
     private readonly TestFolder _place = new();
@@ -25,7 +25,6 @@ public sealed class PostgresCopyTests(PostgresServer server) : IDisposable
         (await BackupAsync()).Fails("are in a PostgreSQL");
         (await BackupAsync("--database", to)).Fails("does not contain the data of a node");
         Assert.Equal(0, (await BackupAsync("--database", from)).ExitCode);
-        (await RestoreAsync()).Fails("Name an empty database");
         (await RestoreAsync("--database", from)).Fails("is not empty: it has a table");
         Assert.False(Path.Exists(In("restored")));
         (await RestoreAsync("--database", to, "--keys", KeysThatCannotBeWritten())).Fails("Nothing was restored");
@@ -42,7 +41,11 @@ public sealed class PostgresCopyTests(PostgresServer server) : IDisposable
         using var original = new NpgsqlConnection(from);
         original.Open();
         original.Run("""UPDATE refresh_tokens SET "AccessHash" = NULL WHERE NOT "IsUsed" """);
-        Assert.Equal(await DumpedAsync(from), copy[false].Where(line => line != search && !marks.Contains(line)));
+        // The node makes these again.
+        original.Run("DROP TABLE IF EXISTS open_steps; DROP INDEX journal_organization");
+        original.Run("UPDATE growr_node SET holder = NULL");
+        var (was, now) = (await DumpedAsync(from), copy[false].Where(line => line != search && !marks.Contains(line)));
+        Assert.True(was.SequenceEqual(now), string.Join('\n', [.. was.Except(now), "became", .. now.Except(was)]));
         // The restore holds the payouts of the demo's organization.
         Assert.Contains(copy[true], line => line.Contains("'held:MPESA'", StringComparison.Ordinal));
         await AuditedBooks.WriteAsync(In("restored"), before, to);
@@ -71,9 +74,9 @@ public sealed class PostgresCopyTests(PostgresServer server) : IDisposable
         var (database, folder) = (await server.NewDatabaseAsync(), Directory.CreateDirectory(In("tables")).FullName);
         _place.Write("tables/1-tables.sql", "CREATE TABLE checkpoint_loans (id text); CREATE TABLE kept (id text);");
         _place.Write("tables/2-indexes.sql", "CREATE INDEX ON checkpoint_loans (id);");
-        PostgresCopy.Load(database, folder, events: 0, CancellationToken.None);
         using var connection = new NpgsqlConnection(database);
         connection.Open();
+        FirstFormat.Load(connection, folder);
         Assert.Equal((true, false), (connection.Has("kept"), connection.Has("checkpoint_loans")));
     }
 
@@ -93,9 +96,9 @@ public sealed class PostgresCopyTests(PostgresServer server) : IDisposable
     /// <summary>One of them has the name of a file that is in the backup, too.</summary>
     private string KeysThatCannotBeWritten()
     {
-        var note = BackupFile.Verify(In("coop"), TestContext.Current.CancellationToken);
-        var keys = KeysFile.Open(In("coop.keys"), Passphrase, note);
-        keys["organizations.json"] = [1];
+        var note = BackupFile.Verify(BackupSource.File(In("coop")), Progress.None);
+        var keys = KeysFile.Open(In("coop.keys"), Passphrase);
+        keys.Files["organizations.json"] = [1];
         KeysFile.Write(In("odd.keys"), note, keys, Passphrase);
         return In("odd.keys");
     }
@@ -113,6 +116,7 @@ public sealed class PostgresCopyTests(PostgresServer server) : IDisposable
         await dump.WaitForExitAsync();
         Assert.Equal(0, dump.ExitCode);
         // Without comments, and the random word of newer releases.
-        return [.. lines.Where(line => line is not (['-', '-', ..] or ['\\', ..])).Order(StringComparer.Ordinal)];
+        return [.. lines.Where(line => line is not ("" or ['-', '-', ..] or ['\\', ..]))
+            .Order(StringComparer.Ordinal)];
     }
 }

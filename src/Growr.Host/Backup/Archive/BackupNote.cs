@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Growr.Host.Cli;
 using Growr.Node.Running;
 
@@ -11,7 +12,7 @@ internal sealed record BackupNote
     public const string FileName = "backup.json";
 
     /// <summary>The format that this release writes. It reads no newer one.</summary>
-    public const int FormatNow = 1;
+    public const int FormatNow = 2;
 
     public required int Format { get; init; }
 
@@ -24,14 +25,36 @@ internal sealed record BackupNote
     /// <summary>Public key of the node.</summary>
     public required string Node { get; init; }
 
-    /// <summary>Whether events and accounts are tables of a PostgreSQL.</summary>
-    public required bool IsPostgreSql { get; init; }
+    /// <summary>Whether events and accounts were tables of a PostgreSQL.</summary>
+    public bool IsPostgreSql { get; init; }
 
     /// <summary>Offset of the newest event; 0 without events.</summary>
-    public required long Events { get; init; }
+    public long Events { get; init; }
 
     /// <summary>The data keys under which people's data was sealed: without these it stays unreadable.</summary>
-    public required IReadOnlyList<string> DataKeys { get; init; }
+    public IReadOnlyList<string> DataKeys { get; init; } = [];
+
+    /// <summary>The highest offset that was given out. It is above <see cref="Events"/> after a deletion.</summary>
+    public long OffsetsUsed { get; init; }
+
+    /// <summary>Whether the node is a cluster, or was one.</summary>
+    public bool IsCluster { get; init; }
+
+    /// <summary>The oldest release that may run on the data; null for any.</summary>
+    public Version? OldestRelease { get; init; }
+
+    /// <summary>
+    /// What the check of the content has found, in sentences. It is stored at the end of the archive.
+    /// </summary>
+    [JsonIgnore] public IReadOnlyList<string> Damage { get; init; } = [];
+
+    [JsonIgnore] public bool IsDamaged => Damage is not [];
+
+    /// <summary>The first of these sentences, for a message.</summary>
+    [JsonIgnore] public string DamageText => Printable.Text(string.Join(' ', Damage.Take(SentencesMax)));
+
+    /// <summary>Whether release 1.1.0 or 1.2.0 wrote it.</summary>
+    [JsonIgnore] public bool IsFirstFormat => Format == 1;
 
     /// <summary><see cref="At"/> for people.</summary>
     public string Moment => Text(At);
@@ -47,7 +70,7 @@ internal sealed record BackupNote
     {
         try
         {
-            var version = JsonSerializer.Deserialize<Version>(bytes, Options);
+            var version = JsonSerializer.Deserialize<Head>(bytes, Options);
             if (version is not { Format: > 0, Growr: { } release }) return null;
             if (version.Format > FormatNow)
                 throw new UserError($"{path} was made by a newer growr ({Printable.Text(release)}). Use that one.");
@@ -56,7 +79,9 @@ internal sealed record BackupNote
         catch (JsonException) { return null; }
     }
 
-    private sealed record Version(int Format, string? Growr);
+    private const int SentencesMax = 5;
+
+    private sealed record Head(int Format, string? Growr);
 
     private static readonly JsonSerializerOptions Options = new(Output.JsonOptions)
     {

@@ -1,0 +1,152 @@
+using System.Runtime.Serialization;
+using System.Text.Json;
+using Growr.Actors.Common;
+using Growr.Actors.Investing;
+using Growr.Actors.Lending;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Operating;
+using Growr.Host.Run;
+using Growr.Node.Documents;
+using Growr.Node.Running;
+using Growr.Node.Tenancy;
+
+namespace Growr.Host.Backup;
+
+/// <summary>
+/// Checks that the events, accounts, organizations, documents, books and keys in an archive fit together. It sees each
+/// part once, while the archive is written or read, and remembers only the names of what must still come.
+/// </summary>
+internal sealed class ContentCheck(KeyCheck keys, Findings findings, BookReplay? replay = null)
+{
+    private static readonly WireTypes Types = WireTypes.Of([.. Composition.Features.All<IEnumerable<WireType>>()]);
+
+    private readonly HashSet<(string Owner, string What, string Name)> _awaited = [];
+    private readonly Dictionary<IntentId, string> _contracts = [];
+    private readonly Dictionary<string, long> _newest = [];
+    private readonly Dictionary<string, SignedHead> _books = [];
+    private readonly HashSet<string> _lenders = [];
+    private IReadOnlyList<Organization> _organizations = [];
+    private bool _hasUsers, _hasRequests;
+
+    /// <summary>Passes the parts on. The findings are complete after the last one.</summary>
+    public IEnumerable<ArchivePart> Over(IEnumerable<ArchivePart> parts)
+    {
+        foreach (var part in parts)
+        {
+            if (part.Name == OrganizationFile.FileName) TakeOrganizations(part);
+            else if (RowBatch.In(part) is { } batch) foreach (var row in batch.Rows) Take(batch, row);
+            yield return part;
+        }
+        Finish();
+    }
+
+    private void TakeOrganizations(ArchivePart part)
+    {
+        try { _organizations = OrganizationFile.Parse(part.Content); }
+        catch (JsonException) { findings.Add(RowBatch.Node, "The organizations cannot be read", part.Name); }
+        foreach (var organization in _organizations) replay?.Open(organization);
+    }
+
+    private void Take(RowBatch batch, object?[] row)
+    {
+        try
+        {
+            switch (batch.Table)
+            {
+                case RowBatch.Events: TakeEvent(batch, row); break;
+                case RowBatch.Documents: TakeDocument(batch.Owner, $"{row[0]}", (byte[])row[1]!); break;
+                case RowBatch.Books: _books[$"{row[0]}"] = new((long)row[1]!, $"{row[2]}", (long)row[3]!); break;
+                case RowBatch.Commits: break;
+                case DeletionRows.Table when !Has($"{row[0]}"): findings.Excuse($"{row[0]}"); break;
+                default: TakeRow(batch, row); break;
+            }
+        }
+        catch (Exception fault) when (
+            fault is SerializationException or JsonException or FormatException or InvalidDataException)
+        {
+            findings.Add(batch.Owner, $"A row of {batch.Table} cannot be read", $"{row[0]}");
+        }
+    }
+
+    private void TakeEvent(RowBatch batch, object?[] row)
+    {
+        if ((batch[row, "ordering"], batch[row, "sequence_number"], batch[row, "message"])
+                is not (long offset, long seq, byte[] message)
+            || Types.Named($"{batch[row, "manifest"]}").Read(message) is not IDomainEvent happened)
+            throw new InvalidDataException();
+        var stored = new StoredEvent(offset, EntityId.Parse(batch[row, "persistence_id"] as string), seq, happened);
+        _newest[batch.Owner] = offset;
+        if (stored.Entity.Kind is EntityKinds.Days or EntityKinds.Projects) _lenders.Add(batch.Owner);
+        if (happened.Meta.CommandId.Value == $"begin:{stored.Entity.Key}")
+            _awaited.Add((batch.Owner, NoAccount, stored.Entity.Key));
+        // Demos of earlier releases sent their commands past the gate, without accounts and documents.
+        if (happened.Meta.CommandId.Value.StartsWith("api:", StringComparison.Ordinal))
+        {
+            _hasRequests = true;
+            if (DocumentOf(happened) is { } hash) _awaited.Add((batch.Owner, NoDocument, hash));
+        }
+        keys.Take(stored);
+        replay?.Take(stored);
+    }
+
+    private string? DocumentOf(IDomainEvent happened)
+    {
+        if (happened is IntentEvents.InvitationAccepted offer) _contracts[offer.IntentId] = offer.Commitment.Hash;
+        return happened switch
+        {
+            LoanEvents.LoanSigned signed => signed.ContractHash,
+            LoanEvents.PlanSigned signed => signed.ContractHash,
+            IntentEvents.ContractSigned signed => _contracts.GetValueOrDefault(signed.IntentId),
+            _ => null,
+        };
+    }
+
+    private void TakeDocument(string owner, string hash, byte[] file)
+    {
+        _awaited.Remove((owner, NoDocument, hash));
+        DocumentStore.Parse(file, hash).Checked(hash, hash);
+    }
+
+    private void TakeRow(RowBatch batch, object?[] row)
+    {
+        if (batch.Table == "users")
+        {
+            _hasUsers = true;
+            _awaited.Remove((batch.Owner, NoAccount, $"{batch[row, "Id"]}"));
+            if (batch[row, "Type"] is "ORIGINATOR_ADMIN") _lenders.Add(batch.Owner);
+            keys.Take(new SealedName(batch.Owner, $"{batch[row, "Id"]}", batch[row, "Name"] as byte[] ?? []));
+            keys.Take(Person(ErasedPart.Account), isErased: batch[row, "Status"] is "ERASED");
+        }
+        else if (batch.Table == "guests")
+            keys.Take(Person(ErasedPart.Guest), isErased: (batch[row, "Name"] ?? batch[row, "Contact"]) is null);
+        foreach (var key in row.OfType<byte[]>().Select(AccountKeys.KeyOf).OfType<string>())
+            keys.TakeDataKey(new(batch.Owner), key);
+
+        Erasure Person(ErasedPart part) => new(new(batch.Owner), new($"{batch[row, "Id"]}"), part);
+    }
+
+    private void Finish()
+    {
+        if (_hasRequests && !_hasUsers) findings.Add(RowBatch.Node, "All accounts are missing", "there are no users");
+        foreach (var (owner, what, name) in _awaited) findings.Add(owner, what, name);
+        foreach (var lender in _lenders.Where(id => !Has(id)))
+            findings.Add(lender, "An organization is missing", lender);
+        foreach (var organization in _organizations)
+        {
+            var id = organization.Id.Value;
+            var written = keys.BooksOf(organization).Max(book => _books.GetValueOrDefault(book).Offset);
+            if (_newest.GetValueOrDefault(id) is var newest && newest < written)
+                findings.Add(id, "The newest events are missing",
+                    $"the books of {id} go to event {written}, and its journal to {newest}");
+        }
+        foreach (var book in replay?.Differing(_books) ?? [])
+            findings.Add(RowBatch.Node, "The events do not give the book that was signed", book);
+        keys.Finish();
+    }
+
+    private bool Has(string organization) => _organizations.Any(one => one.Id.Value == organization);
+
+    private const string NoAccount = "An account is missing", NoDocument = "A signed document is missing";
+}

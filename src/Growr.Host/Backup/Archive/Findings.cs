@@ -1,0 +1,24 @@
+namespace Growr.Host.Backup;
+
+/// <summary>The damage of a node: one sentence for each kind and owner, however often it occurs.</summary>
+internal sealed class Findings
+{
+    private readonly Dictionary<(string Owner, string What), (int Count, string Example)> _found = [];
+    private readonly HashSet<string> _deleted = [];
+
+    /// <summary>The same damage gives the same sentences, in whatever order it was found.</summary>
+    public IEnumerable<string> Sentences => _found.Where(one => !_deleted.Contains(one.Key.Owner))
+        .Select(one => $"{one.Key.What}: {one.Value.Example}"
+            + (one.Value.Count > 1 ? $", and {one.Value.Count - 1} more." : "."))
+        .Order(StringComparer.Ordinal);
+
+    public void Add(string owner, string what, string example)
+    {
+        example = example.ReplaceLineEndings(" ").TrimEnd('.');
+        var (count, first) = _found.GetValueOrDefault((owner, what), (Count: 0, Example: example));
+        _found[(owner, what)] = (count + 1, string.CompareOrdinal(example, first) < 0 ? example : first);
+    }
+
+    /// <summary>The data of a deleted organization goes piece by piece, so what is left of it need not fit.</summary>
+    public void Excuse(string deleted) => _deleted.Add(deleted);
+}

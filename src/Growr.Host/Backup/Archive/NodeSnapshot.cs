@@ -1,0 +1,146 @@
+using System.Data.Common;
+using System.Globalization;
+using System.Text;
+using Growr.Actors.Common;
+using Growr.Actors.Common.Checkpoints;
+using Growr.Features.Accounts;
+using Growr.Features.Core.Store;
+using Growr.Host.Run;
+using Growr.Node.Clustering;
+using Growr.Node.Documents;
+using Growr.Node.Hosting;
+using Growr.Node.Running;
+using Growr.Node.Tenancy;
+
+namespace Growr.Host.Backup;
+
+/// <summary>
+/// Reads the data of a node, running or not, as the parts of an archive. Whatever refers to something is read before
+/// it, so that nothing leads nowhere: events, then accounts, organizations and documents.
+/// </summary>
+internal sealed class NodeSnapshot : IDisposable
+{
+    private readonly NodePlace _node;
+    private readonly Findings _findings;
+    private readonly TableSnapshot _events;
+    private TableSnapshot? _accounts;
+
+    /// <param name="node">Where its data is.</param>
+    /// <param name="findings">Gets the damage of the databases.</param>
+    /// <param name="server">
+    /// A transaction of PostgreSQL that is read in place of a new one. It is disposed here.
+    /// </param>
+    public NodeSnapshot(NodePlace node, Findings findings, DbConnection? server = null)
+    {
+        (_node, _findings) = (node, findings);
+        _events = node.Database is null
+            ? TableSnapshot.OfFile(node.In(NodeFolder.JournalName), findings)
+            : _accounts = server is null ? TableSnapshot.OfServer(node.Database, findings) : new(server, findings);
+    }
+
+    private TableSnapshot Accounts =>
+        _accounts ??= TableSnapshot.OfFile(_node.In(TenantTables.AccountsFile), _findings);
+
+    private bool IsCluster => _events.Tables.Contains("growr_organization");
+
+    /// <summary>Takes the snapshot, and completes a note with what the databases say.</summary>
+    /// <exception cref="UserError">The database is not this node's.</exception>
+    public BackupNote Take(BackupNote note)
+    {
+        var events = Number(RowBatch.Events, "SELECT COALESCE(MAX(ordering), 0) FROM journal");
+        if (!_events.IsFile) RequireOwnDatabase(note.Node);
+        _ = Accounts.Tables;
+        return note with
+        {
+            Events = events,
+            IsPostgreSql = !_events.IsFile,
+            IsCluster = IsCluster,
+            OffsetsUsed = _events.IsFile
+                ? Number("sqlite_sequence", "SELECT seq FROM sqlite_sequence WHERE name = 'journal'")
+                : Number(RowBatch.Events, $"SELECT COALESCE(pg_sequence_last_value({JournalTable.Sequence}), 0)"),
+            OldestRelease = _events.Texts("growr_node", "SELECT to_jsonb(t) ->> 'release' FROM growr_node t")
+                is [not "" and var oldest] ? Version.Parse(oldest) : note.OldestRelease,
+        };
+    }
+
+    public IEnumerable<ArchivePart> Parts(Progress progress)
+    {
+        var files = Files().ToList();
+        _events.CheckFile(progress);
+        Accounts.CheckFile(progress);
+        // The database counts the events of each entity, because their number has no limit.
+        foreach (var entity in _events.Texts(RowBatch.Events, JournalQueries.IncompleteQuery))
+            _findings.Add(entity.Split('/')[0], "Events are missing from a history", entity);
+        return files
+            .Concat(NodeTables.SelectMany(table => _events.Parts(table, "NULL")))
+            .Concat(_events.Parts(RowBatch.Events, "persistence_id"))
+            .Concat(FeatureTables().SelectMany(table => Accounts.Parts(table.Name, OwnerOf(table.Owner))))
+            .Concat(RowBatch.Parts(RowBatch.Documents, ["hash", "file"], IsCluster ? DocumentRows() : DocumentFiles()));
+    }
+
+    public void Dispose()
+    {
+        _events.Dispose();
+        _accounts?.Dispose();
+    }
+
+    private IEnumerable<ArchivePart> Files()
+    {
+        var shared = new Dictionary<string, string>();
+        if (IsCluster)
+            shared[OrganizationFile.FileName] = $"[{string.Join(',', _events.Texts("growr_organization",
+                "SELECT content FROM growr_organization WHERE content <> '' ORDER BY place"))}]";
+        if (_events.Texts("growr_restore", SharedPause.Query) is [var restored, ..])
+            shared[NodeFolder.RestoredName] = restored;
+        foreach (var name in (string[])[OrganizationFile.FileName, ProofForms.MarkName, NodeFolder.RestoredName])
+            if (shared.TryGetValue(name, out var text)) yield return new(name, Encoding.UTF8.GetBytes(text));
+            else if (PrivateFile.Find(_node.In(name)) is { } content) yield return new(name, content);
+    }
+
+    /// <summary>After a step back from a newer release, its tables are saved too.</summary>
+    private IEnumerable<FeatureTable> FeatureTables()
+    {
+        var known = Composition.Features.All<FeatureTable>();
+        var applied = Accounts.Texts("__EFMigrationsHistory", """SELECT "MigrationId" FROM "__EFMigrationsHistory" """);
+        if (applied.TrueForAll(FeatureModel.MigrationsOf(Composition.Features).ContainsKey)) return known;
+        var others = Accounts.Tables.Where(table =>
+            !NotOfFeatures.Any(start => table.StartsWith(start, StringComparison.Ordinal)));
+        return known.UnionBy(others.Select(table => new FeatureTable(table, TableOwner.Nobody)), table => table.Name);
+    }
+
+    private static string OwnerOf(TableOwner owner) =>
+        owner.Column == TableOwner.Organization.Column ? "\"TenantId\""
+        : owner == AccountsFeature.OfPeople ? """(SELECT "TenantId" FROM users WHERE "Id" = t."UserId")"""
+        : "NULL";
+
+    private IEnumerable<(string, object?[])> DocumentRows() =>
+        from row in _events.Rows("SELECT tenant, hash, title, content, signatures FROM growr_document")
+        let document = new SignedDocument((string)row[2]!, (byte[])row[3]!, [.. (string[])row[4]!])
+        select ((string)row[0]!, new[] { row[1], DocumentStore.BytesOf(document) });
+
+    private IEnumerable<(string, object?[])> DocumentFiles() =>
+        from path in PrivateFile.Below(_node.In(NodeFolder.DocumentsName), "*.json")
+        let file = PrivateFile.Find(path)
+        where file is not null
+        select (Path.GetFileName(Path.GetDirectoryName(path)!),
+            new object?[] { Path.GetFileNameWithoutExtension(path), file });
+
+    private void RequireOwnDatabase(string node)
+    {
+        if (_events.Texts("growr_node", "SELECT key FROM growr_node") is not [var key])
+            throw new UserError("The database does not contain the data of a node. Name the database that the node "
+                + "uses.");
+        if (key != node)
+            throw new UserError("The database belongs to a node with another key. Name its data folder with --data, "
+                + "in a cluster its key with --key-file, or another database.");
+    }
+
+    private long Number(string table, string query) =>
+        _events.Texts(table, query) is [var number] ? long.Parse(number, CultureInfo.InvariantCulture) : 0;
+
+    private static readonly string[] NodeTables =
+        [DeletionRows.Table, DeletionRows.Editions, DeletionFence.Names, RowBatch.Commits];
+
+    private static readonly string[] NotOfFeatures =
+        ["growr_", "sqlite_", "__EF", CheckpointTables.Prefix, RowBatch.Events, RowBatch.Commits, "open_steps"];
+}

@@ -1,0 +1,149 @@
+using System.Text.Json;
+using Growr.Actors.Common;
+using Growr.Actors.Feeds;
+using Growr.Features.Accounts;
+using Growr.Host.Cli;
+using Growr.Node.Custody;
+using Growr.Node.Running;
+
+namespace Growr.Host.Backup;
+
+/// <summary>
+/// A copy of all keys of a node, with the list of those who are erased. It is kept apart from archives and not for
+/// long, because erasing a person destroys a key. It opens its own archive and older ones.
+/// </summary>
+/// <param name="at">The moment of its own archive.</param>
+/// <param name="node">Public key of the node.</param>
+/// <param name="files">By their names in a data folder.</param>
+internal sealed class NodeKeys(DateTimeOffset at, string node, Dictionary<string, byte[]> files)
+    : ICustody, ICustodyChange
+{
+    public DateTimeOffset At => at;
+
+    public string Node => node;
+
+    public Dictionary<string, byte[]> Files => files;
+
+    /// <summary>As <c>organization/key</c>; none before there are people.</summary>
+    public IReadOnlyList<string> DataKeys => KeyRing.DataKeysIn(this);
+
+    /// <summary>Empty in the keys of releases before 1.3.0.</summary>
+    public IReadOnlyList<Erasure> Erasures
+    {
+        get => Read<Erasure[]>(ErasuresName)?.Content ?? [];
+        set => Put(ErasuresName, value);
+    }
+
+    /// <summary>The damage with which the node was once restored. It does not spoil later backups.</summary>
+    public IReadOnlyList<string> AcceptedDamage
+    {
+        get => Read<string[]>(AcceptedName)?.Content ?? [];
+        set => Put(AcceptedName, value);
+    }
+
+    bool ICustody.IsShared => false;
+
+    /// <summary>The keys of a node, which may be running.</summary>
+    /// <param name="place">Its folder and its secret.</param>
+    /// <param name="shared">The keys of a cluster. Those in the folder of a member are from before.</param>
+    /// <param name="note">Of their archive.</param>
+    public static NodeKeys Collect(NodePlace place, CustodyRows? shared, BackupNote note)
+    {
+        var files = shared?.All().ToDictionary(key => PathOf(key.Key), key => key.Value) ?? [];
+        var paths = PrivateFile.Below(place.In(NodeFolder.CustodyName), "*.json");
+        // The ring is read again at the end, so that it has the data keys that wrap all the others.
+        foreach (var path in shared is null ? paths.Append(place.In(PathOf(KeyRing.Name))) : [])
+            if (PrivateFile.Steady(path) is { } bytes)
+                files[Path.GetRelativePath(place.Folder, path).Replace('\\', '/')] = bytes;
+        files[KeyStore.FileName] = File.ReadAllBytes(NodeFolder.KeyFileOf(place.Folder, place.KeyFile));
+        return new NodeKeys(note.At, note.Node, files);
+    }
+
+    /// <summary>Reads what <see cref="Write(Stream)"/> has written.</summary>
+    /// <exception cref="UserError">It is something else.</exception>
+    public static NodeKeys Read(Stream plain, string name)
+    {
+        var refusal = new UserError($"{name} does not contain the keys of a node, or is damaged.");
+        try
+        {
+            return JsonSerializer.Deserialize<Stored>(plain, Output.JsonOptions) is { Node: { }, Files: { } } stored
+                && stored.Files.ContainsKey(KeyStore.FileName)
+                    ? new(stored.At, stored.Node, stored.Files) : throw refusal;
+        }
+        catch (JsonException) { throw refusal; }
+    }
+
+    /// <summary>Writes them without encryption.</summary>
+    public void Write(Stream plain) => JsonSerializer.Serialize(plain, new Stored(at, node, files), Output.JsonOptions);
+
+    public KeyStore OpenSecret() => KeyStore.Of(files[KeyStore.FileName]);
+
+    /// <summary>One of the data keys of a backup that a rotation has destroyed; null if they are all here.</summary>
+    public string? MissingOf(IEnumerable<string> dataKeys)
+    {
+        // An organization that was deleted since is deleted again when the node starts.
+        var deleted = KeyRing.DestroyedIn(this).ToHashSet();
+        return dataKeys.Except(DataKeys).FirstOrDefault(key => !deleted.Contains(new TenantId(key.Split('/')[0])));
+    }
+
+    /// <exception cref="UserError">They do not open that backup.</exception>
+    public void RequireFor(BackupNote note)
+    {
+        if (node != note.Node)
+            throw new UserError("These are the keys of another node. Name the keys of this one with --keys.");
+        if (at < note.At)
+            throw new UserError($"The keys were saved at {BackupNote.Text(at)}, before the backup, so newer keys are "
+                + "missing. Name the keys of the backup, or newer ones, with --keys.");
+        if (MissingOf(note.DataKeys) is { } missing)
+            throw new UserError($"The keys lack the data key {missing}, because rotateDataKey destroyed it after the "
+                + "backup. Name the keys that were saved with the backup.");
+    }
+
+    /// <summary>
+    /// These keys with the erasures and deletions of newer ones. Unlike the newer keys alone, they still open what
+    /// was sealed before a rotation. Keys that are not newer ones of the same node are returned as they are.
+    /// </summary>
+    public NodeKeys UpdatedBy(NodeKeys newer)
+    {
+        if (newer.Node != node || newer.At <= at) return newer;
+        var updated = new NodeKeys(newer.At, node, new(files)) { Erasures = newer.Erasures };
+        using var secret = OpenSecret();
+        foreach (var deleted in KeyRing.DestroyedIn(newer)) new PersonKeyFiles(secret, updated).DestroyAll(deleted);
+        return updated;
+    }
+
+    /// <summary>Damaged keys are read as missing ones, which the check of the content reports.</summary>
+    public Kept<T>? Read<T>(string name, long newerThan = 0) where T : class
+    {
+        if (newerThan > 0 || !files.TryGetValue(PathOf(name), out var file)) return null;
+        try { return new(CustodyFile.Parse<T>(file), Version: 1); }
+        catch (JsonException) { return null; }
+    }
+
+    /// <summary>Stores a list among the keys, or removes an empty one.</summary>
+    public void Put<T>(string name, IReadOnlyList<T> list)
+    {
+        if (list is []) files.Remove(PathOf(name));
+        else files[PathOf(name)] = CustodyFile.BytesOf(list);
+    }
+
+    T ICustody.Change<T>(Func<ICustodyChange, T> change) => change(this);
+
+    IReadOnlyList<string> ICustodyChange.NamesIn(string folder) => [.. files.Keys
+        .Where(path => path.StartsWith(PathOf($"{folder}/"), StringComparison.Ordinal))
+        .Select(path => path[PathOf("").Length..])];
+
+    Kept<T> ICustodyChange.Write<T>(string name, T content)
+    {
+        files[PathOf(name)] = CustodyFile.BytesOf(content);
+        return new(content, Version: 2);
+    }
+
+    void ICustodyChange.Destroy(string name) => files.Remove(PathOf(name));
+
+    private static string PathOf(string name) => $"{NodeFolder.CustodyName}/{name}";
+
+    private const string ErasuresName = "erasures.json", AcceptedName = "accepted-damage.json";
+
+    private sealed record Stored(DateTimeOffset At, string? Node, Dictionary<string, byte[]>? Files);
+}

@@ -1,0 +1,20 @@
+using Growr.Node.Running;
+
+namespace Growr.Host.Backup;
+
+/// <summary>Where a node keeps its data.</summary>
+/// <param name="Folder">The data folder.</param>
+/// <param name="Database">Connection string of its PostgreSQL; null for files.</param>
+/// <param name="KeysDatabase">The same for the keys of a cluster, where they are apart.</param>
+/// <param name="KeyFile">The secret of the node, where it is not in the folder.</param>
+internal sealed record NodePlace(
+    string Folder, string? Database = null, string? KeysDatabase = null, string? KeyFile = null)
+{
+    public static NodePlace Of(NodeSettings settings) => new(
+        Path.GetFullPath(settings.DataFolder), settings.Database, settings.KeysDatabase, settings.Member?.KeyFile);
+
+    public string In(string name) => Path.Combine(Folder, name);
+
+    // Connection strings contain passwords.
+    public override string ToString() => Folder;
+}

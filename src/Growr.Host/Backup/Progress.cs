@@ -1,0 +1,25 @@
+namespace Growr.Host.Backup;
+
+/// <summary>Reports how far long work has come, and lets it be stopped. Short work reports nothing.</summary>
+internal sealed class Progress(Action<string> tell, CancellationToken stop)
+{
+    public const int BytesPerLine = 50_000_000;
+
+    public static Progress None { get; } = new(_ => { }, CancellationToken.None);
+
+    public void Tell(string line) => tell(line);
+
+    /// <summary>Passes the parts on, and reports their size from time to time.</summary>
+    public IEnumerable<ArchivePart> Over(IEnumerable<ArchivePart> parts, string step)
+    {
+        var bytes = 0L;
+        foreach (var part in parts)
+        {
+            stop.ThrowIfCancellationRequested();
+            yield return part;
+            var lines = bytes / BytesPerLine;
+            bytes += part.Content.Length;
+            if (bytes / BytesPerLine > lines) tell($"{step}: {bytes / 1_000_000} MB so far.");
+        }
+    }
+}

@@ -1,0 +1,94 @@
+using System.Net;
+using System.Text.Json;
+using Growr.Actors.Common;
+using Growr.Actors.Identity.Record;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
+using Growr.Features.Investing;
+using Growr.Features.Operating;
+using Growr.Host.Tests.Features.Loans;
+using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
+using Growr.Web.Http;
+
+namespace Growr.Host.Tests.Backup;
+
+/// <summary>An old backup opens with the newest keys, and those who were erased in between stay erased.</summary>
+public sealed class NewerKeysTests
+{
+    [Theory, Slow]
+    [InlineData(false), InlineData(true)]
+    public async Task Erased_people_stay_erased_and_their_loans_can_be_repaid_again(bool hasOwnKeys)
+    {
+        await using var house = new LendingHouse();
+        var tenant = new TenantId(house.Organization);
+        var (erased, person) = await house.BorrowerAsync("+254746000001");
+        var loan = await house.AppliedAsync(erased, person);
+        await house.PaidOutAsync(erased, loan);
+        var (renewed, rotated) = (await BorrowerAsync("+254746000002"), await BorrowerAsync("+254746000003"));
+        var ids = await Task.WhenAll(new[] { erased, renewed, rotated, house.SecondAdmin }.Select(async client =>
+            new ActorId(LendingHouse.TextOf(await client.DataAsync("{ me { id } }"), "me", "id"))));
+        var guest = await house.Node.Get<GuestAccounts>().KeepAsync(tenant, new("did:key:z6Mk", "Far Away"));
+        var old = TestBackup.Of(house.DataFolder);
+
+        await SettleAsync(house.Admin, loan);
+        await ReturnCashBackAsync(house, erased, loan);
+        await DoAsync(house.Admin, "eraseUser", $"userId: \"{ids[0]}\"", "{ userId }");
+        await DoAsync(renewed, "eraseRecord");
+        await DoAsync(renewed, "createWallet", "", "{ did }");
+        await DoAsync(rotated, "rotateRecordKey", "", "{ did }");
+        await DoAsync(house.Admin, "removeMember", $"userId: \"{ids[3]}\"", "{ id }");
+        await DoAsync(house.Admin, "eraseUser", $"userId: \"{ids[3]}\"", "{ userId }");
+        await DoAsync(house.Operator, "rotateMasterKey");
+        await house.Node.Get<GuestAccounts>().EraseAsync(guest);
+        var newest = TestBackup.Of(house.DataFolder);
+        Assert.Empty(newest.Note.Damage);
+
+        using var folder = new TestFolder();
+        var keys = hasOwnKeys ? old.Keys.UpdatedBy(newest.Keys) : newest.Keys;
+        var said = (old with { Keys = keys }).Restore(folder.Path);
+        await using var node = await OwnNode.StartAsync(house.Node.Settings with { DataFolder = folder.Path });
+        await using var api = await ApiServer.StartAsync(node, new IPEndPoint(IPAddress.Loopback, 0));
+
+        if (hasOwnKeys) Assert.Empty(said);
+        else Assert.Contains($"of 1 of the borrowers, such as {ids[2]}", Assert.Single(said), StringComparison.Ordinal);
+        var users = await Task.WhenAll(ids.Select(node.Get<UserAccounts>().FindAsync));
+        Assert.Equal([true, false, false, true], users.Select(user => user is { Status: UserStatus.Erased, Name: "" }));
+        var records = await Task.WhenAll(ids[..3].Select(id => node.Wallets.Find(WalletGateway.IdOf(tenant, id))));
+        Assert.Equal([true, true, !hasOwnKeys], records.Select(record => record!.IsErased));
+        Assert.Null((await node.Get<GuestAccounts>().FindAsync(guest))!.Name);
+        Assert.Empty(RepeatedErasures.In(node.PersonKeys.Custody));
+        await node.BooksOf(tenant).WholeAsync();
+        await SettleAsync(await new ApiClient(api.Endpoint).SignedInAsync(
+            "refreshToken", $"refreshToken: \"{house.Admin.Refresh}\""), loan);
+        Assert.Empty(TestBackup.Of(folder.Path).Note.Damage);
+
+        Task<ApiClient> BorrowerAsync(string phone) => house.MemberAsync("BORROWER", phone);
+    }
+
+    private static async Task SettleAsync(ApiClient admin, string loan)
+    {
+        var query = $$"""{ loan(key: "{{loan}}") { status outstandingAmount { amount } } }""";
+        var owed = LendingHouse.TextOf(await admin.DataAsync(query), "loan", "outstandingAmount", "amount");
+        await DoAsync(admin, "addRepayment",
+            $$"""loanKey: "{{loan}}", rail: BANK, amount: { amount: "{{owed}}", currency: "KES" }, proof: "LAST1" """,
+            "{ key }");
+        Assert.Equal("REPAID", LendingHouse.TextOf(await admin.DataAsync(query), "loan", "status"));
+    }
+
+    private static async Task ReturnCashBackAsync(LendingHouse house, ApiClient borrower, string loan)
+    {
+        var due = await house.Admin.DataAsync($$"""{ loan(key: "{{loan}}") { cashBackDue { amount } } }""");
+        var key = LendingHouse.TextOf(await DoAsync(house.Admin, "addReturn", $$"""
+            loanKey: "{{loan}}", direction: CASHBACK,
+            amount: { amount: "{{LendingHouse.TextOf(due, "loan", "cashBackDue", "amount")}}", currency: "KES" }
+            """, "{ key }"), "addReturn", "key");
+        var code = await LendingHouse.CodeAsync(borrower, key);
+        await DoAsync(house.Agent, "confirmReturn", $"key: \"{key}\", code: \"{code}\"", "{ key }");
+    }
+
+    private static Task<JsonElement> DoAsync(
+        ApiClient by, string command, string arguments = "", string selection = "") =>
+        by.DataAsync(
+            $$"""mutation { {{command}}(commandId: "{{Ids.NewRandom()}}" {{arguments}}) {{selection}} }""");
+}
