@@ -87,8 +87,9 @@ internal sealed class TwilioSms : ISmsGateway
     {
         20003 => ", wrong account SID or auth token",
         21408 => ", the account's geo permissions do not allow this country",
-        21212 or 21267 or 21603 or 21606 or 21659 or 21660 or 21661 => ", the account cannot send from this sender",
-        21701 or 21704 => ", the messaging service does not exist or has no sender",
+        21212 or 21267 or 21601 or 21603 or 21606 or 21607 or 21616 or 21659 or 21660 or 21661 =>
+            ", the account cannot send from this sender",
+        21701 or 21704 or 21705 => ", the messaging service does not exist or has no sender",
         21608 => ", a trial account sends only to verified numbers",
         21609 => ", delivery reports cannot be sent to --public-url",
         _ => "",

@@ -56,6 +56,8 @@ public sealed class GatewayPostTests : IAsyncLifetime
     [InlineData(400, 21999, "Rejected, final")]
     [InlineData(404, 20404, "WrongSettings")]
     [InlineData(400, 21659, "WrongSettings")]
+    [InlineData(400, 21601, "WrongSettings")]
+    [InlineData(400, 21705, "WrongSettings")]
     [InlineData(400, 21408, "WrongSettings")]
     [InlineData(429, 20429, "GatewayUnavailable")]
     [InlineData(500, 20500, "Unconfirmed")]
