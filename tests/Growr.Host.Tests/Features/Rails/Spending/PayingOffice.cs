@@ -69,10 +69,10 @@ internal sealed record PayingOffice(WalletOffice Office, PayoutManner Manner)
         await SecondAsync(new SendPayout(await WaitingAsync(loan)));
 
     /// <summary>An investor who has paid in 100,000.</summary>
-    public async Task<(IntentId Id, string Source)> InvestedAsync()
+    public async Task<(IntentId Id, string Source)> InvestedAsync(string repaidTo = Target)
     {
         var source = await Office.SourceAsync(FundingNetwork.Rootstock, "DOC");
-        var (intent, _) = await Office.IntentAsync(source, 100_000, Target);
+        var (intent, _) = await Office.IntentAsync(source, 100_000, repaidTo);
         await FirstAsync(new Fund(Office.Project, new()
         {
             SourceId = source,

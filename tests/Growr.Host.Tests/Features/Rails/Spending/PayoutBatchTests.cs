@@ -96,6 +96,33 @@ public sealed class PayoutBatchTests(PayingHouse house) : IClassFixture<PayingHo
             await _office.IsAsync(one, Failed);
     }
 
+    [Fact]
+    public async Task Refunds_to_two_investors_take_one_signature_and_one_fee_and_each_counts_once()
+    {
+        var (own, other) = (_office.Office, Anvil.NewAddress());
+        IntentId[] intents = [(await _office.InvestedAsync()).Id, (await _office.InvestedAsync(other)).Id];
+        var first = await _office.FirstAsync(new OrderRefund(intents[0], own.Of(40_000)));
+        var second = await _office.FirstAsync(new OrderRefund(intents[1], own.Of(25_000)));
+        await RefusesAsync(Codes.Forbidden, _office.FirstAsync(new SendPayouts([first.Key, second.Key])));
+        var psbt = Assert.Single((await SendAsync(first.Key, second.Key)).Select(one => one.Psbt).Distinct())!;
+        await _office.FirstAsync(new SubmitSigned(second.Key, psbt));
+        await _office.IsAsync(first, Sending);
+        Assert.Equal([0, 0], await RepaidAsync());
+
+        var mined = PayingRail.SightingOf(psbt) with { Confirmations = 6 };
+        await _office.SeeAsync(
+            mined, mined with { Proof = $"{mined.Proof.Split(':')[0]}:1", Place = other, Units = "25000" });
+
+        await _office.IsAsync(second, Paid);
+        Assert.Equal([40_000, 25_000], await RepaidAsync());
+        Assert.Equal(own.Of(141), Assert.Single(await _office.FeesAsync()).Amount);
+        Assert.Empty(await _office.UnknownAsync());
+
+        async Task<IEnumerable<long>> RepaidAsync() =>
+            (await Task.WhenAll(intents.Select(id => own.Gate.Node.Intents.Find(own.Tenant, id))))
+            .Select(one => one!.Capital!.RepaidPrincipal.MinorUnits);
+    }
+
     private Task<IReadOnlyList<SentMoney>> SendAsync(params PaymentKey[] keys) =>
         _office.SecondAsync(new SendPayouts([.. keys]));
 }
