@@ -13,7 +13,7 @@
 //   register?: again|once|cut: once refuses further addresses, as production does; cut takes them and gives no answer.
 //   payout: lost accepts an order and forgets it; dropped also calls M-Pesa's QueueTimeOutURL.
 //   refuse?: {END_OF_PATH: a name in REFUSALS, or a code of MoMo}; result?, status?: M-Pesa's code for payouts, and for
-//   status queries (0 for none); credential?: the one that sim-initiator has now.
+//   status and balance queries (0 for none); credential?: the one that sim-initiator has now.
 //   patienceMs?: how long a callback waits for its answer.
 // POST /sim/revive pays MoMo's failed transfers after all, without a callback.
 // POST /sim/finish waits for the callbacks that were begun since its last call, and answers whether there were any.
@@ -189,6 +189,20 @@ function register(body) {
   return mode.register === 'cut' ? CUT : accepted();
 }
 
+const sumOf = all => all.filter(one => !one.reversed).reduce((sum, one) => sum + one.amount, 0);
+const paidOut = () => sumOf([...orders.values()].filter(order => order.isPayout && order.proof));
+
+// The account for payouts begins with a million, and each payout costs one per cent.
+function balanceOf(body) {
+  if (!isOperator(body.Initiator, body)) return result(2001);
+  if (mode.status) return result(mode.status);
+  const accounts = body.PartyA === B2C_CODE
+    ? { Utility: 1e6 - paidOut(), 'Charges Paid': 0 - paidOut() / 100 }
+    : { Working: 0, Utility: sumOf(payments) };
+  return result(0, null, { AccountBalance: Object.entries(accounts)
+    .map(([name, sum]) => `${name} Account|KES|${sum.toFixed(2)}|${sum.toFixed(2)}|0.00|0.00`).join('&') });
+}
+
 const byCallback = work => body => (later(() => call(body.ResultURL, work(body))), accepted());
 const OURS = new RegExp(`^${SHORT_CODE}$`), TIME = /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d$/;
 const PAYING = new RegExp(`^(${SHORT_CODE}|${B2C_CODE})$`);
@@ -208,6 +222,8 @@ const darajaRoutes = {
   '/mpesa/transactionstatus/v1/query': [
     { ...OPERATED, CommandID: /^TransactionStatusQuery$/, PartyA: PAYING, IdentifierType: /^4$/ },
     byCallback(statusOf)],
+  '/mpesa/accountbalance/v1/query': [
+    { ...OPERATED, CommandID: /^AccountBalance$/, PartyA: PAYING, IdentifierType: /^4$/ }, byCallback(balanceOf)],
   '/mpesa/reversal/v1/request': [{
     ...OPERATED, CommandID: /^TransactionReversal$/, TransactionID: ANY, Amount: ANY, ReceiverParty: OURS,
     RecieverIdentifierType: /^11$/ }, byCallback(reversalOf)],
@@ -289,8 +305,8 @@ function momo({ url, method, headers }, body, product) {
   if (tokens.get(headers.authorization) !== product) return [401];
   const currency = { sandbox: 'EUR', mtnsim: 'KES' }[headers['x-target-environment']];
   if (!currency) return [500, { code: 'NOT_ALLOWED_TARGET_ENVIRONMENT' }];
-  const collected = () => payments.filter(one => !one.reversed).reduce((sum, one) => sum + one.amount, 0).toFixed(2);
-  if (isBalance) return [200, { availableBalance: product === 'collection' ? collected() : '1000000', currency }];
+  const balance = () => product === 'collection' ? sumOf(payments) : 1e6 - paidOut() * 1.01;
+  if (isBalance) return [200, { availableBalance: balance().toFixed(2), currency }];
   if (!id) return takeOrder(kind, headers, body, currency);
   return orders.get(id)?.kind === kind ? [200, orders.get(id).view] : [404, { code: 'RESOURCE_NOT_FOUND' }];
 }

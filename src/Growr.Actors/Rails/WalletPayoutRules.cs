@@ -130,6 +130,9 @@ internal sealed class WalletPayoutRules(WalletPayoutView payout, EventMeta meta)
             return wrong;
         if (payout.Doubt is not (ReferenceUsed or PaidWithoutProof) && MayStillPay(judge))
             return Refuse(Codes.IllegalState, "This payout is on its way and may still be paid. Wait for its outcome.");
+        IWalletPayoutEvent[] flaws = manner == PayoutManner.Invoice && judge.Spend?.FeeSat > payout.Drafts[0].FeeSat
+            ? [new Doubted(meta, FeeTooHigh)]
+            : [];
         // The wallet may never show the preimage, so the word of the admins takes its place.
         if (manner == PayoutManner.Invoice && judge.Spend is { IsFinal: false } own && own.Proof == payout.SeenProof)
             judge = judge with { Spend = null };
@@ -141,8 +144,8 @@ internal sealed class WalletPayoutRules(WalletPayoutView payout, EventMeta meta)
         return !judge.IsAlone && first?.By == meta.By
             ? Refuse(Codes.Forbidden, "You cannot confirm your own proposal. Another admin has to do it.")
             : paid is null ? Then(new Ended(meta, null))
-            : judge.Spend is { } spend ? Then(new Seen(meta, spend.Proof), Settle(paid, spend))
-            : Then(Settle(paid, null));
+            : judge.Spend is { } spend ? Then([new Seen(meta, spend.Proof), Settle(paid, spend), .. flaws])
+            : Then([Settle(paid, null), .. flaws]);
     }
 
     private bool MayStillPay(Judge judge) => payout.Manner() switch

@@ -1,6 +1,7 @@
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
+using Growr.Features.Rails.Balances;
 using Growr.Features.Rails.Providers;
 
 namespace Growr.Features.Rails;
@@ -16,7 +17,7 @@ internal sealed class ArrivalProcessor(GrowrNode node, AccountsStore store, Rail
         // Watched money has a queue of its own.
         if (await node.Entities.Query<ArrivalView>(new GetArrival(attempt.Id)) is not { Facts.Rail: null } arrival)
             return;
-        attempt.IsKnown = true;
+        (attempt.IsKnown, attempt.Moved) = (true, MovedMoney.Of(arrival, attempt.Row.Moved));
         // The loan may still refuse it, and then the office must find it in its list at once.
         attempt.IsListed = IsListed(arrival) || (attempt.Row.IsListed && arrival.Status == ArrivalStatus.Booking);
         attempt.NeedsPayer = attempt.IsListed || arrival.Status is ArrivalStatus.Seen or ArrivalStatus.Booking;

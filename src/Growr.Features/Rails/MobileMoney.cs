@@ -3,6 +3,7 @@ using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
 using Growr.Features.Core.Work;
+using Growr.Features.Rails.Balances;
 using Growr.Features.Rails.Providers;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Logging;
@@ -15,7 +16,7 @@ namespace Growr.Features.Rails;
 /// </summary>
 internal sealed class MobileMoney(
     GrowrNode node, AccountsStore store, RailAccounts accounts, RailReports reports, ArrivalProcessor arrivals,
-    PayoutProcessor payouts, PromptProcessor prompts, RailRefusals refusals, CollectedBalance balance,
+    PayoutProcessor payouts, PromptProcessor prompts, RailRefusals refusals, ProviderBalances balances,
     ILogger<MobileMoney> log)
     : DueQueue<TenantId, RailItemRow>("mobile-money", AtOnceMax, store, node.Settings.Clock)
 {
@@ -116,7 +117,12 @@ internal sealed class MobileMoney(
             (row.DueAt, row.Payer) = (attempt.DueAt, attempt.NeedsPayer ? row.Payer : null);
             if (!attempt.IsKnown)
                 db.RailItems.Remove(row);
-        }, anyway: row => (row.TriedAt, row.IsListed) = (attempt.TriedAt, attempt.IsListed));
+        }, anyway: row =>
+        {
+            (row.TriedAt, row.IsListed) = (attempt.TriedAt, attempt.IsListed);
+            if (attempt.Moved is { } moved)
+                (row.Provider, row.Moved, row.UnderWay) = moved;
+        });
     }
 
     private async Task FetchAsync(Rail rail, CancellationToken stop)
@@ -126,7 +132,7 @@ internal sealed class MobileMoney(
         if (now < tried + FetchedEvery)
             return;
         _listed[name] = (now, until);
-        await balance.CheckAsync(rail, stop);
+        await balances.ReadAsync(rail, stop);
         var from = new[] { rail.Row.ConnectedAt, now - ListedFor, until == default ? until : until - Overlap }.Max();
         if (await rail.Provider.ListAsync(from, now, stop) is not { } payments)
         {

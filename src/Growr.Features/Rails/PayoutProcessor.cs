@@ -3,6 +3,7 @@ using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
 using Growr.Features.Loans;
 using Growr.Features.Payments;
+using Growr.Features.Rails.Balances;
 using Growr.Features.Rails.Providers;
 
 namespace Growr.Features.Rails;
@@ -20,7 +21,7 @@ internal sealed class PayoutProcessor(
         var id = attempt.Id;
         if (await node.Entities.Query<PayoutView>(new GetPayout(id)) is not { } payout)
             return;
-        attempt.IsKnown = true;
+        (attempt.IsKnown, attempt.Moved) = (true, MovedMoney.Of(payout));
         attempt.IsListed = IsOpen(payout) || payout.Doubt is not null || attempt.Notes.Of(payout) is not null;
         if (attempt.Notes.Of(payout) is null && attempt.Notes.Of(payout.Key) is not null)
             await refusals.ForgetAsync(id.Tenant, payout.Order.Provider, payout.Key);

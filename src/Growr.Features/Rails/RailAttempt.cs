@@ -1,3 +1,5 @@
+using Growr.Features.Rails.Balances;
+
 namespace Growr.Features.Rails;
 
 /// <summary>One look at an arrival, a prompt or a payout, and what is noted for the next.</summary>
@@ -26,6 +28,9 @@ internal sealed class RailAttempt(
     public bool IsKnown { get; set; }
     public bool IsListed { get; set; }
     public bool NeedsPayer { get; set; }
+
+    /// <summary>Null for a prompt.</summary>
+    public MovedMoney? Moved { get; set; }
 
     /// <summary>Null while the provider is not spoken to.</summary>
     public Rail? RailOf(string provider) => rails.Find(rail => rail.IsWorking && rail.Kind.Name == provider);

@@ -1,17 +1,18 @@
 using System.Diagnostics.Metrics;
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
+using Growr.Features.Rails.Balances;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Rails;
 
-/// <summary>What mobile money needs people for, in the organizations that live here.</summary>
+/// <summary>What mobile money and balances need people for, in the organizations that live here.</summary>
 internal sealed class RailMetrics : Job<WholeNode>
 {
     private readonly GrowrNode _node;
     private readonly AccountsStore _store;
     private readonly RailRefusals _refusals;
-    private volatile int _refused, _doubted, _failed, _waiting, _paused;
+    private volatile int _refused, _doubted, _failed, _waiting, _paused, _differing;
 
     public RailMetrics(GrowrNode node, AccountsStore store, RailRefusals refusals, IMeterFactory meters)
         : base("mobile-money-metrics")
@@ -23,6 +24,7 @@ internal sealed class RailMetrics : Job<WholeNode>
         meter.CreateObservableGauge("growr.rails.payouts.failed", () => _failed, null, "Failed payouts not yet seen.");
         meter.CreateObservableGauge("growr.rails.payouts.waiting", () => _waiting, null, "Payouts open for an hour.");
         meter.CreateObservableGauge("growr.rails.paused", () => _paused, null, "Providers that a restore holds back.");
+        meter.CreateObservableGauge("growr.wallets.differing", () => _differing, null, "Balances that need review.");
     }
 
     public override async Task<Next> RunAsync(WholeNode key, CancellationToken stop)
@@ -36,7 +38,7 @@ internal sealed class RailMetrics : Job<WholeNode>
                 if (rail.IsPaused || await new RestoreHolds(_store).SinceAsync(tenant, rail.Provider) is not null)
                     paused++;
             var notes = await _refusals.OfAsync(tenant);
-            refused += notes.All.Count(note => note is { IsOfAccount: true, Subject: not RefusalNote.Balance });
+            refused += notes.All.Count(note => note.IsOfAccount);
             foreach (var row in await _store.DoAsync(db => db.RailItems.AsNoTracking()
                 .Where(row => row.TenantId == tenant.Value && row.IsListed && row.Kind == EntityKinds.Payouts)
                 .ToListAsync()))
@@ -49,6 +51,8 @@ internal sealed class RailMetrics : Job<WholeNode>
             }
         }
         (_refused, _doubted, _failed, _waiting, _paused) = (refused, doubted, failed, waiting, paused);
+        _differing = (await _store.DoAsync(db => db.Balances.Where(row => row.Shortfall != "0" || row.Surplus != "0")
+            .Select(row => new TenantId(row.TenantId)).ToListAsync())).Count(_node.Serves);
         return Next.Done;
     }
 }

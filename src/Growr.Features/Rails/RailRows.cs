@@ -50,12 +50,17 @@ internal sealed class RailItemRow : IVersionedRow
 
     /// <summary>A <see cref="Payer"/>, sealed. It is removed when the money is booked or gone.</summary>
     public string? Payer { get; set; }
+
+    /// <summary>With the next two, its <see cref="Balances.MovedMoney"/>; null in rows of older releases.</summary>
+    public string? Provider { get; set; }
+    public long Moved { get; set; }
+    public long UnderWay { get; set; }
     public long Version { get; set; }
 
     public EntityId Entity() => new(new(TenantId), Kind, Key);
 
     public static RailItemRow New(EntityId id, DateTimeOffset at) =>
-        new() { TenantId = id.Tenant.Value, Kind = id.Kind, Key = id.Key, At = at };
+        new() { TenantId = id.Tenant.Value, Kind = id.Kind, Key = id.Key, At = at, Provider = "" };
 
     public object[] PrimaryKey() => [TenantId, Kind, Key];
 }

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Growr.Actors.Rails;
 using Growr.Features.Rails;
+using Growr.Features.Rails.Balances;
 using Growr.Web.Http;
 using Microsoft.AspNetCore.Http;
 
@@ -8,7 +9,8 @@ namespace Growr.Web.Endpoints;
 
 /// <summary>Takes the callbacks of providers. A callback is granted only when what it says is stored.</summary>
 internal sealed class RailEndpoint(
-    GrowrNode node, RailAccounts rails, RailReports reports, RailRefusals refusals, MobileMoney money) : IEndpoint
+    GrowrNode node, RailAccounts rails, RailReports reports, RailRefusals refusals, MobileMoney money,
+    ProviderBalances balances) : IEndpoint
 {
     public IEnumerable<HttpRoute> Routes =>
     [
@@ -56,13 +58,18 @@ internal sealed class RailEndpoint(
     private async Task HearAsync(Rail rail, string subject, string ending, JsonElement body)
     {
         var (kind, key) = Rail.OrderIn(subject);
-        var id = RailReports.IdOf(rail.Tenant, kind, key);
         var news = rail.Provider.ReadNews(kind, ending, body) ?? throw NotUnderstood;
         if (key == RailRefusals.Trial)
         {
             await refusals.HearOfTrialAsync(rail, kind, news);
             return;
         }
+        if (key.StartsWith(ProviderBalances.KeyPrefix, StringComparison.Ordinal))
+        {
+            await balances.HearAsync(rail, kind, key, news);
+            return;
+        }
+        var id = RailReports.IdOf(rail.Tenant, kind, key);
         if (news.Outcome == RailOutcome.Unknown)
             await refusals.HearAsync(rail, id, kind, news);
         else

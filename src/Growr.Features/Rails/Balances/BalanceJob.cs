@@ -48,7 +48,7 @@ internal sealed class BalanceJob(
     private async Task<bool> CompareAsync(
         PollKey key, Wallet wallet, string basis, IHasBalance source, CancellationToken stop)
     {
-        var before = await listed.OfAsync(wallet);
+        var (began, before) = (node.Now, await listed.OfAsync(wallet));
         // The height is read after the sums, so that they hold nothing from a later block.
         if (await ReadableAsync(key) is not var (line, _)
             || await source.BalanceAsync(await AddressesAsync(key), line.Height, stop) is not { Count: > 0 } balances)
@@ -60,10 +60,9 @@ internal sealed class BalanceJob(
             var isSure = true;
             foreach (var (token, digits, _) in wallet.Kind.Tokens.Where(one => balances.ContainsKey(one.Name)))
             {
-                var row = await db.Balances.FindAsync(line.TenantId, key.Provider, token) ?? db.Balances.Add(
-                    new() { TenantId = line.TenantId, Provider = key.Provider, Token = token, Digits = digits }).Entity;
-                var read = BalanceCheck.Of(balances[token], before[token], after[token]);
-                row.Note(basis, balances[token], read, node.Now);
+                var row = await db.BalanceAsync(key.Tenant, key.Provider, token, digits);
+                var late = await ListedMoney.LateAsync(db, row);
+                row.Note(basis, new(balances[token], began, before[token], after[token], late));
                 isSure &= !row.IsInDoubt;
             }
             return isSure;

@@ -3,12 +3,11 @@ using Growr.Node.Hosting;
 
 namespace Growr.Features.Rails.Balances;
 
-/// <summary>Compares the balances of wallets with their listed transactions, to find money that no list shows.
-/// </summary>
+/// <summary>Compares balances with the listed transactions, to find money that no list shows.</summary>
 internal sealed class BalancesFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<ListedMoney>().Job<BalanceJob>()
+        .Service<ListedMoney>().Service<ProviderBalances>().Job<BalanceJob>()
         .Table<BalanceRow>("wallet_balances", TableOwner.Organization, table =>
         {
             table.HasKey(row => new { row.TenantId, row.Provider, row.Token });

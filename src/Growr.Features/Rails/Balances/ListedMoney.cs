@@ -13,9 +13,9 @@ internal sealed class ListedMoney(AccountsStore store, SpendingStore payouts)
     public async Task<Dictionary<string, ListedSums>> OfAsync(Wallet wallet)
     {
         // Payouts are read first, so one that ends meanwhile is among the spends.
-        var underWaySat = (await payouts.PayoutsAsync(new(wallet.Tenant, wallet.Kind), row => row.IsListed))
-            .Where(one => one.View.IsOpen() && one.View.Manner() == PayoutManner.Invoice)
-            .Sum(one => SetAsideFor(one.View.Drafts[0]));
+        var open = (await payouts.PayoutsAsync(new(wallet.Tenant, wallet.Kind), row => row.IsListed))
+            .Select(one => one.View).Where(one => one.IsOpen() && one.Manner() == PayoutManner.Invoice).ToList();
+        var underWaySat = open.Sum(one => SetAsideFor(one.Drafts[0]));
         var (came, left) = await store.DoAsync(async db => (await CameAsync(db, wallet), await LeftAsync(db, wallet)));
         var sent = left.ToLookup(one => SpendMatching.TransactionOf(one.Proof));
         // A chain lists what the wallet sends to a watched address only as money that came.
@@ -29,9 +29,20 @@ internal sealed class ListedMoney(AccountsStore store, SpendingStore payouts)
         {
             var sat = token.IsDollar ? 0 : BigInteger.Pow(10, token.Digits - TokenAmount.BitcoinDigits);
             return new ListedSums(Sum(came, token), Sum(left, token) + (feeSat * sat), underWaySat * sat,
-                RoundedSatMax * sat * (came.Count + left.Count));
+                RoundedSatMax * sat * (came.Count + left.Count))
+            {
+                InFlight = Sum(left.FindAll(one => open.Exists(payout => payout.Drafts[0].Proof == one.Proof)), token),
+            };
         });
     }
+
+    /// <summary>What had come by a row's last reading and was found later, such as RBTC from a contract.</summary>
+    public static async Task<BigInteger> LateAsync(AccountsDb db, BalanceRow last) =>
+        (await db.SightingsOf(new(last.TenantId))
+            .Where(row => row.Provider == last.Provider && row.Token == last.Token && row.IsUnsure
+                && row.State < SightState.Gone && row.At <= last.ReadAt && row.SeenAt > last.ReadAt)
+            .Select(row => row.Units).ToListAsync())
+        .Aggregate(BigInteger.Zero, (sum, units) => sum + BalanceRow.Number(units));
 
     private static Task<List<Moved>> CameAsync(AccountsDb db, Wallet wallet)
     {

@@ -23,6 +23,7 @@ internal sealed class Daraja : IMoneyProvider
         new("payoutConsumerSecret", IsSecret: true, IsRequired: false, Releases.Third),
         new("payoutInitiatorName", IsRequired: false, Since: Releases.Third),
         new("payoutSecurityCredential", IsSecret: true, IsRequired: false, Releases.Third),
+        new("readBalance", IsRequired: false, Since: Releases.Fourth),
     ], account => new Daraja(account));
 
     private readonly ProviderAccount _account;
@@ -85,6 +86,8 @@ internal sealed class Daraja : IMoneyProvider
         if ((Setting("payoutConsumerKey") is null) != (Setting("payoutConsumerSecret") is null)
             || (Setting("payoutInitiatorName") is null) != (Setting("payoutSecurityCredential") is null))
             return "For payouts, enter a key together with its secret, and an operator together with its credential.";
+        if (Setting("readBalance")?.ToUpperInvariant() is not (null or "ON") || !Balances.All(Takes))
+            return "For the balance, enter on or nothing. It needs an operator and its credential.";
         if (!await _api.SignInAsync(stop))
             return "M-Pesa did not issue a token. Check the URL, the consumer key and the consumer secret.";
         if (!await _payoutApi.SignInAsync(stop))
@@ -206,13 +209,34 @@ internal sealed class Daraja : IMoneyProvider
         return null;
     }
 
-    public Task<Money?> CollectedAsync(CancellationToken stop) => Task.FromResult<Money?>(null);
+    public IReadOnlyList<OrderKind> Balances => Setting("readBalance") is null ? []
+        : Paybill is null ? [OrderKind.Payout]
+        : PayoutShortCode == ShortCode ? [OrderKind.Check]
+        : [OrderKind.Check, OrderKind.Payout];
+
+    public async Task<RailNews> AskBalanceAsync(RailOrder order, CancellationToken stop)
+    {
+        var isPayout = order.Kind == OrderKind.Payout;
+        var answer = await PostAsync("mpesa/accountbalance/v1/query", new
+        {
+            Initiator = isPayout ? PayoutInitiator : Initiator,
+            SecurityCredential = isPayout ? PayoutCredential : Credential,
+            CommandID = "AccountBalance",
+            PartyA = isPayout ? PayoutShortCode : ShortCode,
+            IdentifierType = "4",
+            ResultURL = CallbackOf(order, BalanceEnding),
+            QueueTimeOutURL = CallbackOf(order, TimeoutEnding),
+            Remarks = "Balance",
+        }, stop, isPayout ? _payoutApi : _api);
+        return IsAccepted(answer) ? new RailNews(RailOutcome.Waiting) : Unanswered(answer);
+    }
 
     public RailNews? ReadNews(OrderKind kind, string ending, JsonElement body) => (kind, ending) switch
     {
         (OrderKind.Prompt, ResultEnding) => DarajaJson.Prompt(body.Field("Body").Field("stkCallback")),
         (OrderKind.Prompt, _) => null,
         (OrderKind.Payout or OrderKind.Return, ResultEnding) => DarajaJson.Result(kind, body.Field("Result")),
+        (_, BalanceEnding) => DarajaJson.Balance(body.Field("Result")),
         (_, StatusEnding) => DarajaJson.Status(kind, body.Field("Result"), ShortCode),
         (OrderKind.Payout, DroppedEnding) when body.ValueKind == JsonValueKind.Object =>
             new RailNews(RailOutcome.Unknown) { Why = "QUEUE_TIMEOUT", Cause = RefusalCause.Lost },
@@ -350,6 +374,7 @@ internal sealed class Daraja : IMoneyProvider
 
     // The timeout of a payout itself, as opposed to that of a question about it.
     private const string DroppedEnding = "dropped";
+    private const string BalanceEnding = "balance";
     private const string PayoutPath = "mpesa/b2c/v3/paymentrequest";
     private const string NoTicket = "ws_CO_010120200000000000", NoReceipt = "AAA0000000";
     private const long PayoutCentsMin = 10 * 100;

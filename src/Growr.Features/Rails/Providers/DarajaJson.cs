@@ -85,6 +85,25 @@ internal static class DarajaJson
         };
     }
 
+    /// <summary>
+    /// The sum of a short code's accounts, each written as NAME|KES|AMOUNT|…. That for charges is below zero. It says
+    /// nothing about any payment, so its outcome is unknown.
+    /// </summary>
+    public static RailNews? Balance(JsonElement result)
+    {
+        if (ProviderJson.CodeOf(result.TextOf("ResultCode")) is not { } code) return null;
+        if (!IsZero(code))
+            return new(RailOutcome.Unknown)
+            {
+                Why = code,
+                Cause = code == WrongCredential ? RefusalCause.Password : RefusalOf(code),
+            };
+        var total = ValueOf(result.Field("ResultParameters").Field("ResultParameter"), "AccountBalance")?.Split('&')
+            .Select(one => ProviderJson.BalanceOf(one.Split('|') is [_, "KES", var sum, ..] ? sum : null, Shillings))
+            .Aggregate((sum, one) => sum + one);
+        return total is { IsNegative: false } ? new(RailOutcome.Unknown) { Amount = total } : null;
+    }
+
     /// <summary>A validation or a confirmation.</summary>
     public static RailPayment? Payment(JsonElement body) =>
         PaymentOf(body, "TransID", "TransAmount", "TransTime", "BillRefNumber", "MSISDN");
@@ -144,7 +163,7 @@ internal static class DarajaJson
     /// <summary>The error of an STK query while the prompt is open. Other faults have the same code.</summary>
     public const string StillProcessing = "500.001.1001";
 
-    private const string Duplicate = "15";
+    private const string Duplicate = "15", WrongCredential = "18";
     private const string AlreadyReversed = "R000001";
     private static readonly TimeSpan EastAfrica = TimeSpan.FromHours(3);
     private static readonly string[] ZonedFormats = ["yyyy-MM-dd'T'HH:mm:sszzz", "yyyy-MM-dd'T'HH:mm:ss'Z'"];

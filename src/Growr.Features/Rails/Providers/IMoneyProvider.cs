@@ -60,8 +60,14 @@ internal interface IMoneyProvider
     /// <summary>Payments to <see cref="Paybill"/> in a span of time; null if they could not be had.</summary>
     Task<IReadOnlyList<RailPayment>?> ListAsync(DateTimeOffset from, DateTimeOffset to, CancellationToken stop);
 
-    /// <summary>The balance of the account for repayments; null if it is not told, or checks show reversals.</summary>
-    Task<Money?> CollectedAsync(CancellationToken stop);
+    /// <summary>The accounts whose balances it tells: CHECK for that of repayments, PAYOUT for the other.</summary>
+    IReadOnlyList<OrderKind> Balances { get; }
+
+    /// <summary>Asks for one of <see cref="Balances"/>. Where the amount comes by callback, this is WAITING.</summary>
+    Task<RailNews> AskBalanceAsync(RailOrder order, CancellationToken stop);
+
+    /// <summary>All the money in <see cref="Balances"/>.</summary>
+    Money TotalOf(IEnumerable<Money> balances) => balances.Aggregate((sum, one) => sum + one);
 
     /// <summary>Reads a callback to the address of an order.</summary>
     /// <param name="kind">Of the order.</param>

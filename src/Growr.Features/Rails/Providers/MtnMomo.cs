@@ -116,16 +116,20 @@ internal sealed class MtnMomo : IMoneyProvider
         DateTimeOffset from, DateTimeOffset to, CancellationToken stop) =>
         Task.FromResult<IReadOnlyList<RailPayment>?>(Array.Empty<RailPayment>());
 
-    public async Task<Money?> CollectedAsync(CancellationToken stop)
-    {
-        if (_account.IsPayoutsOnly || await AskBalanceAsync(OrderKind.Prompt, stop) is not { IsSuccess: true } answer
-            || answer.Body.TextOf("currency") != WireCurrency)
-            return null;
-        var (text, currency) = (answer.Body.TextOf("availableBalance"), Currency.Parse(CurrencyCode));
-        return text is ['0', ..] && text.Trim('0', '.') is ""
-            ? Money.Zero(currency)
-            : ProviderJson.AmountOf(text, currency);
-    }
+    public IReadOnlyList<OrderKind> Balances => [.. ((OrderKind[])[OrderKind.Check, OrderKind.Payout])
+        .Where(kind => kind == OrderKind.Check ? !_account.IsPayoutsOnly : Takes(kind))];
+
+    // Some accounts never show their balance, so a refusal calls for nobody.
+    public async Task<RailNews> AskBalanceAsync(RailOrder order, CancellationToken stop) =>
+        await AskBalanceAsync(order.Kind, stop) is { IsSuccess: true, Body: var body }
+        && body.TextOf("currency") == WireCurrency
+        && ProviderJson.BalanceOf(body.TextOf("availableBalance"), Currency.Parse(CurrencyCode))
+            is { IsNegative: false } balance
+            ? new(RailOutcome.Done) { Amount = balance }
+            : new(RailOutcome.Unknown);
+
+    // Both products can use one account, and only their equal balances show that.
+    public Money TotalOf(IEnumerable<Money> balances) => balances.Distinct().Aggregate((sum, one) => sum + one);
 
     // A callback is not signed, and asking is cheap.
     public RailNews? ReadNews(OrderKind kind, string ending, JsonElement body) =>

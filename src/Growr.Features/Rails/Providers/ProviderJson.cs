@@ -76,6 +76,12 @@ internal static class ProviderJson
         return Money.TryParse(plain, currency, out var amount) && amount.IsPositive ? amount : null;
     }
 
+    /// <summary>An amount that may also be zero or below; null for anything else.</summary>
+    public static Money? BalanceOf(string? text, Currency currency) =>
+        text is ['-', .. var owed] ? Money.Zero(currency) - AmountOf(owed, currency)
+        : text is ['0', ..] && text.Trim('0', '.') is "" ? Money.Zero(currency)
+        : AmountOf(text, currency);
+
     /// <summary>An amount as providers take it: without decimals if it is whole.</summary>
     public static string Write(Money amount) => amount.MinorUnits % amount.Currency.MinorUnitsPerUnit == 0
         ? (amount.MinorUnits / amount.Currency.MinorUnitsPerUnit).ToString(CultureInfo.InvariantCulture)

@@ -21,7 +21,7 @@ internal enum RefusalCause
     Limit,
     Lost,
     Unclear,
-    MoneyLeft,
+    NoBalance,
 }
 
 internal static class RefusalCauses
@@ -67,9 +67,8 @@ internal static class RefusalCauses
         RefusalCause.OtherPayee =>
             "Money was reported for another short code, such as a till. Find it in the statement before you book "
             + "it, and ask borrowers to use the paybill.",
-        RefusalCause.MoneyLeft =>
-            "Money has left the account for repayments. Unless you moved it yourselves, the provider may have taken a "
-            + "repayment back. Reconcile its statement, and reverse that repayment.",
+        RefusalCause.NoBalance =>
+            "The provider does not tell the balance. Allow the app and its operator to ask for it.",
         RefusalCause.Recipient =>
             "This phone number cannot receive mobile money. Check it with the borrower, or pay in another way.",
         RefusalCause.Limit =>

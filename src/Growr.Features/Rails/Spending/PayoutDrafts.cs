@@ -68,9 +68,13 @@ internal sealed class PayoutDrafts(
     {
         var rail = new SpendingRail(wallet.Tenant, wallet.Kind);
         var earlier = await rows.PayoutsAsync(rail, one => one.Debt == row.Debt && one.Key != row.Key);
+        // A payment that is listed without its hash may be one that admins have stopped.
+        var stopped = earlier.Where(one => one.View is { Status: PayoutStatus.Failed, IsOut: true })
+            .SelectMany(one => one.View.Drafts).Select(draft => draft.Tokens.Units).ToList();
         if (earlier.Exists(one => one.View.IsUnderWay() || one.View.Doubt == PayoutDoubt.PaidAfterAll)
             || await rows.SpendsAsync(rail, one => one.State == SpendState.Unknown
-                && (one.Target == row.Target || one.Proof.EndsWith(UnknownSpend.Pruned))) is not [])
+                && (one.Target == row.Target || one.Proof.EndsWith(UnknownSpend.Pruned)
+                    || (one.Origin == SpendOrigin.ListWithoutHash && stopped.Contains(one.Units)))) is not [])
             throw new RefusedError(MayBePaid);
         var draft = await PricedAsync(wallet, order, token);
         var wish = await WishAsync(wallet, row, order, draft, feeRate);

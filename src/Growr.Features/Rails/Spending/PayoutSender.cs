@@ -1,11 +1,15 @@
 using Growr.Actors.Rails;
+using Growr.Features.Core.Store;
+using Growr.Features.Rails.Balances;
 using Growr.Features.Rails.Watching;
+using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Rails.Spending;
 
 /// <summary>Hands what a payout has stored to its rail, if its rules allow that, and asks a hot wallet.</summary>
 internal sealed class PayoutSender(
-    GrowrNode node, Wallets wallets, SpendingStore rows, Payees payees, SpendingHolds holds, RailReports reports)
+    GrowrNode node, Wallets wallets, SpendingStore rows, Payees payees, SpendingHolds holds, RailReports reports,
+    AccountsStore store)
 {
     private static readonly TimeSpan FailedAskedFor = TimeSpan.FromDays(3);
 
@@ -92,15 +96,22 @@ internal sealed class PayoutSender(
         else if (news.State == InvoiceState.Failed)
             await reports.SendAsync((command, by) => new WalletPayoutCommands.HearOfFailure(id, command, by, askedAt));
         var seen = new Sighting(draft.Proof!, "", draft.Tokens.Token, draft.Tokens.Units, 1, IsOut: true);
-        var isOver = view.HasFailedBy(news.State) || askedAt > view.PreparedAt + HeldAtMost;
+        var isOver = view.HasFailedBy(news.State) || askedAt > view.PreparedAt + HeldAtMost
+            || (news.State == InvoiceState.Expired && view.SeenProof is not null && await IsBackAsync(rail, draft));
         if (news.State == InvoiceState.Paid)
-            await rows.NoteAsync(rail, [seen with { FeeSat = news.FeeSat, At = news.At }]);
-        else if (found == InvoiceState.PaidWithoutProof || (found == InvoiceState.Pending && !isOver && view.IsOpen()))
+            await rows.NoteAsync(rail, [seen with { FeeSat = news.FeeSat, At = news.At, Origin = SpendOrigin.Answer }]);
+        else if (found == InvoiceState.PaidWithoutProof)
+            await rows.NoteAsync(rail, [seen with { Confirmations = 0, Origin = SpendOrigin.Answer }]);
+        else if (found == InvoiceState.Pending && !isOver && view.IsOpen())
             await rows.NoteAsync(rail, [seen with { Confirmations = 0 }]);
         else if (isOver && view.SeenProof is not null)
             await rows.NoteAsync(rail, [seen with { IsGone = true }]);
         return news.State == InvoiceState.Paid ? null : why;
     }
+
+    // Without its answer, only the balance shows whether a payment that Alby Hub calls expired has failed.
+    private Task<bool> IsBackAsync(SpendingRail rail, PayoutDraft draft) => store.DoAsync(db =>
+        db.BalancesOf(rail.Tenant, rail.Kind.Name).AnyAsync(row => row.HasPayoutsBack && row.ReadAt > draft.Until));
 
     /// <summary>Stores a request, sends it, and stores its answer.</summary>
     /// <returns>Null if none may leave.</returns>

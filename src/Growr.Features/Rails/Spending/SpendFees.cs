@@ -17,7 +17,10 @@ internal sealed class SpendFees(
     /// <summary>The fee of a spend for its row: at the rate of its payout, else at today's, else in satoshi.</summary>
     public async Task<string?> OfAsync(SpendingRail rail, SpendRow spend, WalletPayoutView? payout)
     {
-        if (spend is not { FeeSat: > 0, Confirmations: > 0 })
+        // Some Lightning wallets never show a preimage, so the word of the admins takes its place.
+        var isDecided = rail.Kind.HasInvoices && !spend.IsGone && (spend.Fee is not null
+            || payout?.Status == PayoutStatus.Paid || spend.State is SpendState.InBooks or SpendState.Dismissed);
+        if (spend.FeeSat <= 0 || (spend.Confirmations == 0 && !isDecided))
             return null;
         // What is unknown may still turn out to be a payout, with its own rate and project.
         if (spend.Fee is not null || spend.State is SpendState.None or SpendState.Unknown)

@@ -12,11 +12,9 @@ internal sealed class SpendListener(Wallets wallets, SpendingStore rows, Spendin
         var rail = new SpendingRail(wallet.Tenant, wallet.Kind);
         var fees = sighted.News.Where(seen => seen is { IsOut: false, IsUnsure: false, FeeSat: > 0 })
             .Select(seen => seen with { Proof = seen.Proof + Sighting.OnlyFee, Place = "", Units = "0" });
-        if (sighted.News.Where(seen => seen.IsOut).Concat(fees).ToList() is [_, ..] spends)
-        {
-            await rows.NoteAsync(rail, spends);
+        if (sighted.News.Where(seen => seen.IsOut).Concat(fees).ToList() is [_, ..] spends
+            && await rows.NoteAsync(rail, spends))
             job.Wake(rail);
-        }
         if (sighted is { HasMore: false, HasUnreadSpends: false } && await holds.NoteReadAsync(wallet, sighted))
             job.Wake(rail);
     }

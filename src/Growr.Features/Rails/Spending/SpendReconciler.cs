@@ -10,7 +10,7 @@ namespace Growr.Features.Rails.Spending;
 /// unknown. Each time it starts from all that is stored, so news may come twice or in any order.
 /// </summary>
 internal sealed class SpendReconciler(
-    GrowrNode node, AccountsStore store, SpendingStore rows, SpendFees fees, RailReports reports)
+    GrowrNode node, AccountsStore store, SpendingStore rows, SpendFees fees, SpendCopies copies, RailReports reports)
 {
     // An organization's entities are changed by one process, so this orders all who choose coins or count limits.
     private readonly ConcurrentDictionary<SpendingRail, SemaphoreSlim> _turns = [];
@@ -37,6 +37,8 @@ internal sealed class SpendReconciler(
     private async Task CompareAsync(SpendingRail rail)
     {
         var (listed, spends) = await ReadAsync(rail);
+        while (rail.Kind.HasInvoices && spends.Exists(row => row.IsNew) && await copies.MatchAsync(rail))
+            (listed, spends) = await ReadAsync(rail);
         var (payouts, before) = (await rows.OfAsync(listed), spends.ToDictionary(row => row, Verdict));
         // Events come first: a crash or a restore may have left the rows otherwise.
         foreach (var spend in spends)
@@ -64,10 +66,12 @@ internal sealed class SpendReconciler(
         foreach (var payout in payouts)
             if (await TellAsync(payout, SpendMatching.Find(payout.View, payout.Sees(rail.Kind, spends))))
                 over.Add(payout.Row);
-        var changed = spends.FindAll(row => row.IsNew || before[row] != Verdict(row));
+        var changed = spends.FindAll(row => row.IsNew || before[row] != Verdict(row)
+            || (row is { Fee: null, FeeSat: > 0 } && payouts.Exists(one => one.View.Receipt?.Proof == row.Proof)));
         foreach (var spend in changed)
             spend.Fee = await fees.OfAsync(rail, spend, payouts.Find(one => one.Row.Key == spend.PayoutKey)?.View);
-        await store.DoAsync(db => StoreAsync(db, changed, over));
+        if (changed.Count + over.Count > 0)
+            await store.DoAsync(db => StoreAsync(db, changed, over));
 
         static (SpendState, string?) Verdict(SpendRow row) => (row.State, row.PayoutKey);
     }

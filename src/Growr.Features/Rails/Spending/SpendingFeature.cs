@@ -15,7 +15,7 @@ internal sealed class SpendingFeature : IFeature
     public void AddTo(NodeBuilder node) => node
         .Entity<WalletPayout, IWalletPayoutCommand, IWalletPayoutEvent>(WalletPayout.Kind)
         .Messages(WalletPayoutWire.Types)
-        .Service<SpendingStore>().Service<SpendReconciler>().Service<SpendingHolds>()
+        .Service<SpendingStore>().Service<SpendReconciler>().Service<SpendingHolds>().Service<SpendCopies>()
         .Service<Payees>().Service<PayoutDrafts>().Service<PayoutSender>().Service<SpendingMetrics>()
         .Service<ILedgerSource, SpendFees>().Service<IPayoutAddresses, WalletTargets>()
         .Service<IEntryGuard, SpendGuard>().Service<IPayoutMethod, WalletPayoutMethod>()

@@ -1,5 +1,6 @@
 using Growr.Actors.Rails;
 using Growr.Features.Core.Store;
+using Growr.Features.Rails.Watching;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Rails.Spending;
@@ -53,6 +54,10 @@ internal sealed class SpendRow
     public int Confirmations { get; set; }
     public bool IsGone { get; set; }
     public DateTimeOffset ChangedAt { get; set; }
+    public SpendOrigin Origin { get; set; }
+
+    /// <summary>The proof under which the same payment counts. This row is then gone.</summary>
+    public string? CopyOf { get; set; }
 
     /// <summary>Whether it has changed since payouts last heard of it.</summary>
     public bool IsNew { get; set; }

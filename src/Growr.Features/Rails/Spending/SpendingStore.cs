@@ -110,7 +110,8 @@ internal sealed class SpendingStore(GrowrNode node, AccountsStore store, Account
     });
 
     /// <summary>Stores what a rail says of money that has left.</summary>
-    public Task NoteAsync(SpendingRail rail, IReadOnlyCollection<Sighting> news) => store.DoAsync(async db =>
+    /// <returns>Whether any of it was news.</returns>
+    public Task<bool> NoteAsync(SpendingRail rail, IReadOnlyCollection<Sighting> news) => store.DoAsync(async db =>
     {
         var (tenant, kind, now) = (rail.Tenant.Value, rail.Kind, node.Now);
         foreach (var seen in news)
@@ -122,6 +123,10 @@ internal sealed class SpendingStore(GrowrNode node, AccountsStore store, Account
                 Proof = seen.Proof,
                 At = seen.At < now ? seen.At.Value : now,
             }).Entity;
+            if (row.CopyOf is not null)
+                continue;
+            if (seen.Origin > row.Origin)
+                (row.Origin, row.IsNew, row.Version) = (seen.Origin, true, row.Version + 1);
             // A paid invoice stays paid, whatever older news comes after it.
             if (kind.HasInvoices && row.Confirmations > 0 && (seen.IsGone || seen.FeeSat <= row.FeeSat
                 || seen.Confirmations == 0))
@@ -129,11 +134,14 @@ internal sealed class SpendingStore(GrowrNode node, AccountsStore store, Account
             (row.Target, row.Token, row.Units) = (HashOf(rail.Tenant, seen.Place), seen.Token, seen.Units);
             row.Digits = kind.SeenToken(seen.Token)?.Digits ?? row.Digits;
             row.Inputs = string.Join(' ', row.Coins().Union(seen.Inputs));
-            (row.FeeSat, row.IsGone) = (seen.FeeSat, seen.IsGone);
+            // A look-up without a proof names no fee, so that of the list stays.
+            if (seen is not { Origin: SpendOrigin.Answer, FeeSat: 0 })
+                row.FeeSat = seen.FeeSat;
+            row.IsGone = seen.IsGone;
             row.Confirmations = seen.IsGone || seen.IsUnsure ? 0 : seen.Confirmations;
             if (db.Entry(row).State != EntityState.Unchanged)
                 (row.IsNew, row.ChangedAt, row.Version) = (true, now, row.Version + 1);
         }
-        return true;
+        return db.ChangeTracker.HasChanges();
     });
 }

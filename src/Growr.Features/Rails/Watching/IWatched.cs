@@ -100,6 +100,20 @@ internal sealed record Sighting(
 
     /// <summary>The fee of the whole transaction that left, or what the wallet has kept of units that came.</summary>
     public long FeeSat { get; init; }
+
+    /// <summary>How a Lightning payment that left is known.</summary>
+    public SpendOrigin Origin { get; init; }
+}
+
+/// <summary>How a Lightning payment is known. Its number is stored, and only grows.</summary>
+internal enum SpendOrigin
+{
+    Other,
+
+    /// <summary>The wallet has answered that it is paid, but has not listed its hash.</summary>
+    Answer,
+    ListWithHash,
+    ListWithoutHash,
 }
 
 /// <summary>Why a rail cannot be read, in a sentence for admins that has no secret.</summary>

@@ -1,6 +1,5 @@
 using System.Diagnostics.Metrics;
 using Growr.Features.Core.Store;
-using Growr.Features.Rails.Balances;
 using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Rails.Watching;
@@ -11,7 +10,7 @@ internal sealed class WalletMetrics : Job<WholeNode>
     private readonly GrowrNode _node;
     private readonly AccountsStore _store;
     private readonly Wallets _wallets;
-    private volatile int _silent, _unmatched, _delayed, _differing;
+    private volatile int _silent, _unmatched, _delayed;
 
     public WalletMetrics(GrowrNode node, AccountsStore store, Wallets wallets, IMeterFactory meters)
         : base("wallet-metrics")
@@ -21,7 +20,6 @@ internal sealed class WalletMetrics : Job<WholeNode>
         meter.CreateObservableGauge("growr.wallets.silent", () => _silent, null, "Rails that are not being read.");
         meter.CreateObservableGauge("growr.wallets.unmatched", () => _unmatched, null, "Payments that need an admin.");
         meter.CreateObservableGauge("growr.wallets.delayed", () => _delayed, null, "Payments whose booking fails.");
-        meter.CreateObservableGauge("growr.wallets.differing", () => _differing, null, "Balances that need review.");
     }
 
     // Without an offered rail it raises the alarm for wallets that nobody reads. Another member may connect one.
@@ -44,8 +42,6 @@ internal sealed class WalletMetrics : Job<WholeNode>
             return (silent.DistinctBy(row => (row.TenantId, row.Provider)).Count(),
                 await listed.CountAsync(row => !row.IsDelayed), await listed.CountAsync(row => row.IsDelayed));
         });
-        _differing = await _store.DoAsync(db => db.Balances.CountAsync(row => here.Contains(row.TenantId)
-            && (row.Shortfall != "0" || row.Surplus != "0")));
         return Next.Done;
     }
 }

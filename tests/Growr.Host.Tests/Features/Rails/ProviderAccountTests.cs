@@ -3,7 +3,6 @@ using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
 using Growr.Features.Rails;
-using Growr.Features.Rails.Providers;
 using Growr.Features.Rails.Watching;
 using Growr.Host.Tests.Features.Accounts.Approving;
 using Growr.Host.Tests.Support;
@@ -76,41 +75,6 @@ public sealed class ProviderAccountTests
         await house.ConnectAsync();
         await lender.DoAsync(new CheckArrival(waiting.Key));
         Assert.Equal(loan, (await house.ArrivalAsync(proof, ArrivalStatus.Booked)).LoanKey);
-    }
-
-    [Fact]
-    public async Task A_repayment_that_MTN_takes_back_is_noticed_also_behind_a_larger_one()
-    {
-        await using var house = await PhoneHouse.StartAsync(new() { Provider = MtnMomo.Kind });
-        var (lender, member) = (house.Lender, await house.Lender.BorrowerAsync());
-        var loan = await lender.LendAsync(member);
-        var first = await RepayAsync("500");
-        Assert.False(await WarnsAsync());
-
-        var second = await RepayAsync("900");
-        await house.Sim.ReverseAsync(first);
-        Assert.True(await WarnsAsync());
-        Assert.True(await WarnsAsync());
-        await lender.DoAsync(new RetryRail("MTN_MOMO"));
-        Assert.False(await WarnsAsync());
-        await house.Sim.ReverseAsync(second);
-        Assert.True(await WarnsAsync());
-
-        async Task<string> RepayAsync(string amount)
-        {
-            await house.PassAsync(TimeSpan.FromSeconds(1));
-            await lender.DoAsync(new AnnouncePayment(loan, Lender.Kes(amount), Prompt: true), member.Caller);
-            await house.PassAsync(TimeSpan.FromSeconds(5));
-            var proof = (await house.SimsAsync("payments"))[^1].GetProperty("id").GetString()!;
-            return (await house.ArrivalAsync(proof, ArrivalStatus.Booked)).Proof;
-        }
-
-        async Task<bool> WarnsAsync()
-        {
-            await house.PassAsync(TimeSpan.FromMinutes(10));
-            return (await lender.AskAsync(new ListRails())).SelectMany(rail => rail.Refusals)
-                .Any(one => one.Advice == RefusalCause.MoneyLeft.Advice());
-        }
     }
 
     private static ConnectRail Connect(PhoneHouse house, string name, string value) => new("MPESA", $"{house.Sim.Url}",

@@ -86,6 +86,7 @@ internal sealed class WalletEntry(JsonElement json)
         {
             At = PaidAt(now),
             FeeSat = FeeSat ?? 0,
+            Origin = Hash is "" ? SpendOrigin.ListWithoutHash : SpendOrigin.ListWithHash,
         };
     }
 

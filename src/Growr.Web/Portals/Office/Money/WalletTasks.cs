@@ -18,8 +18,8 @@ internal static class WalletTasks
         tasks.AddRange(
             from balance in await visit.AskAsync(new ListWalletBalances())
             join rail in rails on balance.Provider equals rail.Provider
-            from text in DifferencesOf(visit.Words, balance)
-            select (Path, $"{rail.Title}: {text}"));
+            from text in DifferencesOf(visit.Words, balance, isMobile: rail.Wallet is null)
+            select (rail.Wallet is null ? "office/money/providers" : Path, $"{rail.Title}: {text}"));
         if ((await visit.AskAsync(new GetPayments(Unmatched: true) { First = 1 })).TotalCount is > 0 and var count)
             tasks.Add((Path,
                 visit.Words.Count(
@@ -46,13 +46,20 @@ internal static class WalletTasks
                 "{0} addresses in a row are unpaid. Raise the gap limit in your wallet to see all money.", gap];
     }
 
-    public static IEnumerable<string> DifferencesOf(Words T, WalletBalance balance)
+    public static IEnumerable<string> DifferencesOf(Words T, WalletBalance balance, bool isMobile)
     {
         if (balance.Shortfall is { } lost)
-            yield return T["{0} has left the wallet without a listed transaction.", $"{lost}"];
+            yield return isMobile
+                ? T["{0} has left the account without a listed transaction.", MoneyOf(lost)]
+                : T["{0} has left the wallet without a listed transaction.", $"{lost}"];
         if (balance.Surplus is { } gained)
-            yield return T["{0} has come into the wallet without a listed transaction.", $"{gained}"];
+            yield return isMobile
+                ? T["{0} has come into the account without a listed transaction.", MoneyOf(gained)]
+                : T["{0} has come into the wallet without a listed transaction.", $"{gained}"];
     }
+
+    /// <summary>The token of a provider of mobile money is its currency.</summary>
+    public static Money MoneyOf(TokenAmount amount) => new((long)amount.Count(), Currency.Parse(amount.Token));
 
     public static string Describe(Words T, WalletAbilities wallet) => string.Join(' ',
         wallet.Pays

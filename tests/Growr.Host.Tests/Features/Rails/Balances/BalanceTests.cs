@@ -26,9 +26,9 @@ public sealed class BalanceTests(PayingHouse house) : IClassFixture<PayingHouse>
         var second = await office.HoldsAsync(1_409_997);
 
         Assert.Equal(("30000", "1000000"), second.Differences());
-        await office.Office.Gate.Get<WalletMetrics>().RunNowAsync(new());
+        await office.Office.Gate.Get<RailMetrics>().RunNowAsync(new());
         Assert.InRange(Gauges.Read(
-            office.Office.Gate.Get<IMeterFactory>().Create("Growr.Wallets"), "growr.wallets.differing") ?? 0, 1, 9);
+            office.Office.Gate.Get<IMeterFactory>().Create("Growr.Rails"), "growr.wallets.differing") ?? 0, 1, 9);
         var payout = new SendPayout(await office.WaitingAsync());
         await RefusesAsync(Codes.Conflict, office.FirstAsync(new ReviewBalance("INVOICES", "BTC", first.Revision)));
         await RefusesAsync(Codes.NotFound, office.FirstAsync(new ReviewBalance("INVOICES", "DOC", second.Revision)));
@@ -62,6 +62,41 @@ public sealed class BalanceTests(PayingHouse house) : IClassFixture<PayingHouse>
         await office.ConnectAsync();
 
         Assert.Equal(("1000", null), (await office.HoldsAsync(7)).Differences());
+    }
+
+    [Fact]
+    public async Task Money_that_is_found_after_the_balance_has_shown_it_ends_its_surplus_and_hides_no_loss()
+    {
+        var office = await house.OfficeAsync(PayoutManner.Transfer);
+        var own = (await office.Office.PayToAsync("CHAIN", (await office.Office.LoanAsync()).Key, 9_000)).Address!;
+        var came = MemoryRail.Payment(own, 9_000) with { IsUnsure = true, At = office.Office.Gate.Node.Now };
+        await office.HoldsAsync(500_000);
+        Assert.Equal((null, "9000"), (await office.HoldsAsync(509_000)).Differences());
+
+        house.Pass(hours: 1);
+        await office.SeeAsync(came);
+
+        Assert.Equal((null, null), (await office.HoldsAsync(509_000)).Differences());
+        Assert.Equal(("9000", null), (await office.HoldsAsync(500_000)).Differences());
+    }
+
+    [Fact]
+    public async Task A_proven_payout_explains_one_entry_without_a_hash_until_its_hash_is_listed()
+    {
+        var office = await house.OfficeAsync(PayoutManner.Invoice);
+        await office.HoldsAsync(500_000);
+        var sent = await office.IsAsync(await office.SendAsync(), PayoutStatus.Paid);
+        var paid = new Sighting(sent.Proof!, "", "BTC", "60000", 1, IsOut: true) { FeeSat = 3 };
+        var bare = paid with { Proof = MemoryRail.NewHash(), Origin = SpendOrigin.ListWithoutHash };
+
+        await office.SeeAsync(bare);
+        await office.SeeAsync(bare);
+        Assert.Empty(await office.UnknownAsync());
+        Assert.Equal((null, null), (await office.HoldsAsync(439_997)).Differences());
+        await office.SeeAsync(bare with { Proof = MemoryRail.NewHash() });
+        Assert.Single(await office.UnknownAsync());
+        await office.SeeAsync(paid with { Origin = SpendOrigin.ListWithHash });
+        Assert.Equal(2, (await office.UnknownAsync()).Count);
     }
 
     [Fact]
