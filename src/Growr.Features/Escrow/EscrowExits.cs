@@ -102,7 +102,8 @@ internal sealed class EscrowExits(
         var records = new ChainRecords(store, tenant.Value, EscrowWatcher.Follower, rail.Chain.Network);
         var previous = new Dictionary<string, byte[]>();
         foreach (var (coin, _, _) in plan.Coins)
-            previous[coin] = (await records.FindAsync(ChainTransaction.Split(coin).Id))!.Transaction.Bytes;
+            if ((await records.FindAsync(ChainTransaction.Split(coin).Id))!.Transaction is { IsPart: false } made)
+                previous[coin] = made.Bytes;
         return previous;
     }
 

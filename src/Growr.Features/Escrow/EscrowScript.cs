@@ -20,7 +20,7 @@ internal sealed class EscrowScript(EscrowTerms terms, BitcoinNetwork network)
         + $"and_v(v:pk({terms.Investor}/<2;3>/*),older({EscrowState.RefundBlocks}))))"));
 
     /// <param name="plan">What is paid.</param>
-    /// <param name="previous">For each coin the transaction that made it, which hardware wallets ask for.</param>
+    /// <param name="previous">The known transactions that made the coins, which hardware wallets ask for.</param>
     public EscrowDraft Draft(EscrowPlan plan, IReadOnlyDictionary<string, byte[]> previous)
     {
         var unsigned = network.Rules().CreateTransaction();
@@ -34,8 +34,9 @@ internal sealed class EscrowScript(EscrowTerms terms, BitcoinNetwork network)
         var (psbt, room) = (PSBT.FromTransaction(unsigned, network.Rules()), PreviousBytesMax);
         foreach (var (input, coin) in psbt.Inputs.Zip(plan.Coins))
         {
-            var made = Transaction.Load(previous[coin.Coin], network.Rules()).WithOptions(TransactionOptions.None);
-            if ((room -= made.GetSerializedSize()) >= 0)
+            if (previous.TryGetValue(coin.Coin, out var bytes)
+                && Transaction.Load(bytes, network.Rules()).WithOptions(TransactionOptions.None) is var made
+                && (room -= made.GetSerializedSize()) >= 0)
                 input.NonWitnessUtxo = made;
             input.WitnessUtxo = new(NBitcoin.Money.Satoshis(coin.Sat), Script.WitHash.ScriptPubKey);
             input.WitnessScript = Script;

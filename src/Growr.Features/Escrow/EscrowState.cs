@@ -28,8 +28,9 @@ internal sealed record EscrowState(EscrowTerms Terms, string Address, string Des
         var (id, inputs, outputs, _) = seen.Transaction;
         var coins = Coins.RemoveAll(one => ChainTransaction.Split(one.Coin).Id == id);
         var spends = Spends.RemoveAll(one => one.By == id);
-        var fate = outputs.Any(one => one.Sat > 0 && one.Address != Terms.ClaimTo && one.Address != Terms.RefundTo)
-            ? EscrowFate.SpentElsewhere
+        var fate = seen.Transaction.IsPart ? EscrowFate.SpentUnseen
+            : outputs.Any(one => one.Sat > 0 && one.Address != Terms.ClaimTo && one.Address != Terms.RefundTo)
+                ? EscrowFate.SpentElsewhere
             : outputs.Any(one => one.Address == Terms.ClaimTo) ? EscrowFate.Claimed : EscrowFate.Refunded;
         return seen.IsGone ? this with { Coins = coins, Spends = spends } : this with
         {
@@ -81,6 +82,10 @@ internal sealed record EscrowState(EscrowTerms Terms, string Address, string Des
 
     /// <summary>Mined, and not spent in a block: a spend that waits can still be replaced.</summary>
     public List<EscrowCoin> Held() => [.. Coins.Where(one => one.Height is not null && SpendOf(one)?.Height is null)];
+
+    public IEnumerable<ChainInput> HeldAt(int height) => Coins
+        .Where(one => one.Height <= height && !(SpendOf(one)?.Height <= height))
+        .Select(one => new ChainInput(one.Coin, Address));
 
     /// <summary>The block from which the alarm counts.</summary>
     public int? HeldSince() => Held().Where(one => one.Sat >= AlarmSatMin).Min(one => one.Height);

@@ -17,7 +17,7 @@ internal sealed class EscrowWatcher(
 {
     public const string Follower = "escrow";
 
-    private readonly ConcurrentDictionary<TenantId, ChainFollower> _followers = [];
+    private readonly ConcurrentDictionary<TenantId, Reader> _followers = [];
 
     private readonly ConcurrentDictionary<TenantId, (int Ending, bool IsSilent)> _alarms =
         new ConcurrentDictionary<TenantId, (int Ending, bool IsSilent)>()
@@ -83,9 +83,15 @@ internal sealed class EscrowWatcher(
     private async Task<ChainNews> PollAsync(TenantId tenant, EscrowLineRow line, CancellationToken stop)
     {
         var watched = await store.DoAsync(db => db.EscrowsOf(tenant).Select(row => row.Address).ToHashSetAsync(stop));
-        // A new follower also reads the mempool again.
-        if (line.Cursor is null || !_followers.TryGetValue(tenant, out var follower))
-            _followers[tenant] = follower = new(rail.Chain, store, tenant, Follower);
+        var reader = _followers.GetOrAdd(tenant, _ => new());
+        reader.Addresses = watched;
+        // A new follower also reads the mempool again. A search for coins outlasts it.
+        if (line.Cursor is null || reader.Follower is null)
+            reader.Follower = new(rail.Chain, store, tenant, Follower) { Pruned = reader.Follower?.Pruned };
+        var follower = reader.Follower;
+        follower.Pruned ??= new(rail.Chain, follower.Records,
+            async height => [.. (await escrows.AllAsync(tenant)).SelectMany(escrow => escrow.HeldAt(height))],
+            () => reader.Addresses, node.Release);
         // Only a follower with a position passes over blocks that the Bitcoin node has deleted.
         if (line.Cursor is null && await follower.Records.PositionAsync() is null)
             await follower.PollAsync(null, node.Now, watched.Contains, stop);
@@ -108,6 +114,12 @@ internal sealed class EscrowWatcher(
         (line.Cursor, line.Height, line.Trouble) = (news.Cursor, ChainCursor.Parse(news.Cursor).TipHeight, null);
         line.Since = news.IsAtTip ? null : line.Since;
         return true;
+    }
+
+    private sealed class Reader
+    {
+        public ChainFollower? Follower { get; set; }
+        public HashSet<string> Addresses { get; set; } = [];
     }
 
     private static readonly TimeSpan PollEvery = TimeSpan.FromSeconds(15);

@@ -97,8 +97,8 @@ internal sealed class Escrows(
             let spend = escrow.SpendOf(coin)
             let blocks = coin.BlocksToRefund(line.Height)
             select new EscrowDeposit(coin.Coin, TokenAmount.Satoshis(coin.Sat), coin.Confirmations(line.Height),
-                spend is null ? EscrowFate.Held : spend.Height is null ? EscrowFate.Leaving : spend.Fate, spend?.By,
-                blocks, now.AddMinutes(10 * blocks));
+                spend is null ? EscrowFate.Held : spend.Height is null ? EscrowFate.Leaving : spend.Fate,
+                spend?.Fate == EscrowFate.SpentUnseen ? null : spend?.By, blocks, now.AddMinutes(10 * blocks));
         // Nobody is asked to sign a claim that is out of date: its signature would be valid on the chain.
         var transfers =
             from draft in escrow.Drafts.Where(escrow.IsOpen)

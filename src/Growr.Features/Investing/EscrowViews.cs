@@ -88,4 +88,7 @@ public enum EscrowFate
 
     /// <summary>Some or all of it went to an address that the contract does not have.</summary>
     SpentElsewhere,
+
+    /// <summary>It left in a block that the Bitcoin node had deleted, so its receiver is not known.</summary>
+    SpentUnseen,
 }

@@ -35,7 +35,8 @@ internal sealed class BitcoinWatcher(
     {
         var cursor = watch.Cursor?.Split('/');
         _addresses = watch.Places.Keys;
-        _follower.Pruned ??= new(chain, _follower.Records, _coins, () => _addresses.Concat(_scanned.Keys), release);
+        _follower.Pruned ??=
+            new(chain, _follower.Records, _coins.HeldAtAsync, () => _addresses.Concat(_scanned.Keys), release);
         try
         {
             var searched = await SearchAsync(int.Parse(cursor?[1] ?? "0", provider: null), watch.Places.Count, stop);

@@ -7,12 +7,12 @@ namespace Growr.Features.Rails.Providers.Bitcoin;
 /// search takes minutes, so it runs beside the polls, and begins again after a restart.
 /// </summary>
 internal sealed class PrunedBlocks(
-    BitcoinChain chain, ChainRecords records, WalletCoins coins, Func<IEnumerable<string>> addresses,
-    DataRelease? release)
+    BitcoinChain chain, ChainRecords records, Func<int, Task<List<ChainInput>>> heldAt,
+    Func<IEnumerable<string>> addresses, DataRelease? release)
 {
     private Search? _search;
 
-    /// <summary>Whether a transaction stands for whatever has left the wallets in pruned blocks.</summary>
+    /// <summary>Whether a transaction stands for whatever has left the addresses in pruned blocks.</summary>
     public static bool IsStandIn(ChainTransaction found) => found is { IsPart: true, Outputs: [] };
 
     /// <summary>Adds what has come and gone after the last block that was read, up to the last pruned one.</summary>
@@ -33,7 +33,7 @@ internal sealed class PrunedBlocks(
         }
         var explained = changes.Found.Values.SelectMany(one => one.Transaction.Inputs).Select(input => input.Coin)
             .Concat(unspent.Select(coin => coin.Output.Coin));
-        var gone = (await coins.HeldAtAsync(read.Height)).Where(coin => sought.Contains(coin.Address!))
+        var gone = (await heldAt(read.Height)).Where(coin => sought.Contains(coin.Address!))
             .ExceptBy(explained, coin => coin.Coin);
         changes.Found[last.Hash] =
             new(ChainTransaction.Part(last.Hash, [.. gone], []), true, last, await chain.TimeOfAsync(last, stop));

@@ -1,11 +1,10 @@
-using Growr.Features.Core.Store;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Watching;
+using Growr.Host.Tests.Features.Rails.Spending;
 using Growr.Host.Tests.Features.Rails.Watching;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
 using Growr.Web.Http;
-using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Host.Tests.Features.Rails.Bitcoin;
 
@@ -20,13 +19,16 @@ public sealed class BitcoinHouse(RegtestChain regtest) : IAsyncDisposable
 
     internal string Folder => _folder.Path;
 
+    /// <summary>A proxy in front of the chain node; null for none.</summary>
+    internal Uri? Rpc { get; init; }
+
     internal TestLog Log { get; } = new();
 
     internal async Task<ApiServer> StartAsync()
     {
         _node ??= await OwnNode.StartAsync(
             new NodeSettings { DataFolder = Folder, Http = new(System.Net.IPAddress.Loopback, 0), Log = Log }
-                .With(regtest.Settings));
+                .With(regtest.Settings with { Rpc = Rpc ?? regtest.Settings.Rpc }));
         return _api ??= await ApiServer.StartAsync(_node, _node.Settings.Http!);
     }
 
@@ -34,9 +36,7 @@ public sealed class BitcoinHouse(RegtestChain regtest) : IAsyncDisposable
     internal async Task<WalletOffice> OfficeAsync()
     {
         var gate = (await StartAsync()).Gate;
-        // The wallets of earlier tests would go on reading every block and searching for their coins.
-        await gate.Get<AccountsStore>().ChangeAsync(
-            db => db.Wallets.ExecuteUpdateAsync(set => set.SetProperty(row => row.IsPaused, true)));
+        await gate.PauseWalletsAsync();
         var office = await WalletOffice.FoundAsync(gate);
         var (wallet, seed) = (regtest.Wallet, office.Tenant.Value);
         var proposed = await office.DoAsync(new ConnectRail(

@@ -11,6 +11,7 @@ using Growr.Host.Tests.Features.Rails.Bitcoin;
 using Growr.Host.Tests.Features.Rails.Lightning;
 using Growr.Host.Tests.Features.Rails.Watching;
 using Growr.Node.Running;
+using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Host.Tests.Features.Rails.Spending;
 
@@ -34,6 +35,10 @@ internal static class RealRails
         }
         return paid;
     }
+
+    /// <summary>On a shared node, the wallets of earlier tests would go on being read.</summary>
+    public static Task PauseWalletsAsync(this Gate gate) => gate.Get<AccountsStore>()
+        .ChangeAsync(db => db.Wallets.ExecuteUpdateAsync(set => set.SetProperty(row => row.IsPaused, true)));
 
     /// <summary>The same organization on another node.</summary>
     public static WalletOffice On(this WalletOffice office, Gate gate) =>
