@@ -41,7 +41,8 @@ internal sealed class Lender(Gate gate, TenantId tenant)
 
     public static Money Kes(string amount) => Money.Parse(amount, Currency.Parse("KES"));
 
-    public static async Task<Lender> FoundAsync(Gate gate, Func<string, Task<string>>? codeOf = null, int number = 0)
+    public static async Task<Lender> FoundAsync(
+        Gate gate, Func<string, Task<string>>? codeOf = null, int number = 0, bool hasProject = true)
     {
         var node = gate.Node;
         var organization = DemoCommand.Cooperative(new(Ids.NewOrdered()), number);
@@ -51,7 +52,8 @@ internal sealed class Lender(Gate gate, TenantId tenant)
         (await node.Dates.OpenAsync(organization, new("open"), ActorId.System)).OrThrow();
         var lender = new Lender(gate, organization.Id) { CodeOf = codeOf, _phones = number * 1_000 };
         lender.Agent = await lender.RegisterAsync(await lender.InviteAsync("Juma Omondi", UserType.OriginatorAgent));
-        lender.Project = await lender.ProjectAsync("Dairy goats");
+        if (hasProject)
+            lender.Project = await lender.ProjectAsync("Dairy goats");
         return lender;
     }
 

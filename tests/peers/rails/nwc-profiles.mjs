@@ -30,6 +30,7 @@ const alby = {
 const tooCostly = one => one.type === 'incoming' ? { ...one, fees_paid: one.fees_paid * 1000 } : one
 
 const profiles = {
+  nip47: {},
   alby,
   'alby-cln': {
     ...alby,

@@ -5,7 +5,7 @@
 //   POST /wallets                  makes a wallet; POST /wallets/ID/ACTION runs one of `actions` below
 //
 // The action `mode` replaces the wallet's faults:
-//   profile     a name in nwc-profiles.mjs; without one, the wallet follows NIP-47
+//   profile     a name in nwc-profiles.mjs, which stays until another is named; at first the wallet follows NIP-47
 //   listed      fields that replace those of each listed entry; `listsNothing`
 //   relay       'closed' | 'stalls' | 'forgets' (says OK) | 'huge' | 'chatters' | 'refuses'
 //   silent      true, or methods: requests are kept until `catchUp`
@@ -95,7 +95,7 @@ class Wallet {
   get_balance () {
     if (!this.mode.profile) throw new Refusal('RESTRICTED')
     const moved = this.transactions
-      .filter(one => one.state === 'settled' || (one.state === 'pending' && one.type === 'outgoing'))
+      .filter(one => one.state === 'settled' || (one.state !== 'failed' && one.type === 'outgoing'))
       .reduce((sum, one) => sum + (one.type === 'incoming' ? one.amount : -one.amount) - one.fees_paid, 0)
     return { balance: 1e9 + moved - (this.mode.lostMsat ?? 0) }
   }
@@ -157,9 +157,10 @@ class Wallet {
 
   // The events that answer a request.
   async hear (event, socket) {
-    const connection = this.connections.slice(this.mode.deleted).find(one => one.read(event, this.encryption))
+    const [connection, asked] = this.connections.slice(this.mode.deleted)
+      .map(one => [one, one.read(event, this.encryption)]).find(([, read]) => read) ?? []
     if (!connection) return []
-    const [request, { silent, mute, forged }] = [{ ...connection.read(event), id: event.id }, this.mode]
+    const [request, { silent, mute, forged }] = [{ ...asked, id: event.id }, this.mode]
     if (!this.requests.some(one => one.id === event.id)) this.now = event.created_at
     this.requests.push(request)
     if (silent === true || silent?.includes?.(request.method)) {
@@ -203,7 +204,7 @@ const actions = {
       lnurl: encodeBytes('lnurl', Buffer.from(`http://${host()}/.well-known/lnurlp/${wallet.id}`))
     }
   },
-  mode: (wallet, mode) => (wallet.mode = mode),
+  mode: (wallet, mode) => (wallet.mode = { profile: wallet.mode.profile, ...mode }),
   settle: (wallet, { invoice, changes }) => wallet.settle(wallet.find(invoice), changes),
   change: (wallet, { invoice, changes }) => Object.assign(wallet.find(invoice), changes),
   invoice: (wallet, wish) => invoiceOf(wallet.payeeKey, wallet.now, wish),

@@ -16,6 +16,7 @@ using Growr.Features.Relays;
 using Growr.Features.Tenancy;
 using Growr.Host.Tests.Features.Rails;
 using Growr.Host.Tests.Features.Rails.Lightning;
+using Growr.Host.Tests.Features.Rails.Spending;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using Microsoft.EntityFrameworkCore;
@@ -24,17 +25,19 @@ using static Growr.Host.Tests.Features.Nostr.NostrProject;
 namespace Growr.Host.Tests.Features.Nostr;
 
 [Collection(typeof(OnNostr)), Requires(Need.Node)]
-public sealed class GiftTests(NostrHouse house, ITestOutputHelper output)
+public sealed class GiftTests(NostrHouse house, ITestOutputHelper output) : IAsyncDisposable
 {
     private readonly string _secret = RandomNumberGenerator.GetHexString(64, lowercase: true);
 
     private NostrKey Giver => NostrKey.From(Convert.FromHexString(_secret))!;
 
-    [Theory, MemberData(nameof(WalletProfileTests.Profiles), MemberType = typeof(WalletProfileTests))]
+    public async ValueTask DisposeAsync() => await house.Gate.PauseWalletsAsync();
+
+    [Theory, EachWallet(Always = ["alby-cln", "coinos"])]
     public async Task A_wallet_takes_gifts_or_else_the_office_is_told_and_no_address_is_published(string profile)
     {
         var project = await TakingGiftsAsync(house, profile: profile);
-        if (profile is "primal" or "coinos" or "electrum")
+        if (!EachWalletAttribute.TakesGifts(profile))
         {
             Assert.Null((await project.PublishedAsync()).Text("lud16"));
             Assert.Null((await project.Lender.AskAsync(new GetNostrProfile(project.Key)))!.LightningAddress);
@@ -46,18 +49,18 @@ public sealed class GiftTests(NostrHouse house, ITestOutputHelper output)
         Assert.Equal(Sat(21), await project.GiftSumAsync());
     }
 
-    [Fact]
-    public async Task Nostr_tools_reads_the_profile_a_post_the_receipt_of_a_zap_and_the_private_message()
+    [Theory, EachWallet(NeedsGifts = true)]
+    public async Task Nostr_tools_reads_the_profile_a_post_the_receipt_of_a_zap_and_the_private_message(string profile)
     {
-        var project = await TakingGiftsAsync(house);
+        var project = await TakingGiftsAsync(house, profile: profile);
         var shown = await new ApiClient(house.Portal.Api.Endpoint).DataAsync(
             $$"""{ project(key: "{{project.Key}}") { npub } }""");
         var npub = shown.GetProperty("project").Text("npub");
         Assert.Equal(project.Author, $"{await house.Relay.CallAsync("decode", new { text = npub })}");
-        var profile = await project.PublishedAsync();
-        Assert.EndsWith(GiftInvoices.Terms, profile.Text("about"));
+        var published = await project.PublishedAsync();
+        Assert.EndsWith(GiftInvoices.Terms, published.Text("about"));
         Assert.Single(await house.Relay.ReadAsync(10002, project.Author));
-        var post = await project.PostAsync($"First \"honey\" 🍯\nGive at {profile.Text("lud16")}");
+        var post = await project.PostAsync($"First \"honey\" 🍯\nGive at {published.Text("lud16")}");
         Assert.Equal([post.Text], await project.PostsAsync());
 
         var request = await project.ZapRequestAsync(_secret, 2_100);
@@ -78,14 +81,15 @@ public sealed class GiftTests(NostrHouse house, ITestOutputHelper output)
         Assert.Equal("Go <3 ñ+🌽",
             Assert.Single(await project.ListAsync(new GetZaps(project.Key), Caller.Public)).Comment);
         output.WriteLine(
-            $"interop: nostr-tools read the profile of {profile.Text("lud16")}, a post, the receipt of its "
+            $"interop: nostr-tools read the profile of {published.Text("lud16")}, a post, the receipt of its "
             + $"own zap of {entry.Row.Amount}, and the private message with the signed receipt");
     }
 
-    [Fact]
-    public async Task Projects_of_one_name_have_their_own_addresses_and_a_plain_gift_reaches_only_one()
+    [Theory, EachWallet(NeedsGifts = true)]
+    public async Task Projects_of_one_name_have_their_own_addresses_and_a_plain_gift_reaches_only_one(string profile)
     {
-        var (project, twin) = (await TakingGiftsAsync(house), await TakingGiftsAsync(house));
+        var (project, twin) =
+            (await TakingGiftsAsync(house, profile: profile), await TakingGiftsAsync(house, profile: profile));
         Assert.Matches("^cafe-bees-[0-9a-f]{8}$", project.Name);
         Assert.NotEqual(project.Name, twin.Name);
         Assert.Equal("ERROR",
@@ -101,12 +105,12 @@ public sealed class GiftTests(NostrHouse house, ITestOutputHelper output)
         Assert.Empty(await project.ListAsync(new GetZaps(project.Key)));
     }
 
-    [Fact]
-    public async Task A_zap_to_a_project_in_shillings_waits_for_a_rate_and_gets_its_receipt_then()
+    [Theory, EachWallet(NeedsGifts = true)]
+    public async Task A_zap_to_a_project_in_shillings_waits_for_a_rate_and_gets_its_receipt_then(string profile)
     {
         var amount = Lender.Kes("9000");
-        var project = await TakingGiftsAsync(
-            house, offer => offer with { Amount = amount, LoanMinAmount = amount, LoanMaxAmount = amount });
+        var project = await TakingGiftsAsync(house,
+            offer => offer with { Amount = amount, LoanMinAmount = amount, LoanMaxAmount = amount }, profile);
         await project.Wallet.SettleAsync(await project.InvoiceAsync(500, await project.ZapRequestAsync(_secret, 500)));
         await project.RestAsync();
         Assert.Empty(await project.ReceiptsAsync());
@@ -118,10 +122,10 @@ public sealed class GiftTests(NostrHouse house, ITestOutputHelper output)
         Assert.Single(await project.ReceiptsAsync());
     }
 
-    [Fact]
-    public async Task A_forged_receipt_counts_nothing_even_with_the_right_key()
+    [Theory, EachWallet(NeedsGifts = true)]
+    public async Task A_forged_receipt_counts_nothing_even_with_the_right_key(string profile)
     {
-        var project = await TakingGiftsAsync(house);
+        var project = await TakingGiftsAsync(house, profile: profile);
         var request = await project.ZapRequestAsync(_secret, 9_000);
         var key = house.Gate.Get<ProjectIdentities>().ZapKeyOf(project.Tenant, project.Key);
         var forged =
@@ -134,10 +138,10 @@ public sealed class GiftTests(NostrHouse house, ITestOutputHelper output)
         Assert.Null(Assert.Single(await project.ListAsync(new GetZapRequests(project.Key))).PaidAt);
     }
 
-    [Fact]
-    public async Task Bad_requests_get_a_reason_that_any_site_may_read_and_never_reach_the_wallet()
+    [Theory, EachWallet(NeedsGifts = true)]
+    public async Task Bad_requests_get_a_reason_that_any_site_may_read_and_never_reach_the_wallet(string profile)
     {
-        var project = await TakingGiftsAsync(house);
+        var project = await TakingGiftsAsync(house, profile: profile);
         var (good, asked) =
             (await project.ZapRequestAsync(_secret, 21), (await project.Wallet.RequestsAsync("make_invoice")).Count);
         (string Amount, string Zap, string Reason)[] requests =
@@ -159,10 +163,10 @@ public sealed class GiftTests(NostrHouse house, ITestOutputHelper output)
         Assert.Contains("wallet does not answer", (await project.CallBackAsync("21000")).Text("reason"));
     }
 
-    [Fact]
-    public async Task A_zap_to_a_closed_project_waits_for_an_admin_and_gets_no_receipt()
+    [Theory, EachWallet(NeedsGifts = true)]
+    public async Task A_zap_to_a_closed_project_waits_for_an_admin_and_gets_no_receipt(string profile)
     {
-        var project = await TakingGiftsAsync(house);
+        var project = await TakingGiftsAsync(house, profile: profile);
         var invoice = await project.InvoiceAsync(700, await project.ZapRequestAsync(_secret, 700));
         await project.Lender.DoAsync(new CloseProject(project.Key, "Ended"));
         var hash = await project.Wallet.SettleAsync(invoice);
@@ -175,10 +179,11 @@ public sealed class GiftTests(NostrHouse house, ITestOutputHelper output)
         Assert.Equal("ERROR", (await project.CallBackAsync("21000")).Text("status"));
     }
 
-    [Fact]
-    public async Task The_message_goes_once_to_the_inbox_of_the_giver_and_a_zap_that_is_taken_back_is_not_listed()
+    [Theory, EachWallet(NeedsGifts = true)]
+    public async Task The_message_goes_once_to_the_inbox_of_the_giver_and_a_zap_that_is_taken_back_is_not_listed(
+        string profile)
     {
-        var project = await TakingGiftsAsync(house);
+        var project = await TakingGiftsAsync(house, profile: profile);
         await house.Elsewhere.CallAsync("inject",
             new { @event = Giver.Sign(10050, 1, [["relay", $"{house.Relay.Url}"]], "").ToJson() });
         var hash = await project.Wallet.SettleAsync(
@@ -196,10 +201,10 @@ public sealed class GiftTests(NostrHouse house, ITestOutputHelper output)
         Assert.Equal(Sat(0), await project.GiftSumAsync());
     }
 
-    [Fact]
-    public async Task An_anonymous_zap_gets_no_message_and_only_five_of_its_relays_are_tried()
+    [Theory, EachWallet(NeedsGifts = true)]
+    public async Task An_anonymous_zap_gets_no_message_and_only_five_of_its_relays_are_tried(string profile)
     {
-        var project = await TakingGiftsAsync(house);
+        var project = await TakingGiftsAsync(house, profile: profile);
         string[] relays = ["relays", "none", .. Enumerable.Range(0, 5).Select(n => $"{house.Elsewhere.Url}{n}"),
             $"{house.Relay.Url}"];
         var request = Giver.Sign(9734, 1, [["p", project.Author], ["anon"], relays], "").ToJson();
@@ -211,10 +216,10 @@ public sealed class GiftTests(NostrHouse house, ITestOutputHelper output)
         Assert.Empty(await MessagesAsync());
     }
 
-    [Fact]
-    public async Task Unpaid_invoices_are_limited_store_no_event_block_no_repayment_and_are_forgotten()
+    [Theory, EachWallet(NeedsGifts = true)]
+    public async Task Unpaid_invoices_are_limited_store_no_event_block_no_repayment_and_are_forgotten(string profile)
     {
-        var project = await TakingGiftsAsync(house);
+        var project = await TakingGiftsAsync(house, profile: profile);
         var (lender, member) = (project.Lender, await project.Lender.BorrowerAsync());
         var (stored, late) = (Events(), await AskAsync(0));
         for (var count = 1; count < GiftLimits.UnpaidPerProjectMax; count++)
@@ -264,10 +269,10 @@ public sealed class GiftTests(NostrHouse house, ITestOutputHelper output)
         Assert.True((await Task.WhenAll(crowd)).Count(one => one.Text("pr") is not null) >= GiftLimits.WaitingMax);
     }
 
-    [Fact]
-    public async Task A_suspended_organization_takes_no_gifts_and_a_deleted_one_leaves_no_rows()
+    [Theory, EachWallet(NeedsGifts = true)]
+    public async Task A_suspended_organization_takes_no_gifts_and_a_deleted_one_leaves_no_rows(string profile)
     {
-        var project = await TakingGiftsAsync(house);
+        var project = await TakingGiftsAsync(house, profile: profile);
         var (lender, tenant) = (project.Lender, project.Tenant);
         await project.PostAsync("First honey");
         await project.Wallet.SettleAsync(await project.InvoiceAsync(21, await project.ZapRequestAsync(_secret, 21)));

@@ -13,32 +13,37 @@ namespace Growr.Host.Tests.Features.Rails.Lightning;
 [Requires(Need.Node)]
 public sealed class LightningArrivalTests(LightningHouse house) : LightningTests(house)
 {
-    [Fact]
-    public async Task Without_any_notification_only_our_invoice_counts_from_a_long_list_and_once()
+    [Theory, EachWallet]
+    public async Task Without_any_notification_only_our_invoice_counts_from_a_long_list_and_once(string profile)
     {
+        await BeginAsync(profile);
         var (loan, _) = await Office.LoanAsync();
         var invoice = await Ours.InvoiceAsync(loan, 21_000);
-        await Sim.OthersAsync(60);
+        await Sim.OthersAsync(45);
         var hash = await Sim.SettleAsync(invoice, new { amount = 21_000_999 });
-        Assert.Equal(21_000, await Ours.RepaidAsync(loan));
+        Assert.Equal(21_000, await Ours.ReviewAsync(loan, 21_000));
         Assert.Equal(21_000, await Ours.RepaidAsync(loan, minutes: 11));
-        Assert.Equal(hash, Assert.Single(await Office.PaymentsAsync()).Proof);
+        var listed = await Office.PaymentsAsync();
+        Assert.Equal(profile != "primal", Assert.Single(listed, one => one.IsCounted).Proof == hash);
+        Assert.Equal(Ours.ShowsProof ? 1 : 46, listed.Count);
         Assert.Matches("^Growr [0-9a-f]{10}$", Bolt11.Read(invoice)!.Description);
     }
 
-    [Fact]
-    public async Task An_invoice_that_is_settled_hours_after_it_expired_counts()
+    [Theory, EachWallet]
+    public async Task An_invoice_that_is_settled_hours_after_it_expired_counts(string profile)
     {
+        await BeginAsync(profile);
         var (loan, _) = await Office.LoanAsync();
         var invoice = await Ours.InvoiceAsync(loan, 1);
         Assert.Equal(0, await Ours.RepaidAsync(loan, minutes: 300));
         await Sim.SettleAsync(invoice);
-        Assert.Equal(1, await Ours.RepaidAsync(loan, minutes: 10));
+        Assert.Equal(1, await Ours.ReviewAsync(loan, 1, minutes: 10));
     }
 
-    [Fact]
-    public async Task A_locked_wallet_shows_since_when_it_is_silent_and_its_money_is_found_weeks_later()
+    [Theory, EachWallet]
+    public async Task A_locked_wallet_shows_since_when_it_is_silent_and_its_money_is_found_weeks_later(string profile)
     {
+        await BeginAsync(profile);
         var (loan, _) = await Office.LoanAsync();
         var (invoice, since) = (await Ours.InvoiceAsync(loan, 5000), Ours.Portal.Node.Now);
         await Sim.ModeAsync(new { silent = true, hangsUp = true });
@@ -48,38 +53,42 @@ public sealed class LightningArrivalTests(LightningHouse house) : LightningTests
         Assert.Equal(0, await Ours.RepaidAsync(loan, minutes: 20 * Day));
         Assert.Equal(since, Assert.Single((await RailAsync()).Refusals).Since);
         await Sim.ModeAsync();
-        Assert.Equal(5000, await Ours.RepaidAsync(loan));
+        Assert.Equal(5000, await Ours.ReviewAsync(loan, 5000));
         Assert.Empty((await RailAsync()).Refusals);
     }
 
-    [Fact]
-    public async Task A_new_connection_finds_the_invoices_of_a_deleted_one_whose_silence_ends()
+    [Theory, EachWallet]
+    public async Task A_new_connection_finds_the_invoices_of_a_deleted_one_whose_silence_ends(string profile)
     {
+        await BeginAsync(profile);
         var (loan, _) = await Office.LoanAsync();
         var invoice = await Ours.InvoiceAsync(loan, 5000);
         await Ours.ConnectAsync((await Sim.ConnectAgainAsync()).Connection);
         await Sim.ModeAsync(new { deleted = 1, hangsUp = true });
         await Sim.SettleAsync(invoice);
-        Assert.Equal(5000, await Ours.RepaidAsync(loan, minutes: 11));
+        Assert.Equal(5000, await Ours.ReviewAsync(loan, 5000, minutes: 11));
         Assert.Single((await RailAsync()).Refusals);
         Assert.Equal(5000, await Ours.RepaidAsync(loan, minutes: 8 * Day));
         Assert.Empty((await RailAsync()).Refusals);
     }
 
-    [Fact]
-    public async Task What_is_settled_with_a_wrong_preimage_or_amount_waits_for_an_admin()
+    [Theory, EachWallet(Always = ["alby"])]
+    public async Task What_is_settled_with_a_wrong_preimage_or_amount_waits_for_an_admin(string profile)
     {
+        await BeginAsync(profile);
         var (loan, _) = await Office.LoanAsync();
         await Sim.SettleAsync(await Ours.InvoiceAsync(loan, 5000), new { preimage = new string('0', 64) });
         await Sim.SettleAsync(await Ours.InvoiceAsync(loan, 6000), new { amount = 60_000_000 });
         await Sim.SettleAsync(await Ours.InvoiceAsync(loan, 7000), new { amount = 6_999_999 });
-        Assert.Equal(3, (await Office.PaymentsAsync()).Count(one => one.Doubt == ArrivalDoubt.UnsurePayment));
+        var doubt = profile == "primal" ? ArrivalDoubt.UnknownPlace : ArrivalDoubt.UnsurePayment;
+        Assert.Equal(3, (await Office.PaymentsAsync()).Count(one => one.Doubt == doubt));
         Assert.Equal(0, await Ours.RepaidAsync(loan));
     }
 
-    [Fact]
-    public async Task An_entry_that_a_later_look_up_explains_is_withdrawn_even_if_an_admin_has_booked_it()
+    [Theory, EachWallet(Always = ["nip47"])]
+    public async Task An_entry_that_a_later_look_up_explains_is_withdrawn_even_if_an_admin_has_booked_it(string profile)
     {
+        await BeginAsync(profile);
         var ((loan, _), listed) = (await Office.LoanAsync(), WalletBench.Json("{'payment_hash':null,'invoice':null}"));
         await Sim.ModeAsync(new { listed, errors = new { lookup_invoice = "INTERNAL" } });
         var hash = await Sim.SettleAsync(await Ours.InvoiceAsync(loan, 5000));
@@ -87,51 +96,63 @@ public sealed class LightningArrivalTests(LightningHouse house) : LightningTests
         await Sim.ModeAsync(new { listed });
         await Ours.PassAsync(5);
         Assert.Equal(5000, await Ours.RepaidAsync(loan));
-        Assert.Equal(hash, Assert.Single(await Office.PaymentsAsync(), one => one.IsCounted).Proof);
+        Assert.Equal(
+            Ours.ShowsFailure, Assert.Single(await Office.PaymentsAsync(), one => one.IsCounted).Proof == hash);
     }
 
-    [Fact]
-    public async Task An_eleventh_invoice_in_an_hour_is_refused_without_blame()
+    [Theory, EachWallet]
+    public async Task An_eleventh_invoice_in_an_hour_is_refused_without_blame(string profile)
     {
+        await BeginAsync(profile);
         var (loan, _) = await Office.LoanAsync();
         foreach (var sat in Enumerable.Range(100, 10))
             await Ours.InvoiceAsync(loan, sat);
         await RefusedAsync("requested too often", () => Ours.InvoiceAsync(loan, 200));
     }
 
-    [Fact]
-    public async Task Two_loans_never_get_the_same_hash()
+    [Theory, EachWallet]
+    public async Task Two_loans_never_get_the_same_hash(string profile)
     {
+        await BeginAsync(profile);
         var ((first, _), (second, _)) = (await Office.LoanAsync(), await Office.LoanAsync());
         await Sim.ModeAsync(new { invoice = new { preimage = new string('1', 64) } });
         await Ours.InvoiceAsync(first, 5000);
         await RefusedAsync("no invoice", () => Ours.InvoiceAsync(second, 5000));
     }
 
-    [Fact]
-    public async Task An_investor_who_pays_an_invoice_gets_a_receipt()
+    [Theory, EachWallet]
+    public async Task An_investor_who_pays_an_invoice_gets_a_receipt(string profile)
     {
+        await BeginAsync(profile);
         var source = await Office.SourceAsync(FundingNetwork.Lightning);
         var (intent, investor) = await Office.IntentAsync(source, 80_000, "ines@wallet.example");
-        var hash = await Sim.SettleAsync((await Office.DoAsync(new AnnounceFunding(intent), investor)).PayTo.Invoice!);
-        await Office.PollAsync();
-        var entry = Assert.Single((await Office.AccountAsync()).Rows, one => one.Row.Proof == hash);
+        await Sim.SettleAsync((await Office.DoAsync(new AnnounceFunding(intent), investor)).PayTo.Invoice!);
+        var came = Assert.Single(await Office.PaymentsAsync());
+        if (!Ours.ShowsProof)
+            await Office.DoAsync(new AssignArrival(came.Key, IntentId: intent));
+        var entry = Assert.Single((await Office.AccountAsync()).Rows, one => one.Row.Proof == came.Proof);
         Assert.Equal((Office.Of(80_000), true), (entry.Row.Amount, entry.Receipt is not null));
     }
 
-    [Fact]
-    public async Task Another_organization_cannot_connect_the_same_wallet_even_under_other_keys()
+    [Theory, EachWallet]
+    public async Task Another_organization_cannot_connect_the_same_wallet_even_under_other_keys(string profile)
     {
-        var others = Ours with { Office = await WalletOffice.FoundAsync(Office.Gate) };
+        await BeginAsync(profile);
+        var others = Ours with { Office = await WalletOffice.FoundSmallAsync(Office.Gate) };
         var again = await Sim.ConnectAgainAsync();
-        await RefusedAsync("Another organization", () => others.ConnectAsync(again.Connection));
+        // Coinos lists only paid invoices, and Primal lists no descriptions.
+        if (profile == "coinos")
+            await Sim.SettleAsync(await Ours.InvoiceAsync((await Office.LoanAsync()).Key, 5000));
+        if (profile != "primal")
+            await RefusedAsync("Another organization", () => others.ConnectAsync(again.Connection));
         await Sim.OthersAsync(20);
         await RefusedAsync("before", () => others.ConnectAsync($"{Sim.Connection}&lud16=other"));
     }
 
-    [Fact]
-    public async Task An_unfit_wallet_is_refused_and_the_secret_is_in_no_refusal_view_log_or_file()
+    [Theory, EachWallet]
+    public async Task An_unfit_wallet_is_refused_and_the_secret_is_in_no_refusal_view_log_or_file(string profile)
     {
+        await BeginAsync(profile);
         var (link, shown) = (Sim.Connection, new List<object>());
         foreach (var (words, mode, connection, limit) in ((string, object?, string, string)[])
             [

@@ -1,9 +1,11 @@
+using Growr.Actors.Accounting;
 using Growr.Actors.Common;
 using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Spending;
+using Growr.Host.Tests.Features.Rails.Spending;
 using Growr.Host.Tests.Features.Rails.Watching;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
@@ -15,9 +17,23 @@ internal sealed record LightningOffice(PortalNode Portal, WalletOffice Office, S
 {
     public const string Provider = "LIGHTNING";
 
-    public static async Task<LightningOffice> FoundAsync(PortalNode portal, WalletPeer peer, string? profile = null)
+    public string? Profile { get; init; }
+
+    /// <summary>False if the wallet has no preimages, so that admins review each payment.</summary>
+    public bool ShowsProof => Profile is not ("primal" or "coinos");
+
+    /// <summary>Whether the node can see that a payment is on its way.</summary>
+    public bool ShowsPending => Profile is not ("primal" or "lnbits" or "electrum");
+
+    /// <summary>Whether a look-up calls a payment failed, at least until its invoice expires.</summary>
+    public bool ShowsFailure => ShowsPending && ShowsProof;
+
+    public static async Task<LightningOffice> FoundAsync(
+        PortalNode portal, WalletPeer peer, string? profile = null, WalletOffice? office = null)
     {
-        LightningOffice made = new(portal, await WalletOffice.FoundAsync(portal.Api.Gate), await peer.WalletAsync());
+        await portal.Api.Gate.PauseWalletsAsync();
+        office ??= await WalletOffice.FoundSmallAsync(portal.Api.Gate);
+        LightningOffice made = new(portal, office, await peer.WalletAsync()) { Profile = profile };
         await made.Sim.ModeAsync(new { profile });
         await made.ConnectAsync(made.Sim.Connection);
         await made.Office.PollAsync();
@@ -58,6 +74,31 @@ internal sealed record LightningOffice(PortalNode Portal, WalletOffice Office, S
         await Office.DoAsync(new SettlePayout(key, proof));
         return await Office.DoAsync(new SettlePayout(key, proof), Office.Lender.SecondAdmin);
     }
+
+    /// <summary>Admins confirm a paid payout if its wallet shows no proof.</summary>
+    public async Task<SentMoney> ReviewAsync(SentMoney sent)
+    {
+        if (ShowsProof)
+            return sent;
+        sent = await PayoutAsync(sent.Key);
+        if (sent.Doubt is null)
+            sent = await PayoutAsync(sent.Key, minutes: 61);
+        await DecideAsync(sent.Key, sent.Proof ?? Assert.Single(await Office.UnknownAsync()));
+        return await PayoutAsync(sent.Key);
+    }
+
+    /// <summary>What a loan has got once an admin has assigned a payment for which its wallet shows no proof.</summary>
+    public async Task<long> ReviewAsync(LoanKey loan, long sat, int minutes = 0)
+    {
+        await PassAsync(minutes);
+        if (!ShowsProof)
+            await Office.DoAsync(new AssignArrival(
+                Assert.Single(await Office.PaymentsAsync(), one => one.Amount.MinorUnits == sat).Key, loan));
+        return (await Office.RepaidAsync(loan)).MinorUnits;
+    }
+
+    public async Task<long> FeesAsync() => (await Office.Lender.JournalAsync()).SelectMany(posting => posting.Lines)
+        .Where(line => line.Account == LedgerAccount.NetworkFees).Sum(line => line.Amount.MinorUnits);
 
     /// <summary>A payout after some minutes, when the node has done what is due.</summary>
     public async Task<SentMoney> PayoutAsync(PaymentKey key, int minutes = 0)

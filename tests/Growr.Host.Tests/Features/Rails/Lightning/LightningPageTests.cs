@@ -12,6 +12,7 @@ public sealed class LightningPageTests(LightningHouse house, Chromium chromium) 
     [Fact]
     public async Task Pages_never_show_the_connection_again_and_Today_shows_a_silent_wallet()
     {
+        await BeginAsync();
         await using var admin = await Visitor.ComeAsync(chromium, Ours.Portal, "en", null, hasScripts: false);
         var invited = await Office.DoAsync(
             new AddMember(new() { Type = UserType.OriginatorAdmin, Name = "Grace", Email = "grace@ahero.example" }));

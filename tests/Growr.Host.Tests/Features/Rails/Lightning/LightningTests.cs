@@ -5,7 +5,7 @@ using Growr.Node.Running;
 namespace Growr.Host.Tests.Features.Rails.Lightning;
 
 /// <summary>Gives each test its own organization and wallet on the node of its class.</summary>
-public abstract class LightningTests(LightningHouse house) : IAsyncLifetime, IClassFixture<LightningHouse>
+public abstract class LightningTests(LightningHouse house) : IClassFixture<LightningHouse>
 {
     internal LightningOffice Ours { get; private set; } = null!;
 
@@ -15,13 +15,7 @@ public abstract class LightningTests(LightningHouse house) : IAsyncLifetime, ICl
 
     internal SimWallet Sim => Ours.Sim;
 
-    public async ValueTask InitializeAsync() => Ours = await LightningOffice.FoundAsync(house.Portal, house.Peer);
-
-    public ValueTask DisposeAsync()
-    {
-        GC.SuppressFinalize(this);
-        return ValueTask.CompletedTask;
-    }
+    internal async Task BeginAsync(string? profile = null) => Ours = await house.OfficeAsync(profile);
 
     internal static async Task<Refusal> RefusedAsync(string words, Func<Task> act)
     {

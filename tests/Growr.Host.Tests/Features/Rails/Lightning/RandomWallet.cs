@@ -27,9 +27,6 @@ internal sealed class RandomWallet(int seed, TimeProvider clock) : INwcClient
     /// <summary>True once nothing is lost or put off any more.</summary>
     public bool IsCalm { get; set; }
 
-    /// <summary>Without hashes in the list, even a proven payout also shows as an unknown spend.</summary>
-    public bool ListsHashes => !Has(Quirks.NoHashes);
-
     /// <summary>The satoshis of each payment that has come or left, by the wallet's own log.</summary>
     public List<long> Settled(bool isOut) => InTurn(() =>
         _log.Where(one => one.IsOut == isOut && one.State == "settled").Select(one => one.Invoice.Sat).ToList());
@@ -142,7 +139,7 @@ internal sealed class RandomWallet(int seed, TimeProvider clock) : INwcClient
         transactions = _log.Where(one => one.State == "settled" && (wish.Text("type") is null || one.IsOut))
             .Where(one => !(one.At < wish.Whole("from") || one.At > wish.Whole("until"))).Reverse()
             .Skip((int)(wish.Whole("offset") ?? 0)).Take(Has(Quirks.ShortPages) ? 2 : (int)wish.Whole("limit")!)
-            .Select(one => Shown(one, isBare: !ListsHashes)),
+            .Select(one => Shown(one, isBare: Has(Quirks.NoHashes))),
     });
 
     private NwcAnswer LookUp(string? hash) =>

@@ -6,11 +6,14 @@ using Growr.Features.Payments;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Balances;
 using Growr.Features.Rails.Spending;
+using Growr.Features.Rails.Watching;
+using Growr.Host.Demo;
 using Growr.Host.Tests.Features.Rails.Balances;
 using Growr.Host.Tests.Features.Rails.Spending;
 using Growr.Host.Tests.Features.Rails.Watching;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
+using Growr.Node.Jobs;
 using Growr.Node.Outbound;
 using Growr.Node.Running;
 
@@ -20,45 +23,62 @@ namespace Growr.Host.Tests.Features.Rails.Lightning;
 [Slow]
 public sealed class RandomWalletTests(ITestOutputHelper output)
 {
-    [Fact]
-    public async Task No_payout_leaves_twice_and_each_satoshi_is_booked_or_listed()
+    /// <summary>The first seed of each node, and how many it has.</summary>
+    public static IEnumerable<TheoryDataRow<int, int>> Nodes => Enumerable.Range(Depth.Seed, Depth.Pick(4, 8, 1000))
+        .GroupBy(seed => seed / SeedsPerNode, (_, seeds) => new TheoryDataRow<int, int>(seeds.First(), seeds.Count()));
+
+    [Theory, MemberData(nameof(Nodes))]
+    public async Task No_payout_leaves_twice_and_each_satoshi_is_booked_or_listed(int first, int count)
     {
-        var ends = new List<string>();
-        foreach (var seeds in Enumerable.Range(Depth.Seed, Depth.Pick(4, 8, 1000)).GroupBy(seed => seed / SeedsPerNode))
-            ends.AddRange(await PlayAsync(seeds, restarts: new(seeds.Key)));
+        var ends = await PlayAsync(Enumerable.Range(first, count), restarts: new(first / SeedsPerNode));
         output.WriteLine(string.Join('\n', ends.Order().CountBy(end => end)));
     }
 
     private static async Task<List<string>> PlayAsync(IEnumerable<int> seeds, Random restarts)
     {
         using var web = new OutsideWeb(isLoopbackAllowed: true);
-        var (clock, worlds) = (new TestClock(), new List<World>());
+        var clock = new SilentClock();
         var rail = new RandomRail(web, clock);
         await using var house = new WalletHouse
         {
             Rails = new(new("OFF", PaymentRail.Bitcoin) { IsOffered = false }, rail),
             Changed = usual => usual with { Clock = clock },
         };
-        foreach (var seed in seeds)
+        var portal = await house.StartAsync();
+        var worlds = await Task.WhenAll(seeds.Select(async seed =>
         {
-            var office = await house.OfficeAsync();
-            worlds.Add(new(seed, house.Portal, office, rail.Wallets[office.Tenant] = new(seed, clock)));
-            await worlds[^1].BeginAsync();
-        }
+            var office = await WalletOffice.FoundSmallAsync(portal.Api.Gate);
+            var world = new World(seed, portal, office, rail.Wallets[office.Tenant] = new(seed, clock));
+            await world.BeginAsync();
+            return world;
+        }));
         int[] restartsAt = [restarts.Next(3), restarts.Next(3, Minutes.Length - CalmSteps)];
         foreach (var (step, minutes) in Minutes.Index())
         {
             await Task.WhenAll(worlds.Select(world => world.StepAsync(isCalm: step >= Minutes.Length - CalmSteps)));
-            if (restartsAt.Contains(step)) await house.Portal.RestartAsync(() => { });
-            await house.Portal.Node.AdvanceAsync(TimeSpan.FromMinutes(minutes));
+            if (restartsAt.Contains(step)) await portal.RestartAsync(() => { });
+            await portal.Node.IdleAsync();
+            clock.Advance(TimeSpan.FromMinutes(minutes));
+            Array.ForEach(worlds, world => world.WakeJobs());
+            await portal.Node.IdleAsync();
         }
         return [.. await Task.WhenAll(worlds.Select(world => world.CheckAsync()))];
+    }
+
+    /// <summary>Its timers never fire, so a step runs only the jobs of wallets, and each of them once.</summary>
+    private sealed class SilentClock() : DemoClock(new(2026, 1, 12, 9, 0, 0, TimeSpan.Zero))
+    {
+        private readonly TestClock _standing = new();
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
+            _standing.CreateTimer(callback, state, dueTime, period);
     }
 
     private sealed class World(int seed, PortalNode portal, WalletOffice founded, RandomWallet wallet)
     {
         private LoanKey _repaid, _paidOut;
         private PaymentKey _payment;
+        private bool _isPaid;
 
         private WalletOffice Office => founded.On(portal.Api.Gate);
 
@@ -80,7 +100,9 @@ public sealed class RandomWalletTests(ITestOutputHelper output)
         {
             wallet.IsCalm = isCalm;
             wallet.Tick();
+            if (_isPaid) return;
             var sent = await Office.AskAsync(new FindPayout(_payment));
+            _isPaid = sent?.Status == PayoutStatus.Paid;
             var looksUnpaid = sent is { FromWallet.IsRefused: true } ? seed % 2 == 0 || sent.Doubt is not null
                 : sent is { Status: PayoutStatus.Sending } && !wallet.ShowsPayment(PayoutSat);
             if (looksUnpaid && await TryAsync(new SettlePayout(_payment), Office.Lender.Admin, Codes.IllegalState))
@@ -89,6 +111,14 @@ public sealed class RandomWalletTests(ITestOutputHelper output)
                 (_payment, sent) = ((await Office.DoAsync(new AddDisbursement(_paidOut))).Key, null);
             if (sent is null)
                 await TryAsync(new SendPayout(_payment), Office.Lender.SecondAdmin, Codes.RailUnavailable);
+        }
+
+        public void WakeJobs()
+        {
+            var (gate, key) = (portal.Api.Gate, new PollKey(founded.Tenant, RandomRail.Provider, 1));
+            gate.Get<WalletPolls>().Wake(key);
+            gate.Get<PayoutJob>().Wake(new SpendingRail(key.Tenant, gate.Get<Wallets>().Named(key.Provider)!));
+            gate.Get<BalanceJob>().Wake(key);
         }
 
         /// <returns>How the payout has ended.</returns>
@@ -100,7 +130,7 @@ public sealed class RandomWalletTests(ITestOutputHelper output)
             Require(came == booked + listed, $"Of {came} sat, {booked} are booked and {listed} listed.");
 
             var differences = Assert.Single(await Office.AskAsync(new ListWalletBalances())).Differences();
-            Require(differences is (null, null) || !wallet.ListsHashes, $"The balance differs by {differences}.");
+            Require(differences is (null, null), $"The balance differs by {differences}.");
 
             var (left, sent) = (wallet.Settled(isOut: true), await Office.AskAsync(new FindPayout(_payment)));
             Require(sent is not null, "The payout could not be sent.");
@@ -110,7 +140,7 @@ public sealed class RandomWalletTests(ITestOutputHelper output)
             Require(isBooked == ((await Office.Lender.LoanAsync(_paidOut)).Status == LoanStatus.Disbursed), end);
             var unknown = (await Office.AskAsync(new ListUnknownSpends())).Edges
                 .Sum(edge => (long)edge.Node.Tokens!.Count());
-            var own = times == 1 && sent.Proof is not null && wallet.ListsHashes ? PayoutSat : 0;
+            var own = times == 1 && sent.Proof is not null ? PayoutSat : 0;
             Require(left.Sum() == unknown + own, $"Of {left.Sum()} sat that left, {unknown} are unknown; {end}.");
             return end;
         }

@@ -15,7 +15,7 @@ internal sealed class SimWallet(WalletPeer peer, JsonElement made)
     /// <summary>The same wallet under other keys.</summary>
     public async Task<SimWallet> ConnectAgainAsync() => new(peer, await SendAsync("connect"));
 
-    /// <summary>Replaces all faults; the script's head lists them.</summary>
+    /// <summary>Replaces all faults, but keeps the profile; the script's head lists them.</summary>
     public Task ModeAsync(object? mode = null) => SendAsync("mode", mode);
 
     /// <summary>An invoice of the wallet is paid, or a payment from it gets through.</summary>

@@ -38,7 +38,8 @@ public sealed class WalletRecordsTests(NostrHouse house) : IClassFixture<NostrHo
     [Fact]
     public async Task Wallets_payouts_rates_and_posts_are_exported_without_secrets_erased_and_deleted()
     {
-        var ours = await LightningOffice.FoundAsync(house.Portal, house.Wallets);
+        var ours = await LightningOffice.FoundAsync(
+            house.Portal, house.Wallets, office: await WalletOffice.FoundAsync(house.Gate));
         var (office, lender, target) = (ours.Office, ours.Office.Lender, ours.Sim.PayeeAddress);
         var (loan, borrower) = await office.SignedAsync(60_000, new(PaymentRail.Lightning, target));
         var sent = await ours.SendAsync((await office.DoAsync(new AddDisbursement(loan))).Key);

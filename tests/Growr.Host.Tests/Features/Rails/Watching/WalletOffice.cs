@@ -36,17 +36,25 @@ internal sealed record WalletOffice(Lender Lender, Currency Currency)
         await new WalletOffice(await Lender.FoundAsync(gate, number: Interlocked.Increment(ref _founded)), null!)
             .WithProjectAsync(currency);
 
+    /// <summary>A cheaper one, whose only project is private and in SAT.</summary>
+    public static async Task<WalletOffice> FoundSmallAsync(Gate gate)
+    {
+        var lender = await Lender.FoundAsync(gate, number: Interlocked.Increment(ref _founded), hasProject: false);
+        return await new WalletOffice(lender, null!).WithProjectAsync(isPublic: false);
+    }
+
     /// <summary>Whole units of the project's currency.</summary>
     public Money Of(long units) => new(units * Currency.MinorUnitsPerUnit, Currency);
 
     /// <summary>The same organization with another project.</summary>
-    public async Task<WalletOffice> WithProjectAsync(string currency = "SAT", long funds = 50_000_000)
+    public async Task<WalletOffice> WithProjectAsync(
+        string currency = "SAT", long funds = 50_000_000, bool isPublic = true)
     {
         var (office, today) = (this with { Currency = Currency.Parse(currency) }, await TodayAsync());
         var project = await DoAsync(new CreateProject(new()
         {
             Name = $"Solar pumps {Ids.NewRandom()[..4]}",
-            IsPublic = true,
+            IsPublic = isPublic,
             StartDate = today,
             EndDate = today.AddYears(9),
             Amount = office.Of(500_000_000),
