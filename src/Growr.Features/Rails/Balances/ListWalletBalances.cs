@@ -4,7 +4,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Features.Rails.Balances;
 
-/// <summary>The balances of your wallets and mobile money, and the changes that no listed transaction explains.</summary>
+/// <summary>The balances of wallets and mobile money, and the changes that no listed transaction explains.</summary>
 [Named("walletBalances"), Needs(Act.ManageOrganization)]
 internal sealed record ListWalletBalances : Query<IReadOnlyList<WalletBalance>>
 {
