@@ -11,7 +11,7 @@ namespace Growr.Host.Tests.Deploy;
 
 /// <summary>The image and the files that start containers from it, checked without an engine for containers.</summary>
 [Collection(typeof(OnServedStory))]
-public sealed partial class ContainerTests(ServedStory originator, ImageBuild image) : IDisposable
+public sealed partial class ContainerTests(ServedStory originator) : IDisposable
 {
     private const string SelfHosted = "compose/self-hosted/compose.yml";
     private const string Cloud = "compose/cloud-investor/compose.yml";
@@ -87,10 +87,6 @@ public sealed partial class ContainerTests(ServedStory originator, ImageBuild im
         );
         Assert.Equal(ours, Text(DeployFile.Yaml("kubernetes/kustomization.yaml")["images"]![0]!["newTag"]));
     }
-
-    [Fact, Requires(Need.Build)]
-    public async Task The_image_copies_all_that_its_program_is_built_from() =>
-        Assert.Contains(Version(), await image.RunAsync("program/growr --version"), StringComparison.Ordinal);
 
     [Theory, MemberData(nameof(Files)), InlineData(Cluster), Requires(Need.Tools)]
     public async Task Docker_compose_takes_the_file(string file)

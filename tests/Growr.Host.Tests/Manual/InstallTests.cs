@@ -1,11 +1,10 @@
-using Growr.Host.Tests.Deploy;
 using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Manual;
 
 /// <summary>The program and the library, installed outside the checkout as their users install them.</summary>
 [Requires(Need.Build)]
-public sealed class InstallTests(ImageBuild image)
+public sealed class InstallTests
 {
     [Fact]
     public Task The_tool_is_installed_from_its_package_and_tells_its_story() =>
@@ -37,18 +36,17 @@ public sealed class InstallTests(ImageBuild image)
         );
 
     [Fact, Requires(Need.Deep)]
-    public async Task The_program_is_built_from_a_clone_with_the_runtime_it_needs() =>
-        Assert.Contains(
-            "\"books\"",
-            await image.RunAsync(
-                """
-                runtime=$(dotnet msbuild source/src/Growr.Host -getProperty:NETCoreSdkPortableRuntimeIdentifier)
-                dotnet publish source/src/Growr.Host -c Release -r "$runtime" --self-contained -o alone \
-                    -p:PublishReadyToRun=false
-                DOTNET_ROOT=/nowhere alone/growr demo --json
-                """
-            ),
-            StringComparison.Ordinal
+    public Task The_program_is_built_from_a_clone_with_the_runtime_it_needs() =>
+        RunAsync(
+            """
+            git clone --quiet --depth 1 "file://$root" source
+            . source/tests/compiler.env
+            runtime=$(dotnet msbuild source/src/Growr.Host -getProperty:NETCoreSdkPortableRuntimeIdentifier)
+            CI= dotnet publish source/src/Growr.Host -c Release -r "$runtime" --self-contained -o alone \
+                -p:PublishReadyToRun=false
+            DOTNET_ROOT=/nowhere alone/growr demo --json
+            """,
+            "\"books\""
         );
 
     private static async Task RunAsync(string script, string said)
