@@ -26,7 +26,11 @@ internal static class NetworkCommand
         command.SetAction(arguments =>
         {
             var print = new Output(output, errors, arguments.GetValue(json));
-            var did = DidOf(arguments.GetValue(data)!, keyFile.Read(arguments));
+            var (folder, file) = (Path.GetFullPath(arguments.GetValue(data)!), keyFile.Read(arguments));
+            var did = DidOf(folder, file);
+            if (IsNew(folder, file))
+                print.Warn($"No node has run in {folder} yet, so this is the DID of the one that will start there. "
+                    + "For an existing node, name its folder with --data or GROWR_DATA.");
             if (print.IsJson) print.Json(new { nodeDid = did });
             print.Say(did);
         });
@@ -36,8 +40,11 @@ internal static class NetworkCommand
     /// <summary>A folder that has books never gets a new key, which could not write them.</summary>
     public static string DidOf(string folder, string? keyFile = null)
     {
-        var isNew = keyFile is null && !Directory.Exists(Path.Combine(folder, NodeFolder.CoresName));
+        var isNew = IsNew(folder, keyFile);
         using var keys = KeyStore.OpenFile(NodeFolder.KeyFileOf(Path.GetFullPath(folder), keyFile), mayCreate: isNew);
         return IssuerIdentities.KeyOfNode(keys).Did();
     }
+
+    private static bool IsNew(string folder, string? keyFile) =>
+        keyFile is null && !Directory.Exists(Path.Combine(folder, NodeFolder.CoresName));
 }

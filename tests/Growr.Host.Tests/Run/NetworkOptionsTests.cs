@@ -60,6 +60,21 @@ public sealed class NetworkOptionsTests(ApiNode plain) : IDisposable
         (await InProcess.RunAsync("network", "id", "--data", Data)).Fails("Restore the file from a backup");
     }
 
+    [Fact]
+    public async Task The_DID_of_a_folder_comes_with_a_warning_until_a_node_has_run_there()
+    {
+        var (first, second) = (await AskAsync(), await AskAsync());
+        Directory.CreateDirectory(Path.Combine(Data, NodeFolder.CoresName));
+        var later = await AskAsync();
+
+        Assert.StartsWith($"No node has run in {Data}", Assert.Single(first.Errors), StringComparison.Ordinal);
+        Assert.Equal(first.Errors, second.Errors);
+        Assert.Empty(later.Errors);
+        Assert.Equal((0, Assert.Single(later.Output)), (first.ExitCode, Assert.Single(first.Output)));
+
+        Task<GrowrResult> AskAsync() => InProcess.RunAsync("network", "id", "--data", Data);
+    }
+
     [Fact, Slow]
     public async Task A_mirror_without_HTTP_answers_under_its_printed_DID_and_has_the_metrics_of_the_alarms()
     {
