@@ -216,8 +216,7 @@ public static class RunCommand
         print.Say($"Node {(node.PeerAddress is { } peers ? $"on {peers}" : "without peers")}, data in {node.Settings.DataFolder}, until Ctrl-C.");
         if (network.IsOn) print.Say($"In the network {network.Settings.Name} as {network.Did}.");
         if (api is not null) print.Say($"API at {api.Endpoint}.{(api.SetupCode is { } code ? $" Setup code for the first operator: {code}" : "")}");
-        if (api is not null)
-            print.Say($"Open {api.Pages}{(api.SetupCode is null ? "" : "setup")} in a browser.");
+        print.Say(PagesHint.Of(api?.Pages, node.Settings.PublicUrl, needsSetup: api?.SetupCode is not null));
         foreach (var gateway in node.Settings.Find<UssdSettings>()!.Doors.Select(door => door.Gateway).Distinct())
             print.Say($"USSD at {api!.Pages}ussd/{gateway}/SECRET.");
         if (metrics is not null) print.Say($"Metrics at {metrics.Endpoint}.");
