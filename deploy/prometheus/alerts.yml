@@ -114,7 +114,7 @@ groups:
           runbook: docs/operating/alerts/escrow-waits.md
 
       - alert: GrowrBusinessDateWrong
-        expr: growr_days_behind + growr_days_ahead > 0
+        expr: growr_days_behind + growr_days_ahead + growr_date_in_doubt > 0
         for: 30m
         labels:
           severity: critical

@@ -57,7 +57,10 @@ internal sealed class Gate(IServiceProvider services, GrowrNode node, AuditLog l
         Caller caller, FileUse use, Func<Call, Task<T>> work, Func<T, bool>? isDone = null)
     {
         if (use.IsChange)
+        {
+            node.RequireAcceptedDate();
             await TakeQuotaAsync(caller);
+        }
         T answer;
         try
         {
@@ -109,6 +112,8 @@ internal sealed class Gate(IServiceProvider services, GrowrNode node, AuditLog l
         var audited = info.IsCommand ? new Audited(log, info, caller, asked) : null;
         if (audited is null)
             return await AnswerAsync();
+        if (info.NeedsDate)
+            node.RequireAcceptedDate();
         if (!info.IsEssential)
             await TakeQuotaAsync(caller);
         return await audited.RunAsync(AnswerAsync);

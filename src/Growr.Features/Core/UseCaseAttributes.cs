@@ -67,6 +67,13 @@ internal sealed class ForDiallersAttribute : Attribute;
 [AttributeUsage(AttributeTargets.Class)]
 internal sealed class EssentialAttribute : Attribute;
 
+/// <summary>
+/// A command that works while the node's date is in doubt, because it books and signs nothing. Essential commands for
+/// signing in and for one's own account do so without this attribute.
+/// </summary>
+[AttributeUsage(AttributeTargets.Class)]
+internal sealed class UndatedAttribute : Attribute;
+
 /// <summary>A query that goes through whole books, or asks servers elsewhere.</summary>
 [AttributeUsage(AttributeTargets.Class)]
 internal sealed class CostlyAttribute : Attribute;

@@ -21,6 +21,8 @@ internal sealed class UseCaseInfo
         (IsCommand, IsWayIn, IsSubscription) = (Is(typeof(Command<>)), Is(typeof(WayIn<>)), Is(typeof(Subscription<>)));
         TakesSecret = type.IsDefined(typeof(TakesSecretAttribute));
         IsEssential = type.IsDefined(typeof(EssentialAttribute));
+        NeedsDate = IsCommand && !type.IsDefined(typeof(UndatedAttribute))
+            && !(IsEssential && (IsWayIn || access == Access.OwnAccount));
         Arguments = [.. type.GetProperties().Where(property => property.CanWrite)];
         IdArguments = [.. Arguments.Where(IdAttribute.IsId)];
 
@@ -56,6 +58,9 @@ internal sealed class UseCaseInfo
 
     /// <inheritdoc cref="EssentialAttribute"/>
     public bool IsEssential { get; }
+
+    /// <summary>Whether it is refused while the node's date is in doubt.</summary>
+    public bool NeedsDate { get; }
 
     /// <summary>In the order of the record.</summary>
     public IReadOnlyList<PropertyInfo> Arguments { get; }

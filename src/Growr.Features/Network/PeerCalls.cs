@@ -50,7 +50,9 @@ internal sealed class PeerCalls(
     {
         try
         {
-            return _isStopped ? new CallAnswer.Refused(NotNow) : await RunAsync(from, method, json);
+            return _isStopped || gate.Node.Settings.Clock.IsInDoubt
+                ? new CallAnswer.Refused(NotNow)
+                : await RunAsync(from, method, json);
         }
         catch (RefusedError refused)
         {

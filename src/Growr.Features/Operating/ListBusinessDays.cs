@@ -10,8 +10,9 @@ internal sealed record ListBusinessDays : ListQuery<Page<BusinessDayState>>
         call.Node.Organizations.Where(one => !one.IsSandbox), "day/", one => one.Id.Value, async one =>
         {
             var (dates, on) = (call.Node.Dates, await call.Node.Dates.OfAsync(one.Id));
-            var behind = Math.Max(0, dates.DayAt(one).DayNumber - (on?.DayNumber ?? int.MaxValue));
-            return new BusinessDayState(one.Id, one.Name, on, behind, dates.Faults.GetValueOrDefault(one.Id));
+            var behind = (dates.DayAt(one).DayNumber - on?.DayNumber) ?? 0;
+            return new BusinessDayState(
+                one.Id, one.Name, on, Math.Max(0, behind), Math.Max(0, -behind), dates.Faults.GetValueOrDefault(one.Id));
         });
 }
 
@@ -21,7 +22,8 @@ internal sealed record ListBusinessDays : ListQuery<Page<BusinessDayState>>
 /// <param name="On">Its business date; null before its first day.</param>
 /// <param name="DaysBehind">Days that are over where it is, and not closed yet. After midnight this is 1 for a
 /// while.</param>
+/// <param name="DaysAhead">Days that its business date is ahead of the clock, which is wrong or was wrong.</param>
 /// <param name="Fault">Why the last try to close a day failed, in English; null if it did not. In a cluster only the
 /// organization's home knows it.</param>
 internal sealed record BusinessDayState(
-    TenantId OrganizationId, string Organization, DateOnly? On, int DaysBehind, string? Fault);
+    TenantId OrganizationId, string Organization, DateOnly? On, int DaysBehind, int DaysAhead, string? Fault);

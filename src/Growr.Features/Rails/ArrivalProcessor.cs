@@ -29,7 +29,9 @@ internal sealed class ArrivalProcessor(GrowrNode node, AccountsStore store, Rail
             case ArrivalStatus.Unchecked or ArrivalStatus.Returning when IsStopped(attempt, arrival):
                 attempt.PutOff(RailAttempt.PauseMax);
                 break;
-            case ArrivalStatus.Unchecked when attempt.Now >= attempt.Resumed(arrival.Since) + CheckedWithin
+            // The hour can be over before the first question, if the node was off or its date was in doubt.
+            case ArrivalStatus.Unchecked
+                when (attempt.TriedAt is not null && attempt.Now >= attempt.Resumed(arrival.Since) + CheckedWithin)
                 || attempt.RailOf(arrival.Facts.Provider)?.Provider.Takes(OrderKind.Check) != true:
                 await GiveUpAsync(attempt);
                 break;

@@ -12,7 +12,8 @@ internal sealed class RailReports(GrowrNode node, AccountsStore store, AccountKe
     /// <summary>An old date would take back late charges, so a report with one is checked.</summary>
     private static readonly TimeSpan LateAfter = TimeSpan.FromDays(2);
 
-    private DateTimeOffset Now => node.Settings.Clock.GetUtcNow();
+    // A payment keeps the provider's time also while the node's date is in doubt.
+    private DateTimeOffset Now => node.Settings.Clock.Unchecked.GetUtcNow();
 
     public static EntityId IdOf(TenantId tenant, OrderKind kind, string key) => EntityId.Of(tenant, kind switch
     {
@@ -35,8 +36,8 @@ internal sealed class RailReports(GrowrNode node, AccountsStore store, AccountKe
         {
             if (await db.RailItems.FindAsync(id.Tenant.Value, id.Kind, id.Key) is not null)
                 return false;
-            var row = db.RailItems.Add(RailItemRow.New(id, Now)).Entity;
-            (row.Payer, row.DueAt) = (accountKeys.SealAlike($"{id}", "payer", payer), Now.AddDays(1));
+            var row = db.RailItems.Add(RailItemRow.New(id, node.Now)).Entity;
+            (row.Payer, row.DueAt) = (accountKeys.SealAlike($"{id}", "payer", payer), node.Now.AddDays(1));
             return true;
         });
         if (paid.HasOtherPayee)
@@ -93,7 +94,12 @@ internal sealed class RailReports(GrowrNode node, AccountsStore store, AccountKe
         });
     }
 
-    public async Task<DateOnly> TodayAsync(TenantId tenant) => (await node.Dates.TodayAsync(tenant))!.Value;
+    public Task<DateOnly> TodayAsync(TenantId tenant)
+    {
+        // Callbacks do not pass the gate. The provider is asked about its payout once the date is confirmed.
+        node.RequireAcceptedDate();
+        return node.TodayAsync(tenant);
+    }
 
     /// <summary>The day of an instant where the organization is, and never after its business date.</summary>
     public async Task<DateOnly> DayAsync(TenantId tenant, DateTimeOffset? at)

@@ -70,6 +70,7 @@ public static class RunCommand
         metrics.AddTo(command);
         LogFormat.AddTo(command);
         ExplorerOption.AddTo(command);
+        TodayOption.AddTo(command);
         http.AddTo(command);
         database.AddTo(command);
         delivery.AddTo(command);
@@ -115,6 +116,7 @@ public static class RunCommand
                     PublicUrl = arguments.GetValue(publicUrl)!,
                     AsksLoopback = arguments.GetValue(loopback),
                     Http = at,
+                    Clock = TodayOption.Read(arguments),
                     Log = log,
                 }
                 .With(offered)

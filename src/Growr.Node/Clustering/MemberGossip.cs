@@ -28,7 +28,7 @@ internal sealed class MemberGossip
         Books = new BooksElsewhere(node);
         var identity = node.Keys.Writer($"identity/{node.Settings.Member!.Name}").KeyPair;
         var (own, nodeKey) = (MemberEntry.Of(node, identity.PublicKey), node.Keys.Writer("identity").KeyPair);
-        Directory = new MemberDirectory(nodeKey.PublicKey, node.Settings.Clock);
+        Directory = new MemberDirectory(nodeKey.PublicKey, node.Settings.Clock.Unchecked);
         node.Actors.ActorOf(Props.Create(() => new DirectoryActor(Directory, own, identity, nodeKey)), "directory");
     }
 

@@ -15,6 +15,9 @@ internal abstract class Job(string name)
     /// <summary>A job that is off when the node starts never runs.</summary>
     public virtual bool IsOn => true;
 
+    /// <summary>Whether it runs while the node's date waits for a confirmation. Other jobs wait with it.</summary>
+    public virtual bool RunsInDoubt => false;
+
     /// <summary>The kinds of entities whose events wake the keys of their organization.</summary>
     public virtual IReadOnlyCollection<string> Kinds => [];
 

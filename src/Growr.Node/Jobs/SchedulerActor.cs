@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Akka;
 using Akka.Actor;
 using Growr.Actors.Common;
+using Growr.Node.Running;
 using Microsoft.Extensions.Logging;
 
 namespace Growr.Node.Jobs;
@@ -107,12 +108,17 @@ internal sealed class SchedulerActor : ReceiveActor
             agenda.Running++;
             entry.IsWoken = false;
             var key = entry.Key;
-            _ = job.Begin(() => key is Search ? SearchAsync(job, self) : job.RunKeyAsync(key, _place.Serves))
+            _ = job.Begin(() => RunAsync(job, key, self))
                 .PipeTo(self,
                     success: next => new Ran(entry, next, null),
                     failure: fault => new Ran(entry, Next.After(job.AfterFault), fault));
         }
     }
+
+    private Task<Next> RunAsync(Job job, object key, IActorRef scheduler) =>
+        _clock.IsInDoubt && !job.RunsInDoubt ? Task.FromResult(Next.InDoubt)
+        : key is Search ? SearchAsync(job, scheduler)
+        : job.RunKeyAsync(key, _place.Serves);
 
     private static async Task<Next> SearchAsync(Job job, IActorRef scheduler)
     {

@@ -15,10 +15,20 @@ public sealed class BusinessDates(EntityGateway entities, TimeProvider clock)
     /// <exception cref="AskTimeoutException">They still are; ask again.</exception>
     public async Task<DateOnly?> TodayAsync(TenantId tenant)
     {
-        if (_behind.TryGetValue(tenant, out var closed) && await Task.WhenAny(closed.Task, Task.Delay(ClosingTime, clock)) != closed.Task)
-            throw new AskTimeoutException("The days that passed meanwhile are being closed.");
+        while (!clock.IsInDoubt)
+        {
+            if (_behind.TryGetValue(tenant, out var closed)
+                && await Task.WhenAny(closed.Task, Task.Delay(ClosingTime, clock)) != closed.Task)
+                throw new AskTimeoutException("The days that passed meanwhile are being closed.");
+            if (await OfAsync(tenant) is var on && Closing?.NoticeMissedDays(tenant, on) != true)
+                return on;
+        }
+        // Only readers get here: the gate refuses changes, and jobs wait.
         return await OfAsync(tenant);
     }
+
+    /// <summary>Null on a node whose days do not close by themselves, such as a demo.</summary>
+    internal EndOfDayJob? Closing { get; set; }
 
     /// <summary>An organization's business date; null before its first one was set.</summary>
     public async Task<DateOnly?> OfAsync(TenantId tenant) => (await FindAsync(tenant))?.On;

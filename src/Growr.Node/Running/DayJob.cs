@@ -24,7 +24,7 @@ internal abstract class DayJob(GrowrNode node, string name) : Job<TenantId>(name
     {
         foreach (var organization in node.OrganizationsHere)
             node.Dates.FallBehind(organization.Id);
-        return node.Get<Scheduler>().Start(new EndOfDayJob(node), new SandboxMoveJob(node));
+        return node.Get<Scheduler>().Start(node.Dates.Closing = new EndOfDayJob(node), new SandboxMoveJob(node));
     }
 
     public sealed override async Task<Next> RunAsync(TenantId key, CancellationToken stop)

@@ -21,6 +21,23 @@ internal sealed class EndOfDayJob(GrowrNode node) : DayJob(node, "end-of-day")
     public override Task<IEnumerable<TenantId>> FindAsync() =>
         Found(Node.OrganizationsHere.Where(one => !one.IsSandbox).Select(one => one.Id));
 
+    /// <summary>
+    /// Days pass between two runs when a machine sleeps or its date is confirmed. Requests must then wait for them.
+    /// </summary>
+    /// <returns>Whether a business date is that far behind.</returns>
+    public bool NoticeMissedDays(TenantId tenant, DateOnly? on)
+    {
+        var hasMissed = !Stopping.IsCancellationRequested && Node.Homes?.IsHome(tenant) != false
+            && Node.FindOrganization(tenant) is { IsSandbox: false } organization
+            && on < Node.Dates.DayAt(organization).AddDays(-1);
+        if (hasMissed)
+        {
+            Node.Dates.FallBehind(tenant);
+            Wake(tenant);
+        }
+        return hasMissed;
+    }
+
     protected override async Task<Next> MoveOnAsync(Organization organization, CancellationToken stop)
     {
         var tenant = organization.Id;

@@ -230,6 +230,7 @@ public sealed class GrowrNode : IAsyncDisposable
         node.Verifiers.UseOwnLists(node.StatusLists, homes is null ? null : node.Issuers);
         try
         {
+            node.Get<DateCheck>().Begin();
             node.Tenancy.Deletions.Load();
             if (homes is not null)
             {
@@ -255,7 +256,8 @@ public sealed class GrowrNode : IAsyncDisposable
                 node._publishing = node.PublishAgainAsync();
             if (homes is not null) node.Gossip = new MemberGossip(node, folder, newest);
             homes?.Begin(node, (MemberCoreStorage)folder.Cores);
-            node._jobs = node.Get<Scheduler>().Start(new OpenStepsJob(node), node.Tenancy.Deletions);
+            node._jobs = node.Get<Scheduler>()
+                .Start(node.Get<DateCheck>(), new OpenStepsJob(node), node.Tenancy.Deletions);
             return node;
         }
         catch

@@ -31,7 +31,7 @@ internal static class NodeActors
             (settings.Member is { } member
                 ? akka.WithCluster(member, messages, TlsOf(settings))
                 : akka.WithClusterOfOne(port: 0, messages))
-                .WithGrowrJournal(folder.Journal, homes?.Fence)
+                .WithGrowrJournal(folder.Journal, homes?.Fence, settings.Clock as CheckedClock)
                 .WithCheckpoints(folder.Checkpoints)
                 .WithEntities(entities, homes is null ? null : homes.IsReady)
                 .AddHocon(FeedDispatcher.Hocon, HoconAddMode.Append)

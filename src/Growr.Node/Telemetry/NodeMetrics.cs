@@ -35,6 +35,8 @@ internal sealed class NodeMetrics : IDisposable
             "By",
             "Room that is left for the data folder."
         );
+        _meter.CreateObservableGauge("growr.date.in_doubt", () => node.Settings.Clock.IsInDoubt ? 1 : 0, null,
+            "1 while the date of the clock waits for a confirmation.");
         _meter.CreateObservableGauge("growr.days.behind", () => DaysBehind(node).Max(), null,
             "The most days that a business date is behind the clock.");
         _meter.CreateObservableGauge("growr.days.ahead", () => -DaysBehind(node).Min(), null,

@@ -32,6 +32,8 @@ internal sealed class Visit(Gate gate, SessionEndpoint browsers, HttpContext htt
 
     public bool SendsSms => gate.Get<Features.Accounts.Delivery.TextMessages>().SendsSms;
 
+    public bool IsDateInDoubt => gate.Node.Settings.Clock.IsInDoubt;
+
     public CancellationToken Stop => http.RequestAborted;
 
     /// <inheritdoc cref="PortalFront.Demo"/>

@@ -111,10 +111,11 @@ internal static class FillWriter
             VALUES (@p1, @p2, @p3, @p4, @p5, @p6, @p7, @p8, FALSE)
             """, [0, 0, 0, 0, 0, 0, serializer, writer]);
         // The sort is stable, so events of one instant stay in the order of their steps.
-        foreach (var (id, ticks, type, json, isOpen) in events.OrderBy(one => one.Ticks))
+        foreach (var (id, _, type, json, isOpen) in events.OrderBy(one => one.Ticks))
         {
             var tags = $";{EventTagger.TenantTag(id.Tenant)};{type.Kind};{(isOpen ? $"{EventTagger.OpenStep};" : "")}";
-            object[] row = [ticks, $"{id}", numbers[id] = numbers.GetValueOrDefault(id) + 1, json, tags, type.Manifest];
+            // The rows have no time, so that a node accepts its clock however old the fill is.
+            object[] row = [0L, $"{id}", numbers[id] = numbers.GetValueOrDefault(id) + 1, json, tags, type.Manifest];
             for (var i = 0; i < row.Length; i++) insert.Parameters[i].Value = row[i];
             insert.ExecuteNonQuery();
         }

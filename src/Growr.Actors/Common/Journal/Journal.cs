@@ -65,8 +65,9 @@ public sealed class SqlJournal(Database database) : JournalOptions(isDefault: tr
 }
 
 /// <summary>Hands the database, and the fence of a cluster's member, to the journal's writer.</summary>
-internal sealed class JournalSetup(Database database, HomeFence? homes) : Setup
+internal sealed class JournalSetup(Database database, HomeFence? homes, TimeProvider clock) : Setup
 {
+    public TimeProvider Clock => clock;
     public Database Database => database;
 
     public HomeFence? Homes => homes;
@@ -78,10 +79,12 @@ public static class JournalHosting
     /// <param name="builder">Of the actor system.</param>
     /// <param name="database">Where.</param>
     /// <param name="homes">For a member of a cluster: whose events it may store.</param>
-    public static AkkaConfigurationBuilder WithGrowrJournal(this AkkaConfigurationBuilder builder, Database database, HomeFence? homes = null) => (database.IsFile
+    /// <param name="clock">Stamps the rows; by default the machine's clock.</param>
+    public static AkkaConfigurationBuilder WithGrowrJournal(this AkkaConfigurationBuilder builder, Database database,
+        HomeFence? homes = null, TimeProvider? clock = null) => (database.IsFile
             ? builder.AddSetup(new DataOptionsSetup(JournalConnection.Options(database.ConnectionString)))
             : builder)
-        .AddSetup(new JournalSetup(database, homes))
+        .AddSetup(new JournalSetup(database, homes, clock ?? TimeProvider.System))
         .WithJournal(new SqlJournal(database) { AutoInitialize = database.NeedsTable() }, journal =>
             journal.AddWriteEventAdapter<EventTagger>("tagger", [typeof(IDomainEvent), typeof(Tagged)]))
         .AddHocon(SqlJournal.QueryConfig(database), HoconAddMode.Prepend)

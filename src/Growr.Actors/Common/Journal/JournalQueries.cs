@@ -7,6 +7,13 @@ public static class JournalQueries
     public static long NewestOffset(this Database journal) => journal.UseNow(connection =>
         connection.Has("journal") && connection.Scalar("SELECT MAX(ordering) FROM journal") is long last ? last : 0);
 
+    /// <summary>When the newest event of all was stored; null where there is none.</summary>
+    public static DateTimeOffset? NewestInstant(this Database journal) => journal.UseNow<DateTimeOffset?>(connection =>
+        connection.Has("journal")
+        && connection.Scalar("SELECT created FROM journal ORDER BY ordering DESC LIMIT 1") is long ticks and > 0
+            ? new(ticks, TimeSpan.Zero)
+            : null);
+
     /// <summary>Entities that lack an event before their newest one. It reads the whole index.</summary>
     public static List<string> Incomplete(this Database journal) => journal.UseNow(connection =>
         !connection.Has("journal") ? [] : connection.Rows(IncompleteQuery, row => row.GetString(0)));

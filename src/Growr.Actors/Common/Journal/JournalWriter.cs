@@ -20,13 +20,14 @@ public sealed class JournalWriter : SqlWriteJournal
     private readonly JournalQueue _queue;
     private readonly AwakeEntities _awake = AwakeEntities.In(Context.System);
     private readonly Database _database;
+    private readonly TimeProvider _clock;
 
     public JournalWriter(Config config) : base(config)
     {
         var journal = new JournalConfig(config.WithFallback(SqlPersistence.DefaultJournalConfiguration));
         _rows = new ByteArrayJournalSerializer(journal, Context.System.Serialization, journal.PluginConfig.TagSeparator, Ids.NewRandom());
         var setup = Context.System.Settings.Setup.Get<JournalSetup>().Value;
-        _database = setup.Database;
+        (_database, _clock) = (setup.Database, setup.Clock);
         _queue = new JournalQueue(_database.OpenForWriting, _database.Holder, setup.Homes);
     }
 
@@ -57,7 +58,7 @@ public sealed class JournalWriter : SqlWriteJournal
 
     protected override async Task<IImmutableList<Exception>> WriteMessagesAsync(IEnumerable<AtomicWrite> messages, CancellationToken cancellationToken)
     {
-        var written = _rows.Serialize(messages, TimeProvider.System.GetUtcNow().Ticks);
+        var written = _rows.Serialize(messages, _clock.GetUtcNow().Ticks);
         var rows = written.Where(one => one.IsSuccess).SelectMany(one => one.Success.Value).ToList();
         foreach (var row in rows) _awake.Compare(row.PersistenceId, row.Message);
         await _queue.WriteAsync(rows);

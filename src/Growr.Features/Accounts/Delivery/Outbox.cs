@@ -35,6 +35,9 @@ internal sealed class Outbox : DueQueue<OutboxLane, DispatchRow>, IDisposable
 
     public SmsMetrics Metrics { get; }
 
+    // People need their codes to sign in.
+    public override bool RunsInDoubt => true;
+
     /// <summary>What an organization is called in letters.</summary>
     public Sender NameOf(TenantId tenant) => _nameOf(tenant);
 

@@ -6,7 +6,7 @@ namespace Growr.Features.Accounts;
 /// Registers a node operator: the first one with the setup code that `growr run` prints, others with the code of their
 /// invitation. An operator who is locked out uses the code of `growr operator recover`.
 /// </summary>
-[TakesSecret]
+[TakesSecret, Undated]
 internal sealed record RegisterOperator(
     string SetupCode, string Name, string Email, string Password, string? Locale = null) : WayIn<SignedInView>
 {

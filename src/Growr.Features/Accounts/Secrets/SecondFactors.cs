@@ -54,7 +54,7 @@ internal sealed class SecondFactors(AccountsStore store, AccountKeys keys, UserA
             if (await db.Users.FindAsync(user.Value) is not { TotpPending: { } pending } row)
                 return new Refusal(Codes.IllegalState,
                     "No authenticator is being set up. Call `beginSecondFactor` first.");
-            if (Totp.StepOf(SecretIn(row, pending), code, now, -1) is not { } step) return null;
+            if (Totp.StepOf(SecretIn(row, pending), code, AuthenticatorTime, -1) is not { } step) return null;
             (row.TotpSecret, row.TotpPending, row.TotpStep) = (pending, null, step);
             row.Version++;
             db.RecoveryCodes.RemoveRange(await db.RecoveryCodes.Where(old => old.UserId == row.Id).ToListAsync());
@@ -94,7 +94,7 @@ internal sealed class SecondFactors(AccountsStore store, AccountKeys keys, UserA
     private async Task<bool> TakeAsync(AccountsDb db, UserRow row, string? code)
     {
         if (code is null || row.TotpSecret is not { } secret) return false;
-        if (Totp.StepOf(SecretIn(row, secret), code.Trim(), clock.GetUtcNow(), row.TotpStep ?? -1) is { } step)
+        if (Totp.StepOf(SecretIn(row, secret), code.Trim(), AuthenticatorTime, row.TotpStep ?? -1) is { } step)
         {
             row.TotpStep = step;
             row.Version++;
@@ -104,6 +104,8 @@ internal sealed class SecondFactors(AccountsStore store, AccountKeys keys, UserA
         db.RecoveryCodes.Remove(recovery);
         return true;
     }
+
+    private DateTimeOffset AuthenticatorTime => clock.Unchecked.GetUtcNow();
 
     private byte[] SecretIn(UserRow row, byte[] box) => Totp.Secret(keys.Open(row, "totp", box));
 

@@ -11,7 +11,7 @@ internal sealed record GreetDialler(ActorId Id) : Query<Greeting>
 }
 
 /// <summary>Signs somebody in for one dialogue.</summary>
-[TakesSecret, ForDiallers]
+[TakesSecret, ForDiallers, Undated]
 internal sealed record LoginByUssd(ActorId Id, string Pin) : WayIn<DialledIn>
 {
     protected override async Task<DialledIn> RunAsync(Call call) =>

@@ -17,7 +17,8 @@ internal sealed class SocialLogins(AccountsStore store, AccountKeys keys, UserAc
 {
     public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(10);
 
-    private readonly Dictionary<string, SocialTokens> _providers = providers.ToDictionary(one => one.Name, one => new SocialTokens(one, clock));
+    private readonly Dictionary<string, SocialTokens> _providers =
+        providers.ToDictionary(one => one.Name, one => new SocialTokens(one, clock.Unchecked));
 
     /// <summary>Begins: where to send the person, and the secret with which the same client ends it.</summary>
     /// <param name="name">Of the provider.</param>

@@ -21,9 +21,11 @@ internal sealed class RestoreCheck(
     : NetworkJob<string>(node, network, "restore-check")
 {
     private readonly ConcurrentDictionary<string, bool> _answered = [];
-    private readonly long _beganAt = node.Settings.Clock.GetTimestamp();
+    private long _beganAt = node.Settings.Clock.GetTimestamp();
     private volatile string? _loss;
     private long _toldAt;
+
+    public override bool RunsInDoubt => true;
 
     public override Task<IEnumerable<string>> FindAsync() => Found(Node.IsRestored ? Network.Settings.Witnesses : []);
 
@@ -31,6 +33,12 @@ internal sealed class RestoreCheck(
     {
         if (!Node.IsRestored) return Next.Done;
         if (Node.Homes is not null) SharedPause.Renew(new PostgresDatabase(Node.Settings.Database!));
+        // Readers are turned away while the date is in doubt, so the wait for them begins afterwards.
+        if (Clock.IsInDoubt)
+        {
+            _beganAt = Clock.GetTimestamp();
+            return NextRound;
+        }
         if (_loss is null && !_answered.ContainsKey(witness) && await TryAskAsync(witness, stop))
             _answered[witness] = true;
         var isLate = Clock.GetElapsedTime(_beganAt) >= Node.Settings.PauseAfterRestore;

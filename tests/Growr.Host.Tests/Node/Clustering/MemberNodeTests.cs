@@ -157,6 +157,21 @@ public sealed class MemberNodeTests(PostgresServer server) : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_date_that_is_confirmed_on_one_member_is_accepted_by_the_other()
+    {
+        var machine = new MachineClock();
+        var one = await StartAsync("kisumu", clock: new CheckedClock(machine));
+        await CreateProjectAsync(one, (await AddOrganizationsAsync(1))[0]);
+        machine.DaysAhead = 40;
+        var other = await StartAsync("busia", clock: new CheckedClock(machine));
+        Assert.True(other.Settings.Clock.IsInDoubt);
+
+        Assert.True(one.Get<DateCheck>().TryConfirm(machine.Today));
+        await other.Get<DateCheck>().RunNowAsync(default);
+        Assert.False(other.Settings.Clock.IsInDoubt);
+    }
+
+    [Fact]
     public async Task A_member_joins_and_works_while_a_backup_reads_the_database()
     {
         var first = await StartAsync("kisumu");
@@ -176,7 +191,7 @@ public sealed class MemberNodeTests(PostgresServer server) : IAsyncDisposable
         _folder.Dispose();
     }
 
-    private async Task<GrowrNode> StartAsync(string name, bool isReady = true)
+    private async Task<GrowrNode> StartAsync(string name, bool isReady = true, TimeProvider? clock = null)
     {
         if (_nodes.Count == 0)
             _database = await server.NewDatabaseAsync();
@@ -191,6 +206,7 @@ public sealed class MemberNodeTests(PostgresServer server) : IAsyncDisposable
             {
                 DataFolder = Path.Combine(_folder.Path, name),
                 Database = _database,
+                Clock = clock ?? TimeProvider.System,
                 Member = TestMember.Settings(name) with { KeyFile = key },
             }
         );

@@ -19,6 +19,7 @@ public sealed class EveryFormTests(ITestOutputHelper output)
         await EscrowScenes.PlayAsync(walk);
         await WalletScenes.PlayAsync(walk);
         await ApprovalScenes.PlayAsync(walk);
+        await RecoveryScenes.PlayAsync(walk);
 
         output.WriteLine($"forms: {PageSources.Forms.Count()} in the sources, {walk.Refusals.Count} refusals read");
         var faults = walk.Faults.Concat(walk.Unmet()).ToList();

@@ -1,0 +1,119 @@
+using Growr.Actors.Common;
+using Growr.Actors.Payments;
+using Growr.Actors.Rails;
+using Growr.Actors.Tenancy;
+using Growr.Features.Accounts;
+using Growr.Features.Core;
+using Growr.Features.Operating;
+using Growr.Features.Payments;
+using Growr.Features.Rails;
+using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Portals;
+using Growr.Host.Tests.Web.Portals.Forms;
+using Growr.Node.Jobs;
+using Growr.Node.Running;
+
+namespace Growr.Host.Tests.Node.Running;
+
+[Slow]
+public sealed class DateInDoubtTests
+{
+    private readonly MachineClock _machine = new();
+
+    [Fact]
+    public async Task A_start_with_a_clock_that_is_a_year_ahead_leaves_no_trace()
+    {
+        await using var portal = await PortalNode.StartAsync(_machine.Host, clock: new TestClock());
+        var lender = await Lender.FoundAsync(portal.Api.Gate);
+        var (member, invited) = (await lender.BorrowerAsync(), await lender.InviteAsync("Amina"));
+        var loan = await lender.LendAsync(member);
+        await portal.Node.IdleAsync();
+        var events = portal.Node.Journal.NewestOffset();
+
+        await using (await RestartAsync(daysAhead: 365))
+        {
+            Assert.Equal(events, portal.Node.Journal.NewestOffset());
+            Assert.Contains("shows 2027-01-12, but the last accepted date is 2026-01-12", portal.Log.Errors);
+            await lender.DoAsync(new LoginByPhone(member.Phone, Lender.Pin), Caller.Public);
+            Assert.True(await lender.AskAsync(new IsDateInDoubt()));
+            Assert.Equal(portal.Clock.Today, await portal.Node.TodayAsync(lender.Tenant));
+            Assert.True((await RefusalAsync(RepayAsync(lender, loan))).Retryable);
+            Assert.Equal("today", (await RefusalAsync(lender.DoAsync(new ConfirmDate(portal.Clock.Today)))).Field);
+        }
+
+        await using var days = await RestartAsync(daysAhead: 0);
+        Assert.Equal(0, (await lender.LoanAsync(loan)).DaysPastDue);
+        Assert.Equal(portal.Clock.Today, (await RepayAsync(lender, loan)).Facts.On);
+        await lender.RegisterAsync(invited);
+
+        async Task<IAsyncDisposable> RestartAsync(int daysAhead)
+        {
+            await portal.RestartAsync(() => _machine.DaysAhead = daysAhead);
+            lender = new(portal.Api.Gate, lender.Tenant);
+            var started = DayJob.StartAll(portal.Node);
+            await portal.Node.IdleAsync();
+            return started;
+        }
+    }
+
+    [Fact, Requires(Need.Node)]
+    public async Task After_a_long_sleep_money_is_stored_and_is_booked_once_an_admin_confirms_the_date()
+    {
+        await using var house = await PhoneHouse.StartAsync(new() { Changed = _machine.Host });
+        await using var days = DayJob.StartAll(house.Portal.Node);
+        var (lender, member) = (house.Lender, await house.Lender.BorrowerAsync());
+        var (loan, scene) = (await lender.LendAsync(member), await new Scene(new(), house.Portal, lender).OpenAsync());
+        await house.IdleAsync();
+
+        _machine.DaysAhead = 45;
+        var paidOn = _machine.Today;
+        // The second amount is so large that the provider is asked about it.
+        string[] proofs = [await PayAsync(700), await PayAsync(20_000)];
+        await house.ArrivalAsync(proofs[0], ArrivalStatus.Seen);
+        Assert.False(CheckedClock.IsTooFar(
+            house.Portal.Clock.GetUtcNow(), house.Portal.Node.Folder.Journal.NewestInstant()!.Value));
+        _machine.DaysAhead++;
+        var byAgent = lender.DoAsync(new ConfirmDate(_machine.Today), lender.Agent.Caller);
+        Assert.Equal(Codes.Forbidden, (await RefusalAsync(byAgent)).Code);
+        await SetUpAuthenticatorAsync(lender, scene.Admin);
+        var browser = await scene.BrowserAsync();
+        (await browser.GetAsync("office")).Says("Changes wait until today's date is confirmed");
+        Assert.Equal(303, (await browser.PostAsync("date", "date", $"today={_machine.Today:O}")).Status);
+
+        Assert.Equal(_machine.Today, (await RepayAsync(lender, loan)).Facts.On);
+        foreach (var proof in proofs)
+        {
+            var key = (await house.ArrivalAsync(proof, ArrivalStatus.Booked, seconds: 5)).PaymentKey!.Value;
+            Assert.Equal(paidOn, (await lender.AskAsync(new GetPayment(key)))!.Facts.On);
+        }
+
+        Task<string> PayAsync(int amount) =>
+            house.PayAsync(new { amount, msisdn = member.Phone, at = $"{paidOn:yyyyMMdd}110000" });
+    }
+
+    [Fact]
+    public async Task Data_of_the_last_release_waits_until_the_operator_names_the_date_of_the_clock()
+    {
+        using var folder = ReleasedDataTests.Unpacked("format-3/office");
+        var machine = new TestClock(new(2026, 5, 1, 9, 0, 0, TimeSpan.Zero));
+        foreach (var today in (DateOnly[])[machine.Today.AddDays(-2), machine.Today])
+        {
+            var clock = new CheckedClock(machine) { Today = today };
+            await using var node = await OwnNode.StartAsync(
+                new NodeSettings { DataFolder = folder.Path, Clock = clock, Log = new TestLog() });
+            Assert.Equal(today != machine.Today, clock.IsInDoubt);
+        }
+    }
+
+    private async Task SetUpAuthenticatorAsync(Lender lender, Caller admin)
+    {
+        var secret = Totp.Secret((await lender.DoAsync(new BeginSecondFactor(), admin)).Secret);
+        await lender.DoAsync(new ConfirmSecondFactor(Totp.Code(secret, Totp.StepAt(_machine.GetUtcNow()))), admin);
+    }
+
+    private static Task<PaymentView> RepayAsync(Lender lender, LoanKey loan) =>
+        lender.DoAsync(new AddRepayment(loan, Lender.Kes("100"), PaymentRail.Bank, "QK1234"));
+
+    private static async Task<Refusal> RefusalAsync(Task call) =>
+        (await Assert.ThrowsAsync<RefusedError>(() => call)).Refusal;
+}
