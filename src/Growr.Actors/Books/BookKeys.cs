@@ -52,6 +52,7 @@ public static class BookKeys
 
     public static string Aggregate(ProjectKey project, string month) => $"{AllAggregates}{project}/{month}";
     public static string PaymentMonth(ProjectKey project, string month) => $"pm/{project}/{month}";
+    public static string ClosedMonth(string month) => $"c/{month}";
     public static string Trail(long seq) => $"t/{Padded(seq)}";
     public static string Index(string index, string value, string key) => $"x/{index}/{value}/{key}";
 

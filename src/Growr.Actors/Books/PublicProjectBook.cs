@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Growr.Actors.Projects;
+using Growr.Actors.Tenancy;
 
 namespace Growr.Actors.Books;
 
@@ -8,7 +9,9 @@ public sealed class PublicProjectBook : IBook
 {
     private readonly PublicProjects _public = new();
 
-    public IEnumerable<BookRow> Project(JournalEntry entry) => StatusRows.Of(entry).Concat(ProjectsOf(entry));
+    public IEnumerable<BookRow> Project(JournalEntry entry) => entry.Event is BusinessDayEvents.MonthRecorded month
+        ? [new(BookKeys.ClosedMonth(Coarse.Month(month.Month)), new JsonObject { ["hash"] = month.Hash, ["v"] = 1 })]
+        : StatusRows.Of(entry).Concat(ProjectsOf(entry));
 
     public void Replay(JournalEntry entry) => _public.Learn(entry);
 

@@ -16,6 +16,9 @@ public sealed record BusinessDay(EntityId Id, DateOnly? On) : IAggregate<Busines
     /// it.</summary>
     public DateOnly? MovesTo { get; init; }
 
+    /// <summary>The first day of the last closed month whose hash is recorded.</summary>
+    public DateOnly? RecordedMonth { get; init; }
+
     /// <summary>When each day ended that an admin has moved the date over: these have no length of their own.</summary>
     private ImmutableList<DayEnd>? Ends { get; init; }
 
@@ -31,6 +34,8 @@ public sealed record BusinessDay(EntityId Id, DateOnly? On) : IAggregate<Busines
             Refuse(Codes.IllegalState, $"The business date is {On:yyyy-MM-dd} and moves on only when a day is closed."),
         _ when On is null => Refuse(Codes.NotFound, "The organization's first business day has not been opened yet."),
         MoveDays move => Move(move, On.Value, meta),
+        RecordMonth month when month.Month <= RecordedMonth => AlreadyDone<IBusinessDayEvent>(),
+        RecordMonth month => Accept<IBusinessDayEvent>(new MonthRecorded(meta, month.Month, month.Hash)),
         CloseDay close when close.On < On => AlreadyDone<IBusinessDayEvent>(),
         CloseDay close when close.On.DayNumber - On.Value.DayNumber >= CatchUpDaysMax =>
             Refuse(Codes.Validation, $"{close.On:yyyy-MM-dd} is too far from the business date, {On:yyyy-MM-dd}. "
@@ -48,13 +53,15 @@ public sealed record BusinessDay(EntityId Id, DateOnly? On) : IAggregate<Busines
         {
             On = closed.On.AddDays(1), Ends = Ends?.Add(new DayEnd(closed.On, closed.Meta.At)),
         },
+        MonthRecorded recorded => this with { RecordedMonth = recorded.Month },
         DaysMoved moved => this with { MovesTo = moved.To, Ends = Ends ?? [] },
         _ => throw new UnreachableException(@event.GetType().Name),
     };
 
     public IWire Answer(IEntityQuery query) => query switch
     {
-        BusinessDayQueries.GetBusinessDay => On is { } on ? new BusinessDayView(on) { MovesTo = MovesTo, Ends = Ends }
+        BusinessDayQueries.GetBusinessDay => On is { } on
+            ? new BusinessDayView(on) { MovesTo = MovesTo, Ends = Ends, RecordedMonth = RecordedMonth }
             : new Replies.Absent(Id),
         _ => new Replies.NotUnderstood(Id, query.GetType().Name),
     };

@@ -33,6 +33,10 @@ public static class BusinessDayCommands
     /// </summary>
     public sealed record MoveDays(EntityId EntityId, CommandId CommandId, ActorId By, DateOnly To)
         : IBusinessDayCommand;
+
+    /// <summary>Records the hash of a closed month. A month that is not after the last one changes nothing.</summary>
+    public sealed record RecordMonth(EntityId EntityId, CommandId CommandId, ActorId By, DateOnly Month, string Hash)
+        : IBusinessDayCommand;
 }
 
 public interface IBusinessDayEvent : IDomainEvent;
@@ -59,6 +63,10 @@ public static class BusinessDayEvents
     /// <summary>The days before this one are to be closed, whatever the calendar says.</summary>
     [Since(Releases.Second)]
     public sealed record DaysMoved(EventMeta Meta, DateOnly To) : IBusinessDayEvent;
+
+    /// <summary>The admins have closed the month that begins on this day, with figures that have this hash.</summary>
+    [Since(Releases.Fourth)]
+    public sealed record MonthRecorded(EventMeta Meta, DateOnly Month, string Hash) : IBusinessDayEvent;
 }
 
 public static class BusinessDayQueries
@@ -77,6 +85,10 @@ public sealed record BusinessDayView(DateOnly On) : IWire
     /// <summary>When each day of a sandbox ended, in order; null where no date was ever moved.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ImmutableList<DayEnd>? Ends { get; init; }
+
+    /// <inheritdoc cref="BusinessDay.RecordedMonth"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DateOnly? RecordedMonth { get; init; }
 
     /// <summary>What the business date was at an instant, for a sandbox.</summary>
     public DateOnly DayAt(DateTimeOffset at) => Ends is not [var first, ..] ? On

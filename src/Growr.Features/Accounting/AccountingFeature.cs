@@ -7,7 +7,7 @@ namespace Growr.Features.Accounting;
 internal sealed class AccountingFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
-        .Service<Ledger>().Service<Months>().Exported<MonthsFile>()
+        .Service<Ledger>().Service<Months>().Job<MonthHashes>().Exported<MonthsFile>()
         .Table<MonthRow>("closed_months", TableOwner.Organization, months =>
         {
             months.HasKey(row => new { row.TenantId, row.Number });

@@ -16,8 +16,13 @@ internal sealed record ConfirmMonthClosing(string Id) : ApprovingCommand<MonthCl
     protected override async Task<MonthClosing> RunAsync(Call call)
     {
         var proposal = (await call.Get<Months>().AllAsync(call.OwnTenant)).Find(one => one.Id == Id) ?? throw Gone();
-        if (proposal.ClosedBy is not null)
-            return proposal;
+        var closed = proposal.ClosedBy is null ? await CloseAsync(call, proposal) : proposal;
+        await call.Get<MonthHashes>().RecordAsync(call.Tenant);
+        return closed;
+    }
+
+    private async Task<MonthClosing> CloseAsync(Call call, MonthClosing proposal)
+    {
         await call.Get<Approvals>().RequireAsync(call, ApprovalRule.ClosingMonth, proposal.ProposedBy);
         var now = DateTimeOffset.FromUnixTimeMilliseconds(call.Now.ToUnixTimeMilliseconds());
         return await call.Get<AccountsStore>().DoAsync(async db =>

@@ -23,6 +23,13 @@ public sealed class BusinessDayTests
     public void A_closed_day_stays_closed() => Decisions.IsAlreadyDone(Decide(Opened().After(Close(First)), Close(First)));
 
     [Fact]
+    public void The_hash_of_a_month_is_recorded_once()
+    {
+        var first = new BusinessDayCommands.RecordMonth(Id, new("c"), ActorId.System, new(2025, 12, 1), "aa");
+        Decisions.IsAlreadyDone(Decide(Opened().After(first), first with { Hash = "bb" }));
+    }
+
+    [Fact]
     public void Days_are_not_closed_before_the_first_one_is_set() => IsRefused(BusinessDay.Empty(Id), Close(First), Codes.NotFound);
 
     [Fact]

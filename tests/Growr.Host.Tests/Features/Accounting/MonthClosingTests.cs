@@ -1,12 +1,17 @@
+using System.Security.Cryptography;
+using System.Text.Json.Nodes;
 using Growr.Actors.Accounting;
+using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Features.Accounting;
 using Growr.Features.Accounts;
+using Growr.Features.Core.Store;
 using Growr.Features.Payments;
 using Growr.Features.Reports;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Support;
 using Growr.Node.Running;
+using Microsoft.EntityFrameworkCore;
 
 namespace Growr.Host.Tests.Features.Accounting;
 
@@ -35,6 +40,33 @@ public sealed class MonthClosingTests(LendingHouse house)
         await RefusesAsync(Codes.IllegalState, lender.DoAsync(new RejectMonthClosing(proposal.Id)));
         foreach (var months in (int[])[-1, 0, 2])
             await RefusesAsync(Codes.IllegalState, lender.DoAsync(new ProposeMonthClosing(October.AddMonths(months))));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_public_book_has_the_hash_of_a_closed_month(bool isCutShort)
+    {
+        var (lender, job) = (await LenderAsync(), house.Gate.Get<MonthHashes>());
+        var id = (await lender.DoAsync(new ProposeMonthClosing(October))).Id;
+        await job.RunNowAsync(lender.Tenant);
+        Assert.Null((await house.Node.Dates.FindAsync(lender.Tenant))!.RecordedMonth);
+        if (isCutShort)
+        {
+            await house.Gate.Get<AccountsStore>().DoAsync(async db =>
+                (await Months.Of(db, lender.Tenant).SingleAsync()).ClosedBy = "second");
+            Assert.Contains(lender.Tenant, await job.FindAsync());
+        }
+        await (isCutShort
+            ? job.RunNowAsync(lender.Tenant)
+            : lender.DoAsync(new ConfirmMonthClosing(id), lender.SecondAdmin));
+
+        var books = house.Node.BooksOf(lender.Tenant);
+        await books.CaughtUpAsync();
+        var (key, row) = Assert.Single(books.Read("projects", isPublic: true).Rows("c/"));
+        var report = JsonNode.Parse((await house.Gate.Get<Months>().ReportAsync(lender.Tenant, October))!);
+        var hash = SHA256.HashData(CanonicalJson.Bytes(new() { ["id"] = id, ["report"] = report }));
+        Assert.Equal(("c/2025-10", Convert.ToHexStringLower(hash)), (key, (string?)row["hash"]));
     }
 
     [Fact]
