@@ -95,7 +95,8 @@ public sealed class RestoredPayoutTests : IDisposable
         await admin.PostAsync(
             "join", "join", "contact=grace@ahero.example", $"otp={invited.Otp}", $"secret={password}",
             $"again={password}");
-        (await admin.GetAsync("office")).Says("Payouts are held until you reconcile a statement");
+        Assert.All(["Repeat what was done after", "Payouts are held until you reconcile a statement"],
+            (await admin.GetAsync("office")).Says);
         (await admin.UploadAsync(page, "resume:", Statement([]))).Says("I have checked with the provider");
         (await admin.UploadAsync(page, "resume:", statement)).Says("the books do not have: RENT000001.");
         await admin.UploadAsync(page, "resume:", statement, "notForLoans=RENT000001", "isComplete=yes");

@@ -34,8 +34,6 @@ internal static class ProviderTasks
             tasks.Add(("office/money/mobile",
                 T.Count(
                     count, "{0} payment by mobile money needs review", "{0} payments by mobile money need review")));
-        if ((await visit.AskAsync(new ListRestoreHolds())).Count > 0)
-            tasks.Add(("office/money/held", T["Payouts are held until you reconcile a statement"]));
         tasks.AddRange(await PayoutTasks.ForTodayAsync(visit));
         if (await visit.AskAsync(new GetMessageProblem()) is { } problem)
             tasks.Add(("office/people", problem == MessageProblem.NoCredit
@@ -43,4 +41,8 @@ internal static class ProviderTasks
                 : T["Text messages are not set up correctly. Tell the operator."]));
         return tasks;
     }
+
+    public static string PauseOf(Words T, RailView rail) => rail.Wallet is null
+        ? T["Paused, because the node was restored. Reconcile a statement, then connect again."]
+        : T["Paused, because the node was restored. Connect a wallet, or look for payments."];
 }

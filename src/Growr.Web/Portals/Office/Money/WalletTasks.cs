@@ -14,7 +14,7 @@ internal static class WalletTasks
     public static async Task<List<(string Path, string Text)>> FindAsync(Visit visit, IEnumerable<RailView> rails)
     {
         var tasks = rails.Where(rail => rail.Wallet is not null)
-            .SelectMany(rail => WarningsOf(visit, rail).Select(text => (Path, $"{rail.Title}: {text}"))).ToList();
+            .SelectMany(rail => FaultsOf(visit, rail).Select(text => (Path, $"{rail.Title}: {text}"))).ToList();
         tasks.AddRange(
             from balance in await visit.AskAsync(new ListWalletBalances())
             join rail in rails on balance.Provider equals rail.Provider
@@ -30,11 +30,12 @@ internal static class WalletTasks
         return tasks;
     }
 
-    public static IEnumerable<string> WarningsOf(Visit visit, RailView rail)
+    public static IEnumerable<string> WarningsOf(Visit visit, RailView rail) =>
+        rail.IsPaused ? FaultsOf(visit, rail).Prepend(ProviderTasks.PauseOf(visit.Words, rail)) : FaultsOf(visit, rail);
+
+    private static IEnumerable<string> FaultsOf(Visit visit, RailView rail)
     {
         var T = visit.Words;
-        if (rail.IsPaused)
-            yield return T["Paused, because the node was restored. Connect a wallet, or look for payments."];
         foreach (var refusal in rail.Refusals)
         {
             var since = TimeZoneInfo.ConvertTime(refusal.Since, visit.Zone).DateTime;

@@ -1,15 +1,33 @@
+using Growr.Actors.Common;
+using Growr.Features.Operating;
+using Growr.Host.Backup;
 using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Web.Portals.Forms;
 
-/// <summary>An office comes back after a long time.</summary>
+/// <summary>An office comes back from an old backup.</summary>
 internal static class RecoveryScenes
 {
+    private const string Title = "After the restore";
+
     public static async Task PlayAsync(FormWalk walk)
     {
         var machine = new MachineClock();
         await using var portal = await PortalNode.StartAsync(machine.Host);
         var scene = await new Scene(walk, portal, await Lender.FoundAsync(portal.Api.Gate)).OpenAsync();
+        var other = await Lender.FoundAsync(portal.Api.Gate, number: 1);
+        var browser = await scene.BrowserAsync();
+        NewOffice.Lacks(await browser.GetAsync("office"), Title);
+
+        using (var accounts = new SqliteDatabase(Path.Combine(portal.Node.Folder.Path, "accounts.db")))
+            accounts.Change(tables => RestoredTables.Prepare(portal.Node.Features, tables, long.MaxValue));
+        Assert.All([Title, "2026, 12:00", "Close the months"], (await walk.AtAsync(browser, "office")).Says);
+        NewOffice.Lacks(await browser.DoAsync("office", "finish:Months"), "Close the months");
+        foreach (var task in (await scene.Lender.AskAsync(new GetRestoreChecklist()))!.Open)
+            await scene.Lender.DoAsync(new FinishRestoreTask(task));
+        NewOffice.Lacks(await browser.GetAsync("office"), Title);
+        Assert.Equal(Enum.GetValues<RestoreTask>(), (await other.AskAsync(new GetRestoreChecklist()))!.Open);
+
         machine.DaysAhead = 40;
         await scene.SeeAsync("date");
     }
