@@ -1,4 +1,5 @@
 using System.Text;
+using Growr.Features.Core;
 using Growr.Features.Rails.Providers.Lightning;
 using Growr.Features.Relays;
 

@@ -1,8 +1,8 @@
 using NBitcoin.DataEncoders;
 
-namespace Growr.Features.Rails.Providers.Lightning;
+namespace Growr.Features.Core;
 
-/// <summary>Bech32 without its limit of 90 characters, as invoices and LNURLs use it.</summary>
+/// <summary>Bech32 without its limit of 90 characters, as invoices, LNURLs and keys use it.</summary>
 internal static class LongBech32
 {
     /// <summary>The prefix in lower case, and the groups of five bits; null if the text is mistyped.</summary>
@@ -11,13 +11,18 @@ internal static class LongBech32
         if (text.Length > CharsMax || !text.All(char.IsAsciiLetterOrDigit)
             || (text.Any(char.IsAsciiLetterLower) && text.Any(char.IsAsciiLetterUpper))) return null;
         var (lower, end) = (text.ToLowerInvariant(), text.LastIndexOf('1'));
-        if (end < 1 || text.Length - end <= ChecksumChars) return null;
-        byte[] groups =
-            [.. lower[(end + 1)..^ChecksumChars].Select(one => (byte)Alphabet.IndexOf(one, StringComparison.Ordinal))];
+        if (end < 1) return null;
+        return Read(lower[..end], lower) is { } groups ? (lower[..end], groups) : null;
+    }
+
+    /// <summary>The groups of a text in lower case; null if it is mistyped or has another prefix.</summary>
+    public static byte[]? Read(string prefix, string text)
+    {
+        if (text.Length - prefix.Length <= ChecksumChars) return null;
+        byte[] groups = [.. text[(prefix.Length + 1)..^ChecksumChars]
+            .Select(one => (byte)Alphabet.IndexOf(one, StringComparison.Ordinal))];
         // Writing it again checks the sum. NBitcoin's reader tries to locate errors, which works only in short texts.
-        return groups.All(group => group < Alphabet.Length) && Write(lower[..end], groups) == lower
-            ? (lower[..end], groups)
-            : null;
+        return groups.All(group => group < Alphabet.Length) && Write(prefix, groups) == text ? groups : null;
     }
 
     public static string Write(string prefix, byte[] groups)
@@ -25,6 +30,14 @@ internal static class LongBech32
         var encoder = Encoders.Bech32(prefix);
         encoder.StrictLength = false;
         return encoder.EncodeData(groups, Bech32EncodingType.BECH32);
+    }
+
+    public static byte[] GroupsOf(ReadOnlySpan<byte> bytes)
+    {
+        var groups = new byte[((bytes.Length * 8) + 4) / 5];
+        for (var bit = 0; bit < bytes.Length * 8; bit++)
+            groups[bit / 5] |= (byte)(((bytes[bit / 8] >> (7 - (bit % 8))) & 1) << (4 - (bit % 5)));
+        return groups;
     }
 
     /// <summary>Bits that do not fill a byte are dropped, or padded with zeros.</summary>
