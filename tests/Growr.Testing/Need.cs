@@ -18,7 +18,7 @@ public enum Need
     /// <summary>Git with the whole history, and another build of the sources.</summary>
     Build,
 
-    /// <summary>curl, OpenSSL, and the programs that read the files of deploy/.</summary>
+    /// <summary>curl, OpenSSL, age, SeaweedFS, and the programs that read the files of deploy/.</summary>
     Tools,
 
     /// <summary>litecoind, a chain node with the code of Bitcoin Core 0.21.</summary>

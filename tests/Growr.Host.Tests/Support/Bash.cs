@@ -49,6 +49,6 @@ internal static class Bash
     private static readonly (string Programs, Need Need)[] Programs =
     [
         ("node", Need.Node), ("git|dotnet", Need.Build),
-        (@"hledger|curl|curl-story\.sh|openssl|systemd-analyze", Need.Tools),
+        (@"age|hledger|curl|curl-story\.sh|openssl|systemd-analyze", Need.Tools),
     ];
 }
