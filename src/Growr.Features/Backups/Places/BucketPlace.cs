@@ -1,0 +1,121 @@
+using System.Net;
+using Amazon.Runtime;
+using Amazon.S3;
+using Amazon.S3.Model;
+
+namespace Growr.Features.Backups.Places;
+
+/// <summary>
+/// Backups in a bucket of S3 or a compatible store. Each file is sent in one request, so an interrupted upload leaves
+/// no parts behind.
+/// </summary>
+internal sealed class BucketPlace(BucketAddress address, string accessKey, string secretKey) : IBackupPlace
+{
+    public string Name => $"{address}";
+
+    /// <summary>How long a request can go without progress. A slow line can take any time.</summary>
+    public TimeSpan Patience { get; init; } = TimeSpan.FromMinutes(2);
+
+    public async Task<Dictionary<string, long>> ListAsync(CancellationToken stop)
+    {
+        var files = new Dictionary<string, long>();
+        var request = new ListObjectsV2Request { BucketName = address.Bucket, Prefix = address.Prefix + "growr-" };
+        await UseAsync(async (client, silence) =>
+        {
+            await foreach (var page in client.Paginators.ListObjectsV2(request).Responses
+                .WithCancellation(silence.Token))
+                foreach (var file in page.S3Objects ?? [])
+                    files[file.Key[address.Prefix.Length..]] = file.Size ?? 0;
+        }, stop);
+        return files;
+    }
+
+    public Task PutAsync(string name, Stream content, Action<long> sent, CancellationToken stop) =>
+        UseAsync((client, silence) => client.PutObjectAsync(new()
+        {
+            BucketName = address.Bucket,
+            Key = address.Prefix + name,
+            InputStream = content,
+            AutoCloseStream = false,
+            // Some stores, such as Cloudflare R2, do not implement signed chunks.
+            UseChunkEncoding = false,
+            StreamTransferProgress = (_, progress) =>
+            {
+                silence.CancelAfter(Patience);
+                sent(progress.TransferredBytes);
+            },
+        }, silence.Token), stop);
+
+    public Stream Open(string name, long lengthBytes, CancellationToken stop) =>
+        new Download(lengthBytes, (offset, piece) => ReadAsync(name, offset, piece, stop));
+
+    public Task DeleteAsync(string name, CancellationToken stop) => UseAsync(
+        (client, silence) => client.DeleteObjectAsync(address.Bucket, address.Prefix + name, silence.Token), stop);
+
+    private Task ReadAsync(string name, long offset, Memory<byte> piece, CancellationToken stop) =>
+        UseAsync(async (client, silence) =>
+        {
+            var range = new ByteRange(offset, offset + piece.Length - 1);
+            using var answer = await client.GetObjectAsync(
+                new() { BucketName = address.Bucket, Key = address.Prefix + name, ByteRange = range }, silence.Token);
+            for (var rest = piece; !rest.IsEmpty; silence.CancelAfter(Patience))
+                rest = rest[await answer.ResponseStream.ReadAtLeastAsync(rest, 1, true, silence.Token)..];
+        }, stop);
+
+    private async Task UseAsync(Func<AmazonS3Client, CancellationTokenSource, Task> work, CancellationToken stop)
+    {
+        using var client = BucketClient.Of(address, accessKey, secretKey);
+        using var silence = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        silence.CancelAfter(Patience);
+        try { await work(client, silence); }
+        catch (Exception fault) when (Explain(fault) is { } reason)
+        {
+            stop.ThrowIfCancellationRequested();
+            throw new UserError($"The bucket {address} {reason}");
+        }
+    }
+
+    private static string? Explain(Exception fault) => fault switch
+    {
+        OperationCanceledException or TimeoutException => "has stopped answering. Check the connection.",
+        AmazonS3Exception refusal => Explain(refusal.StatusCode, refusal.ErrorCode ?? $"{refusal.StatusCode}"),
+        HttpRequestException or IOException or System.Net.Sockets.SocketException =>
+            $"cannot be reached: {fault.GetBaseException().Message.TrimEnd('.')}. Check the address and the network.",
+        AmazonServiceException or AmazonClientException or System.Xml.XmlException =>
+            "does not answer as S3 does. Check the address.",
+        _ => null,
+    };
+
+    private static string Explain(HttpStatusCode status, string code) => (status, code) switch
+    {
+        (_, "NoSuchBucket") => "does not exist. Create it, or correct the address.",
+        (_, "EntityTooLarge") => "does not take a file of this size. Back up to a folder.",
+        (_, "RequestTimeTooSkewed") => "refuses this machine's time. Set the clock.",
+        (HttpStatusCode.MovedPermanently, _) or (_, "AuthorizationHeaderMalformed") =>
+            "is in another region. Use that region's host, or add ?region=NAME to the address.",
+        _ when status == HttpStatusCode.InsufficientStorage || code.Contains("Quota", StringComparison.Ordinal) =>
+            "is full. Free space, or raise its quota.",
+        (HttpStatusCode.Forbidden or HttpStatusCode.Unauthorized, _) =>
+            $"refuses the access key ({code}). Check both keys, and that they can list, read, write and delete.",
+        _ => $"answers with the error {code}. Check its free space, and ask its provider.",
+    };
+
+    /// <summary>Asks for one range at a time, so no connection idles while a restore works.</summary>
+    private sealed class Download(long lengthBytes, Func<long, Memory<byte>, Task> fill) : PieceReader
+    {
+        private readonly byte[] _buffer = new byte[Math.Min(lengthBytes, RangeBytes)];
+        private long _offset;
+
+        protected override ReadOnlyMemory<byte> NextPiece()
+        {
+            var piece = _buffer.AsMemory(0, (int)Math.Min(_buffer.Length, lengthBytes - _offset));
+#pragma warning disable VSTHRD002 // Only commands download, and they read the archive synchronously.
+            if (!piece.IsEmpty) fill(_offset, piece).GetAwaiter().GetResult();
+#pragma warning restore VSTHRD002
+            _offset += piece.Length;
+            return piece;
+        }
+    }
+
+    internal const int RangeBytes = 8 << 20;
+}

@@ -1,0 +1,22 @@
+namespace Growr.Features.Backups.Places;
+
+/// <summary>Where backups are kept. A failure is a <see cref="UserError"/> that says what to do.</summary>
+internal interface IBackupPlace
+{
+    /// <summary>The path or address, which contains no secret.</summary>
+    string Name { get; }
+
+    /// <summary>The size of each file in bytes, by its name.</summary>
+    Task<Dictionary<string, long>> ListAsync(CancellationToken stop);
+
+    /// <summary>Stores a file. It appears under its name whole or not at all.</summary>
+    /// <param name="name">A name that is not in use.</param>
+    /// <param name="content">A stream that can seek.</param>
+    /// <param name="sent">Is told how many bytes have been sent.</param>
+    /// <param name="stop">Ends the upload.</param>
+    Task PutAsync(string name, Stream content, Action<long> sent, CancellationToken stop);
+
+    Stream Open(string name, long lengthBytes, CancellationToken stop);
+
+    Task DeleteAsync(string name, CancellationToken stop);
+}
