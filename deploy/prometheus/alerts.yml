@@ -149,6 +149,15 @@ groups:
           summary: "Money in a wallet has needed review for a day."
           runbook: docs/operating/alerts/wallet-money-waits.md
 
+      - alert: GrowrBackupOverdue
+        expr: growr_backup_overdue > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The node has no recent good backup."
+          runbook: docs/operating/alerts/backup-overdue.md
+
       - alert: GrowrJobFails
         expr: growr_jobs_failing > 0
         for: 15m

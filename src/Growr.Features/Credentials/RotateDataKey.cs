@@ -1,5 +1,6 @@
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
+using Growr.Features.Backups;
 
 namespace Growr.Features.Credentials;
 
@@ -17,6 +18,7 @@ internal sealed record RotateDataKey : Command<bool>
         // A repeat makes one more key, which does no harm.
         // LIMIT: no record of the organization opens meanwhile, a few milliseconds for each of its borrowers.
         await Task.Run(() => call.Get<DataKeys>().RotateAsync(call.Tenant));
+        await call.Get<BackupJob>().RequestAsync();
         return true;
     }
 }

@@ -1,4 +1,5 @@
 using Growr.Actors.Tenancy;
+using Growr.Features.Backups;
 
 namespace Growr.Features.Credentials;
 
@@ -9,6 +10,7 @@ internal sealed record RotateMasterKey : Command<bool>
     protected override async Task<bool> RunAsync(Call call)
     {
         await Task.Run(call.Node.PersonKeys.RotateMaster);
+        await call.Get<BackupJob>().RequestAsync();
         return true;
     }
 }

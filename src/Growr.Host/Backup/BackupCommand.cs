@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using Growr.Host.Backup.Scheduled;
 using Growr.Host.Cli;
 using Growr.Host.Run;
 using Growr.Node.Custody;
@@ -26,7 +27,7 @@ internal static class BackupCommand
         var (database, keys, passphrase) = (new DatabaseOption(), new KeysDatabaseOption(), new PassphraseOption());
         var command = new Command("backup", "Back up a node's data, with its keys in a separate file.")
         {
-            data, to, json, Verify(output, errors),
+            data, to, json, Verify(output, errors), ListCommand.Build(output, errors),
         };
         database.AddTo(command);
         keys.AddTo(command);
@@ -50,41 +51,33 @@ internal static class BackupCommand
 
     private static Command Verify(TextWriter output, TextWriter errors)
     {
-        var file = new Argument<string>("FILE") { Description = "A backup." };
-        var json = Json();
+        var (file, json) = (new BackupArgument(), Json());
         var books = new Option<bool>("--books")
         {
             Description = "Also write the books again, and compare them with what was signed. This needs the keys.",
         };
-        var passphrase = new PassphraseOption();
-        var command = new Command("verify", "Check a backup without restoring it and, with the passphrase, its keys.")
-        {
-            file, books, json,
-        };
-        passphrase.AddTo(command);
-        command.SetAction((arguments, stop) =>
+        var command = new Command("verify", "Check a backup and its keys without restoring it.") { books, json };
+        file.AddTo(command);
+        command.SetAction(async (arguments, stop) =>
         {
             var print = new Output(output, errors, arguments.GetValue(json));
-            var path = Path.GetFullPath(arguments.GetValue(file)!);
-            var secret = arguments.GetValue(books) ? passphrase.Read(arguments) : passphrase.Find(arguments);
-            return Task.FromResult(Verify(path, secret, arguments.GetValue(books), print, stop));
+            var (progress, replaysBooks) = (new Progress(print.Progress, stop), arguments.GetValue(books));
+            var (backup, keys) = await file.OpenAsync(arguments, keysFile: null, replaysBooks, progress, stop);
+            var note = NodeRestore.Verify(backup, keys, progress, replaysBooks);
+            return Verified(backup.Name, note, keys is not null, replaysBooks, print);
         });
         return command;
     }
 
-    private static int Verify(string path, string? passphrase, bool replaysBooks, Output print, CancellationToken stop)
+    private static int Verified(string path, BackupNote note, bool keysVerified, bool replaysBooks, Output print)
     {
-        var progress = new Progress(print.Progress, stop);
-        var keys = passphrase is null ? null : KeysFile.OpenFor(path, named: null, passphrase, progress);
-        var note = NodeRestore.Verify(BackupSource.File(path), keys, progress, replaysBooks);
-        var keysVerified = keys is not null;
         if (print.IsJson)
             print.Json(new { file = path, at = note.At, events = note.Events, verified = true, keysVerified });
         print.Say($"{path} is complete: a node as it was at {note.Moment}, with {Count(note)}.");
         if (note.IsFirstFormat) print.Say("An earlier release has made it, so only a restore checks its content.");
         else if (replaysBooks) print.Say("Its events give the books that were signed.");
         print.Say(keysVerified
-            ? "Its keys can be opened with this passphrase."
+            ? $"Its keys can be opened with this {(EncryptedBackup.IsMeant(path) ? "recovery key" : "passphrase")}."
             : "Its keys were not checked. To check them, too, give their passphrase with --passphrase-file or in "
                 + $"{PassphraseOption.Variable}.");
         return 0;

@@ -12,7 +12,7 @@ internal static class RestoreCommand
 {
     public static Command Build(TextWriter output, TextWriter errors)
     {
-        var file = new Argument<string>("FILE") { Description = "A backup that growr backup has written." };
+        var file = new BackupArgument();
         var data = DataOption.Of("An empty or new folder for the node.");
         var keys = new Option<string?>("--keys")
         {
@@ -24,23 +24,20 @@ internal static class RestoreCommand
             Description = "Restore the backup of a damaged node, with what it still had.",
         };
         var json = BackupCommand.Json();
-        var (database, passphrase) = (new DatabaseOption(), new PassphraseOption());
-        var command = new Command("restore", "Restore a backup into an empty folder.")
-        {
-            file, data, keys, damage, json,
-        };
+        var database = new DatabaseOption();
+        var command = new Command("restore", "Restore a backup into an empty folder.") { data, keys, damage, json };
         database.AddTo(command);
-        passphrase.AddTo(command);
-        command.SetAction((arguments, stop) =>
+        file.AddTo(command);
+        command.SetAction(async (arguments, stop) =>
         {
-            var backup = Path.GetFullPath(arguments.GetValue(file)!);
             var into = new NodePlace(Path.GetFullPath(arguments.GetValue(data)!), database.Read(arguments));
             var print = new Output(output, errors, arguments.GetValue(json));
             var progress = new Progress(print.Progress, stop);
-            var opened = KeysFile.OpenFor(backup, arguments.GetValue(keys), passphrase.Read(arguments), progress);
-            var note = NodeRestore.Run(BackupSource.File(backup), opened, into, progress, arguments.GetValue(damage));
+            var (backup, opened) =
+                await file.OpenAsync(arguments, arguments.GetValue(keys), needsKeys: true, progress, stop);
+            var note = NodeRestore.Run(backup, opened!, into, progress, arguments.GetValue(damage));
             Tell(note, into, print);
-            return Task.FromResult(0);
+            return 0;
         });
         return command;
     }

@@ -1,5 +1,6 @@
 using System.Collections;
 using System.CommandLine;
+using Growr.Host.Backup.Scheduled;
 using Growr.Host.Books;
 using Growr.Host.Run;
 using Growr.Node.Running;
@@ -67,6 +68,8 @@ internal static class OptionVariables
         BootstrapOption.Variable,
         EncryptionKeyOption.Variable,
         DeliveryOptions.SmtpPasswordVariable,
+        PlaceArgument.AccessKeyVariable,
+        PlaceArgument.SecretKeyVariable,
         BitcoinOptions.AuthVariable,
         SmsOptions.TokenVariable,
     ];

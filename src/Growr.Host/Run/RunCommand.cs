@@ -2,7 +2,9 @@ using System.CommandLine;
 using Growr.Actors.Feeds;
 using Growr.Actors.Marketplace;
 using Growr.Features.Accounts.Social;
+using Growr.Features.Backups;
 using Growr.Features.Network;
+using Growr.Host.Backup.Scheduled;
 using Growr.Host.Cli;
 using Growr.Node.Clustering;
 using Growr.Node.Running;
@@ -83,6 +85,8 @@ public static class RunCommand
         network.AddTo(command);
         var nostr = new NostrOptions();
         nostr.AddTo(command);
+        var backups = new BackupOptions();
+        backups.AddTo(command);
         cluster.AddTo(command);
         membersTls.AddTo(command);
         keysDatabase.AddTo(command);
@@ -120,6 +124,7 @@ public static class RunCommand
                     Log = log,
                 }
                 .With(offered)
+                .With(backups.Read(arguments, arguments.GetValue(data)!))
                 .With(ExplorerOption.Read(arguments))
                 .With(bitcoin.Read(arguments)).With(bitcoin.ReadLightning(arguments))
                 .With(rootstock.Read(arguments))
@@ -154,8 +159,9 @@ public static class RunCommand
         await using var node = await GrowrNode.StartAsync(settings, Composition.Features);
         await using var days = DayJob.StartAll(node);
         await using var api = settings.Http is { } at ? await ApiServer.StartAsync(node, at, await MemberHttp.OfAsync(node)) : null;
-        // A mirror needs no HTTP, but it needs the services that visit and answer other nodes.
-        if (settings.Find<NetworkSettings>() is not null) await node.ServeAsync();
+        // A mirror needs no HTTP, but it needs the services that visit other nodes and make backups.
+        if (settings.Find<NetworkSettings>() is not null || settings.Find<BackupSettings>()?.Place is not null)
+            await node.ServeAsync();
         if (api?.MemberAddress is { } door) node.Homes!.TakeRequestsAt(door);
         metrics?.Node.Watch(node, settings.Find<HttpSettings>()?.Tls);
         Introduce(node, api, metrics, print);

@@ -35,6 +35,7 @@ internal static class Places
             ("node/organizations", T["Organizations"], isOperator),
             ("node/people", T["People"], isOperator),
             ("node/network", T["Network"], isOperator),
+            ("node/backups", T["Backups"], isOperator),
             ("node/keys", T["Keys"], isOperator),
             ("node/jobs", T["Jobs"], isOperator),
             ("node/settings", T["Settings"], isOperator),

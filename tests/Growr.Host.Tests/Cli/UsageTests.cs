@@ -42,7 +42,7 @@ public sealed class UsageTests
     [InlineData("run --cluster 127.0.0.1:4053", "A member of a cluster needs --member NAME.")]
     [InlineData("run --cluster 4053 --member a --key-file k --http 127.0.0.1:0 --database Host=/tmp;Database=growr", "\"4053\" is not the address of a member. Write HOST:PORT, such as 10.0.0.11:4053.")]
     [InlineData("run --member kisumu", "--member works only in a cluster. Add --cluster HOST:PORT, or leave out --member.")]
-    [InlineData("backup check", "Unknown command \"check\". Commands of growr backup: verify.")]
+    [InlineData("backup check", "Unknown command \"check\". Commands of growr backup: verify, list.")]
     [InlineData("backup --to a", "Give it with --passphrase-file PATH or in GROWR_BACKUP_PASSPHRASE.")]
     [InlineData("restore", "Required argument 'FILE' missing for command: 'restore'. See growr restore --help.")]
     [InlineData("dht", "A command is missing. Commands: bootstrap. See growr dht --help.")]

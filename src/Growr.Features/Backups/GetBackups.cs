@@ -1,0 +1,24 @@
+using System.Collections.Immutable;
+using Growr.Actors.Tenancy;
+
+namespace Growr.Features.Backups;
+
+/// <summary>The automatic backups of this node, as of its last try to make one.</summary>
+[Named("backups"), Needs(Act.ManageNode)]
+internal sealed record GetBackups : Query<BackupStatus>
+{
+    protected override Task<BackupStatus> RunAsync(Call call) => call.Get<BackupJob>().StatusAsync();
+}
+
+/// <summary>The state of a node's automatic backups.</summary>
+/// <param name="Place">The folder or bucket; null if the node makes no backups.</param>
+/// <param name="Recipient">The public half of the recovery key. No backup is made while it is null.</param>
+/// <param name="LastGoodAt">The moment of the newest backup that passed the check.</param>
+/// <param name="IsOverdue">Whether there is no good backup, or the next one is over an hour late.</param>
+/// <param name="IsDue">Whether a backup is being made or is about to begin.</param>
+/// <param name="Progress">How far it has come, if this cluster member makes it.</param>
+/// <param name="Fault">What went wrong at the last try.</param>
+/// <param name="Kept">The backups that thinning has left, the newest first.</param>
+internal sealed record BackupStatus(
+    string? Place, string? Recipient, DateTimeOffset? LastGoodAt, bool IsOverdue, bool IsDue, string? Progress,
+    string? Fault, ImmutableArray<StoredBackup> Kept);

@@ -1,0 +1,36 @@
+using System.CommandLine;
+using Growr.Host.Backup.Scheduled;
+using Growr.Node.Running;
+
+namespace Growr.Host.Backup;
+
+/// <summary>The backup that a command reads, with the passphrase or the recovery key that opens it.</summary>
+internal sealed class BackupArgument
+{
+    private readonly PassphraseOption _passphrase = new();
+    private readonly RecoveryKeyOption _recoveryKey = new();
+    private readonly Argument<string> _file = new("FILE")
+    {
+        Description = "A backup, or the folder or bucket of --backup-to for the newest good one.",
+    };
+
+    public void AddTo(Command command)
+    {
+        command.Arguments.Add(_file);
+        _passphrase.AddTo(command);
+        _recoveryKey.AddTo(command);
+    }
+
+    /// <summary>The keys are null if they are not needed and have a passphrase that was not given.</summary>
+    /// <exception cref="UserError">It is missing, or its keys cannot be opened.</exception>
+    public async Task<(BackupSource Archive, NodeKeys? Keys)> OpenAsync(
+        ParseResult arguments, string? keysFile, bool needsKeys, Progress progress, CancellationToken stop)
+    {
+        var text = arguments.GetValue(_file)!;
+        if (EncryptedBackup.IsMeant(text))
+            return await EncryptedBackup.OpenAsync(text, keysFile, () => _recoveryKey.Read(arguments), progress, stop);
+        var path = Path.GetFullPath(text);
+        var secret = needsKeys ? _passphrase.Read(arguments) : _passphrase.Find(arguments);
+        return (BackupSource.File(path), secret is null ? null : KeysFile.OpenFor(path, keysFile, secret, progress));
+    }
+}

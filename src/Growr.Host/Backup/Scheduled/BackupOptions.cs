@@ -1,0 +1,74 @@
+using System.CommandLine;
+using System.Globalization;
+using Growr.Features.Backups;
+using Growr.Features.Backups.Age;
+using Growr.Features.Backups.Places;
+using Growr.Node.Running;
+
+namespace Growr.Host.Backup.Scheduled;
+
+/// <summary>The options of <c>growr run</c> for automatic backups.</summary>
+internal sealed class BackupOptions
+{
+    private readonly Option<string?> _to = new("--backup-to")
+    {
+        Description = "Make encrypted backups in this folder, or in the S3 bucket https://HOST/BUCKET with the keys in "
+            + $"{PlaceArgument.AccessKeyVariable} and {PlaceArgument.SecretKeyVariable}.",
+        HelpName = "DIR_OR_URL",
+    };
+    private readonly Option<string?> _every = new("--backup-every")
+    {
+        Description = "With --backup-to: the time between backups, such as 15m, 6h or 1d. By default 1h.",
+        HelpName = "TIME",
+    };
+    private readonly Option<string?> _recipient = new("--backup-recipient")
+    {
+        Description = "With --backup-to: a public key of age-keygen, instead of a recovery key from the pages.",
+        HelpName = "KEY",
+    };
+
+    private Option<string?>[] All => [_to, _every, _recipient];
+
+    public static BackupSettings Settings(IBackupPlace? place) => new(place, Write);
+
+    public void AddTo(Command command) => Array.ForEach(All, command.Options.Add);
+
+    /// <summary>It does not contact the place, because a node must start while its backups fail.</summary>
+    /// <exception cref="UserError">An option is wrong.</exception>
+    public BackupSettings Read(ParseResult arguments, string dataFolder)
+    {
+        if (arguments.GetValue(_to) is not { } to)
+            return Array.Find(All, option => arguments.GetValue(option) is not null) is { } alone
+                ? throw Wrong($"{alone.Name} needs --backup-to. Add it.")
+                : Settings(null);
+        var usual = Settings(PlaceArgument.Parse(to));
+        if (usual.Place is FolderPlace folder && IsInside(folder.Name, dataFolder))
+            throw Wrong("--backup-to is inside the data folder, and would be lost with it. Choose another disk.");
+        return usual with
+        {
+            Every = arguments.GetValue(_every) is { } every ? Interval(every) : usual.Every,
+            Recipient = arguments.GetValue(_recipient) is not { } key ? null : AgeRecipient.Parse(key)
+                ?? throw Wrong("--backup-recipient is not a public key of age. Copy the line that begins with age1."),
+        };
+    }
+
+    private static WrittenBackup Write(BackupOrder order)
+    {
+        var (note, keys) = NodeArchive.Write(
+            NodePlace.Of(order.Node), order.Archive, order.Scratch, order.Node.Clock, new(order.Tell, order.Stop));
+        using (var file = order.Keys()) keys.Write(file);
+        return new(note.At, note.DataKeys, note.Damage);
+    }
+
+    private static TimeSpan Interval(string text) =>
+        text is [.. var digits, var unit] && ushort.TryParse(digits, CultureInfo.InvariantCulture, out var count)
+        && TimeSpan.FromMinutes(count * unit switch { 'm' => 1, 'h' => 60, 'd' => 24 * 60, _ => 0 })
+            is { TotalMinutes: >= 1, TotalDays: <= 7 } interval
+            ? interval
+            : throw Wrong($"--backup-every cannot be \"{text}\". Write a time from 1m to 7d, such as 15m, 6h or 1d.");
+
+    private static bool IsInside(string path, string folder) => Path.GetRelativePath(folder, path) is var way
+        && !Path.IsPathRooted(way) && way.Split(Path.DirectorySeparatorChar)[0] != "..";
+
+    private static UserError Wrong(string message) => new(message, UserError.Usage);
+}

@@ -1,0 +1,93 @@
+using Growr.Features.Backups;
+using Growr.Features.Backups.Age;
+using Growr.Features.Backups.Places;
+using Growr.Node.Running;
+
+namespace Growr.Host.Backup.Scheduled;
+
+/// <summary>An automatic backup that a command has found. It is decrypted while it is read.</summary>
+internal sealed class EncryptedBackup(
+    IBackupPlace place, Dictionary<string, long> files, RecoveryKey key, Progress progress, CancellationToken stop)
+{
+    /// <summary>Whether an argument names a place, or an automatic backup in one.</summary>
+    public static bool IsMeant(string text) => PlaceArgument.IsBucket(text) || Directory.Exists(text)
+        || text.EndsWith(BackupName.ArchiveSuffix, StringComparison.Ordinal);
+
+    /// <summary>Opens the named backup, or the newest good one of a place.</summary>
+    /// <param name="text">The argument.</param>
+    /// <param name="keysFile">Names keys in the same place, instead of those that are closest to the backup.</param>
+    /// <param name="readKey">Is asked once the backup is found.</param>
+    /// <param name="progress">Takes warnings.</param>
+    /// <param name="stop">Ends downloads.</param>
+    /// <exception cref="UserError">There is none, the choice is not clear, or its keys do not open.</exception>
+    public static async Task<(BackupSource Archive, NodeKeys Keys)> OpenAsync(
+        string text, string? keysFile, Func<RecoveryKey> readKey, Progress progress, CancellationToken stop)
+    {
+        var file = Path.GetFileName(PlaceArgument.IsBucket(text) ? text.Split('?')[0] : text);
+        var named = BackupName.Parse(file);
+        if (named is null && file.EndsWith(BackupName.ArchiveSuffix, StringComparison.Ordinal))
+            throw new UserError($"{file} is not a name that a node gives. A backup and its keys must keep theirs.");
+        var place = PlaceArgument.Parse(named is null ? text : text.Replace(file, ".", StringComparison.Ordinal));
+        var files = await place.ListAsync(stop);
+        var name = named ?? NewestIn(place, files);
+        return new EncryptedBackup(place, files, readKey(), progress, stop).Open(name, Path.GetFileName(keysFile));
+    }
+
+    private (BackupSource, NodeKeys) Open(BackupName name, string? keysFile)
+    {
+        var (set, path, length) = (new BackupSet(name.Node, files), PathOf(name.Archive), LengthOf(name.Archive));
+        // The closest keys still have those that borrowers have rotated since.
+        keysFile ??= set.AllKeysOf(name).LastOrDefault(name).Keys;
+        var keys = Decrypt(Download(keysFile), keysFile);
+        if (set.Backups is [{ IsDamaged: true } newest, ..] && newest != name)
+            progress.Tell($"{newest.Archive} is newer, but the node's data was damaged by then.");
+        var newer = NewestOf(set.WithKeys.Where(one => one.Number > name.Number && !one.IsDamaged));
+        return (new(path, () => new AgeReader(place.Open(name.Archive, length, stop), key, path)),
+            newer?.At > keys.At ? keys.UpdatedBy(newer) : keys);
+    }
+
+    // Newer keys say who was erased since. If they are damaged or have another recovery key, a restore must go on.
+    private NodeKeys? NewestOf(IEnumerable<BackupName> backups)
+    {
+        foreach (var backup in backups)
+        {
+            var encrypted = Download(backup.Keys);
+            try { return Decrypt(encrypted, backup.Keys); }
+            catch (UserError)
+            {
+                progress.Tell($"The newer {backup.Keys} cannot be opened, so people who were erased may come back.");
+            }
+        }
+        return null;
+    }
+
+    private MemoryStream Download(string file)
+    {
+        var bytes = new MemoryStream();
+        using (var stored = place.Open(file, LengthOf(file), stop)) stored.CopyTo(bytes);
+        bytes.Position = 0;
+        return bytes;
+    }
+
+    private NodeKeys Decrypt(Stream encrypted, string file)
+    {
+        using var plain = new AgeReader(encrypted, key, PathOf(file));
+        return NodeKeys.Read(plain, PathOf(file));
+    }
+
+    private long LengthOf(string file) => files.TryGetValue(file, out var length)
+        ? length
+        : throw new UserError($"There is no file {PathOf(file)}. See growr backup list for backups that have keys.");
+
+    private string PathOf(string file) => $"{place.Name}/{file}";
+
+    private static BackupName NewestIn(IBackupPlace place, Dictionary<string, long> files) =>
+        BackupSet.AllIn(files).Select(set => set.NewestGood ?? set.Backups[0]).ToList() switch
+        {
+            [var only] => only,
+            [] => throw new UserError($"{place.Name} is a {(place is FolderPlace ? "folder" : "bucket")} without "
+                + "automatic backups. Name another place, or the file of a backup."),
+            var several => throw new UserError($"{place.Name} has backups of several nodes. Add a slash and one of "
+                + $"these names: {string.Join(", ", several.Select(one => one.Archive).Order())}."),
+        };
+}

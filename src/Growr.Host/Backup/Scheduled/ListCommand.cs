@@ -1,0 +1,29 @@
+using System.CommandLine;
+using Growr.Features.Backups;
+using Growr.Host.Cli;
+
+namespace Growr.Host.Backup.Scheduled;
+
+/// <summary><c>growr backup list</c> shows the automatic backups of a place. It needs no recovery key.</summary>
+internal static class ListCommand
+{
+    public static Command Build(TextWriter output, TextWriter errors)
+    {
+        var named = new Argument<string>("DIR_OR_URL") { Description = "The folder or bucket of --backup-to." };
+        var json = BackupCommand.Json();
+        var command = new Command("list", "List automatic backups, each node's newest first.") { named, json };
+        command.SetAction(async (arguments, stop) =>
+        {
+            var print = new Output(output, errors, arguments.GetValue(json));
+            var place = PlaceArgument.Parse(arguments.GetValue(named)!);
+            var backups = BackupSet.AllIn(await place.ListAsync(stop)).SelectMany(set => set.Describe()).ToList();
+            if (print.IsJson) print.Json(new { backups });
+            if (backups is []) print.Say($"{place.Name} has no automatic backups.");
+            foreach (var backup in backups)
+                print.Say($"{backup.Name}  {backup.Bytes} bytes"
+                    + (backup.OpensUntil is { } end ? $", opens until {BackupNote.Text(end)}" : ""));
+            return 0;
+        });
+        return command;
+    }
+}

@@ -1,0 +1,26 @@
+using Growr.Features.Backups.Places;
+using Growr.Host.Cli;
+using Growr.Node.Running;
+
+namespace Growr.Host.Backup.Scheduled;
+
+/// <summary>A folder or a bucket on the command line. A bucket's keys come from these variables alone.</summary>
+internal static class PlaceArgument
+{
+    public const string AccessKeyVariable = "GROWR_BACKUP_ACCESS_KEY", SecretKeyVariable = "GROWR_BACKUP_SECRET_KEY";
+
+    public static bool IsBucket(string text) => text.Contains("://", StringComparison.Ordinal);
+
+    /// <exception cref="UserError">The address is wrong, or a key is missing.</exception>
+    public static IBackupPlace Parse(string text) => text switch
+    {
+        "" => throw new UserError("The place of the backups is empty. Name a folder or a bucket.", UserError.Usage),
+        _ when IsBucket(text) =>
+            new BucketPlace(BucketAddress.Parse(text), Key(AccessKeyVariable), Key(SecretKeyVariable)),
+        _ => new FolderPlace(Path.TrimEndingDirectorySeparator(Path.GetFullPath(text))),
+    };
+
+    private static string Key(string variable) => SecretVariable.Read(variable)?.Trim() is { Length: > 0 } key
+        ? key
+        : throw new UserError($"A bucket needs {variable}. Set it to the key from its provider.", UserError.Usage);
+}
