@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
+using Growr.Actors.Common;
 using Growr.Host.Backup.Scheduled;
 using Growr.Host.Cli;
 using Growr.Host.Run;
@@ -99,8 +100,20 @@ internal static class BackupCommand
         if (print.IsJson) print.Json(new { file = target, keys, at = note.At, events = note.Events, bytes });
         print.Say($"{target}: the node as it was at {note.Moment}, with {Count(note)}.");
         print.Say($"{keys}: its keys, encrypted. Delete every copy of them by {Day(note.At + KeysFile.Lifetime)}.");
-        if (isFolder) DropOldKeys(Path.GetDirectoryName(target)!, note, print);
+        if (isFolder) DropOldKeys(Path.GetDirectoryName(target)!, note with { At = Trusted(node, note) }, print);
         return 0;
+    }
+
+    /// <summary>A lender stores events every day. If the clock is far past the last one, that one's time counts.
+    /// </summary>
+    private static DateTimeOffset Trusted(NodePlace node, BackupNote note)
+    {
+        using Database journal = node.Database is null
+            ? new SqliteDatabase(node.In(NodeFolder.JournalName), DatabaseOptions.Unpooled)
+            : new PostgresDatabase(node.Database, DatabaseOptions.Unpooled);
+        if (journal.NewestInstant() is not { } last || !CheckedClock.IsTooFar(last, note.At)) return note.At;
+        OrganizationList all = note.IsCluster ? new OrganizationRows(journal) : new OrganizationFile(node.Folder);
+        return all.Read().All(one => one.IsSandbox) ? note.At : last;
     }
 
     /// <summary>A backup that was killed leaves a copy of the node. A young one may still be written.</summary>

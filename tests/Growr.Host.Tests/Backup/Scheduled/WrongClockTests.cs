@@ -1,0 +1,40 @@
+using Growr.Features.Backups;
+using Growr.Features.Backups.Age;
+using Growr.Features.Backups.Places;
+using Growr.Host.Backup;
+using Growr.Host.Backup.Scheduled;
+using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Portals;
+
+namespace Growr.Host.Tests.Backup.Scheduled;
+
+[Slow]
+public sealed class WrongClockTests
+{
+    [Fact]
+    public async Task A_clock_that_is_a_year_ahead_stops_no_backup_and_deletes_no_keys()
+    {
+        const string passphrase = "four random words here";
+        using var place = new TestFolder();
+        var (machine, clock) = (new MachineClock(), new TestClock(TimeProvider.System.GetUtcNow().AddDays(-365)));
+        var backups = BackupOptions.Settings(new FolderPlace(place.Path));
+        await using var portal = await PortalNode.StartAsync(usual => machine.Host(usual.With(backups)), clock: clock);
+        await Lender.FoundAsync(portal.Api.Gate);
+        var (job, node) = (portal.Node.Get<BackupJob>(), NodePlace.Of(portal.Node.Settings));
+        await job.EncryptToAsync(RecoveryKey.New().Recipient);
+        await job.RunNowAsync(default);
+        NodeBackup.Make(node, Path.Combine(place.Path, "growr-1.tar.gz"), passphrase, clock, Progress.None);
+        var first = BackupName.Parse((await job.StatusAsync()).Kept[0].Name)!;
+        place.Write((first with { Number = 0, At = first.At.AddDays(-40) }).Keys, "due for deletion");
+        var before = Directory.GetFiles(place.Path);
+
+        machine.DaysAhead = 365;
+        await job.RequestAsync();
+        await job.RunNowAsync(default);
+        var byHand = await InProcess.RunAsync(
+            "backup", "--data", node.Folder, "--to", place.Path, "--passphrase-file", place.Write("words", passphrase));
+
+        Assert.Equal((0, 2), (byHand.ExitCode, (await job.StatusAsync()).Kept.Length));
+        Assert.Empty(before.Except(Directory.GetFiles(place.Path)));
+    }
+}
