@@ -13,7 +13,7 @@ RUN dotnet publish src/Growr.Host -c Release -a $TARGETARCH --self-contained fal
 FROM mcr.microsoft.com/dotnet/aspnet:10.0
 COPY --from=build /program /program
 # A new volume takes the owner of the folder that it covers.
-RUN install -d -o $APP_UID -g $APP_UID -m 700 /data /keys
+RUN install -d -o $APP_UID -g $APP_UID -m 700 /data /keys /backups
 # Not the volume itself: its owner and rights are not always ours, and some have a folder lost+found.
 ENV PATH=$PATH:/program GROWR_DATA=/data/growr GROWR_LISTEN=0.0.0.0:49737
 VOLUME /data

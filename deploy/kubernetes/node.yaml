@@ -32,6 +32,8 @@ spec:
       containers:
         - name: node
           image: growr
+          # This is the default. It is named so that applying this file undoes maintenance.yaml.
+          command: [growr, run]
           envFrom:
             - configMapRef:
                 name: growr

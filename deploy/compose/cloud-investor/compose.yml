@@ -3,10 +3,15 @@
 # Fill in .env (see .env.example) and secrets/smtp-password, then: docker compose up -d --build
 name: growr
 
+x-logging: &logging
+  driver: json-file
+  options: {max-size: 20m, max-file: "5"}
+
 services:
   proxy:
     image: caddy:2.11
     restart: unless-stopped
+    logging: *logging
     environment:
       GROWR_HOST: ${GROWR_HOST:?is missing in .env}
     ports:
@@ -23,7 +28,9 @@ services:
       context: ../../..
       dockerfile: deploy/container/Dockerfile
     restart: unless-stopped
+    logging: *logging
     stop_grace_period: 1m
+    env_file: .env
     read_only: true
     tmpfs: /tmp
     cap_drop: [ALL]
@@ -34,6 +41,8 @@ services:
     environment:
       # Written into credentials, so choose the name once.
       GROWR_PUBLIC_URL: https://${GROWR_HOST:?is missing in .env}
+      # Only this file and the proxy read it.
+      GROWR_HOST: ""
       GROWR_HTTP: 0.0.0.0:8080
       # Without TLS the node listens to this network alone.
       GROWR_HTTP_PROXY: 10.73.50.0/24
@@ -41,31 +50,15 @@ services:
       GROWR_SMTP: ${GROWR_SMTP:?is missing in .env}
       GROWR_SMTP_FROM: ${GROWR_SMTP_FROM:?is missing in .env}
       GROWR_SMTP_PASSWORD_FILE: /run/secrets/smtp-password
-      # Chains, relays and exchange rates, if .env names them.
-      GROWR_BITCOIN_RPC: ${GROWR_BITCOIN_RPC:-}
-      GROWR_BITCOIN_NETWORK: ${GROWR_BITCOIN_NETWORK:-}
-      GROWR_BITCOIN_RPC_AUTH: ${GROWR_BITCOIN_RPC_AUTH:-}
-      GROWR_ROOTSTOCK_RPC: ${GROWR_ROOTSTOCK_RPC:-}
-      GROWR_ROOTSTOCK_NETWORK: ${GROWR_ROOTSTOCK_NETWORK:-}
-      GROWR_ROOTSTOCK_TOKEN: ${GROWR_ROOTSTOCK_TOKEN:-}
-      GROWR_NOSTR_RELAY: ${GROWR_NOSTR_RELAY:-}
-      GROWR_RATES: ${GROWR_RATES:-}
-      GROWR_EXPLORER: ${GROWR_EXPLORER:-}
-      # The network of nodes, if .env names one.
-      GROWR_NETWORK: ${GROWR_NETWORK:-}
-      GROWR_JOIN: ${GROWR_JOIN:-}
-      GROWR_NODE_NAME: ${GROWR_NODE_NAME:-}
-      GROWR_TRUST: ${GROWR_TRUST:-}
-      GROWR_WATCH: ${GROWR_WATCH:-}
-      GROWR_WITNESS: ${GROWR_WITNESS:-}
       GROWR_NETWORK_ADDRESS: ${GROWR_NETWORK:+$GROWR_HOST:49737}
     secrets: [smtp-password]
     ports:
       # Where other nodes call. Investing works without it, because this node dials the lenders.
       - "49737:49737"
     volumes:
-      # Books and keys. They belong to the database: back up both with growr backup.
+      # Books and keys. They belong to the database, and a backup covers both.
       - data:/data
+      - ${BACKUP_FOLDER:-backups}:/backups
       - database-socket:/var/run/postgresql
 
   # Optional, see .env.example: prints each entry of one book as JSON once its signature is verified.
@@ -77,18 +70,18 @@ services:
     pull_policy: never
     command: [book, follow, "${BOOK_KEY:-}", --peer, "${BOOK_PEER:-}", --json]
     restart: unless-stopped
+    logging: *logging
     cap_drop: [ALL]
     security_opt: ["no-new-privileges:true"]
     # Outside the network that the node trusts.
     network_mode: bridge
     healthcheck:
       disable: true
-    logging:
-      driver: local
 
   database:
     image: postgres:17
     restart: unless-stopped
+    logging: *logging
     stop_grace_period: 1m
     shm_size: 256m
     # Only who has the volume of its socket reaches it, which is the node. So there is no password that could be lost.
@@ -118,6 +111,7 @@ secrets:
     file: ./secrets/smtp-password
 
 volumes:
+  backups:
   certificates:
   data:
   database:

@@ -3,12 +3,18 @@
 # Fill in .env (see .env.example) and secrets/smtp-password, then: docker compose up -d --build
 name: growr-cluster
 
+x-logging: &logging
+  driver: json-file
+  options: {max-size: 20m, max-file: "5"}
+
 x-member: &member
   image: growr:1.3.0
   # The service "keys" builds it.
   pull_policy: never
   restart: unless-stopped
+  logging: *logging
   stop_grace_period: 1m
+  env_file: .env
   read_only: true
   tmpfs: /tmp
   cap_drop: [ALL]
@@ -23,6 +29,8 @@ x-member: &member
 x-settings: &settings
   # Written into credentials, so choose the name once.
   GROWR_PUBLIC_URL: https://${GROWR_HOST:?is missing in .env}
+  # Only this file and the proxy read it.
+  GROWR_HOST: ""
   GROWR_HTTP: 0.0.0.0:8080
   # Without TLS members listen to this network alone.
   GROWR_HTTP_PROXY: 10.73.51.0/24
@@ -35,35 +43,12 @@ x-settings: &settings
   GROWR_LOG_FORMAT: json
   GROWR_METRICS: 0.0.0.0:9464
   GROWR_METRICS_COLLECTOR: 10.73.51.0/24
-  # Phones, if .env names gateways.
-  GROWR_SMS: ${GROWR_SMS:-}
-  GROWR_SMS_TOKEN: ${GROWR_SMS_TOKEN:-}
-  GROWR_SMS_FROM: ${GROWR_SMS_FROM:-}
-  GROWR_SMS_REPLIES: ${GROWR_SMS_REPLIES:-}
-  GROWR_USSD: ${GROWR_USSD:-}
-  GROWR_USSD_CODE: ${GROWR_USSD_CODE:-}
-  GROWR_USSD_FROM: ${GROWR_USSD_FROM:-}
-  # Chains, relays and exchange rates, if .env names them.
-  GROWR_BITCOIN_RPC: ${GROWR_BITCOIN_RPC:-}
-  GROWR_BITCOIN_NETWORK: ${GROWR_BITCOIN_NETWORK:-}
-  GROWR_BITCOIN_RPC_AUTH: ${GROWR_BITCOIN_RPC_AUTH:-}
-  GROWR_ROOTSTOCK_RPC: ${GROWR_ROOTSTOCK_RPC:-}
-  GROWR_ROOTSTOCK_NETWORK: ${GROWR_ROOTSTOCK_NETWORK:-}
-  GROWR_ROOTSTOCK_TOKEN: ${GROWR_ROOTSTOCK_TOKEN:-}
-  GROWR_NOSTR_RELAY: ${GROWR_NOSTR_RELAY:-}
-  GROWR_RATES: ${GROWR_RATES:-}
-  GROWR_EXPLORER: ${GROWR_EXPLORER:-}
-  # The network of nodes, if .env names one.
-  GROWR_NETWORK: ${GROWR_NETWORK:-}
-  GROWR_JOIN: ${GROWR_JOIN:-}
-  GROWR_NODE_NAME: ${GROWR_NODE_NAME:-}
-  GROWR_TRUST: ${GROWR_TRUST:-}
-  GROWR_WITNESS: ${GROWR_WITNESS:-}
 
 services:
   proxy:
     image: caddy:2.11
     restart: unless-stopped
+    logging: *logging
     environment:
       GROWR_HOST: ${GROWR_HOST:?is missing in .env}
     ports:
@@ -82,6 +67,7 @@ services:
     entrypoint: [sh, /make-keys.sh]
     command: [node-1, node-2, node-3]
     network_mode: none
+    logging: *logging
     cap_drop: [ALL]
     healthcheck:
       disable: true
@@ -101,7 +87,11 @@ services:
       default:
         ipv4_address: 10.73.51.11
     ports: ["49737:49737"]
-    volumes: ["data-1:/data", "keys:/keys:ro", "database-socket:/var/run/postgresql"]
+    volumes:
+      - data-1:/data
+      - keys:/keys:ro
+      - database-socket:/var/run/postgresql
+      - ${BACKUP_FOLDER:-backups}:/backups
 
   node-2:
     <<: *member
@@ -116,7 +106,11 @@ services:
       default:
         ipv4_address: 10.73.51.12
     ports: ["49738:49737"]
-    volumes: ["data-2:/data", "keys:/keys:ro", "database-socket:/var/run/postgresql"]
+    volumes:
+      - data-2:/data
+      - keys:/keys:ro
+      - database-socket:/var/run/postgresql
+      - ${BACKUP_FOLDER:-backups}:/backups
 
   node-3:
     <<: *member
@@ -131,11 +125,16 @@ services:
       default:
         ipv4_address: 10.73.51.13
     ports: ["49739:49737"]
-    volumes: ["data-3:/data", "keys:/keys:ro", "database-socket:/var/run/postgresql"]
+    volumes:
+      - data-3:/data
+      - keys:/keys:ro
+      - database-socket:/var/run/postgresql
+      - ${BACKUP_FOLDER:-backups}:/backups
 
   database:
     image: postgres:17
     restart: unless-stopped
+    logging: *logging
     stop_grace_period: 1m
     shm_size: 256m
     # Only members have the volume of its socket, so there is no password that could be lost.
@@ -168,11 +167,12 @@ secrets:
 
 volumes:
   authority:
+  backups:
   certificates:
   data-1:
   data-2:
   data-3:
   database:
   database-socket:
-  # Nothing in the database can be opened without it. It is in every backup of growr backup.
+  # Nothing in the database can be opened without it. It is in every backup.
   keys:

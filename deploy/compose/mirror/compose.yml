@@ -3,10 +3,15 @@
 # Fill in .env (see .env.example), then: docker compose up -d --build
 name: growr-mirror
 
+x-logging: &logging
+  driver: json-file
+  options: {max-size: 20m, max-file: "5"}
+
 services:
   proxy:
     image: caddy:2.11
     restart: unless-stopped
+    logging: *logging
     environment:
       GROWR_HOST: ${GROWR_HOST:?is missing in .env}
     ports:
@@ -23,7 +28,9 @@ services:
       context: ../../..
       dockerfile: deploy/container/Dockerfile
     restart: unless-stopped
+    logging: *logging
     stop_grace_period: 1m
+    env_file: .env
     read_only: true
     tmpfs: /tmp
     cap_drop: [ALL]
@@ -31,6 +38,8 @@ services:
     environment:
       # Other nodes check the mirror's domain here.
       GROWR_PUBLIC_URL: https://${GROWR_HOST:?is missing in .env}
+      # Only this file and the proxy read it.
+      GROWR_HOST: ""
       GROWR_HTTP: 0.0.0.0:8080
       # Without TLS the node listens to this network alone.
       GROWR_HTTP_PROXY: 10.73.52.0/24
@@ -38,28 +47,14 @@ services:
       GROWR_METRICS_COLLECTOR: 10.73.52.0/24
       GROWR_NETWORK: ${GROWR_NETWORK:?is missing in .env}
       GROWR_NETWORK_ADDRESS: ${GROWR_HOST:?is missing in .env}:49737
-      GROWR_JOIN: ${GROWR_JOIN:-}
-      GROWR_NODE_NAME: ${GROWR_NODE_NAME:-}
-      GROWR_TRUST: ${GROWR_TRUST:-}
-      GROWR_WATCH: ${GROWR_WATCH:-}
       GROWR_MIRROR: "true"
-      GROWR_MIRROR_GIGABYTES: ${GROWR_MIRROR_GIGABYTES:-}
-      # Chains, relays and exchange rates, if .env names them.
-      GROWR_BITCOIN_RPC: ${GROWR_BITCOIN_RPC:-}
-      GROWR_BITCOIN_NETWORK: ${GROWR_BITCOIN_NETWORK:-}
-      GROWR_BITCOIN_RPC_AUTH: ${GROWR_BITCOIN_RPC_AUTH:-}
-      GROWR_ROOTSTOCK_RPC: ${GROWR_ROOTSTOCK_RPC:-}
-      GROWR_ROOTSTOCK_NETWORK: ${GROWR_ROOTSTOCK_NETWORK:-}
-      GROWR_ROOTSTOCK_TOKEN: ${GROWR_ROOTSTOCK_TOKEN:-}
-      GROWR_NOSTR_RELAY: ${GROWR_NOSTR_RELAY:-}
-      GROWR_RATES: ${GROWR_RATES:-}
-      GROWR_EXPLORER: ${GROWR_EXPLORER:-}
     ports:
       # Where lenders hand over their books, and readers copy them.
       - "49737:49737"
     volumes:
       # On a disk of this machine: databases lose data on network drives.
       - data:/data
+      - ${BACKUP_FOLDER:-backups}:/backups
 
 networks:
   default:
@@ -68,5 +63,6 @@ networks:
         - subnet: 10.73.52.0/24
 
 volumes:
+  backups:
   certificates:
   data:

@@ -1,15 +1,37 @@
 # One node that keeps everything in files, for an organization with a machine of its own.
-# Write GROWR_PUBLIC_URL into .env (see .env.example), then: docker compose up -d --build
+# Fill in .env (see .env.example), then: docker compose up -d --build
 name: growr
 
+x-logging: &logging
+  driver: json-file
+  options: {max-size: 20m, max-file: "5"}
+
 services:
+  # It gets and renews the certificate, if .env has COMPOSE_PROFILES=proxy.
+  proxy:
+    profiles: [proxy]
+    image: caddy:2.11
+    restart: unless-stopped
+    logging: *logging
+    environment:
+      GROWR_PUBLIC_URL: ${GROWR_PUBLIC_URL:?is missing in .env}
+    ports:
+      - "80:80"
+      - "443:443"
+      - "443:443/udp"
+    volumes:
+      - ./Caddyfile:/etc/caddy/Caddyfile:ro
+      - certificates:/data
+
   node:
     image: growr:1.3.0
     build:
       context: ../../..
       dockerfile: deploy/container/Dockerfile
     restart: unless-stopped
+    logging: *logging
     stop_grace_period: 1m
+    env_file: .env
     read_only: true
     tmpfs: /tmp
     cap_drop: [ALL]
@@ -20,31 +42,6 @@ services:
       GROWR_HTTP: 0.0.0.0:8080
       # Without TLS the node listens to this network alone, in which the machine itself is, too.
       GROWR_HTTP_PROXY: 10.73.49.0/24
-      # Phones, if .env names gateways.
-      GROWR_SMS: ${GROWR_SMS:-}
-      GROWR_SMS_TOKEN: ${GROWR_SMS_TOKEN:-}
-      GROWR_SMS_FROM: ${GROWR_SMS_FROM:-}
-      GROWR_SMS_REPLIES: ${GROWR_SMS_REPLIES:-}
-      GROWR_USSD: ${GROWR_USSD:-}
-      GROWR_USSD_CODE: ${GROWR_USSD_CODE:-}
-      GROWR_USSD_FROM: ${GROWR_USSD_FROM:-}
-      # Chains, relays and exchange rates, if .env names them.
-      GROWR_BITCOIN_RPC: ${GROWR_BITCOIN_RPC:-}
-      GROWR_BITCOIN_NETWORK: ${GROWR_BITCOIN_NETWORK:-}
-      GROWR_BITCOIN_RPC_AUTH: ${GROWR_BITCOIN_RPC_AUTH:-}
-      GROWR_ROOTSTOCK_RPC: ${GROWR_ROOTSTOCK_RPC:-}
-      GROWR_ROOTSTOCK_NETWORK: ${GROWR_ROOTSTOCK_NETWORK:-}
-      GROWR_ROOTSTOCK_TOKEN: ${GROWR_ROOTSTOCK_TOKEN:-}
-      GROWR_NOSTR_RELAY: ${GROWR_NOSTR_RELAY:-}
-      GROWR_RATES: ${GROWR_RATES:-}
-      GROWR_EXPLORER: ${GROWR_EXPLORER:-}
-      # The network of nodes, if .env names one.
-      GROWR_NETWORK: ${GROWR_NETWORK:-}
-      GROWR_JOIN: ${GROWR_JOIN:-}
-      GROWR_NODE_NAME: ${GROWR_NODE_NAME:-}
-      GROWR_TRUST: ${GROWR_TRUST:-}
-      GROWR_WITNESS: ${GROWR_WITNESS:-}
-      GROWR_NETWORK_ADDRESS: ${GROWR_NETWORK_ADDRESS:-}
     ports:
       # For a proxy or VPN of this machine that speaks TLS.
       - "127.0.0.1:8080:8080"
@@ -53,6 +50,7 @@ services:
     volumes:
       # On a disk of this machine: databases lose data on network drives.
       - data:/data
+      - ${BACKUP_FOLDER:-backups}:/backups
 
 networks:
   default:
@@ -61,4 +59,6 @@ networks:
         - subnet: 10.73.49.0/24
 
 volumes:
+  backups:
+  certificates:
   data:

@@ -1,4 +1,8 @@
 # Umbrel's proxy has no TLS, so it only gets a page with a link. The API has a port and a certificate of its own.
+x-logging: &logging
+  driver: json-file
+  options: {max-size: 20m, max-file: "5"}
+
 services:
   app_proxy:
     environment:
@@ -9,6 +13,7 @@ services:
     image: busybox:1.37
     user: "1000:1000"
     restart: on-failure
+    logging: *logging
     init: true
     read_only: true
     command: [httpd, -f, -p, "8080", -h, /page]
@@ -20,6 +25,7 @@ services:
     image: growr:1.3.0
     user: "1000:1000"
     restart: on-failure
+    logging: *logging
     stop_grace_period: 1m
     read_only: true
     tmpfs: /tmp

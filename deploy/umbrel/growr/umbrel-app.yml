@@ -14,20 +14,22 @@ description: >-
   certificate of a public authority. Uninstalling deletes all loans and keys: make a backup first.
 
 
-  Umbrel's own backups leave out the running node's data. Make backups with "growr backup", as the manual describes.
+  Umbrel's own backups leave out the node's data and keys. The node makes encrypted backups itself: name a bucket for
+  them in settings.env, or they are lost with this device's disk.
 
 
   At the first start the app's log shows a setup code, with which you register as the operator: right-click the app and
   choose Troubleshoot.
 releaseNotes: >-
-  Umbrel's own backups no longer contain the node's data and keys. Set up "growr backup" now, and keep its keys file
-  elsewhere.
+  The node can now make its own encrypted backups. Set GROWR_BACKUP_TO in settings.env, as the manual describes, and
+  print the recovery key.
 
 # Umbrel keeps its copies for a year, which is too long for the keys of erased people. And a node that went on from a
 # copy of its folder would not know it, and could pay loans out twice.
 backupIgnore:
   - data
   - backups/*.keys
+  - backups/*.keys.age
   - backups/*.unfinished
 
 developer: The Growr contributors

@@ -66,7 +66,7 @@ public sealed partial class ContainerTests(ServedStory originator) : IDisposable
         Assert.Equal(0, (await follower.EndAsync()).ExitCode);
     }
 
-    [Theory, InlineData(Cloud), InlineData(Mirror)]
+    [Theory, MemberData(nameof(Files))]
     public void Proxies_ask_the_port_of_the_api(string file)
     {
         var api = DeployFile.Port(Settings(file)["GROWR_HTTP"]);
@@ -89,22 +89,24 @@ public sealed partial class ContainerTests(ServedStory originator) : IDisposable
     }
 
     [Theory, MemberData(nameof(Files)), InlineData(Cluster), Requires(Need.Tools)]
-    public async Task Docker_compose_takes_the_file(string file)
+    public async Task Docker_compose_gives_each_node_any_setting_and_the_folder_for_backups(string file)
     {
-        (string, string)[] names =
-        [
-            ("tools", DeployFile.Tools),
-            ("file", DeployFile.PathOf(file)),
-        ];
-        await Bash.RunAsync(
-            """
-            "$tools/docker-compose" --project-directory "$(dirname "$file")" -f "$file" config -q 2>&1 | tee said
-            [ ! -s said ]
-            """,
-            _folder.Path,
-            [.. names, .. Given(file).Select(one => (one.Key, one.Value))]
-        );
+        var services = await DeployFile.ComposedAsync(file.Split('/')[1], "GROWR_SHARE_FULL_BOOKS=true");
+        var nodes = services.Where(one => one.Key.StartsWith("node", StringComparison.Ordinal)).ToList();
+        Assert.NotEmpty(nodes);
+        foreach (var (_, node) in nodes)
+        {
+            var settings = node!["environment"]!;
+            Assert.Equal("true", (string?)settings["GROWR_SHARE_FULL_BOOKS"]);
+            Assert.Contains(
+                (Given(file)["BACKUP_FOLDER"], Text(settings["GROWR_BACKUP_TO"])),
+                node["volumes"]!.AsArray().Select(volume => (Text(volume!["source"]), Text(volume["target"]))));
+        }
     }
+
+    [Theory, MemberData(nameof(Files)), InlineData(Cluster)]
+    public void Every_log_has_a_limit(string file) => Assert.All(
+        Yaml(file)["services"]!.AsObject(), one => Assert.NotNull(one.Value!["logging"]?["options"]?["max-size"]));
 
     [Fact, Requires(Need.Node)]
     public async Task A_linter_takes_the_image_and_refuses_it_with_a_misspelt_instruction()
@@ -144,7 +146,8 @@ public sealed partial class ContainerTests(ServedStory originator) : IDisposable
     /// <summary>The variables that the program has in the container.</summary>
     internal static Dictionary<string, string> Settings(string file, string service = "node")
     {
-        var settings = OfImage();
+        Assert.Equal(".env", (string?)Service(file, service)["env_file"]);
+        var settings = OfImage().Concat(Given(file)).ToDictionary();
         foreach (var (name, value) in Service(file, service)["environment"]!.AsObject())
             settings[name] = (string?)value ?? "";
         return settings;

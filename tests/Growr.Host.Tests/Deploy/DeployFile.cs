@@ -24,6 +24,19 @@ internal static partial class DeployFile
         return JsonNode.Parse(new SerializerBuilder().JsonCompatible().Build().Serialize(read))!;
     }
 
+    /// <summary>The services that Docker Compose makes of a blueprint, whose .env is the example with more lines.
+    /// </summary>
+    public static async Task<JsonObject> ComposedAsync(string blueprint, string lines)
+    {
+        using var folder = new TestFolder();
+        folder.Write("compose.yml", Text($"compose/{blueprint}/compose.yml"));
+        folder.Write(".env", Text($"compose/{blueprint}/.env.example") + lines);
+        // A warning is not JSON, so it fails the test.
+        var printed = await Bash.RunAsync(
+            """ "$tools/docker-compose" config --format json 2>&1""", folder.Path, ("tools", Tools));
+        return JsonNode.Parse(printed)!["services"]!.AsObject();
+    }
+
     /// <summary>The variables of a file with a line for each.</summary>
     public static Dictionary<string, string> Variables(string name) =>
         Variable().Matches(Text(name)).ToDictionary(one => one.Groups[1].Value, one => one.Groups[2].Value);

@@ -37,7 +37,9 @@ internal sealed partial class DeployedMachine : IAsyncDisposable
     /// <summary>Starts the program, each time at new addresses.</summary>
     public async Task StartAsync(IReadOnlyDictionary<string, string> settings, params string[] arguments)
     {
-        _growr = GrowrProcess.StartWith(settings.ToDictionary(one => one.Key, Moved), [.. arguments, "--json"]);
+        var here = settings.ToDictionary(one => one.Key, Moved);
+        DeployedNode.KeepBackupsHere(here, Path.Combine(_root.Path, "backups"));
+        _growr = GrowrProcess.StartWith(here, [.. arguments, "--json"]);
         _ready = await _growr.JsonAsync();
     }
 

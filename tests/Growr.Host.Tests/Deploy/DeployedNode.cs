@@ -17,6 +17,8 @@ internal static partial class DeployedNode
     )
     {
         var here = settings.ToDictionary(one => one.Key, one => Place().Replace(one.Value, "127.0.0.1:0"));
+        using var backups = new TestFolder();
+        KeepBackupsHere(here, backups.Path);
         await using var growr = GrowrProcess.StartWith(here, [.. arguments, "--json"]);
         var at = new Uri((await growr.JsonAsync()).GetProperty("http").GetString()!);
         Assert.Equal("ready\n", await AskAsync(new Uri(at, "/health/ready")));
@@ -25,6 +27,18 @@ internal static partial class DeployedNode
         await growr.SignalAsync("TERM");
         var end = await growr.EndAsync();
         Assert.True(end.ExitCode == 0 && !end.Complaints.Any(), $"{end.ExitCode}: {string.Join('\n', end.Errors)}");
+    }
+
+    /// <summary>Replaces the folder for backups with this one, or the bucket's host with a free local port.</summary>
+    public static void KeepBackupsHere(Dictionary<string, string> settings, string folder)
+    {
+        if (new Uri(settings["GROWR_BACKUP_TO"]) is { IsFile: false } bucket)
+        {
+            settings["GROWR_BACKUP_TO"] = $"{new UriBuilder(bucket) { Host = "127.0.0.1", Port = FreePort.Find() }}";
+            settings["GROWR_BACKUP_ACCESS_KEY"] = settings["GROWR_BACKUP_SECRET_KEY"] = "example";
+        }
+        else
+            settings["GROWR_BACKUP_TO"] = Directory.CreateDirectory(folder).FullName;
     }
 
     /// <summary>Asks as a probe does, which takes any certificate.</summary>

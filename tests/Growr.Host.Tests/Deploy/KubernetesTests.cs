@@ -51,7 +51,8 @@ public sealed class KubernetesTests(ITestOutputHelper output) : IDisposable
             ("api", Port())
         );
         output.WriteLine(told);
-        Assert.Contains("statefulset.apps/growr created (server dry run)", told, StringComparison.Ordinal);
+        Assert.Contains("patched: sh ()", told, StringComparison.Ordinal);
+        Assert.Contains("applied: growr (api api api)", told, StringComparison.Ordinal);
         Assert.Contains("poddisruptionbudget.policy/growr created", told, StringComparison.Ordinal);
         Assert.Contains("3 Parallel /health/ready members members-http api", told, StringComparison.Ordinal);
         Assert.DoesNotContain("Warning", told, StringComparison.Ordinal);
@@ -96,9 +97,15 @@ public sealed class KubernetesTests(ITestOutputHelper output) : IDisposable
         done
         # The strictest of Kubernetes' own rules for pods.
         ask label namespace default pod-security.kubernetes.io/warn=restricted >/dev/null
-        ask apply -k "$files" --dry-run=server 2>&1
-        ask apply -k "$files-cluster" 2>&1
         node='.spec.template.spec.containers[0]'
+        show() { ask get statefulset growr -o jsonpath="$1: {$node.command[0]} ({$node..httpGet.port})"; }
+        ask apply -k "$files" 2>&1
+        ask patch statefulset growr --patch-file "$files/maintenance.yaml" 2>&1
+        show patched
+        ask apply -k "$files" 2>&1
+        show applied
+        ask delete statefulset growr
+        ask apply -k "$files-cluster" 2>&1
         ask get statefulset growr -o jsonpath="{.spec.replicas} {.spec.podManagementPolicy} \
         {$node.readinessProbe.httpGet.path} {$node.ports[*].name}"
         """;

@@ -1,16 +1,14 @@
-using System.Text.Json.Nodes;
 using Growr.Host.Tests.Features.Network.Watching;
 using Growr.Host.Tests.Node.Telemetry;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
+using static Growr.Host.Tests.Deploy.DeployFile;
 
 namespace Growr.Host.Tests.Deploy;
 
 /// <summary>The blueprints in one network, as processes with the settings that Docker Compose gives them.</summary>
-public sealed class NetworkBlueprintTests(PostgresServer server) : IDisposable
+public sealed class NetworkBlueprintTests(PostgresServer server)
 {
-    private readonly TestFolder _folder = new();
-
     [Fact, Requires(Need.PostgreSql, Need.Tools, Need.Deep)]
     public async Task An_investor_finds_a_project_through_the_mirror_which_has_signed_the_originators_books()
     {
@@ -39,24 +37,22 @@ public sealed class NetworkBlueprintTests(PostgresServer server) : IDisposable
     [Fact, Requires(Need.Tools)]
     public async Task An_investor_without_a_network_can_still_run_the_follower()
     {
-        var services = await ServicesAsync("cloud-investor", "GROWR_NETWORK=\nBOOK_KEY=key\nBOOK_PEER=peer");
+        var services = await ComposedAsync("cloud-investor", "GROWR_NETWORK=\nBOOK_KEY=key\nBOOK_PEER=peer");
         Assert.Equal(
             "book follow key --peer peer --json", string.Join(' ', services["follower"]!["command"]!.AsArray()));
         Assert.Equal("", (string?)services["node"]!["environment"]!["GROWR_NETWORK_ADDRESS"]);
         Assert.Equal(1, (int?)services["follower"]!["scale"]);
-        Assert.Equal(0, (int?)(await ServicesAsync("cloud-investor", ""))["follower"]!["scale"]);
+        Assert.Equal(0, (int?)(await ComposedAsync("cloud-investor", ""))["follower"]!["scale"]);
     }
 
     [Theory, InlineData("cloud-originator", 3), InlineData("cloud-investor", 1), InlineData("mirror", 1)]
     [Requires(Need.Tools)]
     public async Task Each_process_tells_the_network_the_port_that_leads_to_it(string blueprint, int count)
     {
-        var services = await ServicesAsync(blueprint, "GROWR_NETWORK=example\nGROWR_HOST=a.example");
+        var services = await ComposedAsync(blueprint, "GROWR_NETWORK=example\nGROWR_HOST=a.example");
         Assert.Equal(count, services.Select(one => one.Value!).Count(node =>
             (string?)node["environment"]?["GROWR_NETWORK_ADDRESS"] == $"a.example:{node["ports"]?[0]!["published"]}"));
     }
-
-    public void Dispose() => _folder.Dispose();
 
     private static async Task<string> DidOfAsync(DeployedMachine machine) =>
         (await machine.RunAsync("growr network id --data /data/growr")).Trim();
@@ -65,20 +61,11 @@ public sealed class NetworkBlueprintTests(PostgresServer server) : IDisposable
     {
         var settings = ContainerTests.OfImage();
         // Public names and the mail server are on other machines.
-        foreach (var (name, value) in (await ServicesAsync(blueprint, lines))["node"]!["environment"]!.AsObject())
+        foreach (var (name, value) in (await ComposedAsync(blueprint, lines))["node"]!["environment"]!.AsObject())
             if (name is not ("GROWR_PUBLIC_URL" or "GROWR_NETWORK_ADDRESS") && !name.Contains("SMTP"))
                 settings[name] = (string)value!;
         if (settings.TryGetValue("GROWR_DATABASE", out var database))
             settings["GROWR_DATABASE"] = ContainerTests.BySocket(database, server, await server.NewDatabaseAsync());
         await machine.StartAsync(settings, "run", "--ask-loopback", "--visit-every", "1");
     }
-
-    /// <summary>The services of a blueprint whose .env is the example with some more lines.</summary>
-    private async Task<JsonObject> ServicesAsync(string blueprint, string lines) => JsonNode.Parse(await Bash.RunAsync(
-        """ "$tools/docker-compose" -f "$file" --env-file "$given" config --format json""",
-        _folder.Path,
-        ("tools", DeployFile.Tools),
-        ("file", DeployFile.PathOf($"compose/{blueprint}/compose.yml")),
-        ("given", _folder.Write(blueprint, DeployFile.Text($"compose/{blueprint}/.env.example") + lines))
-    ))!["services"]!.AsObject();
 }

@@ -21,21 +21,8 @@ public sealed class RailBlueprintTests
         [.. Directory.GetDirectories(DeployFile.PathOf("compose")).Select(one => $"compose/{Path.GetFileName(one)}")];
 
     [Theory, MemberData(nameof(Folders))]
-    public void Compose_hands_each_setting_to_each_node_and_none_by_default(string folder)
-    {
-        var (file, examples) = ($"{folder}/compose.yml", Examples($"{folder}/.env.example"));
-        Assert.Equal(All, examples.Keys.Order());
-        var given = DeployFile.Variables($"{folder}/.env.example").Concat(All.ToDictionary(name => name));
-        var nodes = DeployFile.Yaml(file, given.ToDictionary())["services"]!.AsObject()
-            .Where(one => one.Key.StartsWith("node", StringComparison.Ordinal)).ToList();
-        Assert.NotEmpty(nodes);
-        foreach (var (service, node) in nodes)
-        {
-            Assert.Equal(All, All.Select(name => $"{node!["environment"]![name]}"));
-            Assert.All(All.Select(ContainerTests.Settings(file, service).GetValueOrDefault),
-                one => Assert.Equal("", one));
-        }
-    }
+    public void Compose_has_them_as_comments(string folder) =>
+        Assert.Equal(All, Examples($"{folder}/.env.example").Keys.Order());
 
     [Theory, InlineData("systemd/growr.env"), InlineData("umbrel/growr/settings.env")]
     public void Files_of_settings_have_them_as_comments(string file) => Assert.Equal(All, Examples(file).Keys.Order());

@@ -37,6 +37,16 @@ public sealed partial class ServiceTests : IDisposable
         await DeployedNode.RunAsync(proposed, ["run", "--data", _state.Path, "--listen", "127.0.0.1:0"]);
     }
 
+    [Fact]
+    public void The_service_can_write_its_backups_and_its_proxy_asks_the_api()
+    {
+        var settings = DeployFile.Variables("systemd/growr.env");
+        Assert.Contains($"ReadWritePaths=-{settings["GROWR_BACKUP_TO"]}", Unit.Split('\n'));
+        Assert.EndsWith(
+            $"\n{settings["GROWR_PUBLIC_URL"]} {{\n\treverse_proxy {settings["GROWR_HTTP"]}\n}}\n",
+            DeployFile.Text("systemd/Caddyfile"), StringComparison.Ordinal);
+    }
+
     [Fact, Requires(Need.Tools)]
     public async Task Systemd_takes_the_service()
     {

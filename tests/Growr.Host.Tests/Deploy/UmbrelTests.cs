@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Growr.Features.Backups;
 using Growr.Host.Backup;
 
 namespace Growr.Host.Tests.Deploy;
@@ -61,10 +62,15 @@ public sealed class UmbrelTests : IAsyncDisposable
     {
         var volumes = Services["node"]!["volumes"].Deserialize<string[]>()!;
         Assert.Superset(new HashSet<string> { "./data:/data", "./backups:/backups" }, volumes.ToHashSet());
+        string[] endings = [KeysFile.Suffix, BackupName.KeysSuffix, NodeBackup.DraftSuffix];
         Assert.Equal(
-            ["data", $"backups/*{KeysFile.Suffix}", $"backups/*{NodeBackup.DraftSuffix}"],
+            ["data", .. endings.Select(ending => $"backups/*{ending}")],
             Manifest["backupIgnore"].Deserialize<string[]>()!);
     }
+
+    [Theory, InlineData("page"), InlineData("node")]
+    public void Every_log_has_a_limit(string service) =>
+        Assert.NotNull(Services[service]!["logging"]?["options"]?["max-size"]);
 
     [Fact]
     public void The_manifest_has_what_a_store_shows_and_the_version_of_the_program()
