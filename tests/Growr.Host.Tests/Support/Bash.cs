@@ -27,8 +27,8 @@ internal static class Bash
         foreach (var (name, value) in variables)
             start.Environment[name] = value;
         using var shell = Process.Start(start)!;
-        // This only ends a script that hangs. Compiling the image beside other tests takes over six minutes.
-        using var late = new CancellationTokenSource(TimeSpan.FromMinutes(20));
+        // This only ends a script that hangs. The deep run builds the image and runs its deployments in one script.
+        using var late = new CancellationTokenSource(TimeSpan.FromMinutes(Depth.Pick(20, 20, 90)));
         try
         {
             var (told, wrong) = (
