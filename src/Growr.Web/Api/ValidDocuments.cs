@@ -15,14 +15,14 @@ internal sealed class ValidDocuments
     {
         // One with a text in it seldom comes twice, and may have a password. Of one with several operations only the
         // one that was run has met all rules.
-        if (text.Length > LengthMax || text.Contains('"', StringComparison.Ordinal) || document.OperationsCount() != 1)
+        if (text.Contains('"', StringComparison.Ordinal) || document.OperationsCount() != 1)
             return;
-        if (_known.Count >= DocumentsMax)
+        if (_known.Count >= DocumentsMax || _known.Sum(one => one.Key.Length) + text.Length > CharactersMax)
             _known.Clear();
         _known[text] = document;
     }
 
     // An application has some hundred; together they take a few megabytes.
     private const int DocumentsMax = 300;
-    private const int LengthMax = 4 * 1024;
+    private const int CharactersMax = 1024 * 1024;
 }
