@@ -37,6 +37,8 @@ public sealed class CanaryTests
 
     private static readonly string[] All = [Name, "Zubenelgenubi", Phone, Phone[1..], Payout[1..], Village, .. Claims, .. Investor];
 
+    private readonly GrowrSchema _schema = new(Composition.Features);
+
     [Fact]
     public async Task Nothing_of_a_person_is_found_anywhere_but_with_herself()
     {
@@ -188,11 +190,11 @@ public sealed class CanaryTests
     }
 
     /// <summary>Everything a caller can read: each query of the schema and each page, with each id.</summary>
-    private static async Task<string> AnswersAsync(LendingHouse house, ApiClient client, string[] ids)
+    private async Task<string> AnswersAsync(LendingHouse house, ApiClient client, string[] ids)
     {
-        var (schema, answers) = (new GrowrSchema(Composition.Features), new StringBuilder());
-        schema.Initialize();
-        foreach (FieldType field in schema.Query.Fields)
+        var answers = new StringBuilder();
+        _schema.Initialize();
+        foreach (FieldType field in _schema.Query.Fields)
             foreach (var id in SchemaCall.TakesIds(field) ? ids : ids[..1])
             {
                 var call = SchemaCall.Of("query", field, id, house.NewCommand());
@@ -215,8 +217,10 @@ public sealed class CanaryTests
 
     private static void Search(string where, string text, string[] values)
     {
+        // With invariant globalization, a search that ignores case is not vectorized.
+        var upper = text.ToUpperInvariant();
         foreach (var value in values)
-            if (text.IndexOf(value, StringComparison.OrdinalIgnoreCase) is >= 0 and var at)
+            if (upper.IndexOf(value.ToUpperInvariant(), StringComparison.Ordinal) is >= 0 and var at)
                 Assert.Fail($"{where}: {text[Math.Max(0, at - 300)..(at + value.Length)]}");
     }
 
@@ -224,7 +228,7 @@ public sealed class CanaryTests
     private sealed class Heard : IDisposable
     {
         private readonly MeterListener _listener = new();
-        private readonly StringBuilder _text = new();
+        private readonly HashSet<string> _words = [];
 
         public Heard()
         {
@@ -240,7 +244,7 @@ public sealed class CanaryTests
             get
             {
                 _listener.RecordObservableInstruments();
-                lock (_text) return _text.ToString();
+                lock (_words) return string.Join(' ', _words);
             }
         }
 
@@ -248,10 +252,10 @@ public sealed class CanaryTests
 
         private void Note<T>(Instrument instrument, T measurement, ReadOnlySpan<KeyValuePair<string, object?>> tags, object? state)
         {
-            lock (_text)
+            lock (_words)
             {
-                _text.Append(instrument.Name).Append(' ');
-                foreach (var tag in tags) _text.Append(tag.Key).Append('=').Append(tag.Value).Append(' ');
+                _words.Add(instrument.Name);
+                foreach (var tag in tags) _words.Add($"{tag.Key}={tag.Value}");
             }
         }
     }

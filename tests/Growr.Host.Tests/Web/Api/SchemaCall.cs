@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using GraphQL.Types;
 
 namespace Growr.Host.Tests.Web.Api;
@@ -6,6 +7,8 @@ namespace Growr.Host.Tests.Web.Api;
 internal sealed record SchemaCall(string Field, string Query, Dictionary<string, object?> Variables)
 {
     public const string CommandId = "commandId";
+
+    private static readonly ConditionalWeakTable<FieldType, string> Selections = [];
 
     /// <summary>Whether the field takes an id of anything, apart from that of its command.</summary>
     public static bool TakesIds(FieldType field) => IdsOf(field).Any();
@@ -24,7 +27,8 @@ internal sealed record SchemaCall(string Field, string Query, Dictionary<string,
         var declared = string.Join(", ", arguments.Select(argument => $"${argument.Name}: {argument.ResolvedType}"));
         var given = string.Join(", ", arguments.Select(argument => $"{argument.Name}: ${argument.Name}"));
         var lists = arguments.Count == 0 ? ("", "") : ($"({declared})", $"({given})");
-        return new SchemaCall(field.Name, $"{kind}{lists.Item1} {{ {field.Name}{lists.Item2} {Selection(field.ResolvedType!, 0)} }}",
+        var selection = Selections.GetValue(field, one => Selection(one.ResolvedType!, 0));
+        return new SchemaCall(field.Name, $"{kind}{lists.Item1} {{ {field.Name}{lists.Item2} {selection} }}",
             arguments.ToDictionary(argument => argument.Name, argument => argument.Name == CommandId ? command : Sample(argument.ResolvedType!, id, argument.Name, own)));
     }
 
