@@ -137,18 +137,15 @@ public sealed class AbsenceTests
     private static Task RestoreAsync(TwoNodes nodes, TestNode node) => nodes.RestartAsync(node, async () =>
     {
         Directory.Delete(node.DataFolder, recursive: true);
-        using var folder = new TestFolder();
-        var result = await InProcess.RunAsync(
-            "restore", BackupOf(node), "--data", node.DataFolder, "--passphrase-file", folder.Write("key", Passphrase));
-        Assert.True(result.ExitCode == 0, string.Join('\n', result.Errors));
+        await RunAsync("restore", BackupOf(node), "--data", node.DataFolder);
     });
 
     private static string BackupOf(TestNode node) => $"{node.DataFolder}.backup";
 
     private static async Task RunAsync(params string[] arguments)
     {
-        await using var growr = GrowrProcess.StartWith("GROWR_BACKUP_PASSPHRASE", Passphrase, arguments);
-        var result = await growr.EndAsync();
+        using var folder = new TestFolder();
+        var result = await InProcess.RunAsync([.. arguments, "--passphrase-file", folder.Write("key", Passphrase)]);
         Assert.True(result.ExitCode == 0, string.Join('\n', result.Errors));
     }
 }
