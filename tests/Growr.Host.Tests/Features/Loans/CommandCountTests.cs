@@ -11,7 +11,7 @@ namespace Growr.Host.Tests.Features.Loans;
 /// What the requests of an application and of a repayment ask of the database and of entities. PostgreSQL does the
 /// counting. Books and checkpoints are left out: they are written later, for many commands at once.
 /// </summary>
-public sealed class CommandCountTests(PostgresServer server)
+public sealed class CommandCountTests
 {
     private static readonly Dictionary<string, Counts> Expected = new()
     {
@@ -26,6 +26,8 @@ public sealed class CommandCountTests(PostgresServer server)
     [Fact, Slow, Requires(Need.PostgreSql)]
     public async Task An_application_and_a_repayment_cost_the_same_in_a_small_and_a_large_project()
     {
+        // A server counts 5,000 kinds of statements. Those of other tests would push ours out.
+        await using var server = new PostgresServer();
         await using var house = new LendingHouse { Database = await server.NewDatabaseAsync() };
         await using var database = new NpgsqlConnection($"{house.Database};Pooling=false");
         await database.OpenAsync();
