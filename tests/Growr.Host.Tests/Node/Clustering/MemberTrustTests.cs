@@ -144,7 +144,7 @@ public sealed class MemberTrustTests(PostgresServer server) : IDisposable
 
     private static void Says(Inbox log, string text) =>
         TestContext.Current.TestOutputHelper!.WriteLine("the member says: " + ((Error)log.ReceiveWhere(
-            said => $"{said}".Contains(text, StringComparison.Ordinal), TimeSpan.FromSeconds(15))).Message);
+            said => $"{said}".Contains(text, StringComparison.Ordinal), Wait.Patience)).Message);
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
 

@@ -30,13 +30,15 @@ public sealed class ReadinessTests
     [Fact]
     public async Task A_part_that_hangs_does_not_get_a_second_question()
     {
-        var answer = new TaskCompletionSource();
+        TaskCompletionSource asked = new(), answer = new();
         var part = new NodePart("the database", () =>
         {
             _asked++;
+            asked.TrySetResult();
             return answer.Task;
         });
         Assert.False(await part.AnswersAsync(TimeSpan.FromMilliseconds(50)));
+        await asked.Task.WaitAsync(Wait.Patience);
         Assert.False(await part.AnswersAsync(TimeSpan.FromMilliseconds(50)));
         Assert.Equal(1, _asked);
         answer.SetResult();

@@ -10,7 +10,7 @@ public sealed class UntilAnsweredTests
     {
         var (tries, done) = (0, new TaskCompletionSource());
         await Assert.ThrowsAsync<AskTimeoutException>(() => UntilAnswered.DoAsync(WorkAsync, TestContext.Current.CancellationToken));
-        await done.Task.WaitAsync(TimeSpan.FromSeconds(10), TestContext.Current.CancellationToken);
+        await done.Task.WaitAsync(Wait.Patience, TestContext.Current.CancellationToken);
         Assert.Equal(4, tries);
 
         async Task WorkAsync()

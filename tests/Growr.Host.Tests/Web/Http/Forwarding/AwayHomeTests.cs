@@ -143,7 +143,25 @@ public sealed class AwayHomeTests(AwayHomeTests.Member member) : IClassFixture<A
         using var answer = await Http.SendAsync(request);
         Assert.Equal(status, answer.StatusCode);
         await AssertTimeoutAsync(answer);
-        Assert.True(_homes.Forgotten > 1);
+        // On a busy machine the first try uses up the time.
+        Assert.NotEqual(0, _homes.Forgotten);
+    }
+
+    [Theory]
+    [InlineData(true, "/graphql", "application/json")]
+    [InlineData(false, "/graphql", "application/json")]
+    [InlineData(true, "/graphql", "text/event-stream")]
+    [InlineData(true, "/statements", "application/json")]
+    public async Task A_home_is_looked_for_again_while_there_is_time(bool isKnown, string path, string accept)
+    {
+        await using var home = await HomeAsync(EchoAsync);
+        await using var api = await StartAsync(new Uri($"http://127.0.0.1:{FreePort.Find()}"));
+        _homes.IsKnown = isKnown;
+        _homes.WhenForgotten = () => (_homes.IsKnown, _homes.Home) = (true, home.Address);
+        using var request = Request(api, path, new StringContent("{}"));
+        request.Headers.Accept.ParseAdd(accept);
+        using var answer = await Http.SendAsync(request);
+        Assert.Equal("{}", await answer.Content.ReadAsStringAsync());
     }
 
     [Fact]
@@ -324,7 +342,7 @@ public sealed class AwayHomeTests(AwayHomeTests.Member member) : IClassFixture<A
         _homes.Home = home;
         var settings = new MemberHttp(_homes, Any)
         {
-            Patience = patience ?? TimeSpan.FromSeconds(15),
+            Patience = patience ?? Wait.Patience,
             WaitingMax = waitingMax,
         };
         return ApiServer.StartAsync(member.Node, Any, settings);
