@@ -106,8 +106,10 @@ public sealed class GrowrProcess : IAsyncDisposable
     /// <summary>Sends a signal by its name, such as TERM.</summary>
     public async Task SignalAsync(string name)
     {
+        // Threads go on after STOP until the one that got the signal is scheduled.
+        var stopped = name == "STOP" ? $"while grep -qs '^State:.[RSD]' /proc/{Id}/task/*/status; do :; done" : "";
         // The shell's own command: small systems have no program kill.
-        using var kill = Process.Start("sh", ["-c", $"kill -{name} {_process.Id}"]);
+        using var kill = Process.Start("sh", ["-c", $"kill -{name} {Id}; {stopped}"]);
         await kill.WaitForExitAsync();
     }
 
