@@ -16,6 +16,7 @@ public sealed class ReleasedProgramTests(PostgresServer server, ITestOutputHelpe
     private readonly List<Dictionary<string, (ulong Length, string TreeHash)>> _heads = [];
     private string _released = "";
     private string? _database;
+    private string[] _releasedTables = [];
     private GrowrProcess? _running;
     private Branch _branch = null!;
 
@@ -134,6 +135,7 @@ public sealed class ReleasedProgramTests(PostgresServer server, ITestOutputHelpe
         else
         {
             _branch = await Branch.OpenAsync(endpoint, ready.GetProperty("setupCode").GetString()!);
+            _releasedTables = _database is null ? [] : [.. TableContents.Of(_database).Select(TableOf)];
             Directory.CreateDirectory(In("elsewhere"));
             File.Copy(In($"data/{KeyStore.FileName}"), In($"elsewhere/{KeyStore.FileName}"));
         }
@@ -153,8 +155,9 @@ public sealed class ReleasedProgramTests(PostgresServer server, ITestOutputHelpe
 
     private async Task RefusedAsync(string program, string folder, string why, params string[] options)
     {
-        // A node that is running keeps this table up to date by itself.
-        List<string> Stored() => _database is null ? [] : TableContents.Of(_database, except: "open_steps");
+        // A running node updates open_steps by itself. This release also fills tables that the first does not know.
+        List<string> Stored() => _database is null ? [] : TableContents.Of(_database, except: "open_steps")
+            .FindAll(line => _running is null || program == Present || _releasedTables.Contains(TableOf(line)));
         var before = Stored();
         await using var refused = Run(program, folder, options);
         var ended = await refused.EndAsync();
@@ -179,6 +182,8 @@ public sealed class ReleasedProgramTests(PostgresServer server, ITestOutputHelpe
         Assert.True(signed.Count > _heads[0].Count);
         output.WriteLine($"{signed.Count} signed heads are part of the final books");
     }
+
+    private static string TableOf(string contents) => contents.Split(' ')[0];
 
     private static string NameOf(string program) => program == Present ? $"{Releases.Present}" : ReleasedProgram.Commit;
 

@@ -182,6 +182,7 @@ public sealed class ClusterMemberTests(PostgresServer server)
         await kisumu.DisposeAsync();
         Assert.Equal(["kisumu has left the cluster."], (await leaving).Output);
         await busia.KillAsync();
+        await TestMember.NoneRunsAsync(database);
         var told = (await InProcess.RunAsync("cluster", "status", "--json", "--database", database)).Output[0];
         Assert.Matches("""
             ^{"members":\[{"name":"busia","address":"127.0.0.1:[0-9]+","isRunning":false,"release":"[0-9.]+","roles":\["gateway","swarm","tenants"\],"since":"[^"]+","seen":"[^"]+","homes":\[3,17\],"unreachable":\[\]}\]}$

@@ -62,7 +62,9 @@ public sealed class MemberLeaseTests(PostgresServer server) : IAsyncLifetime
     public async Task A_member_stores_nothing_in_a_database_that_went_back_while_it_ran()
     {
         _fence.Take(_database, [17]);
-        _database.Run("DELETE FROM journal WHERE ordering > 4; SELECT setval('journal_ordering_seq', 4)");
+        // Others see a sequence change before its transaction ends, so the deletion is committed first.
+        _database.Run("DELETE FROM journal WHERE ordering > 4");
+        _database.Run("SELECT setval('journal_ordering_seq', 4)");
         var told = (await EndAsync()).Message;
         Assert.Contains("had event 9 a moment ago, and now ends with 4", told, StringComparison.Ordinal);
         Assert.Throws<FencedException>(() => _fence.Enter(_database, [17]));

@@ -75,6 +75,7 @@ public sealed class OldDatabaseTests(PostgresServer server)
         member = await cluster.StartAsync(restored);
         (await InProcess.RunAsync(accept)).Fails("busia is still running");
         await cluster.EndAsync(member);
+        await TestMember.NoneRunsAsync(old);
         Assert.Equal(0, (await InProcess.RunAsync(accept)).ExitCode);
 
         member = await cluster.StartAsync(former);

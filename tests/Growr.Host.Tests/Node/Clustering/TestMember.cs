@@ -67,6 +67,10 @@ internal sealed class TestMember : IAsyncDisposable
         return member;
     }
 
+    /// <summary>PostgreSQL releases a member's name some time after its connection was closed.</summary>
+    public static Task NoneRunsAsync(string database) =>
+        Wait.UntilAsync(() => !new PostgresDatabase(database).Use(MemberRows.Read).Exists(row => row.IsRunning));
+
     public Task JoinAsync() => Member.JoinAsync(System, CancellationToken.None);
 
     /// <summary>Ends it as a kill does: the others hear nothing but that its port is closed.</summary>

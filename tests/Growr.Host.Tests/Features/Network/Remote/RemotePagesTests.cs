@@ -130,6 +130,8 @@ public sealed class RemotePagesTests(Chromium chromium, ITestOutputHelper output
         await visitor.SendAsync("email", $"email={Email}", $"password={Password}");
         await visitor.GoAsync($"invest/remote/{deal.Id}");
         await AppearsAsync(visitor, "100 %");
+        // That figure can come from the book of loans, before the lender's statement of the risk.
+        await deal.UntilAsync(() => deal.Warnings.Contains("AT_RISK"));
         await visitor.GoAsync("invest/portfolio");
         await visitor.SeesAsync("This lender has signed two different histories of its books.");
         await visitor.SeesAsync("principal is at risk.");
