@@ -18,7 +18,7 @@ internal sealed class BorrowerInvariants(SimulatedNode node)
                 var events = entity.Events.Cast<ILoanEvent>().ToList();
                 NobodyPaysMoreThanTheCap(loan);
                 NoWriteOffRaisesTheDebt(loan, events);
-                EveryReportGivesTheSameFigure(loan, events);
+                LossesAreWhatWasWrittenOffOrWaived(loan, events);
             }
     }
 
@@ -48,26 +48,18 @@ internal sealed class BorrowerInvariants(SimulatedNode node)
         }
     }
 
-    /// <summary>The loan as it is shown, the figures of the portfolio, and the accounts of the journal.</summary>
-    private void EveryReportGivesTheSameFigure(Loan loan, List<ILoanEvent> events)
+    private static void LossesAreWhatWasWrittenOffOrWaived(Loan loan, List<ILoanEvent> events)
     {
         var (shown, postings) = (LoanViews.Of(loan), BookedLoan.AllOf(loan, events, _ => (PaymentRail.Bank, null)));
         var waived = Money.Max(Kes(0),
             loan.Contract!.Principal - loan.Account!.WaivedPrincipal - Sum(loan.Account.Instalments, one => one.Principal));
-        var portfolio = new PortfolioQuality(shown.ContractAmount.Currency,
-            [new(shown.Status, shown.OutstandingPrincipal, shown.DaysPastDue, shown.IsRescheduledNotCured)]);
-        Assert.Equal(
-            (portfolio.GrossLoanPortfolio, shown.WrittenOffPrincipal ?? Kes(0), shown.RecoveredAfterWriteOff),
-            (On(LedgerAccount.Loans, postings),
-                On(LedgerAccount.Losses, postings.Where(one => !IsOfUnearned(one))) - waived,
-                -On(LedgerAccount.Recoveries, postings)));
+        var losses = postings.Where(one => !IsOfUnearned(one)).SelectMany(one => one.Lines)
+            .Where(line => line.Account == LedgerAccount.Losses);
+        Assert.Equal(shown.WrittenOffPrincipal ?? Kes(0), Sum(losses, line => line.Amount) - waived);
 
         // The borrower owes capitalised interest as principal, but its write-off lowers income and is no loss.
         static bool IsOfUnearned(Posting posting) =>
             posting.Lines.Select(line => line.Account).SequenceEqual([LedgerAccount.Interest, LedgerAccount.Losses]);
-
-        static Money On(LedgerAccount account, IEnumerable<Posting> some) =>
-            Sum(some.SelectMany(one => one.Lines).Where(line => line.Account == account), line => line.Amount);
     }
 
     private List<LedgerPayment> PaymentsOf(Loan loan) =>

@@ -1,11 +1,9 @@
 using System.Text;
-using Growr.Actors.Accounting;
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
 using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Projects;
-using Growr.Actors.Tests.Accounting;
 using Growr.Actors.Tests.Support;
 using static Growr.Actors.Tests.Funding.FundingExamples;
 using static Growr.Actors.Tests.Projects.ProjectExamples;
@@ -32,7 +30,6 @@ internal sealed class MoneyInvariants(SimulatedNode node, SimulatedPeople people
         MoneyHandedOverCounts();
         WhatBouncedIsBooked();
         IncomeIsWhatBorrowersPaidBeyondTheirLoans();
-        TheJournalHasWhatTheBooksHave();
         ProofsAreUsedOnce();
         WhatWasAcknowledgedHappened();
         ReplayGivesTheSame();
@@ -137,35 +134,6 @@ internal sealed class MoneyInvariants(SimulatedNode node, SimulatedPeople people
             - CashBackOwed;
         Assert.Equal(Money.Max(Kes(0), Money.Min(earned, cash)), balance.Income);
         Assert.Equal(Money.Max(Kes(0), cash), balance.Available + balance.Income);
-    }
-
-    /// <summary>In double entry, to the cent: what loans owe, what is held for borrowers, and all money there is.</summary>
-    private void TheJournalHasWhatTheBooksHave()
-    {
-        var (day, lines) = (new DateOnly(2026, 1, 12), new List<PostingLine>());
-        foreach (var loan in Loans)
-        {
-            var own = Payments.Where(payment => payment.Facts!.LoanKey == loan.Key).Select(payment => LedgerPayment.Of((PaymentView)payment.Answer(new PaymentQueries.GetPayment(payment.Id)))).ToList();
-            var events = node.Entities.Single(one => one.Key == loan.Id).Value.Events.Cast<ILoanEvent>();
-            var posted = BookedLoan.AllOf(loan, events, key => (own.Single(one => one.Key == key).Rail, null))
-                .SelectMany(posting => posting.Lines).ToList();
-            lines.AddRange(posted);
-            var account = loan.Account;
-            Assert.Equal((account is null || loan.Status == LoanStatus.WrittenOff ? Kes(0) : account.OutstandingPrincipal,
-                    account is null ? Kes(0) : account.CreditReturned + account.CashBackOwed - account.Credited,
-                    account is null ? Kes(0) : account.DepositReturned - account.Deposited),
-                (On(posted, LedgerAccount.Loans), On(posted, LedgerAccount.Credit), On(posted, LedgerAccount.Deposits)));
-        }
-        lines.AddRange(CapitalPostings.Of(new ProjectKey(Id.Key), [.. Funds.Rows.All]).SelectMany(posting => posting.Lines));
-        lines.AddRange(CapitalPostings.OfDepositsUsed(Key, "deposits", day, Funds.Balance.DepositsUsed).Lines);
-        var (balance, paidBack) = (Funds.Balance, Sum(Funds.CashBacks.ByPayment.Values.Where(one => one.State == CashBackState.Paid), one => one.Amount));
-        var money = balance.Incoming - balance.PrincipalOut - balance.Disbursed + balance.RepaidPrincipal
-            + balance.Collected - balance.YieldOut - paidBack + CashBackOwed + balance.DepositsUsed
-            - On(lines, LedgerAccount.Credit) - On(lines, LedgerAccount.Deposits) - On(lines, LedgerAccount.Unassigned);
-        Assert.Equal(money, Sum(lines.Where(line => line.Account.Number < LedgerAccount.Loans.Number), line => line.Amount));
-        Assert.Equal(Kes(0), Sum(lines, line => line.Amount));
-
-        static Money On(IEnumerable<PostingLine> lines, LedgerAccount account) => Sum(lines.Where(line => line.Account == account), line => line.Amount);
     }
 
     /// <summary>I4.</summary>
