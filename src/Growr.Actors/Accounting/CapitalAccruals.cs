@@ -14,8 +14,7 @@ public sealed class CapitalAccruals(
     BookingCalendar calendar, IReadOnlyDictionary<ProjectKey, FundingView> invested,
     Func<DateOnly, IReadOnlySet<FundingKey>> countingOn)
 {
-    private readonly Dictionary<(ProjectKey Project, Currency Currency, DateOnly On), (LoanFunds Loans, long Own)>
-        _changes = [];
+    private readonly Dictionary<(ProjectKey Project, Currency Currency, DateOnly On), Change> _changes = [];
 
     private readonly Dictionary<ProjectKey, SharingDays?> _shared =
         invested.ToDictionary(one => one.Key, one => SharingDays.Of(one.Value));
@@ -25,6 +24,13 @@ public sealed class CapitalAccruals(
     {
         foreach (var (_, amount) in posting.Lines.Where(line => line.Account == LedgerAccount.Capital))
             Add((posting.ProjectKey!.Value, amount.Currency, posting.On), default, -amount.MinorUnits);
+    }
+
+    /// <summary>Notes the risk deposits that a posting has used for losses. It must not be a loan's.</summary>
+    public void NoteDeposits(Posting posting)
+    {
+        foreach (var (_, amount) in posting.Lines.Where(line => line.Account == LedgerAccount.Deposits))
+            Add((posting.ProjectKey!.Value, amount.Currency, posting.On), default, used: amount.MinorUnits);
     }
 
     /// <summary>Notes a loan on the day that it has reached, with all its postings so far.</summary>
@@ -61,8 +67,8 @@ public sealed class CapitalAccruals(
                 var past = changes.Where(change => change.Key.On <= day).Select(change => change.Value).ToList();
                 var loans = past.Aggregate(default(LoanFunds), (sum, one) => sum.Plus(one.Loans));
                 var own = new Money(past.Sum(one => one.Own), currency);
-                var now = CapitalValuation.Of(
-                    AccountOn(project, day), loans, own, day, _shared.GetValueOrDefault(project));
+                var now = CapitalValuation.Of(AccountOn(project, day), loans, own, past.Sum(one => one.Used), day,
+                    _shared.GetValueOrDefault(project));
                 foreach (var posting in Booked(now.Since(before), day, project.Value))
                     yield return posting with { ProjectKey = project };
                 before = now;
@@ -86,9 +92,11 @@ public sealed class CapitalAccruals(
         return account with { Rows = [.. rows.Select(one => one with { Status = FundingRowStatus.Confirmed })] };
     }
 
-    private void Add((ProjectKey, Currency, DateOnly) key, LoanFunds loans, long own = 0)
+    private void Add((ProjectKey, Currency, DateOnly) key, LoanFunds loans, long own = 0, long used = 0)
     {
         var known = _changes.GetValueOrDefault(key);
-        _changes[key] = (known.Loans.Plus(loans), checked(known.Own + own));
+        _changes[key] = checked(new(known.Loans.Plus(loans), known.Own + own, known.Used + used));
     }
+
+    private readonly record struct Change(LoanFunds Loans, long Own, long Used);
 }

@@ -9,19 +9,22 @@ namespace Growr.Actors.Accounting;
 /// <param name="Lost">Investors' principal that is no longer owed.</param>
 /// <param name="CashBack">Earned by borrowers and not paid.</param>
 /// <param name="Own">The organization's own capital that its entries have left among the liabilities.</param>
-internal sealed record CapitalValuation(Money Yield, Money Lost, Money CashBack, Money Own)
+/// <param name="Deposits">Risk deposits that cover losses, and that no entry has used yet.</param>
+internal sealed record CapitalValuation(Money Yield, Money Lost, Money CashBack, Money Own, Money Deposits)
 {
     /// <param name="account">With the entries that count for the day; null for a project without investors.</param>
     /// <param name="loans">All of the project.</param>
     /// <param name="own">Own capital that was posted as a liability, by the rules of release 1.2.0.</param>
+    /// <param name="used">Risk deposits that entries have used, in minor units.</param>
     /// <param name="on">The day.</param>
     /// <param name="shared">Null unless junior capital shares by time.</param>
     public static CapitalValuation Of(
-        FundingView? account, LoanFunds loans, Money own, DateOnly on, SharingDays? shared)
+        FundingView? account, LoanFunds loans, Money own, long used, DateOnly on, SharingDays? shared)
     {
         var (none, cashBack) = (In(0), In(loans.CashBackAccrued));
+        var deposits = In(Math.Min(loans.Lost, loans.Deposits) - used);
         if (account is null)
-            return new(none, none, cashBack, own);
+            return new(none, none, cashBack, own, deposits);
         var (then, sums) = loans.AsSums(on, own.Currency).Rewind(account);
         sums = sums with { Past = shared?.Sums };
         // A junior investor's profit is owed even while it is lent again.
@@ -30,7 +33,7 @@ internal sealed record CapitalValuation(Money Yield, Money Lost, Money CashBack,
             .Where(line => line.Tranche == Tranche.Senior || line.IntentId is not null).ToList();
         var lost = Sum(lines.Select(line => Money.Min(line.Lost, line.Principal)));
         var yield = Sum(lines.Select(line => line.Expected - line.Principal)) + lost;
-        return new(yield, lost, cashBack, own + Sum(Passed(then, on)));
+        return new(yield, lost, cashBack, own + Sum(Passed(then, on)), deposits);
 
         Money In(long minorUnits) => new(minorUnits, own.Currency);
 
@@ -39,7 +42,8 @@ internal sealed record CapitalValuation(Money Yield, Money Lost, Money CashBack,
 
     public CapitalValuation Since(CapitalValuation? before) => before is null
         ? this
-        : new(Yield - before.Yield, Lost - before.Lost, CashBack - before.CashBack, Own - before.Own);
+        : new(Yield - before.Yield, Lost - before.Lost, CashBack - before.CashBack, Own - before.Own,
+            Deposits - before.Deposits);
 
     public IEnumerable<Posting> Postings(DateOnly on, string document) =>
     [
@@ -51,6 +55,8 @@ internal sealed record CapitalValuation(Money Yield, Money Lost, Money CashBack,
             [new(LedgerAccount.Capital, Lost), new(LedgerAccount.InvestorLosses, -Lost)]),
         Posting.Of(on, "Own capital moved to equity", document,
             [new(LedgerAccount.Capital, Own), new(LedgerAccount.OwnCapital, -Own)]),
+        Posting.Of(on, "Change of risk deposits that cover losses", document,
+            [new(LedgerAccount.Deposits, Deposits), new(LedgerAccount.Recoveries, -Deposits)]),
     ];
 
     /// <summary>The parts of refunds that were posted as own capital, and have reached contracts.</summary>

@@ -6,7 +6,7 @@ using Growr.Actors.Payments;
 namespace Growr.Actors.Accounting;
 
 /// <summary>What some loans meant for the capital of their project on a day, in minor units.</summary>
-/// <param name="CashBackAccrued">Earned so far and not paid. It is all that a project without investors needs.</param>
+/// <param name="CashBackAccrued">Earned so far and not paid.</param>
 /// <param name="Cash">What they have brought less what they took, without the money that is their borrowers'.</param>
 /// <param name="Lent">As in <see cref="LoanSums"/>.</param>
 /// <param name="Lost">As in <see cref="LoanSums"/>.</param>
@@ -22,7 +22,9 @@ public readonly record struct LoanFunds(
         if (loan.State is not { Account: { } account } state)
             return default;
         var accrued = AccruedCashBack(state, account, loan.On);
-        if (!hasInvestors)
+        // Without investors, the rest matters only for the losses that deposits cover.
+        if (!hasInvestors && state.Status != LoanStatus.WrittenOff
+            && account is { RiskDeposit.IsZero: true, WaivedPrincipal.IsZero: true })
             return new(accrued);
         var position = LoanPosition.Of(LoanViews.Of(state));
         var moved = postings.SelectMany(posting => posting.Lines)

@@ -32,6 +32,7 @@ internal sealed record LedgerReading(PastLoans Loans, OtherPostings Others, Past
             {
                 if (Capital.IsOwn(other.Posting))
                     portfolio.Capital.NoteOwn(other.Posting);
+                portfolio.Capital.NoteDeposits(other.Posting);
                 yield return other;
             }
             foreach (var posting in portfolio.Valuations())

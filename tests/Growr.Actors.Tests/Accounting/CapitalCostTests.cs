@@ -70,6 +70,30 @@ public sealed class CapitalCostTests
         Assert.Equal(12_133.33m, loan.Of(Yield));
     }
 
+    [Theory, InlineData(0), InlineData(250)]
+    public void A_deposit_covers_a_loss_from_the_write_off_on_whether_or_not_an_entry_has_used_it(int used)
+    {
+        var terms = new LoanTerms
+        {
+            Type = LoanType.Flat,
+            InterestRate = RateE4.FromPercent(12),
+            RiskDepositRate = RateE4.FromPercent(10),
+        };
+        var loan = BookedLoan.Lent(terms, "12000", 2, First).On(First.AddMonths(1));
+        loan.Pay("half", "6720");
+        loan.Loan = loan.Story.WriteOff(loan.On(Last).Loan, Last);
+        loan.Capital = () =>
+        {
+            var accruals = new CapitalAccruals(
+                loan.Calendar, new Dictionary<ProjectKey, FundingView>(), _ => new HashSet<FundingKey>());
+            accruals.NoteDeposits(
+                CapitalPostings.OfDepositsUsed(loan.Loan.Application!.ProjectKey, "entry", Last, Kes(used)));
+            return accruals;
+        };
+        Assert.Equal((-600m, 0m, -600m),
+            (loan.Of(Deposits, June), loan.Of(Deposits) + used, loan.Of(Recoveries) - used));
+    }
+
     private static BookedLoan Lent(int cashBackPercent = 0, string? juniorIntent = null)
     {
         var (rate, cashBack) = (RateE4.FromPercent(12), RateE4.FromPercent(cashBackPercent));
