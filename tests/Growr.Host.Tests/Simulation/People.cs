@@ -1,6 +1,5 @@
 using Growr.Actors.Common;
 using Growr.Actors.Funding;
-using Growr.Actors.Projects;
 using Growr.Features.Core;
 using Growr.Features.Funding;
 
@@ -19,11 +18,14 @@ internal sealed record Borrower(string Name, int Number, Dictionary<Office, Supp
 
     /// <summary>Repayments to the paybill that were not taken back.</summary>
     public Stack<(Slip Slip, Dictionary<Office, string> Key)> MobilePayments { get; } = [];
+
+    /// <summary>What losses have left of the risk deposit.</summary>
+    public async Task<decimal> DepositAsync(Office office) =>
+        (await office.AskAsync(new GetDepositLeft(Loan[office])))!.Value.Units();
 }
 
 /// <summary>A person with a signed contract.</summary>
-internal sealed record Investor(
-    string Name, string Source, Tranche Tranche, Dictionary<Office, (IntentId Id, Caller Caller)> Contract)
+internal sealed record Investor(string Name, string Source, Dictionary<Office, (IntentId Id, Caller Caller)> Contract)
 {
     /// <summary>The capital that came by bank, unless it has bounced.</summary>
     public (Slip Slip, Dictionary<Office, FundingKey> Key)? Transfer { get; set; }

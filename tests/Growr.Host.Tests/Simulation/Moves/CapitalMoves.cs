@@ -19,8 +19,7 @@ internal static class CapitalMoves
         var (tranche, amount) = (play.Dice.Pick(Tranche.Senior, Tranche.Junior), play.Dice.Hundreds(100, 600));
         var investor = await SignAsync(play, Source($"fund{play.Investors.Count}", tranche), amount, "0110223344");
         var slip = play.World.Receive(Purse.Bank, amount, play.Today);
-        investor.Transfer =
-            (slip, await EnterAsync(play, slip, tranche, (office, typed) => Incoming(office, typed, investor)));
+        investor.Transfer = (slip, await EnterAsync(play, slip, (office, typed) => Incoming(office, typed, investor)));
     }
 
     [Move(2)]
@@ -29,14 +28,13 @@ internal static class CapitalMoves
         var kind = play.Dice.Pick(FundingKind.Principal, FundingKind.Donation);
         var slip = play.World.Receive(Purse.Bank, play.Dice.Hundreds(10, 300), play.Today);
         play.Tell($"The office adds {slip.Amount:N2} as {kind}.");
-        await EnterAsync(play, slip, Tranche.Junior, (office, typed) => Incoming(office, typed, null, kind));
+        await EnterAsync(play, slip, (office, typed) => Incoming(office, typed, null, kind));
     }
 
     [Move]
     public static async Task AssignAsync(Play play)
     {
         var slip = play.World.Receive(Purse.Bank, play.Dice.Hundreds(10, 300), play.Today);
-        await SettleSharesAsync(play, Tranche.Junior);
         play.Tell($"{slip.Amount:N2} arrive without a source, and are assigned to the office's own.");
         await play.BothAsync(async office =>
         {
@@ -72,7 +70,7 @@ internal static class CapitalMoves
             return;
         play.Tell($"{investor.Name} is paid {amount:N2} of {kind}.");
         investor.WasPaid = true;
-        await EnterAsync(play, play.World.Pay(Purse.Bank, amount, play.Today), investor.Tranche,
+        await EnterAsync(play, play.World.Pay(Purse.Bank, amount, play.Today),
             (office, typed) => new Refund(office.Project, Outgoing(office, typed, investor) with { Kind = kind }));
     }
 
@@ -104,7 +102,7 @@ internal static class CapitalMoves
     {
         var name = $"Investor {play.Investors.Count + 1}";
         play.Tell($"{name} gives {amount:N2} of {source.Tranche} capital, by {source.NetworkName}.");
-        play.Investors.Add(new(name, source.Id, source.Tranche, await play.BothAsync(async office =>
+        play.Investors.Add(new(name, source.Id, await play.BothAsync(async office =>
         {
             var email = $"{Ids.NewRandom()}@funds.example";
             await office.DoAsync(new AddProjectFunding(office.Project, source));
@@ -160,21 +158,9 @@ internal static class CapitalMoves
     public static Task ReverseAsync(Office office, FundingKey key) =>
         PostAsync(office, new RevertFunding(office.Project, key, "Mistyped", EnteredWrongly: true));
 
-    private static async Task<Dictionary<Office, FundingKey>> EnterAsync(
-        Play play, Slip slip, Tranche tranche, Func<Office, Slip, Command<FundingRowView>> entry)
-    {
-        await SettleSharesAsync(play, tranche);
-        var keys = await play.EnterAsync(
-            slip, (office, typed) => PostAsync(office, entry(office, typed)), ReverseAsync);
-        await SettleSharesAsync(play, tranche);
-        return keys;
-    }
-
-    // LIMIT: the node fixes junior shares when an entry is made, so a mistake that is open then fails the twin.
-    private static Task SettleSharesAsync(Play play, Tranche tranche) =>
-        tranche == Tranche.Junior && play.Investors.Exists(one => one.Tranche == tranche)
-            ? play.Careless.CorrectAsync()
-            : Task.CompletedTask;
+    private static Task<Dictionary<Office, FundingKey>> EnterAsync(
+        Play play, Slip slip, Func<Office, Slip, Command<FundingRowView>> entry) =>
+        play.EnterAsync(slip, (office, typed) => PostAsync(office, entry(office, typed)), ReverseAsync);
 
     private static async Task<FundingKey> PostAsync(Office office, Command<FundingRowView> command)
     {
