@@ -8,7 +8,10 @@ internal static class Idling
     /// <summary>
     /// Ends when no step, book, list or job has anything due. Work that waits for a later time is not due.
     /// </summary>
-    public static async Task IdleAsync(this GrowrNode node)
+    public static Task IdleAsync(this GrowrNode node) => node.IdleAsync(withBooks: true);
+
+    /// <summary>Waiting for books and lists costs a read of the journal for each organization.</summary>
+    public static async Task IdleAsync(this GrowrNode node, bool withBooks)
     {
         var entities = AwakeEntities.In(node.Actors);
         // Each part can give work to the others, but only through an entity.
@@ -17,7 +20,8 @@ internal static class Idling
             seen = entities.Turns;
             await entities.IdleAsync();
             await node.Journal.AnnounceAsync();
-            await Task.WhenAll(node.Books.Values.Where(books => books.IsWritten).Select(books => books.ListedAsync()));
+            await Task.WhenAll(
+                node.Books.Values.Where(books => withBooks && books.IsWritten).Select(books => books.ListedAsync()));
             await node.Get<Scheduler>().IdleAsync();
         }
     }

@@ -26,10 +26,6 @@ public sealed class MoneyCommandTests
         "CreateListener", "DisconnectRail", "RetryRail", "DismissPrompt", "ReviewBalance",
     ];
 
-    // LIMIT: these touch money, but the simulation has no real chain, no restore, and no hours within a day.
-    private static readonly string[] OutOfReach =
-        ["OpenEscrow", "SignEscrow", "ClaimEscrow", "RefundEscrow", "ResumePayouts", "RenewPayout"];
-
     private static IEnumerable<Type> Commands =>
         UseCaseInfo.In(Composition.Features).Where(one => one.IsCommand).Select(one => one.Type);
 
@@ -38,13 +34,13 @@ public sealed class MoneyCommandTests
     {
         var missing = Commands.Except(Simulated())
             .Where(command => !FeaturesWithoutMoney.Contains(command.Namespace!.Split('.')[2]))
-            .Select(command => command.Name).Except([.. WithoutMoney, .. OutOfReach]).ToList();
+            .Select(command => command.Name).Except(WithoutMoney).ToList();
         Assert.True(missing is [], $"No move in Simulation/Moves sends {string.Join(", ", missing)}. Add one.");
     }
 
     [Fact]
     public void Only_commands_that_exist_and_are_not_simulated_are_excused() =>
-        Assert.Empty(WithoutMoney.Concat(OutOfReach).Except(Commands.Except(Simulated()).Select(one => one.Name)));
+        Assert.Empty(WithoutMoney.Except(Commands.Except(Simulated()).Select(one => one.Name)));
 
     /// <summary>The commands that moves make. The deep run shows that the node also carries each of them out.</summary>
     internal static IEnumerable<Type> Simulated()

@@ -25,6 +25,9 @@ internal sealed class Office(SimulatedNode node, TenantId tenant)
     public Caller Admin { get; } = new(Role.OriginatorAdmin, new("first"), tenant, "test");
     public Caller Second { get; } = new(Role.OriginatorAdmin, new("second"), tenant, "test");
 
+    /// <summary>The providers of its connected wallets.</summary>
+    public HashSet<string> Wallets { get; } = [];
+
     /// <summary>While true, the answer to each command is lost, so that it is sent twice.</summary>
     public bool LosesAnswers { get; set; }
 

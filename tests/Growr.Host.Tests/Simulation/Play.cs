@@ -74,6 +74,13 @@ internal sealed class Play(Story story, Office careful, Office careless)
         }
     });
 
+    /// <summary>A fault of the work ends this play, and the others go on.</summary>
+    public async Task GuardAsync(Func<Task> work)
+    {
+        if (Failure is null && (Failure = await Record.ExceptionAsync(work)) is not null)
+            Tell($"FAILED {(Failure is FailedCheckException ? Failure.Message : Failure)}");
+    }
+
     public override string ToString() => string.Join('\n', _told.Select(one => one.Line));
 
     private async Task CheckAsync()
@@ -98,11 +105,5 @@ internal sealed class Play(Story story, Office careful, Office careless)
             if (Today == nextMonth)
                 await OneFigureCheck.PublishedAsync(this, nextMonth.AddMonths(-1));
         }
-    }
-
-    private async Task GuardAsync(Func<Task> work)
-    {
-        if (Failure is null && (Failure = await Record.ExceptionAsync(work)) is not null)
-            Tell($"FAILED {(Failure is FailedCheckException ? Failure.Message : Failure)}");
     }
 }

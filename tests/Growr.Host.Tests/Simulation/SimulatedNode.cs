@@ -1,13 +1,16 @@
 using Growr.Actors.Common;
 using Growr.Actors.Tenancy;
 using Growr.Features.Core;
+using Growr.Features.Rails.Providers.Bitcoin;
 using Growr.Host.Demo;
 using Growr.Host.Run;
+using Growr.Host.Tests.Features.Rails.Lightning;
 using Growr.Host.Tests.Features.Rails.Spending;
 using Growr.Host.Tests.Features.Rails.Watching;
 using Growr.Host.Tests.Support;
 using Growr.Node.Hosting;
 using Growr.Node.Jobs;
+using Growr.Node.Outbound;
 using Growr.Node.Running;
 using Npgsql;
 
@@ -21,12 +24,15 @@ internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
 
     private readonly TestFolder _folder = new();
     private readonly TestClock _clock = new(new(Story.Start, new(9, 0), TimeSpan.Zero));
-    private readonly MemoryRails _rails = PayingRail.Both;
+    private readonly OutsideWeb _web = new(isLoopbackAllowed: true);
     private GrowrNode _node = null!;
     private int _phones;
 
     public Gate Gate => _node.Get<Gate>();
-    public PayingRail Chain => (PayingRail)_rails.Chain;
+    public TimeProvider Clock => _clock;
+    public PayingRail Chain { get; } = new("CHAIN", PaymentRail.Rootstock);
+    public RandomRail Lightning => field ??= new(_web, _clock);
+    public BitcoinStandIn Bitcoin => field ??= new(_clock);
     public MpesaStandIn Mpesa { get; } = new();
     public TestLog Log { get; } = new();
 
@@ -36,6 +42,7 @@ internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
     public async Task<List<Play>> PlayAsync(params Story[] stories)
     {
         await Mpesa.StartAsync();
+        await Bitcoin.StartAsync();
         await StartAsync();
         var plays = new List<Play>();
         foreach (var story in stories)
@@ -45,16 +52,26 @@ internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
         }
         foreach (var day in stories.SelectMany(story => story.Steps).Select(step => step.On).Distinct().Order())
         {
-            await _node.AdvanceAsync(TimeSpan.FromDays(day.DayNumber - _clock.Today.DayNumber));
+            await IdleAsync();
+            _clock.Advance(TimeSpan.FromDays(day.DayNumber - _clock.Today.DayNumber));
+            await IdleAsync();
             foreach (var play in plays)
                 await play.LiveAsync(day);
         }
+        // An error does not say whose it is, so it fails every story.
+        foreach (var play in plays)
+            await play.GuardAsync(async () =>
+            {
+                await IdleAsync();
+                FailedCheckException.ThrowIfAny("the log", [Log.Errors]);
+            });
         return plays;
     }
 
     public string NewPhone() => $"+25471{++_phones:D7}";
 
-    public Task IdleAsync() => _node.IdleAsync();
+    /// <summary>Waits for entities and jobs. Use cases wait for the books that they read.</summary>
+    public Task IdleAsync() => _node.IdleAsync(withBooks: false);
 
     /// <summary>Waits for the entities alone, which is cheap enough to follow every command.</summary>
     public async Task StepsDoneAsync()
@@ -91,6 +108,8 @@ internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
     {
         await _node.DisposeAsync();
         await Mpesa.DisposeAsync();
+        await Bitcoin.DisposeAsync();
+        _web.Dispose();
         _folder.Dispose();
     }
 
@@ -106,7 +125,8 @@ internal sealed class SimulatedNode(string? database = null) : IAsyncDisposable
             PublicUrl = Mpesa.Url,
             AsksLoopback = true,
         };
-        _node = await OwnNode.StartAsync(settings.With(_rails), WithRails);
+        var bitcoin = new BitcoinSettings(new(Bitcoin.Url), BitcoinNetwork.Regtest);
+        _node = await OwnNode.StartAsync(settings.With(new MemoryRails(Chain, Lightning)).With(bitcoin), WithRails);
         _node.Release.Require(Releases.Fourth);
         await _node.ServeAsync();
     }

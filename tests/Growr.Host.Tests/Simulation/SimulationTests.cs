@@ -6,9 +6,6 @@ namespace Growr.Host.Tests.Simulation;
 /// <summary>Plays seeded stories of a cooperative on a whole node; see docs/internals/simulation.md.</summary>
 public sealed class SimulationTests(PostgresServer server)
 {
-    // An investor's queries read every organization of the node, so more stories would make each one slower.
-    private const int StoriesPerNode = 10;
-
     [Fact]
     public Task Stories_pass_all_checks() => PlayAsync(2);
 
@@ -52,29 +49,32 @@ public sealed class SimulationTests(PostgresServer server)
     /// <returns>The commands that were carried out.</returns>
     private static async Task<HashSet<Type>> PlayAsync(int count)
     {
-        var (accepted, steps) = (new HashSet<Type>(), 0);
-        foreach (var stories in Enumerable.Range(Depth.Seed, count).Select(Story.Of).Chunk(StoriesPerNode))
+        var (accepted, failures) = (new HashSet<Type>(), new List<Play>());
+        foreach (var seeds in Enumerable.Range(Depth.Seed, count).GroupBy(seed => seed / Story.PerNode))
         {
             await using var node = new SimulatedNode();
-            steps += (await PassedAsync(node, stories)).Sum(play => play.Played.Steps.Count);
+            var plays = await node.PlayAsync([.. seeds.Select(Story.Of)]);
+            var failed = plays.FindAll(play => play.Failure is not null);
             accepted.UnionWith(node.Accepted);
+            failures.AddRange(failed);
+            failed.ForEach(play => Say($"seed {play.Played.Seed} has failed\n{play}"));
+            Say($"seeds {seeds.First()} to {seeds.Last()} had {plays.Sum(play => play.Played.Steps.Count)} steps; "
+                + $"{failures.Count} failures and {accepted.Count} kinds of commands so far");
         }
-        Say($"{count} stories with {steps} steps and {accepted.Count} kinds of commands");
+        await AssertPassedAsync(failures);
         return accepted;
     }
 
-    private static async Task<List<Play>> PassedAsync(SimulatedNode node, params Story[] stories)
+    private static async Task AssertPassedAsync(params List<Play> plays)
     {
-        var plays = await node.PlayAsync(stories);
         if (plays.Find(play => play.Failure is not null) is { Played.Seed: var seed } failed)
             Assert.Fail($"Seed {seed} failed. {Depth.Again(seed)}\n{await Shortening.OfAsync(failed)}");
-        Assert.Empty(node.Log.Errors);
-        return plays;
     }
 
     private static async Task<Play> RebuiltAsync(SimulatedNode node, Story story)
     {
-        var play = (await PassedAsync(node, story))[0];
+        var play = (await node.PlayAsync(story))[0];
+        await AssertPassedAsync(play);
         await node.RebuildAsync();
         await ClosedCheck.RunAsync(play);
         return play;

@@ -8,7 +8,12 @@ internal sealed record Step(DateOnly On, Move Move, int Dice);
 /// <summary>What happens to one cooperative. The seed also decides the terms of its loans.</summary>
 internal sealed record Story(int Seed, ImmutableList<Step> Steps)
 {
+    /// <summary>Stories that share a node are equally long, because the jobs of an ended one would go on.</summary>
+    public const int PerNode = 10;
+
     public static readonly DateOnly Start = new(2027, 1, 1);
+
+    private static readonly int[] Months = [3, 2, 4, 3, 5, 9];
 
     // Instalments fall due on the day of the payout, so these give payments that are early, punctual and a day late.
     private static readonly int[] OfficeDays = [2, 15, 16, 25];
@@ -17,7 +22,7 @@ internal sealed record Story(int Seed, ImmutableList<Step> Steps)
     public static Story Of(int seed)
     {
         var dice = new Random(seed);
-        var (months, loans) = (dice.Pick(2, 3, 3, 4, 5, 9), dice.Pick(1, 2, 2, 5));
+        var (months, loans) = (Months[seed / PerNode % Months.Length], dice.Pick(1, 2, 2, 5));
         return Of(seed, dice, months, loans, Draw(dice, Move.All.Where(_ => dice.Next(2) == 0), 20));
     }
 

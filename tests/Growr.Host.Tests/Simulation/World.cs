@@ -3,7 +3,7 @@ using System.Globalization;
 namespace Growr.Host.Tests.Simulation;
 
 /// <summary>Where money can lie.</summary>
-internal enum Purse { Bank, CashBox, AgentsBag, Paybill, Wallet }
+internal enum Purse { Bank, CashBox, AgentsBag, Paybill, Wallet, Lightning, Bitcoin }
 
 /// <summary>The paper that a movement of money leaves, and from which a clerk enters it.</summary>
 internal sealed record Slip(decimal Amount, DateOnly On, string Reference)
@@ -38,7 +38,9 @@ internal sealed class World
     public decimal In(Purse purse, DateOnly on) => SlipsOf(purse).Where(one => one.On <= on).Sum(one => one.Amount);
 
     /// <summary>The bank's statement as CSV.</summary>
-    public string BankStatement() => string.Join('\n', SlipsOf(Purse.Bank).OrderBy(one => one.On)
+    public string BankStatement() => StatementOf(SlipsOf(Purse.Bank));
+
+    public static string StatementOf(params IEnumerable<Slip> slips) => string.Join('\n', slips.OrderBy(one => one.On)
         .Select(one => string.Create(CultureInfo.InvariantCulture, $"{one.On:O},{one.Amount:F2},{one.Reference}"))
         .Prepend("Date,Amount,Reference"));
 

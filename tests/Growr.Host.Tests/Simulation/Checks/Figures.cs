@@ -26,6 +26,8 @@ internal sealed class Figures : Dictionary<string, decimal>
             figures[$"{borrower.Name}'s days late"] = loan.DaysPastDue;
             figures[$"{borrower.Name}'s credit"] = loan.CreditBalance.Units();
             figures[$"{borrower.Name}'s cash-back"] = loan.CashBackDue.Units();
+            if (loan.RiskDeposit.IsPositive)
+                figures[$"{borrower.Name}'s deposit"] = await borrower.DepositAsync(office);
             if (loan.IsRunning())
                 figures[$"{borrower.Name}'s payoff in 90 days"] =
                     (await office.AskAsync(new GetPayoff(loan.Key, play.Today.AddDays(90))))!.Amount.Units();

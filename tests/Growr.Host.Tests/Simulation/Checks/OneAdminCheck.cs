@@ -32,10 +32,11 @@ internal static class OneAdminCheck
         var figures = await Figures.OfClaimsAsync(play, office, await office.ReportAsync(play.Today));
         figures["the number of payouts sent"] =
             office.Host.Mpesa.PayoutsOf(office.Tenant) + office.Host.Chain.Of(office.Tenant).Sent.Count;
+        figures["the money sent over Lightning"] = LightningMoves.SpentBy(office);
         foreach (var way in await office.AskAsync(new ListPaymentWays()))
             figures[$"the use of the paybill {way.Paybill}"] = 1;
         foreach (var rail in (await office.AskAsync(new ListRails())).Where(one => one.Wallet?.IsConnected == true))
-            figures[$"the use of the wallet {rail.Settings[0].Value}"] = 1;
+            figures[$"the use of the wallet {string.Join(' ', rail.Settings)}"] = 1;
         return figures;
     }
 }

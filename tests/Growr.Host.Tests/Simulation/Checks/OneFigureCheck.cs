@@ -29,7 +29,10 @@ internal static class OneFigureCheck
         Same("the provision of the classes", report.Classes.Sum(one => one.Provision.Units()), provision);
         Same("the borrowers' credit", loans.Sum(one => one.CreditBalance.Units()),
             -report.Balance(LedgerAccount.Credit));
-        Same("what the loans have recovered", loans.Sum(one => one.RecoveredAfterWriteOff.Units()),
+        var deposits = (await Task.WhenAll(play.Borrowers.Select(one => one.DepositAsync(office)))).Sum();
+        Same("what is left of the deposits", deposits, -report.Balance(LedgerAccount.Deposits));
+        Same("what loans and deposits have recovered",
+            loans.Sum(one => (one.RecoveredAfterWriteOff + one.RiskDeposit).Units()) - deposits,
             -report.Balance(LedgerAccount.Recoveries));
         foreach (var investor in play.Investors.Take(1))
             if (await office.AskAsync(new GetFundedLoanSums(office.Project), investor.Contract[office].Caller)

@@ -17,6 +17,8 @@ internal static class WorldCheck
         [LedgerAccount.Cash] = [Purse.CashBox, Purse.AgentsBag],
         [LedgerAccount.MobileMoney] = [Purse.Paybill],
         [LedgerAccount.Rootstock] = [Purse.Wallet],
+        [LedgerAccount.Lightning] = [Purse.Lightning],
+        [LedgerAccount.Bitcoin] = [Purse.Bitcoin],
     };
 
     public static void Accounts(Play play, PeriodFigures report, DateOnly day) => FailedCheckException.ThrowIfAny(Name,

@@ -1,5 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Rails;
+using Growr.Features.Core.Store;
+using Growr.Features.Payments;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Providers;
 using Growr.Features.Rails.Watching;
@@ -88,14 +90,25 @@ internal static class MobileMoves
         await play.BothAsync(ConnectedAsync);
         await play.AloneAsync("send the payout", office => office.TryAloneAsync(new SendPayout(payouts[office])));
         var slip = play.World.Pay(Purse.Paybill, amount, play.Today);
-        await play.BothAsync(async office =>
-        {
-            var before = office.Host.Mpesa.PayoutsOf(office.Tenant);
-            await office.DoAsync(new SendPayout(payouts[office]), office.Second);
-            await ReportAsync(office, OrderKind.Payout, payouts[office].Value,
-                new(RailOutcome.Done) { Proof = slip.Reference, Amount = amount.Kes() });
-            Assert.Equal(before + 1, office.Host.Mpesa.PayoutsOf(office.Tenant));
-        });
+        await play.BothAsync(office => SendAsync(office, payouts[office], slip));
+    }
+
+    [Move]
+    public static async Task LosePayoutAsync(Play play)
+    {
+        if (await LendingMoves.OrderPayoutAsync(play, PaymentRail.MobileMoney) is not var (_, payouts, amount))
+            return;
+        await play.BothAsync(ConnectedAsync);
+        var (slip, office) = (play.World.Pay(Purse.Paybill, amount, play.Today), play.Careless);
+        await SendAsync(play.Careful, payouts[play.Careful], slip);
+        play.Tell("  The careless office is as after a restore that has lost the sending of this payout.");
+        await office.Host.Gate.Get<AccountsStore>().DoAsync(
+            db => RestoreHolds.Of(Provider).MoveAsync(db, office.Tenant, null, office.Host.Clock.GetUtcNow()));
+        var resume = new ResumePayouts(Provider, World.StatementOf(slip with { Amount = -amount }), IsComplete: true);
+        Assert.False(await office.TryAsync(resume));
+        Assert.Null(await office.TryAsync(new SendPayout(payouts[office]), office.Second));
+        await office.DoAsync(new ConfirmDisbursement(payouts[office], Proof: slip.Reference), office.Second);
+        await office.DoAsync(resume);
     }
 
     [Move]
@@ -120,6 +133,15 @@ internal static class MobileMoves
         await ConnectedAsync(play.Careless);
         await play.AloneAsync("connect another paybill",
             async office => await office.TryAloneAsync(await ProposeAsync(office, "600999")));
+    }
+
+    private static async Task SendAsync(Office office, PaymentKey payout, Slip slip)
+    {
+        var before = office.Host.Mpesa.PayoutsOf(office.Tenant);
+        await office.DoAsync(new SendPayout(payout), office.Second);
+        await ReportAsync(office, OrderKind.Payout, payout.Value,
+            new(RailOutcome.Done) { Proof = slip.Reference, Amount = slip.Amount.Kes() });
+        Assert.Equal(before + 1, office.Host.Mpesa.PayoutsOf(office.Tenant));
     }
 
     private static async Task<Rail> ConnectedAsync(Office office)

@@ -1,5 +1,6 @@
 using Growr.Actors.Accounting;
 using Growr.Actors.Common;
+using Growr.Actors.Payments;
 using Growr.Actors.Projects;
 using Growr.Features.Accounting;
 using Growr.Features.Projects;
@@ -13,7 +14,8 @@ internal static class OfficeMoves
 {
     public static async Task OpenAsync(Play play)
     {
-        var (terms, slip) = (AnyTerms(play.Dice), play.World.Receive(Purse.Bank, 150_000, play.Today));
+        var terms = AnyTerms(play.Dice) with { RiskDepositRate = RateE4.FromPercent(play.Dice.Pick(0, 0, 5)) };
+        var slip = play.World.Receive(Purse.Bank, 150_000, play.Today);
         play.Tell($"The office opens with {slip.Amount:N2}. It lends {InWords(terms)}.");
         await play.BothAsync(async office =>
         {
@@ -31,6 +33,7 @@ internal static class OfficeMoves
                 LoanMaxAmount = 50_000m.Kes(),
                 ApprovalMode = ApprovalMode.Manual,
                 LoanTerms = terms,
+                DebtSharing = terms.RiskDepositRate.IsZero ? default : DebtSharing.Community,
             }))).Key;
             await office.DoAsync(new AddProjectFunding(office.Project, CapitalMoves.Source("own", Tranche.Junior)));
             await office.DoAsync(new ActivateProject(office.Project));
@@ -85,6 +88,9 @@ internal static class OfficeMoves
             await ChangeMoves.WriteOffAsync(play);
         await play.AloneAsync("close the project and accept its loss", CloseAsync);
         await CloseAsync(play.Careful);
+        foreach (var borrower in play.Borrowers)
+            await RepaymentMoves.ReturnAsync(
+                play, borrower, PaymentDirection.DepositReturn, (await borrower.DepositAsync(play.Careful)).Kes());
         await CapitalMoves.RepayAsync(play);
 
         static Task CloseAsync(Office office) => office.DoAsync(new CloseProject(office.Project, "The end", true));
@@ -106,5 +112,5 @@ internal static class OfficeMoves
     public static string InWords(LoanTerms terms) =>
         $"{terms.Type} by the {terms.PeriodUnit} at {terms.InterestRate} %, grace {terms.GracePeriod} "
         + $"{terms.GraceMode}, fee {terms.DisbursementFeeRate} % {terms.FeeMode}, cash-back {terms.CashBackRate} %, "
-        + $"late fee 100 and {terms.Penalty.InterestRate} %";
+        + $"late fee 100 and {terms.Penalty.InterestRate} %, deposit {terms.RiskDepositRate} %";
 }

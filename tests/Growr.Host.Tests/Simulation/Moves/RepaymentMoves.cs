@@ -62,14 +62,18 @@ internal static class RepaymentMoves
     [Move(3)]
     public static async Task GiveBackAsync(Play play)
     {
-        if (await play.AnyLoanAsync(loan => loan.PayoutTo.Rail is PaymentRail.Bank or PaymentRail.Cash
-            && (loan.CreditBalance + loan.CashBackDue).IsPositive) is not var (borrower, loan))
-            return;
-        var (direction, amount) = loan.CashBackDue.IsPositive
-            ? (PaymentDirection.CashBack, loan.CashBackDue)
-            : (PaymentDirection.Refund, loan.CreditBalance);
-        var isCash = loan.PayoutTo.Rail == PaymentRail.Cash;
-        if (isCash && play.World.In(Purse.AgentsBag, play.Today) < amount.Units())
+        if (await play.AnyLoanAsync(loan => (loan.CreditBalance + loan.CashBackDue).IsPositive) is var (borrower, loan))
+            await (loan.CashBackDue.IsPositive
+                ? ReturnAsync(play, borrower, PaymentDirection.CashBack, loan.CashBackDue)
+                : ReturnAsync(play, borrower, PaymentDirection.Refund, loan.CreditBalance));
+    }
+
+    /// <summary>Pays a borrower by bank, or in cash if the agent has enough.</summary>
+    public static async Task ReturnAsync(Play play, Borrower borrower, PaymentDirection direction, Money amount)
+    {
+        var rail = (await play.Careful.LoanAsync(borrower)).PayoutTo.Rail;
+        var isCash = rail == PaymentRail.Cash && play.World.In(Purse.AgentsBag, play.Today) >= amount.Units();
+        if (amount.IsZero || !(isCash || rail == PaymentRail.Bank))
             return;
         var slip = play.World.Pay(isCash ? Purse.AgentsBag : Purse.Bank, amount.Units(), play.Today);
         play.Tell($"{borrower.Name} gets a {direction} of {slip.Amount:N2}.");

@@ -25,9 +25,13 @@ internal static class WalletMoves
         await play.BothAsync(async office =>
         {
             await PrepareAsync(office);
-            var link = await office.DoAsync(new CreatePayLink(borrower.Loan[office], slip.Amount.Kes()));
-            var quoted = await office.DoAsync(new QuotePayLink(link.Code, "BTC"), Caller.Public);
-            await ArriveAsync(office, quoted.Quote!.PayTo, slip);
+            var (key, amount) = (borrower.Loan[office], slip.Amount.Kes());
+            // With several wallets, a link would choose among them.
+            var to = office.Wallets.Count > 1
+                ? (await office.DoAsync(new AnnouncePayment(key, amount, Provider: Provider, Token: "BTC"))).PayTo!
+                : (await office.DoAsync(new QuotePayLink(
+                    (await office.DoAsync(new CreatePayLink(key, amount))).Code, "BTC"), Caller.Public)).Quote!.PayTo;
+            await ArriveAsync(office, to, slip);
         });
     }
 
@@ -50,6 +54,27 @@ internal static class WalletMoves
             await office.DoAsync(new SendPayout(payouts[office]), office.Second);
             await office.DoAsync(new SettlePayout(payouts[office]));
             await office.Host.IdleAsync();
+        });
+        await LendingMoves.CancelAsync(play, borrower);
+    }
+
+    [Move]
+    public static async Task LeaveBatchAsync(Play play)
+    {
+        if (await LendingMoves.FreeAsync(play.Careful) < 40_000)
+            return;
+        await play.BothAsync(PrepareAsync);
+        var (_, kept, amount) = (await LendingMoves.OrderPayoutAsync(play, PaymentRail.Rootstock))!.Value;
+        var (borrower, stopped, _) = (await LendingMoves.OrderPayoutAsync(play, PaymentRail.Rootstock))!.Value;
+        play.Tell("  The second payout leaves their common transaction, so the first is renewed.");
+        play.World.Pay(Purse.Wallet, amount + Fee, play.Today);
+        await play.BothAsync(async office =>
+        {
+            await office.DoAsync(new SendPayouts([kept[office], stopped[office]], FeeRate), office.Second);
+            await office.DoAsync(new SettlePayout(stopped[office]));
+            await office.Host.IdleAsync();
+            await SignAsync(office, await office.DoAsync(new RenewPayout(kept[office], FeeRate)));
+            await MineAsync(office);
         });
         await LendingMoves.CancelAsync(play, borrower);
     }
@@ -108,35 +133,40 @@ internal static class WalletMoves
         await office.TryAsync(new RejectRail(Provider, confirm.ProposalId), office.Second);
     });
 
-    // The careless office begins with too low a fee, and raises it to that of the careful one.
-    private static async Task SendAsync(Play play, Dictionary<Office, PaymentKey> payouts, decimal amount)
+    /// <summary>Connects a wallet unless the office has one, and sets the day's exchange rate.</summary>
+    public static async Task PrepareAsync(Office office, string provider, Func<Task<ConfirmRail>> propose)
     {
-        play.World.Pay(Purse.Wallet, amount + FeeRate * 1.41m, play.Today);
-        await play.BothAsync(async office =>
-        {
-            var (key, isLow) = (payouts[office], office == play.Careless);
-            await SignAsync(isLow
-                ? await office.DoAsync(new SendPayout(key, FeeRate: 1), office.Second)
-                : (await office.DoAsync(new SendPayouts([key], FeeRate), office.Second))[0]);
-            if (isLow)
-                await SignAsync(await office.DoAsync(new RaiseFee(key, FeeRate)));
-            await SeeAsync(office, office.Host.Chain.Of(office.Tenant).Sent.Last());
-
-            async Task SignAsync(SentMoney draft)
-            {
-                await office.DoAsync(new SubmitSigned(key, draft.Psbt!));
-                await office.Host.IdleAsync();
-            }
-        });
-    }
-
-    private static async Task PrepareAsync(Office office)
-    {
-        if (!(await office.AskAsync(new ListRails())).Any(rail => rail.Wallet?.IsConnected == true))
-            await office.DoAsync(await ProposeAsync(office), office.Second);
+        if (office.Wallets.Add(provider))
+            await office.DoAsync(await propose(), office.Second);
         await office.AgreeAsync(new SetExchangeRate("BTC", Currency.Parse("KES"), "1000000"));
         await office.Host.IdleAsync();
     }
+
+    // The careless office begins with too low a fee, and raises it to that of the careful one.
+    private static async Task SendAsync(Play play, Dictionary<Office, PaymentKey> payouts, decimal amount)
+    {
+        play.World.Pay(Purse.Wallet, amount + Fee, play.Today);
+        await play.BothAsync(async office =>
+        {
+            var (key, isLow) = (payouts[office], office == play.Careless);
+            await SignAsync(office, isLow
+                ? await office.DoAsync(new SendPayout(key, FeeRate: 1), office.Second)
+                : (await office.DoAsync(new SendPayouts([key], FeeRate), office.Second))[0]);
+            if (isLow)
+                await SignAsync(office, await office.DoAsync(new RaiseFee(key, FeeRate)));
+            await MineAsync(office);
+        });
+    }
+
+    private static async Task SignAsync(Office office, SentMoney draft)
+    {
+        await office.DoAsync(new SubmitSigned(draft.Key, draft.Psbt!));
+        await office.Host.IdleAsync();
+    }
+
+    private static Task MineAsync(Office office) => SeeAsync(office, office.Host.Chain.Of(office.Tenant).Sent.Last());
+
+    private static Task PrepareAsync(Office office) => PrepareAsync(office, Provider, () => ProposeAsync(office));
 
     private static async Task<ConfirmRail> ProposeAsync(Office office)
     {
@@ -158,4 +188,5 @@ internal static class WalletMoves
 
     private const string Provider = "CHAIN";
     private const int FeeRate = 5;
+    private const decimal Fee = FeeRate * 1.41m;
 }
