@@ -31,7 +31,8 @@ public sealed class SourceTests
     {
         string[] signing = ["PlanAppend(", "PlanTruncate(", "TreeSignature.Sign("];
         Assert.Equal(
-            ["FeedActor.cs", "FencedCore.cs"],
+            // The check of a backup signs its temporary copies with a key that it throws away.
+            ["BookReplay.cs", "FeedActor.cs", "FencedCore.cs"],
             Repository
                 .Sources("src")
                 .Where(path => !path.Contains("Growr.Hypercore", StringComparison.Ordinal))

@@ -16,6 +16,9 @@ internal sealed class BookReplay : IDisposable
     private readonly Dictionary<TenantId, (JournalFold Fold, Book[] Books)> _open = [];
     private readonly RocksCoreStorage _cores;
     private readonly KeyStore _secret;
+
+    // With its real key, a book that differs would be a signed fork. A tree hash does not depend on the key.
+    private readonly KeyStore _throwaway = KeyStore.Ephemeral();
     private long _events;
 
     public BookReplay(NodeKeys keys) =>
@@ -25,9 +28,9 @@ internal sealed class BookReplay : IDisposable
     [
         .. from kind in AllBooks.Kinds
            let name = BookCores.NameOf(organization.Id, kind, organization.BookEditions?.LastOrDefault())
-           let core = _cores.Open(_secret.Writer(name).CoreKey)
+           let core = _cores.Open(_throwaway.Writer(name).CoreKey)
            let rows = new BookWriter(kind, core, kind.IsPublic ? null : _secret.Encryption(name))
-           select new Book(_secret.Writer(name), core, rows),
+           select new Book(_throwaway.Writer(name), core, rows),
     ]);
 
     public void Take(StoredEvent stored)
@@ -52,7 +55,7 @@ internal sealed class BookReplay : IDisposable
     {
         Append();
         return from book in Books
-               let head = heads.GetValueOrDefault(book.Core.Key.ToHex())
+               let head = heads.GetValueOrDefault(_secret.Writer(book.Writer.Name!).CoreKey.ToHex())
                where head.Length > 0 && !(MerkleTree.TryReadRoots(book.Core, (ulong)head.Length, out var roots)
                    && MerkleTree.TreeHash(roots).ToHex() == head.Hash)
                select book.Writer.Name;
@@ -62,6 +65,7 @@ internal sealed class BookReplay : IDisposable
     {
         _cores.Dispose();
         _secret.Dispose();
+        _throwaway.Dispose();
         _folder.Delete(recursive: true);
     }
 
