@@ -2,6 +2,7 @@ using System.Data.Common;
 using System.Text;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
+using Growr.Features.Accounts;
 using Growr.Features.Operating;
 using Growr.Host.Run;
 using Growr.Node.Running;
@@ -17,7 +18,7 @@ internal sealed class NodeRestore(BackupSource backup, NodeKeys keys, Progress p
     private readonly Findings _findings = new();
 
     // The restored node gets other lists than the keys of the backup have.
-    private readonly NodeKeys _restored = new(keys.At, keys.Node, new(keys.Files)) { Erasures = [] };
+    private readonly NodeKeys _restored = new(keys.At, keys.Node, new(keys.Files));
 
     /// <summary>Checks a backup without restoring it. Without keys, it relies on the check that the node has signed.
     /// </summary>
@@ -121,6 +122,9 @@ internal sealed class NodeRestore(BackupSource backup, NodeKeys keys, Progress p
             progress.Tell($"These keys do not open the credit records of {lost.Count} of the borrowers, such as "
                 + $"{lost[0].Person}. A restored node erases those records, and keeps their loans without a name.");
         _restored.AcceptedDamage = [.. keys.AcceptedDamage.Union(note.Damage)];
+        // An account is erased for good, so later keys must list it even if this backup is older than the person.
+        _restored.Erasures = [.. keys.Erasures.GroupBy(one => one.Person)
+            .Where(own => own.Any(one => one.Part == ErasedPart.Account)).SelectMany(own => own)];
         _restored.Put(RepeatedErasures.ListName, opened.ToRepeat);
     }
 

@@ -31,8 +31,10 @@ public sealed class NewerKeysTests
         var guest = await house.Node.Get<GuestAccounts>().KeepAsync(tenant, new("did:key:z6Mk", "Far Away"));
         var old = TestBackup.Of(house.DataFolder);
 
+        var later = await BorrowerAsync("+254746000004");
+        await DoAsync(later, "eraseUser", $"secret: \"{ApiClient.Pin}\"", "{ userId }");
         await SettleAsync(house.Admin, loan);
-        await ReturnCashBackAsync(house, erased, loan);
+        await RefundAsync(house, erased, loan);
         await DoAsync(house.Admin, "eraseUser", $"userId: \"{ids[0]}\"", "{ userId }");
         await DoAsync(renewed, "eraseRecord");
         await DoAsync(renewed, "createWallet", "", "{ did }");
@@ -61,7 +63,9 @@ public sealed class NewerKeysTests
         await node.BooksOf(tenant).WholeAsync();
         await SettleAsync(await new ApiClient(api.Endpoint).SignedInAsync(
             "refreshToken", $"refreshToken: \"{house.Admin.Refresh}\""), loan);
-        Assert.Empty(TestBackup.Of(folder.Path).Note.Damage);
+        var next = TestBackup.Of(folder.Path);
+        Assert.Empty(next.Note.Damage);
+        Assert.Equal(3, next.Keys.Erasures.Count(one => one.Part == ErasedPart.Account));
 
         Task<ApiClient> BorrowerAsync(string phone) => house.MemberAsync("BORROWER", phone);
     }
@@ -76,12 +80,12 @@ public sealed class NewerKeysTests
         Assert.Equal("REPAID", LendingHouse.TextOf(await admin.DataAsync(query), "loan", "status"));
     }
 
-    private static async Task ReturnCashBackAsync(LendingHouse house, ApiClient borrower, string loan)
+    private static async Task RefundAsync(LendingHouse house, ApiClient borrower, string loan)
     {
-        var due = await house.Admin.DataAsync($$"""{ loan(key: "{{loan}}") { cashBackDue { amount } } }""");
+        var due = await house.Admin.DataAsync($$"""{ loan(key: "{{loan}}") { creditBalance { amount } } }""");
         var key = LendingHouse.TextOf(await DoAsync(house.Admin, "addReturn", $$"""
-            loanKey: "{{loan}}", direction: CASHBACK,
-            amount: { amount: "{{LendingHouse.TextOf(due, "loan", "cashBackDue", "amount")}}", currency: "KES" }
+            loanKey: "{{loan}}", direction: REFUND,
+            amount: { amount: "{{LendingHouse.TextOf(due, "loan", "creditBalance", "amount")}}", currency: "KES" }
             """, "{ key }"), "addReturn", "key");
         var code = await LendingHouse.CodeAsync(borrower, key);
         await DoAsync(house.Agent, "confirmReturn", $"key: \"{key}\", code: \"{code}\"", "{ key }");
