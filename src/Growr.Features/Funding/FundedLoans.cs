@@ -20,13 +20,21 @@ internal sealed class FundedLoans(GrowrNode node, Months months, SharingHistory 
     }
 
     public async Task<LoanSums> SumsAsync(TenantId tenant, FundingView account) =>
-        await SumsAsync(tenant, account, await ProjectCapital.OfAsync(node, tenant, account.ProjectKey));
+        await SumsAsync(tenant, account, await node.TodayAsync(tenant));
+
+    public async Task<LoanSums> SumsAsync(TenantId tenant, FundingView account, DateOnly today)
+    {
+        var loans = await ProjectCapital.OfAsync(node, tenant, account.ProjectKey);
+        var past = await history.OfAsync(tenant, account, loans, today);
+        return loans.SumsIn(account.Currency, today) with { Past = past };
+    }
 
     public async Task<FundedRisk> RiskAsync(TenantId tenant, FundingView account)
     {
         var loans = await ProjectCapital.OfAsync(node, tenant, account.ProjectKey);
-        var sums = await SumsAsync(tenant, account, loans);
-        return new(loans, account.Currency, await months.TableAsync(tenant), sums.On, sums.Past);
+        var today = await node.TodayAsync(tenant);
+        return new(loans, account.Currency, await months.TableAsync(tenant), today,
+            await history.OfAsync(tenant, account, loans, today));
     }
 
     /// <summary>A loan with the deposit that the losses of its project have left.</summary>
@@ -47,11 +55,5 @@ internal sealed class FundedLoans(GrowrNode node, Months months, SharingHistory 
     {
         var loans = await SumsAsync(tenant, account);
         return RepaymentPlan.Of(account, RepaymentPlan.LastDay(account, loans.On), loans);
-    }
-
-    private async Task<LoanSums> SumsAsync(TenantId tenant, FundingView account, ProjectCapital loans)
-    {
-        var sums = loans.SumsIn(account.Currency, await node.TodayAsync(tenant));
-        return sums with { Past = await history.OfAsync(tenant, account, loans, sums.On) };
     }
 }

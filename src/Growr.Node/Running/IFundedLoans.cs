@@ -6,5 +6,6 @@ namespace Growr.Node.Running;
 /// <summary>What a project's loans mean for its capital. Past days depend on months that a feature keeps.</summary>
 internal interface IFundedLoans
 {
-    Task<LoanSums> SumsAsync(TenantId tenant, FundingView account);
+    /// <summary>It takes the day, because the business date cannot be read while days are closed.</summary>
+    Task<LoanSums> SumsAsync(TenantId tenant, FundingView account, DateOnly today);
 }

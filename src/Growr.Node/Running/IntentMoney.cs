@@ -18,7 +18,7 @@ internal static class IntentMoney
     {
         if (await node.Funding.Find(tenant, project) is not { } account) return null;
         var loans = account.Rows.Any(one => one.Row.SharesByTime && one.Row.IntentId == intent.Value)
-            ? await node.Get<IFundedLoans>().SumsAsync(tenant, account)
+            ? await node.Get<IFundedLoans>().SumsAsync(tenant, account, today)
             : null;
         if (InvestedCapital.Of(account, intent, today, loans) is not { } capital) return null;
         // The organization's own name of a deal, from before there were intents.

@@ -15,6 +15,7 @@ using Growr.Features.Projects;
 using Growr.Features.Reports;
 using Growr.Host.Tests.Features.Accounts.Approving;
 using Growr.Host.Tests.Features.Rails.Watching;
+using Growr.Node.Running;
 using static Growr.Actors.Funding.FundingRowStatus;
 using static Growr.Host.Tests.Features.Rails.ArrivalTests;
 
@@ -165,6 +166,19 @@ public sealed class ClaimTests(WalletHouse house) : IClassFixture<WalletHouse>
         Assert.Equal(3, events.Count(one => one.Contains("sealed:reason:")));
 
         async Task<CashEntry> SlipAsync() => (await _office.AskAsync(new ListCashEntries())).Edges[0].Node;
+    }
+
+    [Fact]
+    public async Task A_junior_contract_ends_its_day_while_requests_wait_for_missed_days()
+    {
+        await BesideJuniorContractAsync(daysAgo: 0);
+        var node = _office.Gate.Node;
+        node.Dates.FallBehind(_office.Tenant);
+        var ended = await IntentMoney
+            .EndDayAsync(node, IntentGateway.IdOf(_office.Tenant, _intent), new("end"), _today)
+            .WaitAsync(TimeSpan.FromSeconds(90), TestContext.Current.CancellationToken);
+        node.Dates.CaughtUp(_office.Tenant);
+        Assert.IsType<Replies.Done>(ended);
     }
 
     [Fact]
