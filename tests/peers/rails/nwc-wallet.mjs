@@ -69,7 +69,7 @@ class Wallet {
   requests = []
   kept = []
   fetched = []
-  done = new Map() // the result of each request, by its ID
+  done = new Map() // the result or error of each request, by its ID
 
   get profile () {
     return profileOf(this.mode.profile)
@@ -150,7 +150,7 @@ class Wallet {
     return bodyOf(method, () => {
       if (this.mode.errors?.[method]) throw new Refusal(this.mode.errors[method])
       if (!(this.mode.methods ?? methods).includes(method)) throw new Refusal('RESTRICTED')
-      this.done.set(id, this.done.get(id) ?? this[method](params))
+      this.done.set(id, this.done.get(id) ?? new Promise(resolve => resolve(this[method](params))))
       return this.done.get(id)
     })
   }

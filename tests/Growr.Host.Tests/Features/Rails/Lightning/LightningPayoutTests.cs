@@ -327,7 +327,7 @@ public sealed class LightningPayoutTests(LightningHouse house) : LightningTests(
         foreach (var pr in (string[])[.. await Sim.FetchedAsync(), await Ours.InvoiceAsync(first.LoanKey, 60_000)])
         {
             await Sim.ModeAsync(new { payee = new { pr } });
-            await RefusedAsync("used before", () => Ours.SendAsync(key));
+            await RefusedAsync(profile == "primal" ? "invoice" : "used before", () => Ours.SendAsync(key));
         }
         Assert.Single(await Sim.RequestsAsync("pay_invoice"));
     }
