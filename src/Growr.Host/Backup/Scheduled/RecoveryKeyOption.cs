@@ -29,6 +29,6 @@ internal sealed class RecoveryKeyOption
             throw new UserError($"This backup is encrypted. Give its recovery key in {Variable} or with {_file.Name}.",
                 UserError.Usage);
         return RecoveryKey.Parse(text) ?? throw new UserError("The recovery key is mistyped. It is AGE-SECRET-KEY-1 "
-            + "and 58 more characters, among which are no B, I, O or 1.", UserError.Usage);
+            + "and 58 more characters, which never include B, I, O or 1.", UserError.Usage);
     }
 }
