@@ -26,7 +26,9 @@ internal static partial class DeployedNode
             await look(at);
         await growr.SignalAsync("TERM");
         var end = await growr.EndAsync();
-        Assert.True(end.ExitCode == 0 && !end.Complaints.Any(), $"{end.ExitCode}: {string.Join('\n', end.Errors)}");
+        // A new node has no recovery key yet.
+        var complaints = end.Complaints.Where(line => !line.Contains("No backup is made", StringComparison.Ordinal));
+        Assert.True(end.ExitCode == 0 && !complaints.Any(), $"{end.ExitCode}: {string.Join('\n', end.Errors)}");
     }
 
     /// <summary>Replaces the folder for backups with this one, or the bucket's host with a free local port.</summary>
