@@ -69,6 +69,8 @@ internal static class FloorTable
         ["sizes"] = RequestRows.BySizeAsync,
         ["large"] = StartRows.BySizeAsync,
         ["exports"] = StartRows.ExportsAsync,
+        ["backup"] = BackupRows.BySizeAsync,
+        ["during-backup"] = BackupRows.RepaymentsAsync,
         ["take-over"] = ClusterRows.TakeOverAsync,
         ["members"] = ClusterRows.MembersAsync,
         ["silence"] = ClusterRows.SilenceAsync,

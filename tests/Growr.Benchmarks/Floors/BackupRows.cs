@@ -1,0 +1,95 @@
+using System.Diagnostics;
+using System.Globalization;
+using Growr.Benchmarks.Fills;
+using Growr.Benchmarks.Workloads.Clustering;
+
+namespace Growr.Benchmarks.Floors;
+
+/// <summary>How backup and restore grow, and how much a backup slows the office. All times are elapsed ones.</summary>
+internal static class BackupRows
+{
+    /// <summary>The fills have their books, so the check replays them as it does for a real node.</summary>
+    public static async Task BySizeAsync(Bench bench)
+    {
+        var (large, small) = (await SaveAsync(bench, Larger(bench)), await SaveAsync(bench, Smaller(bench)));
+        var sizes = $"{Larger(bench).Loans} loans beside {Smaller(bench).Loans}";
+        Print("a backup", large.Backup, small.Backup);
+        Print("a restore", large.Restore, small.Restore);
+        new Floor(12, 10).Print($"archive and keys: {sizes}", large.Megabytes, small.Megabytes, "MB");
+
+        void Print(string what, Usage figure, Usage beside)
+        {
+            new Floor(12, 10).Print($"{what}: {sizes}", figure.Seconds, beside.Seconds, "s");
+            new Floor(2, 1.5).Print($"memory of {what}: {sizes}", figure.Megabytes, beside.Megabytes, "MB");
+        }
+    }
+
+    /// <summary>Agents take one repayment after another, before, during and after an automatic backup.</summary>
+    public static async Task RepaymentsAsync(Bench bench)
+    {
+        var (folder, count) = (await bench.CopyOfStartedAsync(Larger(bench)), bench.Pick(200, 10));
+        var node = await bench.Site.StartAsync(folder, ["--backup-to", bench.Site.NewFolder()], bench.Ours);
+        var office = await Office.OpenAsync([node], Fill.LendersIn(folder)[0], bench.Stop);
+        var lender = new GrowrLender(node, office, bench.Stop);
+        var (@operator, _) = await AdminWork.OpenAsync([node], organizations: 0, bench.Stop);
+        var recipient = (await @operator.AskAsync("{ newRecoveryKey { recipient } }")).GetProperty("recipient");
+        await lender.SignAgentsInAsync();
+        await Costs.TogetherAsync(5 * count, _ => lender.RepayAsync());
+        await Costs.QuietAsync(() => node.Processor, bench.Stop);
+
+        var without = await RepayAsync((done, _) => done < count);
+        var (began, megabytes) = (node.Age, node.PeakMegabytes);
+        await @operator.ChangeAsync($"""setBackupRecipient(commandId: $id, recipient: "{recipient}")""");
+        var during = await RepayAsync((_, hasBackup) => !hasBackup);
+        Site.Note($"{during.Count} repayments during a backup of {(node.Age - began).TotalSeconds:0.0} s, the slowest "
+            + $"in {during.Max():0} ms; at most {node.PeakMegabytes:0} MB, and {megabytes:0} before");
+        without.AddRange(await RepayAsync((done, _) => done < count));
+        new Floor(2, 1.3).Print(
+            "a repayment during a backup beside without", Costs.Median(during), Costs.Median(without), "ms");
+
+        async Task<List<double>> RepayAsync(Func<int, bool, bool> goesOn)
+        {
+            var times = new List<double>();
+            for (; goesOn(times.Count, await HasBackupAsync(@operator)); await Task.Delay(Pause, bench.Stop))
+                times.Add((await Costs.TogetherAsync(1, _ => lender.RepayAsync())).TotalMilliseconds);
+            return times;
+        }
+    }
+
+    private static Fill Larger(Bench bench) => bench.Medium with { Loans = bench.Pick(bench.Medium.Loans, 50) };
+
+    private static Fill Smaller(Bench bench) => bench.Medium with { Loans = Larger(bench).Loans / 10 };
+
+    private static async Task<bool> HasBackupAsync(Client @operator)
+    {
+        var status = await @operator.AskAsync("{ backups { lastGoodAt fault } }");
+        return status.GetProperty("fault").GetString() is { } fault
+            ? throw new RunFailedException(fault)
+            : status.GetProperty("lastGoodAt").GetString() is not null;
+    }
+
+    private static async Task<(Usage Backup, Usage Restore, double Megabytes)> SaveAsync(Bench bench, Fill fill)
+    {
+        var place = new DirectoryInfo(bench.Site.NewFolder());
+        var archive = Path.Combine(place.FullName, "backup.tar.gz");
+        return (
+            await RunAsync(bench, "backup", "--data", await bench.CopyOfStartedAsync(fill), "--to", archive),
+            await RunAsync(bench, "restore", archive, "--data", bench.Site.NewFolder()),
+            place.GetFiles().Sum(file => file.Length) / 1e6);
+    }
+
+    private static async Task<Usage> RunAsync(Bench bench, params string[] arguments)
+    {
+        var began = Stopwatch.StartNew();
+        var kibibytes = await Shell.RunAsync(PeakMemory, [bench.Ours, .. arguments], bench.Stop);
+        return new(began.Elapsed.TotalSeconds, long.Parse(kibibytes, CultureInfo.InvariantCulture) * 1024 / 1e6);
+    }
+
+    private sealed record Usage(double Seconds, double Megabytes);
+
+    private const string PeakMemory = """
+        GROWR_BACKUP_PASSPHRASE='nine goats under the tree' /usr/bin/time -f %M -o /dev/fd/3 "$@" 3>&1 >/dev/null
+        """;
+
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
+}
