@@ -53,6 +53,7 @@ ask 'The operator comes in with the setup code' \
   "mutation(\$code: String!) { registerOperator(commandId: \\\"operator\\\", setupCode: \$code, name: \\\"Olive\\\", email: \\\"olive@node.example\\\", password: \\\"nine goats under the tree\\\") { $tokens } }" "{\"code\":\"$setup\"}" >/dev/null
 token=$(value accessToken)
 second_factor
+operator=$token
 ask 'The operator makes an organization' \
   'mutation($o: NewOrganizationInput!) { createOrganization(commandId: \"org\", organization: $o) { id name } }' \
   '{"o":{"name":"Ahero Growers","legalName":"Ahero Growers Cooperative","kind":"COOPERATIVE","country":"KE","timeZone":"'"${TIME_ZONE:-Africa/Nairobi}"'","currency":"KES"}}'

@@ -1,0 +1,105 @@
+# Each story begins and ends without containers, volumes and networks.
+
+without_settings() {
+  show "docker run -d --name plain growr:$version"
+  eventually eval 'docker logs plain 2>&1 | grep "no books yet" >/dev/null'
+  show 'docker logs plain'
+  said GROWR_HTTP=0.0.0.0:8080
+  show 'docker stop -t 60 plain'
+  [ "$(docker wait plain)" = 0 ] || fail 'The node has not stopped cleanly.'
+  show 'docker rm --volumes plain'
+}
+
+self_hosted() {
+  lose_and_restore self-hosted
+  come_back
+  manual 'docker compose stop node'
+  manual 'docker compose run --rm node book audit'
+  destroy
+}
+
+mirror() { lose_and_restore mirror; come_back; destroy; }
+
+cloud_investor() { lose_and_restore cloud-investor; come_back; destroy; }
+
+cloud_originator() {
+  node=node-1
+  lose_and_restore cloud-originator
+  manual 'docker compose run --rm -v growr-cluster_data-1:/old --entrypoint cp keys'\
+' /old/growr/primary.key /keys/shared.key'
+  node=node manual 'docker compose up -d --wait node-1'
+  come_back
+  destroy
+}
+
+upgrade() {
+  url=http://$host
+  git -C "$root" archive --prefix previous/ "$previous" deploy | tar -x -C "$work"
+  wrap_program 1.2.0 "$released" "$work/previous/deploy/container/Dockerfile"
+  prepare self-hosted "$work/previous/deploy"
+  start_release 1.2.0
+  set_up_and_lend
+  cp -r "$root"/deploy/compose/self-hosted/* .
+  show 'echo GROWR_BACKUP_TO=/backups >>.env'
+  start_release "$version"
+  find_loan
+  turn_backups_on
+  destroy
+}
+
+umbrel() {
+  cd "$(mktemp -d)"
+  cp -r "$root"/deploy/umbrel/growr/* .
+  export APP_DATA_DIR=$PWD COMPOSE_PROJECT_NAME=growr
+  DEVICE_DOMAIN_NAME=$host hooks/pre-start
+  url=$url:4974
+  cat >docker-compose.override.yml <<END
+networks: {default: {internal: true}}
+services:
+  app_proxy: {image: none, profiles: [umbrel]}
+  page: {profiles: [umbrel]}
+  node: {container_name: growr_node_1, pull_policy: never, ports: !reset []}
+END
+  show 'docker compose up -d'
+  reach node 8443 "$PWD/page/growr.crt"
+  set_up_and_lend
+  turn_backups_on
+  # Operators of release 1.2.0 were told to run this every night.
+  export GROWR_BACKUP_PASSPHRASE='eleven herons by the river'
+  show 'docker exec -e GROWR_BACKUP_PASSPHRASE growr_node_1 growr backup --to /backups'
+  show 'docker compose down && rm -r data/growr && ls backups'
+  manual 'docker run --rm -u 1000:1000 --env-file settings.env -e GROWR_RECOVERY_KEY \
+  -v "$PWD/data:/data" -v "$PWD/backups:/backups" '"growr:$version restore /backups"
+  show 'docker compose up -d'
+  reach node 8443 "$PWD/page/growr.crt"
+  find_loan
+  destroy
+}
+
+lose_and_restore() {
+  prepare "$1"
+  manual 'docker compose up -d --build'
+  reach_proxy
+  set_up_and_lend
+  said "Open $url/setup"
+  turn_backups_on
+  manual 'docker compose exec node growr network id'
+  did=$(grep ^did: "$work/said")
+  destroy
+  manual 'docker compose run --rm -e GROWR_RECOVERY_KEY node restore /backups'
+}
+
+come_back() {
+  manual 'docker compose up -d'
+  reach_proxy
+  find_loan
+  manual 'docker compose exec node growr network id'
+  said "$did"
+}
+
+start_release() {
+  manual 'docker compose up -d --build'
+  reach node 8080
+  show 'docker compose exec node growr --version'
+  said "$1"
+}
