@@ -10,8 +10,8 @@ public sealed class MoneyCommandTests
     // The lender's node does all that an investor on another node asks for through the commands of Investing.
     private static readonly string[] FeaturesWithoutMoney =
     [
-        "Accounts", "Credentials", "Help", "Integrations", "Network", "Nostr", "OpenId", "Operating", "Tenancy",
-        "Timelines",
+        "Accounts", "Backups", "Credentials", "Help", "Integrations", "Network", "Nostr", "OpenId", "Operating",
+        "Tenancy", "Timelines",
     ];
 
     private static readonly string[] WithoutMoney =
