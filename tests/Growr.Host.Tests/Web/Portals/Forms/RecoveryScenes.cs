@@ -1,4 +1,3 @@
-using Growr.Actors.Common;
 using Growr.Features.Operating;
 using Growr.Host.Backup;
 using Growr.Host.Tests.Support;
@@ -19,8 +18,8 @@ internal static class RecoveryScenes
         var browser = await scene.BrowserAsync();
         NewOffice.Lacks(await browser.GetAsync("office"), Title);
 
-        using (var accounts = new SqliteDatabase(Path.Combine(portal.Node.Folder.Path, "accounts.db")))
-            accounts.Change(tables => RestoredTables.Prepare(portal.Node.Features, tables, long.MaxValue));
+        portal.Node.Tenancy.Tables.Accounts.Change(
+            tables => RestoredTables.Prepare(portal.Node.Features, tables, portal.Node.Journal.NewestOffset()));
         Assert.All([Title, "2026, 12:00", "Close the months"], (await walk.AtAsync(browser, "office")).Says);
         NewOffice.Lacks(await browser.DoAsync("office", "finish:Months"), "Close the months");
         foreach (var task in (await scene.Lender.AskAsync(new GetRestoreChecklist()))!.Open)
