@@ -62,7 +62,7 @@ internal sealed class BackupSet
     /// <summary>The files to delete. Archives come first, so an interruption leaves none without its keys.</summary>
     public IReadOnlyList<string> Surplus()
     {
-        var opening = Backups.Where(one => !HasExpired(KeysOf(one)!)).ToLookup(one => one.IsDamaged);
+        var opening = Backups.Where(one => !AllKeysOf(one).All(HasExpired)).ToLookup(one => one.IsDamaged);
         var (good, damaged) = (opening[false], opening[true]);
         HashSet<BackupName> kept =
         [

@@ -39,12 +39,17 @@ internal sealed class EncryptedBackup(
         // The closest keys still have those that borrowers have rotated since.
         keysFile ??= set.AllKeysOf(name).LastOrDefault(name).Keys;
         var keys = Decrypt(Download(keysFile), keysFile);
+        if (BackupName.Parse(keysFile)?.Number > name.Number) keys = DatedAfter(name.At, keys);
         if (set.Backups is [{ IsDamaged: true } newest, ..] && newest != name)
             progress.Tell($"{newest.Archive} is newer, but the node's data was damaged by then.");
         var newer = NewestOf(set.WithKeys.Where(one => one.Number > name.Number && !one.IsDamaged));
         return (new(path, () => new AgeReader(place.Open(name.Archive, length, stop), key, path)),
-            newer?.At > keys.At ? keys.UpdatedBy(newer) : keys);
+            newer is null ? keys : keys.UpdatedBy(DatedAfter(keys.At, newer)));
     }
+
+    // Keys with a higher number are newer, whatever the clock showed. A name has only whole seconds.
+    private static NodeKeys DatedAfter(DateTimeOffset earlier, NodeKeys keys) =>
+        new(earlier.AddSeconds(1), keys.Node, keys.Files);
 
     // Newer keys say who was erased since. If they are damaged or have another recovery key, a restore must go on.
     private NodeKeys? NewestOf(IEnumerable<BackupName> backups)

@@ -60,6 +60,15 @@ public sealed class ThinningTests
     }
 
     [Fact]
+    public void A_series_outlives_a_last_backup_that_was_dated_far_back()
+    {
+        var good = Make();
+        Make(hours: -9_000);
+        Make(hours: 9_001, series: Rotated);
+        Assert.Contains(good, Set.Backups);
+    }
+
+    [Fact]
     public void An_archive_whose_keys_never_came_is_not_a_backup()
     {
         var (good, cut) = (Make(), Make());

@@ -1,6 +1,8 @@
+using Growr.Features.Accounts;
 using Growr.Features.Backups;
 using Growr.Features.Backups.Age;
 using Growr.Features.Backups.Places;
+using Growr.Features.Operating;
 using Growr.Host.Backup;
 using Growr.Host.Backup.Scheduled;
 using Growr.Host.Tests.Support;
@@ -36,5 +38,38 @@ public sealed class WrongClockTests
 
         Assert.Equal((0, 2), (byHand.ExitCode, (await job.StatusAsync()).Kept.Length));
         Assert.Empty(before.Except(Directory.GetFiles(place.Path)));
+    }
+
+    [Fact]
+    public async Task A_backup_that_was_dated_ahead_opens_with_later_keys_and_their_erasures()
+    {
+        using TestFolder place = new(), restored = new();
+        var (machine, key) = (new MachineClock(), RecoveryKey.New());
+        var backups = BackupOptions.Settings(new FolderPlace(place.Path));
+        await using var portal =
+            await PortalNode.StartAsync(usual => machine.Host(usual.With(backups)), clock: new TestClock());
+        var (lender, job) = (await Lender.FoundAsync(portal.Api.Gate), portal.Node.Get<BackupJob>());
+        var member = await lender.BorrowerAsync();
+        machine.DaysAhead = 2;
+        await job.EncryptToAsync(key.Recipient);
+        await job.RunNowAsync(default);
+        var ahead = BackupName.Parse((await job.StatusAsync()).Kept[0].Name)!;
+        machine.DaysAhead = 0;
+        await lender.DoAsync(new EraseUser(member.Id));
+        await job.RequestAsync();
+        await job.RunNowAsync(default);
+
+        await RestoreAsync(Path.Combine(restored.Path, "with-own-keys"));
+        File.Delete(Path.Combine(place.Path, ahead.Keys));
+        await RestoreAsync(Path.Combine(restored.Path, "without"));
+
+        async Task RestoreAsync(string data)
+        {
+            var result = await InProcess.RunAsync("restore", Path.Combine(place.Path, ahead.Archive), "--data", data,
+                "--recovery-key-file", restored.Write("key", key.Reveal()));
+            Assert.Empty(result.Errors);
+            Assert.Contains(
+                member.Id.Value, await File.ReadAllTextAsync(Path.Combine(data, "custody", RepeatedErasures.ListName)));
+        }
     }
 }
