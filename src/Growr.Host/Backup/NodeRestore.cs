@@ -121,7 +121,7 @@ internal sealed class NodeRestore(BackupSource backup, NodeKeys keys, Progress p
         if (opened.Lost is [_, ..] lost)
             progress.Tell($"These keys do not open the credit records of {lost.Count} of the borrowers, such as "
                 + $"{lost[0].Person}. A restored node erases those records, and keeps their loans without a name.");
-        _restored.AcceptedDamage = [.. keys.AcceptedDamage.Union(note.Damage)];
+        _restored.AcceptedDamage = [.. keys.AcceptedDamage.Union(note.Damage.Where(Findings.OutlastsRestore))];
         // An account is erased for good, so later keys must list it even if this backup is older than the person.
         _restored.Erasures = [.. keys.Erasures.GroupBy(one => one.Person)
             .Where(own => own.Any(one => one.Part == ErasedPart.Account)).SelectMany(own => own)];

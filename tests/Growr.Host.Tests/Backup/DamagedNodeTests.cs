@@ -113,6 +113,20 @@ public sealed class DamagedNodeTests(ToldFolder told) : IDisposable
         Assert.Single(TestBackup.Of(In("new")).Note.Damage, one => one.StartsWith("An org", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData("./accounts.db", "accounts.db is damaged")]
+    [InlineData("cores/MANIFEST*", Findings.LostHeads)]
+    public void Damage_that_a_restore_has_repaired_is_not_accepted_again(string files, string says)
+    {
+        foreach (var path in Directory.GetFiles(_office.Path, files))
+            File.WriteAllBytes(path, new byte[new FileInfo(path).Length]);
+        AssertDamaged(says).Restore(_place.Path, acceptsDamage: true);
+
+        var next = TestBackup.Of(_place.Path);
+        Assert.Empty(next.Note.Damage);
+        Assert.DoesNotContain(next.Keys.AcceptedDamage, one => one.StartsWith(says, StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task The_backup_of_an_earlier_release_is_checked_when_it_is_restored()
     {

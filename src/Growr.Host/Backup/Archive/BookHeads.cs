@@ -32,7 +32,7 @@ internal sealed record BookHeads(Version? OldestRelease, IEnumerable<ArchivePart
 
         BookHeads Lost(string why)
         {
-            findings.Add(RowBatch.Node, "The signed heads of the books are lost", why);
+            findings.Add(RowBatch.Node, Findings.LostHeads, why);
             return new(null, []);
         }
     }

@@ -3,6 +3,8 @@ namespace Growr.Host.Backup;
 /// <summary>The damage of a node: one sentence for each kind and owner, however often it occurs.</summary>
 internal sealed class Findings
 {
+    public const string LostHeads = "The signed heads of the books are lost";
+
     private readonly Dictionary<(string Owner, string What), (int Count, string Example)> _found = [];
     private readonly HashSet<string> _deleted = [];
 
@@ -11,6 +13,10 @@ internal sealed class Findings
         .Select(one => $"{one.Key.What}: {one.Value.Example}"
             + (one.Value.Count > 1 ? $", and {one.Value.Count - 1} more." : "."))
         .Order(StringComparer.Ordinal);
+
+    /// <summary>A restore writes new databases, so the same damage to one of them is new damage.</summary>
+    public static bool OutlastsRestore(string sentence) => !sentence.StartsWith(LostHeads, StringComparison.Ordinal)
+        && !sentence.Contains(".db is damaged:", StringComparison.Ordinal);
 
     public void Add(string owner, string what, string example)
     {
