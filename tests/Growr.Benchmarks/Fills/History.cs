@@ -69,7 +69,8 @@ internal sealed class History(GrowrNode node, FilledLender lender, IPersonKeys k
         var (borrower, payout, code) = (new ActorId(form.SubjectDid), NewPayment(), NewHash());
         all.Send(new LoanCommands.Apply(loan, Next(), borrower, form));
         if (mode == ApprovalMode.Manual) all.Send(new LoanCommands.Approve(loan, Next(), admin, form.On));
-        all.Send(new LoanCommands.Sign(loan, Next(), borrower, NewHash(), SignatureMethod.Pin));
+        // A fill has no documents, and a backup expects one for each signature that came through the API.
+        all.Send(new LoanCommands.Sign(loan, new($"sign:{loan.Key}"), borrower, NewHash(), SignatureMethod.Pin));
         all.Send(new PaymentCommands.AddDisbursement(
             payout, Next(), admin, new(loan.Key), form.ProjectKey, PaymentRail.Cash, null, form.Amount, form.On,
             NeedsChecker: true, code));

@@ -66,14 +66,17 @@ internal sealed class PureEntities(WireSerializer wire) : IEntityRouter
 
         private long Version { get; init; }
 
+        // Earlier releases must read a fill, to be compared with this one.
+        private TState Rules => State.ForPreviousRelease() ?? State;
+
         public override object Take(IEntityMessage message, PureEntities all)
         {
             if (message is not TCommand command) return State.Answer((IEntityQuery)message);
-            var now = After(State.Decide(command, all.MetaOf(command)), all);
+            var now = After(Rules.Decide(command, all.MetaOf(command)), all);
             var done = new Replies.Done(command.CommandId, now.Version);
             while (now.State.PendingStep is { } step)
                 now = now.After(
-                    now.State.Settle(all.Send(step.Message), EventMeta.OfStep(Id, now.Version, all.Now)), all);
+                    now.Rules.Settle(all.Send(step.Message), EventMeta.OfStep(Id, now.Version, all.Now)), all);
             return now.State.Reply(command, done);
         }
 
