@@ -128,6 +128,9 @@ internal sealed class WalletPayoutRules(WalletPayoutView payout, EventMeta meta)
             return Then(new Ended(meta, null));
         if (paid is not null && ProofIds.FaultOf(paid.Proof) is { } wrong)
             return wrong;
+        // Its own payment would become an unknown spend, which admins could enter a second time.
+        if (payout is { Doubt: PaidWithoutProof, SeenProof: { } seen } && paid is not null && paid.Proof != seen)
+            return Refuse(Codes.Validation, "The wallet lists this payout under another reference. Copy that one.");
         if (payout.Doubt is not (ReferenceUsed or PaidWithoutProof) && MayStillPay(judge))
             return Refuse(Codes.IllegalState, "This payout is on its way and may still be paid. Wait for its outcome.");
         IWalletPayoutEvent[] flaws = manner == PayoutManner.Invoice && judge.Spend?.FeeSat > payout.Drafts[0].FeeSat

@@ -168,6 +168,15 @@ public sealed class WalletPayoutTests
     }
 
     [Fact]
+    public void A_success_that_the_wallet_lists_is_not_settled_with_another_reference()
+    {
+        var claimed = Of(Invoice).After(Send).After(Heard(InvoiceState.PaidWithoutProof));
+        var mistyped = Unpaid(Ann) with { Receipt = RailSamples.Receipt };
+        Refuses(Seeing(claimed, Now, Own with { IsFinal = false }), mistyped);
+        Assert.Equal((Paid, null), State(Seeing(claimed, Now).After(mistyped).After(mistyped with { By = Ben })));
+    }
+
+    [Fact]
     public void The_daily_limit_counts_fees_and_what_may_still_be_paid()
     {
         var (sent, withdrawn) = (Of(Invoice).After(Send), Of(Invoice).After(Unpaid(Ann)));
