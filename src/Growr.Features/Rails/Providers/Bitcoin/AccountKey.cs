@@ -45,6 +45,8 @@ internal sealed partial class AccountKey
             : null;
     }
 
+    public static bool HasMistypedKey(string text) => LikeKey().Matches(text).Any(key => Read(key.Value) is null);
+
     /// <summary>The key with its origin, as it stands in a descriptor.</summary>
     public string Key => $"[{$"{_origin.MasterFingerprint}/{_origin.KeyPath}".TrimEnd('/').Replace('\'', 'h')}]"
         + _account.ToString(Network.Rules());
@@ -73,6 +75,9 @@ internal sealed partial class AccountKey
 
     [GeneratedRegex($"^({Origin})?{Base58}({Branches})?$")]
     private static partial Regex Form();
+
+    [GeneratedRegex(@"\b[xtzvZV]pub\w{20,}")]
+    private static partial Regex LikeKey();
 
     /// <summary>The pattern of what follows a key in a descriptor.</summary>
     public const string Branches = @"/(0/\*|<0;1>/\*|\*\*)";

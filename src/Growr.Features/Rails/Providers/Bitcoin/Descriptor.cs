@@ -45,6 +45,8 @@ internal sealed partial class Descriptor(IReadOnlyList<AccountKey> keys, int sig
             _ when HasPrivateKey(text) => PrivateKeyFault,
             _ when isCosigner && (!isRead || keys.Count > 1) =>
                 "Enter the xpub of an account, with its fingerprint and path. Copy it whole from the wallet.",
+            _ when !isRead && AccountKey.HasMistypedKey(text) =>
+                "The key is mistyped or incomplete. Copy it again from the wallet.",
             _ when !isRead => "Enter the zpub or the descriptor of one native SegWit account, with its fingerprint "
                 + "and path. The descriptor begins with wpkh, or with wsh and sortedmulti for up to 15 keys.",
             _ when keys.Exists(key => key.Network == BitcoinNetwork.Main != (network == BitcoinNetwork.Main)) =>

@@ -54,6 +54,8 @@ public sealed class DescriptorTests
     [InlineData("wpkh(XPUB/0/*)\nwpkh(OTHER/0/*)", "several accounts")]
     [InlineData("wpkh(OTHER/0/*)\npkh(XPRV/0/*)", "private key")]
     [InlineData("SHARED", "which kind of address")]
+    [InlineData("ZPUBx", "mistyped")]
+    [InlineData("wsh(sortedmulti(2,XPUB/0/*,OTHERx/0/*))", "mistyped")]
     [InlineData("[1]", "SegWit")]
     [InlineData("wpkh([73c5da0a/9999999999h]XPUB/0/*)", "fingerprint")]
     [InlineData("tr([73c5da0a/86h/0h/0h]XPUB/0/*)", "SegWit")]
