@@ -41,7 +41,7 @@ internal sealed record ConnectRail(
             await call.Get<WalletProposals>().ProposeAsync(call, watched, Checked(watched.Settings), UsedBefore);
             return await call.ShownAsync(watched);
         }
-        var kind = RailAccess.KindOf(Provider);
+        var kind = RailAccess.KindOf(Provider, call.Get<Wallets>());
         if (!Uri.TryCreate($"{Url?.Trim().TrimEnd('/')}/", UriKind.Absolute, out var url) || url.Query.Length > 0
             || !call.Get<RailAccounts>().MayAsk(url))
             throw RefusedError.Invalid("url", "Give the public https address of the provider's API.");

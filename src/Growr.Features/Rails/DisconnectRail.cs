@@ -19,7 +19,7 @@ internal sealed record DisconnectRail(string Provider) : Command<RailView>
             await call.Get<WalletProposals>().DisconnectAsync(call, watched);
             return await call.ShownAsync(watched);
         }
-        var kind = RailAccess.KindOf(Provider);
+        var kind = RailAccess.KindOf(Provider, call.Get<Wallets>());
         await call.Get<RailAccounts>().DisconnectAsync(call.OwnTenant, kind.Name);
         await call.Get<RailRefusals>().ResumeAsync(call.OwnTenant, kind.Name);
         return await call.Get<ProviderConnections>().ShownAsync(call, kind);

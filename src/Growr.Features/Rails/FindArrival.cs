@@ -12,6 +12,7 @@ internal sealed record FindArrival(string Provider, string Proof) : Query<Arrive
 {
     protected override Task<ArrivedMoney?> RunAsync(Call call) =>
         call.FindArrivalAsync(Arrival.IdOf(
-            call.OwnTenant, call.Get<Wallets>().Asked(Provider)?.Name ?? RailAccess.KindOf(Provider).Name,
+            call.OwnTenant,
+            call.Get<Wallets>().Asked(Provider)?.Name ?? RailAccess.KindOf(Provider, call.Get<Wallets>()).Name,
             Input.Words(Proof)));
 }

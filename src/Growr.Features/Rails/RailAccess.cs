@@ -42,8 +42,13 @@ internal static class RailAccess
             : rail;
     }
 
-    public static ProviderKind KindOf(string provider) => MoneyProviders.Named(provider) ?? throw RefusedError.Invalid(
-        "provider", $"Name one of these providers: {string.Join(", ", MoneyProviders.All.Select(one => one.Name))}.");
+    /// <summary>A caller that also takes wallets passes them, so that the refusal names them too.</summary>
+    public static ProviderKind KindOf(string provider, Wallets? wallets = null)
+    {
+        var names = MoneyProviders.All.Select(one => one.Name).Concat(wallets?.Offered.Select(one => one.Name) ?? []);
+        return MoneyProviders.Named(provider)
+            ?? throw RefusedError.Invalid("provider", $"Name one of these providers: {string.Join(", ", names)}.");
+    }
 
     public static EntityId ArrivalId(this Call call, string key) =>
         EntityId.Of(call.OwnTenant, EntityKinds.Arrivals, Input.Id(key));

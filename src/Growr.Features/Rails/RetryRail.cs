@@ -27,7 +27,7 @@ internal sealed record RetryRail(string Provider, DateOnly? Since = null) : Comm
             call.Get<PayoutJob>().Hurry(new(call.Tenant, watched));
             return await call.ShownAsync(watched);
         }
-        var rail = await call.RailAsync(RailAccess.KindOf(Provider).Name, _ => true);
+        var rail = await call.RailAsync(RailAccess.KindOf(Provider, call.Get<Wallets>()).Name, _ => true);
         return RailView.Of(rail.Kind, rail, await call.TryAsync(rail));
     }
 }

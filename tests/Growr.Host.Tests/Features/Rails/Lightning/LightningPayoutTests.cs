@@ -15,6 +15,13 @@ namespace Growr.Host.Tests.Features.Rails.Lightning;
 [Requires(Need.Node)]
 public sealed class LightningPayoutTests(LightningHouse house) : LightningTests(house)
 {
+    [Fact]
+    public async Task The_refusal_of_a_mistyped_provider_names_the_wallets_too()
+    {
+        await BeginAsync();
+        await RefusedAsync(LightningOffice.Provider, () => Office.DoAsync(new RetryRail("lightning")));
+    }
+
     [Theory, EachWallet]
     public async Task After_a_restore_payouts_wait_until_a_request_that_the_wallet_reads_late_would_show(string profile)
     {
