@@ -53,7 +53,7 @@ internal sealed record SendPayouts(ImmutableArray<PaymentKey> Keys, int? FeeRate
         foreach (var first in waiting.Select(one => one.EnteredBy).Distinct())
             await call.Get<Approvals>().RequireAsync(call, ApprovalRule.SendingPayout, first);
         foreach (var one in waiting)
-            await one.RequireFreeAsync(call);
+            await NamingAsync(new(one.Row.Key), one.RequireFreeAsync(call));
         var drafts = await call.Get<PayoutDrafts>().NextAsync(wallet, stored, waiting, raisesFee: false, FeeRate);
         call.Node.Release.Require(Releases.Fourth);
         await new PayoutBatches(call).StoreAsync(stored.Zip(drafts));
@@ -64,6 +64,21 @@ internal sealed record SendPayouts(ImmutableArray<PaymentKey> Keys, int? FeeRate
     private static async Task<WaitingPayout> NewAsync(Call call, PaymentKey key)
     {
         var (payment, loan) = await call.PaymentAsync(key);
-        return await WaitingPayout.OfAsync(call, payment, loan);
+        var waiting = WaitingPayout.OfAsync(call, payment, loan);
+        await NamingAsync(key, waiting);
+        return await waiting;
+    }
+
+    // Otherwise the caller would have to guess which payout was refused.
+    private static async Task NamingAsync(PaymentKey key, Task check)
+    {
+        try
+        {
+            await check;
+        }
+        catch (RefusedError refused)
+        {
+            throw new RefusedError(refused.Refusal with { Reasons = [.. refused.Refusal.Reasons, key.Value] });
+        }
     }
 }

@@ -8,6 +8,7 @@ using Growr.Features.Rails.Spending;
 using Growr.Host.Tests.Features.Accounts.Approving;
 using Growr.Host.Tests.Features.Rails.Rootstock;
 using Growr.Host.Tests.Features.Rails.Watching;
+using Growr.Node.Running;
 using static Growr.Actors.Rails.PayoutStatus;
 using static Growr.Host.Tests.Features.Rails.ArrivalTests;
 
@@ -38,6 +39,16 @@ public sealed class PayoutBatchTests(PayingHouse house) : IClassFixture<PayingHo
         foreach (var keys in wrong)
             await RefusesAsync(Codes.Validation, SendAsync(keys));
         Assert.Equal([refund.Key], await _office.ListedAsync());
+    }
+
+    [Fact]
+    public async Task The_refusal_names_the_payout_that_is_held()
+    {
+        var (loan, borrower) = await _office.Office.SignedAsync(60_000, new(_office.Rail.Rail, Anvil.NewAddress()));
+        var held = await _office.WaitingAsync(loan);
+        await _office.FirstAsync(new BlockUser(borrower.Id, "Fraud."));
+        var refused = await Assert.ThrowsAsync<RefusedError>(() => SendAsync(_one, held, _two));
+        Assert.Equal(held.Value, refused.Refusal.Reasons[^1]);
     }
 
     [Fact]
