@@ -7,5 +7,9 @@ internal sealed class KeysFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Service<RepeatedErasures>().BeforeServing(on => on.Get<RepeatedErasures>().RunAsync())
-        .Service<DataKeyProbe>().Made(on => new NodePart("the data keys", on.Get<DataKeyProbe>().AskAsync));
+        .Service<DataKeyProbe>().Made(DataKeys)
+        // A small office has no monitor that asks for readiness, so the start asks once to get the reason logged.
+        .BeforeServing(on => DataKeys(on).AnswersAsync(TimeSpan.FromSeconds(4)));
+
+    private static NodePart DataKeys(GrowrNode node) => new("the data keys", node.Get<DataKeyProbe>().AskAsync);
 }

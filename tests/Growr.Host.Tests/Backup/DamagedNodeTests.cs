@@ -145,10 +145,11 @@ public sealed class DamagedNodeTests(ToldFolder told) : IDisposable
         var log = new TestLog();
         await using var node = await OwnNode.StartAsync(
             new() { DataFolder = _office.Path, Http = new(IPAddress.Loopback, 0), Log = log });
+        await node.ServeAsync();
 
+        await Wait.UntilAsync(() => log.ToString().Contains("put its folder custody back", StringComparison.Ordinal));
         Assert.Equal("the data keys", await Wait.ForAsync(
             node.Readiness.FindSilentAsync, silent => silent is null or "the data keys"));
-        await Wait.UntilAsync(() => log.ToString().Contains("put its folder custody back", StringComparison.Ordinal));
     }
 
     public void Dispose()
