@@ -16,7 +16,7 @@ public sealed class BackupJobTests(PostgresServer server)
     [Fact]
     public async Task Setup_ends_with_the_recovery_key_and_backups_begin_once_it_is_on_paper()
     {
-        const string page = "node/recovery-key", warning = "no recent automatic backup";
+        const string page = "node/backups/recovery-key", warning = "no recent automatic backup";
         await using var office = await BackedUpOffice.OpenAsync();
         var scene = await new Scene(new(), office.Portal, office.Lender).OpenAsync();
         var (admin, owner) = (await scene.BrowserAsync(), await scene.BrowserAsync(await scene.OperatorAsync()));

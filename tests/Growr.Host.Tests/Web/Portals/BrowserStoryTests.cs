@@ -81,7 +81,7 @@ public sealed class BrowserStoryTests(Chromium chromium) : IAsyncLifetime
         await _operator.SendAsync("setup", [$"setupCode={_node.Api.SetupCode}", .. secret]);
         await _operator.ProtectAsync(_node.Clock);
         await _operator.SeesAsync("Nothing is wrong.");
-        await TourAsync(_operator, "node/backups node/recovery-key");
+        await TourAsync(_operator, "node/backups node/backups/recovery-key");
         await TourAsync(_operator, "node/network node/keys node/jobs node/settings audit node/organizations");
         await _operator.SendAsync("create", "name=Ahero Growers", "legalName=Ahero Growers", "country=KE",
             "currency=cows", "adminName=Grace", "email=grace@ahero.example");

@@ -20,7 +20,8 @@ internal static class RecoveryScenes
 
         portal.Node.Tenancy.Tables.Accounts.Change(
             tables => RestoredTables.Prepare(portal.Node.Features, tables, portal.Node.Journal.NewestOffset()));
-        Assert.All([Title, "2026, 12:00", "Close the months"], (await walk.AtAsync(browser, "office")).Says);
+        Assert.All([Title, "2026, 12:00", "Close the months", "Mark as finished"],
+            (await walk.AtAsync(browser, "office")).Says);
         NewOffice.Lacks(await browser.DoAsync("office", "finish:Months"), "Close the months");
         foreach (var task in (await scene.Lender.AskAsync(new GetRestoreChecklist()))!.Open)
             await scene.Lender.DoAsync(new FinishRestoreTask(task));
