@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Net;
 using Amazon.Runtime;
 using Amazon.S3;
@@ -106,12 +107,11 @@ internal sealed class BucketPlace(BucketAddress address, string accessKey, strin
         private readonly byte[] _buffer = new byte[Math.Min(lengthBytes, RangeBytes)];
         private long _offset;
 
+        [SuppressMessage("Usage", "VSTHRD002", Justification = "Only commands download, and they read synchronously.")]
         protected override ReadOnlyMemory<byte> NextPiece()
         {
             var piece = _buffer.AsMemory(0, (int)Math.Min(_buffer.Length, lengthBytes - _offset));
-#pragma warning disable VSTHRD002 // Only commands download, and they read the archive synchronously.
             if (!piece.IsEmpty) fill(_offset, piece).GetAwaiter().GetResult();
-#pragma warning restore VSTHRD002
             _offset += piece.Length;
             return piece;
         }
