@@ -78,7 +78,7 @@ public sealed class ListTablesTests : IDisposable
         var world = new ListedWorld(_file.Database, 1);
         world.Play(2, () => { });
         var loan = world.States<Loan>().First(one => one.Status is not null);
-        var terms = loan.Contract!.Terms with { RiskDepositRate = RateE4.FromPercent(deposit) };
+        var terms = loan.Contract!.Terms with { RiskDepositRate = RateE4.FromPercent(deposit), GracePeriod = 0 };
         var account = LoanAccount.Open(new(terms, loan.Contract.Amount, 3), world.Today);
         var first = account.Instalments[0];
         var paid = first with { PaidPrincipal = first.Principal, PaidInterest = first.Interest, PaidFee = first.Fee };

@@ -8,7 +8,7 @@ namespace Growr.Benchmarks.Floors;
 /// <summary>How backup and restore grow, and how much a backup slows the office. All times are elapsed ones.</summary>
 internal static class BackupRows
 {
-    /// <summary>The fills have their books, so the check replays them as it does for a real node.</summary>
+    /// <summary>The fills have their books, so the check reads their heads as it does for a real node.</summary>
     public static async Task BySizeAsync(Bench bench)
     {
         var (large, small) = (await SaveAsync(bench, Larger(bench)), await SaveAsync(bench, Smaller(bench)));

@@ -34,7 +34,9 @@ internal static partial class DeployedNode
     /// <summary>Replaces the folder for backups with this one, or the bucket's host with a free local port.</summary>
     public static void KeepBackupsHere(Dictionary<string, string> settings, string folder)
     {
-        if (new Uri(settings["GROWR_BACKUP_TO"]) is { IsFile: false } bucket)
+        if (!settings.TryGetValue("GROWR_BACKUP_TO", out var place))
+            return;
+        if (new Uri(place) is { IsFile: false } bucket)
         {
             settings["GROWR_BACKUP_TO"] = $"{new UriBuilder(bucket) { Host = "127.0.0.1", Port = FreePort.Find() }}";
             settings["GROWR_BACKUP_ACCESS_KEY"] = settings["GROWR_BACKUP_SECRET_KEY"] = "example";

@@ -131,12 +131,12 @@ public sealed class PortalQueryTests(LendingHouse house) : IClassFixture<Lending
             await ListAsync(admin, "vintages", "disbursed { amount }"));
         var income = await ListAsync(admin, """income(from: "2026-01-01", until: "2026-12-31")""",
             "name amount { amount }");
-        // At 9 % of 360 days: 400,000 for 353 days, and 100,000 for 132.
-        Assert.Contains("Yield of capital -38600.00", income);
+        // At 9 % of 360 days: 40,000 for 353 days, and 100,000 for 132.
+        Assert.Contains("Yield of capital -6830.00", income);
         Assert.Contains("Penalties 400.00", income);
         var office = new PageClient(node.Pages) { Cookies = { ["__Host-growr"] = admin.Token } };
         // Of this yield 4,100 are paid, and the rest is owed.
-        Assert.All(["-43,475.00", "39,375.00"], (await office.GetAsync("office/reports?from=2026-01-01")).Says);
+        Assert.All(["-8,195.00", "4,095.00"], (await office.GetAsync("office/reports?from=2026-01-01")).Says);
         Assert.StartsWith("%PDF", (await office.GetAsync("office/reports?from=2026-01-01&as=pdf")).Html);
     }
 
