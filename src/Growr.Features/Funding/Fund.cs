@@ -1,6 +1,5 @@
 using Growr.Actors.Funding;
 using Growr.Actors.Investing;
-using Growr.Actors.Projects;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Payments;

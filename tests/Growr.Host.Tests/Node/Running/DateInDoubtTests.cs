@@ -6,7 +6,6 @@ using Growr.Features.Accounts;
 using Growr.Features.Core;
 using Growr.Features.Operating;
 using Growr.Features.Payments;
-using Growr.Features.Rails;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Host.Tests.Web.Portals.Forms;

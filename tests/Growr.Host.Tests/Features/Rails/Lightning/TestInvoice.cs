@@ -1,7 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
 using Growr.Features.Core;
-using Growr.Features.Rails.Providers.Lightning;
 using Growr.Features.Relays;
 using NBitcoin.Secp256k1;
 using SHA256 = System.Security.Cryptography.SHA256;
