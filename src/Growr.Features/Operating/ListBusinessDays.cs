@@ -11,8 +11,8 @@ internal sealed record ListBusinessDays : ListQuery<Page<BusinessDayState>>
         {
             var (dates, on) = (call.Node.Dates, await call.Node.Dates.OfAsync(one.Id));
             var behind = (dates.DayAt(one).DayNumber - on?.DayNumber) ?? 0;
-            return new BusinessDayState(
-                one.Id, one.Name, on, Math.Max(0, behind), Math.Max(0, -behind), dates.Faults.GetValueOrDefault(one.Id));
+            return new BusinessDayState(one.Id, one.Name, on, Math.Max(0, behind), Math.Max(0, -behind),
+                dates.Faults.GetValueOrDefault(one.Id));
         });
 }
 

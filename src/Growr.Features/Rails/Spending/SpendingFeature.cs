@@ -26,6 +26,7 @@ internal sealed class SpendingFeature : IFeature
         .Table<SpendRow>("wallet_spends", TableOwner.Organization, table =>
         {
             table.HasKey(row => new { row.TenantId, row.Provider, row.Proof });
+            table.HasIndex(row => new { row.TenantId, row.CopyOf });
             table.Property(row => row.Version).IsConcurrencyToken();
         })
         .AfterRestore("wallet_spends", (tables, _) => SpendingHolds.Begin(tables));
