@@ -3,7 +3,7 @@ using Growr.Host.Tests.Support;
 
 namespace Growr.Host.Tests.Backup;
 
-/// <summary>On a disk of 150 kB, in a namespace that ends with the command.</summary>
+/// <summary>On a disk of 32 kB, in a namespace that ends with the command.</summary>
 [Requires(Need.Root)]
 public sealed class FullDiskTests(ToldFolder told) : IDisposable
 {
@@ -45,7 +45,7 @@ public sealed class FullDiskTests(ToldFolder told) : IDisposable
     }
 
     private const string Script = """
-        mount -t tmpfs -o size=150k tmpfs "$1" && cd "$1" && shift || exit
+        mount -t tmpfs -o size=32k tmpfs "$1" && cd "$1" && shift || exit
         "$@"
         echo "ended with $?"
         ls -A

@@ -62,7 +62,7 @@ public sealed class NewerKeysTests
         Assert.Empty(RepeatedErasures.In(node.PersonKeys.Custody));
         await node.BooksOf(tenant).WholeAsync();
         await SettleAsync(await new ApiClient(api.Endpoint).SignedInAsync(
-            "refreshToken", $"refreshToken: \"{house.Admin.Refresh}\""), loan);
+            "loginByEmail", $"email: \"admin@kisumu.example\", password: \"{ApiClient.Password}\""), loan);
         var next = TestBackup.Of(folder.Path);
         Assert.Empty(next.Note.Damage);
         Assert.Equal(3, next.Keys.Erasures.Count(one => one.Part == ErasedPart.Account));

@@ -37,6 +37,8 @@ public sealed class PostgresBackupTests(PostgresServer server) : IDisposable
         // It may also have connected a wallet.
         var marks = copy[false].Where(line => line.Contains("'restored:wallets'", StringComparison.Ordinal)).ToList();
         Assert.NotEmpty(marks);
+        // Its admins get a checklist.
+        marks.AddRange(copy[false].Where(line => line.Contains("'checklist:", StringComparison.Ordinal)));
         // No access token works after a restore.
         using var original = new NpgsqlConnection(from);
         original.Open();

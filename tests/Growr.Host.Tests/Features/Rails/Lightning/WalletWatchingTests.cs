@@ -131,7 +131,7 @@ public sealed class WalletWatchingTests(SharedWallets wallets) : WalletBench(wal
         await Sim.ModeAsync(new { listsNothing = true });
         Restart();
         Clock.Advance(TimeSpan.FromMinutes(10));
-        Assert.Equal(seen with { IsGone = true }, Assert.Single(await PollAsync()));
+        Assert.Equal(seen with { IsGone = true, Origin = default }, Assert.Single(await PollAsync()));
     }
 
     [Fact]
