@@ -61,8 +61,9 @@ public sealed class NewerKeysTests
         Assert.Null((await node.Get<GuestAccounts>().FindAsync(guest))!.Name);
         Assert.Empty(RepeatedErasures.In(node.PersonKeys.Custody));
         await node.BooksOf(tenant).WholeAsync();
-        await SettleAsync(await new ApiClient(api.Endpoint).SignedInAsync(
-            "loginByEmail", $"email: \"admin@kisumu.example\", password: \"{ApiClient.Password}\""), loan);
+        var admin = await new ApiClient(api.Endpoint).SignedInAsync(
+            "loginByEmail", $"email: \"admin@kisumu.example\", password: \"{ApiClient.Password}\"");
+        await SettleAsync((await admin.WithSecondFactorAsync(house.Clock)).Client, loan);
         var next = TestBackup.Of(folder.Path);
         Assert.Empty(next.Note.Damage);
         Assert.Equal(3, next.Keys.Erasures.Count(one => one.Part == ErasedPart.Account));
