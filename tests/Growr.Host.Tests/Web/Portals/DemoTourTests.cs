@@ -37,7 +37,7 @@ public sealed class DemoTourTests(Chromium chromium, DemoTourTests.Served demo) 
             "/give/{Key}", "/pay/{Code}", "/office/projects/{Key}/posts", "/office/money/payouts",
             "/office/money/payouts/{Key}",
             "/my/plan/{Key}", "/office/money/held", "/office/search", "/sign-in/with/{Provider}",
-            "/office/loans/{Key}/history", "/office/people/{Id}/history",
+            "/office/loans/{Key}/history", "/office/people/{Id}/history", "/date", "/node/backups/recovery-key",
         ];
         // The pages of a network have tours of their own.
         Assert.DoesNotContain(
