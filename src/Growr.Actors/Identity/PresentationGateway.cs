@@ -126,6 +126,7 @@ public sealed class PresentationGateway(IEntityRouter router, TimeProvider clock
         Presentations = submitted.Presentations,
         Loan = submitted.Loan,
         MonthlyBurden = submitted.MonthlyBurden,
+        OtherBurdens = submitted.OtherBurdens,
         Today = submitted.Today,
     };
 

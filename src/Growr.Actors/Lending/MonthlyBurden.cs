@@ -23,6 +23,24 @@ public static class MonthlyBurden
         return (terms.Type == LoanType.Bullet && whole > each ? whole : each).RoundTo(currency, RoundingMode.Up);
     }
 
+    /// <summary>
+    /// The heaviest month that is left of a loan, but no more than is owed. A loan counts from its application until
+    /// it is paid, even if it was written off.
+    /// </summary>
+    public static Money Of(LoanView loan)
+    {
+        var (terms, owed) = (loan.PlanTerms ?? loan.Terms, loan.OutstandingAmount);
+        var contract = new LoanContract(loan.Terms, loan.ContractAmount, loan.Duration);
+        if (loan.Status is LoanStatus.Draft or LoanStatus.Approved)
+            return Of(contract with { DueDates = loan.DueDates }, loan.AppliedOn);
+        if (loan.Status == LoanStatus.Cancelled || !owed.IsPositive) return Money.Zero(owed.Currency);
+        if (terms.IsOneInstalment || terms.Type == LoanType.Bullet)
+            return Money.Min(owed, Of(contract, loan.StartDate ?? loan.AppliedOn));
+        var largest = loan.Schedule.Where(line => line.Unpaid().IsPositive).Select(line => line.Total() - line.Penalty)
+            .DefaultIfEmpty(owed).Aggregate(Money.Max);
+        return Money.Min(owed, (largest.Exact() / MonthsOf(terms)).RoundTo(owed.Currency, RoundingMode.Up));
+    }
+
     /// <summary>How many months a period has: a week is 1/52 of a year, a day 1/365.</summary>
     private static Rational MonthsOf(LoanTerms terms) => terms.PeriodEvery * terms.PeriodUnit switch
     {

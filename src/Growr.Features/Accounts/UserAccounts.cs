@@ -55,6 +55,14 @@ internal sealed class UserAccounts(
         return await db.Users.AsNoTracking().SingleOrDefaultAsync(row => row.ContactHash == hash) is { } row ? Shown(row) : null;
     });
 
+    /// <summary>The account that a contact has in an organization; null if there is none.</summary>
+    public Task<User?> FindAsync(TenantId tenant, Contact contact) => store.DoAsync(async db =>
+    {
+        var (hash, waiting) = (ContactHash(contact), WaitingHash(tenant, contact));
+        return await db.Users.AsNoTracking().SingleOrDefaultAsync(row => row.TenantId == tenant.Value
+            && (row.ContactHash == hash || row.ContactHash == waiting)) is { } row ? Shown(row) : null;
+    });
+
     /// <summary>The contact by which the owner of a phone number is known, as <see cref="TypedPhone.StoredForms"/> says; the number itself when nobody is.</summary>
     /// <param name="typed">As it was typed now.</param>
     /// <param name="country">Whose national numbers are meant; null when it is not known.</param>

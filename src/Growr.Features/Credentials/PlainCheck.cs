@@ -21,6 +21,8 @@ internal static class PlainCheck
         ["HolderOfAnother"] = "The credentials belong to another person with an account here.",
         ["IssuerNotTrusted"] = "The project does not trust the issuer of this credential.",
         ["TooOld"] = "This credential is older than the project allows. Ask its issuer for a new one.",
+        ["InstalmentTooHigh"] = "The payments of this loan and of any other loans take too much of the income.",
+        ["DebtInOtherCurrency"] = "A debt in another currency could not be compared with the income.",
         ["NotRequested"] = "A credential was shown that was not asked for.",
         ["PresentedTwice"] = "The same credential was shown twice.",
         ["Sandbox"] = "This credential was issued by a sandbox, to try things out. It proves nothing here.",

@@ -43,6 +43,8 @@ internal sealed record ValidateVC(VCToValidate Shown) : Command<VerificationResu
             Loan = Shown.Loan,
             Today = today,
             MonthlyBurden = priced => MonthlyBurden.Of(planned, today, priced),
+            OtherBurdens = await call.Get<LoanLookup>()
+                .BurdensAsync(call.Tenant, Shown.BorrowerId, Presenting.CriteriaOf(request.Criteria)),
         });
         return ((PresentationReplies.Verified)reply.OrThrow()).Result;
     }

@@ -48,7 +48,8 @@ internal sealed class Applications(
 
         async Task<CommandReply> DecideAsync(Money? tooLittle)
         {
-            var failures = await FailuresAsync(tenant, borrower, project, tooLittle, identities);
+            var failures = await FailuresAsync(tenant, borrower, project, tooLittle, identities,
+                shown.Criteria.Affordability is null ? null : application.Verification);
             // Before the loan, so that no crash leaves one that the next application would not find.
             await store.WriteAsync([subjects.Noting(tenant, borrower.Subject, borrower.Id, failures is [] ? key : null),
                 .. Identities.Noting(borrower.Id, proven.Except(known))]);
@@ -73,7 +74,7 @@ internal sealed class Applications(
         failures.IsEmpty ? outcome : outcome with { IsEligible = false, Failures = [.. outcome.Failures, .. failures] };
 
     private async Task<List<FailedCheck>> FailuresAsync(TenantId tenant, Applicant borrower, ProjectView project,
-        Money? tooLittle, List<string> identities)
+        Money? tooLittle, List<string> identities, VerificationOutcome? ofIncome)
     {
         var failures = new List<FailedCheck>();
         if (tooLittle is { } free)
@@ -85,6 +86,9 @@ internal sealed class Applications(
         var own = await LoansAsync(tenant, borrower.Id, names);
         failures.AddRange(own.Faults(project.Offer.OpenLoansPerBorrowerMax)
             .Select(fault => new FailedCheck(Checks.OtherLoans, Codes.NotEligible, fault)));
+        if (own.Running > 0 && ofIncome is not null && await HasBorrowedSinceAsync(tenant, names, ofIncome))
+            failures.Add(new FailedCheck(Checks.Result, Codes.NotEligible,
+                "the borrower has signed another loan since the income was checked; apply again."));
         foreach (var other in await holders.OthersAsync(borrower.Id, identities))
         {
             using var others = await NamesAsync(tenant, other);
@@ -95,6 +99,14 @@ internal sealed class Applications(
         }
         return failures;
     }
+
+    /// <summary>
+    /// A result is valid for a day, but counts only the loans of its moment. Check 14 stops an application while a
+    /// later one is open, and this stops it once that one runs.
+    /// </summary>
+    private async Task<bool> HasBorrowedSinceAsync(TenantId tenant, PersonNames names, VerificationOutcome result) =>
+        (await lookup.LoansOfAsync(tenant, names)).Any(loan => loan.OutstandingAmount.IsPositive
+            && (loan.PlanSignature ?? loan.Signature)?.At > result.ExpiresAt - IdentityLimits.ResultLifetime);
 
     private Task<PersonNames?> NamesAsync(TenantId tenant, ActorId person) =>
         node.Wallets.NamesAsync(WalletGateway.IdOf(tenant, person));

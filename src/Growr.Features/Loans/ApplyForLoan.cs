@@ -86,6 +86,7 @@ internal sealed record ApplyForLoan(LoanForm Application) : Command<LoanView>
             Bind = applicant.BindAsync,
             Loan = PlannedLoan.FactsOf(planned, Application.Amount, Application.Duration, today),
             MonthlyBurden = priced => MonthlyBurden.Of(planned, today, priced),
+            OtherBurdens = await call.Get<LoanLookup>().BurdensAsync(call.Tenant, applicant, criteria),
             Today = today,
         });
         return ((PresentationReplies.Verified)reply.OrThrow()).Result;

@@ -1,7 +1,9 @@
+using System.Collections.Immutable;
 using Growr.Actors.Books;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
+using Growr.Actors.Projects;
 using Growr.Features.Accounts;
 using Growr.Features.Documents;
 using Growr.Features.Registers;
@@ -27,11 +29,30 @@ internal sealed class LoanLookup(
     public async Task<IReadOnlyList<LoanView>> LoansOfAsync(TenantId tenant, ActorId borrower)
     {
         using var names = await node.Wallets.NamesAsync(WalletGateway.IdOf(tenant, borrower));
+        return await LoansOfAsync(tenant, names);
+    }
+
+    /// <summary>The same by the borrower's names, which are null for an erased record.</summary>
+    public async Task<IReadOnlyList<LoanView>> LoansOfAsync(TenantId tenant, PersonNames? names)
+    {
         if (names is null)
             return [];
         var (keys, today) = (await LoanKeysAsync(tenant, names), await node.Dates.OfAsync(tenant));
         var loans = await Task.WhenAll(keys.Select(key => node.Lending.Find(tenant, key, today)));
         return [.. loans.OfType<LoanView>().OrderBy(loan => loan.Key.Value, StringComparer.Ordinal)];
+    }
+
+    /// <summary>What each loan of a borrower takes of a month; empty if the criteria do not check that.</summary>
+    public async Task<ImmutableArray<Money>> BurdensAsync(
+        TenantId tenant, ActorId borrower, EligibilityCriteria criteria) =>
+        criteria.Affordability is null ? [] : [.. (await LoansOfAsync(tenant, borrower)).Select(MonthlyBurden.Of)];
+
+    /// <summary>The same for an applicant, whose key need not be read again.</summary>
+    public async Task<ImmutableArray<Money>> BurdensAsync(
+        TenantId tenant, Applicant borrower, EligibilityCriteria criteria)
+    {
+        using var names = criteria.Affordability is null ? null : await borrower.NamesNowAsync();
+        return [.. (await LoansOfAsync(tenant, names)).Select(MonthlyBurden.Of)];
     }
 
     /// <summary>The loans and applications of a borrower in all projects, whatever came of them.</summary>

@@ -1,13 +1,14 @@
 using Growr.Actors.Identity.Record;
 using Growr.Features.Accounts;
 using Growr.Features.Credentials;
+using Growr.Features.Loans;
 
 namespace Growr.Features.OpenId;
 
 /// <summary>What fields of the API and the places of wallets share.</summary>
-internal sealed class OpenIdDesks(GrowrNode node, Identities identities) : IBorrowerData
+internal sealed class OpenIdDesks(GrowrNode node, Identities identities, LoanLookup loans) : IBorrowerData
 {
-    public WalletDesk Wallets { get; } = new(node, new IdentityNotes(node, identities), node.Settings.PublicUrl);
+    public WalletDesk Wallets { get; } = new(node, new IdentityNotes(node, identities), loans, node.Settings.PublicUrl);
 
     public IssuanceDesk Issuance { get; } = new(node, node.Settings.PublicUrl);
 

@@ -7,6 +7,7 @@ using Growr.Actors.Identity.Record;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
 using Growr.Features.Credentials;
+using Growr.Features.Loans;
 
 namespace Growr.Features.OpenId;
 
@@ -32,9 +33,10 @@ internal sealed record WalletLink(string RequestId, string Link, DateTimeOffset 
 /// <summary>Asks wallets that are not the node's for presentations (OpenID4VP 1.0) and takes their answers.</summary>
 /// <param name="node">Whose organizations verify.</param>
 /// <param name="identities">Hears who answered.</param>
+/// <param name="loans">Finds what the borrower already owes.</param>
 /// <param name="origin">Where wallets reach this node, without a slash at the end. Never what a request says of itself:
 /// it stands in what is signed.</param>
-internal sealed class WalletDesk(GrowrNode node, IdentityNotes identities, string origin)
+internal sealed class WalletDesk(GrowrNode node, IdentityNotes identities, LoanLookup loans, string origin)
 {
     private readonly AskedWallets _asked = new(node.Settings.Clock);
 
@@ -113,6 +115,7 @@ internal sealed class WalletDesk(GrowrNode node, IdentityNotes identities, strin
                 return null;
             },
             MonthlyBurden = priced => MonthlyBurden.Of(asked.Planned, today, priced),
+            OtherBurdens = await loans.BurdensAsync(id.Tenant, asked.By, CriteriaOf(id, request)),
         });
         if (reply is Replies.Refused { Refusal: var refused })
             throw OAuthProblem.BadRequest(OAuthFault.InvalidRequest(refused.Message));

@@ -73,7 +73,8 @@ internal sealed class Lender(Gate gate, TenantId tenant)
         .SelectMany(posting => posting.Lines).Where(line => line.Account == account)
         .Aggregate(Kes("0"), (sum, line) => sum + line.Amount);
 
-    public async Task<ProjectKey> ProjectAsync(string name, Func<LoanTerms, LoanTerms>? terms = null)
+    public async Task<ProjectKey> ProjectAsync(
+        string name, Func<LoanTerms, LoanTerms>? terms = null, string criteria = Criteria)
     {
         var today = (await gate.Node.Dates.OfAsync(tenant))!.Value;
         var key = (await DoAsync(new CreateProject(new()
@@ -82,7 +83,7 @@ internal sealed class Lender(Gate gate, TenantId tenant)
             StartDate = today,
             EndDate = today.AddYears(9),
             Amount = Kes("500000000"),
-            EligibilityCriteria = Criteria,
+            EligibilityCriteria = criteria,
             LoanMinDuration = 3,
             LoanMaxDuration = 12,
             LoanMinAmount = Kes("1000"),
@@ -160,19 +161,24 @@ internal sealed class Lender(Gate gate, TenantId tenant)
     /// </summary>
     public async Task<PaymentView> WaitingPayoutAsync(Member member, ProjectKey? project = null, Caller? by = null)
     {
-        var request = await DoAsync(new CreatePresentationRequest(project ?? Project), member.Caller);
-        var loan = await DoAsync(new ApplyForLoan(new()
+        var loan = await ApplyAsync(member, project ?? Project);
+        var agreement = await AskAsync(new GetLoanAgreement(loan.Key), member.Caller);
+        await DoAsync(new SignLoan(loan.Key, agreement!.Hash, Pin), member.Caller);
+        return await DoAsync(new AddDisbursement(loan.Key), by);
+    }
+
+    public async Task<LoanView> ApplyAsync(Member member, ProjectKey project, string amount = "6000", int duration = 3)
+    {
+        var request = await DoAsync(new CreatePresentationRequest(project), member.Caller);
+        return await DoAsync(new ApplyForLoan(new()
         {
-            ProjectKey = project ?? Project,
-            Amount = Kes("6000"),
-            Duration = 3,
+            ProjectKey = project,
+            Amount = Kes(amount),
+            Duration = duration,
             RequestId = new(request.Id),
             Presentations = (await DoAsync(new CreateVCPresentation(request.Id), member.Caller)).Presentations,
             PayoutTo = new(PaymentRail.MobileMoney, member.Phone),
         }), member.Caller);
-        var agreement = await AskAsync(new GetLoanAgreement(loan.Key), member.Caller);
-        await DoAsync(new SignLoan(loan.Key, agreement!.Hash, Pin), member.Caller);
-        return await DoAsync(new AddDisbursement(loan.Key), by);
     }
 
     /// <summary>The same loan, with no payout under way.</summary>

@@ -150,7 +150,12 @@ public sealed class EligibilityCheck
         const int check = Checks.Affordable;
         if (_question.Criteria.Affordability is not { } terms) return;
         RateE4? priced = tier is { } index && _question.Criteria.Pricing[index].InterestRate is { } rate ? RateE4.Parse(rate) : null;
-        if (Affordability.FailureOf(terms, data, _question.MonthlyBurden(priced)) is { } reason) Fail(check, terms.CredentialId, Codes.NotEligible, reason);
+        var own = _question.MonthlyBurden(priced);
+        var others = _question.OtherBurdens.Where(one => one.IsPositive).ToLookup(one => one.Currency == own.Currency);
+        if (Affordability.FailureOf(terms, data, others[true].Aggregate(own, (sum, one) => sum + one)) is { } reason)
+            Fail(check, terms.CredentialId, Codes.NotEligible, reason);
+        else if (others.Contains(false))
+            Fail(check, terms.CredentialId, Codes.StatusUnavailable, "DebtInOtherCurrency");
         Passed(check, terms.CredentialId);
     }
 

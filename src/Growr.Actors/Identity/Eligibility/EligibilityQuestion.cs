@@ -41,6 +41,9 @@ public sealed record EligibilityQuestion
     /// <summary>What the loan takes of a month's income, at the rate of a pricing tier or, for null, the project's own.</summary>
     public required Func<RateE4?, Money> MonthlyBurden { get; init; }
 
+    /// <summary>What the borrower's other loans take of a month's income.</summary>
+    public ImmutableArray<Money> OtherBurdens { get; init; } = [];
+
     /// <summary>The organization's business date.</summary>
     public required DateOnly Today { get; init; }
 }

@@ -15,13 +15,6 @@ internal sealed class ForgottenSecrets(AccountsStore store, UserAccounts users, 
 {
     public static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(10);
 
-    /// <summary>A user of an organization by phone number; null when it has none.</summary>
-    public Task<User?> FindAsync(TenantId tenant, Contact phone) => store.DoAsync(async db =>
-    {
-        var (hash, waiting) = (users.ContactHash(phone), users.WaitingHash(tenant, phone));
-        return await db.Users.AsNoTracking().SingleOrDefaultAsync(row => row.TenantId == tenant.Value && (row.ContactHash == hash || row.ContactHash == waiting)) is { } row ? users.Shown(row) : null;
-    });
-
     /// <summary>Whether this node can send the code itself.</summary>
     public bool Reaches(Contact phone) => outbox.ChannelTo(phone) is not null;
 

@@ -14,7 +14,7 @@ internal sealed record ResetPIN(string Phone) : Command<PinReset>
     {
         var (country, secrets) = (call.Node.CountryOf(call.Tenant), call.Get<ForgottenSecrets>());
         var phone = await call.Get<UserAccounts>().KnownAsync(Phone, country) ?? Input.Phone(Phone, country);
-        if (await secrets.FindAsync(call.Tenant, phone) is not { } found
+        if (await call.Get<UserAccounts>().FindAsync(call.Tenant, phone) is not { } found
             || !MembershipRules.MayResetPin(call.Scope, call.Tenant, found.Type, found.Tenant,
                 found.AgentId == call.User))
             throw MemberAccess.NoSuchUser;

@@ -209,6 +209,21 @@ public sealed class EligibilityCheckTests
         Assert.True((scene with { MonthlyBurden = _ => Money.Parse("1325.00", Scene.Kes) }).Check().IsEligible);
     }
 
+    [Theory]
+    [InlineData("25.00", "KES", null)]
+    [InlineData("25.01", "KES", Codes.NotEligible)]
+    [InlineData("0.00", "USD", null)]
+    [InlineData("0.01", "USD", Codes.StatusUnavailable)]
+    public void Other_loans_count_and_one_in_another_currency_is_never_zero(string other, string currency, string? code)
+    {
+        var scene = new Scene
+        {
+            MonthlyBurden = _ => Money.Parse("1000", Scene.Kes),
+            OtherBurdens = [Money.Parse("300", Scene.Kes), Money.Parse(other, Currency.Parse(currency))],
+        };
+        Assert.Equal(code, scene.Check().Failures.SingleOrDefault()?.Code);
+    }
+
     [Fact]
     public void A_loan_is_judged_at_the_price_of_the_tier_that_was_reached()
     {

@@ -51,6 +51,7 @@ internal sealed record Scene
 
     /// <summary>As of a monthly plan, unless a test says otherwise.</summary>
     public Func<RateE4?, Money>? MonthlyBurden { get; init; }
+    public Money[] OtherBurdens { get; init; } = [];
 
     public DateTimeOffset RequestExpiresAt { get; init; } = Samples.Now.AddMinutes(10);
 
@@ -85,6 +86,7 @@ internal sealed record Scene
     public VerificationResult Check(ImmutableArray<Presentation> presented) => EligibilityCheck.Run(new EligibilityQuestion
     {
         ResultId = "result-1", Project = Project, Criteria = Criteria, Terms = ExpectedTerms ?? Terms, RequestExpiresAt = RequestExpiresAt,
+        OtherBurdens = [.. OtherBurdens],
         SubjectDid = "did:key:zSubject", Holder = ExpectedHolder, Presentations = presented, Loan = Loan, MonthlyBurden = MonthlyBurden ?? (_ => Loan.Instalment), Today = new DateOnly(2026, 1, 31),
     }, Environment);
 

@@ -5,6 +5,7 @@ using Growr.Actors.Identity.Credentials;
 using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Projects;
 using Growr.Host.Demo;
+using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using Growr.Host.Tests.Web.OpenId;
 
@@ -46,6 +47,30 @@ public sealed class AnsweredApplicationTests(LendingHouse house)
         var (borrower, person) = await house.BorrowerAsync("+254734000002");
         await house.AppliedAsync(borrower, person);
         Assert.Equal("NOT_ELIGIBLE", await borrower.CodeAsync(LendingHouse.Apply, new { id = house.NewCommand(), application = Application(await AnsweredAsync(borrower, person)) }));
+    }
+
+    [Fact, Slow]
+    public async Task An_answer_from_before_another_loan_does_not_get_past_the_check_of_the_income()
+    {
+        await using var own = new LendingHouse();
+        var (borrower, person) = await own.BorrowerAsync("+254734000014");
+        var project = await new Lender(own.Gate, new(own.Organization)).ProjectAsync("Two", criteria: Cast.Criteria);
+        var early = await AnsweredFormAsync();
+        own.Clock.Advance(TimeSpan.FromSeconds(1));
+        var application = await own.ApplicationAsync(borrower, person, own.Project, "45000", 3);
+        var first = await borrower.DataAsync(LendingHouse.Apply, new { id = "first", application });
+        await own.PaidOutAsync(borrower, LendingHouse.TextOf(first, "applyForLoan", "key"));
+
+        Assert.Contains("has signed another loan", (await RefusedAsync(borrower, "early", early)).Reason);
+        Assert.Contains("above half", (await RefusedAsync(borrower, "late", await AnsweredFormAsync())).Reason);
+
+        async Task<object> AnsweredFormAsync() => new
+        {
+            projectKey = project.Value,
+            amount = LendingHouse.Kes("20000"),
+            duration = 6,
+            requestId = await new AnsweredApplicationTests(own).AnsweredAsync(borrower, person, project: project.Value),
+        };
     }
 
     [Fact]

@@ -153,7 +153,9 @@ public sealed class AskWalletTests(ApiNode node)
         var borrower = await node.MemberAsync("BORROWER", "+254731000021");
         var (tenant, by) = (new TenantId(node.Organization), new ActorId((await borrower.DataAsync("{ me { id } }")).GetProperty("me").GetProperty("id").GetString()!));
         using var gone = TestStore.OfFile("/nowhere");
-        var desk = new WalletDesk(node.Node, new IdentityNotes(node.Node, new Identities(gone, new AccountKeys(node.Node.Keys, node.Node.PersonKeys.Ring))), "https://localhost");
+        var desk = new WalletDesk(node.Node, new IdentityNotes(node.Node,
+            new Identities(gone, new AccountKeys(node.Node.Keys, node.Node.PersonKeys.Ring))),
+            node.Node.Get<LoanLookup>(), "https://localhost");
         var project = (await node.Node.Projects.Find(tenant, new ProjectKey(await ProjectAsync())))!;
         var (amount, today) = (Money.Parse("30000", Currency.Parse("KES")), (await node.Node.Dates.OfAsync(tenant))!.Value);
         var planned = PlannedLoan.Nearest(project.Offer, amount, 6);
