@@ -44,8 +44,10 @@ public sealed record CreditRecord(EntityId Id) : IAggregate<CreditRecord, ICredi
         CreditRecordCommands.ReplaceContent replace when replace.Credentials.Any(one => one.Box.KeyId != replace.Holder?.KeyId) =>
             Refuse(Codes.Validation, "All credentials of a record must be sealed with the same key.", "credentials"),
         CreditRecordCommands.ReplaceContent replace when IsDoomed(replace.Holder) || IsDoomed(replace.Names) => KeyIsGone,
-        CreditRecordCommands.ReplaceContent replace => Accept<ICreditRecordEvent>(
+        CreditRecordCommands.ReplaceContent replace => AcceptAny(
+            replace.ReleasesWallet ? new CreditRecordEvents.WalletReleased(meta) : null,
             new CreditRecordEvents.ContentReplaced(meta, replace.Did, replace.Custodian, replace.Holder, replace.Credentials) { Names = replace.Names }),
+        CreditRecordCommands.NoteCopy copy => AcceptAny(new CreditRecordEvents.RecordCopied(meta, copy.Did)),
         CreditRecordCommands.BindWallet bind when !Kept.MayShow(bind.Did, bind.BesideCredentials) => OtherHolder,
         CreditRecordCommands.BindWallet bind => AcceptAny(Kept.IsHers(bind.Did) ? null : new CreditRecordEvents.WalletBound(meta, bind.Did), Noted(bind.Project, meta)),
         CreditRecordCommands.NoteProject note => AcceptAny(Noted(note.Project, meta)),
@@ -68,7 +70,11 @@ public sealed record CreditRecord(EntityId Id) : IAggregate<CreditRecord, ICredi
         {
             Names = made.Names, Projects = made.NotesProjects ? [] : null, KeysToDestroy = Doomed(made.Holder, made.Names, []), Moves = Kept?.Moves ?? [],
         },
-        CreditRecordEvents.CredentialStored stored => Kept! with { Credentials = Kept.Credentials.Add(stored.Credential with { StoredBy = stored.Meta.CommandId }) },
+        CreditRecordEvents.CredentialStored stored => Kept! with
+        {
+            Credentials = Kept.Credentials.Add(stored.Credential with { StoredBy = stored.Meta.CommandId }),
+            Copy = OutdatedCopy,
+        },
         CreditRecordEvents.CredentialDeleted deleted => Kept! with { Credentials = Kept.Credentials.RemoveAll(one => one.Id == deleted.CredentialId) },
         CreditRecordEvents.ConsentGranted granted => Kept! with
         {
@@ -85,16 +91,22 @@ public sealed record CreditRecord(EntityId Id) : IAggregate<CreditRecord, ICredi
         {
             Did = replaced.Did, Custodian = replaced.Custodian, Holder = replaced.Holder, Credentials = replaced.Credentials, Names = replaced.Names,
             KeysToDestroy = Doomed(replaced.Holder, replaced.Names, replaced.Credentials), Moves = MovesWith(replaced.Meta),
+            Copy = Kept.Copy?.Did == replaced.Did ? null : OutdatedCopy,
         },
         CreditRecordEvents.RecordErased erased => new CreditRecordView("", Custodian.Self, null, [], [], [], true, 0)
         {
-            KeysToDestroy = Doomed(null, null, []), FormerHolders = [.. new[] { Kept!.Did, Kept.Wallet }.OfType<string>()], Moves = MovesWith(erased.Meta),
+            KeysToDestroy = Doomed(null, null, []), Moves = MovesWith(erased.Meta),
+            FormerHolders = [.. new[] { Kept!.Did, Kept.Wallet, Kept.Copy?.Did }.OfType<string>()],
         },
         CreditRecordEvents.WalletBound bound => Kept! with { Wallet = bound.Did },
+        CreditRecordEvents.RecordCopied copied => Kept! with { Copy = new(copied.Did, copied.Meta.CommandId, true) },
+        CreditRecordEvents.WalletReleased => Kept! with { Wallet = null, Copy = null },
         CreditRecordEvents.ProjectNoted noted => Kept! with { Projects = Kept.Projects!.Value.Add(noted.Project) },
         CreditRecordEvents.KeysDestroyed gone => Kept! with { KeysToDestroy = Kept.KeysToDestroy.RemoveAll(gone.KeyIds.Contains) },
         _ => throw new UnreachableException(@event.GetType().Name),
     };
+
+    private RecordCopy? OutdatedCopy => Kept!.Copy is { } copy ? copy with { IsComplete = false } : null;
 
     private ImmutableArray<CommandId> MovesWith(EventMeta last) => [.. Kept!.Moves.TakeLast(IdentityLimits.MovesKept - 1), last.CommandId];
 

@@ -51,6 +51,12 @@ public sealed record Consent(string Id, string Audience, string Purpose, Immutab
 /// themselves.</param>
 public sealed record RecordUse(DateTimeOffset At, ActorId By, string Audience, string Purpose, ImmutableArray<string> Types, string? ConsentId);
 
+/// <summary>The copy of a record in a wallet, while the node still keeps its own.</summary>
+/// <param name="Did">The wallet's did:key.</param>
+/// <param name="MadeBy">The command that made the copy.</param>
+/// <param name="IsComplete">False once the record has gained something that the copy lacks.</param>
+public sealed record RecordCopy(string Did, CommandId MadeBy, bool IsComplete);
+
 public interface ICreditRecordCommand : IEntityCommand;
 
 /// <summary>
@@ -105,7 +111,14 @@ public static class CreditRecordCommands
     {
         /// <summary>The seed of the person's names in projects, sealed anew; it stays whoever keeps the credentials.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public SealedBox? Names { get; init; }
+
+        /// <summary>True to forget the person's wallet in the same commit, so that they can bind another one.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool ReleasesWallet { get; init; }
     }
+
+    /// <summary>Notes that the credentials of this version are issued again for the did:key of a wallet.</summary>
+    public sealed record NoteCopy(EntityId EntityId, CommandId CommandId, ActorId By, string Did, long? ExpectedVersion)
+        : ICreditRecordCommand;
 
     /// <summary>
     /// From now on this key is the wallet of the person's own. HOLDER_MISMATCH when she has another, or keeps her credentials herself under
@@ -171,6 +184,12 @@ public static class CreditRecordEvents
 
     public sealed record WalletBound(EventMeta Meta, string Did) : ICreditRecordEvent;
 
+    [Since(Releases.Fourth)]
+    public sealed record RecordCopied(EventMeta Meta, string Did) : ICreditRecordEvent;
+
+    [Since(Releases.Fourth)]
+    public sealed record WalletReleased(EventMeta Meta) : ICreditRecordEvent;
+
     public sealed record ProjectNoted(EventMeta Meta, SealedBox Project) : ICreditRecordEvent;
 
     public sealed record KeysDestroyed(EventMeta Meta, ImmutableArray<string> KeyIds) : ICreditRecordEvent;
@@ -190,6 +209,9 @@ public sealed record CreditRecordView(string Did, Custodian Custodian, SealedBox
 
     /// <summary>The did:key of the one wallet of the person's own; null until she has shown something from it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public string? Wallet { get; init; }
+
+    /// <summary>Null unless a move to a wallet has begun and is not finished.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public RecordCopy? Copy { get; init; }
 
     /// <summary>The projects she has applied in, as only who opens her names can read them; null in records of before, which do not know.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public ImmutableArray<SealedBox>? Projects { get; init; }

@@ -25,6 +25,8 @@ public sealed class CreditRecordSamples : IJournalSamples
             yield return new CreditRecordEvents.ContentReplaced(meta, "did:key:zHolder", Custodian.Self, null, []) { Names = Box };
             yield return new CreditRecordEvents.RecordErased(meta);
             yield return new CreditRecordEvents.WalletBound(meta, "did:key:zWallet");
+            yield return new CreditRecordEvents.RecordCopied(meta, "did:key:zWallet");
+            yield return new CreditRecordEvents.WalletReleased(meta);
             yield return new HolderEvents.HolderClaimed(meta, new ActorId("user-1"));
             yield return new HolderEvents.HolderReleased(meta);
             yield return new CreditRecordEvents.RecordCreated(meta, "did:key:zHolder", Custodian.Custodial, Box) { Names = Box, NotesProjects = true };
