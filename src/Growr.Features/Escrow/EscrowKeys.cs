@@ -27,7 +27,8 @@ internal sealed class EscrowKeys(BitcoinSettings settings, BitcoinRail rail, Wal
             return;
         if (!isBitcoin || !source.HasPlaces())
             throw RefusedError.Invalid(Field, "An escrow needs a connected Bitcoin wallet, and no typed address.");
-        RequireApart(Read(key, settings.Network, Field).Keys[0], KeysOf(await wallets.OfAsync(tenant, rail)), Field);
+        var arbiter = Read(key, settings.Network, Field).WithCheckedPaths(Field).Keys[0];
+        RequireApart(arbiter, KeysOf(await wallets.OfAsync(tenant, rail)), Field);
     }
 
     /// <summary>One for each wallet of the office. The first is that of the contract, also if it was replaced.
@@ -37,8 +38,8 @@ internal sealed class EscrowKeys(BitcoinSettings settings, BitcoinRail rail, Wal
     {
         const string Field = "investorKey";
         var (network, all) = (settings.Network, await wallets.OfAsync(tenant, rail));
-        var (investor, arbiter) =
-            (Read(investorKey, network, Field).Keys[0], Read(arbiterKey, network, Field).Keys[0]);
+        var investor = Read(investorKey, network, Field).WithCheckedPaths(Field).Keys[0];
+        var arbiter = Read(arbiterKey, network, Field).Keys[0];
         RequireApart(investor, KeysOf(all).Append(arbiter), Field);
         // The office may have connected the arbiter's wallet since.
         RequireApart(arbiter, KeysOf(all), Field);

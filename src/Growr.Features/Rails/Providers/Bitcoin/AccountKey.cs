@@ -55,6 +55,14 @@ internal sealed partial class AccountKey
     public bool IsOfSameWallet(AccountKey other) => _account.PubKey == other._account.PubKey
         || (_origin.MasterFingerprint == other._origin.MasterFingerprint && _origin.MasterFingerprint != default);
 
+    /// <summary>
+    /// Whether the origin contradicts the depth or the number in the key itself. Wallets write zeros for a fingerprint,
+    /// path or depth that they hide or do not know (Sparrow's issues 1580 and 1929, and Electrum's 6780).
+    /// </summary>
+    public bool HasWrongPath => _origin.MasterFingerprint != default && _account.Depth > 0
+        && _origin.KeyPath.Indexes is var path && path.Any(step => step != 0)
+        && (path.Length != _account.Depth || path[^1] != _account.Child);
+
     public PubKey KeyAt(int branch, int number) =>
         (branch < _branches.Length ? _branches[branch] : _account.Derive((uint)branch)).Derive((uint)number).PubKey;
 

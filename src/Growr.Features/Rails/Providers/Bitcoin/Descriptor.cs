@@ -62,6 +62,12 @@ internal sealed partial class Descriptor(IReadOnlyList<AccountKey> keys, int sig
         return fault is null ? new(keys, signatures, network) : null;
     }
 
+    /// <summary>Checks one that is being entered. Those that an earlier release has stored stay readable.</summary>
+    /// <exception cref="RefusedError">VALIDATION of the field, because a signer would not find its key.</exception>
+    public Descriptor WithCheckedPaths(string field) => keys.Any(key => key.HasWrongPath)
+        ? throw RefusedError.Invalid(field, "The path in brackets does not lead to this key. Copy both again.")
+        : this;
+
     public static bool HasPrivateKey(string text) => Private().IsMatch(text);
 
     /// <summary>One branch as every version of Bitcoin Core reads it.</summary>

@@ -17,7 +17,7 @@ internal static partial class WalletExport
         var accounts = Candidates(text).DefaultIfEmpty(text)
             .Select(one => Descriptor.Read(one, network, out var fault) ?? throw RefusedError.Invalid(field, fault!));
         return accounts.DistinctBy(one => one.Id).ToList() is [var only]
-            ? only.TextOf(Descriptor.Receiving)
+            ? only.WithCheckedPaths(field).TextOf(Descriptor.Receiving)
             : throw RefusedError.Invalid(field, "This text has several accounts. Copy the descriptor of only one.");
     }
 
