@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Growr.Actors.Common;
 using Growr.Features.Core.Store;
 using Growr.Features.Rails.Watching;
 using Microsoft.EntityFrameworkCore;
@@ -13,6 +14,8 @@ internal sealed class BalanceJob(
     // A reading that has failed or differed is repeated after this share of the usual pause.
     private const double Sooner = 0.1;
 
+    private static readonly TimeSpan BaselineWithin = TimeSpan.FromSeconds(20);
+
     private readonly ConcurrentDictionary<PollKey, DateTimeOffset> _due = [];
 
     public override bool IsOn => wallets.Offered is not [];
@@ -22,6 +25,23 @@ internal sealed class BalanceJob(
             .Select(one => new { one.TenantId, one.Provider, one.Number }).ToListAsync())
         join kind in wallets.Offered on row.Provider equals kind.Name
         select new PollKey(new(row.TenantId), row.Provider, kind.HasInvoices ? row.Number : 0);
+
+    /// <summary>Reads the balance of a wallet that was just connected. A slow reading goes on afterwards.</summary>
+    public async Task TakeBaselineAsync(TenantId tenant, IWatchedRail kind)
+    {
+        var line = (await wallets.RowsAsync(tenant, kind))
+            .Find(row => kind.HasInvoices ? row.IsCurrent : row.Number == 0);
+        if (line is not null && wallets.Open(wallets.Of(line)) is IHasBalance)
+            await Task.WhenAny(ReadAsync(new(tenant, kind.Name, line.Number)), Task.Delay(BaselineWithin, Stopping));
+
+        // The list comes first, because what it has yet to show would look like a difference.
+        async Task ReadAsync(PollKey key)
+        {
+            await polls.RunNowAsync(key);
+            Forget(key);
+            await RunNowAsync(key);
+        }
+    }
 
     /// <summary>Compares a balance whether or not that is due.</summary>
     public async Task CompareNowAsync(PollKey key)

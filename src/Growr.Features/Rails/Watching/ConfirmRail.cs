@@ -1,5 +1,6 @@
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts.Approving;
+using Growr.Features.Rails.Balances;
 using Growr.Features.Rails.Providers;
 
 namespace Growr.Features.Rails.Watching;
@@ -24,6 +25,7 @@ internal sealed record ConfirmRail(
             return await call.Get<ProviderConnections>().ConfirmAsync(call, provider, ProposalId);
         var kind = call.Get<Wallets>().Asked(Provider) ?? throw Wallets.NoWallet;
         await call.Get<WalletProposals>().ConfirmAsync(call, kind, this);
+        await call.Get<BalanceJob>().TakeBaselineAsync(call.Tenant, kind);
         return await call.ShownAsync(kind);
     }
 }

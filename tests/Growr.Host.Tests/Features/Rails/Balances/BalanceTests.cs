@@ -38,6 +38,18 @@ public sealed class BalanceTests(PayingHouse house) : IClassFixture<PayingHouse>
         await office.IsAsync(await office.SecondAsync(payout), PayoutStatus.Paid);
     }
 
+    [Theory]
+    [InlineData(PayoutManner.Invoice)]
+    [InlineData(PayoutManner.Transfer)]
+    public async Task Money_that_is_lost_right_after_connecting_is_a_shortfall(PayoutManner manner)
+    {
+        var office = new PayingOffice(await house.House.OfficeAsync(), manner);
+        office.Outside.BalanceSat = 500_000;
+        await office.ConnectAsync();
+
+        Assert.Equal(("70000", null), (await office.HoldsAsync(430_000)).Differences());
+    }
+
     [Fact]
     public async Task A_payout_on_its_way_is_no_shortfall_but_paying_it_twice_is()
     {

@@ -298,7 +298,6 @@ public sealed class LightningPayoutTests(LightningHouse house) : LightningTests(
         Assert.False((await Office.RailAsync(LightningOffice.Provider)).Wallet!.Abilities!.TellsBalance);
         await Sim.ModeAsync();
         await Ours.ConnectAsync(Sim.Connection);
-        await Office.BalanceAsync(LightningOffice.Provider);
         await Sim.ModeAsync(new { lostMsat = 30_000_000 });
         Assert.Equal(("30000", null), (await Office.BalanceAsync(LightningOffice.Provider)).Differences());
     }
