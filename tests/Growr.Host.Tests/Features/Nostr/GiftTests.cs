@@ -15,8 +15,10 @@ using Growr.Features.Rates;
 using Growr.Features.Relays;
 using Growr.Features.Tenancy;
 using Growr.Host.Tests.Features.Rails;
+using Growr.Host.Tests.Features.Rails.Balances;
 using Growr.Host.Tests.Features.Rails.Lightning;
 using Growr.Host.Tests.Features.Rails.Spending;
+using Growr.Host.Tests.Features.Rails.Watching;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
 using Microsoft.EntityFrameworkCore;
@@ -255,6 +257,24 @@ public sealed class GiftTests(NostrHouse house, ITestOutputHelper output) : IAsy
 
         Task<string> AskAsync(int client) => house.Gate.Get<GiftInvoices>()
             .InvoiceAsync(new(project.Tenant.Value, project.Name, "21000", null, $"client {client}"), default);
+    }
+
+    [Theory, EachWallet(NeedsGifts = true, Always = ["alby"])]
+    public async Task A_gift_that_settles_after_its_invoice_was_forgotten_is_shown_to_the_office(string profile)
+    {
+        var project = await TakingGiftsAsync(house, profile: profile);
+        var (office, invoice) = (new WalletOffice(project.Lender, Sat(0).Currency), await project.InvoiceAsync(700));
+        await project.RestAsync(minutes: 25 * 60);
+        await project.PollAsync();
+        Assert.Equal(0, await CountAsync(db => db.GiftsOf(project.Tenant, project.Key)));
+
+        await project.Wallet.SettleAsync(invoice);
+
+        var isListed = profile != "lnbits";
+        Assert.Equal((null, isListed ? null : "700"), (await office.BalanceAsync("LIGHTNING")).Differences());
+        foreach (var late in await office.PaymentsAsync())
+            await office.DoAsync(new AssignArrival(late.Key, SourceId: "gifts", ProjectKey: project.Key, IsGift: true));
+        Assert.Equal(isListed ? [Sat(700)] : [], (await EntriesAsync(project)).Select(one => one.Row.Amount));
     }
 
     [Fact, Requires(Need.Deep)]

@@ -139,9 +139,14 @@ internal sealed class WalletReader(INwcClient client, string mark, TimeProvider 
         var isOld = (entry.SettledAt ?? entry.CreatedAt) < cursor.Since.AddSeconds(-1);
         return !hasMoved || isOld ? null
             : entry.Hash is "" ? entry.AsUnrecognized(number, now)
-            : entry.IsIn ? null
-            : entry.AsMoneyOut(now);
+            : !entry.IsIn ? entry.AsMoneyOut(now)
+            : MayBeLateGift(entry) ? entry.AsMoneyIn(now) with { IsUnsure = true }
+            : null;
     }
+
+    // Unpaid gifts are forgotten a day after they expire, but a payment can hang on its route for longer.
+    private static bool MayBeLateGift(WalletEntry entry) =>
+        entry.Invoice is { DescriptionHash: not null } invoice && entry.SettledAt > invoice.ExpiresAt;
 
     // An invoice of ours that is no longer watched, or was lost by a restore. A gift's invoice has no room for the
     // mark. A very new one may not be among the places yet.
