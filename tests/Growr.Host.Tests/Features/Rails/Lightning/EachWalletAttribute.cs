@@ -25,6 +25,10 @@ public sealed class EachWalletAttribute(params string[] arguments) : DataAttribu
 
     public static bool TakesGifts(string profile) => profile is not ("electrum" or "coinos" or "primal");
 
+    public static bool ShowsProof(string? profile) => profile is not ("primal" or "coinos");
+
+    public static bool ShowsPending(string? profile) => profile is not ("primal" or "lnbits" or "electrum");
+
     public override bool SupportsDiscoveryEnumeration() => true;
 
     public override ValueTask<IReadOnlyCollection<ITheoryDataRow>> GetData(

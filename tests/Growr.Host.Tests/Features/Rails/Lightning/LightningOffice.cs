@@ -20,10 +20,10 @@ internal sealed record LightningOffice(PortalNode Portal, WalletOffice Office, S
     public string? Profile { get; init; }
 
     /// <summary>False if the wallet has no preimages, so that admins review each payment.</summary>
-    public bool ShowsProof => Profile is not ("primal" or "coinos");
+    public bool ShowsProof => EachWalletAttribute.ShowsProof(Profile);
 
     /// <summary>Whether the node can see that a payment is on its way.</summary>
-    public bool ShowsPending => Profile is not ("primal" or "lnbits" or "electrum");
+    public bool ShowsPending => EachWalletAttribute.ShowsPending(Profile);
 
     /// <summary>Whether a look-up calls a payment failed, at least until its invoice expires.</summary>
     public bool ShowsFailure => ShowsPending && ShowsProof;

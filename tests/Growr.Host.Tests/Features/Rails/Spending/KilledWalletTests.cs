@@ -5,11 +5,13 @@ using Growr.Actors.Projects;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Spending;
 using Growr.Features.Rails.Watching;
+using Growr.Host.Demo;
 using Growr.Host.Run;
 using Growr.Host.Tests.Features.Rails.Bitcoin;
 using Growr.Host.Tests.Features.Rails.Lightning;
 using Growr.Host.Tests.Features.Rails.Watching;
 using Growr.Host.Tests.Support;
+using Growr.Node.Running;
 using static Growr.Host.Tests.Features.Rails.KilledTests;
 
 namespace Growr.Host.Tests.Features.Rails.Spending;
@@ -20,6 +22,7 @@ public sealed class KilledWalletTests(RegtestChain chain, ITestOutputHelper outp
 {
     private readonly TestFolder _folder = new();
     private WalletOffice? _office;
+    private TimeProvider _clock = TimeProvider.System;
     private int _kills;
 
     public void Dispose() => _folder.Dispose();
@@ -63,11 +66,12 @@ public sealed class KilledWalletTests(RegtestChain chain, ITestOutputHelper outp
         Assert.Equal(300_000, repaid.MinorUnits);
     }
 
-    [Fact]
-    public async Task By_Lightning_a_loan_is_paid_out_once_and_its_repayment_is_booked_once()
+    [Theory, EachWallet]
+    public async Task By_Lightning_a_loan_is_paid_out_once_and_its_repayment_is_booked_once(string profile)
     {
         await using var peer = await WalletPeer.StartAsync();
         var wallet = await peer.WalletAsync();
+        await wallet.ModeAsync(new { profile });
         var payment = await InOfficeAsync(async office =>
         {
             await office.ConnectAsync(wallet);
@@ -75,15 +79,37 @@ public sealed class KilledWalletTests(RegtestChain chain, ITestOutputHelper outp
         });
         var (before, loan) = (Events(_folder).Count, payment.Facts.LoanKey);
         await BeginAsync(office => office.DoAsync(new SendPayout(payment.Key), office.Lender.SecondAdmin), events: 2);
+        if (!EachWalletAttribute.ShowsProof(profile))
+            await ReviewPayoutAsync(payment.Key, after: profile == "coinos" ? "spending.seen" : "spending.answered");
         await KillUntilAsync("spending.booked");
         await wallet.SettleAsync((await InOfficeAsync(office => office.PayToAsync("LIGHTNING", loan, 700))).Invoice!);
+        if (!EachWalletAttribute.ShowsProof(profile))
+            await ReviewArrivalAsync(loan);
         await KillUntilAsync("arrivals.booked");
 
-        Report("a simulated Lightning wallet", before);
+        Report(profile, before);
         Assert.Equal((1, 1), ((await wallet.FetchedAsync()).Count, (await wallet.PaidAsync()).Count));
         var after = await InOfficeAsync(office => office.Lender.LoanAsync(loan));
         Assert.Equal((LoanStatus.Disbursed, 700), (after.Status, Assert.Single(after.Payments).Amount.MinorUnits));
     }
+
+    // Coinos does not answer a repeat, so the payout whose answer died with the node is in doubt only after an hour.
+    private async Task ReviewPayoutAsync(PaymentKey key, string after)
+    {
+        await KillUntilAsync(after);
+        _clock = new DemoClock(_clock.GetUtcNow().AddMinutes(61));
+        var settle = await InOfficeAsync(office => office.ProposePaidAsync(key));
+        await BeginAsync(office => office.DoAsync(settle, office.Lender.SecondAdmin), events: 2);
+    }
+
+    private async Task ReviewArrivalAsync(LoanKey loan)
+    {
+        await KillUntilAsync("arrivals.unmatched");
+        var arrival = Assert.Single(await InOfficeAsync(office => office.PaymentsAsync()));
+        await BeginAsync(office => office.DoAsync(new AssignArrival(arrival.Key, loan)), events: 1);
+    }
+
+    private NodeSettings Settings() => chain.WithBothRails(SettingsIn(_folder) with { Clock = _clock });
 
     private void Report(string peer, int before)
     {
@@ -96,7 +122,7 @@ public sealed class KilledWalletTests(RegtestChain chain, ITestOutputHelper outp
     {
         if (_office is not null)
             Limit(_folder, int.MaxValue);
-        return WithAsync(chain.WithBothRails(SettingsIn(_folder)),
+        return WithAsync(Settings(),
             async api => await work(_office = _office?.On(api.Gate) ?? await WalletOffice.FoundAsync(api.Gate)));
     }
 
@@ -114,7 +140,7 @@ public sealed class KilledWalletTests(RegtestChain chain, ITestOutputHelper outp
     });
 
     private async Task KillUntilAsync(string last) => _kills += await KilledTests.KillUntilAsync(
-        chain.WithBothRails(SettingsIn(_folder)), _folder, last,
+        Settings(), _folder, last,
         _kills > 0 ? null : arguments => GrowrProcess.StartWith(
             BitcoinOptions.AuthVariable, $"x:{RegtestChain.Password}",
             [.. arguments, "--bitcoin-rpc", $"{chain.Settings.Rpc}", "--bitcoin-network", "regtest"]));

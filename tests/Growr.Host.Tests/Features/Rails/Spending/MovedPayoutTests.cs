@@ -25,6 +25,7 @@ public sealed class MovedPayoutTests(RegtestChain chain, PostgresServer server) 
     private SimWallet _wallet = null!;
     private WalletOffice _office = null!;
     private LoanKey _repaid;
+    private bool _showsPending;
 
     public async ValueTask InitializeAsync() => _wallet = await (_peer = await WalletPeer.StartAsync()).WalletAsync();
 
@@ -34,12 +35,12 @@ public sealed class MovedPayoutTests(RegtestChain chain, PostgresServer server) 
         return _peer.DisposeAsync();
     }
 
-    [Fact, Requires(Need.PostgreSql)]
-    public async Task After_a_member_dies_between_sending_and_settling_all_is_paid_once_and_booked_once()
+    [Theory, EachWallet, Requires(Need.PostgreSql)]
+    public async Task After_a_member_dies_between_sending_and_settling_all_is_paid_once_and_booked_once(string profile)
     {
         await using var cluster = new TestCluster(await server.NewDatabaseAsync());
         var first = await cluster.StartAsync(chain.WithBothRails(cluster.Settings("one")));
-        await FoundAsync(first.Api.Gate);
+        await FoundAsync(first.Api.Gate, profile);
         var payments = await WaitingAsync();
         await SendAsync(payments);
         await RepayAsync();
@@ -49,6 +50,8 @@ public sealed class MovedPayoutTests(RegtestChain chain, PostgresServer server) 
         await Wait.UntilAsync(() => second.Node.Serves(_office.Tenant));
 
         _office = _office.On(second.Api.Gate);
+        if (!EachWalletAttribute.ShowsProof(profile))
+            await _office.DoAsync(await _office.ProposePaidAsync(payments[1].Key), _office.Lender.SecondAdmin);
         await AssertOnceAsync(payments);
     }
 
@@ -97,12 +100,16 @@ public sealed class MovedPayoutTests(RegtestChain chain, PostgresServer server) 
     }
 
     // Two repayments are the coins.
-    private async Task FoundAsync(Growr.Features.Core.Gate gate)
+    private async Task FoundAsync(Growr.Features.Core.Gate gate, string? profile = null)
     {
         _office = await WalletOffice.FoundAsync(gate);
         await _office.ConnectAsync("BITCOIN", await chain.Wallet.SettingsAsync(_seed));
+        _showsPending = EachWalletAttribute.ShowsPending(profile);
+        await _wallet.ModeAsync(new { profile });
         await _office.ConnectAsync(_wallet);
-        await _wallet.ModeAsync(new { pay = "pending", payError = "INTERNAL" });
+        // Without a preimage, a payment that succeeds stays open too.
+        if (EachWalletAttribute.ShowsProof(profile))
+            await _wallet.ModeAsync(new { pay = "pending", payError = "INTERNAL" });
         _repaid = (await _office.LoanAsync()).Key;
         await RepayAsync();
         await RepayAsync();
@@ -132,7 +139,9 @@ public sealed class MovedPayoutTests(RegtestChain chain, PostgresServer server) 
                 is { Psbt: { } psbt })
                 await _office.DoAsync(new SubmitSigned(key, await chain.Wallet.SignAsync(_seed, psbt)));
             await UntilAsync(async () => await _office.AskAsync(new FindPayout(key))
-                is { Status: Growr.Actors.Rails.PayoutStatus.Accepted });
+                is { Status: Growr.Actors.Rails.PayoutStatus.Accepted }
+                || (!_showsPending && key == payments[1].Key && await _wallet.PayRequestIdsAsync() is not []));
+            await _office.SettleAsync();
             proofs.Add((await _office.AskAsync(new FindPayout(key)))!.Proof!);
         }
         return proofs;
@@ -142,7 +151,8 @@ public sealed class MovedPayoutTests(RegtestChain chain, PostgresServer server) 
     {
         await chain.MineAsync(6);
         foreach (var invoice in await _wallet.FetchedAsync())
-            await _wallet.SettleAsync(invoice);
+            if (!(await _wallet.PaidAsync()).Exists(paid => paid.GetProperty("invoice").ValueEquals(invoice)))
+                await _wallet.SettleAsync(invoice);
     }
 
     private async Task AssertOnceAsync(PaymentView[] payments)

@@ -3,6 +3,7 @@ using Growr.Actors.Payments;
 using Growr.Features.Core;
 using Growr.Features.Core.Store;
 using Growr.Features.Payments;
+using Growr.Features.Rails;
 using Growr.Features.Rails.Providers.Bitcoin;
 using Growr.Features.Rails.Providers.Lightning;
 using Growr.Features.Rails.Spending;
@@ -69,6 +70,17 @@ internal static class RealRails
 
     public static async Task<PaymentView> WaitingAsync(this WalletOffice office, PaymentRail rail, string target) =>
         await office.DoAsync(new AddDisbursement((await office.SignedAsync(60_000, new(rail, target))).Key));
+
+    /// <summary>The first admin says that a payout without a preimage was paid.</summary>
+    /// <returns>What the second one sends.</returns>
+    public static async Task<SettlePayout> ProposePaidAsync(this WalletOffice office, PaymentKey key)
+    {
+        await office.SettleAsync();
+        var settle = new SettlePayout(
+            key, (await office.AskAsync(new FindPayout(key)))!.Proof ?? Assert.Single(await office.UnknownAsync()));
+        await office.DoAsync(settle);
+        return settle;
+    }
 
     /// <summary>Reads the rails, and does all that is due.</summary>
     public static async Task SettleAsync(this WalletOffice office)
