@@ -63,10 +63,12 @@ internal sealed class PayoutTargets(
     /// <summary>How money goes back to the borrower of a loan: as the loan went out, or in cash where that was to somebody else, or to a phone that she may have lost since.</summary>
     public async Task<PayoutTo> BackAsync(TenantId tenant, LoanView loan)
     {
-        var (to, cash) = (loan.PayoutTo, new PayoutTo(PaymentRail.Cash));
-        if (to.Receiver is not null and not DisbursementTarget.Borrower) return cash;
-        if (await lookup.BorrowerOfAsync(tenant, loan) is { Status: UserStatus.Blocked }) return cash;
-        return await IsGivenUpAsync(tenant, to, DateTimeOffset.MinValue) ? cash : to;
+        var (to, borrower) = (loan.PayoutTo, await lookup.BorrowerOfAsync(tenant, loan));
+        // Cash needs a code, which cannot reach an erased borrower. A bank's statement shows who got the money.
+        var fallback = new PayoutTo(borrower is null ? PaymentRail.Bank : PaymentRail.Cash);
+        if (to.Receiver is not null and not DisbursementTarget.Borrower) return fallback;
+        if (to.Rail == PaymentRail.Cash || borrower is { Status: UserStatus.Blocked }) return fallback;
+        return await IsGivenUpAsync(tenant, to, DateTimeOffset.MinValue) ? fallback : to;
     }
 
     /// <summary>Nobody sends a loan to a phone that its borrower lost after she had signed. Whose a target of before they were sealed is nobody can tell, so it stands.</summary>

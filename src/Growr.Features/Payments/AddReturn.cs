@@ -9,6 +9,7 @@ namespace Growr.Features.Payments;
 /// <summary>
 /// Gives cash-back, a deposit or credit back to the borrower, in the way the loan was paid out. If that was to somebody
 /// else, or to a phone that the borrower may have lost since, or if the borrower is blocked, it is given in cash.
+/// An erased borrower gets it by bank instead of cash.
 /// </summary>
 /// <param name="LoanKey">Key of the loan.</param>
 /// <param name="Direction">CASHBACK, DEPOSIT_RETURN or REFUND.</param>
