@@ -19,6 +19,8 @@ public sealed record ApprovalRule(Approvers UnderBasic, [CallerMemberName] strin
         DismissingSpend = new(Approvers.TwoPersons),
         ConnectingWallet = new(Approvers.TwoPersons) { IfGone = ProposerIsGone with { Code = Codes.Forbidden } },
         ConnectingProvider = new(Approvers.OneAdmin),
+        // The other policies refuse it, and want a confirmation that the statement is complete.
+        ResumingWithoutProof = new(Approvers.OneAdmin),
         AssigningArrival = new(Approvers.TwoPersons) { IfGone = ProposerIsGone with { Code = Codes.Forbidden } },
         SettingRate = new(Approvers.TwoPersons),
         ClosingMonth = new(Approvers.TwoPersons),

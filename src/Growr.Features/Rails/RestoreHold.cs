@@ -1,6 +1,7 @@
 using Growr.Actors.Rails;
 using Growr.Actors.Statements;
 using Growr.Actors.Tenancy;
+using Growr.Features.Accounts.Approving;
 using Growr.Features.Rails.Providers;
 using Growr.Features.Statements;
 
@@ -34,7 +35,7 @@ internal sealed record RestoreHold(string Provider, string Title, DateOnly Since
         var today = (await call.Node.Dates.DaysOfAsync(call.Organization))(call.Now);
         // Programs of release 1.2.0 cannot confirm what a statement does not show.
         var mustProve = !(isComplete ?? call.Organization.ApprovalPolicy == ApprovalPolicy.Basic);
-        var hasBalances = false;
+        var (hasBalances, hasDays) = (false, false);
         var found = await new StatementDesk(call.Node)
             .ReconcileAsync(call.Caller, async hints => Checked(await read(hints)), wishes);
         if (found.UnknownPayouts(since, notForLoans) is [_, ..] lines)
@@ -44,10 +45,14 @@ internal sealed record RestoreHold(string Provider, string Title, DateOnly Since
         if (mustProve && !hasBalances)
             throw RefusedError.Invalid("isComplete", "This statement has no balances, so missing rows would not show. "
                 + "Send one with balances, or confirm that it is complete.");
-        if (mustProve && !await IsOfAccountAsync(call, provider, found))
+        var isOfAccount = await IsOfAccountAsync(call, provider, found);
+        if (mustProve && !isOfAccount)
             throw RefusedError.Invalid("isComplete", "This statement lacks payouts that the books have, so it may be "
                 + "of another account. Send one that begins before the last known payout, or confirm that it is "
                 + "complete.");
+        // They are told first, because a repeat finds no hold any more.
+        if (isComplete is null && !(hasDays && hasBalances && isOfAccount))
+            await call.Get<Approvals>().TellAsync(call, ApprovalRule.ResumingWithoutProof, Affected.All);
         await call.Get<RestoreHolds>().LiftAsync(call.Tenant, provider);
         call.Get<MobileMoney>().Wake(call.Tenant);
         return true;
@@ -60,8 +65,9 @@ internal sealed record RestoreHold(string Provider, string Title, DateOnly Since
             if (isComplete != true && statement.Balances.Any(one => one.HasGap))
                 throw RefusedError.Invalid("isComplete", "The entries of this statement do not add up to its balances, "
                     + "so rows may be missing. Download it again without a filter, or confirm that it is complete.");
-            hasBalances = !statement.Balances.IsEmpty;
-            if (mustProve && statement.FirstUncoveredIn(new(since, today)) is { } day)
+            var uncovered = statement.FirstUncoveredIn(new(since, today));
+            (hasBalances, hasDays) = (!statement.Balances.IsEmpty, uncovered is null);
+            if (mustProve && uncovered is { } day)
                 throw RefusedError.Invalid("isComplete", $"This statement does not show that it covers {day:O}. Send "
                     + $"the one from {since:O} until today, or confirm that it is complete.");
             var pending = statement.PendingLines().Select(line => $"#{line}")

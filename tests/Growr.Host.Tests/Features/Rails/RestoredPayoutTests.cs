@@ -3,6 +3,9 @@ using Growr.Actors.Lending;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
+using Growr.Features.Accounts.Approving;
+using Growr.Features.Core;
+using Growr.Features.Core.Store;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Providers;
@@ -52,6 +55,7 @@ public sealed class RestoredPayoutTests : IDisposable
 
         // An admin wrongly says that these two were not for loans. The provider still knows their orders.
         await lender.DoAsync(resume with { NotForLoans = [receipts[0], receipts[1]], IsComplete = false });
+        await UnprovenOneIsListedAsync(lender, resume with { NotForLoans = [receipts[0], receipts[1]] });
         Assert.Equal(receipts[0], (await PayOutAsync(house, plain)).Proof);
         Assert.Equal(PayoutStatus.Failed, (await PayOutAsync(house, retried)).Status);
         Assert.Equal(receipts[1], (await PayOutAsync(house, retried)).Proof);
@@ -103,6 +107,19 @@ public sealed class RestoredPayoutTests : IDisposable
         (await admin.GetAsync(page)).Says("No payouts are held.");
         await house.PayoutAsync(payment.Key, one => one.Status == PayoutStatus.Paid, seconds: 30);
         Assert.Single(await house.SimsAsync("payouts"));
+    }
+
+    // Programs of release 1.2.0 do not send isComplete.
+    private static async Task UnprovenOneIsListedAsync(Lender lender, ResumePayouts proven)
+    {
+        foreach (var resume in (ResumePayouts[])[proven, proven with { Statement = Statement([]) }])
+        {
+            await lender.Gate.Get<AccountsStore>().DoAsync(db =>
+                RestoreHolds.Of(resume.Provider).MoveAsync(db, lender.Tenant, null, lender.Gate.Node.Now));
+            await lender.DoAsync(resume);
+            Assert.Equal(resume != proven, (await lender.AskAsync(new ListSoleDecisions())).Edges
+                .Any(edge => edge.Node.Decision == "ResumingWithoutProof"));
+        }
     }
 
     private static async Task IncompleteOnesAreRefusedAsync(Lender lender, string provider)

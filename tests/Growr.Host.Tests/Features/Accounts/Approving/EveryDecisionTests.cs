@@ -30,10 +30,11 @@ public sealed class EveryDecisionTests(PayingHouse house) : IClassFixture<Paying
         select (one.Key, policy));
 
     // PolicyTests has the relaxing, which does not exist under SOLE. A refund without a proof exists only under BASIC.
-    // A provider needs its simulator, and is in ProviderAccountTests.
+    // A provider needs its simulator, and is in ProviderAccountTests and RestoredPayoutTests.
     [Fact]
     public void Every_rule_has_a_row() => Assert.Equal(
-        [ApprovalRule.ConnectingProvider, ApprovalRule.RefundingWithoutProof, ApprovalRule.RelaxingPolicy],
+        [ApprovalRule.ConnectingProvider, ApprovalRule.ResumingWithoutProof,
+            ApprovalRule.RefundingWithoutProof, ApprovalRule.RelaxingPolicy],
         typeof(ApprovalRule).GetFields().Select(field => (ApprovalRule)field.GetValue(null)!)
             .Except(Decisions.All.Values.Select(one => one.Rule)));
 
