@@ -15,6 +15,9 @@ public interface IVerifierSource
     /// <summary>Learns how credentials that were shown before stand now.</summary>
     Task LearnStatusAsync(ImmutableArray<ReliedOnCredential> shown) => Task.CompletedTask;
 
+    /// <summary>When the status list of a credential was signed, if it came from a peer.</summary>
+    DateTimeOffset? HandedAsOf(ReliedOnCredential shown) => null;
+
     /// <summary>Which organization of this node issues under a name; null for issuers elsewhere.</summary>
     TenantId? IssuerHere(string did) => null;
 }

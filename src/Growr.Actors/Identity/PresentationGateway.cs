@@ -4,6 +4,7 @@ using System.Text;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Credentials;
 using Growr.Actors.Identity.Eligibility;
+using Growr.Actors.Identity.Elsewhere;
 using Growr.Actors.Identity.Issuing;
 using Growr.Actors.Identity.OpenId;
 using Growr.Actors.Identity.Status;
@@ -61,16 +62,21 @@ public sealed class PresentationGateway(IEntityRouter router, TimeProvider clock
     /// </summary>
     /// <param name="id">The request for which it was shown.</param>
     /// <param name="unproven">The checks that could not be made then, which an admin has accepted.</param>
+    /// <param name="needsNewList">True if a peer's list from before the request does not show that one stands.</param>
     /// <returns>VC_REVOKED, VC_SUSPENDED or STATUS_UNAVAILABLE; null when it stands.</returns>
-    public async Task<Refusal?> LostSince(EntityId id, ImmutableArray<FailedCheck> unproven)
+    public async Task<Refusal?> LostSince(EntityId id, ImmutableArray<FailedCheck> unproven, bool needsNewList = false)
     {
-        if (await Find(id) is not { ReliesOn: { IsEmpty: false } reliesOn }) return null;
+        if (await Find(id) is not { ReliesOn: { IsEmpty: false } reliesOn } request) return null;
+        var oldest = request.ExpiresAt - IdentityLimits.RequestLifetime - HandedList.Lag;
         await verifiers.LearnStatusAsync(reliesOn);
         var environment = verifiers.Of(id.Tenant).Environment;
         Refusal? unknown = null;
         foreach (var one in reliesOn)
         {
             var (value, _) = CredentialStatus.ValueOf(one.Issuer, one.Status, environment.StatusLists, environment.Dids, clock.GetUtcNow());
+            if (needsNewList && value is CredentialStatus.Valid or CredentialStatus.Superseded
+                && verifiers.HandedAsOf(one) < oldest)
+                value = null;
             switch (value is null or CredentialStatus.Superseded ? await AnewAsync(one) ?? value : value)
             {
                 case null when !unproven.Any(check => (check.CredentialId ?? one.CredentialId) == one.CredentialId):

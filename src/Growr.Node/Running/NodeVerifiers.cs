@@ -92,6 +92,9 @@ public sealed class NodeVerifiers : IVerifierSource, IStatusListSource, IIssuerS
             ?? Task.CompletedTask));
 
     /// <inheritdoc/>
+    public DateTimeOffset? HandedAsOf(ReliedOnCredential shown) => _foreign.HandedAsOf(shown.Status.Uri, shown.Issuer);
+
+    /// <inheritdoc/>
     public TenantId? IssuerHere(string did) => _identities.OrganizationOf(did);
 
     /// <summary>Learns a key that stands in something of somebody else's; that of a did:key is in its name.</summary>

@@ -20,6 +20,7 @@ public sealed class PresentationGatewayTests : IAsyncDisposable
     private static readonly KnownDids VerifierDids = new(new DidDocument(Vectors.Verifier, [new VerificationMethod(Signer.KeyId, Signer.Key, null, true)]));
     private static readonly WireTypes Types = WireTypes.Of(CommonWire.Types, PresentationWire.Types);
 
+    private readonly OneVerifier _verifier = new();
     private readonly FakeTimeProvider _clock = new(Samples.Now);
     private readonly LocalEntities _entities;
     private readonly PresentationGateway _gateway;
@@ -27,7 +28,7 @@ public sealed class PresentationGatewayTests : IAsyncDisposable
     public PresentationGatewayTests()
     {
         _entities = new LocalEntities(Types, _clock).With<PresentationSession, IPresentationCommand, IPresentationEvent>(EntityKinds.Sessions);
-        _gateway = new PresentationGateway(_entities, _clock, new OneVerifier(), Answers.Within);
+        _gateway = new PresentationGateway(_entities, _clock, _verifier, Answers.Within);
     }
 
     [Fact]
@@ -191,6 +192,18 @@ public sealed class PresentationGatewayTests : IAsyncDisposable
         Assert.Null(await _gateway.LostSince(Id, accepted));
     }
 
+    [Theory]
+    [InlineData(6, true, Codes.StatusUnavailable)]
+    [InlineData(5, true, null)]
+    [InlineData(600, false, null)]
+    public async Task A_payout_can_wait_for_a_list_that_is_as_new_as_its_application(
+        int minutesOld, bool needsNewList, string? code)
+    {
+        await Verified(await Answer("c2"));
+        _verifier.ListSignedAt = _clock.GetUtcNow().AddMinutes(-minutesOld);
+        Assert.Equal(code, (await _gateway.LostSince(Id, [], needsNewList))?.Code);
+    }
+
     public async ValueTask DisposeAsync() => await _entities.DisposeAsync();
 
     private Task<TestNode> Start(TempFolder folder) => TestNode.StartAsync(folder, Types, akka =>
@@ -221,6 +234,10 @@ public sealed class PresentationGatewayTests : IAsyncDisposable
 
     private sealed class OneVerifier : IVerifierSource
     {
+        public DateTimeOffset? ListSignedAt { get; set; }
+
+        public DateTimeOffset? HandedAsOf(ReliedOnCredential shown) => ListSignedAt;
+
         public Verifier Of(TenantId tenant) => new(new Scene().Environment, Signer);
     }
 }

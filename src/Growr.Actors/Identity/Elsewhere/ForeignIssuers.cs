@@ -13,7 +13,7 @@ public sealed class ForeignIssuers(IPublished published, TimeProvider clock) : I
 {
     private readonly KnownDids _keys = new();
     private readonly KeptCopies<DidDocument> _documents = new(DocumentsMax, clock);
-    private readonly KeptCopies<string> _lists = new(ListsMax, clock);
+    private readonly KeptCopies<KeptList> _lists = new(ListsMax, clock);
 
     /// <summary>Who is asked for a list when its address does not answer; null outside a network.</summary>
     public IStatusPeers? Peers { get; set; }
@@ -22,7 +22,10 @@ public sealed class ForeignIssuers(IPublished published, TimeProvider clock) : I
     public DidDocument? Resolve(string did) => _keys.Resolve(did) ?? _documents.Find(did);
 
     /// <summary>The signed status list of an address as it was read last; not verified yet.</summary>
-    public string? FindList(string uri, string issuer) => _lists.Find(NameOf(uri, issuer));
+    public string? FindList(string uri, string issuer) => _lists.Find(NameOf(uri, issuer))?.Token;
+
+    /// <summary>When that list was signed, if it came from a peer and not from its address.</summary>
+    public DateTimeOffset? HandedAsOf(string uri, string issuer) => _lists.Find(NameOf(uri, issuer))?.HandedAsOf;
 
     /// <summary>Reads the key of a did:web, unless it is known.</summary>
     /// <param name="keyId">Full id of the key; of another DID than did:web nothing is read.</param>
@@ -80,7 +83,7 @@ public sealed class ForeignIssuers(IPublished published, TimeProvider clock) : I
             ? LearnKeyAsync(keyId)
             : Task.CompletedTask;
 
-    private async Task<(string, TimeSpan, TimeSpan)?> AskPeersAsync(string uri, string issuer)
+    private async Task<(KeptList, TimeSpan, TimeSpan)?> AskPeersAsync(string uri, string issuer)
     {
         if (Peers is not { } peers) return null;
         var own = await NewestAsync(await peers.AskIssuerAsync(issuer, uri));
@@ -89,10 +92,10 @@ public sealed class ForeignIssuers(IPublished published, TimeProvider clock) : I
             ? null
             : await NewestAsync(await peers.AskWitnessesAsync(issuer, uri));
         if (own is null && witnessed is null) return null;
-        var held = _lists.FindLast(NameOf(uri, issuer)) is { } last ? await VerifyAsync(last, issuer) : null;
+        var held = _lists.FindLast(NameOf(uri, issuer)) is { } last ? await VerifyAsync(last.Token, issuer) : null;
         // Of tokens from the same second the first one wins, so a witness cannot undo a revocation of that second.
         var newest = new[] { own, held, witnessed }.MaxBy(list => list?.IssuedAt)!;
-        return (newest.Token, HandedList.FreshFor, newest.UsableFor);
+        return (new(newest.Token, newest.IssuedAt), HandedList.FreshFor, newest.UsableFor);
 
         async Task<HandedList?> NewestAsync(IEnumerable<string> tokens)
         {
@@ -120,7 +123,7 @@ public sealed class ForeignIssuers(IPublished published, TimeProvider clock) : I
     /// A list is used no longer than it says itself, and read again earlier where its place says so: a revocation is
     /// seen the sooner.
     /// </summary>
-    private async Task<(string, TimeSpan, TimeSpan)?> ReadListAsync(string uri, Uri place)
+    private async Task<(KeptList, TimeSpan, TimeSpan)?> ReadListAsync(string uri, Uri place)
     {
         // Issuers without a public URL name this host, which is never theirs.
         if (place is { Host: "localhost", Port: 443 }) return null;
@@ -129,8 +132,10 @@ public sealed class ForeignIssuers(IPublished published, TimeProvider clock) : I
             || jws.Payload.Text("sub") != uri)
             return null;
         var usable = jws.Payload.Seconds("ttl") is { } ttl && ttl > TimeSpan.Zero && ttl < Day ? ttl : Day;
-        return (found.Text, found.MaxAge is { } age && age < usable ? age : usable, usable);
+        return (new(found.Text, null), found.MaxAge is { } age && age < usable ? age : usable, usable);
     }
+
+    private sealed record KeptList(string Token, DateTimeOffset? HandedAsOf);
 
     // An organization trusts some hundred issuers at most; a document is some kilobytes, a list tens of them.
     private const int DocumentsMax = 1_000;

@@ -26,6 +26,9 @@ public sealed record HandedList(string Token, string Uri, DateTimeOffset IssuedA
     /// <summary>Peers are asked again as soon as the address of a list would be.</summary>
     public static readonly TimeSpan FreshFor = TimeSpan.FromMinutes(1);
 
+    /// <summary>How old the newest list can look, because it is cached and clocks differ.</summary>
+    public static readonly TimeSpan Lag = TimeSpan.FromMinutes(5);
+
     /// <returns>Null for a token that is malformed, forged or too old.</returns>
     public static HandedList? Read(string token, string issuer, IDidResolver dids, DateTimeOffset now)
     {

@@ -33,6 +33,7 @@ public sealed class HandedListTests
         await _issuers.LearnListAsync(served, Issuer.Did());
         await _issuers.LearnAsync(Samples.Credential("kyc"), _ => false, _ => false);
         Assert.Equal([served], _outside.Asked);
+        Assert.Null(_issuers.HandedAsOf(served, Issuer.Did()));
     }
 
     [Fact]
@@ -41,6 +42,7 @@ public sealed class HandedListTests
         _outside.OfIssuer = [List(30)];
         _outside.OfWitnesses = [List(9), "junk", List(0, by: Other), List(0, uri: "https://a/1"), List(-2), List(5)];
         Assert.Equal(List(5), await LearnAsync());
+        Assert.Equal(Now.AddHours(-5), _issuers.HandedAsOf(Address, Issuer.Did()));
     }
 
     [Fact]
