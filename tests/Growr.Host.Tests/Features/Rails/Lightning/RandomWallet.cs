@@ -27,6 +27,12 @@ internal sealed class RandomWallet(int seed, TimeProvider clock) : INwcClient
     /// <summary>True once nothing is lost or put off any more.</summary>
     public bool IsCalm { get; set; }
 
+    public bool ProvesPayouts => !Has(Quirks.NoPreimages);
+
+    /// <summary>Whether its list or a look-up shows a paid invoice with its preimage.</summary>
+    public bool ProvesIncome =>
+        ProvesPayouts && !(Has(Quirks.NoHashes) && (Has(Quirks.FindsNothing) || Has(Quirks.NoStates)));
+
     /// <summary>The satoshis of each payment that has come or left, by the wallet's own log.</summary>
     public List<long> Settled(bool isOut) => InTurn(() =>
         _log.Where(one => one.IsOut == isOut && one.State == "settled").Select(one => one.Invoice.Sat).ToList());

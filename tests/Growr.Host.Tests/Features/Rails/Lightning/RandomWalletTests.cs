@@ -34,16 +34,45 @@ public sealed class RandomWalletTests(ITestOutputHelper output)
         output.WriteLine(string.Join('\n', ends.Order().CountBy(end => end)));
     }
 
+    [Fact, Requires(Need.Deep)]
+    public async Task With_a_wallet_that_answers_at_once_money_waits_for_an_admin_only_if_it_has_no_proof()
+    {
+        using var web = new OutsideWeb(isLoopbackAllowed: true);
+        var clock = new SilentClock();
+        var rail = new RandomRail(web, clock);
+        await using var house = HouseOf(rail, clock);
+        var portal = await house.StartAsync();
+        foreach (var seed in Enumerable.Range(Depth.Seed, SeedsPerNode))
+        {
+            var office = await WalletOffice.FoundSmallAsync(portal.Api.Gate);
+            var wallet = rail.Wallets[office.Tenant] = new(seed, clock) { IsCalm = true };
+            await office.ConnectAsync(RandomRail.Provider, new() { ["connection"] = $"{seed}" });
+            wallet.Receive((await office.PayToAsync(RandomRail.Provider, (await office.LoanAsync()).Key, 9)).Invoice!);
+            var payment = await office.WaitingAsync(PaymentRail.Lightning, PayingOffice.Target);
+            await office.DoAsync(new SendPayout(payment.Key), office.Lender.SecondAdmin);
+            await portal.Node.IdleAsync();
+            wallet.Tick();
+
+            var came = Assert.Single(await office.PaymentsAsync());
+            var sent = (await office.AskAsync(new FindPayout(payment.Key)))!;
+            var status = wallet.ProvesIncome ? ArrivalStatus.Booked : ArrivalStatus.Unmatched;
+            Assert.Equal((seed, status, wallet.ProvesPayouts, !wallet.ProvesPayouts),
+                (seed, came.Status, sent.Status == PayoutStatus.Paid, sent.Doubt == PayoutDoubt.PaidWithoutProof));
+        }
+    }
+
+    private static WalletHouse HouseOf(RandomRail rail, TimeProvider clock) => new()
+    {
+        Rails = new(new("OFF", PaymentRail.Bitcoin) { IsOffered = false }, rail),
+        Changed = usual => usual with { Clock = clock },
+    };
+
     private static async Task<List<string>> PlayAsync(IEnumerable<int> seeds, Random restarts)
     {
         using var web = new OutsideWeb(isLoopbackAllowed: true);
         var clock = new SilentClock();
         var rail = new RandomRail(web, clock);
-        await using var house = new WalletHouse
-        {
-            Rails = new(new("OFF", PaymentRail.Bitcoin) { IsOffered = false }, rail),
-            Changed = usual => usual with { Clock = clock },
-        };
+        await using var house = HouseOf(rail, clock);
         var portal = await house.StartAsync();
         var worlds = await Task.WhenAll(seeds.Select(async seed =>
         {
