@@ -9,7 +9,6 @@ namespace Growr.Host.Tests.Simulation;
 internal sealed class Play(Story story, Office careful, Office careless)
 {
     private readonly List<(Step? Step, string Line)> _told = [];
-    private Step? _step;
 
     public World World { get; } = new();
     public Office Careful => careful;
@@ -22,6 +21,7 @@ internal sealed class Play(Story story, Office careful, Office careless)
 
     public DateOnly FirstOpenDay => Story.Start.AddMonths(Closed.Count);
     public DateOnly Today { get; private set; } = Story.Start;
+    public Step? Step { get; private set; }
     public Random Dice { get; private set; } = new(story.Seed);
 
     /// <summary>What has ended the play.</summary>
@@ -30,7 +30,7 @@ internal sealed class Play(Story story, Office careful, Office careless)
     /// <summary>The steps in which something has happened.</summary>
     public Story Played => story with { Steps = [.. _told.Select(one => one.Step).OfType<Step>().Distinct()] };
 
-    public void Tell(string sentence) => _told.Add((_step, $"{Today:O}  {sentence}"));
+    public void Tell(string sentence) => _told.Add((Step, $"{Today:O}  {sentence}"));
 
     public async Task<Dictionary<Office, T>> BothAsync<T>(Func<Office, Task<T>> work) =>
         new() { [careful] = await work(careful), [careless] = await work(careless) };
@@ -44,7 +44,7 @@ internal sealed class Play(Story story, Office careful, Office careless)
     /// <summary>Any borrower whose loan fits, as the careful office has it.</summary>
     public async Task<(Borrower, LoanView)?> AnyLoanAsync(Func<LoanView, bool> fits)
     {
-        foreach (var borrower in Borrowers.OrderBy(one => one.Number ^ _step!.Dice))
+        foreach (var borrower in Borrowers.OrderBy(one => one.Number ^ Step!.Dice))
             if (await careful.LoanAsync(borrower) is var loan && fits(loan))
                 return (borrower, loan);
         return null;
@@ -57,7 +57,7 @@ internal sealed class Play(Story story, Office careful, Office careless)
         var before = _told.Count;
         foreach (var step in story.Steps.Where(one => one.On == day))
         {
-            (_step, Dice) = (step, new(step.Dice));
+            (Step, Dice) = (step, new(step.Dice));
             await TurnToAsync(day);
             careless.LosesAnswers = Dice.Next(6) == 0;
             await step.Move.PlayAsync(this);

@@ -69,9 +69,21 @@ internal static class CapitalMoves
         if (amount == 0)
             return;
         play.Tell($"{investor.Name} is paid {amount:N2} of {kind}.");
-        investor.WasPaid = true;
-        await EnterAsync(play, play.World.Pay(Purse.Bank, amount, play.Today),
-            (office, typed) => new Refund(office.Project, Outgoing(office, typed, investor) with { Kind = kind }));
+        (investor.WasPaid, var step) = (true, play.Step);
+        await play.EnterAsync(play.World.Pay(Purse.Bank, amount, play.Today), RefundAsync, ReverseAsync);
+
+        // Less may be due by the time of a correction. The refusal then tells the office to give a reason.
+        async Task<FundingKey> RefundAsync(Office office, Slip typed)
+        {
+            var (money, key) = (Outgoing(office, typed, investor) with { Kind = kind }, default(FundingKey));
+            if (play.Step == step)
+                return await PostAsync(office, new Refund(office.Project, money));
+            if (await Office.IsAcceptedAsync(
+                async () => key = await PostAsync(office, new Refund(office.Project, money))))
+                return key;
+            key = (await office.DoAsync(new ProposeRefund(office.Project, money, "It was due on its day"))).Row.Key;
+            return (await office.DoAsync(new ConfirmRefund(office.Project, key), office.Second)).Row.Key;
+        }
     }
 
     [Move]
