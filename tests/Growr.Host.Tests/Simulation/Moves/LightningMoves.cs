@@ -21,6 +21,7 @@ internal static class LightningMoves
             var wish = new AnnouncePayment(borrower.Loan[office], slip.Amount.Kes(), Provider: Provider, Token: "BTC");
             office.Host.Lightning.Wallets[office.Tenant].Receive((await office.DoAsync(wish)).PayTo!.Invoice!);
             await SettleAsync(office);
+            await WalletMoves.TellApartAsync(office, borrower.Loan[office]);
         });
     }
 

@@ -1,6 +1,7 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Projects;
+using Growr.Actors.Rails;
 using Growr.Features.Core;
 using Growr.Features.Rails;
 using Growr.Features.Rails.Paying;
@@ -32,6 +33,7 @@ internal static class WalletMoves
                 : (await office.DoAsync(new QuotePayLink(
                     (await office.DoAsync(new CreatePayLink(key, amount))).Code, "BTC"), Caller.Public)).Quote!.PayTo;
             await ArriveAsync(office, to, slip);
+            await TellApartAsync(office, key);
         });
     }
 
@@ -140,6 +142,14 @@ internal static class WalletMoves
             await office.DoAsync(await propose(), office.Second);
         await office.AgreeAsync(new SetExchangeRate("BTC", Currency.Parse("KES"), "1000000"));
         await office.Host.IdleAsync();
+    }
+
+    /// <summary>Money that resembles an entry by hand waits until an admin calls it another payment.</summary>
+    public static async Task TellApartAsync(Office office, LoanKey loan)
+    {
+        foreach (var edge in (await office.AskAsync(new GetPayments())).Edges)
+            if (edge.Node is { Status: ArrivalStatus.Unmatched, Doubt: ArrivalDoubt.EnteredAlike, Key: var key })
+                await office.DoAsync(new AssignArrival(key, loan, IsSeparate: true));
     }
 
     // The careless office begins with too low a fee, and raises it to that of the careful one.
