@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Growr.Actors.Common;
 using Growr.Features.Core.Store;
 using Growr.Features.Rails.Watching;
 using Microsoft.EntityFrameworkCore;

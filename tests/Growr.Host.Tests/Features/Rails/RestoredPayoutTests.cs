@@ -4,7 +4,6 @@ using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Accounts.Approving;
-using Growr.Features.Core;
 using Growr.Features.Core.Store;
 using Growr.Features.Payments;
 using Growr.Features.Rails;
