@@ -7,7 +7,7 @@ public static class CriteriaShape
 {
     public static JsonObject Of(JsonObject criteria)
     {
-        var shape = criteria.Only("version", "sets");
+        var shape = criteria.Only("version", "sets", "debtsElsewhere");
         if (criteria["credentials"] is JsonArray credentials)
             shape["credentials"] = new JsonArray([.. credentials.Select(one => one!.AsObject().Only("id", "categories", "vct", "multiple"))]);
         if (criteria["rule"] is { } rule) shape["rule"] = RuleShape(rule);

@@ -3,10 +3,13 @@ using System.Security.Cryptography;
 using System.Text;
 using Growr.Actors.Common;
 using Growr.Actors.Identity.Credentials;
+using Growr.Actors.Identity.Dids;
 using Growr.Actors.Identity.Eligibility;
 using Growr.Actors.Identity.Elsewhere;
 using Growr.Actors.Identity.Issuing;
+using Growr.Actors.Identity.Jose;
 using Growr.Actors.Identity.OpenId;
+using Growr.Actors.Identity.Record;
 using Growr.Actors.Identity.Status;
 
 namespace Growr.Actors.Identity;
@@ -44,13 +47,26 @@ public sealed class PresentationGateway(IEntityRouter router, TimeProvider clock
                 : Refused(submitted, Decision.Refuse(Codes.Conflict,
                     "This commandId was already used for another request. Send a new one."));
         if (RefusalOf(request, verifier, now) is { } refusal) return Refused(submitted, refusal);
-        var question = QuestionOf(submitted, request!, now);
+        var question = QuestionOf(submitted, request!, now) with
+        {
+            AreAllKeysOwn = await AreAllKeysOwnAsync(submitted, request!.For),
+        };
         await verifiers.LearnAsync(submitted.EntityId.Tenant, submitted.Presentations, question.Criteria);
         var (verdict, holder, reliesOn) = EligibilityCheck.RunFor(question, verifier.Environment);
         if (holder is { } key && submitted.Bind is { } bind && await bind(key) is { } taken)
         {
             if (taken.Code != Codes.HolderMismatch) return Refused(submitted, taken);
             verdict = EligibilityCheck.Refused(verdict, taken);
+        }
+        // Partners hear of an application only if its credentials are sound, and its key is now the borrower's.
+        if (question.Criteria.DebtsElsewhere
+            && verdict.Failures.All(one => one.Check >= Checks.Rule || one.Code == Codes.StatusUnavailable))
+        {
+            var debts = submitted.AskPartners is { } ask
+                ? await ask(submitted with { Request = request })
+                : PartnerDebts.None(submitted.Loan.Amount.Currency, DebtFinding.NoDebtConsent);
+            question = question with { Debts = debts, OtherBurdens = question.OtherBurdens.Add(debts.Monthly) };
+            verdict = EligibilityCheck.Run(question, verifier.Environment);
         }
         var result = SignedResult.Sign(verdict, verifier.Signer);
         return await _gateway.Send(new PresentationCommands.ConcludePresentation(submitted.EntityId, submitted.CommandId, submitted.By, hash, result) { ReliesOn = result.MayBeEligible ? reliesOn : null });
@@ -104,6 +120,17 @@ public sealed class PresentationGateway(IEntityRouter router, TimeProvider clock
         && await _gateway.Query<IssuedPage>(new IssuerQueries.GetIssuedAt(IssuingGateway.IdOf(issuer), (int)replaced.Status.Index) { IsNewest = true }) is { Items: [var newest] }
             ? Issuer.ValueOf(newest.State)
             : null;
+
+    // The record is read only if several keys are shown.
+    private async Task<bool> AreAllKeysOwnAsync(SubmitPresentation submitted, ActorId person)
+    {
+        var keys = submitted.Presentations.Take(IdentityLimits.PresentationsMax)
+            .Select(one => one.Read()?.Content?.Holder).OfType<VerificationKey>().Distinct().ToList();
+        var id = WalletGateway.IdOf(submitted.EntityId.Tenant, person);
+        return keys.Count > 1
+            && await _gateway.Query<CreditRecordView>(new CreditRecordQueries.GetRecord(id)) is { } record
+            && keys.Select(DidKey.Format).All(record.IsHers);
+    }
 
     private static Refusal? RefusalOf(PresentationView? request, Verifier verifier, DateTimeOffset now) => request switch
     {

@@ -35,13 +35,13 @@ public sealed record ReliedOnCredential(string CredentialId, string Issuer, Stat
 public sealed record LoanFacts(Money Amount, int Duration, Money Instalment);
 
 /// <summary>The result of one eligibility check. It never contains the value of a claim.</summary>
-/// <param name="Check">Number of the check among the 16 checks of an application: 2 to 10, or 15.</param>
+/// <param name="Check">Number of the check among the 16 checks of an application: 2 to 10, 14 or 15.</param>
 /// <param name="IsOk">True if the check was passed.</param>
 /// <param name="CredentialId">ID of the credential that was checked, as in the project's criteria; null if the check is
 /// not about one credential.</param>
 /// <param name="Code">Code of the failure, such as VC_EXPIRED; null if the check was passed.</param>
 /// <param name="Reason">What failed, such as FALSE:/and/1 for a part of the rule; null if the check was passed.
-/// `explain` gives it in plain words.</param>
+/// `explain` gives it in plain words. A passed check 14 has Complete or NotKnownElsewhere.</param>
 public sealed record VerificationCheck(int Check, bool IsOk, string? CredentialId = null, string? Code = null, string? Reason = null);
 
 /// <summary>

@@ -46,6 +46,9 @@ public sealed record SubmitPresentation
     /// <summary>What the borrower's other loans take of a month's income.</summary>
     public ImmutableArray<Money> OtherBurdens { get; init; } = [];
 
+    /// <summary>Asks the lender's partners for debts. Without it, criteria that want them stay unproven.</summary>
+    public Func<SubmitPresentation, Task<PartnerDebts>>? AskPartners { get; init; }
+
     /// <summary>The organization's business date.</summary>
     public required DateOnly Today { get; init; }
 

@@ -55,13 +55,13 @@ internal static class Applying
                     WasAsked = !IsDryRun(loan),
                 });
         var terms = held!.Terms.PricedAt(loan.Application!.Verification.PricedRate);
-        var granted = new ReservationGranted(meta, loan.Key, terms, held.CriteriaVersion, held.ApprovalMode)
+        var granted = new ReservationGranted(meta, loan.Key, terms, held.CriteriaVersion, ModeOf(loan, held))
         {
             IsByBalance = true,
             CapsCapitalised = terms.GraceMode == GraceMode.Capitalise,
             LimitsCashBack = !terms.CashBackRate.IsZero && !loan.AwaitsUpgrade,
         };
-        return held.ApprovalMode == ApprovalMode.Auto
+        return granted.ApprovalMode == ApprovalMode.Auto
             ? Accept<ILoanEvent>(granted)
             : Accept<ILoanEvent>(granted, Applied(loan.Apply(granted), meta));
     }
@@ -104,7 +104,7 @@ internal static class Applying
         if (held is not null && held.CriteriaVersion != loan.Application!.Verification.CriteriaVersion)
             failures = failures.Add(new FailedCheck(Checks.Result, Codes.NotEligible,
                 $"the criteria are now version {held.CriteriaVersion}; present the credentials again."));
-        if (held is { ApprovalMode: ApprovalMode.Manual } && failures.All(MayBeDecided)) return null;
+        if (held is not null && ModeOf(loan, held) == ApprovalMode.Manual && failures.All(MayBeDecided)) return null;
         if (refusal is not null) failures = failures.InsertRange(0, FailedIn(refusal, Checks.Limits));
         // What one project finds of a borrower may have been found for all of them.
         return failures.IsEmpty
@@ -117,6 +117,12 @@ internal static class Applying
     /// still stands.
     /// </summary>
     private static bool MayBeDecided(FailedCheck failure) => failure.Code == Codes.StatusUnavailable;
+
+    /// <summary>Unknown debts wait for an admin in any project, or one silent partner would decline all.</summary>
+    private static ApprovalMode ModeOf(Loan loan, ProjectReplies.LoanReserved held) =>
+        Failures(loan).Exists(one => one.Check is Checks.OtherLoans or Checks.Affordable && MayBeDecided(one))
+            ? ApprovalMode.Manual
+            : held.ApprovalMode;
 
     /// <summary>What verification found, and what its result cannot be used for.</summary>
     private static ImmutableList<FailedCheck> Failures(Loan loan)

@@ -24,7 +24,8 @@ internal sealed partial class CriteriaReader
 
     private EligibilityCriteria? Read(JsonElement root, string json)
     {
-        Only(root, "criteria", "version", "credentials", "sets", "rule", "pricing", "affordability", "declineTexts");
+        Only(root, "criteria", "version", "credentials", "sets", "rule", "pricing", "affordability", "declineTexts",
+            "debtsElsewhere");
         var version = root.Whole("version");
         if (version is not (> 0 and <= int.MaxValue)) Fault("version: must be a whole number from 1, such as 1");
         if (root.Member("rule") is not { ValueKind: JsonValueKind.Object } rule)
@@ -40,6 +41,8 @@ internal sealed partial class CriteriaReader
         if (credentials.Select(credential => credential.Id).Distinct().Count() != credentials.Length)
             Fault("credentials: two have the same id");
         var ids = credentials.Select(credential => credential.Id).ToHashSet();
+        var asksPartners = Flag(root, "debtsElsewhere", "criteria") ?? false;
+        if (asksPartners && ids.Contains("debts")) Fault("credentials: the id debts is kept for the debts at partners");
         return new EligibilityCriteria
         {
             Version = (int)(version is > 0 and <= int.MaxValue ? version : 0),
@@ -48,6 +51,7 @@ internal sealed partial class CriteriaReader
             Rule = rule,
             Pricing = [.. List(root, "pricing").Select((item, i) => Pricing(item, $"pricing[{i}]"))],
             Affordability = root.Member("affordability") is { } terms ? Affordability(terms, credentials) : null,
+            DebtsElsewhere = asksPartners,
             DeclineTexts = Texts(root),
             Json = json,
         };

@@ -22,6 +22,9 @@ public sealed record EligibilityCriteria
     /// <summary>Check 15, where it is wanted: how much of the proven net income an instalment may take.</summary>
     public AffordabilityTerms? Affordability { get; init; }
 
+    /// <summary>Whether the lender's partners are asked what the borrower owes them.</summary>
+    public bool DebtsElsewhere { get; init; }
+
     /// <summary>Text ids for the borrower, by reason code.</summary>
     public ImmutableDictionary<string, string> DeclineTexts { get; init; } = ImmutableDictionary<string, string>.Empty;
 

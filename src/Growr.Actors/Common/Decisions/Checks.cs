@@ -10,8 +10,8 @@ public sealed record Check(int Number, string Holds, params ImmutableArray<strin
 
 /// <summary>
 /// The 16 checks of an application. Failures are collected, except that check 1 or 2 ends the checks. They are made by
-/// <c>EligibilityCheck</c> (2 to 10, 15), <c>Applying</c> (11), <c>LoanChecks</c> (1, 12 to 14 within the project) and
-/// <c>Applications</c> (13, 14 and 16 within the organization).
+/// <c>EligibilityCheck</c> (2 to 10, 15, and 14 at partners), <c>Applying</c> (11), <c>LoanChecks</c> (1, 12 to 14
+/// within the project) and <c>Applications</c> (13, 14 and 16 within the organization).
 /// </summary>
 public static class Checks
 {
@@ -39,7 +39,8 @@ public static class Checks
         new(Funds, "open loans leave enough of the project's amount; without an admin's decision, also that money is free",
             Codes.LimitExceeded, Codes.InsufficientFunds),
         new(OtherLoans, "the borrower has no other open application, no defaulted loan, nothing late on a "
-            + "written-off one, and fewer running loans than `openLoansPerBorrowerMax`", Codes.NotEligible),
+            + "written-off one, and fewer running loans than `openLoansPerBorrowerMax`", Codes.NotEligible,
+            Codes.StatusUnavailable),
         new(Affordable, "the instalment is affordable, where the criteria ask for that", Codes.NotEligible),
         new(OtherAccounts, "the same person does not have such loans under another account", Codes.NotEligible),
     ];

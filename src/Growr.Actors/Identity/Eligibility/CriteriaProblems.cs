@@ -28,7 +28,9 @@ public static class CriteriaProblems
         : "it has an unknown operator, or one with the wrong arguments";
 
     private static bool IsThere(string[] names, EligibilityCriteria criteria) =>
-        criteria.Credentials.Any(credential => credential.Id == names[0]) || PresentedSet.Known.Contains(string.Join('.', names));
+        criteria.Credentials.Any(credential => credential.Id == names[0])
+        || PresentedSet.Known.Contains(string.Join('.', names))
+        || (criteria.DebtsElsewhere && names is [PartnerDebts.Name, "owed" or "monthly" or "daysLate"]);
 
     private static IEnumerable<string> OfCredential(CriteriaCredential credential, EligibilityCriteria criteria) =>
         credential.Types.Where(type => CredentialCategory.OfType(type) is null).Select(type => $"{credential.Id}: the "

@@ -37,7 +37,8 @@ public sealed class EligibilityCheck
             question.Terms.Now + IdentityLimits.ResultLifetime, Signature: "");
         if (result.MayBeEligible) result = result with { PricingTier = tier };
         var isProven = check._checks.All(one => one.IsOk || !OfHolders.Contains(one.Check));
-        return (result, isProven ? check._shown.Items.Select(item => item.Verification.Credential?.Holder).OfType<VerificationKey>().Distinct().SingleOrDefault() : null, [.. check.ReliesOn()]);
+        return (result, isProven ? check._shown.Items.Select(item => item.Verification.Credential?.Holder).OfType<VerificationKey>()
+            .FirstOrDefault() : null, [.. check.ReliesOn()]);
     }
 
     /// <summary>A result once more, when the holder may not be who showed it: check 5 fails.</summary>
@@ -77,6 +78,7 @@ public sealed class EligibilityCheck
         var data = _shown.RuleData(_question);
         CheckRule(data);
         var tier = TierOf(data);
+        CheckDebts();
         CheckAffordability(data, tier);
         return tier;
     }
@@ -114,7 +116,8 @@ public sealed class EligibilityCheck
     private void CheckSamePerson()
     {
         var holders = _shown.Items.Select(item => item.Verification.Credential?.Holder).OfType<VerificationKey>().Distinct();
-        if (holders.Count() > 1) Fail(Checks.Holder, null, Codes.HolderMismatch, "SeveralHolders");
+        if (holders.Count() > 1 && !_question.AreAllKeysOwn)
+            Fail(Checks.Holder, null, Codes.HolderMismatch, "SeveralHolders");
     }
 
     private void CheckTrust(PresentedSet.Item item)
@@ -143,6 +146,15 @@ public sealed class EligibilityCheck
         else if (rule.Evaluate(data) is { IsTrue: false } outcome)
             foreach (var reason in outcome.Reasons.DefaultIfEmpty(RuleErrors.Type)) Fail(check, null, Codes.NotEligible, reason);
         Passed(check, null);
+    }
+
+    private void CheckDebts()
+    {
+        if (_question.Debts?.Finding is not { } finding) return;
+        if (finding is DebtFinding.Complete or DebtFinding.NotKnownElsewhere)
+            _checks.Add(new VerificationCheck(Checks.OtherLoans, IsOk: true, PartnerDebts.Name, Reason: $"{finding}"));
+        else
+            Fail(Checks.OtherLoans, PartnerDebts.Name, Codes.StatusUnavailable, $"{finding}");
     }
 
     private void CheckAffordability(JsonElement data, int? tier)

@@ -44,6 +44,12 @@ public sealed record EligibilityQuestion
     /// <summary>What the borrower's other loans take of a month's income.</summary>
     public ImmutableArray<Money> OtherBurdens { get; init; } = [];
 
+    /// <summary>What partners have reported; null if the criteria do not ask, or not yet.</summary>
+    public PartnerDebts? Debts { get; init; }
+
+    /// <summary>Whether the borrower's record already has every key that is shown, such as its keeper's.</summary>
+    public bool AreAllKeysOwn { get; init; }
+
     /// <summary>The organization's business date.</summary>
     public required DateOnly Today { get; init; }
 }

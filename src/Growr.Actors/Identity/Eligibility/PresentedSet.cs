@@ -51,6 +51,13 @@ internal sealed class PresentedSet
                 ["currency"] = loan.Amount.Currency.Code,
             },
         };
+        if (_criteria.DebtsElsewhere)
+            data[PartnerDebts.Name] = new JsonObject
+            {
+                ["owed"] = question.Debts?.Owed.ToDecimalString() ?? "0",
+                ["monthly"] = question.Debts?.Monthly.ToDecimalString() ?? "0",
+                ["daysLate"] = question.Debts?.DaysLate ?? 0,
+            };
         foreach (var wanted in _criteria.Credentials)
         {
             var shown = Proven(wanted.Id).Select(credential => JsonObject.Create(credential.ShownClaims())).ToArray();

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using Growr.Actors.Common;
 using Growr.Actors.Identity.Credentials;
 using Growr.Actors.Identity.Jose;
 using Growr.Actors.Projects;
@@ -36,6 +37,24 @@ public static class WalletChoice
 
         bool Counts(Held one, CriteriaCredential wanted) => Fits(one, wanted) && counts?.Invoke(wanted, one.Content) != false;
     }
+
+    /// <summary>What is still asked for when some credentials come from elsewhere.</summary>
+    public static EligibilityCriteria Without(EligibilityCriteria criteria, IReadOnlyCollection<string> ids)
+    {
+        var sets = criteria.Sets.Where(set => set.IsRequired && !set.Options.Any(option => option.All(ids.Contains)))
+            .Select(set => set with { Options = [.. set.Options.Select(option => option.RemoveAll(ids.Contains))] })
+            .ToImmutableArray();
+        var open = criteria.Credentials.Where(one => criteria.Sets.IsEmpty
+            ? !ids.Contains(one.Id)
+            : sets.Any(set => set.Options.Any(option => option.Contains(one.Id))));
+        return criteria with { Credentials = [.. open], Sets = sets };
+    }
+
+    public static Refusal Lacking(ImmutableArray<string> ids) =>
+        new(Codes.VcMissing, "The credentials listed under reasons are asked for and missing in this record.")
+        {
+            Reasons = ids,
+        };
 
     /// <summary>Shows what was picked to one verifier.</summary>
     public static ImmutableArray<Presentation> Present(IEnumerable<ChosenCredential> chosen, PresentationTerms terms, ISigner holder) =>

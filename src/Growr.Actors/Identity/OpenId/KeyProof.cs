@@ -51,7 +51,7 @@ public sealed record KeyProof(VerificationKey Holder, string Nonce)
         return true;
     }
 
-    private static bool TryReadKey(Jws jws, out VerificationKey key)
+    internal static bool TryReadKey(Jws jws, out VerificationKey key)
     {
         key = null!;
         if (jws.Header.Member("x5c") is not null) return false;

@@ -10,6 +10,9 @@ namespace Growr.Actors.Identity.OpenId;
 /// <param name="Error">Why the wallet shows nothing; null when it does.</param>
 public sealed record WalletAnswer(string State, ImmutableArray<Presentation> Presentations, string? Error)
 {
+    /// <summary>The consent to ask partners for debts; null if the wallet has sent none.</summary>
+    public string? DebtConsent { get; init; }
+
     /// <summary>Reads the form fields of a direct_post; each may stand once.</summary>
     public static bool TryParse(IReadOnlyDictionary<string, string> form, out WalletAnswer answer, out OAuthFault fault)
     {
@@ -40,7 +43,10 @@ public sealed record WalletAnswer(string State, ImmutableArray<Presentation> Pre
                 shown.Add(new Presentation(entry.Name, one.GetString()!));
             }
         }
-        answer = new WalletAnswer(state, shown.ToImmutable(), null);
+        answer = new WalletAnswer(state, shown.ToImmutable(), null)
+        {
+            DebtConsent = form.GetValueOrDefault("growr_consent"),
+        };
         return shown.Count > 0 || Fails("vp_token is empty.", out fault);
     }
 

@@ -16,6 +16,12 @@ public sealed record WalletRequest(string VerifierDid, string ResponseUri, strin
 {
     public const string MediaType = "application/oauth-authz-req+jwt";
 
+    /// <summary>The name that a wallet shows its holder.</summary>
+    public string? VerifierName { get; init; }
+
+    /// <summary>Whether the wallet is also asked for a consent to ask partners for debts.</summary>
+    public bool AsksPartners { get; init; }
+
     /// <summary>How a verifier is named to wallets, which is also what they make presentations for.</summary>
     public static string ClientIdOf(string did) => $"decentralized_identifier:{did}";
 
@@ -27,7 +33,7 @@ public sealed record WalletRequest(string VerifierDid, string ResponseUri, strin
     public string Sign(DateTimeOffset now, DateTimeOffset expiresAt, ISigner verifier)
     {
         var header = new JsonObject { ["alg"] = verifier.Algorithm, ["typ"] = "oauth-authz-req+jwt", ["kid"] = verifier.KeyId };
-        return Jws.Sign(header, new JsonObject
+        var payload = new JsonObject
         {
             ["aud"] = "https://self-issued.me/v2",
             ["iat"] = now.ToUnixTimeSeconds(),
@@ -40,7 +46,10 @@ public sealed record WalletRequest(string VerifierDid, string ResponseUri, strin
             ["state"] = State,
             ["dcql_query"] = Query.DeepClone(),
             ["client_metadata"] = new JsonObject { ["vp_formats_supported"] = new JsonObject { ["dc+sd-jwt"] = new JsonObject { ["sd-jwt_alg_values"] = Allowed(), ["kb-jwt_alg_values"] = Allowed() } } },
-        }, verifier);
+        };
+        if (VerifierName is not null) payload["client_metadata"]!["client_name"] = VerifierName;
+        if (AsksPartners) payload["growr_debts"] = true;
+        return Jws.Sign(header, payload, verifier);
     }
 
     private static JsonArray Allowed() => [Algorithms.EdDsa, Algorithms.Ed25519, Algorithms.Es256];

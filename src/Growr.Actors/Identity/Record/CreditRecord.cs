@@ -17,6 +17,8 @@ public sealed record CreditRecord(EntityId Id) : IAggregate<CreditRecord, ICredi
 {
     private CreditRecordView? Kept { get; init; }
 
+    private KeyHistory Keys { get; init; } = KeyHistory.None;
+
     private long Version { get; init; }
 
     public static CreditRecord Empty(EntityId id) => new(id);
@@ -55,12 +57,17 @@ public sealed record CreditRecord(EntityId Id) : IAggregate<CreditRecord, ICredi
         _ => throw new UnreachableException(command.GetType().Name),
     };
 
-    public CreditRecord Apply(ICreditRecordEvent @event) => this with { Version = Version + 1, Kept = Next(@event) };
+    public CreditRecord Apply(ICreditRecordEvent @event)
+    {
+        var next = Next(@event);
+        return this with { Version = Version + 1, Kept = next, Keys = Keys.After(@event, Kept, next) };
+    }
 
     public IWire Answer(IEntityQuery query) => query switch
     {
         CreditRecordQueries.GetRecord when Kept is null => new Replies.Absent(Id),
         CreditRecordQueries.GetRecord => Kept with { Version = Version },
+        CreditRecordQueries.GetKeyHistory => Keys,
         _ => new Replies.NotUnderstood(Id, query.GetType().Name),
     };
 
@@ -164,7 +171,7 @@ public sealed record CreditRecord(EntityId Id) : IAggregate<CreditRecord, ICredi
     {
         var consent = Kept!.Consents.FirstOrDefault(one => one.Id == use.ConsentId);
         var isAllowed = use.ConsentId is null
-            ? use.By.Value == Id.Key
+            ? use.By.Value == Id.Key || (use.By == ActorId.System && use.Types.IsEmpty)
             : consent is not null && consent.IsInForce(meta.At) && consent.Audience == use.Audience && consent.Purpose == use.Purpose && !use.Types.IsEmpty && use.Types.All(consent.Types.Contains);
         return isAllowed
             ? Accept<ICreditRecordEvent>(new CreditRecordEvents.RecordUsed(meta, use.Audience, use.Purpose, use.Types, use.ConsentId))

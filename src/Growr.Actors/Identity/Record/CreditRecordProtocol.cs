@@ -92,7 +92,7 @@ public static class CreditRecordCommands
 
     /// <summary>
     /// Notes that credentials are shown, before they leave. Anyone but the person herself needs a consent for exactly this:
-    /// CONSENT_REQUIRED.
+    /// CONSENT_REQUIRED. The node itself can note a partner's question that shows no credential.
     /// </summary>
     public sealed record NoteUse(EntityId EntityId, CommandId CommandId, ActorId By, string Audience, string Purpose, ImmutableArray<string> Types,
         string? ConsentId) : ICreditRecordCommand;
@@ -198,6 +198,8 @@ public static class CreditRecordEvents
 public static class CreditRecordQueries
 {
     public sealed record GetRecord(EntityId EntityId) : IEntityQuery;
+
+    public sealed record GetKeyHistory(EntityId EntityId) : IEntityQuery;
 }
 
 /// <summary>A record as it is kept: sealed. A record that was erased shows nothing but that.</summary>

@@ -37,6 +37,10 @@ public static class CreditRecordWire
         new("records.project-noted", typeof(CreditRecordEvents.ProjectNoted)),
         new("records.keys-destroyed", typeof(CreditRecordEvents.KeysDestroyed)),
         new("records.get-record", typeof(CreditRecordQueries.GetRecord)),
+        new("records.get-key-history", typeof(CreditRecordQueries.GetKeyHistory)),
+        new("records.key-history", typeof(KeyHistory)),
+        new("holders.get-owner", typeof(GetHolderOwner)),
+        new("holders.owner", typeof(HolderOwner)),
         new("records.view", typeof(CreditRecordView)),
     ];
 }

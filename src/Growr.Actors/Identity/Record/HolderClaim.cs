@@ -12,6 +12,8 @@ public sealed record HolderClaim(EntityId Id) : IAggregate<HolderClaim, IHolderC
 {
     private ActorId? Person { get; init; }
 
+    private DateTimeOffset? ReleasedAt { get; init; }
+
     public static HolderClaim Empty(EntityId id) => new(id);
 
     public Decision<IHolderEvent> Decide(IHolderCommand command, EventMeta meta) => command switch
@@ -28,9 +30,11 @@ public sealed record HolderClaim(EntityId Id) : IAggregate<HolderClaim, IHolderC
     public HolderClaim Apply(IHolderEvent @event) => @event switch
     {
         HolderEvents.HolderClaimed claimed => this with { Person = claimed.Person },
-        HolderEvents.HolderReleased => this with { Person = null },
+        HolderEvents.HolderReleased released => this with { Person = null, ReleasedAt = released.Meta.At },
         _ => throw new UnreachableException(@event.GetType().Name),
     };
 
-    public IWire Answer(IEntityQuery query) => new Replies.NotUnderstood(Id, query.GetType().Name);
+    public IWire Answer(IEntityQuery query) => query is GetHolderOwner
+        ? new HolderOwner(Person, ReleasedAt)
+        : new Replies.NotUnderstood(Id, query.GetType().Name);
 }

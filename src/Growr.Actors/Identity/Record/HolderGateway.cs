@@ -47,6 +47,9 @@ public sealed class HolderGateway(IEntityRouter router, ITenantKeys tenantKeys, 
     public async Task<Refusal?> ClaimAsync(EntityId record, ActorId by, string did) =>
         ((await _gateway.Send(new HolderCommands.ClaimHolder(IdOf(record.Tenant, did), New(), by, new ActorId(record.Key)))) as Replies.Refused)?.Refusal;
 
+    public async Task<HolderOwner> OwnerAsync(TenantId tenant, string did) =>
+        (await _gateway.Query<HolderOwner>(new GetHolderOwner(IdOf(tenant, did))))!;
+
     /// <summary>Lets a key of this person go.</summary>
     public Task<CommandReply> ReleaseAsync(EntityId record, ActorId by, string did) =>
         _gateway.Send(new HolderCommands.ReleaseHolder(IdOf(record.Tenant, did), New(), by, new ActorId(record.Key)));

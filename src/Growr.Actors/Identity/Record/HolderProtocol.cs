@@ -14,6 +14,11 @@ public static class HolderCommands
     public sealed record ReleaseHolder(EntityId EntityId, CommandId CommandId, ActorId By, ActorId Person) : IHolderCommand;
 }
 
+public sealed record GetHolderOwner(EntityId EntityId) : IEntityQuery;
+
+/// <summary>Whose a key is, and when an erased record last released it.</summary>
+public sealed record HolderOwner(ActorId? Person, DateTimeOffset? ReleasedAt) : IWire;
+
 public interface IHolderEvent : IDomainEvent;
 
 public static class HolderEvents

@@ -28,6 +28,9 @@ public sealed record PresentOrder
     /// <summary>Whether a credential is known to be good for what it answers. Others are shown where nothing else is there, so that the check says what is wrong with them.</summary>
     public Func<CriteriaCredential, PresentedCredential, bool>? Counts { get; init; }
 
+    /// <summary>Asks another lender for the part of the criteria that the record cannot answer.</summary>
+    public Func<EligibilityCriteria, Task<ImmutableArray<Presentation>>>? FromKeeper { get; init; }
+
     /// <summary>Of the request.</summary>
     public required string Nonce { get; init; }
 

@@ -30,6 +30,9 @@ public sealed class WalletGateway(IEntityRouter router, IPersonKeys keys, TimePr
     /// <summary>The record as it is kept; null when there is none.</summary>
     public Task<CreditRecordView?> Find(EntityId id) => _gateway.Query<CreditRecordView>(new CreditRecordQueries.GetRecord(id));
 
+    public async Task<KeyHistory> KeyHistoryAsync(EntityId id) =>
+        (await _gateway.Query<KeyHistory>(new CreditRecordQueries.GetKeyHistory(id)))!;
+
     public Task<CommandReply> Send(ICreditRecordCommand command) => _gateway.Send(command);
 
     /// <summary>The record of a person; begun now, in custody, for who has none. A record that was erased is not begun again by this.</summary>
@@ -135,14 +138,22 @@ public sealed class WalletGateway(IEntityRouter router, IPersonKeys keys, TimePr
         if (opened is null) return No(Codes.VcMissing, "The node keeps no credentials for this person.");
         var now = clock.GetUtcNow();
         var held = opened.Credentials.Where(one => agreed?.Contains(one.Category) != false && order.Among?.Contains(one.Id) != false).Select(one => one.Text).ToList();
-        if (!WalletChoice.TryChoose(order.Criteria, held, now, out var chosen, out var missing, order.Counts) && !WalletChoice.TryChoose(order.Criteria, held, now, out chosen, out missing))
-            return new PresentOutcome.Refused(new Refusal(Codes.VcMissing,
-                "The credentials listed under reasons are asked for and missing in this "
-                    + "record.") { Reasons = missing });
+        ImmutableArray<Presentation> brought = [];
+        if (!WalletChoice.TryChoose(order.Criteria, held, now, out var chosen, out _, order.Counts))
+        {
+            brought = await FromKeeperAsync(order, held, agreed);
+            var rest = WalletChoice.Without(order.Criteria, [.. brought.Select(one => one.CredentialId)]);
+            if (!WalletChoice.TryChoose(rest, held, now, out chosen, out _, order.Counts)
+                && !WalletChoice.TryChoose(rest, held, now, out chosen, out var missing))
+                return new PresentOutcome.Refused(WalletChoice.Lacking(missing));
+        }
         var types = chosen.Select(one => opened.Credentials.First(kept => kept.Text == one.Credential).Category).Distinct().Order(StringComparer.Ordinal);
-        return agreed is null && await NoteAsync(order, [.. types]) is { } fault
+        var terms = new PresentationTerms(order.ClientId ?? order.Audience, order.Nonce, now);
+        return agreed is null && (brought.IsEmpty || !chosen.IsEmpty)
+            && await NoteAsync(order, [.. types]) is { } fault
             ? new PresentOutcome.Refused(fault)
-            : new PresentOutcome.Shown(WalletChoice.Present(chosen, new PresentationTerms(order.ClientId ?? order.Audience, order.Nonce, now), new Ed25519Signer(opened.Holder)));
+            : new PresentOutcome.Shown(
+                WalletChoice.Present(chosen, terms, new Ed25519Signer(opened.Holder)).AddRange(brought));
     }
 
     /// <summary>Why a credential is not good for this record: not signed by its issuer, over, outside its schema, or of another key; null when it is.</summary>
@@ -183,6 +194,21 @@ public sealed class WalletGateway(IEntityRouter router, IPersonKeys keys, TimePr
     {
         var consent = (await Find(order.EntityId))?.Consents.FirstOrDefault(one => one.Id == order.ConsentId);
         return [.. order.Criteria.Credentials.SelectMany(one => one.Types).Select(type => CredentialCategory.OfType(type)?.Name).OfType<string>().Distinct().Where(type => consent?.Types.Contains(type) != false)];
+    }
+
+    /// <summary>Somebody who acts by a consent gets from the keeper only the kinds that it names.</summary>
+    private async Task<ImmutableArray<Presentation>> FromKeeperAsync(
+        PresentOrder order, List<string> held, ImmutableArray<string>? agreed)
+    {
+        if (order.FromKeeper is null) return [];
+        var own = order.Criteria.Credentials.Where(one => WalletChoice.TryChoose(
+            order.Criteria with { Credentials = [one], Sets = [] }, held, clock.GetUtcNow(), out _, out _,
+            order.Counts));
+        var lacking = WalletChoice.Without(order.Criteria, [.. own.Select(one => one.Id)]);
+        return lacking.Credentials.SelectMany(one => one.Types)
+            .All(type => agreed?.Select(CredentialCategory.VctOf).Contains(type) != false)
+            ? await order.FromKeeper(lacking)
+            : [];
     }
 
     private async Task<Refusal?> NoteAsync(PresentOrder order, ImmutableArray<string> types) =>
