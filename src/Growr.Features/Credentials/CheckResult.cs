@@ -17,6 +17,8 @@ internal sealed record CheckResult(int Check, string Words, bool IsPassed)
     public static IEnumerable<CheckResult> AllOf(VerificationResult result, EligibilityCriteria criteria) =>
         result.Checks.GroupBy(one => one.Check).SelectMany(same => same.Key == Checks.Rule
             ? OfRule(criteria, [.. same.Where(one => !one.IsOk).Select(one => one.Reason!)])
+            : same.First().Reason == nameof(DebtFinding.NotKnownElsewhere)
+            ? [new CheckResult(same.Key, "The borrower is not known elsewhere, so no partner was asked.", true)]
             : [new CheckResult(same.Key, Holds(same.Key), same.All(one => one.IsOk))]);
 
     private static IEnumerable<CheckResult> OfRule(EligibilityCriteria criteria, List<string> reasons)
@@ -49,6 +51,7 @@ internal sealed record CheckResult(int Check, string Words, bool IsPassed)
         Checks.Trust => "The organization trusts their issuers.",
         Checks.Age => "No credential has expired or is too old.",
         Checks.Status => "No credential is revoked or suspended.",
+        Checks.OtherLoans => "The borrower's debts at all partners are known.",
         Checks.Affordable => "The borrower's proven income is enough for the payments.",
         _ => throw new ArgumentOutOfRangeException(nameof(check), check, "Credentials are not given this check."),
     };

@@ -8,7 +8,8 @@ internal static class PlainCheck
     /// <summary>Checks of credentials fail with a name; the others with a sentence.</summary>
     public static string Of(FailedCheck failed) => failed.Check is Checks.ProjectOpen
         or (>= Checks.Result and not Checks.Affordable)
-        ? failed.Cause
+        && failed.CredentialId is null
+            ? failed.Cause
         : Reasons.GetValueOrDefault(failed.Cause) ?? ByCode.GetValueOrDefault(failed.Code)
             ?? "One of the project's checks was not passed.";
 
@@ -23,6 +24,9 @@ internal static class PlainCheck
         ["TooOld"] = "This credential is older than the project allows. Ask its issuer for a new one.",
         ["InstalmentTooHigh"] = "The payments of this loan and of any other loans take too much of the income.",
         ["DebtInOtherCurrency"] = "A debt in another currency could not be compared with the income.",
+        ["PartnerSilent"] = "A partner gave no valid answer, so the borrower may have more debts.",
+        ["KeyChanged"] = "The borrower's key changed or a record was erased within a year, which can hide debts.",
+        ["NoDebtConsent"] = "The borrower's consent to ask partners is missing, so there may be more debts.",
         ["NotRequested"] = "A credential was shown that was not asked for.",
         ["PresentedTwice"] = "The same credential was shown twice.",
         ["Sandbox"] = "This credential was issued by a sandbox, to try things out. It proves nothing here.",

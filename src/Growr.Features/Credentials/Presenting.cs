@@ -27,9 +27,14 @@ internal static class Presenting
     /// <summary>Criteria that were checked when they were stored.</summary>
     public static EligibilityCriteria CriteriaOf(string stored) => KeptCriteria.Of(stored).Criteria;
 
-    /// <summary>Shows credentials out of a record that the node keeps.</summary>
+    /// <summary>Shows credentials out of a record that the node keeps; for a project also from its keeper.</summary>
     public static async Task<ImmutableArray<Presentation>> PresentAsync(this Call call, PresentOrder order) =>
-        await call.Get<CreditHistories>().PresentAsync(order) switch
+        await call.Get<CreditHistories>().PresentAsync(order with
+        {
+            FromKeeper = order.Project is null
+                ? null
+                : lacking => call.Get<IKeepers>().PresentAsync(order.EntityId, lacking, order.Nonce),
+        }) switch
         {
             PresentOutcome.Shown shown => shown.Presentations,
             var no => throw new RefusedError(((PresentOutcome.Refused)no).Refusal),

@@ -44,6 +44,8 @@ internal sealed class Applications(
         // Whoever lists next sees that it was declined.
         if (answer is Replies.Refused && await node.Lending.FindApplication(id) is { Declined: not null } declined)
             node.BooksOf(tenant).Promise(id, declined.Version);
+        if (shown.Criteria.DebtsElsewhere && answer is not Replies.Refused { Refusal.Retryable: true })
+            await call.Get<IPartnerDebts>().DecidedAsync(borrower.Record, application.Verification.ResultId!);
         return answer;
 
         async Task<CommandReply> DecideAsync(Money? tooLittle)

@@ -51,6 +51,7 @@ internal sealed record ApplyForLoan(LoanForm Application) : Command<LoanView>
         var reply = await call.Get<Applications>().SendAsync(call, applicant, key, project, application, shown);
         return reply is Replies.Refused { Refusal: var no }
             ? throw Declines.ErrorOf(no.Code == Codes.Duplicate ? PresentationRefusals.Used : no, criteria)
+                .WithDebts(await call.Get<IPartnerDebts>().ReportedAsync(applicant.Record, result.ResultId))
             : await call.ShownAsync(key);
     }
 
@@ -86,6 +87,7 @@ internal sealed record ApplyForLoan(LoanForm Application) : Command<LoanView>
             Bind = applicant.BindAsync,
             Loan = PlannedLoan.FactsOf(planned, Application.Amount, Application.Duration, today),
             MonthlyBurden = priced => MonthlyBurden.Of(planned, today, priced),
+            AskPartners = submitted => call.Get<IPartnerDebts>().AskAsync(submitted, walletConsent: null),
             OtherBurdens = await call.Get<LoanLookup>().BurdensAsync(call.Tenant, applicant, criteria),
             Today = today,
         });

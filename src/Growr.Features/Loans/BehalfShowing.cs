@@ -30,6 +30,7 @@ internal sealed class BehalfShowing(Call call, Applicant borrower, string key)
             EntityId = request, Request = opened, CommandId = call.Command, By = call.Caller.User, For = borrower.Id, ResultId = requestId,
             Presentations = await ShownAsync(opened, criteria, asked), SubjectDid = borrower.Subject, Bind = borrower.BindAsync,
             Loan = PlannedLoan.FactsOf(planned, asked.Amount, asked.Duration, today), MonthlyBurden = priced => MonthlyBurden.Of(planned, today, priced), Today = today,
+            AskPartners = submitted => call.Get<IPartnerDebts>().AskAsync(submitted, walletConsent: null),
             OtherBurdens = await call.Get<LoanLookup>().BurdensAsync(call.Tenant, borrower, criteria),
         })).OrThrow();
         return (LoanEvidence.Of(verified.Result, criteria), criteria);

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Growr.Actors.Identity;
 using Growr.Actors.Projects;
 using Growr.Features.Credentials;
 
@@ -19,6 +20,22 @@ internal static class Declines
                 ],
             })
             { Checks = Explained(refusal, criteria) };
+
+    /// <summary>Adds what partners have reported, if it may have counted. The stored refusal lacks it.</summary>
+    public static RefusedError WithDebts(this RefusedError declined, List<string> reported) =>
+        declined.Checks.FirstOrDefault(one => one.Check is Checks.Rule or Checks.Affordable) is not { } failed
+            ? declined
+            : new(declined.Refusal with
+            {
+                Reasons = declined.Refusal.Reasons.AddRange(reported.Select(words => $"{failed.Code}: {words}")),
+            })
+            {
+                Checks =
+                [
+                    .. declined.Checks,
+                    .. reported.Select(words => failed with { CredentialId = PartnerDebts.Name, Words = words }),
+                ],
+            };
 
     /// <summary>Empty for an application that release 1.0.0 has declined.</summary>
     public static ImmutableArray<ExplainedCheck> Explained(Refusal refusal, EligibilityCriteria criteria) =>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Growr.Actors.Identity.Schemas;
 using Growr.Actors.Projects;
 using Growr.Actors.Tenancy;
 using Growr.Features.Credentials;
@@ -15,6 +16,8 @@ internal sealed record ListOffersForMe : ListQuery<Page<OfferForMe>>
         var (gate, today, open) = (call.Gate, await call.TodayAsync(), new List<ProjectShown>());
         var held = (await OwnRecord.UnlessGoneAsync(gate.AskAsync(call.Caller, new ListVC(), call.Stop)) ?? [])
             .Where(one => one.LocalStatus == LocalStatus.Valid).Select(one => one.Type).ToHashSet();
+        var kept = await call.Get<IKeepers>().CategoriesAsync(call.OwnRecordId());
+        held.UnionWith(kept.Select(CredentialCategory.VctOf));
         var (issued, projects) = (await call.OffersAsync(), gate.Admit(call.Caller, Access.To(Act.ReadProjects)));
         await call.Books.CaughtUpAsync();
         foreach (var key in call.Get<LoanLookup>().ProjectKeys(call.Tenant))

@@ -18,6 +18,8 @@ internal sealed record AskWallet(ProjectKey ProjectKey, LoanWish Loan) : Command
             throw new RefusedError(Codes.Forbidden, "Only borrowers can ask a wallet, and only their own.");
         var project = await call.OpenProjectAsync(ProjectKey);
         using var names = await call.Get<Borrowers>().NamesAsync(await call.Get<Borrowers>().OwnAsync(call));
+        await call.Get<CreditHistories>()
+            .UpdateForAsync(call.OwnRecordId(), Presenting.CriteriaOf(project.Offer.EligibilityCriteria));
         var today = await call.TodayAsync();
         var planned = PlannedLoan.Dated(
             PlannedLoan.Nearest(project.Offer, Loan.Amount, Loan.Duration), call.Organization, Loan.FirstDueOn,

@@ -74,7 +74,10 @@ internal sealed class WalletDesk(GrowrNode node, IdentityNotes identities, LoanL
         var signer = node.Verifiers.SignerOf(id.Tenant);
         return new WalletRequest(request.Audience, $"{PlaceOf(id)}/response", request.Nonce, asked.State,
             PresentationRequest.ToDcql(CriteriaOf(id, request)))
-            .Sign(node.Settings.Clock.GetUtcNow(), request.ExpiresAt, signer);
+        {
+            VerifierName = node.FindOrganization(id.Tenant)?.Name,
+            AsksPartners = CriteriaOf(id, request).DebtsElsewhere,
+        }.Sign(node.Settings.Clock.GetUtcNow(), request.ExpiresAt, signer);
     }
 
     /// <summary>
@@ -115,6 +118,7 @@ internal sealed class WalletDesk(GrowrNode node, IdentityNotes identities, LoanL
                 return null;
             },
             MonthlyBurden = priced => MonthlyBurden.Of(asked.Planned, today, priced),
+            AskPartners = submitted => node.Get<IPartnerDebts>().AskAsync(submitted, answer.DebtConsent),
             OtherBurdens = await loans.BurdensAsync(id.Tenant, asked.By, CriteriaOf(id, request)),
         });
         if (reply is Replies.Refused { Refusal: var refused })

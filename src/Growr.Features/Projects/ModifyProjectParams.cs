@@ -15,9 +15,12 @@ namespace Growr.Features.Projects;
 internal sealed record ModifyProjectParams(ProjectKey Key, ProjectParams Changes, int? ExpectedVersion = null)
     : Command<ProjectShown>
 {
-    protected override Task<ProjectShown> RunAsync(Call call) =>
-        call.ChangeAsync(Key, id => new ProjectCommands.ModifyProjectParams(id, call.Command, call.User, Changes)
+    protected override Task<ProjectShown> RunAsync(Call call)
+    {
+        call.RequireReleaseFor(Changes.EligibilityCriteria);
+        return call.ChangeAsync(Key, id => new ProjectCommands.ModifyProjectParams(id, call.Command, call.User, Changes)
         {
             ExpectedVersion = ExpectedVersion,
         });
+    }
 }

@@ -80,6 +80,7 @@ internal sealed class PhoneTexts
         Codes.VcMissing => "reason.missing",
         Codes.VcInvalid or Codes.VcExpired or Codes.VcRevoked or Codes.VcSuspended or Codes.IssuerUntrusted
             or Codes.HolderMismatch => "reason.credential",
+        Codes.ConsentRequired => "reason.consent",
         Codes.NotEligible => "reason.rule",
         Codes.LimitExceeded => "reason.limit",
         Codes.InsufficientFunds => "reason.funds",

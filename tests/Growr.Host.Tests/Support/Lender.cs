@@ -34,7 +34,7 @@ internal sealed class Lender(Gate gate, TenantId tenant)
     public Caller SecondAdmin { get; } = new(Role.OriginatorAdmin, new("second"), tenant, "test");
     public Caller Operator { get; } = new(Role.NodeOperator, new("operator"), MembershipRules.Node, "test");
     public Member Agent { get; private set; } = null!;
-    public ProjectKey Project { get; private set; }
+    public ProjectKey Project { get; set; }
 
     /// <summary>The next code that a phone gets, on a node that sends them.</summary>
     public Func<string, Task<string>>? CodeOf { get; private init; }

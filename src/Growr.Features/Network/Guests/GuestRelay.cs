@@ -1,23 +1,24 @@
 using Akka.Actor;
 using Akka.Cluster;
 using Akka.Event;
+using Growr.Features.Network.Partners;
 using Microsoft.Extensions.Hosting;
 
 namespace Growr.Features.Network.Guests;
 
 /// <summary>
-/// Brings an investor's call to the home of its organization, the one member whose books are up to date. It keeps
-/// nothing: a call that is lost on the way is sent again by the investor's node.
+/// Brings the call of an investor or a partner to the home of its organization, the one member whose books are up to
+/// date. It keeps nothing, so the caller must send a lost call again.
 /// </summary>
-internal sealed class GuestRelay(GrowrNode node, OwnNetwork network, GuestDesk desk) : IHostedService
+internal sealed class GuestRelay(GrowrNode node, GuestDesk guests, PartnerDesk partners) : IHostedService
 {
     private IActorRef? _receiver;
 
     /// <exception cref="AskTimeoutException">The home is away or moving. It may have done what was asked.</exception>
-    public async Task<GuestAnswer> AskAsync(GuestCall call)
+    public async Task<GuestAnswer> AskAsync(IHomeCall call)
     {
         if (node.Homes is not { } homes || await homes.FindAsync(call.Tenant) is null)
-            return await desk.AnswerAsync(call);
+            return await AnswerHereAsync(call);
         try
         {
             return await await Task.WhenAny(
@@ -34,8 +35,8 @@ internal sealed class GuestRelay(GrowrNode node, OwnNetwork network, GuestDesk d
 
     public Task StartAsync(CancellationToken cancellationToken)
     {
-        if (network.IsOn && node.Homes is not null)
-            _receiver = node.Actors.ActorOf(Props.Create(() => new Receiver(node, desk)), Name);
+        if (node.Homes is not null)
+            _receiver = node.Actors.ActorOf(Props.Create(() => new Receiver(node, this)), Name);
         return Task.CompletedTask;
     }
 
@@ -45,13 +46,16 @@ internal sealed class GuestRelay(GrowrNode node, OwnNetwork network, GuestDesk d
         return Task.CompletedTask;
     }
 
+    private Task<GuestAnswer> AnswerHereAsync(IHomeCall call) =>
+        call is PartnerQuestion question ? partners.AnswerAsync(question) : guests.AnswerAsync((GuestCall)call);
+
     /// <summary>Only the home answers.</summary>
     private sealed class Receiver : ReceiveActor
     {
-        public Receiver(GrowrNode node, GuestDesk desk)
+        public Receiver(GrowrNode node, GuestRelay relay)
         {
             var log = Context.GetLogger();
-            Receive<GuestCall>(call =>
+            Receive<IHomeCall>(call =>
             {
                 var asker = Sender;
                 if (node.Homes!.HasSlotOf(call.Tenant))
@@ -59,13 +63,13 @@ internal sealed class GuestRelay(GrowrNode node, OwnNetwork network, GuestDesk d
             });
 
             // Looking for the home opens an organization that has just come here.
-            async Task<GuestAnswer> AnswerAsync(GuestCall call) => await node.Homes!.FindAsync(call.Tenant) is null
-                ? await desk.AnswerAsync(call)
+            async Task<GuestAnswer> AnswerAsync(IHomeCall call) => await node.Homes!.FindAsync(call.Tenant) is null
+                ? await relay.AnswerHereAsync(call)
                 : new(null, PeerCalls.NotNow);
 
             GuestAnswer Failed(Exception fault)
             {
-                log.Warning("The call of an investor failed and is sent again ({0})", fault.GetType().Name);
+                log.Warning("The call of an investor or a partner failed ({0})", fault.GetType().Name);
                 return new(null, PeerCalls.NotNow);
             }
         }

@@ -17,12 +17,10 @@ internal sealed record Invest(string Call) : PeerCall<JsonElement>
         // A sandbox is never listed.
         var lender = await call.Get<OwnOrganizations>().FindAsync(signed.Organization)
             ?? throw Counted(new(Codes.NotFound, "No such organization.", "aud"));
-        var answer = await call.Get<GuestRelay>().AskAsync(new(lender.Tenant, Call, peer.Host, peer.Node));
-        if (answer.Refusal is { } refusal)
-            throw new RefusedError(refusal);
+        var answer = await call.Get<GuestRelay>().AskAsync(new GuestCall(lender.Tenant, Call, peer.Host, peer.Node));
         if (answer.Grant is { } grant)
             await call.Get<BookGrants>().AllowAsync(peer.Line, lender.Tenant, grant);
-        return JsonElement.Parse(answer.Json!);
+        return answer.ValueOrThrow();
 
         RefusedError Counted(RefusedError refused)
         {

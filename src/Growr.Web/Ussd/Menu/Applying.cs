@@ -1,3 +1,4 @@
+using Growr.Actors.Identity;
 using Growr.Actors.Identity.Schemas;
 using Growr.Actors.Lending;
 using Growr.Actors.Projects;
@@ -87,11 +88,12 @@ internal static class Applying
 
     private static async Task<Step> ConsentAsync(this Dialogue d, QuoteLoan wish, PaymentRail rail)
     {
-        var types = Presenting.CriteriaOf((await d.OfferAsync(wish.ProjectKey)).EligibilityCriteria).Credentials
-            .Select(one => one.Types[0]).ToList();
+        var criteria = Presenting.CriteriaOf((await d.OfferAsync(wish.ProjectKey)).EligibilityCriteria);
+        var types = criteria.Credentials.Select(one => one.Types[0]).ToList();
+        var pinText = criteria.DebtsElsewhere ? "apply.pin.debts" : "apply.pin";
         var kinds = types.Select(d.Texts.Credential).Distinct();
         return d.Ask("apply.consent", [("kinds", string.Join(", ", kinds))], choice =>
-            choice == "1" ? d.Pin("apply.pin", [], pin => d.ApplyAsync(wish, rail, types, pin), d.GiveUpAsync)
+            choice == "1" ? d.Pin(pinText, [], pin => d.ApplyAsync(wish, rail, types, pin), d.GiveUpAsync)
             : choice == "0" ? d.GiveUpAsync()
             : Step.NotUnderstood);
     }
@@ -101,9 +103,10 @@ internal static class Applying
     {
         var me = await d.AskAsync(new ProvePin(pin));
         d.Forget();
+        PresentationRequestView? request = null;
         try
         {
-            var request = await d.DoAsync(new CreatePresentationRequest(wish.ProjectKey));
+            request = await d.DoAsync(new CreatePresentationRequest(wish.ProjectKey));
             var loan = await d.DoAsync(new ApplyForLoan(new LoanForm
             {
                 ProjectKey = wish.ProjectKey,
@@ -120,6 +123,9 @@ internal static class Applying
         }
         catch (RefusedError refused) when (!refused.Refusal.Retryable)
         {
+            if (refused.Checks.Any(one => one.CredentialId == PartnerDebts.Name && one.Code == Codes.NotEligible)
+                && await d.DeclinedWithDebtAsync(request?.Id) is { } named)
+                return named;
             return d.No("apply.no", ("reason", d.Texts.Reason(refused.Refusal.Code)), types);
         }
     }

@@ -1,6 +1,7 @@
 using Growr.Features.Accounts;
 using Growr.Features.Credentials;
 using Growr.Features.Help;
+using Growr.Features.Network.Partners;
 using Growr.Features.Tenancy;
 using Growr.Features.Texts;
 
@@ -9,12 +10,22 @@ namespace Growr.Web.Ussd.Menu;
 /// <summary>"My record": credentials, who has seen them, and erasing.</summary>
 internal static class MyRecord
 {
-    public static Step Record(this Dialogue d) => d.Ask("rec", [], choice => choice switch
+    public static async Task<Step> RecordAsync(this Dialogue d)
+    {
+        var hasPartners = (await d.AskAsync(new ListPartners())).Count > 0;
+        return d.Record(hasPartners).Offering(5, hasPartners).Offering(6, hasPartners);
+    }
+
+    public static Task<Step> Record(this Dialogue d) => d.RecordAsync();
+
+    private static Step Record(this Dialogue d, bool hasPartners) => d.Ask("rec", [], choice => choice switch
     {
         "1" => d.CredentialsAsync(),
         "2" => d.GetCredentialAsync(),
         "3" => d.ListAsync("rec.log", "loglist", d.UsesAsync, d.RecordAsync),
         "4" => d.CopyOrDelete(),
+        "5" when hasPartners => d.ShareAsync(),
+        "6" when hasPartners => d.LinkAsync(),
         "0" => d.MainAsync(),
         _ => Step.NotUnderstood,
     });
@@ -28,8 +39,6 @@ internal static class MyRecord
             ? d.Ask("rec.get.none", [], choice => choice == "0" ? d.RecordAsync() : Step.NotUnderstood)
             : await d.ListAsync("rec.get", "credlist", () => Task.FromResult(lines), d.RecordAsync);
     }
-
-    private static Task<Step> RecordAsync(this Dialogue d) => d.Record();
 
     private static Line LineOf(this Dialogue d, string category, string name, Money? price)
     {
@@ -71,10 +80,13 @@ internal static class MyRecord
     private static async Task<List<Line>> UsesAsync(this Dialogue d)
     {
         var own = await d.AskAsync(new GetOrganization(d.Organization.Id));
+        var partners = await d.AskAsync(new ListPartners(WithRemoved: true));
         return
         [
             .. from use in (await OwnRecord.UnlessGoneAsync(d.AskAsync(new GetCreditRecord())))?.Uses.Reverse() ?? []
-               let who = use.Audience == own!.Did ? own.Name : use.Audience.Split(':')[^1].TrimStart('/')
+               let who = use.Audience == own!.Did ? own.Name
+                   : partners.FirstOrDefault(one => one.OrganizationDid == use.Audience)?.Name
+                       ?? use.Audience.Split(':')[^1].TrimStart('/')
                select new Line(
                    $"{d.Texts.Of(DateOnly.FromDateTime(use.At.UtcDateTime))} {Gsm.Plain(who, PhoneTexts.ProjectMax)}"),
         ];

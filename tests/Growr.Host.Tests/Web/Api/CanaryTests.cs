@@ -208,7 +208,7 @@ public sealed class CanaryTests
         return answers.ToString();
     }
 
-    private static string TextOf(string path)
+    internal static string TextOf(string path)
     {
         using var file = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
         using var reader = new StreamReader(file, Encoding.Latin1);

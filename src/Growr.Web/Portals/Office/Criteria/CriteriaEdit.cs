@@ -23,6 +23,8 @@ internal sealed class CriteriaEdit(CriteriaForm before, Func<string, string?> va
         foreach (var kind in Kinds) WriteCredential(kind);
         WriteRule();
         if (before.HasShareField) WriteShare();
+        if (IsChanged(DebtsField))
+            Set(_root, DebtsField, value(DebtsField) is null ? null : true);
         (_root["pricing"] as JsonArray)?.RemoveAll(IsRemoved);
         if (Texts.Count == 0 && before.Root["declineTexts"] is null) _root.Remove("declineTexts");
         if (JsonNode.DeepEquals(_root, before.Root)) return before.Json;

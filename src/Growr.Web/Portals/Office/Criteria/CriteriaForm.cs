@@ -22,6 +22,7 @@ internal sealed class CriteriaForm
         foreach (var wanted in Root["credentials"]!.AsArray())
             if (KindOf(wanted!) is { } kind && Ids.TryAdd(kind, $"{wanted!["id"]}"))
                 Read(kind, wanted);
+        Values[DebtsField] = (bool?)Root[DebtsField] == true ? UsualCheck.Yes : null;
         foreach (var kind in Kinds.Except(Ids.Keys))
         {
             Values[IssuerField(kind)] = nameof(IssuerLevel.Self);
@@ -96,5 +97,5 @@ internal sealed class CriteriaForm
             Values[ShareField] = $"{(int)share}";
     }
 
-    public const string ShareField = "incomeShare", Income = "financial-data";
+    public const string ShareField = "incomeShare", DebtsField = "debtsElsewhere", Income = "financial-data";
 }

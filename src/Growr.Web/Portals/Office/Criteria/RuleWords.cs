@@ -38,6 +38,9 @@ internal sealed class RuleWords(Words words, EligibilityCriteria criteria)
         ["item", var claim] => $"“{words.Name(claim)}”",
         [var id, .. var claim] when criteria.Credentials.Any(one => one.Id == id) =>
             $"“{string.Join(": ", claim.Select(words.Name).Prepend(Credential(id)))}”",
+        ["debts", "owed"] => words["the debt at partners"],
+        ["debts", "monthly"] => words["the monthly payment to partners"],
+        ["debts", "daysLate"] => words["the number of days late at partners"],
         _ => $"“{words.Name(path)}”",
     };
 

@@ -1,3 +1,6 @@
+using Growr.Host.Tests.Features.Network.Partners;
+using Growr.Host.Tests.Support;
+
 namespace Growr.Host.Tests.Web.Portals.Forms;
 
 /// <summary>
@@ -18,6 +21,8 @@ public sealed class EveryFormTests(ITestOutputHelper output)
         await OutsideScenes.NetworkAsync(walk);
         await EscrowScenes.PlayAsync(walk);
         await WalletScenes.PlayAsync(walk);
+        await using (var node = await PortalNode.StartAsync(clock: new TestClock()))
+            await PartnerPagesTests.PlayAsync(walk, node);
         await ApprovalScenes.PlayAsync(walk);
         await RecoveryScenes.PlayAsync(walk);
 

@@ -1,0 +1,36 @@
+using System.Text.Json;
+using Growr.Actors.Marketplace;
+using Growr.Actors.Marketplace.Partners;
+using Growr.Features.Network.Guests;
+
+namespace Growr.Features.Network.Partners;
+
+/// <summary>A partner links a record that we keep, or asks to be shown some of it.</summary>
+internal sealed record Present(string Call) : PartnerMethod(Call);
+
+/// <summary>A partner asks what a borrower owes us.</summary>
+internal sealed record Debts(string Call) : PartnerMethod(Call);
+
+/// <summary>Takes a <see cref="PartnerCall"/> that was signed for this connection to its organization.</summary>
+internal abstract record PartnerMethod(string Call) : PeerCall<JsonElement>
+{
+    protected sealed override async Task<JsonElement> RunAsync(Call call)
+    {
+        if (!PartnerCall.TryRead(Call, out var signed) || signed.Action != UseCaseInfo.Of(GetType()).Name)
+            throw Counted(RefusedError.Invalid("call", "This is not a signed call of a partner."));
+        if (signed.Peer != call.Caller.Peer!.Line.PeerKey)
+            throw Counted(new(Codes.Forbidden, "This call was signed for another connection.", "peer"));
+        var partners = call.Get<PartnerList>();
+        if (partners.HostedHere(signed.Organization) is not { } tenant
+            || await partners.FindAsync(tenant, signed.Asker) is null
+            || await call.Get<KnownOrganizations>().FindAnyAsync(signed.Asker) is { Node.Trust: NodeTrust.Blocked })
+            throw Counted(PartnerDesk.NoPartner);
+        return (await call.Get<GuestRelay>().AskAsync(new PartnerQuestion(tenant, Call))).ValueOrThrow();
+
+        RefusedError Counted(RefusedError refused)
+        {
+            call.Get<NetworkMetrics>().Refused("call");
+            return refused;
+        }
+    }
+}
