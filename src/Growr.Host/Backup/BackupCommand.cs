@@ -53,30 +53,25 @@ internal static class BackupCommand
     private static Command Verify(TextWriter output, TextWriter errors)
     {
         var (file, json) = (new BackupArgument(), Json());
-        var books = new Option<bool>("--books")
-        {
-            Description = "Also write the books again, and compare them with what was signed. This needs the keys.",
-        };
-        var command = new Command("verify", "Check a backup and its keys without restoring it.") { books, json };
+        var command = new Command("verify", "Check a backup and its keys without restoring it.") { json };
         file.AddTo(command);
         command.SetAction(async (arguments, stop) =>
         {
             var print = new Output(output, errors, arguments.GetValue(json));
-            var (progress, replaysBooks) = (new Progress(print.Progress, stop), arguments.GetValue(books));
-            var (backup, keys) = await file.OpenAsync(arguments, keysFile: null, replaysBooks, progress, stop);
-            var note = NodeRestore.Verify(backup, keys, progress, replaysBooks);
-            return Verified(backup.Name, note, keys is not null, replaysBooks, print);
+            var progress = new Progress(print.Progress, stop);
+            var (backup, keys) = await file.OpenAsync(arguments, keysFile: null, needsKeys: false, progress, stop);
+            var note = NodeRestore.Verify(backup, keys, progress);
+            return Verified(backup.Name, note, keys is not null, print);
         });
         return command;
     }
 
-    private static int Verified(string path, BackupNote note, bool keysVerified, bool replaysBooks, Output print)
+    private static int Verified(string path, BackupNote note, bool keysVerified, Output print)
     {
         if (print.IsJson)
             print.Json(new { file = path, at = note.At, events = note.Events, verified = true, keysVerified });
         print.Say($"{path} is complete: a node as it was at {note.Moment}, with {Count(note)}.");
         if (note.IsFirstFormat) print.Say("An earlier release has made it, so only a restore checks its content.");
-        else if (replaysBooks) print.Say("Its events give the books that were signed.");
         print.Say(keysVerified
             ? $"Its keys can be opened with this {(EncryptedBackup.IsMeant(path) ? "recovery key" : "passphrase")}."
             : "Its keys were not checked. To check them, too, give their passphrase with --passphrase-file or in "
@@ -108,9 +103,7 @@ internal static class BackupCommand
     /// </summary>
     private static DateTimeOffset Trusted(NodePlace node, BackupNote note)
     {
-        using Database journal = node.Database is null
-            ? new SqliteDatabase(node.In(NodeFolder.JournalName), DatabaseOptions.Unpooled)
-            : new PostgresDatabase(node.Database, DatabaseOptions.Unpooled);
+        using var journal = node.OpenJournal();
         if (journal.NewestInstant() is not { } last || !CheckedClock.IsTooFar(last, note.At)) return note.At;
         OrganizationList all = note.IsCluster ? new OrganizationRows(journal) : new OrganizationFile(node.Folder);
         return all.Read().All(one => one.IsSandbox) ? note.At : last;

@@ -14,7 +14,7 @@ internal static class NodeArchive
 {
     /// <param name="node">Where its data is.</param>
     /// <param name="create">Gives an empty stream, which is disposed here. It is called once for each try.</param>
-    /// <param name="scratch">A folder that is made and removed here. It gets no personal data.</param>
+    /// <param name="scratch">A folder that is made and removed here. It gets no readable personal data.</param>
     /// <param name="clock">Dates the archive.</param>
     /// <param name="progress">Hears of long steps.</param>
     /// <returns>A damaged node is saved too, and the note says what is wrong.</returns>
@@ -63,7 +63,8 @@ internal static class NodeArchive
                 node, node.Database is null ? null : SharedTables.KeysOf(node.Database, node.KeysDatabase), note);
             note = note with { DataKeys = keys.DataKeys };
             using var opened = new KeyCheck(keys, note, findings);
-            var parts = new ContentCheck(opened, findings).Over(books.Parts.Concat(snapshot.Parts(progress)));
+            using var replay = new BookReplay(node, keys, Path.Combine(scratch, "replay"), findings);
+            var parts = new ContentCheck(opened, findings, replay).Over(books.Parts.Concat(snapshot.Parts(progress)));
             using var archive = create();
             BackupFile.Write(archive, note, progress.Over(parts, "Writing the backup"), Damage, identity, scratch);
             (archive as FileStream)?.Flush(flushToDisk: true);

@@ -1,3 +1,4 @@
+using Growr.Actors.Common;
 using Growr.Node.Running;
 
 namespace Growr.Host.Backup;
@@ -14,6 +15,10 @@ internal sealed record NodePlace(
         Path.GetFullPath(settings.DataFolder), settings.Database, settings.KeysDatabase, settings.Member?.KeyFile);
 
     public string In(string name) => Path.Combine(Folder, name);
+
+    public Database OpenJournal() => Database is null
+        ? new SqliteDatabase(In(NodeFolder.JournalName), DatabaseOptions.Unpooled)
+        : new PostgresDatabase(Database, DatabaseOptions.Unpooled);
 
     // Connection strings contain passwords.
     public override string ToString() => Folder;

@@ -23,13 +23,12 @@ internal sealed class NodeRestore(BackupSource backup, NodeKeys keys, Progress p
     /// <summary>Checks a backup without restoring it. Without keys, it relies on the check that the node has signed.
     /// </summary>
     /// <exception cref="UserError">It is not a good backup, or the keys do not fit.</exception>
-    public static BackupNote Verify(BackupSource backup, NodeKeys? keys, Progress progress, bool replaysBooks = false)
+    public static BackupNote Verify(BackupSource backup, NodeKeys? keys, Progress progress)
     {
         var note = Open(backup, keys, progress, acceptsDamage: false);
         if (keys is null || note.IsFirstFormat) return note;
         using var file = new BackupFile(backup);
-        using var replay = replaysBooks ? new BookReplay(keys) : null;
-        var parts = new NodeRestore(backup, keys, progress, acceptsDamage: false).Checked(file.Parts(), note, replay);
+        var parts = new NodeRestore(backup, keys, progress, acceptsDamage: false).Checked(file.Parts(), note);
         foreach (var _ in progress.Over(parts, "Checking the content")) { }
         return note;
     }
@@ -111,10 +110,10 @@ internal sealed class NodeRestore(BackupSource backup, NodeKeys keys, Progress p
         loader.Commit();
     }
 
-    private IEnumerable<ArchivePart> Checked(IEnumerable<ArchivePart> parts, BackupNote note, BookReplay? replay = null)
+    private IEnumerable<ArchivePart> Checked(IEnumerable<ArchivePart> parts, BackupNote note)
     {
         using var opened = new KeyCheck(keys, note, _findings);
-        foreach (var part in new ContentCheck(opened, _findings, replay).Over(parts)) yield return part;
+        foreach (var part in new ContentCheck(opened, _findings).Over(parts)) yield return part;
         note = note with { Damage = [.. note.Damage.Union(_findings.Sentences.Except(keys.AcceptedDamage))] };
         if (note.IsDamaged && !acceptsDamage) throw Damaged(backup, note);
         if (note.IsDamaged) progress.Tell($"This damage is accepted. {note.DamageText}");

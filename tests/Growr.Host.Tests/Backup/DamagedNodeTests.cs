@@ -61,19 +61,14 @@ public sealed class DamagedNodeTests(ToldFolder told) : IDisposable
         AssertDamaged("An account cannot be decrypted");
     }
 
-    [Fact]
-    public async Task A_changed_amount_is_found_when_the_books_are_written_again()
+    [Theory]
+    [InlineData("projects.created"), InlineData("payments.added")]
+    public void A_changed_amount_is_found(string manifest)
     {
-        var good = TestBackup.Of(_office.Path);
-        NodeRestore.Verify(good.Source, good.Keys, Progress.None, replaysBooks: true);
-        ArchiveTests.Sql(_office, "journal.db", """
-            UPDATE journal SET message = CAST(replace(message, '000.00', '001.00') AS BLOB)
-            WHERE manifest = 'projects.created'
+        ArchiveTests.Sql(_office, "journal.db", $"""
+            UPDATE journal SET message = CAST(replace(message, '0.00', '1.00') AS BLOB) WHERE manifest = '{manifest}'
             """);
-
-        await RunAsync("backup", "--data", _office.Path, "--to", In("copy"));
-
-        (await RunAsync("backup", "verify", In("copy"), "--books")).Fails("do not give the book that was signed");
+        AssertDamaged("The events do not give the book that was signed");
     }
 
     [Fact]

@@ -1,6 +1,8 @@
 using System.Data;
+using System.Data.Common;
 using System.Text.Json;
 using Akka.Actor;
+using Microsoft.Data.Sqlite;
 
 namespace Growr.Actors.Common;
 
@@ -36,7 +38,7 @@ public sealed class JournalReader
     /// <param name="tenant">Whose.</param>
     /// <param name="after">The offset of the last one that is known; 0 to begin with.</param>
     /// <param name="max">How many at most.</param>
-    /// <exception cref="System.Data.Common.DbException">The database is away.</exception>
+    /// <exception cref="DbException">The database is away.</exception>
     public IReadOnlyList<StoredEvent> Read(TenantId tenant, long after, int max)
     {
         if (!IsThere())
@@ -49,17 +51,30 @@ public sealed class JournalReader
     }
 
     /// <summary>The events of some entities up to an offset, oldest first.</summary>
-    /// <exception cref="System.Data.Common.DbException">The database is away.</exception>
+    /// <exception cref="DbException">The database is away.</exception>
     public IReadOnlyList<StoredEvent> ReadOf(IEnumerable<EntityId> entities, long upTo)
     {
-        string[] names = [.. entities.Select(id => id.ToString())];
-        if (names is [] || upTo == 0) return [];
+        EntityId[] wanted = [.. entities];
+        if (wanted is [] || upTo == 0) return [];
         using var connection = _database.Open();
-        var among = _database.IsFile ? "IN (SELECT value FROM json_each(@p1))" : "= ANY(@p1)";
+        return ReadFrom(connection, wanted, upTo, EventOf);
+    }
+
+    /// <summary>The same without a running node.</summary>
+    public static IReadOnlyList<StoredEvent> ReadFrom(
+        DbConnection connection, WireTypes types, IEnumerable<EntityId> entities, long upTo) =>
+        ReadFrom(connection, entities, upTo, row => new(row.GetInt64(0), EntityId.Parse(row.GetString(1)),
+            row.GetInt64(2), (IDomainEvent)types.Named(row.GetString(3)).Read((byte[])row.GetValue(4))));
+
+    private static List<StoredEvent> ReadFrom(
+        DbConnection connection, IEnumerable<EntityId> entities, long upTo, Func<IDataRecord, StoredEvent> read)
+    {
+        var (names, isFile) = (entities.Select(id => id.ToString()).ToArray(), connection is SqliteConnection);
+        var among = isFile ? "IN (SELECT value FROM json_each(@p1))" : "= ANY(@p1)";
         // With the sum, no plan goes through the whole journal in its order.
         var events = connection.Rows(
             $"SELECT {Columns} FROM journal WHERE persistence_id {among} AND ordering + 0 <= @p2",
-            EventOf, _database.IsFile ? JsonSerializer.Serialize(names) : names, upTo);
+            read, isFile ? JsonSerializer.Serialize(names) : names, upTo);
         return [.. events.OrderBy(one => one.Offset)];
     }
 

@@ -1,86 +1,104 @@
+using System.Data.Common;
 using Growr.Actors.Books;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
 using Growr.Actors.Tenancy;
 using Growr.Hypercore.Log;
+using Microsoft.Data.Sqlite;
 
 namespace Growr.Host.Backup;
 
-/// <summary>Writes the books again from the events of an archive, and compares them with their signed heads.</summary>
-internal sealed class BookReplay : IDisposable
+/// <summary>
+/// Writes the books again from the events of an archive, as a restored node will, and compares them with their signed
+/// heads. Like a node, it keeps only recent loans in memory, and reads the events of the others again.
+/// </summary>
+/// <param name="node">The node whose archive is being written.</param>
+/// <param name="keys">Its keys.</param>
+/// <param name="folder">Takes the books, which are public or encrypted. The caller removes it.</param>
+/// <param name="findings">Gets the books that differ.</param>
+internal sealed class BookReplay(NodePlace node, NodeKeys keys, string folder, Findings findings) : IDisposable
 {
     private const int EventsPerAppend = 2_000;
 
-    // The books in it are public or encrypted.
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("growr-books-");
     private readonly Dictionary<TenantId, (JournalFold Fold, Book[] Books)> _open = [];
-    private readonly RocksCoreStorage _cores;
-    private readonly KeyStore _secret;
+    private readonly List<StoredEvent> _waiting = [];
+    private readonly KeyStore _secret = keys.OpenSecret();
 
     // With its real key, a book that differs would be a signed fork. A tree hash does not depend on the key.
     private readonly KeyStore _throwaway = KeyStore.Ephemeral();
-    private long _events;
+    private RocksCoreStorage? _cores;
+    private DbConnection? _journal;
 
-    public BookReplay(NodeKeys keys) =>
-        (_secret, _cores) = (keys.OpenSecret(), RocksCoreStorage.Open(_folder.FullName));
-
-    public void Open(Organization organization) => _open[organization.Id] = (AllBooks.Fold(),
-    [
-        .. from kind in AllBooks.Kinds
-           let name = BookCores.NameOf(organization.Id, kind, organization.BookEditions?.LastOrDefault())
-           let core = _cores.Open(_throwaway.Writer(name).CoreKey)
-           let rows = new BookWriter(kind, core, kind.IsPublic ? null : _secret.Encryption(name))
-           select new Book(_throwaway.Writer(name), core, rows),
-    ]);
+    /// <param name="organization">Only those of its books are written that show an event.</param>
+    /// <param name="heads">By the keys of the books, in hex.</param>
+    public void Open(Organization organization, IReadOnlyDictionary<string, SignedHead> heads) =>
+        _open[organization.Id] = (AllBooks.Fold().Forgetting(HistoryOf),
+        [
+            .. from kind in AllBooks.Kinds
+               let name = BookCores.NameOf(organization.Id, kind, organization.BookEditions?.LastOrDefault())
+               let head = heads.GetValueOrDefault(_secret.Writer(name).CoreKey.ToHex())
+               where head.Offset > 0
+               let core = (_cores ??= RocksCoreStorage.Open(folder)).Open(_throwaway.Writer(name).CoreKey)
+               let rows = new BookWriter(kind, core, kind.IsPublic ? null : _secret.Encryption(name))
+               select new Book(_throwaway.Writer(name), core, rows, head),
+        ]);
 
     public void Take(StoredEvent stored)
     {
-        if (!_open.TryGetValue(stored.Entity.Tenant, out var own)) return;
-        try
-        {
-            foreach (var entry in own.Fold.Next([stored]))
-                foreach (var book in own.Books) book.Rows.Add(entry);
-        }
-        // The rules trust their events, so a changed one can make them fail in any way.
-        catch (Exception fault) when (fault is not IOException)
-        {
-            throw new InvalidDataException($"Event {stored.Offset} does not fit those before it.", fault);
-        }
-        if (++_events % EventsPerAppend == 0) Append();
+        _waiting.Add(stored);
+        if (_waiting.Count == EventsPerAppend) Append();
     }
 
-    /// <param name="heads">By the keys of the books, in hex.</param>
-    /// <returns>The names of the books that do not reach their heads.</returns>
-    public IEnumerable<string> Differing(IReadOnlyDictionary<string, SignedHead> heads)
+    public void Finish()
     {
         Append();
-        return from book in Books
-               let head = heads.GetValueOrDefault(_secret.Writer(book.Writer.Name!).CoreKey.ToHex())
-               where head.Length > 0 && !(MerkleTree.TryReadRoots(book.Core, (ulong)head.Length, out var roots)
-                   && MerkleTree.TreeHash(roots).ToHex() == head.Hash)
-               select book.Writer.Name;
+        foreach (var (tenant, own) in _open)
+            foreach (var (writer, core, _, head) in own.Books)
+                if (!MerkleTree.TryReadRoots(core, (ulong)head.Length, out var roots)
+                    || MerkleTree.TreeHash(roots).ToHex() != head.Hash)
+                    findings.Add(tenant.Value, "The events do not give the book that was signed", writer.Name!);
     }
 
     public void Dispose()
     {
-        _cores.Dispose();
+        _cores?.Dispose();
+        _journal?.Dispose();
         _secret.Dispose();
         _throwaway.Dispose();
-        _folder.Delete(recursive: true);
     }
 
-    private IEnumerable<Book> Books => _open.Values.SelectMany(own => own.Books);
+    private IReadOnlyList<StoredEvent> HistoryOf(IEnumerable<EntityId> entities, long upTo) =>
+        JournalReader.ReadFrom(_journal ??= node.OpenJournal().Open(), ContentCheck.Types, entities, upTo);
 
     private void Append()
     {
-        foreach (var (writer, core, rows) in Books.Where(book => book.Rows.HasPendingBlocks))
+        foreach (var events in _waiting.GroupBy(one => one.Entity.Tenant).Where(own => _open.ContainsKey(own.Key)))
+            try { Append(_open[events.Key].Fold, _open[events.Key].Books, events); }
+            catch (Exception fault) when (IsDamage(fault))
+            {
+                _open.Remove(events.Key);
+                findings.Add(events.Key.Value, "The events of an organization do not fit together", events.Key.Value);
+            }
+        _waiting.Clear();
+    }
+
+    private static void Append(JournalFold fold, Book[] books, IEnumerable<StoredEvent> events)
+    {
+        foreach (var entry in fold.Next(events))
+            foreach (var book in books) book.Rows.Add(entry);
+        foreach (var (writer, core, rows, _) in books.Where(book => book.Rows.HasPendingBlocks))
         {
             core.Commit(Feed.PlanAppend(core, writer.Manifest, writer.KeyPair, rows.PendingBlocks));
             rows.Committed();
         }
     }
 
-    private sealed record Book(FeedWriter Writer, ICoreStore Core, BookWriter Rows);
+    // The rules trust their events, so a changed one can make them fail in any way.
+    private static bool IsDamage(Exception fault) => fault is SqliteException refused
+        ? SqliteDatabase.IsDamage(refused)
+        : fault is not (IOException or DbException or StorageException or OutOfMemoryException);
+
+    private sealed record Book(FeedWriter Writer, ICoreStore Core, BookWriter Rows, SignedHead Head);
 }
 
 /// <summary>

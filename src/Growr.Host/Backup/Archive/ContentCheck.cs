@@ -20,7 +20,7 @@ namespace Growr.Host.Backup;
 /// </summary>
 internal sealed class ContentCheck(KeyCheck keys, Findings findings, BookReplay? replay = null)
 {
-    private static readonly WireTypes Types = WireTypes.Of([.. Composition.Features.All<IEnumerable<WireType>>()]);
+    public static readonly WireTypes Types = WireTypes.Of([.. Composition.Features.All<IEnumerable<WireType>>()]);
 
     private readonly HashSet<(string Owner, string What, string Name)> _awaited = [];
     private readonly Dictionary<IntentId, string> _contracts = [];
@@ -46,7 +46,7 @@ internal sealed class ContentCheck(KeyCheck keys, Findings findings, BookReplay?
     {
         try { _organizations = OrganizationFile.Parse(part.Content); }
         catch (JsonException) { findings.Add(RowBatch.Node, "The organizations cannot be read", part.Name); }
-        foreach (var organization in _organizations) replay?.Open(organization);
+        foreach (var organization in _organizations) replay?.Open(organization, _books);
     }
 
     private void Take(RowBatch batch, object?[] row)
@@ -141,8 +141,7 @@ internal sealed class ContentCheck(KeyCheck keys, Findings findings, BookReplay?
                 findings.Add(id, "The newest events are missing",
                     $"the books of {id} go to event {written}, and its journal to {newest}");
         }
-        foreach (var book in replay?.Differing(_books) ?? [])
-            findings.Add(RowBatch.Node, "The events do not give the book that was signed", book);
+        replay?.Finish();
         keys.Finish();
     }
 
