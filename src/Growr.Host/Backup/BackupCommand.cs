@@ -61,15 +61,16 @@ internal static class BackupCommand
             var progress = new Progress(print.Progress, stop);
             var (backup, keys) = await file.OpenAsync(arguments, keysFile: null, needsKeys: false, progress, stop);
             var note = NodeRestore.Verify(backup, keys, progress);
-            return Verified(backup.Name, note, keys is not null, print);
+            return Verified(backup.Name, note, keys is not null, progress.Warnings, print);
         });
         return command;
     }
 
-    private static int Verified(string path, BackupNote note, bool keysVerified, Output print)
+    private static int Verified(
+        string path, BackupNote note, bool keysVerified, IReadOnlyList<string> warnings, Output print)
     {
         if (print.IsJson)
-            print.Json(new { file = path, at = note.At, events = note.Events, verified = true, keysVerified });
+            print.Json(new { file = path, note.At, note.Events, verified = true, keysVerified, warnings });
         print.Say($"{path} is complete: a node as it was at {note.Moment}, with {Count(note)}.");
         if (note.IsFirstFormat) print.Say("An earlier release has made it, so only a restore checks its content.");
         print.Say(keysVerified

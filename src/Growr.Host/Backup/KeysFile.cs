@@ -73,7 +73,7 @@ internal static class KeysFile
         try { return Open(backup + Suffix, passphrase).UpdatedBy(keys); }
         catch (UserError fault)
         {
-            progress.Tell($"Only {named} is used. {fault.Message}");
+            progress.Warn($"Only {named} is used. {fault.Message}");
             return keys;
         }
     }

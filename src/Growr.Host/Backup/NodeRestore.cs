@@ -116,9 +116,9 @@ internal sealed class NodeRestore(BackupSource backup, NodeKeys keys, Progress p
         foreach (var part in new ContentCheck(opened, _findings).Over(parts)) yield return part;
         note = note with { Damage = [.. note.Damage.Union(_findings.Sentences.Except(keys.AcceptedDamage))] };
         if (note.IsDamaged && !acceptsDamage) throw Damaged(backup, note);
-        if (note.IsDamaged) progress.Tell($"This damage is accepted. {note.DamageText}");
+        if (note.IsDamaged) progress.Warn($"This damage is accepted. {note.DamageText}");
         if (opened.Lost is [_, ..] lost)
-            progress.Tell($"These keys do not open the credit records of {lost.Count} of the borrowers, such as "
+            progress.Warn($"These keys do not open the credit records of {lost.Count} of the borrowers, such as "
                 + $"{lost[0].Person}. A restored node erases those records, and keeps their loans without a name.");
         _restored.AcceptedDamage = [.. keys.AcceptedDamage.Union(note.Damage.Where(Findings.OutlastsRestore))];
         // An account is erased for good, so later keys must list it even if this backup is older than the person.

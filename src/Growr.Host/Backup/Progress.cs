@@ -5,9 +5,18 @@ internal sealed class Progress(Action<string> tell, CancellationToken stop)
 {
     public const int BytesPerLine = 50_000_000;
 
-    public static Progress None { get; } = new(_ => { }, CancellationToken.None);
+    public static Progress None => new(_ => { }, CancellationToken.None);
+
+    /// <summary>What has been said with <see cref="Warn"/>, for programs, which see no progress.</summary>
+    public IReadOnlyList<string> Warnings { get; private set; } = [];
 
     public void Tell(string line) => tell(line);
+
+    public void Warn(string line)
+    {
+        Warnings = [.. Warnings, line];
+        tell(line);
+    }
 
     /// <summary>Passes the parts on, and reports their size from time to time.</summary>
     public IEnumerable<ArchivePart> Over(IEnumerable<ArchivePart> parts, string step)

@@ -36,16 +36,16 @@ internal static class RestoreCommand
             var (backup, opened) =
                 await file.OpenAsync(arguments, arguments.GetValue(keys), needsKeys: true, progress, stop);
             var note = NodeRestore.Run(backup, opened!, into, progress, arguments.GetValue(damage));
-            Tell(note, into, print);
+            Tell(note, into, progress.Warnings, print);
             return 0;
         });
         return command;
     }
 
-    private static void Tell(BackupNote note, NodePlace into, Output print)
+    private static void Tell(BackupNote note, NodePlace into, IReadOnlyList<string> warnings, Output print)
     {
         var folder = into.Folder;
-        if (print.IsJson) print.Json(new { data = folder, at = note.At, events = note.Events });
+        if (print.IsJson) print.Json(new { data = folder, at = note.At, events = note.Events, warnings });
         var database = into.Database is not null ? $" --database ... (or {DatabaseOption.Variable})" : "";
         print.Say($"{folder} is the node as it was at {note.Moment}, with {BackupCommand.Count(note)}. Later changes "
             + "are not in it.");

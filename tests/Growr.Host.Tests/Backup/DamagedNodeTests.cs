@@ -101,7 +101,9 @@ public sealed class DamagedNodeTests(ToldFolder told) : IDisposable
         Assert.Empty(Directory.GetFiles(_place.Path, "*.tar.gz"));
         string[] restore = ["restore", Directory.GetFiles(_place.Path, "*.damaged").Single(), "--data", In("new")];
         (await RunAsync(restore)).Fails("with --accept-damage");
-        Assert.Equal(0, (await RunAsync([.. restore, "--accept-damage"])).ExitCode);
+        var accepted = await RunAsync([.. restore, "--accept-damage", "--json"]);
+        Assert.Equal(0, accepted.ExitCode);
+        Assert.Contains("\"warnings\":[\"This damage is accepted.", accepted.Output.Single());
         // Only new damage spoils the next backups.
         Assert.Empty(TestBackup.Of(In("new")).Note.Damage);
         File.Delete(In("new/organizations.json"));

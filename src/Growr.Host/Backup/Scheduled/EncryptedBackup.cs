@@ -41,7 +41,7 @@ internal sealed class EncryptedBackup(
         var keys = Decrypt(Download(keysFile), keysFile);
         if (BackupName.Parse(keysFile)?.Number > name.Number) keys = DatedAfter(name.At, keys);
         if (set.Backups is [{ IsDamaged: true } newest, ..] && newest != name)
-            progress.Tell($"{newest.Archive} is newer, but the node's data was damaged by then.");
+            progress.Warn($"{newest.Archive} is newer, but the node's data was damaged by then.");
         var newer = NewestOf(set.WithKeys.Where(one => one.Number > name.Number && !one.IsDamaged));
         return (new(path, () => new AgeReader(place.Open(name.Archive, length, stop), key, path)),
             newer is null ? keys : keys.UpdatedBy(DatedAfter(keys.At, newer)));
@@ -60,7 +60,7 @@ internal sealed class EncryptedBackup(
             try { return Decrypt(encrypted, backup.Keys); }
             catch (UserError)
             {
-                progress.Tell($"The newer {backup.Keys} cannot be opened, so people who were erased may come back.");
+                progress.Warn($"The newer {backup.Keys} cannot be opened, so people who were erased may come back.");
             }
         }
         return null;
