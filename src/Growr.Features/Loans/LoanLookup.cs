@@ -104,6 +104,21 @@ internal sealed class LoanLookup(
             : key;
     }
 
+    /// <summary>
+    /// The borrower of the loan that had a number before it was imported. It works right after a restore, when the
+    /// books are behind and the key of the borrower's record may be gone.
+    /// </summary>
+    public async Task<User?> BorrowerOfImportedAsync(TenantId tenant, string number)
+    {
+        var key = ImportedKeyOf(tenant, number);
+        while (key is not null && await node.Lending.Find(tenant, key.Value) is { } loan)
+        {
+            if (loan.Status != LoanStatus.Cancelled) return await BorrowerOfAsync(tenant, loan);
+            key = ImportedKeyFrom(tenant, $"after:{key}");
+        }
+        return null;
+    }
+
     public IEnumerable<ProjectKey> ProjectKeys(TenantId tenant) => !node.Has(tenant) ? []
         : node.BooksOf(tenant).Read("projects").Rows(BookKeys.AllProjects)
             .Select(row => new ProjectKey(row.Key[BookKeys.AllProjects.Length..])).ToList();

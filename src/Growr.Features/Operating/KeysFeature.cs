@@ -7,6 +7,7 @@ internal sealed class KeysFeature : IFeature
 {
     public void AddTo(NodeBuilder node) => node
         .Service<RepeatedErasures>().BeforeServing(on => on.Get<RepeatedErasures>().RunAsync())
+        .Service<RepeatedMoves>().BeforeServing(on => on.Get<RepeatedMoves>().RunAsync())
         .Service<DataKeyProbe>().Made(DataKeys)
         // A small office has no monitor that asks for readiness, so the start asks once to get the reason logged.
         .BeforeServing(on => DataKeys(on).AnswersAsync(TimeSpan.FromSeconds(4)));

@@ -15,7 +15,6 @@ namespace Growr.Features.Operating;
 /// </summary>
 internal sealed class RepeatedErasures(GrowrNode node, ILogger<RepeatedErasures> log)
 {
-    /// <summary>A restore leaves the list among the keys, which the members of a cluster share.</summary>
     public const string ListName = "erase-again.json";
 
     public static IReadOnlyList<Erasure> In(ICustody keys) => keys.Read<Erasure[]>(ListName)?.Content ?? [];
@@ -26,27 +25,21 @@ internal sealed class RepeatedErasures(GrowrNode node, ILogger<RepeatedErasures>
     public async Task RunAsync()
     {
         var keys = node.PersonKeys.Custody;
-        if (In(keys) is not [_, ..] listed) return;
-        var left = new List<Erasure>();
-        foreach (var erasure in listed.OrderBy(one => one.Part))
-            try { await RepeatAsync(erasure, new CommandId($"erase:{Ids.NewRandom()}")); }
-            catch (RefusedError refused)
-            {
-                left.Add(erasure);
-                log.LogWarning(refused, "{Person} was erased after the backup, but cannot be erased again yet. The "
-                    + "next start tries again.", erasure.Person);
-            }
-        keys.Change(change =>
-        {
-            if (left is []) change.Destroy(ListName);
-            else change.Write(ListName, left);
-            return left;
-        });
+        var listed = In(keys).OrderBy(one => one.Part).ToList();
+        // Some data is found through a borrower's loans, which lead to nobody once the record is erased.
+        foreach (var one in listed.Where(one => one.Part == ErasedPart.Account))
+            if (!node.Tenancy.Deletions.Has(one.Tenant) && await node.Get<UserAccounts>().FindAsync(one.Person)
+                is { Type: UserType.Borrower, Status: not UserStatus.Erased } borrower)
+                foreach (var data in node.Get<IEnumerable<IBorrowerData>>()) await data.EraseAsync(borrower);
+        await keys.WorkOffAsync(ListName, listed, RepeatAsync, (erasure, refused) => log.LogWarning(refused,
+            "{Person} was erased after the backup, but cannot be erased again yet. The next start tries again.",
+            erasure.Person));
     }
 
-    private async Task RepeatAsync(Erasure erasure, CommandId command)
+    private async Task RepeatAsync(Erasure erasure)
     {
         var (tenant, person, part, _) = erasure;
+        var command = new CommandId($"erase:{Ids.NewRandom()}");
         if (node.Tenancy.Deletions.Has(tenant)) return;
         if (part == ErasedPart.Guest) await node.Get<GuestAccounts>().EraseAsync(person);
         else if (part == ErasedPart.Record) await EraseRecordAsync(WalletGateway.IdOf(tenant, person), person, command);
@@ -57,8 +50,6 @@ internal sealed class RepeatedErasures(GrowrNode node, ILogger<RepeatedErasures>
                 (await node.Get<Members>().RemoveAsync(person, isInvitationOnly: false, new($"{command}:leave")))
                     .OrThrow();
             (await node.Get<Profiles>().EraseAsync(person, command)).OrThrow();
-            foreach (var data in user.Type == UserType.Borrower ? node.Get<IEnumerable<IBorrowerData>>() : [])
-                await data.EraseAsync(user);
         }
     }
 

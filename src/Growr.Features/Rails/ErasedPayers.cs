@@ -12,21 +12,21 @@ internal sealed class ErasedPayers(
     /// <summary>The money stays on the list, and can still be given back by its reference.</summary>
     public async Task EraseAsync(User borrower)
     {
-        // A payer may have typed the old number of an imported loan as the account.
-        var loans = (await lookup.LoansOfAsync(borrower.Tenant, borrower.Id)).Select(loan => loan.Key).ToList();
         var (store, tenant) = (accountsStore, borrower.Tenant.Value);
         var rows = await store.DoAsync(db =>
             db.RailItems.AsNoTracking().Where(row => row.TenantId == tenant && row.Payer != null).ToListAsync());
-        foreach (var own in rows.Where(row => Names(reports.PayerOf(row)!, borrower, loans)))
-            await store.ChangeAsync(db => db.RailItems
-                .Where(row => row.TenantId == tenant && row.Kind == own.Kind && row.Key == own.Key)
-                .ExecuteUpdateAsync(set => set.SetProperty(row => row.Payer, (string?)null)));
+        foreach (var own in rows)
+            if (await NamesAsync(reports.PayerOf(own)!, borrower))
+                await store.ChangeAsync(db => db.RailItems
+                    .Where(row => row.TenantId == tenant && row.Kind == own.Kind && row.Key == own.Key)
+                    .ExecuteUpdateAsync(set => set.SetProperty(row => row.Payer, (string?)null)));
     }
 
-    private bool Names(Payer payer, User borrower, IReadOnlyCollection<LoanKey> loans) =>
+    // A payer may have typed the old number of an imported loan as the account.
+    private async Task<bool> NamesAsync(Payer payer, User borrower) =>
         (borrower.Phone is { } phone && LoanFinder.IsOf(payer.Phone, Contact.Stored(phone).Reached.TrimStart('+')))
         || targets.IsNumberOf(borrower, payer.Reference)
         || (borrower.Membership?.Number is { } number
             && Reference.Canonical(number) == Reference.Canonical(payer.Reference))
-        || (lookup.ImportedKeyOf(borrower.Tenant, payer.Reference) is { } loan && loans.Contains(loan));
+        || (await lookup.BorrowerOfImportedAsync(borrower.Tenant, payer.Reference))?.Id == borrower.Id;
 }

@@ -1,6 +1,7 @@
 using System.Reflection;
 using Growr.Actors.Common;
 using Growr.Actors.Feeds;
+using Growr.Features.Operating;
 using Growr.Hypercore.Crypto;
 using Growr.Node.Clustering;
 using Growr.Node.Running;
@@ -69,6 +70,7 @@ internal static class NodeArchive
             BackupFile.Write(archive, note, progress.Over(parts, "Writing the backup"), Damage, identity, scratch);
             (archive as FileStream)?.Flush(flushToDisk: true);
             keys.Erasures = opened.Erased;
+            keys.Put(RepeatedMoves.ListName, opened.Moved);
             return (note with { Damage = Damage() }, keys);
 
             IReadOnlyList<string> Damage() => [.. findings.Sentences.Except(keys.AcceptedDamage)];

@@ -125,6 +125,7 @@ internal sealed class NodeRestore(BackupSource backup, NodeKeys keys, Progress p
         _restored.Erasures = [.. keys.Erasures.GroupBy(one => one.Person)
             .Where(own => own.Any(one => one.Part == ErasedPart.Account)).SelectMany(own => own)];
         _restored.Put(RepeatedErasures.ListName, opened.ToRepeat);
+        _restored.Put(RepeatedMoves.ListName, opened.ToMove);
     }
 
     private void Finish(NodePlace into, DbConnection tables, BackupNote note)

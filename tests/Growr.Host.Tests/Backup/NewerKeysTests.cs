@@ -5,10 +5,12 @@ using Growr.Actors.Identity.Record;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Investing;
+using Growr.Features.Loans;
 using Growr.Features.Operating;
 using Growr.Host.Tests.Features.Loans;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Api;
+using Growr.Node.Running;
 using Growr.Web.Http;
 
 namespace Growr.Host.Tests.Backup;
@@ -25,10 +27,13 @@ public sealed class NewerKeysTests
         var (erased, person) = await house.BorrowerAsync("+254746000001");
         var loan = await house.AppliedAsync(erased, person);
         await house.PaidOutAsync(erased, loan);
-        var (renewed, rotated) = (await BorrowerAsync("+254746000002"), await BorrowerAsync("+254746000003"));
+        var renewed = await BorrowerAsync("+254746000002");
+        var (rotated, other) = await house.BorrowerAsync("+254746000003");
+        await house.AppliedAsync(rotated, other);
         var ids = await Task.WhenAll(new[] { erased, renewed, rotated, house.SecondAdmin }.Select(async client =>
             new ActorId(LendingHouse.TextOf(await client.DataAsync("{ me { id } }"), "me", "id"))));
         var guest = await house.Node.Get<GuestAccounts>().KeepAsync(tenant, new("did:key:z6Mk", "Far Away"));
+        var before = await ContentAsync(house.Node, tenant, ids[2]);
         var old = TestBackup.Of(house.DataFolder);
 
         var later = await BorrowerAsync("+254746000004");
@@ -52,12 +57,13 @@ public sealed class NewerKeysTests
         await using var node = await OwnNode.StartAsync(house.Node.Settings with { DataFolder = folder.Path });
         await using var api = await ApiServer.StartAsync(node, new IPEndPoint(IPAddress.Loopback, 0));
 
-        if (hasOwnKeys) Assert.Empty(said);
-        else Assert.Contains($"of 1 of the borrowers, such as {ids[2]}", Assert.Single(said), StringComparison.Ordinal);
+        Assert.Empty(said);
         var users = await Task.WhenAll(ids.Select(node.Get<UserAccounts>().FindAsync));
         Assert.Equal([true, false, false, true], users.Select(user => user is { Status: UserStatus.Erased, Name: "" }));
         var records = await Task.WhenAll(ids[..3].Select(id => node.Wallets.Find(WalletGateway.IdOf(tenant, id))));
-        Assert.Equal([true, true, !hasOwnKeys], records.Select(record => record!.IsErased));
+        Assert.Equal([true, true, false], records.Select(record => record!.IsErased));
+        Assert.Equal(before, await ContentAsync(node, tenant, ids[2]));
+        Assert.Empty(RepeatedMoves.In(node.PersonKeys.Custody));
         Assert.Null((await node.Get<GuestAccounts>().FindAsync(guest))!.Name);
         Assert.Empty(RepeatedErasures.In(node.PersonKeys.Custody));
         await node.BooksOf(tenant).WholeAsync();
@@ -69,6 +75,13 @@ public sealed class NewerKeysTests
         Assert.Equal(3, next.Keys.Erasures.Count(one => one.Part == ErasedPart.Account));
 
         Task<ApiClient> BorrowerAsync(string phone) => house.MemberAsync("BORROWER", phone);
+    }
+
+    private static async Task<string[]> ContentAsync(GrowrNode node, TenantId tenant, ActorId person)
+    {
+        using var record = await node.Wallets.OpenAsync(WalletGateway.IdOf(tenant, person));
+        var loan = Assert.Single(await node.Get<LoanLookup>().LoansOfAsync(tenant, person));
+        return [loan.Key.Value, .. record!.Credentials.Select(one => one.Id)];
     }
 
     private static async Task SettleAsync(ApiClient admin, string loan)

@@ -146,6 +146,22 @@ public sealed class WalletMoves(WalletGateway wallets, HolderGateway holders, IP
         return await FinishAsync(id, reply);
     }
 
+    /// <summary>Repeats a move that a restore has lost. It changes nothing if the record opens as it is.</summary>
+    public async Task<CommandReply> RepeatAsync(EntityId id, CommandId command, CreditRecordEvents.ContentReplaced move)
+    {
+        if (await wallets.Find(id) is not { IsErased: false } record) return new Replies.Done(command, 0);
+        using var key = keys.Find(id.Tenant, PersonOf(id), (record.Names ?? record.Holder)!.KeyId);
+        if (key is not null) return await FinishAsync(id, new Replies.Done(command, record.Version));
+        var isSameHolder = move.Did == record.Did;
+        if (!isSameHolder && await holders.ClaimAsync(id, ActorId.System, move.Did) is { } taken)
+            return new Replies.Refused(command, taken);
+        // The restored issuers do not know newer credentials. Those of a new holder replace the old ones, and stay.
+        var kept = move.Credentials.RemoveAll(one => isSameHolder && record.Credentials.All(old => old.Id != one.Id));
+        var replace = new CreditRecordCommands.ReplaceContent(
+            id, command, ActorId.System, move.Did, move.Custodian, move.Holder, kept, record.Version);
+        return await FinishAsync(id, await wallets.Send(replace with { Names = move.Names }));
+    }
+
     private Task<CommandReply> ReplaceAsync(EntityId id, CommandId command, ActorId by, CreditRecordView record, string did, ReadOnlySpan<byte> seed, ImmutableArray<HeldCredential> credentials)
     {
         var owned = seed.ToArray();
