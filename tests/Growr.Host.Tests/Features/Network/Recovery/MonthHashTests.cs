@@ -1,0 +1,77 @@
+using Growr.Actors.Common;
+using Growr.Actors.Marketplace;
+using Growr.Features.Accounting;
+using Growr.Features.Reports;
+using Growr.Host.Tests.Backup;
+using Growr.Host.Tests.Features.Network.Remote;
+using Growr.Host.Tests.Support;
+using Growr.Host.Tests.Web.Api;
+
+namespace Growr.Host.Tests.Features.Network.Recovery;
+
+/// <summary>What other nodes make of the row that a closed month leaves in the public project book.</summary>
+[Slow]
+public sealed class MonthHashTests
+{
+    private static readonly TimeProvider Clock = TimeProvider.System;
+
+    [Fact]
+    public async Task A_witness_reveals_a_restore_that_has_lost_nothing_but_the_closing_of_a_month()
+    {
+        await using TestNode witness = new(Clock), node = new(Clock);
+        await witness.StartAsync(TestNetwork.Usual with { IsMirror = true, Watch = WatchedNodes.All });
+        await node.StartAsync(TestNetwork.Usual with { Join = [witness.Address], Witnesses = [witness.Did] });
+        var office = await OpenAsync(node);
+        var backup = TestBackup.Of(node.DataFolder);
+        await CloseAsync(node, new(office.Id));
+        var book = node.Node.BooksOf(new(office.Id)).Handles.Single(one => one.Kind is ("projects", true, _));
+        await Wait.UntilAsync(async () =>
+        {
+            using var copy = await witness.Node.Copies.OpenAsync(book.Key);
+            return copy?.Core.ContiguousLengthBlocks == book.Core.Head.LengthBlocks;
+        });
+
+        await node.StopAsync();
+        Directory.Delete(node.DataFolder, recursive: true);
+        backup.Restore(node.DataFolder);
+        await node.StartAsync();
+
+        await Wait.UntilAsync(() => $"{node.Log}".Contains("A witness holds entries", StringComparison.Ordinal));
+        Assert.True(node.Node.IsRestored);
+    }
+
+    [Fact, Requires(Need.Deep, Need.Build)]
+    public async Task Release_1_2_0_finds_a_project_behind_that_row()
+    {
+        var program = (await Bash.RunAsync("tests/build-release 75d4fdbc", Sources.Root)).Trim();
+        using var data = new TestFolder();
+        await using var node = await new TestNode(Clock).StartAsync();
+        var office = await OpenAsync(node);
+        await CloseAsync(node, new(office.Id));
+        var project = await office.ProjectAsync();
+
+        await using var fund = GrowrProcess.StartOf(program, "run", "--json", "--data", data.Path, "--ask-loopback",
+            "--listen", "127.0.0.1:0", "--http", "127.0.0.1:0", "--network", "test", "--visit-every", "1",
+            "--join", $"127.0.0.1:{node.Address.Port}", "--trust", node.Did);
+
+        var reader = new ApiClient(new((await fund.JsonAsync()).Text("http")!));
+        await Wait.UntilPassesAsync(async () => Assert.Contains(
+            project, $"{await reader.DataAsync("{ networkProjects { edges { node { projectKey } } } }")}"));
+    }
+
+    private static async Task<Office> OpenAsync(TestNode node)
+    {
+        var office = await Office.OpenAsync(await node.OperatorAsync(), () => node.Public, Clock);
+        await office.ProjectAsync();
+        return office;
+    }
+
+    private static async Task CloseAsync(TestNode node, TenantId tenant)
+    {
+        var (lender, books) = (new Lender(node.Gate, tenant), node.Node.BooksOf(tenant));
+        var month = await lender.DoAsync(new ProposeMonthClosing(new(2025, 6, 1)));
+        await lender.DoAsync(new ConfirmMonthClosing(month.Id), lender.SecondAdmin);
+        await books.CaughtUpAsync();
+        Assert.Single(books.Read("projects", isPublic: true).Rows("c/"));
+    }
+}
