@@ -24,6 +24,9 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
     public DateOnly OrderedOn { get; init; }
     public bool IsDated { get; init; }
 
+    /// <summary>It was entered while the node's date was in doubt, and stops before it reaches its loan.</summary>
+    public bool AwaitsDate { get; init; }
+
     /// <summary>The first value date that the loan takes. Null in old journals.</summary>
     public DateOnly? EarliestOn { get; init; }
 
@@ -68,6 +71,9 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
             Refuse(Codes.IllegalState, "The node is sending this payment, and the provider's answer settles it."),
         ConfirmByCode confirm => PaymentConfirmation.ByCode(this, Facts, confirm, meta),
         ConfirmByProof confirm => PaymentConfirmation.ByProof(this, Facts, confirm, meta),
+        DatePayment date => AwaitsDate && Status == PaymentStatus.Pending
+            ? Accept<IPaymentEvent>(new PaymentDated(meta, Key, ValueDates.AfterDoubt(this, Facts, date)))
+            : AlreadyDone<IPaymentEvent>(),
         FailPayment fail => Fail(fail, meta),
         ExpirePayment => Status == PaymentStatus.Pending && Stage == PaymentStage.Idle && Code?.ExpiresAt <= meta.At
             ? Accept<IPaymentEvent>(new PaymentExpired(meta, Key, null))
@@ -140,6 +146,7 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
             Facts = e.Facts,
             OrderedOn = e.Facts.On,
             IsDated = e.IsDated,
+            AwaitsDate = e.AwaitsDate,
             Stage = PaymentStage.LoanCheck,
             Began = e.Meta.CommandId,
             AddedAt = e.Meta.At,
@@ -155,6 +162,7 @@ public sealed record Payment(EntityId Id) : IAggregate<Payment, IPaymentCommand,
         },
         PaymentRefused =>
             this with { Status = PaymentStatus.Failed, Stage = PaymentProcess.AfterFailure(this), Code = null },
+        PaymentDated e => this with { AwaitsDate = false, Facts = Facts! with { On = e.On }, OrderedOn = e.On },
         HandedToRail e => this with { HandedOverBy = e.Meta.By },
         CodeRejected => this with { WrongCodes = WrongCodes + 1 },
         PaymentExpired =>

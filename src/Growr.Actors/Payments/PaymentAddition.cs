@@ -36,6 +36,7 @@ internal static class PaymentAddition
         return Accept<IPaymentEvent>(new PaymentEvents.PaymentAdded(meta, payment.Key, facts with { On = valueDate ?? facts.On }, codeHash, expiresAt)
         {
             IsDated = valueDate is not null,
+            AwaitsDate = command is AddRepayment { AwaitsDate: true } or RequestPaymentCode { AwaitsDate: true },
         });
     }
 

@@ -26,8 +26,12 @@ public sealed class PaymentGateway(IEntityRouter router, ITenantKeys keys, TimeS
 
     /// <summary>A cash repayment, waiting for its code.</summary>
     public Task<CodeSent> RequestCashCode(EntityId payment, CommandId command, ActorId by, LoanKey loan, ProjectKey project, Money amount,
-        DateOnly on, DateOnly? valueDate = null) => SendCode(payment, command, hash =>
-            new RequestPaymentCode(payment, command, by, loan, project, PaymentRail.Cash, amount, on, hash) { ValueDate = valueDate });
+        DateOnly on, DateOnly? valueDate = null, bool awaitsDate = false) => SendCode(payment, command, hash =>
+            new RequestPaymentCode(payment, command, by, loan, project, PaymentRail.Cash, amount, on, hash)
+            {
+                ValueDate = valueDate,
+                AwaitsDate = awaitsDate,
+            });
 
     public Task<CommandReply> Confirm(EntityId payment, CommandId command, ActorId by, string code, ConfirmationMethod method,
         DateOnly? on = null, bool isAlone = false) =>

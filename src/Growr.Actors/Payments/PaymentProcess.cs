@@ -11,7 +11,7 @@ internal static class PaymentProcess
 {
     public static ProcessStep? Next(Payment payment)
     {
-        if (payment.Stage == PaymentStage.Idle)
+        if (payment is { Stage: PaymentStage.Idle } or { Stage: PaymentStage.LoanEntry, AwaitsDate: true })
             return null;
         var (_, list, place) = PlaceOf(payment);
         // The loan knows each payment by its key, and answers it with the same receipt for good.

@@ -28,7 +28,7 @@ public enum PaymentDirection
 [JsonConverter(typeof(CodeEnumConverter<PaymentStatus>))]
 public enum PaymentStatus
 {
-    /// <summary>It waits for the borrower's code, for a proof or for a second person.</summary>
+    /// <summary>It waits for the borrower's code, for a proof, for a second person or for `confirmDate`.</summary>
     Pending,
 
     /// <summary>It counts.</summary>
@@ -136,7 +136,10 @@ public static class PaymentCommands
         /// <summary>The day the money moved, if it is not <see cref="On"/>.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? ValueDate { get; init; }
 
-        IEntityCommand IEntityCommand.AsMeant => this with { On = default };
+        /// <inheritdoc cref="Payment.AwaitsDate"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool AwaitsDate { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with { On = default, AwaitsDate = false };
     }
 
     /// <summary>
@@ -152,7 +155,10 @@ public static class PaymentCommands
         /// <summary>The day the money moved, if it is not <see cref="On"/>.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] public DateOnly? ValueDate { get; init; }
 
-        IEntityCommand IEntityCommand.AsMeant => this with { On = default };
+        /// <inheritdoc cref="Payment.AwaitsDate"/>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool AwaitsDate { get; init; }
+
+        IEntityCommand IEntityCommand.AsMeant => this with { On = default, AwaitsDate = false };
     }
 
     /// <summary>
@@ -197,6 +203,10 @@ public static class PaymentCommands
         /// <summary>True if the approval policy lets one admin do both parts.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsAlone { get; init; }
     }
+
+    /// <summary>Lets a repayment that awaits its date go on to its loan. It changes no other payment.</summary>
+    public sealed record DatePayment(
+        EntityId EntityId, CommandId CommandId, ActorId By, DateOnly EnteredOn, DateOnly Today) : IPaymentCommand;
 
     /// <summary>The provider says no.</summary>
     public sealed record FailPayment(EntityId EntityId, CommandId CommandId, ActorId By, string Reason) : IPaymentCommand;
@@ -278,7 +288,15 @@ public static class PaymentEvents
         /// <summary>Whether the value date was named with the order; otherwise the confirmation sets it.</summary>
         [Since(Releases.Second)]
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool IsDated { get; init; }
+
+        /// <inheritdoc cref="Payment.AwaitsDate"/>
+        [Since(Releases.Fourth)]
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public bool AwaitsDate { get; init; }
     }
+
+    /// <summary>The node's date is no longer in doubt, and the repayment has its value date.</summary>
+    [Since(Releases.Fourth)]
+    public sealed record PaymentDated(EventMeta Meta, PaymentKey PaymentKey, DateOnly On) : IPaymentEvent;
 
     /// <summary>A step was taken; the next one follows from the stage.</summary>
     public sealed record StepTaken(EventMeta Meta, PaymentKey PaymentKey, PaymentStage Stage, RepaymentAllocation? Allocation,

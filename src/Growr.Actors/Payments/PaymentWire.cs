@@ -15,6 +15,8 @@ public static class PaymentWire
         new("payments.confirm-by-proof", typeof(PaymentCommands.ConfirmByProof)),
         new("payments.hand-to-rail", typeof(PaymentCommands.HandToRail)),
         new("payments.handed-to-rail", typeof(PaymentEvents.HandedToRail)),
+        new("payments.date", typeof(PaymentCommands.DatePayment)),
+        new("payments.dated", typeof(PaymentEvents.PaymentDated)),
         new("payments.fail", typeof(PaymentCommands.FailPayment)),
         new("payments.expire", typeof(PaymentCommands.ExpirePayment)),
         new("payments.reverse", typeof(PaymentCommands.ReversePayment)),

@@ -44,5 +44,15 @@ public static class ValueDates
         return valueDate < earliest ? ValueDate.TooEarly(valueDate, earliest, "this loan began") : null;
     }
 
+    /// <summary>
+    /// The value date of a repayment that was entered while the date was in doubt. A day that was named could not be
+    /// checked then, and the money can no longer be refused, so an impossible day is replaced.
+    /// </summary>
+    internal static DateOnly AfterDoubt(Payment payment, PaymentFacts facts, PaymentCommands.DatePayment date) =>
+        !payment.IsDated || facts.On > date.Today ? date.EnteredOn
+        : facts.Rail == PaymentRail.Cash && IsOldForCash(facts.On, date.EnteredOn)
+            ? date.EnteredOn.AddDays(-CashEnteredWithinDays)
+        : facts.On;
+
     private const int CashEnteredWithinDays = 7;
 }

@@ -1,3 +1,4 @@
+using Growr.Actors.Lending;
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
 using Growr.Actors.Tenancy;
@@ -18,21 +19,27 @@ namespace Growr.Features.Payments;
 /// <param name="ValueDate">The day the money moved, from which it counts; by default the business date. Not in the
 /// future, and not before the loan.</param>
 /// <param name="IsSeparate">True if money that the node has seen in a wallet only looks like this payment.</param>
-[Needs(Act.MoveLoans), ForKeys(ApiRight.RecordRepayments), Essential]
+[Needs(Act.MoveLoans), ForKeys(ApiRight.RecordRepayments), Essential, Undated]
 internal sealed record AddRepayment(
     LoanKey LoanKey, Money Amount, PaymentRail Rail, string Proof, DateOnly? ValueDate = null, bool IsSeparate = false)
     : Command<PaymentView>
 {
     protected override async Task<PaymentView> RunAsync(Call call)
     {
-        var (loan, today, key) = (await call.LoanAsync(LoanKey), await call.TodayAsync(), call.NewPayment());
+        var (loan, key) = (await call.LoanAsync(LoanKey), call.NewPayment());
+        return await call.Get<UndatedRepayments>().EnterAsync(call, key, ValueDate,
+            (today, isInDoubt) => SendAsync(call, loan, key, today, isInDoubt));
+    }
+
+    private async Task<PaymentView> SendAsync(Call call, LoanView loan, PaymentKey key, DateOnly today, bool isInDoubt)
+    {
         var entry = new PaymentCommands.AddRepayment(
             call.IdOf(key), call.Command, call.User, LoanKey, loan.ProjectKey, Rail, Amount, today, Input.Words(Proof));
         var money = new HandEntry.Incoming(entry.EntityId, PlacePurpose.OfLoan(loan.ProjectKey, LoanKey), Amount,
             ValueDate ?? today, entry.Proof, IsSeparate, Rail);
         return await call.Get<HandEntries>().EnterAsync(call, money, async () =>
         {
-            (await call.Node.Payments.Send(entry with { ValueDate = ValueDate })).OrThrow();
+            (await call.Node.Payments.Send(entry with { ValueDate = ValueDate, AwaitsDate = isInDoubt })).OrThrow();
             await call.ShownAsync(LoanKey);
             return await call.ShownAsync(key);
         });

@@ -25,6 +25,10 @@ internal static class PaymentAccess
 
     public static EntityId IdOf(this Call call, PaymentKey key) => PaymentGateway.IdOf(call.OwnTenant, key);
 
+    /// <summary>Whether a repayment needs nothing more from people, but has not reached its loan.</summary>
+    public static bool AwaitsDate(this PaymentView payment) =>
+        payment is { Facts.Direction: PaymentDirection.Repayment, Stage: PaymentStage.LoanEntry };
+
     /// <summary>The key of the payment that a command makes.</summary>
     public static PaymentKey NewPayment(this Call call) => new(call.NewId("payment"));
 

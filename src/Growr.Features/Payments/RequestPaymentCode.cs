@@ -13,7 +13,7 @@ namespace Growr.Features.Payments;
 /// <param name="Amount">The amount, more than zero.</param>
 /// <param name="ValueDate">The day the money moved, from which it counts; by default the business date. Cash is entered
 /// within 7 days. Not in the future, and not before the loan.</param>
-[ForRepaying, Essential]
+[ForRepaying, Essential, Undated]
 internal sealed record RequestPaymentCode(LoanKey LoanKey, Money Amount, DateOnly? ValueDate = null)
     : Command<PaymentView>
 {
@@ -21,14 +21,17 @@ internal sealed record RequestPaymentCode(LoanKey LoanKey, Money Amount, DateOnl
     {
         // Borrowers who asked for a code themselves could confirm money that nobody took.
         call.Needs(Scope.Any);
-        var (loan, today, key) = (await call.LoanAsync(LoanKey), await call.TodayAsync(), call.NewPayment());
+        var (loan, key) = (await call.LoanAsync(LoanKey), call.NewPayment());
         var (codes, made) = (call.Get<CashCodes>(), await call.Node.Payments.Find(call.Tenant, key));
-        var sent = await (made is null ? codes.MakeAsync(call, LoanKey, key, RequestAsync) : RequestAsync());
+        var sent = await call.Get<UndatedRepayments>().EnterAsync(call, key, ValueDate, (today, isInDoubt) =>
+            made is null
+                ? codes.MakeAsync(call, LoanKey, key, () => RequestAsync(today, isInDoubt))
+                : RequestAsync(today, isInDoubt));
         if (made is { Status: PaymentStatus.Pending })
             await codes.RepeatAsync(call, made.Facts.LoanKey, key);
         return await call.WaitingAsync(loan, key, sent);
 
-        Task<CodeSent> RequestAsync() => call.Node.Payments.RequestCashCode(
-            call.IdOf(key), call.Command, call.User, LoanKey, loan.ProjectKey, Amount, today, ValueDate);
+        Task<CodeSent> RequestAsync(DateOnly today, bool isInDoubt) => call.Node.Payments.RequestCashCode(
+            call.IdOf(key), call.Command, call.User, LoanKey, loan.ProjectKey, Amount, today, ValueDate, isInDoubt);
     }
 }

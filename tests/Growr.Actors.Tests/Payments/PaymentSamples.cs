@@ -21,6 +21,7 @@ public sealed class PaymentSamples : IJournalSamples
         new PaymentAdded(Meta, X, Facts, RightCode, Decisions.Now + Payment.CodeLifetime),
         new StepTaken(Meta, X, PaymentStage.FundsEntry, Allocate(Kes(1_000)), Kes(10_000)),
         new PaymentRefused(Meta, X, Meta.CommandId, No),
+        new PaymentDated(Meta, X, Today),
         new CodeRejected(Meta, X, No),
         new PaymentExpired(Meta, X, null),
         new PaymentFailed(Meta, X, "No such account."),

@@ -18,14 +18,17 @@ internal static class OwnConfirmation
         }
         var key = new PaymentKey(form.Key);
         var direction = (await visit.AskAsync(new GetPayment(key)))?.Facts.Direction;
-        var facts = (await visit.DoAsync<PaymentView>(direction switch
+        var payment = await visit.DoAsync<PaymentView>(direction switch
         {
             PaymentDirection.Disbursement => new ConfirmDisbursement(key, code),
             _ => new ConfirmRepayment(key, code),
-        })).Facts;
+        });
+        var facts = payment.Facts;
         var after = (await visit.AskAsync(new GetLoan(facts.LoanKey)))!;
-        visit.Done($"my/loans/{after.Key}", direction == PaymentDirection.Repayment
-            ? $"{T["Your payment of {0} is booked.", facts.Amount]} {DebtWords.Left(T, after)}"
+        visit.Done($"my/loans/{after.Key}",
+            payment.AwaitsDate() ? T["The payment is stored, and will be booked once today's date is confirmed."]
+            : direction == PaymentDirection.Repayment
+                ? $"{T["Your payment of {0} is booked.", facts.Amount]} {DebtWords.Left(T, after)}"
             : T["You have confirmed that you got {0}.", facts.Amount]);
     }
 }

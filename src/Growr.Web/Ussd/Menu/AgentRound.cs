@@ -85,12 +85,14 @@ internal static class AgentRound
     {
         var (key, amount, direction) = (payment.Key, payment.Facts.Amount, payment.Facts.Direction);
         if (direction == PaymentDirection.Repayment)
-            return d.Code("a.code", [("who", who)], async code => d.End("a.ok", ("inst", amount), ("who", who),
-                ("bal", (await d.DoAsync(new ConfirmRepayment(key, code))).OutstandingAfter),
-                // An organization that is suspended takes repayments, but shows no floats.
-                ("float", d.Organization.Status == OrganizationStatus.Active
-                    ? await d.HeldAsync(amount.Currency)
-                    : null)), d.MainAsync);
+            return d.Code("a.code", [("who", who)], async code =>
+                await d.DoAsync(new ConfirmRepayment(key, code)) is var paid && paid.AwaitsDate()
+                    ? d.End("pay.stored", ("inst", amount))
+                    : d.End("a.ok", ("inst", amount), ("who", who), ("bal", paid.OutstandingAfter),
+                        // An organization that is suspended takes repayments, but shows no floats.
+                        ("float", d.Organization.Status == OrganizationStatus.Active
+                            ? await d.HeldAsync(amount.Currency)
+                            : null)), d.MainAsync);
         return d.Code("a.code.payout", [("who", who), ("amt", amount)], async code =>
         {
             await d.DoAsync<PaymentView>(direction == PaymentDirection.Disbursement

@@ -25,7 +25,8 @@ internal static class Paying
     public static Step CashCode(this Dialogue d, LoanKey key, PaymentKey payment, Money amount) =>
         d.Code("pay.code", [("inst", amount)], async code =>
         {
-            await d.DoAsync(new ConfirmRepayment(payment, code));
+            if ((await d.DoAsync(new ConfirmRepayment(payment, code))).AwaitsDate())
+                return d.End("pay.stored", ("inst", amount));
             var loan = await d.LoanAsync(key);
             return d.End(loan.Status == LoanStatus.Repaid ? "pay.ok.last" : "pay.ok",
                 ("inst", amount), ("bal", loan.OutstandingAmount), ("due", loan.NextDue?.On));

@@ -1,11 +1,14 @@
 using Growr.Actors.Common;
 using Growr.Actors.Payments;
 using Growr.Actors.Rails;
+using Growr.Actors.Swarm;
 using Growr.Actors.Tenancy;
 using Growr.Features.Accounts;
 using Growr.Features.Core;
+using Growr.Features.Loans;
 using Growr.Features.Operating;
 using Growr.Features.Payments;
+using Growr.Host.Tests.Features.Network;
 using Growr.Host.Tests.Support;
 using Growr.Host.Tests.Web.Portals;
 using Growr.Host.Tests.Web.Portals.Forms;
@@ -36,13 +39,17 @@ public sealed class DateInDoubtTests
             await lender.DoAsync(new LoginByPhone(member.Phone, Lender.Pin), Caller.Public);
             Assert.True(await lender.AskAsync(new IsDateInDoubt()));
             Assert.Equal(portal.Clock.Today, await portal.Node.TodayAsync(lender.Tenant));
-            Assert.True((await RefusalAsync(RepayAsync(lender, loan))).Retryable);
+            Assert.True((await RefusalAsync(lender.InviteAsync("Zuri"))).Retryable);
+            Assert.Equal(PaymentStatus.Pending, (await RepayAsync(lender, loan)).Status);
+            Assert.Equal(Codes.Duplicate, (await RefusalAsync(RepayAsync(lender, loan))).Code);
+            await portal.Node.IdleAsync();
+            Assert.Empty((await lender.LoanAsync(loan)).Payments);
             Assert.Equal("today", (await RefusalAsync(lender.DoAsync(new ConfirmDate(portal.Clock.Today)))).Field);
         }
 
         await using var days = await RestartAsync(daysAhead: 0);
         Assert.Equal(0, (await lender.LoanAsync(loan)).DaysPastDue);
-        Assert.Equal(portal.Clock.Today, (await RepayAsync(lender, loan)).Facts.On);
+        Assert.Equal(portal.Clock.Today, Assert.Single((await lender.LoanAsync(loan)).Payments).On);
         await lender.RegisterAsync(invited);
 
         async Task<IAsyncDisposable> RestartAsync(int daysAhead)
@@ -71,13 +78,19 @@ public sealed class DateInDoubtTests
         await house.ArrivalAsync(proofs[0], ArrivalStatus.Seen);
         Assert.False(CheckedClock.IsTooFar(
             house.Portal.Clock.GetUtcNow(), house.Portal.Node.Folder.Journal.NewestInstant()!.Value));
+        var phone = await house.DialAsync(lender.Agent, "1", member.Phone, "300", "1");
+        var code = TextInbox.CodeIn(await house.TextAsync(member, "300.00"));
+        Assert.Contains("once the office has confirmed the date", await phone.TypeAsync(code));
         _machine.DaysAhead++;
         var byAgent = lender.DoAsync(new ConfirmDate(_machine.Today), lender.Agent.Caller);
         Assert.Equal(Codes.Forbidden, (await RefusalAsync(byAgent)).Code);
         await SetUpAuthenticatorAsync(lender, scene.Admin);
         var browser = await scene.BrowserAsync();
         (await browser.GetAsync("office")).Says("Changes wait until today's date is confirmed");
-        Assert.Equal(303, (await browser.PostAsync("date", "date", $"today={_machine.Today:O}")).Status);
+        (await browser.DoAsync($"office/loans/{loan}", "transfer", "rail=Bank", "amount=200", "proof=SLIP77",
+            $"valueDate={paidOn:O}")).Says("The payment is stored, and will be booked");
+        Assert.Empty((await lender.LoanAsync(loan)).Payments);
+        (await browser.DoAsync("date", "date", $"today={_machine.Today:O}")).Says("The date is confirmed. Sign in");
 
         Assert.Equal(_machine.Today, (await RepayAsync(lender, loan)).Facts.On);
         foreach (var proof in proofs)
@@ -85,9 +98,37 @@ public sealed class DateInDoubtTests
             var key = (await house.ArrivalAsync(proof, ArrivalStatus.Booked, seconds: 5)).PaymentKey!.Value;
             Assert.Equal(paidOn, (await lender.AskAsync(new GetPayment(key)))!.Facts.On);
         }
+        await house.UntilAsync(() => lender.AskAsync(new GetLoan(loan)),
+            one => one.Payments.Count(paid => paid.On == paidOn) == 4, seconds: 5);
 
         Task<string> PayAsync(int amount) =>
             house.PayAsync(new { amount, msisdn = member.Phone, at = $"{paidOn:yyyyMMdd}110000" });
+    }
+
+    [Fact]
+    public async Task Other_nodes_are_told_to_come_back_until_the_date_is_confirmed()
+    {
+        var stop = TestContext.Current.CancellationToken;
+        await using var node = new TestNode(new TestClock()) { Changed = _machine.Host };
+        var lender = await Lender.FoundAsync((await node.StartAsync()).Gate, hasProject: false);
+        await using var stranger = await LonePeer.StartAsync();
+        using var line = await stranger.Peers.DialAsync(node.Node.Endpoint, stop);
+        _machine.DaysAhead = 45;
+
+        var refused = Assert.IsType<CallAnswer.Refused>(await AskAsync()).Refusal;
+        Assert.Equal((Codes.Timeout, true), (refused.Code, refused.Retryable));
+        await lender.DoAsync(new ConfirmDate(_machine.Today));
+        Assert.IsType<CallAnswer.Value>(await AskAsync());
+
+        Task<CallAnswer> AskAsync() => line.CallAsync("heads", """{"organizations":[]}"""u8.ToArray(), stop);
+    }
+
+    [Theory]
+    [InlineData(46, 45), InlineData(45, 45), InlineData(2, 0), InlineData(31, 0), InlineData(32, 32)]
+    public void A_repayment_was_entered_on_the_day_of_the_clock_only_if_that_day_has_come(int today, int entered)
+    {
+        var row = new UndatedRow { Id = "payment", TenantId = "coop", NodeDay = 0, ClockDay = 45 };
+        Assert.Equal(entered, row.EnteredOn(DateOnly.FromDayNumber(today)).DayNumber);
     }
 
     [Fact]

@@ -121,6 +121,8 @@ internal sealed class PaymentForms(OfficePage page, LoanRow row, SentForm form)
             Visit.Notes.Leave(ReceiptNote, Visit.Path, payment.Key.Value);
         Visit.Done(said: payment.Status switch
         {
+            _ when payment.AwaitsDate() =>
+                T["The payment is stored, and will be booked once today's date is confirmed."],
             PaymentStatus.Pending when facts.NeedsChecker && Visit.DecidesAlone => facts.Rail == PaymentRail.Cash
                 ? T["The borrower confirms it on their phone, or tells you the code."]
                 : Visit.Proposed,
